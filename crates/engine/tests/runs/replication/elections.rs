@@ -5,7 +5,7 @@
 use engine::snapshot::BrokerState;
 use engine::{EventKind, Scenario, Timeline};
 
-use crate::run::Run;
+use super::run::Run;
 
 const ONE_TOPIC: &str = r#"
 [[topic]]

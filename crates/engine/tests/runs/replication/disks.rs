@@ -4,7 +4,7 @@
 
 use engine::EventKind;
 
-use crate::run::Run;
+use super::run::Run;
 
 fn sensor(configs: &str, workload: &str) -> Run {
     Run::new(&format!(

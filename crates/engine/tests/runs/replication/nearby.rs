@@ -4,7 +4,7 @@
 
 use engine::EventKind;
 
-use crate::run::Run;
+use super::run::Run;
 
 fn racks(selector: &str, rack: &str) -> Run {
     let cluster = format!(

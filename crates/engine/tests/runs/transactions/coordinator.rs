@@ -2,7 +2,7 @@
 //!
 //! The tables of EndTxn are tested beside their code; here is what needs a log.
 
-use crate::run::Run;
+use super::run::Run;
 
 #[test]
 fn the_first_request_makes_the_topic_and_gets_an_identity() {

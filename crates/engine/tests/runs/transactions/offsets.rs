@@ -4,7 +4,7 @@
 
 use engine::Status;
 
-use crate::run::Run;
+use super::run::Run;
 
 /// The committed offset of `t-0` in the group `g`, and how many transactions have one open.
 fn offsets(run: &Run) -> (Option<u64>, usize) {

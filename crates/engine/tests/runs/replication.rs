@@ -2,8 +2,6 @@
 //!
 //! Times and offsets are those of the lessons. Single rules are tested beside their code.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on says so by a panic")]
-
 mod disks;
 mod elections;
 mod epochs;

@@ -4,7 +4,7 @@
 
 use engine::{Command, EventKind, Status};
 
-use crate::run::Run;
+use super::run::Run;
 
 /// One partition on brokers 1, 2 and 3 and 100 records a second.
 fn steady(configs: &str) -> Run {

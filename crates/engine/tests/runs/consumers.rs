@@ -2,8 +2,6 @@
 //!
 //! The moves are those of recordings of Kafka 4.3.1; single decisions are tested with the nodes that make them.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on says so by a panic")]
-
 use engine::event::{EventKind, TopicPartition};
 use engine::group::{Callback, GroupEvent};
 use engine::standstill::Standstill;

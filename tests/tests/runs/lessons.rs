@@ -12,9 +12,7 @@ use course::lesson::Control;
 use course::{Condition, Glossary, Index, Lesson, Settings};
 use engine::Scenario;
 
-#[path = "course/numbers.rs"]
 mod numbers;
-#[path = "course/walk.rs"]
 mod walk;
 
 /// The groups of the course as its index names them.

@@ -4,7 +4,7 @@
 
 use engine::Status;
 
-use crate::run::Run;
+use super::run::Run;
 
 const CLIENTS: &str = r#"
 [[topic]]

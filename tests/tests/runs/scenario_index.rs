@@ -1,6 +1,6 @@
 //! `static/scenarios/index.json` holds every scenario file, so that scripts can name one without waiting.
 //!
-//! `UPDATE=1 cargo test -p tests --test scenario_index` writes it. What a scenario does is not tested here.
+//! `UPDATE=1 cargo test -p tests scenario_index` writes it. What a scenario does is not tested here.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -38,7 +38,7 @@ fn the_index_holds_every_scenario_file_as_it_is() {
         fs::write(&index, &expected).expect("the index can be written");
     }
     let found = fs::read_to_string(&index).unwrap_or_default();
-    assert_eq!(found, expected, "UPDATE=1 cargo test -p tests --test scenario_index brings it up to date");
+    assert_eq!(found, expected, "UPDATE=1 cargo test -p tests scenario_index brings it up to date");
 }
 
 /// Titles of scenarios: that of the first lesson that runs on it, with its act's if the lesson has several.

@@ -4,7 +4,7 @@
 
 use engine::{EventKind, Status};
 
-use crate::run::Run;
+use super::run::Run;
 
 #[test]
 fn a_partition_moves_to_a_broker_that_copies_it_first() {

@@ -4,7 +4,7 @@
 
 use engine::snapshot::Fate;
 
-use crate::run::Run;
+use super::run::Run;
 
 /// What came of a Produce request: its first offset, or the error's name and text.
 fn produce(run: &mut Run, version: u16, id: &str, identity: &str, topic: &str, sequence: i32) -> String {

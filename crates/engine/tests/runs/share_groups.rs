@@ -2,8 +2,6 @@
 //!
 //! The state machines of all three have tests of their own; what one real broker did is in the recordings.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on says so by a panic")]
-
 use std::collections::BTreeMap;
 
 use engine::command::Outcome;

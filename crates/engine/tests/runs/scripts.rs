@@ -2,8 +2,6 @@
 //!
 //! What the commands do is tested with the nodes that they are for.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on says so by a panic")]
-
 use engine::{EventKind, Scenario, Simulation, Time, Timeline};
 
 const STAGE: &str = r#"

@@ -2,7 +2,7 @@
 //!
 //! What a new coordinator reads is what the old one had replicated.
 
-use crate::run::Run;
+use super::run::Run;
 
 /// `x` is coordinated by broker 3, `t` is led by 1 and `u` by 2. A fenced broker is noticed within seconds.
 const CLUSTER: &str = "coordinators = { x = 3 }\nconfigs = { \"broker.session.timeout.ms\" = \"3000\", \

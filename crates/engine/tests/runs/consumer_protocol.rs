@@ -4,8 +4,6 @@
 //! The numbers are those of the lessons on rebalances and on static members. The state machines of both sides have
 //! tests of their own.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on says so by a panic")]
-
 use engine::event::EventKind;
 use engine::group::{Callback, ClientMemberState, GroupEvent, GroupState, MemberState};
 use engine::scenario::ConsumerSpec;

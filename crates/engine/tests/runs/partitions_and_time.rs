@@ -2,8 +2,6 @@
 //!
 //! The arithmetic of each client is tested in the `partitioner` crate; the lessons test their numbers.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on says so by a panic")]
-
 use engine::event::Decision;
 use engine::snapshot::Snapshot;
 use engine::{Command, Event, EventKind, Scenario, Status, Time, Timeline};

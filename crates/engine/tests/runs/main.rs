@@ -1,0 +1,14 @@
+//! Whole runs of the engine through its public door.
+//!
+//! Deliberately not one program for each file: each would compile the readers of scenarios and commands anew.
+
+#![expect(clippy::unwrap_used, reason = "a test that cannot go on says so by a panic")]
+
+mod buffers;
+mod consumer_protocol;
+mod consumers;
+mod partitions_and_time;
+mod replication;
+mod scripts;
+mod share_groups;
+mod transactions;
