@@ -98,6 +98,23 @@ export async function run(t) {
     });
   });
 
+  await t.test("on a tablet the header does not cover the step that stays at the top", async () => {
+    const { page } = await t.open("#/learn/protocol-race", { viewport: { width: 768, height: 800 } });
+    await page.locator(".scene").first().waitFor();
+    await t.eventually(async () => {
+      await page.evaluate(() => scrollTo(0, 900));
+      const [header, steps] = [await page.locator(".site-header").boundingBox(), await page.locator(".steps").boundingBox()];
+      assert.equal(Math.round(steps.y), 0);
+      assert.ok(header.y + header.height <= 0, `the header ends at ${header.y + header.height}`);
+    });
+  });
+
+  await t.test("three protocols share one line of arithmetic", async () => {
+    const { page } = await t.open("#/learn/protocol-race");
+    await page.locator(".scene").nth(2).waitFor();
+    await t.eventually(async () => assert.equal(await page.locator(".strip-row").count(), 1));
+  });
+
   await t.test("remembers what was done, and forgets it when asked", async () => {
     const { page } = await t.open("#/learn/one-key-two-libraries");
     await take(page);

@@ -33,7 +33,7 @@ pub fn HashStrip(props: &StripProps) -> Html {
     let session = &props.session;
     use_session(session, Rate::Frame);
     let is_open = use_state(|| false);
-    let sides = session.read(scene::Player::sides);
+    let sides = session.read(|player| if compares_consumers(player) { 1 } else { player.sides() });
     // Where nobody writes there is no arithmetic to come.
     let writes = |side: usize| {
         let is_planned = session.read(|player| !player.timeline(side).scenario().producers.is_empty());
@@ -64,6 +64,15 @@ pub fn HashStrip(props: &StripProps) -> Html {
             }
         </div>
     }
+}
+
+/// Sides that differ in who reads would all show the same arithmetic.
+fn compares_consumers(player: &scene::Player) -> bool {
+    let first = player.timeline(0).scenario();
+    let mut others = (1..player.sides()).map(|side| player.timeline(side).scenario());
+    others.all(|other| {
+        other.consumers != first.consumers && other.producers == first.producers && other.topics == first.topics
+    })
 }
 
 /// The record that was handed over last on a side, and by whom.
