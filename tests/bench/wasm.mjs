@@ -25,6 +25,8 @@ for (const length of [8, 16, 32, 64]) {
 }
 
 function bestMs(body) {
+  // Code that runs for the first time is not optimized yet.
+  for (const start = performance.now(); performance.now() - start < 500; ) body();
   let best = Infinity;
   const begin = performance.now();
   for (let round = 0; round < 3 || performance.now() - begin < 400; round++) {
