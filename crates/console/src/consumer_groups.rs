@@ -23,10 +23,10 @@ use crate::exception::Exception;
 use crate::stop::Stop;
 use crate::{Input, Printed};
 use arguments::Arguments;
-pub(crate) use arguments::{OPTIONS, parser_error};
+pub(crate) use arguments::{OPTIONS, available, parser_error};
 pub(crate) use members::shown;
-pub(crate) use service::{Service, group, partition, unknown_topic};
-pub(crate) use when::datetime;
+pub(crate) use reset::{Logs, alter, hash, print_plans};
+pub(crate) use service::{Service, group};
 
 /// Runs the tool.
 pub(crate) fn run<O: Observer>(timeline: &mut Timeline<O>, words: &[String], input: &Input) -> Printed {

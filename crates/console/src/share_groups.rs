@@ -93,7 +93,7 @@ fn list<O: Observer>(service: &mut Service<'_, O>, options: &Options, printed: &
         given.is_empty() || given.split(',').any(|state| state.trim().eq_ignore_ascii_case(group.state.name()))
     };
     groups.retain(is_wanted);
-    let width = groups.iter().map(|group| group.group.chars().count()).max().unwrap_or(0).max(15) + 10;
+    let width = groups.iter().map(|group| group.group.chars().count()).max().unwrap_or(0).max(15);
     printed.out(&format!("{:<width$} STATE\n", "GROUP"));
     for group in groups {
         printed.out(&format!("{:<width$} {}\n", group.group, group.state.name()));

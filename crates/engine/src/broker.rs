@@ -185,7 +185,7 @@ impl Broker {
     fn take(&mut self, message: &Rc<MessageView>, payload: &Rc<Payload>, outbox: &mut Outbox) {
         match &**payload {
             Payload::Image(image) => self.take_image(image, outbox),
-            Payload::Metadata { topics, sender } => self.metadata(message, topics, *sender, outbox),
+            Payload::Metadata { creates, sender } => self.metadata(message, creates, *sender, outbox),
             Payload::Produce(_) if self.produce_time == Duration::ZERO && self.produces.is_empty() => {
                 self.produce(message, payload, outbox);
             }

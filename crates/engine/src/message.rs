@@ -36,8 +36,8 @@ pub(crate) use transaction::{
 /// The content of a message.
 #[derive(Clone, Debug)]
 pub(crate) enum Payload {
-    /// Asks for topics, partitions and leaders.
-    Metadata { topics: Vec<Name>, sender: Target },
+    /// Asks for topics, partitions and leaders. Of `creates` the broker may create what does not exist.
+    Metadata { creates: Vec<Name>, sender: Target },
     /// The part of the cluster image that was asked for.
     MetadataAnswer { request: u64, image: Rc<ClusterImage> },
     /// Batches to append, at most one for a partition.

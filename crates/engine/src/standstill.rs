@@ -78,10 +78,12 @@ impl Standstill {
     pub fn concerns(event: &EventKind) -> bool {
         match event {
             EventKind::CommandApplied { command, .. } => matches!(**command, Command::Consumer(_)),
+            EventKind::TopicDeleted { .. } => true,
             EventKind::Transaction(event) => matches!(event, TransactionEvent::ClientCrashed { .. }),
             EventKind::Group(event) => matches!(
                 event,
                 GroupEvent::MemberJoined { .. }
+                    | GroupEvent::MemberRemoved { .. }
                     | GroupEvent::GroupStateChanged { .. }
                     | GroupEvent::AssignmentMade { .. }
                     | GroupEvent::CallbackStarted { .. }
@@ -95,6 +97,10 @@ impl Standstill {
     /// Takes the next event in.
     pub fn take(&mut self, event: &Event) {
         self.now = event.moment.time;
+        // The picture hands over nothing else, and has to count what a check counts.
+        if !Standstill::concerns(&event.kind) {
+            return;
+        }
         match &event.kind {
             EventKind::CommandApplied { command, .. } => {
                 if let Command::Consumer(spec) = &**command {
@@ -102,6 +108,12 @@ impl Standstill {
                 }
             }
             EventKind::Group(event) => self.take_group(event),
+            EventKind::TopicDeleted { topic } => {
+                for group in self.groups.values_mut() {
+                    group.readers.retain(|partition, _| partition.topic != *topic);
+                    group.wait_only_for(|other| other != topic, self.now);
+                }
+            }
             EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } }) => {
                 self.read_by(&Rc::clone(name), &[]);
             }
@@ -243,13 +255,17 @@ impl Group {
 
     /// Its members subscribe to these topics: what stood still of others does so no longer.
     fn want(&mut self, topics: &[Name], now: Time) {
+        self.wait_only_for(|topic| topics.contains(topic), now);
+        self.wanted = Some(topics.to_vec());
+    }
+
+    fn wait_only_for(&mut self, is_wanted: impl Fn(&Name) -> bool, now: Time) {
         let counted = &mut self.counted;
         self.idle_since.retain(|partition, since| {
-            let is_wanted = topics.contains(&partition.topic);
+            let is_wanted = is_wanted(&partition.topic);
             counted.0 += if is_wanted { 0 } else { now.since(*since).0 };
             is_wanted
         });
-        self.wanted = Some(topics.to_vec());
     }
 
     fn give_up(&mut self, partition: &TopicPartition, consumer: &Name, now: Time) {
@@ -321,13 +337,23 @@ mod tests {
                 },
             };
             let moment = Moment { time, sequence: 0 };
-            standstill.take(&Event { moment, index: 0, cause: None, kind: EventKind::Group(event) });
+            let kind = match words[2] {
+                "deleted" => EventKind::TopicDeleted { topic: words[1].into() },
+                _ => EventKind::Group(event),
+            };
+            standstill.take(&Event { moment, index: 0, cause: None, kind });
         }
         let stood = standstill.of("g", Time::from_millis(until));
         assert_eq!((stood.now, stood.partition_time.millis(), stood.stopped, stood.moved), expected, "{steps}");
     }
 
     const START: &str = "9000 A owns 0,1,2; 9000 B owns 3,4,5";
+
+    #[test]
+    fn nobody_waits_for_a_deleted_topic() {
+        let deletion = "18000 A revoked 0,1,2; 19000 orders deleted; 20000 B revoked 3,4,5";
+        check(&format!("{START}; {deletion}"), 17_000, 60_000, (0, 3_000, 3, 0));
+    }
 
     #[test]
     fn an_eager_join_stops_all_for_a_moment() {

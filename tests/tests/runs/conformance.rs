@@ -1,4 +1,4 @@
-//! Every recording below `tests/conformance` is replayed and must pass, except for families that are named here,
+//! Every recording below `tests/conformance` is replayed and must pass, those of `tests/gaps` do not yet,
 //! and the runner must tell when one does not.
 //!
 //! Deliberately not here: the text of differences of other families than partitioners; each brings its own.
@@ -22,6 +22,12 @@ fn every_recording_passes() {
     let failed: Vec<String> = failed.collect();
     assert!(failed.is_empty(), "{}", failed.join("\n"));
     assert!(report.passed() >= 2_554, "{report}");
+}
+
+#[test]
+fn a_gap_does_not_close_unnoticed() {
+    let report = conform::run(&[recordings().with_file_name("gaps")]);
+    assert_eq!((report.passed(), report.failed()), (0, 9), "what passes moves to tests/conformance\n{report}");
 }
 
 #[test]

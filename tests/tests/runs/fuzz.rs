@@ -16,9 +16,10 @@ fn random_groups_keep_the_rules() {
     (0..100).for_each(tests::fuzz::groups::run);
 }
 
-/// Smallest seeds of faults that no smaller test shows: an image of the cluster that comes after a newer one, and a
-/// coordinator without followers that tells of assignments which will never count.
+/// Smallest seeds of faults that no smaller test shows: an image of the cluster that comes after a newer one, a
+/// coordinator without followers that tells of assignments which will never count, a member that is put out inside
+/// `onPartitionsRevoked`, and one that is too busy to look for the answer to its JoinGroup.
 #[test]
 fn groups_that_broke_once_keep_the_rules() {
-    [919, 923].into_iter().for_each(tests::fuzz::groups::run);
+    [919, 923, 407, 507].into_iter().for_each(tests::fuzz::groups::run);
 }

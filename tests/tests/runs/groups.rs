@@ -304,6 +304,7 @@ fn a_bad_pattern_is_refused_by_whoever_reads_it() {
 fn a_topic_that_is_not_there_is_waited_for() {
     for protocol in PROTOCOLS {
         let mut spec = member("waits", &[("group.protocol", protocol), ("metadata.max.age.ms", "2000")]);
+        spec.configs.insert("allow.auto.create.topics".to_string(), "false".to_string());
         spec.subscribe = vec!["missing".to_string()];
         let mut timeline = of_protocol(protocol);
         timeline.act(Command::Consumer(spec)).unwrap();

@@ -158,7 +158,8 @@ fn long(name: &str, text: &str) -> Result<i64, Stop> {
     })
 }
 
-fn available(options: &Options) -> Result<(), Stop> {
+/// Refuses options that only go with others which are not there.
+pub(crate) fn available(options: &Options) -> Result<(), Stop> {
     let is_alone =
         |(name, others): &(&str, &[&str])| options.has(name) && !others.iter().any(|other| options.has(other));
     let alone: Vec<&str> = AVAILABLE.into_iter().filter(is_alone).map(|(name, _)| name).collect();

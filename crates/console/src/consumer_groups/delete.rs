@@ -92,13 +92,13 @@ pub(super) fn offsets<O: Observer>(
     names.dedup();
     let partitions = names.iter().map(|name| format!("{}-{}", name.topic, name.partition)).collect();
     let command = Command::DeleteConsumerGroupOffsets { group: id.clone(), partitions };
-    let (whole, each) = match service.send(command) {
-        Ok(Ok(outcome)) => (None, outcome.partitions),
-        Ok(Err(error)) => (Some(error), Vec::new()),
-        Err(Stop::Failed(error)) => {
-            (Some(KafkaError::new("REQUEST_TIMED_OUT", "TimeoutException", error.text())), Vec::new())
+    // What concerns single partitions comes with them, what concerns the group comes alone.
+    let (whole, each) = match service.ask(command)? {
+        Some(outcome) => (outcome.error.filter(|_| outcome.partitions.is_empty()), outcome.partitions),
+        None => {
+            let late = Exception::timeout("offsetDelete");
+            (Some(KafkaError::new("REQUEST_TIMED_OUT", "TimeoutException", late.text())), Vec::new())
         }
-        Err(stop) => return Err(stop),
     };
     for name in names {
         let own = each

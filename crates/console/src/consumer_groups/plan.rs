@@ -42,8 +42,10 @@ pub(super) fn named(arguments: &[String]) -> Result<Named, Stop> {
         };
         let topic: Rc<str> = topic.into();
         for partition in java_split(partitions, ',') {
+            // Java takes a negative number too. Its bits are kept: no topic has such a partition.
             let number = partition
                 .parse()
+                .map(i32::cast_unsigned)
                 .map_err(|_| wrong(format!("Invalid partition '{partition}' specified in topic arg '{argument}''")))?;
             named.partitions.push(TopicPartition { topic: topic.clone(), partition: number });
         }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use engine::command::PartitionName;
 use engine::event::TopicPartition;
 use engine::group::GroupState;
-use engine::order::Order;
+use engine::order::{self, Order};
 use engine::snapshot::{PartitionSnapshot, Snapshot};
 use engine::{Command, Observer};
 
@@ -18,6 +18,7 @@ use super::{describe, list, print_error, when};
 use crate::exception::Exception;
 use crate::get_offsets::first_not_older;
 use crate::java_order::{hash_order, partition_hash, string_hash};
+use crate::options::Options;
 use crate::place::unix_millis;
 use crate::stop::Stop;
 use crate::{Input, Printed};
@@ -31,7 +32,12 @@ struct Reset<'a> {
     settings: &'a Settings,
     input: &'a Input,
     group: &'a str,
-    snapshot: &'a Snapshot,
+    logs: Logs<'a>,
+}
+
+/// What a reset looks up in the logs, for consumer groups and share groups alike (`OffsetsUtils`).
+pub(crate) struct Logs<'a> {
+    pub(crate) snapshot: &'a Snapshot,
 }
 
 /// Works offsets out for each group and sets them.
@@ -64,11 +70,11 @@ pub(super) fn reset<O: Observer>(
             plans.push((id, Offsets::new()));
             continue;
         }
-        let reset = Reset { arguments, settings, input, group: &id, snapshot: &snapshot };
+        let reset = Reset { arguments, settings, input, group: &id, logs: Logs { snapshot: &snapshot } };
         let offsets = reset.offsets(service, printed)?;
         let offsets = hash_order(offsets, |(name, _)| hash(name));
         if options.has("execute") && !options.has("dry-run") {
-            execute(service, &id, &offsets)?;
+            alter(service, &offsets, |offsets| Command::AlterConsumerGroupOffsets { group: id.clone(), offsets })?;
         }
         plans.push((id, offsets));
     }
@@ -80,25 +86,22 @@ pub(super) fn reset<O: Observer>(
     Ok(())
 }
 
-fn hash(name: &TopicPartition) -> i32 {
+/// `TopicPartition.hashCode`.
+pub(crate) fn hash(name: &TopicPartition) -> i32 {
     partition_hash(&PartitionName { topic: name.topic.to_string(), partition: name.partition })
 }
 
-fn execute<O: Observer>(service: &mut Service<'_, O>, id: &str, offsets: &Offsets) -> Result<(), Stop> {
-    let offsets: BTreeMap<String, u64> =
-        offsets.iter().map(|(name, offset)| (format!("{}-{}", name.topic, name.partition), *offset)).collect();
-    let partitions: Vec<String> = offsets.keys().cloned().collect();
-    match service.send(Command::AlterConsumerGroupOffsets { group: id.to_string(), offsets })? {
-        Err(error) => Err(Stop::Failed(Exception::of_kafka(&error))),
-        Ok(outcome) => match outcome.partitions.into_iter().find_map(|one| one.error) {
-            None => Ok(()),
-            Some(mut error) => {
-                let names = partitions.join(", ");
-                error.message = format!("Failed altering group offsets for the following partitions: [{names}]");
-                Err(Stop::Failed(Exception::of_kafka(&error)))
-            }
-        },
-    }
+/// Sends the command that sets these offsets. Whatever the reason of a refusal, the Admin client names the partitions.
+pub(crate) fn alter<O: Observer>(
+    service: &mut Service<'_, O>,
+    offsets: &Offsets,
+    command: impl FnOnce(BTreeMap<String, u64>) -> Command,
+) -> Result<(), Stop> {
+    let command = command(order::map(offsets.iter().map(|(name, offset)| (name.to_string(), *offset))));
+    let Err(mut error) = service.send(command)? else { return Ok(()) };
+    let names: Vec<String> = offsets.iter().map(|(name, _)| name.to_string()).collect();
+    error.message = format!("Failed altering group offsets for the following partitions: [{}]", names.join(", "));
+    Err(Stop::Failed(Exception::of_kafka(&error)))
 }
 
 fn export(plans: &[(String, Offsets)], is_single: bool, printed: &mut Printed) {
@@ -110,7 +113,8 @@ fn export(plans: &[(String, Offsets)], is_single: bool, printed: &mut Printed) {
     printed.out("\n");
 }
 
-fn print_plans(plans: &[(String, Offsets)], printed: &mut Printed) {
+/// The table of new offsets.
+pub(crate) fn print_plans(plans: &[(String, Offsets)], printed: &mut Printed) {
     let length = |text: &str| text.chars().count();
     let width = plans.iter().map(|(id, _)| length(id)).max().unwrap_or(0).max(15);
     let names = plans.iter().flat_map(|(_, offsets)| offsets).map(|(name, _)| length(&name.topic));
@@ -133,41 +137,33 @@ impl Reset<'_> {
     /// New offsets of the group.
     fn offsets<O: Observer>(&self, service: &mut Service<'_, O>, printed: &mut Printed) -> Result<Offsets, Stop> {
         let names = self.scope()?;
-        self.check(&names)?;
+        self.logs.check(&names)?;
         let has = |name: &str| self.arguments.options.has(name);
         if has("to-offset") {
             let offset = self.settings.to_offset.unwrap_or(0);
             return self.in_range(names.into_iter().map(|name| (name, offset)).collect());
         }
-        if has("to-earliest") {
-            return self.at(names, |found| found.log_start_offset);
-        }
-        if has("to-latest") {
-            return self.at(names, |found| found.high_watermark);
+        if has("to-earliest") || has("to-latest") || has("to-datetime") {
+            return self.logs.offsets(service, names, &self.arguments.options, printed);
         }
         if has("shift-by") {
             return self.shifted(names);
         }
-        if has("to-datetime") {
-            let text = self.arguments.options.all("to-datetime").first().map_or("", String::as_str);
-            let millis = when::datetime(text).map_err(Stop::Failed)?;
-            return self.not_older(service, names, millis, printed);
-        }
         if let Some(text) = &self.settings.by_duration {
             let span = when::duration(text).map_err(Stop::Failed)?;
             let now = unix_millis(service.timeline.now().millis() as i64);
-            return self.not_older(service, names, now.saturating_sub(span), printed);
+            return self.logs.not_older(service, names, now.saturating_sub(span), printed);
         }
         if let Some(file) = self.arguments.options.all("from-file").first() {
             return self.of_file(file, printed);
         }
         if has("to-current") {
-            let current = committed(self.snapshot, self.group);
+            let current = committed(self.logs.snapshot, self.group);
             let offset =
                 |name: &TopicPartition| current.iter().find(|(known, _)| known == name).map(|(_, offset)| *offset);
             let (known, unknown): (Vec<_>, Vec<_>) = names.into_iter().partition(|name| offset(name).is_some());
             let known = known.into_iter().filter_map(|name| offset(&name).map(|offset| (name, offset)));
-            return Ok(known.chain(self.at(unknown, |found| found.high_watermark)?).collect());
+            return Ok(known.chain(self.logs.at(unknown, |found| found.high_watermark)?).collect());
         }
         let all = SCENARIOS.map(|scenario| format!("[{scenario}]")).join(", ");
         Err(Stop::Usage(format!("Option '[reset-offsets]' requires one of the following scenarios: [{all}]")))
@@ -177,19 +173,11 @@ impl Reset<'_> {
     fn scope(&self) -> Result<Vec<TopicPartition>, Stop> {
         let options = &self.arguments.options;
         if options.has("all-topics") {
-            let committed = committed(self.snapshot, self.group);
+            let committed = committed(self.logs.snapshot, self.group);
             return Ok(hash_order(committed.into_iter().map(|(name, _)| name).collect(), hash));
         }
         if options.has("topic") {
-            let Named { mut partitions, topics } = plan::named(options.all("topic"))?;
-            for topic in hash_order(topics, |topic| string_hash(topic)) {
-                let found = self.snapshot.topics.iter().find(|known| *known.name == *topic);
-                let found = found.ok_or_else(|| Stop::Failed(unknown_topic()))?;
-                let all = found.partitions.iter();
-                partitions
-                    .extend(all.map(|one| TopicPartition { topic: found.name.clone(), partition: one.partition }));
-            }
-            return Ok(partitions);
+            return self.logs.named(options.all("topic"));
         }
         if options.has("from-file") {
             return Ok(Vec::new());
@@ -197,15 +185,88 @@ impl Reset<'_> {
         Err(Stop::Usage("One of the reset scopes should be defined: --all-topics, --topic.".to_string()))
     }
 
+    /// Offsets outside of the log become its nearer end.
+    fn in_range(&self, wanted: Vec<(TopicPartition, i64)>) -> Result<Offsets, Stop> {
+        let names = wanted.iter().map(|(name, _)| name.clone()).collect();
+        let ranges = self.logs.at(names, |found| found.log_start_offset)?;
+        let ranges = ranges.into_iter().zip(wanted).map(|((name, start), (_, offset))| {
+            let end = partition(self.logs.snapshot, &name).map_or(start, |found| found.high_watermark);
+            let offset = if offset > end as i64 { end } else { u64::try_from(offset).unwrap_or(0).max(start) };
+            (name, offset)
+        });
+        Ok(ranges.collect())
+    }
+
+    fn shifted(&self, names: Vec<TopicPartition>) -> Result<Offsets, Stop> {
+        let current = committed(self.logs.snapshot, self.group);
+        let shift = self.settings.shift_by.unwrap_or(0);
+        let shifted = names.into_iter().map(|name| match current.iter().find(|(known, _)| *known == name) {
+            Some((_, offset)) => Ok((name, (*offset as i64).saturating_add(shift))),
+            None => Err(Stop::Failed(Exception::of_argument(format!(
+                "Cannot shift offset for partition {}-{} since there is no current committed offset",
+                name.topic, name.partition
+            )))),
+        });
+        self.in_range(shifted.collect::<Result<Vec<_>, _>>()?)
+    }
+
+    fn of_file(&self, file: &str, printed: &mut Printed) -> Result<Offsets, Stop> {
+        let text = self.input.file(file).map_err(|cause| {
+            let mut unread = Exception::new("java.io.IOException", format!("Unable to read file {file}"));
+            unread.cause = Some(Box::new(cause));
+            Stop::Failed(unread.inside("java.lang.RuntimeException"))
+        })?;
+        let mut plans = plan::read(text, self.arguments.options.all("group")).map_err(Stop::Failed)?;
+        match plans.remove(self.group) {
+            Some(wanted) => self.in_range(wanted),
+            None => {
+                print_error(&format!("No reset plan for group {} found.", self.group), None, printed);
+                Ok(Offsets::new())
+            }
+        }
+    }
+}
+
+impl Logs<'_> {
+    /// The partitions that arguments of `--topic` name.
+    pub(crate) fn named(&self, arguments: &[String]) -> Result<Vec<TopicPartition>, Stop> {
+        let Named { mut partitions, topics } = plan::named(arguments)?;
+        for topic in hash_order(topics, |topic| string_hash(topic)) {
+            let found = self.snapshot.topics.iter().find(|known| *known.name == *topic);
+            let found = found.ok_or_else(|| Stop::Failed(unknown_topic()))?;
+            let all = found.partitions.iter();
+            partitions.extend(all.map(|one| TopicPartition { topic: found.name.clone(), partition: one.partition }));
+        }
+        Ok(partitions)
+    }
+
+    /// Offsets by `--to-earliest`, by `--to-latest`, or else by `--to-datetime`.
+    pub(crate) fn offsets<O: Observer>(
+        &self,
+        service: &Service<'_, O>,
+        names: Vec<TopicPartition>,
+        options: &Options,
+        printed: &mut Printed,
+    ) -> Result<Offsets, Stop> {
+        if options.has("to-earliest") {
+            return self.at(names, |found| found.log_start_offset);
+        }
+        if options.has("to-latest") {
+            return self.at(names, |found| found.high_watermark);
+        }
+        let text = options.all("to-datetime").first().map_or("", String::as_str);
+        self.not_older(service, names, when::datetime(text).map_err(Stop::Failed)?, printed)
+    }
+
     /// Every partition has to be there and to have a leader.
-    fn check(&self, names: &[TopicPartition]) -> Result<(), Stop> {
+    pub(crate) fn check(&self, names: &[TopicPartition]) -> Result<(), Stop> {
         let has_topic = |name: &&TopicPartition| self.snapshot.topics.iter().any(|topic| *topic.name == *name.topic);
         if !names.iter().all(|name| has_topic(&name)) {
             return Err(Stop::Failed(unknown_topic().in_future().inside("java.lang.RuntimeException")));
         }
         let listed = |is_meant: &dyn Fn(Option<&PartitionSnapshot>) -> bool| {
             let meant = names.iter().filter(|name| is_meant(partition(self.snapshot, name)));
-            meant.map(|name| format!("{}-{}", name.topic, name.partition)).collect::<Vec<_>>().join(",")
+            meant.map(|name| format!("{}-{}", name.topic, name.partition.cast_signed())).collect::<Vec<_>>().join(",")
         };
         for (class, names, what) in [
             ("UnknownTopicOrPartitionException", listed(&|found| found.is_none()), "do not exist"),
@@ -229,31 +290,6 @@ impl Reset<'_> {
                 .ok_or_else(|| Stop::Failed(unknown_topic().in_future().inside("java.lang.RuntimeException")))
         };
         names.into_iter().map(|name| found(&name).map(|found| (name, offset(found)))).collect()
-    }
-
-    /// Offsets outside of the log become its nearer end.
-    fn in_range(&self, wanted: Vec<(TopicPartition, i64)>) -> Result<Offsets, Stop> {
-        let names = wanted.iter().map(|(name, _)| name.clone()).collect();
-        let ranges = self.at(names, |found| found.log_start_offset)?;
-        let ranges = ranges.into_iter().zip(wanted).map(|((name, start), (_, offset))| {
-            let end = partition(self.snapshot, &name).map_or(start, |found| found.high_watermark);
-            let offset = if offset > end as i64 { end } else { u64::try_from(offset).unwrap_or(0).max(start) };
-            (name, offset)
-        });
-        Ok(ranges.collect())
-    }
-
-    fn shifted(&self, names: Vec<TopicPartition>) -> Result<Offsets, Stop> {
-        let current = committed(self.snapshot, self.group);
-        let shift = self.settings.shift_by.unwrap_or(0);
-        let shifted = names.into_iter().map(|name| match current.iter().find(|(known, _)| *known == name) {
-            Some((_, offset)) => Ok((name, (*offset as i64).saturating_add(shift))),
-            None => Err(Stop::Failed(Exception::of_argument(format!(
-                "Cannot shift offset for partition {}-{} since there is no current committed offset",
-                name.topic, name.partition
-            )))),
-        });
-        self.in_range(shifted.collect::<Result<Vec<_>, _>>()?)
     }
 
     /// The first record that is not older; without one the end of the log.
@@ -280,17 +316,5 @@ impl Reset<'_> {
             offsets.push((name, offset));
         }
         Ok(offsets)
-    }
-
-    fn of_file(&self, file: &str, printed: &mut Printed) -> Result<Offsets, Stop> {
-        let text = self.input.file(file).map_err(|error| Stop::Failed(error.inside("java.lang.RuntimeException")))?;
-        let mut plans = plan::read(text, self.arguments.options.all("group")).map_err(Stop::Failed)?;
-        match plans.remove(self.group) {
-            Some(wanted) => self.in_range(wanted),
-            None => {
-                print_error(&format!("No reset plan for group {} found.", self.group), None, printed);
-                Ok(Offsets::new())
-            }
-        }
     }
 }

@@ -1,8 +1,8 @@
 //! The options of kafka-share-groups.sh, and which of them go together.
 //!
-//! Follows `ShareGroupCommandOptions` of 4.3.1. Texts that no recording has are those of kafka-consumer-groups.sh.
+//! Follows `ShareGroupCommandOptions` of 4.3.1. What they do is not here.
 
-use crate::consumer_groups::parser_error;
+use crate::consumer_groups::{available, parser_error};
 use crate::options::{OptionSpec, Options, option};
 use crate::stop::{Stop, help_or_version};
 
@@ -30,7 +30,7 @@ pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("to-datetime", "time", "Reset to the first record since YYYY-MM-DDThh:mm:ss.sss."),
     option("to-earliest", "", "Reset to the beginning of the log."),
     option("to-latest", "", "Reset to the end of the log."),
-    option("topic", "name", "A topic to reset or to forget; may be repeated."),
+    option("topic", "name", "A topic to forget or to reset, or partitions to reset as name:0,2; may be repeated."),
     option("verbose", "", "Describe more."),
     option("version", "", "Show Kafka's version."),
 ];
@@ -39,17 +39,21 @@ pub(crate) const OPTIONS: &[OptionSpec] = &[
 const ACTIONS: [&str; 5] = ["list", "describe", "delete", "reset-offsets", "delete-offsets"];
 
 /// Where a reset goes.
-pub(super) const SCENARIOS: [&str; 3] = ["to-datetime", "to-earliest", "to-latest"];
+const SCENARIOS: [&str; 3] = ["to-datetime", "to-earliest", "to-latest"];
 
 /// Reads the words after the tool's name.
 pub(super) fn read(words: &[String]) -> Result<Options, Stop> {
     let options = Options::read(OPTIONS, words).map_err(|text| Stop::Failed(parser_error(&text)))?;
+    if !options.has("help") {
+        available(&options)?;
+    }
     help_or_version(words, |name| options.has(name), PURPOSE)?;
     options.require(&["bootstrap-server"]).map_err(Stop::Usage)?;
     check_describe(&options)?;
     check_delete(&options)?;
     check_reset(&options)?;
     options.exclude("group", &["all-groups", "list"]).map_err(Stop::Usage)?;
+    options.exclude("topic", &["list", "describe"]).map_err(Stop::Usage)?;
     if ACTIONS.iter().filter(|action| options.has(action)).count() != 1 {
         let all = ACTIONS.map(|action| format!("--{action}")).join(", ");
         return wrong(&format!("Command must include exactly one action: {all}."));
@@ -70,7 +74,7 @@ fn check_describe(options: &Options) -> Result<(), Stop> {
         return Ok(());
     }
     if !has_groups(options) {
-        return wrong("Option [describe] takes one of these options: [group], [all-groups]");
+        return wrong("Option [describe] takes one of these options: [all-groups], [group]");
     }
     if ["members", "offsets", "state"].iter().filter(|view| options.has(view)).count() > 1 {
         return wrong("Option [describe] takes at most one of these options: [members], [offsets], [state]");
@@ -89,9 +93,12 @@ fn check_delete(options: &Options) -> Result<(), Stop> {
         if options.has("group") && options.has("all-groups") {
             return wrong("Option [delete] takes either [group] or [all-groups], not both.");
         }
+        if options.has("topic") {
+            return wrong("Option [delete] does not take the option: [topic]");
+        }
     }
     if options.has("delete-offsets") && !(options.has("group") && options.has("topic")) {
-        return wrong("Option [delete-offsets] takes the following options: [topic], [group]");
+        return wrong("Option [delete-offsets] takes the following options: [group], [topic]");
     }
     Ok(())
 }
@@ -101,16 +108,21 @@ fn check_reset(options: &Options) -> Result<(), Stop> {
         return Ok(());
     }
     match (options.has("dry-run"), options.has("execute")) {
-        (true, true) => return wrong("Option [reset-offsets] only takes one of these options: [execute], [dry-run]"),
-        (false, false) => return wrong("Option [reset-offsets] takes one of these options: [execute], [dry-run]"),
+        (true, true) => return wrong("Option [reset-offsets] only accepts one of [execute] and [dry-run]"),
+        (false, false) => return wrong("Option [reset-offsets] takes the option: [execute] or [dry-run]"),
         _ => {}
     }
     if !options.has("group") {
         return wrong("Option [reset-offsets] takes the option: [group]");
     }
+    for choice in [&["all-topics", "topic"][..], &SCENARIOS] {
+        if !choice.iter().any(|name| options.has(name)) {
+            return wrong(&format!("Option [reset-offsets] takes one of these options: [{}]", choice.join("], [")));
+        }
+    }
     for scenario in SCENARIOS {
         let others: Vec<&str> = SCENARIOS.into_iter().filter(|other| *other != scenario).collect();
         options.exclude(scenario, &others).map_err(Stop::Usage)?;
     }
-    options.exclude("topic", &["all-topics"]).map_err(Stop::Usage)
+    Ok(())
 }

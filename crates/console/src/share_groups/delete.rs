@@ -79,12 +79,8 @@ pub(super) fn offsets<O: Observer>(
         of_partitions.filter_map(|one| one.error.clone()).next().or_else(|| whole.clone())
     };
     let rows: Vec<(String, Option<KafkaError>)> = topics.iter().map(|topic| (topic.clone(), of_topic(topic))).collect();
-    match &whole {
-        Some(error) => print_error(&error.message, printed),
-        None if rows.iter().any(|(_, error)| error.is_some()) => {
-            print_error("Encountered some topic-level error, see the follow-up details.", printed);
-        }
-        None => {}
+    if let Some(error) = &whole {
+        print_error(&error.message, printed);
     }
     let width = topics.iter().map(|topic| topic.chars().count()).max().unwrap_or(0).max(15);
     printed.out(&format!("\n{:<width$} STATUS\n", "TOPIC"));

@@ -103,7 +103,7 @@ fn print_offsets(group: &GroupSnapshot, offsets: &[&SharePartitionSnapshot], is_
 /// Tells that nobody is in a group.
 fn tell_state(group: &GroupSnapshot, printed: &mut Printed) {
     if group.state == GroupState::Empty {
-        printed.out(&format!("\nShare group '{}' has no active members.\n", group.group));
+        printed.err(&format!("\nShare group '{}' has no active members.\n", group.group));
     }
 }
 
@@ -127,7 +127,9 @@ fn print_members(group: &GroupSnapshot, is_verbose: bool, printed: &mut Printed)
         ));
     };
     line(["GROUP", "CONSUMER-ID", "HOST", "CLIENT-ID", "#PARTITIONS", "MEMBER-EPOCH", "ASSIGNMENT"]);
-    for member in &group.members {
+    let mut members: Vec<_> = group.members.iter().collect();
+    members.order_by(|one, other| one.member.cmp(&other.member));
+    for member in members {
         line([
             &group.group,
             &member.member,
@@ -148,10 +150,10 @@ fn print_state(group: &GroupSnapshot, is_verbose: bool, printed: &mut Printed) {
     let width = coordinator.chars().count().max(25);
     let mut line = |cells: [&str; 6]| {
         let [id, coordinator, state, epoch, target, members] = cells;
-        let epochs = if is_verbose { format!(" {epoch:<15} {target:<25}") } else { String::new() };
+        let epochs = if is_verbose { format!(" {epoch:<12} {target:<17}") } else { String::new() };
         printed.out(&format!("\n{id:<group_width$} {coordinator:<width$} {state:<15}{epochs} {members}"));
     };
-    line(["GROUP", "COORDINATOR (ID)", "STATE", "GROUP-EPOCH", "TARGET-ASSIGNMENT-EPOCH", "#MEMBERS"]);
+    line(["GROUP", "COORDINATOR (ID)", "STATE", "GROUP-EPOCH", "ASSIGNMENT-EPOCH", "#MEMBERS"]);
     line([
         &group.group,
         &coordinator,

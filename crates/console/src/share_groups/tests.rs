@@ -60,7 +60,7 @@ fn a_cluster_without_share_groups_refuses_every_name() {
     check(
         "--reset-offsets --group g --to-latest",
         1,
-        "Option [reset-offsets] takes one of these options: [execute], [dry-run]\n",
+        "Option [reset-offsets] takes the option: [execute] or [dry-run]\n",
     );
 }
 
@@ -68,13 +68,8 @@ fn a_cluster_without_share_groups_refuses_every_name() {
 fn a_group_is_listed_and_described() {
     let mut timeline = with_group();
     check(&mut timeline, "--list", 0, "work\n");
-    check(
-        &mut timeline,
-        "--list --state stable",
-        0,
-        "GROUP                     STATE\nwork                      Stable\n",
-    );
-    check(&mut timeline, "--list --state empty", 0, "GROUP                     STATE\n");
+    check(&mut timeline, "--list --state stable", 0, "GROUP           STATE\nwork            Stable\n");
+    check(&mut timeline, "--list --state empty", 0, "GROUP           STATE\n");
     let offsets = "\nGROUP           TOPIC           PARTITION  START-OFFSET  LAG\nwork            jobs            0          -             -\nwork            jobs            1          -             -\n";
     check(&mut timeline, "--describe --group work", 0, offsets);
     check(
@@ -96,12 +91,12 @@ fn a_group_without_members_is_reset_and_forgets_topics() {
     let mut timeline = with_group();
     timeline.act(Command::CloseConsumer { consumer: "worker".to_string(), operation: None }).expect("it is there");
     timeline.advance_to(timeline.now() + Duration::from_secs(1));
-    check(&mut timeline, "--list --state", 0, "GROUP                     STATE\nwork                      Empty\n");
+    check(&mut timeline, "--list --state", 0, "GROUP           STATE\nwork            Empty\n");
     let plan = "\nGROUP           TOPIC           PARTITION  NEW-OFFSET\nwork            jobs            0          0\nwork            jobs            1          0\n";
     check(&mut timeline, "--reset-offsets --group work --all-topics --to-earliest --execute", 0, plan);
     let offsets = "\nGROUP           TOPIC           PARTITION  LEADER-EPOCH  START-OFFSET  LAG\nwork            jobs            0          0             0             0\nwork            jobs            1          0             0             0\n";
     check(&mut timeline, "--describe --group work --verbose", 0, offsets);
-    let unknown = "\nError: Encountered some topic-level error, see the follow-up details.\n\nTOPIC           STATUS\nnope            Error: There is no offset information to delete.\n";
+    let unknown = "\nTOPIC           STATUS\nnope            Error: This server does not host this topic-partition.\n";
     check(&mut timeline, "--delete-offsets --group work --topic nope", 0, unknown);
     let done = "\nTOPIC           STATUS\njobs            Successful\n";
     check(&mut timeline, "--delete-offsets --group work --topic jobs", 0, done);

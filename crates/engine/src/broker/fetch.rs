@@ -211,10 +211,9 @@ impl Broker {
     }
 
     /// A client asks for topics and leaders.
-    pub(super) fn metadata(&mut self, message: &MessageView, topics: &[Name], sender: Target, outbox: &mut Outbox) {
-        for topic in topics.iter().filter(|topic| !self.image.topics.contains_key(*topic)) {
-            let by_producer = matches!(sender, Target::Producer(_));
-            if self.settings.auto_create_topics && by_producer {
+    pub(super) fn metadata(&mut self, message: &MessageView, creates: &[Name], sender: Target, outbox: &mut Outbox) {
+        for topic in creates.iter().filter(|topic| !self.image.topics.contains_key(*topic)) {
+            if self.settings.auto_create_topics {
                 self.create_automatically(topic, outbox);
             }
         }

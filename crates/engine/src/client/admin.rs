@@ -11,7 +11,6 @@ mod raw_leader;
 mod tests;
 
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
 pub(crate) use raw_leader::check_request;
 
@@ -148,9 +147,8 @@ impl Admin {
             return;
         }
         match &call.request {
-            Asked::Admin(AdminRequest::DeleteRecords { partition, .. }) => {
-                let topics = vec![Rc::clone(&partition.topic)];
-                let payload = Payload::Metadata { topics, sender: Target::Admin };
+            Asked::Admin(AdminRequest::DeleteRecords { .. }) => {
+                let payload = Payload::Metadata { creates: Vec::new(), sender: Target::Admin };
                 self.ask_any(command, Sent::Metadata, Api::Metadata, payload, outbox);
             }
             Asked::Admin(request) => {

@@ -37,9 +37,13 @@ mod view;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
+use assignor::java::hash_map_order;
+
 use super::consumer_call::{ConsumerCall, Topics};
 use super::coordinator::Coordinator;
+use super::producer::metadata::invalid_topics;
 use super::reader::{Reader, Reading};
+use crate::controller::topic_names::check_name;
 use crate::error::KafkaError;
 use crate::event::{EventKind, Name, TopicPartition};
 use crate::group::{ClientMemberState, GroupEvent};
@@ -243,13 +247,20 @@ impl Reader {
         }
     }
 
-    /// Fresh metadata is about to be taken over: a pattern may match other topics.
+    /// Fresh metadata is about to be taken over: a pattern may match other topics, and a name may be refused.
     pub(super) fn see_topics(&mut self, image: &Rc<ClusterImage>, outbox: &mut Outbox) {
         let consumer = self.inner_mut();
         consumer.image = Rc::clone(image);
         consumer.metadata_version += 1;
         self.match_pattern(outbox);
         self.find_topics(outbox);
+        let invalid: Vec<&str> =
+            self.named_topics().map(|name| &**name).filter(|name| check_name(name).is_err()).collect();
+        if !invalid.is_empty() && !self.is_librdkafka() && self.inner().failures.is_empty() {
+            let names: Vec<&str> = hash_map_order(&invalid).into_iter().map(|place| invalid[place as usize]).collect();
+            let error = invalid_topics(&names.join(", "));
+            self.inner_mut().failures.push_back(error);
+        }
     }
 
     /// What it owns, in order of topic and number.

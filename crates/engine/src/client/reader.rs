@@ -19,7 +19,7 @@ use assignor::client::Library;
 use super::alarm::Alarm;
 use super::connections::{Backoff, Connections};
 use super::consumer::Consumer;
-use super::consumer_call::ConsumerCall;
+use super::consumer_call::{ConsumerCall, Topics};
 use super::producer::metadata::Metadata;
 use crate::error::KafkaError;
 use crate::event::{Api, EventKind, Name, NodeId, RefreshReason, TopicPartition};
@@ -222,9 +222,27 @@ impl Reader {
     pub(super) fn refresh_metadata(&mut self, outbox: &mut Outbox) {
         let Some((_, reason)) = self.metadata.due().filter(|(at, _)| *at <= outbox.now()) else { return };
         let Some(broker) = self.connections.choose(&outbox.post.brokers, outbox.now()) else { return };
-        let payload = Payload::Metadata { topics: self.metadata.wanted(), sender: Target::Consumer(self.number) };
+        let payload = Payload::Metadata { creates: self.topics_to_create(), sender: Target::Consumer(self.number) };
         let id = self.send(Api::Metadata, broker, payload, true, outbox);
         self.metadata.sent(id, reason, broker, outbox.now() + REQUEST_TIMEOUT);
+    }
+
+    /// `allow.auto.create.topics`: a topic that the application names is made by asking for it, also after a deletion.
+    /// Simplified: a reader that only follows partitions, without a group or calls, makes none; Kafka's consumer does.
+    fn topics_to_create(&self) -> Vec<Name> {
+        if !self.is_consumer() || !self.plan.settings.member.allows_auto_create {
+            return Vec::new();
+        }
+        self.named_topics().cloned().collect()
+    }
+
+    /// Topics that the application has subscribed to or assigned by their names.
+    pub(super) fn named_topics(&self) -> impl Iterator<Item = &Name> {
+        let subscribed = match self.consumer.as_ref().and_then(|consumer| consumer.subscription.as_ref()) {
+            Some(Topics::Named(names)) => &names[..],
+            _ => &[],
+        };
+        subscribed.iter().chain(self.plan.assign.iter().map(|assigned| &assigned.topic))
     }
 
     pub(super) fn send(

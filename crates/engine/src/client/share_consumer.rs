@@ -252,7 +252,9 @@ impl ShareConsumer {
         }
         let Some((_, reason)) = self.metadata.due().filter(|(at, _)| *at <= outbox.now()) else { return };
         let Some(broker) = self.connections.choose(&outbox.post.brokers, outbox.now()) else { return };
-        let payload = Payload::Metadata { topics: self.metadata.wanted(), sender: self.target() };
+        let creates =
+            if self.plan.member.settings.member.allows_auto_create { self.topics.clone() } else { Vec::new() };
+        let payload = Payload::Metadata { creates, sender: self.target() };
         let id = self.send(Api::Metadata, broker, payload, outbox);
         self.metadata.sent(id, reason, broker, outbox.now() + REQUEST_TIMEOUT);
     }

@@ -30,6 +30,12 @@ const DELAYS: [u64; 12] = [0, 5, 15, 30, 60, 100, 150, 250, 350, 500, 700, 900];
 /// A callback that takes time takes that long for each partition, in milliseconds.
 const CALLBACK: u64 = 25;
 
+/// A heartbeat that is late is late by so much, in milliseconds.
+const DRIFT: u64 = 2;
+
+/// A broker answers so long after its process was started, at most, in milliseconds.
+const BOOT: u64 = 20_000;
+
 /// A difference that comes later by less, in milliseconds, is the same one still.
 const PROGRESS: u64 = 1_000;
 
@@ -45,6 +51,9 @@ pub(super) struct Draw {
     /// How long `onPartitionsAssigned` takes for each partition, in milliseconds: it runs in the poll after the answer
     /// that brought them, and only then a member goes on.
     pub callback: u64,
+    /// By how much each heartbeat of a classic member is late, in milliseconds. A thread of its own sends it, so an
+    /// automatic commit that is due with it may be first.
+    pub drift: u64,
 }
 
 impl Draw {
@@ -58,7 +67,7 @@ impl Draw {
             (mixed >> 33) % (longest(recording, step) + 1)
         };
         let delays = recording.steps.iter().enumerate().map(delay).collect();
-        Draw { seed: number, delays, ..Draw::default() }
+        Draw { seed: number, delays, drift: number % 2 * DRIFT, ..Draw::default() }
     }
 
     /// Everything is as planned.
@@ -67,10 +76,10 @@ impl Draw {
     }
 }
 
-/// Looks for a draw in which a replay has no difference. The error is the difference of what was planned.
+/// Looks for a draw in which a replay has no difference. The error is that of the replay which got furthest.
 pub(super) fn search(recording: &Recording, replay: impl Fn(&Draw) -> Result<(), Difference>) -> Result<(), String> {
     let planned = Draw::planned(recording);
-    let Err((reached, difference)) = replay(&planned) else { return Ok(()) };
+    let Err((reached, mut difference)) = replay(&planned) else { return Ok(()) };
     if recording.steps.iter().filter(|step| step.verb == "join").count() < 2 {
         return Err(difference);
     }
@@ -91,8 +100,11 @@ pub(super) fn search(recording: &Recording, replay: impl Fn(&Draw) -> Result<(),
             continue;
         }
         known.push(draw.clone());
-        let Err((reached, _)) = replay(&draw) else { return Ok(()) };
+        let Err((reached, own)) = replay(&draw) else { return Ok(()) };
         let [reached_place, best_place] = [reached, best].map(|at| at / PROGRESS);
+        if reached_place > best_place {
+            difference = own;
+        }
         if reached_place > best_place || is_start && reached_place == best_place {
             best = reached;
             open = neighbours(recording, &draw, reached).into();
@@ -106,7 +118,8 @@ fn neighbours(recording: &Recording, draw: &Draw, reached: u64) -> Vec<Draw> {
     let before = recording.steps.iter().enumerate().rev().filter(|(_, step)| step.at_ms <= reached);
     let mut found = Vec::new();
     for (place, (number, step)) in before.take(STEPS).enumerate() {
-        for delay in DELAYS.into_iter().filter(|delay| *delay <= longest(recording, step)) {
+        let delays = DELAYS.into_iter().chain((1_000..=BOOT).step_by(1_000));
+        for delay in delays.filter(|delay| *delay <= longest(recording, step)) {
             let mut other = draw.clone();
             other.delays[number] = delay;
             found.push(other);
@@ -115,6 +128,7 @@ fn neighbours(recording: &Recording, draw: &Draw, reached: u64) -> Vec<Draw> {
         found.extend(seeds.map(|seed| Draw { seed, ..draw.clone() }));
         if place == 0 {
             found.push(Draw { callback: if draw.callback == 0 { CALLBACK } else { 0 }, ..draw.clone() });
+            found.push(Draw { drift: DRIFT - draw.drift, ..draw.clone() });
         }
         if has_broker_patterns(recording) {
             let next = recording.steps.get(number + 1).map_or(reached, |next| next.at_ms);
@@ -136,6 +150,7 @@ fn longest(recording: &Recording, step: &Step) -> u64 {
         "join" if recording.is_library && !library::is_java(&step.arguments) => 45,
         "join" => 900,
         "leave" => 250,
+        "broker_start" => BOOT,
         "commit_sync" | "commit_at" | "subscribe" | "unsubscribe" => 100,
         _ => 0,
     }

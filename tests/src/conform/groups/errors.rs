@@ -14,9 +14,10 @@ pub(in crate::conform) fn thrown(error: &KafkaError) -> Map<String, Value> {
     let shown = shown(error);
     let mut fields = Map::new();
     fields.insert("error".into(), shown["class"].clone());
-    fields.insert("message".into(), shown["message"].clone());
-    if let Some(cause) = error.cause.as_deref().map(self::shown) {
-        let text = format!("{}: {}", cause["class"].as_str().unwrap_or(""), cause["message"].as_str().unwrap_or(""));
+    fields.insert("message".into(), json!(super::text::placed(&error.message)));
+    if let Some(cause) = error.cause.as_deref() {
+        let class = self::shown(cause)["class"].as_str().unwrap_or("").to_owned();
+        let text = if cause.message.is_empty() { class } else { format!("{class}: {}", cause.message) };
         fields.insert("cause".into(), json!(text));
     }
     fields
@@ -26,6 +27,8 @@ fn shown(error: &KafkaError) -> Value {
     let mut shown = exception(error);
     if OF_CONSUMER.contains(&error.exception.as_str()) {
         shown["class"] = Value::from(format!("org.apache.kafka.clients.consumer.{}", error.exception));
+    } else if error.exception.contains('.') {
+        shown["class"] = json!(error.exception);
     }
     shown
 }

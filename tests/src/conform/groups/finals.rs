@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 use engine::group::GroupType;
 use serde_json::{Value, json};
 
-use super::members::Ids;
+use super::members::{Ids, without_drawn};
 use super::play::Play;
-use super::recording::Seen;
+use super::recording::{Recording, Seen};
 use super::{shape, text};
 
 /// Compares `final` with the state of the run.
@@ -39,7 +39,7 @@ pub(super) fn compare(play: &mut Play<'_>, is_shape: bool) -> Result<(), String>
             let view = |text: &str| shape::of_table(&text::comparable(text));
             text::difference(&view(expected), &view(&text::printed(&printed))).map_or(Ok(()), Err)
         } else {
-            same_text(expected, &text::printed(&printed))
+            same_text(play.recording, expected, &text::printed(&printed))
         };
         compared.map_err(|difference| format!("final.describe_text {args}: {difference}"))?;
     }
@@ -47,9 +47,11 @@ pub(super) fn compare(play: &mut Play<'_>, is_shape: bool) -> Result<(), String>
 }
 
 /// Compares a recorded text with a printed one.
-pub(super) fn same_text(expected: &str, printed: &str) -> Result<(), String> {
-    let printed = text::comparable(&Ids::of(&[expected]).in_text(printed));
-    text::difference(&text::comparable(expected), &printed).map_or(Ok(()), Err)
+pub(super) fn same_text(recording: &Recording, expected: &str, printed: &str) -> Result<(), String> {
+    let chosen: Vec<&str> = recording.steps.iter().filter_map(|step| step.arguments["member_id"].as_str()).collect();
+    let printed = Ids::of(&[expected]).in_text(printed);
+    let [expected, printed] = [expected, &printed].map(|text| text::comparable(&without_drawn(text, &chosen)));
+    text::difference(&expected, &printed).map_or(Ok(()), Err)
 }
 
 /// What each member that is still running owns, as its callbacks say.

@@ -63,6 +63,19 @@ impl Ids {
     }
 }
 
+/// A classic member of a consumer group gets 22 random letters from the coordinator. In a table, an id of that kind that
+/// no step has chosen becomes the `client.id` of its row and a stand-in.
+pub(super) fn without_drawn(text: &str, chosen: &[&str]) -> String {
+    let row = |line: &str| {
+        let (before, after) = line.split_once(" /127.0.0.1 ")?;
+        // An instance id may stand between the id and the host.
+        let id = before.split_whitespace().rev().take(2).find(|word| word.len() == 22)?;
+        let client = after.split_whitespace().next().filter(|_| !chosen.contains(&id))?;
+        Some(line.replace(id, &format!("{client}-{STAND_IN}000000000000")))
+    };
+    text.split('\n').map(|line| row(line).unwrap_or_else(|| line.to_owned())).collect::<Vec<_>>().join("\n")
+}
+
 /// Each uuid of a text with the name before it.
 fn found(text: &str) -> Vec<(&str, &str)> {
     let bytes = text.as_bytes();

@@ -71,7 +71,7 @@ fn run_once(recording: &Recording, mode: Option<&Mode>, draw: &Draw) -> Result<(
         vec![
             compare::members(&recording.saw, &play.seen, waits),
             states::compare(&recording.saw, &play.seen, heartbeat),
-            command_lines(&recording.saw, &play.seen),
+            command_lines(recording, &play.seen),
         ]
     };
     if let Some(difference) = differences.into_iter().filter_map(Result::err).min() {
@@ -142,14 +142,14 @@ fn heartbeat(recording: &Recording) -> u64 {
 }
 
 /// Compares what the tools printed, in order.
-fn command_lines(expected: &[Seen], got: &[Seen]) -> Result<(), Difference> {
+fn command_lines(recording: &Recording, got: &[Seen]) -> Result<(), Difference> {
     let of_tools = |seen: &[Seen]| seen.iter().filter(|seen| seen.event == "cli").cloned().collect::<Vec<_>>();
-    let (expected, got) = (of_tools(expected), of_tools(got));
+    let (expected, got) = (of_tools(&recording.saw), of_tools(got));
     for (index, wanted) in expected.iter().enumerate() {
         let text = |seen: &Seen, field: &str| seen.fields.get(field).and_then(Value::as_str).unwrap_or("").to_owned();
         let place = format!("cli {index} {:?}", text(wanted, "args"));
         let Some(found) = got.get(index) else { return Err((wanted.at_ms, format!("{place} was not run"))) };
-        finals::same_text(&text(wanted, "text"), &text(found, "text"))
+        finals::same_text(recording, &text(wanted, "text"), &text(found, "text"))
             .map_err(|difference| (wanted.at_ms, format!("{place}: {difference}")))?;
     }
     Ok(())

@@ -35,8 +35,6 @@ enum Plan {
     /// The first waiting call of a member.
     Call(String),
     Step(usize),
-    BrokerStop,
-    BrokerStart,
     /// Somebody else on the cluster makes a topic.
     OtherTopic,
 }
@@ -86,8 +84,12 @@ pub(super) struct Play<'a> {
     pub has_producer: bool,
     /// How long callbacks of members take for each partition.
     pub callback: Duration,
+    /// By how much each heartbeat of a classic member is late, in milliseconds.
+    pub drift: u64,
     agenda: BTreeMap<(Time, u64), Plan>,
     planned: u64,
+    /// Queue entries that were done at the last look at the group: without another one it is the same.
+    sampled: Option<u64>,
 }
 
 impl<'a> Play<'a> {
@@ -101,8 +103,10 @@ impl<'a> Play<'a> {
             asked: BTreeMap::new(),
             has_producer: false,
             callback: Duration::from_millis(draw.callback),
+            drift: draw.drift,
             agenda: BTreeMap::new(),
             planned: 0,
+            sampled: None,
         };
         play.sample();
         play.plan(FIRST_SAMPLE, Plan::Sample);
@@ -111,11 +115,6 @@ impl<'a> Play<'a> {
         }
         if let Some(at) = draw.other_topic {
             play.plan(Time::from_millis(at), Plan::OtherTopic);
-        }
-        // The restart is no step of these recordings; their format says when it was.
-        if recording.id.starts_with("broker-restart-") {
-            play.plan(Time::from_millis(14_000), Plan::BrokerStop);
-            play.plan(Time::from_millis(18_000), Plan::BrokerStart);
         }
         Ok(play)
     }
@@ -153,8 +152,6 @@ impl<'a> Play<'a> {
                 self.application(&member).pauses_until = None;
                 self.call_next(&member)?;
             }
-            Plan::BrokerStop => drop(self.submit(Command::StopBroker { broker: 1 })?),
-            Plan::BrokerStart => drop(self.submit(Command::StartBroker { broker: 1 })?),
             Plan::OtherTopic => drop(self.submit(Command::CreateTopic {
                 topic: OTHER_TOPIC.to_owned(),
                 partitions: Some(1),
@@ -268,6 +265,10 @@ impl<'a> Play<'a> {
 
     /// Looks at the group as an Admin client would.
     fn sample(&mut self) {
+        let sequence = self.timeline.moment().sequence;
+        if self.sampled.replace(sequence) == Some(sequence) {
+            return;
+        }
         let snapshot = self.timeline.snapshot(0);
         let Some(mut fields) = states::sample(&snapshot, &self.recording.group) else { return };
         if self.recording.is_library {

@@ -130,7 +130,6 @@ pub(super) struct Topic {
 /// A recording.
 #[derive(Debug)]
 pub(super) struct Recording {
-    pub id: String,
     /// Members are of librdkafka unless a step says otherwise.
     pub is_library: bool,
     pub group: String,
@@ -146,10 +145,15 @@ impl Recording {
         only(case, &FIELDS, "")?;
         only(&case["configs"], &CONFIGS, "configs: ")?;
         only(&case["final"], &FINAL, "final: ")?;
-        let steps = steps(case, &VERBS)?;
+        let mut steps = steps(case, &VERBS)?;
+        // The restart is no step of these recordings; their format says when it was.
+        let is_restart = case["id"].as_str().is_some_and(|id| id.starts_with("broker-restart-"));
+        if is_restart && steps.iter().all(|step| step.verb != "broker_stop") {
+            let step = |(at_ms, verb): (u64, &str)| Step { at_ms, verb: verb.to_owned(), arguments: Value::Null };
+            steps.extend([(14_000, "broker_stop"), (18_000, "broker_start")].map(step));
+        }
         let saw = list(case, "saw")?.iter().enumerate().map(|(number, seen)| read_seen(number, seen));
         Ok(Recording {
-            id: case["id"].as_str().unwrap_or_default().to_owned(),
             is_library: !case["library"].is_null(),
             group: text(case, "group")?.to_owned(),
             configs: case["configs"].clone(),

@@ -57,7 +57,7 @@ fn changed(seen: &Seen) -> Option<Seen> {
 #[test]
 fn every_recording_is_like_itself_and_unlike_a_changed_one() {
     for recording in ["rebalances", "group-cli", "librdkafka-groups"].into_iter().flat_map(recordings) {
-        assert!(alike(&recording, &recording.saw), "{}", recording.id);
+        assert!(alike(&recording, &recording.saw), "{}", recording.group);
         for (place, seen) in recording.saw.iter().enumerate() {
             let Some(changed) = changed(seen) else { continue };
             let own: Vec<Seen> = recording.saw.iter().filter(|other| other.member == seen.member).cloned().collect();
@@ -65,9 +65,9 @@ fn every_recording_is_like_itself_and_unlike_a_changed_one() {
             let mut got = own.clone();
             let is_found = |got: &[Seen]| compare::members(&own, got, Waits::default()).is_err();
             got[place_of_own] = changed;
-            assert!(is_found(&got), "{}: event {place}", recording.id);
+            assert!(is_found(&got), "{}: event {place}", recording.group);
             got.remove(place_of_own);
-            assert!(is_found(&got), "{}: without event {place}", recording.id);
+            assert!(is_found(&got), "{}: without event {place}", recording.group);
         }
     }
 }
@@ -86,7 +86,7 @@ fn a_state_that_lasts_cannot_be_another() {
             let mut got = recording.saw.clone();
             got[pair[0]].fields.insert("members".into(), json!(9));
             changed += 1;
-            assert!(!alike(&recording, &got), "{}: state {}", recording.id, pair[0]);
+            assert!(!alike(&recording, &got), "{}: state {}", recording.group, pair[0]);
         }
     }
     assert!(changed > 100, "{changed}");

@@ -12,6 +12,10 @@ const BROKER: &str = "127.0.0.1:29091";
 /// What stands for a table of options in these recordings.
 const USAGE: &str = "[usage text]\n";
 
+/// Words that a set follows.
+const BEFORE_SETS: [&str; 4] =
+    ["following options: ", "following scenarios: ", "Valid states are: ", "Valid types are: "];
+
 /// What a tool printed and its exit status, in the form of the recordings.
 pub(in crate::conform) fn printed(printed: &Printed) -> String {
     let status = if printed.exit == 0 { String::new() } else { format!("[exit {}]\n", printed.exit) };
@@ -20,11 +24,23 @@ pub(in crate::conform) fn printed(printed: &Printed) -> String {
 
 /// A recorded or printed text without what is not compared.
 pub(in crate::conform) fn comparable(text: &str) -> String {
-    in_order(&without_traces(&without_usage(&placed(text))))
+    in_order(&without_traces(&without_usage(&with_sets_in_order(&placed(text)))))
+}
+
+/// Some lines end in a `Set.of`, whose order changes with every start of Java.
+fn with_sets_in_order(text: &str) -> String {
+    let sorted = |line: &str| {
+        let (before, set) =
+            BEFORE_SETS.iter().find_map(|words| Some(line.split_at(line.find(words)? + words.len())))?;
+        let mut names: Vec<&str> = set.split(", ").map(|name| name.trim_matches(['[', ']'])).collect();
+        names.sort_unstable();
+        Some(format!("{before}{}", names.join(", ")))
+    };
+    text.split('\n').map(|line| sorted(line).unwrap_or_else(|| line.to_owned())).collect::<Vec<_>>().join("\n")
 }
 
 /// Hosts have the recordings' name, and cells that hold one keep their width.
-fn placed(text: &str) -> String {
+pub(super) fn placed(text: &str) -> String {
     let mut lines = Vec::new();
     for line in text.split('\n') {
         let mut line = line.to_owned();

@@ -58,6 +58,11 @@ impl Play<'_> {
         if let Some(assignors) = configs.get_mut("partition.assignment.strategy").filter(|_| !is_library) {
             *assignors = with_packages(assignors);
         }
+        if let Some(interval) = configs.get_mut("heartbeat.interval.ms")
+            && let Ok(millis) = interval.parse::<u64>()
+        {
+            *interval = (millis + self.drift).to_string();
+        }
         let is_set = |field: &str| arguments[field] == Value::Bool(true);
         let spec = ConsumerSpec {
             name: name.to_owned(),
@@ -159,6 +164,8 @@ impl Play<'_> {
         if !self.is_outside_callbacks(member) {
             return Ok(false);
         }
+        // librdkafka has a number for no offset.
+        let none = if self.application(member).is_library { "-1001" } else { "null" };
         let snapshot = self.timeline.snapshot(0);
         let consumer = snapshot.consumers.iter().find(|consumer| *consumer.name == *member);
         let own = consumer.and_then(|consumer| consumer.membership.as_ref());
@@ -166,7 +173,7 @@ impl Play<'_> {
         let mut offsets = Map::new();
         for partition in own.map_or(&[][..], |own| &own.owned) {
             let found = group.and_then(|group| group.committed.iter().find(|(known, _)| known == partition));
-            let shown = found.map_or_else(|| "null".to_owned(), |(_, offset)| offset.to_string());
+            let shown = found.map_or_else(|| none.to_owned(), |(_, offset)| offset.to_string());
             offsets.insert(partition.to_string(), json!(shown));
         }
         self.saw(member, "committed_offsets", json!({ "offsets": offsets }));

@@ -37,7 +37,7 @@ const VERBS: [(&str, &[&str]); 9] = [
 
 /// Members have random ids whose hash order decides what the assignor deals: a recording shows one of several outcomes.
 /// So many draws of ids are tried before it is said that none of them gives the recorded one.
-const DRAWS: u64 = 16;
+const DRAWS: u64 = 64;
 
 /// A recording.
 #[derive(Debug)]

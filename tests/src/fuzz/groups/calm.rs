@@ -3,6 +3,7 @@
 //! Eager: everything stands. Cooperative and consumer protocol: only what moves. Consumer protocol: nobody waits for
 //! a slow member, but for the partitions that it has. Deliberately not here: groups with faults (`watch.rs`).
 
+use engine::event::TopicPartition;
 use engine::group::{Callback, GroupState, GroupType};
 use engine::rng::Stream;
 use engine::scenario::ConsumerSpec;
@@ -32,6 +33,8 @@ pub(super) fn check(dice: &mut Stream, run: &mut Run) -> Result<(), String> {
         let name = format!("{NEWCOMER}-{place}");
         let mut spec = stage::member(dice, &name, &(group.clone(), kind));
         spec.configs.remove("group.instance.id");
+        // A topic that it made would be a second change.
+        spec.configs.insert("allow.auto.create.topics".to_string(), "false".to_string());
         join(run, &group, way, spec)?;
     }
     Ok(())
@@ -57,6 +60,14 @@ fn join(run: &mut Run, group: &str, way: Way, spec: ConsumerSpec) -> Result<(), 
     let after = run.simulation.snapshot(0);
     let found = after.groups.iter().find(|found| *found.group == *group);
     if run.watch.removed() > removed || rest::is_misled(run, found) {
+        return Ok(());
+    }
+    // A static leader that comes back keeps the old assignment, with partitions that were deleted meanwhile. Those do not
+    // count as standing still.
+    let exists = |owned: &TopicPartition| {
+        before.topics.iter().any(|topic| topic.name == owned.topic && topic.partitions.len() > owned.partition as usize)
+    };
+    if !rest::members(&before, group).iter().all(|member| member.membership.owned.iter().all(exists)) {
         return Ok(());
     }
     let stood = run.standstill.of(group, run.simulation.now());

@@ -12,8 +12,8 @@ use crate::event::{Name, Record};
 use crate::share::{ArchiveReason, RecordState, ShareEvent};
 use crate::time::Time;
 
-/// `BAD_RECORD_DELIVERY_THRESHOLD`: from so many deliveries on a record may be one that nobody can work on.
-const SUSPICIOUS_COUNT: u16 = 3;
+/// `MINIMUM_THROTTLE_RECORDS_DELIVERY_LIMIT`: no record that was delivered less often is taken for a bad one.
+const SUSPICIOUS_COUNT: u16 = 2;
 
 /// What a member asks for.
 #[derive(Clone, Copy, Debug)]
@@ -131,7 +131,7 @@ impl SharePartition {
         (taken, portion.is_some())
     }
 
-    /// What nobody has had yet, as far as there is room for locks.
+    /// What nobody has had yet, while there is room for locks: the last batch may go beyond that room.
     fn take_new(
         &mut self,
         wanted: Wanted<'_>,
@@ -147,7 +147,7 @@ impl SharePartition {
             return;
         }
         let last = first + count - 1;
-        let last = if wanted.is_limited { last } else { readable.batch_end(last).min(first + room - 1) };
+        let last = if wanted.is_limited { last } else { readable.batch_end(last) };
         let mut gone = Vec::new();
         for offset in first..=last.min(readable.end_offset - 1) {
             self.records.push_back(InFlight::archived(first));

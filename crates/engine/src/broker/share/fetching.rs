@@ -137,12 +137,12 @@ impl Broker {
         let Some(open) = self.shares.open_mut(key) else { return Vec::new() };
         let moved = open.log_moved(log_start);
         let has_something = open.has_something(end, &rules);
-        let (from, until) = (open.start_offset(), open.end_offset().saturating_add(u64::from(records_max)));
+        let (from, until) = (open.start_offset(), open.end_offset() + u64::from(records_max.min(rules.locks_max)));
         tell(moved, outbox);
         if !has_something {
             return Vec::new();
         }
-        let Some(readable) = self.readable(key, from, until, rules.locks_max) else { return Vec::new() };
+        let Some(readable) = self.readable(key, from, until) else { return Vec::new() };
         let Some(open) = self.shares.open_mut(key) else { return Vec::new() };
         let wanted = Wanted { member: &fetch.member, records_max, is_limited: fetch.is_limited };
         let (acquired, events) = open.acquire(wanted, &readable, &rules, outbox.now());

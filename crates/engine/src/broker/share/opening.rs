@@ -90,17 +90,15 @@ impl Broker {
     }
 
     /// What of a log may be delivered from an offset on, about so many records.
-    pub(super) fn readable(&self, key: &ShareKey, from: u64, until: u64, locks_max: u32) -> Option<Readable> {
+    pub(super) fn readable(&self, key: &ShareKey, from: u64, until: u64) -> Option<Readable> {
         let log = &self.replicas.get(&key.partition)?.log;
         let end = self.share_end(key)?;
-        let bound = from + u64::from(locks_max);
-        Some(read(log, from, until.min(end), (bound, end), self.reads_committed(&key.group)))
+        Some(read(log, from, until.min(end), end, self.reads_committed(&key.group)))
     }
 }
 
-/// Records from an offset on; the batches that hold `until` and less are read to their ends, but records without content
-/// only up to a bound.
-fn read(log: &Log, from: u64, until: u64, (bound, end_offset): (u64, u64), is_committed_only: bool) -> Readable {
+/// Records from an offset on; the batches that hold `until` and less are read to their ends.
+fn read(log: &Log, from: u64, until: u64, end_offset: u64, is_committed_only: bool) -> Readable {
     let mut readable = Readable { end_offset, ..Readable::default() };
     let from = from.max(log.log_start_offset);
     let aborted = if is_committed_only { log.aborted_between(from, end_offset) } else { Vec::new() };
@@ -118,7 +116,7 @@ fn read(log: &Log, from: u64, until: u64, (bound, end_offset): (u64, u64), is_co
             readable.records.insert(offset, Some(Rc::clone(record)));
         }
         if batch.records.is_empty() {
-            (from.max(batch.base_offset)..(batch.base_offset + u64::from(batch.count)).min(bound)).for_each(|offset| {
+            (from.max(batch.base_offset)..batch.base_offset + u64::from(batch.count)).for_each(|offset| {
                 readable.records.insert(offset, None);
             });
         }

@@ -170,7 +170,8 @@ impl SharePartition {
         (self.start_offset..).zip(&self.records).map(one).collect()
     }
 
-    /// A member acknowledges: all of it or, if one record is not its own any more, nothing.
+    /// A member acknowledges: all of it or, if one record is not its own any more, nothing. What is said of
+    /// records before the start offset is passed over.
     pub fn acknowledge(
         &mut self,
         member: &Name,
@@ -178,20 +179,18 @@ impl SharePartition {
         rules: &ShareRules,
         now: Time,
     ) -> Result<ShareEffects, KafkaError> {
+        let start_offset = self.start_offset;
+        let said = said.iter().filter(|(offset, _)| *offset >= start_offset);
         let holds = |offset: &u64| {
-            let place = offset.checked_sub(self.start_offset).map(|place| place as usize);
-            let record = place.and_then(|place| self.records.get(place));
+            let record = self.records.get((offset - start_offset) as usize);
             record.is_some_and(|record| {
                 record.state == RecordState::Acquired
                     && record.pending.is_none()
                     && record.lock.as_ref().is_some_and(|(owner, _)| owner == member)
             })
         };
-        if !said.iter().all(|(offset, _)| holds(offset)) {
+        if !said.clone().all(|(offset, said)| holds(offset) && (rules.may_renew || *said != AcknowledgeType::Renew)) {
             return Err(KafkaError::protocol("INVALID_RECORD_STATE"));
-        }
-        if !rules.may_renew && said.iter().any(|(_, said)| *said == AcknowledgeType::Renew) {
-            return Err(KafkaError::protocol("INVALID_REQUEST"));
         }
         let mut effects = ShareEffects::default();
         let mut changed = Vec::new();

@@ -145,7 +145,7 @@ fn a_renewed_lock_begins_anew() {
     assert_eq!(bench.say("a", Renew, &[0]), Ok(None), "nothing is written for it");
     assert_eq!(bench.partition.next_due(), Some(Time::from_millis(50_000)));
     bench.rules.may_renew = false;
-    assert_eq!(bench.say("a", Renew, &[0]), Err("INVALID_REQUEST".into()));
+    assert_eq!(bench.say("a", Renew, &[0]), Err("INVALID_RECORD_STATE".into()));
 }
 
 #[test]

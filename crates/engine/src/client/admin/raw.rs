@@ -30,8 +30,8 @@ impl Admin {
     /// The next step of a request: find who is responsible.
     pub(super) fn advance_raw(&mut self, command: u64, outbox: &mut Outbox) {
         let Asked::Raw(request) = &self.calls[&command].request else { return };
-        if let Some(partition) = leader_wanted(request) {
-            let payload = Payload::Metadata { topics: vec![partition.topic], sender: Target::Admin };
+        if leader_wanted(request).is_some() {
+            let payload = Payload::Metadata { creates: Vec::new(), sender: Target::Admin };
             return self.ask_any(command, Sent::Metadata, Api::Metadata, payload, outbox);
         }
         match transactional_id(request) {

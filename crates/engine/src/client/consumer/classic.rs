@@ -75,8 +75,10 @@ pub(crate) struct Classic {
     /// What the sticky assignors remember: the assignment and its generation.
     sticky: Option<(Vec<TopicPartition>, i32)>,
     cooperative_generation: i32,
-    /// A LeaveGroup request on its way: its id and the broker.
+    /// The request whose answer `close` waits for: its id and the broker.
     leaving: Option<(u64, u32)>,
+    /// The coordinator reads this once it has answered the JoinGroup that came before on the same connection.
+    leave_behind_join: Option<LeaveGroup>,
     /// Why it is not a member any more.
     lost: Option<ClientMemberState>,
 }
@@ -164,6 +166,7 @@ impl Classic {
             sticky: None,
             cooperative_generation: NO_GENERATION,
             leaving: None,
+            leave_behind_join: None,
             lost: None,
         }
     }
@@ -286,10 +289,18 @@ impl Reader {
     /// `onLeavePrepare`: the callback that gives up everything.
     pub(super) fn prepare_classic_leave(&mut self) {
         let owned = self.owned();
-        if !self.is_auto_assigned() || owned.is_empty() {
+        let classic = self.classic();
+        let is_idle = owned.is_empty() && self.is_librdkafka() && classic.state == State::Stable;
+        if is_idle && classic.is_cooperative && self.is_closing() {
+            // librdkafka leaves once partitions are given up. With none it ends without a word, and its session runs out.
+            self.classic_mut().state = State::Unjoined;
             return;
         }
-        let classic = self.classic();
+        // An eager member of librdkafka is also called for an empty assignment.
+        let is_called = !owned.is_empty() || (is_idle && !classic.is_cooperative);
+        if !self.is_auto_assigned() || !is_called {
+            return;
+        }
         let is_rebalancing = matches!(classic.state, State::Preparing | State::Completing);
         let is_lost = classic.has_lost_all() || (is_rebalancing && classic.library == Library::Java);
         let callback = if is_lost { Callback::Lost } else { Callback::Revoked };
@@ -306,16 +317,19 @@ impl Reader {
         };
         let classic = self.classic();
         let is_member = classic.state != State::Unjoined && !classic.member.is_empty();
-        if let Some(broker) = self.inner().coordinator.broker.filter(|_| leaves && is_member) {
-            let member = (Rc::clone(&self.classic().member), self.plan.settings.member.instance.clone());
-            let payload = Payload::LeaveGroup(LeaveGroup {
-                group: self.group(),
-                members: vec![member],
-                reason: reason.into(),
-                sender: Target::Consumer(self.number),
-            });
-            let request = self.send(Api::LeaveGroup, broker, payload, true, outbox);
-            self.classic_mut().leaving = Some((request, broker));
+        let leave = (leaves && is_member).then(|| LeaveGroup {
+            group: self.group(),
+            members: vec![(Rc::clone(&classic.member), self.plan.settings.member.instance.clone())],
+            reason: reason.into(),
+            sender: Target::Consumer(self.number),
+        });
+        match &classic.join {
+            // Simplified: the LeaveGroup of `unsubscribe` does not wait behind a JoinGroup; in Kafka it does as well.
+            Join::Sent(sent) if classic.waits_for_join() && self.is_closing() => {
+                self.classic_mut().leaving = Some((sent.request, sent.broker));
+                self.classic_mut().leave_behind_join = leave;
+            }
+            _ => self.send_leave(leave, outbox),
         }
         let classic = self.classic_mut();
         classic.reset("consumer pro-actively leaving the group", true);
@@ -323,6 +337,13 @@ impl Reader {
         classic.preparing.take_if(|preparing| matches!(preparing, Preparing::Committing { .. }));
         if classic.completing.is_none() {
             classic.join = Join::None;
+        }
+    }
+
+    fn send_leave(&mut self, leave: Option<LeaveGroup>, outbox: &mut Outbox) {
+        if let Some((leave, broker)) = leave.zip(self.inner().coordinator.broker) {
+            let request = self.send(Api::LeaveGroup, broker, Payload::LeaveGroup(leave), true, outbox);
+            self.classic_mut().leaving = Some((request, broker));
         }
     }
 

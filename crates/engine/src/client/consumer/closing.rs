@@ -54,7 +54,11 @@ impl Reader {
     pub(super) fn unsubscribe(&mut self, command: u64, outbox: &mut Outbox) {
         self.inner_mut().buffer.clear();
         let deadline = outbox.now() + self.plan.settings.member.api_timeout;
-        let (is_close, operation, command) = (false, Operation::Default, Some(command));
+        let (is_close, operation, mut command) = (false, Operation::Default, Some(command));
+        // librdkafka only tells its main thread; the callback follows the return.
+        if let Some(command) = command.take_if(|_| self.is_librdkafka()) {
+            outbox.finish(command, Ok(None));
+        }
         let leaving = Leaving { is_close, operation, command, deadline, stage: Stage::Callbacks };
         self.inner_mut().thread.frames.push(Frame::Leave(leaving));
     }
@@ -94,7 +98,7 @@ impl Reader {
             }
             Stage::Async => {
                 self.coordinator_for_commits(outbox);
-                self.return_commits(outbox);
+                self.send_waiting_commits(outbox);
             }
             Stage::Callbacks => self.prepare_leave(is_close, outbox),
             Stage::Leave => self.leave(operation, is_close, outbox),

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use super::librdkafka;
-use super::membership::Identity;
+use super::membership::{Identity, Membership};
 use super::thread::Frame;
 use crate::client::reader::Reader;
 use crate::error::KafkaError;
@@ -224,6 +224,11 @@ impl Reader {
     fn sync_timeout(&self, commit: &SyncCommit) -> KafkaError {
         if self.is_librdkafka() {
             return librdkafka::timed_out();
+        }
+        if let Membership::Consumer(_) = self.inner().membership {
+            // It has waited for a future of the network thread, whose exception has no text.
+            let cause = "java.util.concurrent.TimeoutException";
+            return KafkaError::new("", "TimeoutException", cause).caused_by(KafkaError::new("", cause, ""));
         }
         let offset = |(partition, offset): &(TopicPartition, u64)| {
             format!("{partition}=OffsetAndMetadata{{offset={offset}, leaderEpoch=null, metadata=''}}")

@@ -42,7 +42,7 @@ pub(crate) struct Own {
     /// It has had a fatal error.
     pub has_failed: bool,
     /// Topics that it subscribes to and that do not exist, as the application was told.
-    unavailable: BTreeSet<Name>,
+    pub unavailable: BTreeSet<Name>,
 }
 
 /// Whether a topic of a subscription is a pattern.
@@ -72,9 +72,9 @@ pub(super) fn timed_out() -> KafkaError {
     errors::plain("_TIMED_OUT")
 }
 
-/// What `poll` returns when there is neither an offset nor a rule where to begin. Simplified: the text was not recorded.
+/// What `poll` returns when there is neither an offset nor a rule where to begin.
 pub(super) fn no_reset() -> KafkaError {
-    errors::plain("_AUTO_OFFSET_RESET")
+    errors::worded("_AUTO_OFFSET_RESET", format!("no previously committed offset available: {}", no_offset().message))
 }
 
 impl Reader {
@@ -253,7 +253,7 @@ impl Reader {
         }
     }
 
-    /// Topics of the subscription that exist; the application is told once of each that does not.
+    /// Topics of the subscription that exist; the application of a classic member is told once of each that does not.
     pub(super) fn find_topics(&mut self, outbox: &mut Outbox) {
         let Some(Topics::Named(names)) = self.inner().subscription.clone() else { return };
         if !self.is_librdkafka() || self.inner().metadata_version == 0 {
@@ -266,7 +266,7 @@ impl Reader {
                 found.extend(self.matching(&name));
             } else if self.inner().image.topics.contains_key(&name) {
                 found.insert(name);
-            } else {
+            } else if matches!(self.inner().membership, Membership::Classic(_)) {
                 missing.insert(name);
             }
         }

@@ -15,7 +15,7 @@ use crate::client::consumer_call::{Membership as Operation, Topics};
 use crate::client::reader::{RETRY, Reader};
 use crate::error::KafkaError;
 use crate::event::{Api, Name, TopicPartition};
-use crate::group::GroupEvent;
+use crate::group::{Callback, GroupEvent};
 use crate::message::group::MemberHeartbeat;
 use crate::message::{ConsumerGroupHeartbeat, Payload};
 use crate::outbox::Outbox;
@@ -358,6 +358,7 @@ impl Reader {
             return self.take_steps(outbox);
         }
         if let Some((callback, partitions)) = self.network().member.callback_on_close() {
+            let callback = if self.inner().library.is_late { Callback::Lost } else { callback };
             self.network_mut().asked.push_back(Asked::Close);
             self.call_back(callback, partitions);
         }

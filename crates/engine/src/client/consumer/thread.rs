@@ -136,9 +136,16 @@ impl Reader {
     fn step(&mut self, outbox: &mut Outbox) -> bool {
         // Callbacks run in `poll`, `unsubscribe` and `close`, one after the other.
         let is_leaving = matches!(self.inner().thread.frames.last(), Some(Frame::Leave(_)));
-        let thread = &mut self.inner_mut().thread;
+        let thread = &self.inner().thread;
         let may_call = is_leaving || (thread.is_polling && thread.frames.is_empty());
-        if may_call && let Some((callback, partitions)) = thread.callbacks.pop_front() {
+        if may_call && self.is_librdkafka() && matches!(thread.callbacks.front(), Some((Callback::Assigned, _))) {
+            // librdkafka has given partitions up once their commit is answered, and only then tells of new ones.
+            if self.inner().commits.has_auto() {
+                return false;
+            }
+            self.return_commits(outbox);
+        }
+        if may_call && let Some((callback, partitions)) = self.inner_mut().thread.callbacks.pop_front() {
             self.start_callback(callback, partitions, outbox);
             return true;
         }
@@ -240,6 +247,8 @@ impl Reader {
         let thread = &mut self.inner_mut().thread;
         thread.is_polling = true;
         thread.was_frozen = false;
+        // Also a `poll` that has records at hand looks at the network.
+        self.take_inbox(outbox);
         let polled = self.poll_once(outbox);
         if self.has_callbacks() && polled.is_ok() {
             return true;

@@ -161,7 +161,7 @@ impl Librdkafka {
 
     fn send_metadata(&mut self, broker: u32, outbox: &mut Outbox) -> u64 {
         let topics = self.topics.keys().cloned().collect();
-        let payload = Payload::Metadata { topics, sender: Target::Producer(self.number) };
+        let payload = Payload::Metadata { creates: topics, sender: Target::Producer(self.number) };
         self.request(crate::event::Api::Metadata, broker, None, payload, outbox)
     }
 

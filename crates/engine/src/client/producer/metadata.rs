@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::client::named::Named;
+use crate::error::KafkaError;
 use crate::event::{Name, RefreshReason};
 use crate::message::ClusterImage;
 use crate::order;
@@ -27,6 +28,11 @@ impl KnownTopic {
     pub fn leader(&self, partition: u32) -> Option<u32> {
         self.leaders.get(partition as usize).copied().flatten()
     }
+}
+
+/// What Java's clients throw when the metadata say that no topic can have these names.
+pub(crate) fn invalid_topics(names: &str) -> KafkaError {
+    KafkaError::new("INVALID_TOPIC_EXCEPTION", "InvalidTopicException", format!("Invalid topics: [{names}]"))
 }
 
 /// A request on its way.

@@ -9,6 +9,7 @@ use super::Producer;
 use super::accumulator::{Appended, Key, size_upper_bound};
 use super::calls::{Progress, Wait};
 use super::metadata::KnownTopic;
+use super::metadata::invalid_topics;
 use super::partitioning::Choice;
 use super::pool::{Allocation, BufferPool};
 use super::settings::Dialect;
@@ -103,7 +104,7 @@ impl Producer {
                 {
                     let waiting = self.waiting.pop_front().expect("it was just looked at");
                     self.metadata.forget(&waiting.topic);
-                    self.refuse(waiting.record, invalid_topic(&waiting.topic), outbox);
+                    self.refuse(waiting.record, invalid_topics(&waiting.topic), outbox);
                 }
                 _ => {
                     if topic.is_some()
@@ -150,7 +151,7 @@ impl Producer {
             Ok(())
         } else if self.metadata.is_missing(&topic) && check_name(&topic).is_err() {
             self.metadata.forget(&topic);
-            Err(invalid_topic(&topic))
+            Err(invalid_topics(&topic))
         } else if deadline <= now {
             Err(self.no_metadata(&topic, None))
         } else {
@@ -301,10 +302,6 @@ impl Producer {
         };
         Some(KafkaError::new("", "RecordTooLargeException", text))
     }
-}
-
-fn invalid_topic(topic: &Name) -> KafkaError {
-    KafkaError::new("INVALID_TOPIC_EXCEPTION", "InvalidTopicException", format!("Invalid topics: [{topic}]"))
 }
 
 fn unknown_partition(waiting: &Waiting, count: usize) -> KafkaError {

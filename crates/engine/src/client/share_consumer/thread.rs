@@ -233,9 +233,15 @@ impl ShareConsumer {
         renewed.map(take).collect()
     }
 
-    /// What was fetched, at most about `max.poll.records` of it.
+    /// What was fetched, `max.poll.records` of it and the rest of the last batch. Simplified: records of a partition that
+    /// follow each other count as one batch; Kafka's client goes by the batches of the log.
     fn take_fetched(&mut self, outbox: &Outbox) -> Vec<DeliveredRecord> {
-        let count = (self.plan.member.settings.records_max as usize).min(self.buffer.len());
+        let is_border = |place: &usize| {
+            let (last, next) = (&self.buffer[place - 1].1, &self.buffer[*place].1);
+            last.partition != next.partition || last.offset + 1 != next.offset
+        };
+        let mut beyond = self.plan.member.settings.records_max as usize..self.buffer.len();
+        let count = beyond.find(is_border).unwrap_or(self.buffer.len());
         let mut records = Vec::with_capacity(count);
         for (broker, record) in self.buffer.drain(..count) {
             if let Some(content) = &record.record {

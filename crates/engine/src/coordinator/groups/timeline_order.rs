@@ -29,17 +29,18 @@ impl Default for TimelineOrder {
 impl TimelineOrder {
     /// A key that is not there yet.
     pub fn add(&mut self, key: &Name) {
-        // More than three quarters of the slots would be taken.
-        if u64::from(self.size + 1) * 4 > self.slots.len() as u64 * 3 {
+        let place = slot(key, self.slots.len());
+        self.slots[place].push(Name::clone(key));
+        self.size += 1;
+        // The table grows whenever something is put while three quarters of one key more would outnumber the slots. A
+        // new member is put twice: with its subscription, then with its assignment.
+        if u64::from(self.size + 1) * 3 > self.slots.len() as u64 * 4 {
             let count = self.slots.len() * 2;
             let before = std::mem::replace(&mut self.slots, vec![Vec::new(); count]);
             for key in before.into_iter().flatten() {
                 self.slots[slot(&key, count)].push(key);
             }
         }
-        let place = slot(key, self.slots.len());
-        self.slots[place].push(Name::clone(key));
-        self.size += 1;
     }
 
     /// The key is gone.

@@ -43,6 +43,10 @@ impl Reader {
 
     /// `JoinGroupResponseHandler`.
     fn join_answer(&mut self, answer: &JoinGroupAnswer, outbox: &mut Outbox) {
+        if self.classic_mut().leaving.take_if(|(request, _)| *request == answer.request).is_some() {
+            let leave = self.classic_mut().leave_behind_join.take();
+            return self.send_leave(leave, outbox);
+        }
         let Some(sent) = self.sent_join(answer.request) else { return };
         self.tell_join(answer, outbox);
         match &answer.result {

@@ -137,16 +137,14 @@ impl Reader {
         // Every member of librdkafka watches what it subscribes to itself, and the leader nothing else.
         let is_watched = |_: &&Name| self.classic().library == Library::Java;
         let topics = self.inner().topics.iter().chain(self.classic().group_topics.iter().filter(is_watched));
-        order::map(topics.map(|topic| (Rc::clone(topic), racks(topic))))
+        order::map(topics.map(|topic| (Rc::clone(topic), racks(topic))).filter(|(_, racks)| !racks.is_empty()))
     }
 
-    /// Whether the leader has to assign anew. A topic that is deleted is no reason: in recordings of a running broker
-    /// nothing happens to its group.
+    /// Whether the leader has to assign anew. After a deletion the group may seem not to care: the automatic commit
+    /// before the join names the topic, and is tried again for as long as `max.poll.interval.ms`.
     pub(super) fn has_metadata_changed(&self) -> bool {
-        let Some(before) = &self.classic().assignment_snapshot else { return false };
-        let now = &self.classic().metadata_snapshot;
-        before.keys().any(|topic| !now.contains_key(topic))
-            || now.iter().any(|(topic, racks)| !racks.is_empty() && before.get(topic) != Some(racks))
+        let classic = self.classic();
+        classic.assignment_snapshot.as_ref().is_some_and(|before| *before != classic.metadata_snapshot)
     }
 
     fn replica_racks(&self, topic: &Name, partition: u32) -> Vec<Name> {

@@ -59,7 +59,9 @@ impl Reader {
         } else if self.classic().heartbeats.session_ends <= now && self.is_librdkafka() {
             self.reset_on_timeout(outbox);
         } else if self.classic().heartbeats.session_ends <= now {
-            // No heartbeat was answered for so long: perhaps there is another coordinator.
+            // No heartbeat was answered for so long: perhaps there is another coordinator. The thread sleeps while that
+            // is looked for, so a commit of the application gets there first.
+            self.heartbeat_failed(now);
             self.coordinator_unknown(outbox);
             self.coordinator(outbox);
         } else if !self.is_librdkafka() && self.is_poll_late(now) {

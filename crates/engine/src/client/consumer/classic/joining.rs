@@ -67,8 +67,11 @@ impl Reader {
                 return Ok(false);
             }
             self.classic_mut().heartbeats.is_alive = true;
-            if self.classic().needs_prepare && !self.prepare_join(outbox) {
-                return Ok(false);
+            // A member that is put out while its callback runs prepares once more: what it kept is lost.
+            while self.classic().needs_prepare || self.classic().preparing.is_some() {
+                if !self.prepare_join(outbox) {
+                    return Ok(false);
+                }
             }
             match &self.classic().join {
                 Join::None => {
@@ -183,7 +186,10 @@ impl Reader {
                     classic.is_leader = false;
                     classic.group_topics.clear();
                     classic.preparing = None;
-                    classic.needs_prepare = false;
+                    if classic.needs_prepare {
+                        // Another callback follows, which is about what was kept.
+                        self.tell_assignment(outbox);
+                    }
                     return true;
                 }
             }
@@ -243,13 +249,16 @@ impl Reader {
             (Callback::Lost, owned, Vec::new())
         } else if classic.is_cooperative {
             let topics = &self.inner().topics;
-            let (kept, given) = owned.into_iter().partition(|partition| topics.contains(&partition.topic));
-            (Callback::Revoked, given, kept)
+            let (kept, given): (_, Vec<_>) = owned.into_iter().partition(|partition| topics.contains(&partition.topic));
+            // To librdkafka partitions of a deleted topic are lost.
+            let is_gone = given.iter().any(|partition| self.inner().library.unavailable.contains(&partition.topic));
+            (if is_gone { Callback::Lost } else { Callback::Revoked }, given, kept)
         } else {
             (Callback::Revoked, owned, Vec::new())
         };
         let is_eager = !classic.is_cooperative && callback == Callback::Revoked;
         self.classic_mut().preparing = Some(Preparing::Revoking { kept });
+        self.classic_mut().needs_prepare = false;
         if !given.is_empty() || is_eager {
             self.call_back(callback, given);
         }

@@ -103,7 +103,7 @@ impl ShareGroup {
             self.write(ShareGroupRecord::Member { member: Rc::clone(id), value: Some(value) }, effects);
         }
         let hash = self.hash(context.image);
-        if is_subscribed_anew || hash != self.metadata_hash {
+        if is_subscribed_anew || hash != self.metadata_hash || self.has_unassigned(context.image) {
             self.epoch += 1;
             self.metadata_hash = hash;
             self.write_epoch(effects);

@@ -19,7 +19,7 @@ use crate::error::KafkaError;
 use crate::event::internal::ShareKey;
 use crate::event::{EventKind, Name, TopicPartition};
 use crate::group::GroupState;
-use crate::message::{PartitionResults, Payload};
+use crate::message::{ClusterImage, PartitionResults, Payload};
 use crate::outbox::Outbox;
 use crate::share::ShareEvent;
 
@@ -46,7 +46,7 @@ fn changeable(slot: Option<&Group>, name: &str) -> Result<(), KafkaError> {
 }
 
 impl Broker {
-    /// AlterShareGroupOffsets or DeleteShareGroupOffsets.
+    /// AlterShareGroupOffsets, which makes a group that does not exist, or DeleteShareGroupOffsets.
     pub(in crate::coordinator::groups) fn change_share_offsets(
         &mut self,
         partition: u32,
@@ -60,6 +60,12 @@ impl Broker {
             Payload::DeleteShareOffsets(asked) => (Rc::clone(&asked.group), true),
             other => panic!("{other:?} changes no offsets of share groups"),
         };
+        if !is_deletion {
+            let place = Place { partition, group: Rc::clone(&group) };
+            self.change_group(&place, outbox, |slot: &mut Slot, _, _, _| {
+                slot.get_or_insert_with(|| Rc::new(Group::Share(ShareGroup::new(Rc::clone(&group)))));
+            });
+        }
         let known = self.groups.partitions.get(&partition).and_then(|own| own.groups.get(&group));
         if let Err(error) = changeable(known.map(|group| &**group), &group) {
             let payload = Payload::ShareOffsetsAnswer { request, result: Err(error.clone()) };
@@ -71,7 +77,7 @@ impl Broker {
         };
         let (calls, results) = match asked {
             Payload::AlterShareOffsets(asked) => self.alterations(&share, &asked.offsets, request),
-            Payload::DeleteShareOffsets(asked) => deletions(&share, &asked.topics, request),
+            Payload::DeleteShareOffsets(asked) => deletions(&share, &asked.topics, &self.image, request),
             _ => unreachable!("it was looked at above"),
         };
         let left = crate::order::set(calls.iter().map(|(partition, _)| partition.clone()));
@@ -199,13 +205,20 @@ impl Broker {
     }
 }
 
-fn deletions(group: &ShareGroup, topics: &[Name], request: u64) -> (Vec<(TopicPartition, CallFor)>, PartitionResults) {
+fn deletions(
+    group: &ShareGroup,
+    topics: &[Name],
+    image: &ClusterImage,
+    request: u64,
+) -> (Vec<(TopicPartition, CallFor)>, PartitionResults) {
     let (mut calls, mut results) = (Vec::new(), Vec::new());
     for topic in topics {
         let own: Vec<_> = group.initialized().iter().filter(|partition| partition.topic == *topic).cloned().collect();
         if own.is_empty() {
-            let text = "There is no offset information to delete.";
-            let error = KafkaError::new("UNKNOWN_TOPIC_OR_PARTITION", "UnknownTopicOrPartitionException", text);
+            let mut error = KafkaError::protocol("UNKNOWN_TOPIC_OR_PARTITION");
+            if image.topics.contains_key(topic) {
+                error.message = "There is no offset information to delete.".into();
+            }
             results.push((TopicPartition { topic: Rc::clone(topic), partition: 0 }, Err(error)));
         }
         calls.extend(own.into_iter().map(|partition| (partition, CallFor::Delete { request: Some(request) })));

@@ -26,11 +26,19 @@ impl ShareGroup {
         Topics::of(self.members.values().flat_map(|member| &member.value.topics), image)
     }
 
-    /// Another one asks for another epoch: other topics, or more of their partitions that may be assigned.
+    /// Of the topics that members subscribe to. Another one asks for another epoch.
     pub(super) fn hash(&self, image: &ClusterImage) -> u64 {
+        self.topics(image).hash()
+    }
+
+    /// Whether the target is up to date and yet leaves out a partition that may be assigned by now
+    /// (`initializedAssignmentPending`).
+    pub(super) fn has_unassigned(&self, image: &ClusterImage) -> bool {
         let topics = self.topics(image);
-        let usable = self.initialized.iter().filter(|partition| topics.numbers.contains_key(&partition.topic)).count();
-        topics.hash().wrapping_add(usable as u64)
+        let assigned = crate::order::set(self.members.values().flat_map(|member| member.target.iter().cloned()));
+        let is_left_out =
+            |partition: &TopicPartition| topics.numbers.contains_key(&partition.topic) && !assigned.contains(partition);
+        self.assignment_epoch >= self.epoch && self.initialized.iter().any(is_left_out)
     }
 
     /// Partitions of subscribed topics that no share coordinator knows of, and that none was asked to take in.
