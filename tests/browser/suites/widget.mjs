@@ -39,11 +39,12 @@ export async function run(t) {
       await opened.page.evaluate((place) => document.querySelectorAll("logarium-widget")[place].ready.then(() => null), place);
     }
     assert.equal(opened.requestsFor(".wasm").length, 1);
-    const shared = await opened.page.evaluate(() => {
+    const areShared = () => opened.page.evaluate(() => {
       const [first, ...others] = [...document.querySelectorAll("logarium-widget")].map((widget) => widget.shadowRoot.adoptedStyleSheets);
       return first.length > 0 && others.every((sheets) => first.every((sheet) => sheets.includes(sheet)));
     });
-    assert.ok(shared);
+    // A stage brings a sheet of its own when it is drawn.
+    await t.eventually(async () => assert.ok(await areShared()));
     await t.assertNoSidewaysScroll(opened);
     await t.screenshot(opened, "course-example");
     await t.assertAccessible(opened);
