@@ -10,6 +10,7 @@ mod command;
 mod compress;
 mod conform;
 mod fuzz;
+mod glue;
 mod linker;
 mod node_suite;
 mod npm;
@@ -45,7 +46,7 @@ cargo xtask COMMAND
   conform PATH...     run recordings of real brokers and clients, count what agrees
   setup               install and build every tool that the commands above need, so that they need no network
   clean [--tools]     remove what was built; with --tools also the cached tools
-  pages DIR           make the self-contained pages of the site in DIR (trunk calls this)
+  pages DIR           finish the site in DIR: its script and its self-contained pages (trunk calls this)
   help                this text
 
 Tools are kept in $LOGARIUM_TOOLS, else in the user's cache folder, by version.

@@ -10,16 +10,16 @@ use anyhow::{Context, Result, bail, ensure};
 use crate::page::{Page, Tag};
 use crate::wasm::{self, Effort};
 use crate::wasm_target::Toolchain;
-use crate::{single_file, tool_cache, workspace};
+use crate::{glue, single_file, tool_cache, workspace};
 
-/// `pages [DIR]`: makes the self-contained pages of a site that trunk has put together.
+/// `pages [DIR]`: finishes a site that trunk has put together.
 pub fn run(arguments: &[String]) -> Result<()> {
     let folder = match arguments {
         [] => std::env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from),
         [folder] => Some(folder.into()),
         _ => None,
     };
-    single_file::make_all(&folder.context("pages takes one folder, or TRUNK_STAGING_DIR as trunk sets it")?)
+    finish(&folder.context("pages takes one folder, or TRUNK_STAGING_DIR as trunk sets it")?)
 }
 
 /// Builds the whole site into `out`, replacing what was there only when all has succeeded.
@@ -36,9 +36,15 @@ pub fn assemble(toolchain: Toolchain, effort: Effort, out: &Path) -> Result<()> 
     }
     let html = page.rewrite(|tag| Ok(tag.is_for_trunk().then(String::new)))?;
     write(&staging.join("index.html"), html.as_bytes())?;
-    single_file::make_all(&staging)?;
+    finish(&staging)?;
     tool_cache::remove(out)?;
     fs::rename(&staging, out).with_context(|| format!("cannot replace {}", out.display()))
+}
+
+/// What trunk cannot do by itself.
+fn finish(folder: &Path) -> Result<()> {
+    glue::stop_clock(folder)?;
+    single_file::make_all(folder)
 }
 
 /// Does what trunk does for `copy-file` and `copy-dir`.
