@@ -1,17 +1,11 @@
 // Measures the app in Chromium on software raster: renders of Yew while nothing changes, and main-thread time per frame
 // with 300 and 1,000 moving records, and while a group of 200 members and 1,000 partitions rebalances. Started by `cargo xtask bench`; prints a line a bar and exits with 1 if one fails.
-import { createRequire } from "node:module";
-
 import { setting } from "../node/report.mjs";
+import { launch } from "../browser/chromium.mjs";
 import { serveSite } from "../browser/server.mjs";
 
-const FLAGS = [
-  "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
-  "--disable-background-networking", "--disable-component-update", "--disable-sync",
-];
-const { chromium } = createRequire(import.meta.url)(setting("LOGARIUM_PLAYWRIGHT"));
 const site = await serveSite(setting("LOGARIUM_DIST"));
-const browser = await chromium.launch({ executablePath: setting("LOGARIUM_CHROMIUM"), args: FLAGS });
+const browser = await launch();
 let failed = 0;
 
 function judge(what, value, most) {

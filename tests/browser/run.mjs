@@ -2,21 +2,13 @@
 // What a suite gets is in stage.mjs. With LOGARIUM_SLOWDOWN=4 the pages run as on a machine of a quarter of the speed.
 // Two suites run at the same time, each in a browser of its own: a case mostly waits for its page.
 import { mkdir } from "node:fs/promises";
-import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 
 import { Report, setting, suites } from "../node/report.mjs";
+import { launch } from "./chromium.mjs";
 import { serveHosts, serveSite } from "./server.mjs";
 import { Stage } from "./stage.mjs";
 
-// No network of the browser's own, no GPU, and no sandbox because tests often run as root.
-const FLAGS = [
-  "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
-  "--disable-background-networking", "--disable-component-update", "--disable-sync",
-];
-
-const require = createRequire(import.meta.url);
-const { chromium } = require(setting("LOGARIUM_PLAYWRIGHT"));
 const artifacts = fileURLToPath(new URL("artifacts", import.meta.url));
 await mkdir(artifacts, { recursive: true });
 
@@ -29,7 +21,7 @@ const site = await serveSite(dist);
 const hosts = await serveHosts();
 // Takes suites from the list until none is left.
 async function work() {
-  const browser = await chromium.launch({ executablePath: setting("LOGARIUM_CHROMIUM"), args: FLAGS });
+  const browser = await launch();
   for (let suite = chosen.pop(); suite; suite = chosen.pop()) {
     await suite.run(new Stage({ suite: suite.name, report, browser, site, hosts, dist, artifacts, axe, slowdown }));
   }
