@@ -231,6 +231,8 @@ fn the_tool_resets_and_deletes_at_the_coordinator() {
         let text = tool(&mut timeline, "--group g --delete-offsets --topic orders:0");
         assert!(text.contains("Request succeeded for deleting offsets from group g."), "{text}");
         assert_eq!(committed(&timeline), [None, kept], "{protocol}");
+        let text = tool(&mut timeline, "--group g --delete-offsets --topic orders:-1");
+        assert!(text.contains("\norders          -          Error: "), "{text}");
         let text = tool(&mut timeline, "--group g --delete");
         assert!(text.contains("Deletion of requested consumer groups ('g') was successful."), "{text}");
         assert_eq!(found(&timeline), None, "{protocol}");

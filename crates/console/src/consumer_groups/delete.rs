@@ -76,7 +76,7 @@ pub(super) fn offsets<O: Observer>(
     let Named { partitions: mut names, topics } = plan::named(options.all("topic"))?;
     let found = service.coordinated(std::slice::from_ref(&id), "offsetDelete");
     let snapshot = found.map_err(Stop::Failed)?;
-    let mut rows: Vec<(String, Option<u32>, Option<Exception>)> = Vec::new();
+    let mut rows: Vec<(String, i32, Option<Exception>)> = Vec::new();
     for topic in topics {
         match snapshot.topics.iter().find(|known| *known.name == *topic) {
             Some(known) => names.extend(
@@ -85,7 +85,7 @@ pub(super) fn offsets<O: Observer>(
                     .iter()
                     .map(|found| TopicPartition { topic: known.name.clone(), partition: found.partition }),
             ),
-            None => rows.push((topic, None, Some(unknown_topic()))),
+            None => rows.push((topic, -1, Some(unknown_topic()))),
         }
     }
     names.order();
@@ -106,7 +106,7 @@ pub(super) fn offsets<O: Observer>(
             .find(|one| *one.partition.topic == *name.topic && one.partition.partition == name.partition)
             .and_then(|one| one.error.clone());
         let error = own.or_else(|| whole.clone()).map(|error| Exception::of_kafka(&error));
-        rows.push((name.topic.to_string(), Some(name.partition), error));
+        rows.push((name.topic.to_string(), name.partition.cast_signed(), error));
     }
     let first = whole.or_else(|| each.into_iter().find_map(|one| one.error));
     match first {
@@ -122,9 +122,9 @@ pub(super) fn offsets<O: Observer>(
     Ok(())
 }
 
-fn print_rows(mut rows: Vec<(String, Option<u32>, Option<Exception>)>, printed: &mut Printed) {
+fn print_rows(mut rows: Vec<(String, i32, Option<Exception>)>, printed: &mut Printed) {
     // The tool sorts by topic and number run together: t10 comes before t2.
-    let key = |topic: &str, partition: Option<u32>| format!("{topic}{}", partition.map_or(-1, i64::from));
+    let key = |topic: &str, partition: i32| format!("{topic}{partition}");
     rows.order_by(|one, other| key(&one.0, one.1).cmp(&key(&other.0, other.1)));
     let width = rows.iter().map(|(topic, ..)| topic.chars().count()).max().unwrap_or(0).max(15);
     let mut line = |topic: &str, partition: &str, status: &str| {
@@ -132,7 +132,7 @@ fn print_rows(mut rows: Vec<(String, Option<u32>, Option<Exception>)>, printed: 
     };
     line("TOPIC", "PARTITION", "STATUS");
     for (topic, partition, error) in rows {
-        let partition = partition.map_or_else(|| "-".to_string(), |number| number.to_string());
+        let partition = if partition < 0 { "-".to_string() } else { partition.to_string() };
         let status = error.map_or_else(|| "Successful".to_string(), |error| format!("Error: {}", error.line()));
         line(&topic, &partition, &status);
     }
