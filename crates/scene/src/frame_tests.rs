@@ -3,6 +3,7 @@
 //! Times of a whole run are tested with the player.
 
 use engine::Observer;
+use engine::group::{GroupEvent, GroupState, GroupType};
 
 use super::*;
 use crate::{LayoutOptions, layout, sample};
@@ -280,7 +281,10 @@ fn notices(kinds: Vec<EventKind>, after_us: u64, reduced_motion: bool) -> Vec<(S
 
 /// The picture of a cluster with a crashed broker, so much display time after the events of one moment.
 fn after(kinds: Vec<EventKind>, now: Time, after_us: u64, reduced_motion: bool) -> DisplayList {
-    let snapshot = sample::replicas::crashed();
+    after_in(sample::replicas::crashed(), kinds, now, after_us, reduced_motion)
+}
+
+fn after_in(snapshot: Snapshot, kinds: Vec<EventKind>, now: Time, after_us: u64, reduced_motion: bool) -> DisplayList {
     let moment = engine::event::Moment { time: now, sequence: 9 };
     let events: Vec<Event> = (0..).zip(kinds).map(|(index, kind)| Event { moment, index, cause: None, kind }).collect();
     let mut pace = Pace::default();
@@ -308,6 +312,17 @@ fn leaders_that_a_run_begins_with_are_no_news() {
         count(&after(vec![kind], time, 100_000, false), Role::Pulse)
     };
     assert_eq!((rings(Time::ZERO), rings(Time(1_000))), (0, 1));
+}
+
+#[test]
+fn a_state_that_a_group_has_left_has_no_ring() {
+    let has_ring = |state: GroupState| {
+        let (group, group_type, before) = ("payments".into(), GroupType::Consumer, None);
+        let event = GroupEvent::GroupStateChanged { broker: 1, group, group_type, before, state, epoch: 3 };
+        let list = after_in(sample::groups::stable(), vec![EventKind::Group(event)], Time(1_000), 100_000, false);
+        count(&list, Role::Pulse) > 0
+    };
+    assert_eq!((has_ring(GroupState::Stable), has_ring(GroupState::Reconciling)), (true, false));
 }
 
 #[test]

@@ -141,6 +141,10 @@ fn of_group(stage: &Stage, input: &FrameInput<'_>, event: &GroupEvent, age: f32)
     let around = |area: Area, radius: f32| ring(stage, area, radius, None, age);
     match event {
         E::GroupStateChanged { group, group_type, state, .. } => {
+            // The pill of a later state has another width: the ring would cross its word.
+            if input.snapshot.groups.iter().any(|now| now.group == *group && now.state != *state) {
+                return Vec::new();
+            }
             let head = stage.group(group).map(|at| head_pill(at, *group_type, *state));
             let seat = stage.seats.iter().find(|seat| seat.group == *group).and_then(|seat| seat_pill(seat, *state));
             head.into_iter().chain(seat).map(|pill| around(pill, pill.height / 2.0)).collect()

@@ -6,6 +6,7 @@
 use engine::Snapshot;
 use engine::event::{Name, TopicPartition};
 use engine::group::GroupType;
+use engine::order::Order;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, GroupMemberSnapshot, GroupSnapshot};
 use std::rc::Rc;
 use yew::{AttrValue, Html, Properties, component, html};
@@ -56,6 +57,9 @@ fn group(snapshot: &Snapshot, group: &GroupSnapshot) -> Html {
     let is_classic = group.group_type == GroupType::Classic;
     let is_shared = group.group_type == GroupType::Share;
     let column = if is_classic { "Generation" } else { "Epoch" };
+    // The coordinator has them in the order of their ids, which are drawn; `c2` stands before `c10`.
+    let mut members: Vec<&GroupMemberSnapshot> = group.members.iter().collect();
+    members.order_by(|one, other| (one.client.len(), &one.client).cmp(&(other.client.len(), &other.client)));
     html! {
         <div class="group" key={group.group.to_string()}>
             <p class="group-line">{ line(group) }</p>
@@ -67,9 +71,9 @@ fn group(snapshot: &Snapshot, group: &GroupSnapshot) -> Html {
                             <th scope="col" class="number">{ column }</th>
                             <th scope="col">{ "State" }</th>
                             <th scope="col">{ if is_shared { "Reads" } else { "Owns" } }</th>
-                            <th scope="col" class="number">{ if is_shared { "Holds" } else { "Lag" } }</th>
+                            <th scope="col" class="number">{ if is_shared { "Holds" } else { "Committed lag" } }</th>
                         </tr></thead>
-                        <tbody>{ for group.members.iter().take(MEMBERS_MAX).map(|one| member(snapshot, group, one)) }</tbody>
+                        <tbody>{ for members.iter().take(MEMBERS_MAX).map(|one| member(snapshot, group, one)) }</tbody>
                     </table>
                 </div>
             }
