@@ -21,7 +21,7 @@ fn every_recording_passes() {
     });
     let failed: Vec<String> = failed.collect();
     assert!(failed.is_empty(), "{}", failed.join("\n"));
-    assert!(report.passed() >= 2_554, "{report}");
+    assert!(report.passed() >= 2_619, "{report}");
 }
 
 #[test]
