@@ -5,6 +5,8 @@ import { readFile } from "node:fs/promises";
 const { instance } = await WebAssembly.instantiate(await readFile(process.argv[2]), {});
 const module = instance.exports;
 const HOUR = 3600;
+// As natively. The first one is also the warm-up.
+const PASSES = 5;
 
 function bestNs(count, body) {
   for (const start = performance.now(); performance.now() - start < 500; ) body();
@@ -25,11 +27,9 @@ for (const length of [8, 16, 32, 64]) {
 }
 
 function bestMs(body) {
-  // Code that runs for the first time is not optimized yet.
-  for (const start = performance.now(); performance.now() - start < 500; ) body();
   let best = Infinity;
   const begin = performance.now();
-  for (let round = 0; round < 3 || performance.now() - begin < 400; round++) {
+  for (let round = 0; round < 3 || performance.now() - begin < 100; round++) {
     const start = performance.now();
     body();
     best = Math.min(best, performance.now() - start);
@@ -37,12 +37,16 @@ function bestMs(body) {
   return best;
 }
 
-for (let row = 0; row < module.assignments(); row++) {
-  let name = "";
-  for (let place = 0, byte; (byte = module.name_byte(row, place)); place++) name += String.fromCharCode(byte);
-  module.make_group(row);
-  console.log(name, bestMs(() => module.assign_group(row)));
+const assignments = new Map();
+for (let pass = 0; pass < PASSES; pass++) {
+  for (let row = 0; row < module.assignments(); row++) {
+    let name = "";
+    for (let place = 0, byte; (byte = module.name_byte(row, place)); place++) name += String.fromCharCode(byte);
+    module.make_group(row);
+    assignments.set(name, Math.min(assignments.get(name) ?? Infinity, bestMs(() => module.assign_group(row))));
+  }
 }
+assignments.forEach((best, name) => console.log(name, best));
 
 for (const [kind, name] of ["eager", "cooperative", "consumer"].entries()) {
   const rounds = Array.from({ length: 3 }, () => {

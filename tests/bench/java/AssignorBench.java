@@ -29,15 +29,23 @@ public class AssignorBench {
     };
     static final int[][] SMALL_SIZES = {{100, 10, 12}, {100, 100, 10}, {500, 100, 10}};
     static final List<String> ASSIGNORS = List.of("range", "roundrobin", "sticky", "cooperative-sticky");
+    // As in tests/src/bin/bench/main.rs.
+    static final int PASSES = 5;
     static volatile long sink;
 
     public static void main(String[] arguments) {
+        Map<String, Double> figures = new HashMap<>();
+        for (int pass = 0; pass < PASSES; pass++) pass(figures);
+        figures.forEach((figure, best) -> System.out.printf(Locale.ROOT, "%s %.6f%n", figure, best));
+    }
+
+    static void pass(Map<String, Double> figures) {
         for (String name : ASSIGNORS) {
             for (String kind : List.of("fresh", "join", "mixed", "mixed-join", "racks")) {
                 if (kind.equals("racks") && name.equals("roundrobin")) continue;
                 for (int[] size : kind.equals("fresh") || kind.equals("join") ? SIZES : SMALL_SIZES) {
-                    double best = best(name, kind, size);
-                    System.out.printf(Locale.ROOT, "assign-ms/%s/%s/%dx%dx%d %.4f%n", name, kind, size[0], size[1], size[2], best);
+                    String figure = String.format(Locale.ROOT, "assign-ms/%s/%s/%dx%dx%d", name, kind, size[0], size[1], size[2]);
+                    figures.merge(figure, best(name, kind, size), Math::min);
                 }
             }
         }
@@ -70,7 +78,11 @@ public class AssignorBench {
         }
         double best = Double.POSITIVE_INFINITY;
         long begin = System.nanoTime();
-        for (int round = 0; round < 3 || System.nanoTime() - begin < 1_500_000_000L; round++) {
+        for (int round = 0; round < 3 || System.nanoTime() - begin < 400_000_000L; round++) {
+            // Reading uses a buffer up: the next round of StickyAssignor would find that nobody owns anything.
+            for (Subscription member : group.values()) {
+                if (member.userData() != null) member.userData().rewind();
+            }
             long start = System.nanoTime();
             sink += assign(name, cluster, group).size();
             best = Math.min(best, (System.nanoTime() - start) / 1e6);

@@ -14,6 +14,9 @@ use tests::bench::{self, assign, rebalance};
 
 const LENGTHS: [usize; 4] = [8, 16, 32, 64];
 const HOUR: u64 = 3_600;
+/// How often every side goes through all assignments. A shared machine runs at half its speed for seconds on end, so
+/// the rounds of one figure have to lie far apart.
+const PASSES: usize = 5;
 
 fn main() -> ExitCode {
     let mut figures = native();
@@ -65,11 +68,13 @@ fn minutes() -> Figures {
 
 /// Assignments of groups, in milliseconds.
 fn assignments() -> Figures {
-    let figure = |(number, case, size)| {
+    let mut figures = Figures::new();
+    for (number, case, size) in (0..PASSES).flat_map(|_| assign::rows()) {
         let group = assign::Group::new(size, case, number);
-        (format!("native/{}", assign::figure(number, case, size)), measure::best_ms(|| group.run(number)))
-    };
-    assign::rows().map(figure).collect()
+        let best = figures.entry(format!("native/{}", assign::figure(number, case, size))).or_insert(f64::INFINITY);
+        *best = best.min(measure::best_ms(|| group.run(number)));
+    }
+    figures
 }
 
 /// One more member in a large group, in milliseconds: the best of three rounds.

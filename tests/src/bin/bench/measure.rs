@@ -29,7 +29,7 @@ pub fn best_ns(count: usize, mut body: impl FnMut() -> u64) -> f64 {
 
 /// Milliseconds of the best round of a body that may take long: at least three rounds, and more for a while.
 pub fn best_ms(mut body: impl FnMut() -> u64) -> f64 {
-    const PATIENCE: Duration = Duration::from_millis(400);
+    const PATIENCE: Duration = Duration::from_millis(100);
     let begin = Instant::now();
     let mut best = f64::INFINITY;
     for round in 0.. {
