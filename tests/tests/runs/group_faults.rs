@@ -4,7 +4,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on says so by a panic")]
 
-use engine::group::Callback;
+use engine::group::{Callback, GroupState};
 use engine::scenario::ConsumerSpec;
 use engine::snapshot::MembershipSnapshot;
 use engine::{Command, Duration, Scenario, Time, Timeline};
@@ -164,4 +164,43 @@ fn metadata_that_come_while_the_leaders_assignment_is_written_are_not_forgotten(
     others.iter().for_each(|broker| timeline.act(Command::ReleaseFetches { broker: *broker }).map(drop).unwrap());
     pass(&mut timeline, 20);
     assert_eq!(membership(&timeline, "A").owned.len(), 4);
+}
+
+/// C has left, and the assignment of A and B has just set out to the followers, over links with that delay.
+fn replicating_an_assignment(delay: Duration) -> Timeline {
+    let configs = [("enable.auto.commit", "false")];
+    let mut timeline = timeline("", ["A", "B", "C"].map(|name| member(name, "orders", &configs)).to_vec());
+    let leader = coordinator(&timeline);
+    for follower in (1..=3).filter(|broker| *broker != leader) {
+        let (from, to) = (format!("broker-{leader}"), format!("broker-{follower}"));
+        timeline.act(Command::SlowLink { from, to, delay }).unwrap();
+    }
+    timeline.act(Command::CloseConsumer { consumer: "C".to_string(), operation: None }).unwrap();
+    let generation = state(&timeline).1;
+    while state(&timeline).1 == generation {
+        assert!(timeline.now() < Time::from_millis(30_000), "a heartbeat tells of the rebalance");
+        timeline.advance_to(timeline.now() + Duration::from_millis(100));
+    }
+    timeline
+}
+
+fn state(timeline: &Timeline) -> (GroupState, i32) {
+    let group = &timeline.snapshot(0).groups[0];
+    (group.state, group.epoch)
+}
+
+#[test]
+fn a_classic_group_is_stable_when_its_assignment_is_replicated() {
+    let mut timeline = replicating_an_assignment(Duration::from_secs(1));
+    assert_eq!(state(&timeline), (GroupState::CompletingRebalance, 2));
+    pass(&mut timeline, 4);
+    assert_eq!((state(&timeline), membership(&timeline, "A").owned.len()), ((GroupState::Stable, 2), 1));
+}
+
+#[test]
+fn an_assignment_that_is_not_replicated_in_time_costs_a_generation() {
+    let mut timeline = replicating_an_assignment(Duration::from_secs(3));
+    pass(&mut timeline, 6);
+    assert_eq!(state(&timeline), (GroupState::CompletingRebalance, 3));
+    assert_eq!(membership(&timeline, "A").owned, []);
 }

@@ -24,7 +24,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use self::answers::{failed, refused, whose};
-use self::effects::{Effects, GroupContext, GroupSettings, Reply};
+use self::effects::{Effects, GroupContext, GroupSettings, LeaderAssignment, Reply};
 use self::group::{Group, Slot};
 use self::offset_state::OffsetState;
 use super::offsets::told_to_client;
@@ -240,12 +240,12 @@ impl Broker {
     }
 
     /// Writes the records, tells the events, and answers when everything written so far is committed. False if the
-    /// records could not be written.
+    /// records could not be written and the change has to be taken back.
     pub(super) fn carry_out(&mut self, partition: u32, effects: Effects, outbox: &mut Outbox) -> bool {
-        let Effects { records, events, replies, joins, .. } = effects;
+        let Effects { records, events, replies, at_once, assignment, .. } = effects;
         if records.is_empty() {
             tell(events, outbox);
-            joins.into_iter().for_each(|reply| give(reply, outbox));
+            at_once.into_iter().for_each(|reply| give(reply, outbox));
             match self.last_group_append(partition) {
                 Some(waiting) => waiting.extend(replies),
                 None => self.answer_after_earlier_records(partition, replies, outbox),
@@ -263,13 +263,18 @@ impl Broker {
         match appended {
             Ok(_) => {
                 tell(events, outbox);
-                joins.into_iter().for_each(|reply| give(reply, outbox));
-                self.answer_once_replicated(partition, ticket, replies, outbox);
+                at_once.into_iter().for_each(|reply| give(reply, outbox));
+                self.answer_once_replicated(partition, ticket, replies, assignment, outbox);
                 true
             }
             Err(error) => {
-                replies.into_iter().chain(joins).for_each(|reply| give(failed(reply, &told_to_client(&error)), outbox));
-                false
+                replies
+                    .into_iter()
+                    .chain(at_once)
+                    .for_each(|reply| give(failed(reply, &told_to_client(&error)), outbox));
+                let Some(assignment) = assignment else { return false };
+                self.assignment_settled(partition, &assignment, Some(&error), outbox);
+                true
             }
         }
     }
@@ -284,16 +289,23 @@ impl Broker {
         }
         let ticket = self.coordinator.ticket();
         if self.wait_for_appended(&offsets_partition(partition), ticket) {
-            self.answer_once_replicated(partition, ticket, replies, outbox);
+            self.answer_once_replicated(partition, ticket, replies, None, outbox);
         } else {
             replies.into_iter().for_each(|reply| give(reply, outbox));
         }
     }
 
     /// Gives the answers when the log has reached all replicas up to the ticket, or refuses them after a while.
-    fn answer_once_replicated(&mut self, partition: u32, ticket: u64, replies: Vec<Reply>, outbox: &mut Outbox) {
+    fn answer_once_replicated(
+        &mut self,
+        partition: u32,
+        ticket: u64,
+        replies: Vec<Reply>,
+        assignment: Option<LeaderAssignment>,
+        outbox: &mut Outbox,
+    ) {
         let (epoch, deadline) = (0, outbox.now() + self.settings.offsets_commit_timeout);
-        let what = Appending::Group { replies, fetches: Vec::new() };
+        let what = Appending::Group { replies, fetches: Vec::new(), assignment };
         self.coordinator.appends.insert(ticket, Append { partition, epoch, deadline, what });
         self.arm_appends(outbox);
     }
@@ -317,6 +329,20 @@ impl Broker {
         let is_waiting = waiting.is_some();
         waiting.into_iter().for_each(|fetches| fetches.push((asker.clone(), asked.clone())));
         is_waiting
+    }
+
+    /// The assignment of a classic group is replicated, or is not going to be.
+    pub(super) fn assignment_settled(
+        &mut self,
+        partition: u32,
+        assignment: &LeaderAssignment,
+        error: Option<&KafkaError>,
+        outbox: &mut Outbox,
+    ) {
+        let (place, error) = (Place { partition, group: Rc::clone(&assignment.group) }, error.map(told_to_client));
+        self.change_group(&place, outbox, |slot, _, context, effects| {
+            classic::assignment_settled(slot, assignment, error.as_ref(), context, effects);
+        });
     }
 
     /// Records of groups are replicated, or are not going to be.

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use super::groups::effects::Reply;
+use super::groups::effects::{LeaderAssignment, Reply};
 use super::metadata::Transit;
 use super::refusals::Refusal;
 use super::state_record::{Writer, step_record};
@@ -40,8 +40,8 @@ pub(crate) enum Appending {
     Tombstones { ids: Vec<Name> },
     /// Offsets of a group, in `__consumer_offsets`.
     Offsets { asker: Asker, asked: TxnOffsetCommit },
-    /// Records of groups, with the answers and the questions for offsets that wait for them.
-    Group { replies: Vec<Reply>, fetches: Vec<(Asker, OffsetFetch)> },
+    /// Records of groups, with the answers, the questions for offsets and the assignment that wait for them.
+    Group { replies: Vec<Reply>, fetches: Vec<(Asker, OffsetFetch)>, assignment: Option<LeaderAssignment> },
     /// A state of a share partition, with the answer that waits for it.
     Share { reply: Box<Reply> },
 }
@@ -131,7 +131,10 @@ impl Broker {
             }
             Appending::Tombstones { ids } => self.tombstones_settled(partition, epoch, &ids, error.is_none(), outbox),
             Appending::Offsets { asker, asked } => self.offsets_settled(&asker, &asked, error.as_ref(), outbox),
-            Appending::Group { replies, fetches } => {
+            Appending::Group { replies, fetches, assignment } => {
+                if let Some(assignment) = assignment {
+                    self.assignment_settled(partition, &assignment, error.as_ref(), outbox);
+                }
                 self.groups_settled(partition, replies, fetches, error.as_ref(), outbox);
             }
             Appending::Share { reply } => self.share_state_settled(*reply, error.as_ref(), outbox),

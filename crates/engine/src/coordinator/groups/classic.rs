@@ -26,7 +26,7 @@ use crate::time::{Duration, Time};
 
 pub(super) use joining::join;
 use member::Member;
-pub(super) use requests::{expire, heartbeat, leave, sync};
+pub(super) use requests::{assignment_settled, expire, heartbeat, leave, sync};
 pub(super) use stored::HOST;
 
 /// The protocol type of consumers.

@@ -26,12 +26,23 @@ pub(crate) struct Effects {
     pub events: Vec<GroupEvent>,
     /// Who is answered, with what, once the records are committed.
     pub replies: Vec<Reply>,
-    /// Who is answered at once: what a JoinGroup waits for is no record.
-    pub joins: Vec<Reply>,
+    /// Who is answered at once: a classic group knows by itself when a JoinGroup or a SyncGroup has waited enough.
+    pub at_once: Vec<Reply>,
+    /// Classic groups: what the group is given back when the records are committed, or are not going to be.
+    pub assignment: Option<LeaderAssignment>,
     /// Share groups: partitions that share coordinators are to take in, with the epoch of their states.
     pub initialize: Vec<(TopicPartition, i32)>,
     /// Share groups: partitions whose states go with the group.
     pub forget: Vec<TopicPartition>,
+}
+
+/// What the leader of a classic group has brought.
+#[derive(Clone, Debug)]
+pub(crate) struct LeaderAssignment {
+    pub group: Name,
+    pub generation: i32,
+    /// By member.
+    pub partitions: BTreeMap<Name, Rc<[TopicPartition]>>,
 }
 
 /// An answer.
@@ -92,9 +103,9 @@ impl Effects {
         self.replies.push(Reply { asker, payload, error });
     }
 
-    /// Answers a JoinGroup.
-    pub fn answer_join(&mut self, asker: Asker, payload: Payload, error: Option<KafkaError>) {
-        self.joins.push(Reply { asker, payload, error });
+    /// Answers without waiting for the log.
+    pub fn answer_at_once(&mut self, asker: Asker, payload: Payload, error: Option<KafkaError>) {
+        self.at_once.push(Reply { asker, payload, error });
     }
 }
 

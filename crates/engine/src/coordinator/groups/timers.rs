@@ -113,7 +113,7 @@ impl Broker {
             if let Group::Classic(group) = Rc::make_mut(&mut group) {
                 group.unload(&mut effects);
             }
-            effects.joins.into_iter().chain(effects.replies).for_each(|reply| super::give(reply, outbox));
+            effects.at_once.into_iter().chain(effects.replies).for_each(|reply| super::give(reply, outbox));
         }
     }
 }

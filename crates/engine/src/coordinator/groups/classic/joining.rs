@@ -63,7 +63,7 @@ pub(in crate::coordinator::groups) fn join(
 pub(super) fn answer(effects: &mut Effects, asker: &Asker, member: &Name, result: Result<Joined, KafkaError>) {
     let error = result.as_ref().err().cloned();
     let answer = JoinGroupAnswer { request: asker.message.id, member: Rc::clone(member), result };
-    effects.answer_join(asker.clone(), Payload::JoinGroupAnswer(answer), error);
+    effects.answer_at_once(asker.clone(), Payload::JoinGroupAnswer(answer), error);
 }
 
 impl ClassicGroup {

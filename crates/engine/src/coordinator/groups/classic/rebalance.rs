@@ -29,13 +29,7 @@ impl ClassicGroup {
     /// A rebalance begins. The first one of an empty group waits for more members.
     pub(super) fn prepare_rebalance(&mut self, context: &GroupContext, effects: &mut Effects) {
         if self.state == GroupState::CompletingRebalance {
-            for member in self.members.iter_mut().filter(|member| member.syncing.is_some()) {
-                let member = Rc::make_mut(member);
-                member.session_ends = Some(context.now + member.session_timeout);
-                let asker = member.syncing.take();
-                let error = || KafkaError::protocol("REBALANCE_IN_PROGRESS");
-                asker.iter().for_each(|asker| answer_sync(effects, asker, Err(error())));
-            }
+            self.propagate_assignment(Some(&KafkaError::protocol("REBALANCE_IN_PROGRESS")), context, effects);
             self.members.iter_mut().for_each(|member| Rc::make_mut(member).assigned = Rc::new([]));
         }
         self.sync_due = None;

@@ -3,10 +3,11 @@
 //! Follows `classicGroupSync`, `classicGroupHeartbeat`, `classicGroupLeave` and `expireClassicGroupMemberHeartbeat` of
 //! Kafka 4.3.1's `GroupMetadataManager`.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::ClassicGroup;
-use crate::coordinator::groups::effects::{Effects, GroupContext};
+use crate::coordinator::groups::effects::{Effects, GroupContext, LeaderAssignment};
 use crate::coordinator::groups::group::{Group, Slot, group_mut};
 use crate::coordinator::writing::Asker;
 use crate::error::KafkaError;
@@ -25,7 +26,7 @@ fn classic(slot: &mut Slot) -> Option<&mut ClassicGroup> {
 /// Answers a SyncGroup.
 pub(super) fn answer_sync(effects: &mut Effects, asker: &Asker, result: Result<Vec<TopicPartition>, KafkaError>) {
     let error = result.as_ref().err().cloned();
-    effects.answer(asker.clone(), Payload::SyncGroupAnswer { request: asker.message.id, result }, error);
+    effects.answer_at_once(asker.clone(), Payload::SyncGroupAnswer { request: asker.message.id, result }, error);
 }
 
 /// SyncGroup.
@@ -43,6 +44,26 @@ pub(in crate::coordinator::groups) fn sync(
     match checked {
         Ok(group) => group.sync(asker, asked, context, effects),
         Err(error) => answer_sync(effects, &asker, Err(error)),
+    }
+}
+
+/// The record with a leader's assignment is committed, or has failed. A rebalance that began meanwhile goes on.
+pub(in crate::coordinator::groups) fn assignment_settled(
+    slot: &mut Slot,
+    assignment: &LeaderAssignment,
+    error: Option<&KafkaError>,
+    context: &GroupContext,
+    effects: &mut Effects,
+) {
+    let Some(group) = classic(slot) else { return };
+    if group.state != GroupState::CompletingRebalance || group.generation != assignment.generation {
+        return;
+    }
+    group.assign(assignment);
+    group.propagate_assignment(error, context, effects);
+    match error {
+        None => group.transition(GroupState::Stable, context, effects),
+        Some(_) => group.prepare_rebalance(context, effects),
     }
 }
 
@@ -129,7 +150,7 @@ impl ClassicGroup {
         }
     }
 
-    /// Waits for the leader; what it brings makes the group stable.
+    /// Waits for the leader; what it brings is written, and counts once it is committed.
     fn await_assignment(&mut self, asker: Asker, asked: &SyncGroup, context: &GroupContext, effects: &mut Effects) {
         if let Some(member) = self.member_mut(&asked.member) {
             member.syncing = Some(asker);
@@ -138,28 +159,42 @@ impl ClassicGroup {
         if !self.is_leader(&asked.member) {
             return;
         }
-        let mut assignment = Vec::new();
-        for member in &mut self.members {
-            let own = asked.assignments.iter().find(|(id, _)| *id == member.id);
-            let member = Rc::make_mut(member);
-            member.assigned = own.map(|(_, partitions)| partitions.as_slice().into()).unwrap_or_default();
-            assignment.push((Rc::clone(&member.id), member.assigned.to_vec()));
-        }
-        effects.records.push(InternalRecord::Group(self.record()));
+        let mut partitions = BTreeMap::new();
+        partitions.extend(asked.assignments.iter().map(|(id, own)| (Rc::clone(id), own.as_slice().into())));
+        let brought = LeaderAssignment { group: Rc::clone(&self.name), generation: self.generation, partitions };
+        let mut written = self.clone();
+        written.assign(&brought);
+        effects.records.push(InternalRecord::Group(written.record()));
+        effects.assignment = Some(brought);
         effects.events.push(GroupEvent::AssignmentMade {
             broker: context.broker,
             group: Rc::clone(&self.name),
             epoch: self.generation,
             assignor: self.protocol.clone().unwrap_or_else(|| "".into()),
-            assignment,
+            assignment: written.members.iter().map(|one| (Rc::clone(&one.id), one.assigned.to_vec())).collect(),
             topics: self.subscribed.iter().flatten().cloned().collect(),
         });
-        self.transition(GroupState::Stable, context, effects);
+    }
+
+    fn assign(&mut self, assignment: &LeaderAssignment) {
+        for member in self.members.iter_mut().map(Rc::make_mut) {
+            member.assigned = assignment.partitions.get(&member.id).cloned().unwrap_or_default();
+        }
+    }
+
+    /// `propagateAssignment`: every SyncGroup that waits is answered.
+    pub(super) fn propagate_assignment(
+        &mut self,
+        error: Option<&KafkaError>,
+        context: &GroupContext,
+        effects: &mut Effects,
+    ) {
         for member in self.members.iter_mut().filter(|member| member.syncing.is_some()) {
             let member = Rc::make_mut(member);
             member.session_ends = Some(context.now + member.session_timeout);
             let asker = member.syncing.take();
-            asker.iter().for_each(|asker| answer_sync(effects, asker, Ok(member.assigned.to_vec())));
+            let result = || error.cloned().map_or_else(|| Ok(member.assigned.to_vec()), Err);
+            asker.iter().for_each(|asker| answer_sync(effects, asker, result()));
         }
     }
 

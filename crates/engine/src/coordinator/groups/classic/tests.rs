@@ -68,6 +68,9 @@ impl Bench {
         let context = GroupContext { broker: 1, now: self.now, image: &image, settings: &settings };
         let mut effects = Effects::default();
         change(&mut self.slot, &context, &mut effects);
+        if let Some(assignment) = effects.assignment.take() {
+            super::assignment_settled(&mut self.slot, &assignment, None, &context, &mut effects);
+        }
         for event in &effects.events {
             let millis = self.now.millis();
             match event {
@@ -80,7 +83,7 @@ impl Bench {
                 _ => {}
             }
         }
-        for reply in effects.joins.into_iter().chain(effects.replies) {
+        for reply in effects.at_once.into_iter().chain(effects.replies) {
             let asker = &self.askers[reply.asker.message.id as usize];
             let answer = match (&reply.error, &reply.payload) {
                 (Some(error), Payload::JoinGroupAnswer(answer)) if error.error == "MEMBER_ID_REQUIRED" => {

@@ -66,7 +66,7 @@ fn served(
     effects.records.extend(made.records);
     effects.events.extend(made.events);
     effects.replies.extend(made.replies);
-    effects.joins.extend(made.joins);
+    effects.at_once.extend(made.at_once);
     Ok(answer)
 }
 

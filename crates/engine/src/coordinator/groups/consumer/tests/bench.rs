@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::coordinator::groups::classic::assignment_settled;
 use crate::coordinator::groups::consumer::{ConsumerGroup, expire, heartbeat as serve};
 use crate::coordinator::groups::effects::{Effects, GroupContext, GroupSettings, MigrationPolicy};
 use crate::coordinator::groups::group::{Group, Slot};
@@ -83,7 +84,10 @@ impl Bench {
         let context = GroupContext { broker: 1, now: self.now, image: &self.image, settings: &self.settings };
         let mut effects = Effects::default();
         act(&mut self.slot, &context, &mut effects);
-        let reply = effects.replies.pop().or_else(|| effects.joins.pop());
+        if let Some(assignment) = effects.assignment.take() {
+            assignment_settled(&mut self.slot, &assignment, None, &context, &mut effects);
+        }
+        let reply = effects.replies.pop().or_else(|| effects.at_once.pop());
         self.take(effects);
         reply.map(|reply| reply.payload)
     }
