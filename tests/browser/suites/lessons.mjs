@@ -98,6 +98,17 @@ export async function run(t) {
     });
   });
 
+  await t.test("on a tablet the members of three protocols stand level", async () => {
+    const opened = await t.open("#/learn/protocol-race", { viewport: { width: 768, height: 800 } });
+    const members = opened.page.locator('.scene [data-id="consumer:A"]');
+    await t.eventually(async () => {
+      const tops = await members.evaluateAll((all) => all.map((one) => Math.round(one.getBoundingClientRect().top)));
+      assert.deepEqual(tops, Array(3).fill(tops[0]));
+    });
+    await t.assertNoSidewaysScroll(opened);
+    await t.assertAccessible(opened);
+  });
+
   await t.test("on a tablet the header does not cover the step that stays at the top", async () => {
     const { page } = await t.open("#/learn/protocol-race", { viewport: { width: 768, height: 800 } });
     await page.locator(".scene").first().waitFor();

@@ -52,7 +52,7 @@ const HEAD_WIDE: f32 = 62.0;
 pub(crate) const WIDE_HEAD: f32 = 460.0;
 /// The line of the barrier stands so far before the cards.
 const GATE_X: f32 = 17.0;
-/// Room for a barrier above cards.
+/// Room for a barrier above cards. A group without one keeps it: members of protocols that are compared stand level.
 const GATE_ROOM: f32 = 34.0;
 /// A group's row in its coordinator's broker.
 const SEAT: f32 = 26.0;
@@ -285,7 +285,7 @@ impl Layout<'_> {
             let head = head(x, y, width);
             let (from, crew) = (self.stage.readers.len(), &self.cast.groups[index]);
             let (members, has_gate) = (crew.members.clone(), crew.has_gate);
-            let start = head.bottom() + if has_gate { GATE_ROOM } else { 0.0 };
+            let start = head.bottom() + GATE_ROOM;
             let bottom = if form == CardForm::MemberTile {
                 self.tiles_of_members(&members, Area { y: start, ..head }, (head.center().0, y))
             } else {

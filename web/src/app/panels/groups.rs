@@ -57,9 +57,9 @@ fn group(snapshot: &Snapshot, group: &GroupSnapshot) -> Html {
     let is_classic = group.group_type == GroupType::Classic;
     let is_shared = group.group_type == GroupType::Share;
     let column = if is_classic { "Generation" } else { "Epoch" };
-    // The coordinator has them in the order of their ids, which are drawn; `c2` stands before `c10`.
+    // The coordinator has them in the order of their ids, which are drawn.
     let mut members: Vec<&GroupMemberSnapshot> = group.members.iter().collect();
-    members.order_by(|one, other| (one.client.len(), &one.client).cmp(&(other.client.len(), &other.client)));
+    members.order_by(|one, other| rank(&one.client).cmp(&rank(&other.client)));
     html! {
         <div class="group" key={group.group.to_string()}>
             <p class="group-line">{ line(group) }</p>
@@ -80,6 +80,11 @@ fn group(snapshot: &Snapshot, group: &GroupSnapshot) -> Html {
             if group.members.len() > MEMBERS_MAX { <p class="hint">{ format!("and {} more", group.members.len() - MEMBERS_MAX) }</p> }
         </div>
     }
+}
+
+/// Names stand by the alphabet, and by the number that they end with.
+fn rank(name: &str) -> (&str, usize, &str) {
+    (name.trim_end_matches(|letter: char| letter.is_ascii_digit()), name.len(), name)
 }
 
 /// "analytics: Stable, classic, range, generation 3, coordinated by broker 1".
@@ -182,6 +187,13 @@ mod tests {
         };
         let expected = "analytics: Assigning, consumer, uniform, epoch 5, its target still 4, without a coordinator";
         assert_eq!(line(&consumer), expected);
+    }
+
+    #[test]
+    fn members_stand_as_a_person_would_list_them() {
+        let mut names = ["zoe", "c10", "alice", "c2", "c"];
+        names.order_by_key(|name| rank(name));
+        assert_eq!(names, ["alice", "c", "c2", "c10", "zoe"]);
     }
 
     #[test]
