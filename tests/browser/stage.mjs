@@ -104,7 +104,8 @@ export class Stage {
     const source = await readFile(join(this.#axe, "axe.min.js"), "utf8");
     await opened.page.evaluate(source);
     const broken = await opened.page.evaluate(async () => {
-      const { violations } = await globalThis.axe.run(document);
+      // Every rule runs; only what breaks one is described, since naming each node that passes is slow.
+      const { violations } = await globalThis.axe.run(document, { resultTypes: ["violations"] });
       return violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => `${node.target} ${node.failureSummary}`).join("; ")}`);
     });
     assert.deepEqual(broken, [], "axe finds nothing");

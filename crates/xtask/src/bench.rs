@@ -14,7 +14,7 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
     if let Some(first) = arguments.iter().find(|argument| !argument.starts_with("--")) {
         bail!("bench takes options only, got {first:?}");
     }
-    println!("building the site and the native program (about 2 min, then 1 min)");
+    println!("building the site and the native program (about 11 min from nothing)");
     let toolchain = wasm_target::ensure()?;
     site::assemble(toolchain, Effort::Publish, &workspace::dist())?;
     let module = wasm::bench_module(toolchain)?;

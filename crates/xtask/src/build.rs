@@ -67,9 +67,7 @@ fn first_page(dist: &Path) -> Result<Vec<String>> {
         match (tag.name, tag.attribute("rel")) {
             ("link", Some("stylesheet" | "icon")) => files.push(file.to_owned()),
             ("script", _) => {
-                let read =
-                    |name: &str| fs::read_to_string(dist.join(name)).with_context(|| format!("cannot read {name}"));
-                files.extend(linker::reachable(file, read)?);
+                files.extend(linker::reachable(file, |name| site::read_text(&dist.join(name)))?);
             }
             _ => {}
         }

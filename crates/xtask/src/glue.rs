@@ -4,16 +4,15 @@
 //! pause meets the callbacks of the render before, so that a button sends what its field held earlier. Nothing else in
 //! the module reads this clock, and the page's own `Date` is not touched.
 
-use std::fs;
 use std::path::Path;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 
 use crate::site;
 
 /// Changes the script of the site in `folder`. The browser suite `slow_machine` fails if that has no effect.
 pub fn stop_clock(folder: &Path) -> Result<()> {
     let path = folder.join("logarium_wasm.js");
-    let script = fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
+    let script = site::read_text(&path)?;
     site::write(&path, script.replace("Date.now()", "0").as_bytes())
 }

@@ -36,12 +36,12 @@ use anyhow::{Result, bail};
 const HELP: &str = "\
 cargo xtask COMMAND
 
-  serve [--port N]    build for development and serve on this machine (first time about 2 min, then seconds);
+  serve [--port N]    build for development and serve on this machine (first time about 5 min, then seconds);
                       needs neither Node nor a browser
-  build               the static site in dist/, small and optimized, with its size table (about 2 min, then 1 min)
+  build               the static site in dist/, small and optimized, with its size table (about 6 min)
   test                everything that is proved: format, lints, unit tests, lessons, wasm, trunk, browser
-                      (first time about 40 min because trunk is built once, then about 12, and 30 from nothing)
-  bench               measure against the bars of this project (about 3 min)
+                      (first time about 30 min because trunk is built once, then about 18 from an empty target folder)
+  bench               measure against the bars of this project (about 8 min after its builds)
   fuzz [--seeds N]    random scenarios and faults over N seeds, 2000 unless told (about 4 min per 1000)
   conform PATH...     run recordings of real brokers and clients, count what agrees
   setup               install and build every tool that the commands above need, so that they need no network

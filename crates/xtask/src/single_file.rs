@@ -68,7 +68,7 @@ fn make(folder: &Path, page: &Page, wasm: &str, data: &str) -> Result<String> {
         }
     })?;
     let entry = entry.context("the page has no script")?;
-    let linked = linker::link(&entry, |name| read_text(&folder.join(name)))?;
+    let linked = linker::link(&entry, |name| site::read_text(&folder.join(name)))?;
     let script = format!("\n{DOOR}{linked}").replace("</script", "<\\/script").replace("<!--", "<\\!--");
     let policy = policy(&script, &styles);
     let head = format!("<head>\n<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">");
@@ -87,7 +87,7 @@ fn data(folder: &Path) -> Result<String> {
     for path in site::relative_files(folder)? {
         let extension = path.rsplit('.').next().unwrap_or_default();
         if DATA.contains(&extension) {
-            let text = read_text(&folder.join(&path))?;
+            let text = site::read_text(&folder.join(&path))?;
             files.insert(path, text);
         }
     }
@@ -97,7 +97,7 @@ fn data(folder: &Path) -> Result<String> {
 
 fn style(folder: &Path, tag: &Tag) -> Result<String> {
     let file = tag.file().context("a stylesheet needs an href")?;
-    let text = read_text(&folder.join(file))?;
+    let text = site::read_text(&folder.join(file))?;
     for outside in ["@import", "url("] {
         anyhow::ensure!(!text.contains(outside), "{file} holds {outside}: a self-contained page cannot follow it");
     }
@@ -126,10 +126,6 @@ fn policy(script: &str, styles: &[String]) -> String {
 fn replace_once(html: &str, from: &str, to: &str) -> Result<String> {
     anyhow::ensure!(html.matches(from).count() == 1, "the page needs exactly one {from}");
     Ok(html.replacen(from, to, 1))
-}
-
-fn read_text(path: &Path) -> Result<String> {
-    fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))
 }
 
 fn read_bytes(path: &Path) -> Result<Vec<u8>> {

@@ -35,19 +35,19 @@ pub struct Stage {
 /// All stages; those that share a build stand together.
 pub const ALL: [Stage; 9] = [
     Stage { name: "format", lane: Lane::First, about: "cargo fmt", run: format },
-    Stage { name: "lints", lane: Lane::Native, about: "clippy for this machine, about 1 min from nothing", run: lints },
+    Stage { name: "lints", lane: Lane::Native, about: "clippy for this machine, about 3 min from nothing", run: lints },
     Stage { name: "docs", lane: Lane::Native, about: "rustdoc with its warnings as errors", run: docs },
     Stage {
         name: "native",
         lane: Lane::Native,
-        about: "unit, conformance, lesson and tidy tests, about 3 min from nothing",
+        about: "unit, conformance, lesson and tidy tests, about 8 min from nothing",
         run: native,
     },
-    Stage { name: "site", lane: Lane::Web, about: "dist/ within its size budget, about 2 min from nothing", run: site },
+    Stage { name: "site", lane: Lane::Web, about: "dist/ within its size budget, about 8 min from nothing", run: site },
     Stage {
         name: "web lints",
         lane: Lane::Web,
-        about: "clippy for the browser, about 1 min from nothing",
+        about: "clippy for the code that only the browser gets",
         run: web_lints,
     },
     Stage {
@@ -76,11 +76,16 @@ fn docs() -> Result<Count> {
     check(cargo.env("RUSTDOCFLAGS", "--deny warnings"))
 }
 
-fn native() -> Result<Count> {
+/// Any other choice of packages or targets would compile the engine once more.
+fn cargo_test() -> Command {
     let mut cargo = command::cargo();
     // bindgen has no tests of its own and would add a minute of compiling: every build of the site is its test.
-    cargo.args(["test", "--quiet", "--workspace", "--exclude", "bindgen", "--no-fail-fast"]);
-    let captured = command::watch(&mut cargo, |_| false)?;
+    cargo.args(["test", "--quiet", "--workspace", "--exclude", "bindgen"]);
+    cargo
+}
+
+fn native() -> Result<Count> {
+    let captured = command::watch(cargo_test().arg("--no-fail-fast"), |_| false)?;
     let count = report::libtest(&captured.text).with_exit(captured.success);
     if count.failed > 0 {
         println!("{}", captured.text);
@@ -103,16 +108,14 @@ fn web_lints() -> Result<Count> {
     }
     let target = workspace::tool_version("wasm-target")?;
     let mut cargo = toolchain.cargo();
-    cargo.args(["clippy", "--quiet", "--package", "web", "--target", &target, "--target-dir"]);
+    // All other crates are the same code on every target, as a tidy test holds, and `lints` has read them.
+    cargo.args(["clippy", "--quiet", "--package", "partitioner", "--target", &target, "--target-dir"]);
     check(cargo.arg(workspace::web_target()).args(["--", "--deny", "warnings"]))
 }
 
 fn wasm() -> Result<Count> {
-    // Chosen as in the native stage, so that nothing is compiled again with other features; the programs of a package
-    // are built for its tests.
-    let mut cargo = command::cargo();
-    cargo.args(["test", "--quiet", "--workspace", "--exclude", "bindgen", "--no-run", "--test", "runs"]);
-    command::run(&mut cargo)?;
+    // The programs of a package are built for its tests.
+    command::run(cargo_test().arg("--no-run"))?;
     let trace = workspace::program("trace")?;
     node_cases(node_suite::plain("tests/wasm/run.mjs")?.env("LOGARIUM_TRACE", trace))
 }

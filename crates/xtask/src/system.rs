@@ -32,17 +32,21 @@ pub fn node_is_usable() -> Result<bool> {
     Ok(major.is_some_and(|major| major >= minimum) && command::find("npm").is_some())
 }
 
-/// The path of a Chromium or Chrome.
+/// The path of a Chromium or Chrome. Its headless shell is taken first: that opens pages without a window around them.
 pub fn chromium() -> Result<PathBuf> {
     if let Some(found) = find_chromium() {
         return Ok(found);
     }
-    install("Chromium", &["chromium", "fonts-noto-core"])?;
+    // Not every distribution packages the shell.
+    install("Chromium", &["chromium-headless-shell", "fonts-noto-core"])
+        .or_else(|_| install("Chromium", &["chromium", "fonts-noto-core"]))?;
     find_chromium().context("Chromium was installed, yet no chromium is on the PATH")
 }
 
 fn find_chromium() -> Option<PathBuf> {
-    ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"].into_iter().find_map(command::find)
+    ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"]
+        .into_iter()
+        .find_map(command::find)
 }
 
 /// A C compiler is there (crates with C parts and the linker of native builds need it).

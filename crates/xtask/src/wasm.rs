@@ -42,7 +42,7 @@ fn compile(toolchain: Toolchain, effort: Effort, link: &Tag, name: &str) -> Resu
     let profile =
         link.attribute(attribute).with_context(|| format!("the rust link of web/index.html has no {attribute}"))?;
     let target = workspace::tool_version("wasm-target")?;
-    println!("compiling the app for the browser, profile {profile} (about 1 min, then seconds)");
+    println!("compiling the app for the browser, profile {profile} (about 4 min from nothing)");
     let mut cargo = toolchain.cargo();
     cargo
         .args(["build", "--quiet", "--package", "web", "--bin", name, "--target", &target, "--profile", profile])
@@ -55,7 +55,7 @@ fn compile(toolchain: Toolchain, effort: Effort, link: &Tag, name: &str) -> Resu
 /// Builds the bench's plain module with the settings of the published one; its path.
 pub fn bench_module(toolchain: Toolchain) -> Result<PathBuf> {
     let target = workspace::tool_version("wasm-target")?;
-    println!("compiling the bench's module (about 1 min)");
+    println!("compiling the bench's module (about 3 min)");
     let mut cargo = toolchain.cargo();
     cargo
         .args(["build", "--quiet", "--package", "tests", "--example", "bench_wasm", "--target", &target])
@@ -72,7 +72,7 @@ fn optimize(link: &Tag, module: &Path) -> Result<()> {
         return Ok(());
     }
     let level = link.attribute("data-wasm-opt").context("the rust link of web/index.html has no data-wasm-opt")?;
-    println!("shrinking the module with wasm-opt (about 15 s)");
+    println!("shrinking the module with wasm-opt (about 40 s)");
     let optimized = module.with_extension("optimized");
     let mut wasm_opt = command::new("node");
     wasm_opt

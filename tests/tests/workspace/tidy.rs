@@ -34,6 +34,18 @@ fn opens_with_comment(source: &Source) -> bool {
 }
 
 #[test]
+fn only_the_partitioner_asks_for_its_target() {
+    let asks = |line: &str| line.contains("cfg") && ["target_", "unix"].iter().any(|word| line.contains(word));
+    let exempt = ["crates/partitioner/", "crates/xtask/", "tests/"];
+    let broken: Vec<String> = sources::with_extension(&["rs"])
+        .into_iter()
+        .filter(|source| !exempt.iter().any(|folder| source.path.starts_with(folder)) && source.text.lines().any(asks))
+        .map(|source| source.path)
+        .collect();
+    assert_none(&broken, "a crate with code of its own for the browser is added to the stage `web lints`, and here");
+}
+
+#[test]
 fn files_are_short_enough_to_read() {
     let long = sources::with_extension(&["rs", "js", "mjs", "css"])
         .into_iter()
