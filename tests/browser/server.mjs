@@ -8,6 +8,8 @@ import { extname, join, normalize } from "node:path";
 // Any sub-path must do; two levels show that no URL is absolute.
 export const SUB_PATH = "/sub/path/";
 
+const POLICY = "Content-Security-Policy";
+
 const TYPES = {
   ".css": "text/css; charset=utf-8",
   ".csv": "text/csv; charset=utf-8",
@@ -22,7 +24,7 @@ const TYPES = {
 
 // Starts the server; `base` ends with the sub-path.
 export async function serveSite(dist) {
-  const { policy, exceptions } = readHeaders(dist);
+  const { everywhere, exceptions } = readHeaders(dist);
   const server = await listen(async (path, response) => {
     const inside = normalize(path.slice(SUB_PATH.length) || "index.html");
     const file = inside.endsWith("/") ? `${inside}index.html` : inside;
@@ -30,10 +32,8 @@ export async function serveSite(dist) {
       throw new Error("outside the site");
     }
     const bytes = await readFile(join(dist, file));
-    const headers = { "content-type": TYPES[extname(file)] ?? "text/plain; charset=utf-8", "access-control-allow-origin": "*" };
-    if (!exceptions.includes(`/${file}`)) {
-      headers["content-security-policy"] = policy;
-    }
+    const headers = { "content-type": TYPES[extname(file)] ?? "text/plain; charset=utf-8", ...everywhere };
+    if (exceptions.includes(`/${file}`)) delete headers[POLICY];
     response.writeHead(200, headers).end(bytes);
   });
   return { ...server, base: server.origin + SUB_PATH };
@@ -67,17 +67,17 @@ async function listen(answer) {
   };
 }
 
-// The policy and the pages without it, from the site's own `_headers`.
+// The headers of every file and the pages without the policy, from the site's own `_headers`.
 function readHeaders(dist) {
   const lines = readFileSync(join(dist, "_headers"), "utf8").split("\n");
-  const header = "Content-Security-Policy";
   const exceptions = [];
-  let policy;
+  const everywhere = {};
   let path;
   for (const line of lines) {
     if (line.startsWith("/")) path = line.trim();
-    if (line.trim().startsWith(`${header}:`)) policy = line.trim().slice(header.length + 1).trim();
-    if (line.trim() === `! ${header}`) exceptions.push(path);
+    const header = line.match(/^ +([\w-]+): (.*)$/);
+    if (header && path === "/*") everywhere[header[1]] = header[2];
+    if (line.trim() === `! ${POLICY}`) exceptions.push(path);
   }
-  return { policy, exceptions };
+  return { everywhere, exceptions };
 }

@@ -2,7 +2,7 @@
 //!
 //! For rebuilds on every edit use `trunk serve`; this one serves what it built when it was started.
 
-use std::fs::{self, File};
+use std::fs::File;
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -19,6 +19,7 @@ const PORTS_TRIED: u16 = 50;
 /// Enough for a browser's parallel requests.
 const THREADS: usize = 4;
 const POLICY: &str = "Content-Security-Policy";
+const ORIGINS: &str = "Access-Control-Allow-Origin";
 
 /// Builds, then serves until it is ended.
 pub fn run(arguments: &[String]) -> Result<()> {
@@ -74,24 +75,25 @@ fn listen(wanted: u16) -> Result<(TcpListener, u16)> {
 #[derive(Debug, PartialEq)]
 struct Headers {
     policy: String,
+    /// Whose pages may load the files.
+    origins: Option<String>,
     /// Pages that carry a policy of their own.
     without_policy: Vec<String>,
 }
 
 impl Headers {
     fn read(folder: &Path) -> Result<Self> {
-        let path = folder.join("_headers");
-        let text = fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
-        Self::parse(&text)
+        Self::parse(&site::read_text(&folder.join("_headers"))?)
     }
 
     fn parse(text: &str) -> Result<Self> {
-        let mut headers = Self { policy: String::new(), without_policy: Vec::new() };
+        let mut headers = Self { policy: String::new(), origins: None, without_policy: Vec::new() };
         let mut path = "";
         for line in text.lines().filter(|line| !line.starts_with('#') && !line.trim().is_empty()) {
             match line.trim().split_once(':') {
                 _ if line.starts_with('/') => path = line.trim(),
                 Some((POLICY, policy)) if path == "/*" => policy.trim().clone_into(&mut headers.policy),
+                Some((ORIGINS, origins)) if path == "/*" => headers.origins = Some(origins.trim().to_owned()),
                 None if line.trim() == format!("! {POLICY}") => headers.without_policy.push(path.to_owned()),
                 _ => bail!("static/_headers: cannot understand {line:?}"),
             }
@@ -110,6 +112,9 @@ fn answer(request: Request, folder: &Path, headers: &Headers) {
                 .with_header(header("Cache-Control", "no-cache"));
             if !headers.without_policy.contains(&url) {
                 response.add_header(header(POLICY, &headers.policy));
+            }
+            if let Some(origins) = &headers.origins {
+                response.add_header(header(ORIGINS, origins));
             }
             request.respond(response)
         }
@@ -169,8 +174,15 @@ mod tests {
     fn headers_name_the_policy_and_its_exceptions() {
         let text =
             "# why\n/*\n  Content-Security-Policy: default-src 'none'\n/embed.html\n  ! Content-Security-Policy\n";
-        let expected = Headers { policy: "default-src 'none'".into(), without_policy: vec!["/embed.html".into()] };
+        let expected =
+            Headers { policy: "default-src 'none'".into(), origins: None, without_policy: vec!["/embed.html".into()] };
         assert_eq!(Headers::parse(text).expect("headers"), expected);
+    }
+
+    #[test]
+    fn the_site_can_be_embedded_from_any_origin() {
+        let headers = Headers::read(&crate::workspace::root().join("static")).expect("headers");
+        assert_eq!(headers.origins.as_deref(), Some("*"));
     }
 
     #[test]
