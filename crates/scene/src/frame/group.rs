@@ -26,9 +26,8 @@ const TOAST: u64 = 2_600_000;
 /// It stays as it is for this part of its time, then it fades.
 const STEADY: f32 = 0.8;
 const TOAST_HEIGHT: f32 = 20.0;
-const ROW_LIFT: f32 = 3.0;
-/// Over a whole card it stays clear of the tags in its corner.
-const CARD_LIFT: f32 = 3.0;
+/// A label stands so far above the edge of its card, clear of what is written there.
+const TOAST_LIFT: f32 = 3.0;
 /// Partitions that a label names, at most; of more it tells the number.
 const NAMED: usize = 6;
 /// Signs of heartbeats in one frame, at most.
@@ -200,8 +199,7 @@ fn toast_item(card: &CardBox, toast: Toast, age: f32) -> Item {
     let words = Some(toast.words).filter(|words| fits(words) || toast.short.is_none()).or(toast.short);
     let word = text::fit(&words.unwrap_or_default().into(), room, CHIP_TEXT_SIZE, Face::MonoBold);
     let width = text::pill_width(&word) - 4.0;
-    let lift = if card.form == CardForm::MemberRow { ROW_LIFT } else { CARD_LIFT };
-    let (x, y) = (area.right() - width - 10.0, area.y - TOAST_HEIGHT / 2.0 - lift);
+    let (x, y) = (area.right() - width - 10.0, area.y - TOAST_HEIGHT / 2.0 - TOAST_LIFT);
     let shape = Shape::Pill { x, y, width, height: TOAST_HEIGHT, text: word };
     let opacity = if toast.is_steady { 1.0 } else { ((1.0 - age) / (1.0 - STEADY)).min(1.0) };
     let class = toast.mark.map_or(Class::new(Role::Notice), |mark| Class::new(Role::Notice).mark(mark, true));

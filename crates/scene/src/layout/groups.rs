@@ -46,8 +46,8 @@ const TILE_GAP: f32 = 4.0;
 const CARD_MIN: f32 = 168.0;
 const GROUP_GAP: f32 = 28.0;
 /// Heading: four lines where it is narrow, else two.
-const HEAD_TALL: f32 = 84.0;
-const HEAD_WIDE: f32 = 62.0;
+const HEAD_TALL: f32 = 90.0;
+const HEAD_WIDE: f32 = 66.0;
 /// From this width on a heading is wide.
 pub(crate) const WIDE_HEAD: f32 = 460.0;
 /// The line of the barrier stands so far before the cards.

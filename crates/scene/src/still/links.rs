@@ -119,13 +119,20 @@ pub(crate) fn slow_links(stage: &Stage, snapshot: &Snapshot) -> Vec<Item> {
     words.take(FAULTS).collect()
 }
 
+/// At the edge of a narrow stage the unit stands under the number, clear of the counts of lanes.
 fn delay_words((x, y): Point, words: &str, width: f32) -> Item {
-    let half = text::width(words, 11.0, Face::Sans) / 2.0 + 5.0;
-    let x = x.clamp(half, (width - half).max(half));
-    let plate = Shape::Rect { x: x - half, y: y - 8.0, width: 2.0 * half, height: 16.0, radius: 4.0 };
+    const LINE: f32 = 12.0;
+    let half_of = |words: &str| text::width(words, 11.0, Face::Sans) / 2.0 + 5.0;
+    let rows: Vec<&str> = if x + half_of(words) > width { words.split(' ').collect() } else { vec![words] };
+    let half = rows.iter().map(|row| half_of(row)).fold(0.0, f32::max);
+    let height = rows.len() as f32 * LINE + 4.0;
+    let (x, top) = (x.clamp(half, (width - half).max(half)), y - height / 2.0);
+    let plate = Shape::Rect { x: x - half, y: top, width: 2.0 * half, height, radius: 4.0 };
     let tag = |role: Role| Class::new(role).mark(Mark::Diff, true);
-    let words = line(tag(Role::TagText), (x, y + 4.0), words.into(), 11.0, Face::Sans, Anchor::Middle);
-    Item::new(tag(Role::Tag), plate).with(vec![words])
+    let row = |(at, row): (usize, &str)| {
+        line(tag(Role::TagText), (x, top + (at + 1) as f32 * LINE), row.into(), 11.0, Face::Sans, Anchor::Middle)
+    };
+    Item::new(tag(Role::Tag), plate).with(rows.into_iter().enumerate().map(row).collect())
 }
 
 fn node_words(node: &NodeId) -> String {
