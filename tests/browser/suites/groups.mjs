@@ -49,6 +49,16 @@ export async function run(t) {
     });
   }
 
+  await t.test("the table of --describe keeps its columns in a narrow terminal", async () => {
+    const opened = await running({ viewport: { width: 375, height: 800 } });
+    const { page } = opened;
+    await page.getByRole("tab", { name: "Terminal" }).click();
+    await fill(page, /Command line/, "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group analytics");
+    const { height } = await page.locator(".console pre > span", { hasText: /^analytics +orders +0 / }).boundingBox();
+    assert.ok(height < 25, `a row is ${height} px high`);
+    await t.assertNoSidewaysScroll(opened);
+  });
+
   await t.test("lets one more join, who takes partitions over, and leave again", async () => {
     const { page } = await running();
     await page.getByRole("button", { name: "One more joins" }).click();

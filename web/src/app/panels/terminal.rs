@@ -2,7 +2,7 @@
 
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_node_ref};
 
-use super::printed_lines;
+use super::printed_part;
 use super::prompt_line::PromptLine;
 use crate::app::part::part;
 use crate::app::session::{ConsoleEntry, Rate, Session, use_session};
@@ -59,18 +59,11 @@ pub fn Terminal(props: &TerminalProps) -> Html {
     }
 }
 
-fn part((is_error, text): (bool, &str)) -> Html {
-    match is_error {
-        true => html! { <pre class="stderr">{ text }</pre> },
-        false => html! { <pre>{ printed_lines(text) }</pre> },
-    }
-}
-
 fn printed(index: usize, entry: &ConsoleEntry) -> Html {
     html! {
         <div key={index}>
             <p class="prompt"><u>{ "$" }</u>{ " " }{ &entry.line }</p>
-            { for entry.printed.parts().into_iter().map(part) }
+            { for entry.printed.parts().into_iter().map(|(is_error, text)| printed_part(is_error, text)) }
         </div>
     }
 }
