@@ -40,7 +40,7 @@ cargo xtask COMMAND
                       needs neither Node nor a browser
   build               the static site in dist/, small and optimized, with its size table (about 6 min)
   test                everything that is proved: format, lints, unit tests, lessons, wasm, trunk, browser
-                      (first time about 30 min because trunk is built once, then about 18 from an empty target folder)
+                      (first time about 35 min because trunk is built once, then 20 to 25 from an empty target folder)
   bench               measure against the bars of this project (about 8 min after its builds)
   fuzz [--seeds N]    random scenarios and faults over N seeds, 2000 unless told (about 4 min per 1000)
   conform PATH...     run recordings of real brokers and clients, count what agrees
