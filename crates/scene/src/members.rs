@@ -11,7 +11,7 @@ use engine::event::{Name, TopicPartition};
 use engine::group::{ClientMemberState, GroupState, GroupType};
 use engine::snapshot::{
     ClientProcess, ConsumerSnapshot, GroupMemberSnapshot, GroupSnapshot, MembershipSnapshot, PartitionSnapshot,
-    ShareConsumerSnapshot,
+    ShareConsumerSnapshot, TopicSnapshot,
 };
 
 use crate::class::MEMBERS;
@@ -155,13 +155,12 @@ pub(crate) struct Place {
 pub(crate) struct Groups<'a> {
     pub groups: Vec<Group<'a>>,
     places: BTreeMap<(&'a str, u32), Vec<Place>>,
-    /// High watermarks of all partitions of topics of groups.
-    ends: BTreeMap<(&'a str, u32), u64>,
+    topics: &'a [TopicSnapshot],
 }
 
 impl<'a> Groups<'a> {
-    /// Finds them. Groups stand in the order of their first members.
-    pub fn of(snapshot: &'a Snapshot) -> Groups<'a> {
+    /// Who is in which group, without a look at partitions. Groups stand in the order of their first members.
+    pub fn crews(snapshot: &'a Snapshot) -> Vec<Group<'a>> {
         let mut groups: Vec<Group<'a>> = Vec::new();
         let mut looks = looks(snapshot).into_iter();
         for (index, consumer) in snapshot.consumers.iter().enumerate() {
@@ -183,18 +182,19 @@ impl<'a> Groups<'a> {
             let known = members().filter(|one| one.known.is_some()).count();
             group.stranger_count = group.state.map_or(0, |state| state.members.len().saturating_sub(known));
         }
+        groups
+    }
+
+    /// Finds them, with what they do with each partition.
+    pub fn of(snapshot: &'a Snapshot) -> Groups<'a> {
+        let mut groups = Groups::crews(snapshot);
         let places = places(snapshot, &groups);
         for place in places.values().flatten() {
             let (paused, all) = &mut groups[place.group].paused;
             *paused += usize::from(place.is_paused);
             *all += 1;
         }
-        let ends = snapshot
-            .topics
-            .iter()
-            .flat_map(|topic| topic.partitions.iter().map(|one| ((&*topic.name, one.partition), one.high_watermark)));
-        let ends = engine::order::map(ends.filter(|(at, _)| places.contains_key(at)));
-        Groups { groups, places, ends }
+        Groups { groups, places, topics: &snapshot.topics }
     }
 
     /// How far a member is behind in all that it owns.
@@ -205,8 +205,10 @@ impl<'a> Groups<'a> {
         here.map(|at| self.end(&at.topic, at.partition).saturating_sub(at.position)).sum()
     }
 
-    fn end<'b>(&'b self, topic: &'b str, partition: u32) -> u64 {
-        self.ends.get(&(topic, partition)).copied().unwrap_or_default()
+    /// The high watermark.
+    fn end(&self, topic: &str, partition: u32) -> u64 {
+        let topic = self.topics.iter().find(|one| *one.name == *topic);
+        topic.and_then(|topic| topic.partitions.get(partition as usize)).map_or(0, |one| one.high_watermark)
     }
 
     /// What groups do with a partition, in the order of groups.

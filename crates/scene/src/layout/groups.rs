@@ -138,7 +138,7 @@ impl Cast {
         };
         let readers = snapshot.consumers.iter().enumerate().filter(|(_, one)| membership(one).is_none());
         Cast {
-            groups: Groups::of(snapshot).groups.iter().map(crew).collect(),
+            groups: Groups::crews(snapshot).iter().map(crew).collect(),
             readers: readers.map(|(at, _)| at).collect(),
         }
     }

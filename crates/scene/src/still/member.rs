@@ -160,7 +160,8 @@ impl Draw<'_> {
             .mark(Mark::Muted, is_missing || member.is_gone() || member.is_still())
             .mark(Mark::Selected, self.is_selected(&card.id));
         let area = card.area;
-        let words: Rc<str> = text::count(member.membership.owned.len() as u64).into();
+        let count = member.membership.owned.len();
+        let words: Rc<str> = if count < 1_000 { count.to_string() } else { format!("{}k", count / 1_000) }.into();
         let words = text::fit(&words, area.width - 2.0, 11.0, Face::MonoBold);
         let at = (area.center().0, area.center().1 + 4.0);
         let mut label = member_words(group, member, self.groups.lag_of(member));

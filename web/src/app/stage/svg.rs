@@ -3,7 +3,9 @@
 //! It is only looked at and clicked: what it says in words, for the keyboard too, is in `tree.rs`.
 
 use scene::{Anchor, DisplayList, Face, Item, Primitive, Shape};
-use yew::{AttrValue, Html, html};
+use yew::{AttrValue, Html, Properties, component, html};
+
+use crate::app::part::part;
 
 /// The items of a list, to be put inside an `svg` element.
 pub fn nodes(list: &DisplayList) -> Html {
@@ -56,10 +58,24 @@ fn area(items: &[Item], id: &str) -> Option<(f32, f32, f32, f32)> {
 }
 
 fn node(item: &Item, index: usize) -> Html {
-    let key = match &item.id {
-        Some(id) => id.to_string(),
-        None => format!("{}-{index}", item.class.role.name()),
-    };
+    match &item.id {
+        Some(id) => part!(Named { item: item.clone() }, key = id.clone()),
+        None => group(item, format!("{}-{index}", item.class.role.name())),
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct NamedProps {
+    item: Item,
+}
+
+/// An item with an id. Most events change few of them, and comparing one is much cheaper than making its nodes.
+#[component]
+fn Named(props: &NamedProps) -> Html {
+    group(&props.item, String::new())
+}
+
+fn group(item: &Item, key: String) -> Html {
     let children: Html = item.children.iter().enumerate().map(|(index, child)| node(child, index)).collect();
     let opacity = (item.opacity < 1.0).then(|| AttrValue::from(px(item.opacity)));
     let id = item.id.as_ref().map(|id| AttrValue::from(id.to_string()));
@@ -152,6 +168,10 @@ fn anchor_name(anchor: Anchor) -> &'static str {
 
 /// A number with at most two decimals.
 fn px(value: f32) -> String {
+    // Most are whole, and an integer is written much faster.
+    if value.fract() == 0.0 {
+        return (value as i32).to_string();
+    }
     let text = format!("{value:.2}");
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
