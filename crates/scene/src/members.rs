@@ -11,10 +11,11 @@ use engine::event::{Name, TopicPartition};
 use engine::group::{ClientMemberState, GroupState, GroupType};
 use engine::snapshot::{
     ClientProcess, ConsumerSnapshot, GroupMemberSnapshot, GroupSnapshot, MembershipSnapshot, PartitionSnapshot,
-    ShareConsumerSnapshot, TopicSnapshot,
+    ShareConsumerSnapshot,
 };
 
 use crate::class::MEMBERS;
+use crate::still::partition_of;
 
 /// Letters of a member's sign, at most.
 const LETTERS: usize = 3;
@@ -55,6 +56,15 @@ impl Member<'_> {
     /// It owns partitions and reads none of them at present, whatever the group does.
     pub fn is_still(&self) -> bool {
         self.consumer.process == ClientProcess::Frozen || self.consumer.is_paused
+    }
+
+    /// How far it is behind in all that it owns.
+    pub fn lag(&self, snapshot: &Snapshot) -> u64 {
+        let owned: BTreeSet<(&str, u32)> =
+            engine::order::set(self.membership.owned.iter().map(|one| (&*one.topic, one.partition)));
+        let end = |topic, partition| partition_of(snapshot, topic, partition).map_or(0, |one| one.high_watermark);
+        let here = self.consumer.positions.iter().filter(|at| owned.contains(&(&*at.topic, at.partition)));
+        here.map(|at| end(&at.topic, at.partition).saturating_sub(at.position)).sum()
     }
 
     /// Whether a partition is its own and may be read.
@@ -155,7 +165,6 @@ pub(crate) struct Place {
 pub(crate) struct Groups<'a> {
     pub groups: Vec<Group<'a>>,
     places: BTreeMap<(&'a str, u32), Vec<Place>>,
-    topics: &'a [TopicSnapshot],
 }
 
 impl<'a> Groups<'a> {
@@ -194,21 +203,7 @@ impl<'a> Groups<'a> {
             *paused += usize::from(place.is_paused);
             *all += 1;
         }
-        Groups { groups, places, topics: &snapshot.topics }
-    }
-
-    /// How far a member is behind in all that it owns.
-    pub fn lag_of(&self, member: &Member<'_>) -> u64 {
-        let owned: BTreeSet<(&str, u32)> =
-            engine::order::set(member.membership.owned.iter().map(|one| (&*one.topic, one.partition)));
-        let here = member.consumer.positions.iter().filter(|at| owned.contains(&(&*at.topic, at.partition)));
-        here.map(|at| self.end(&at.topic, at.partition).saturating_sub(at.position)).sum()
-    }
-
-    /// The high watermark.
-    fn end(&self, topic: &str, partition: u32) -> u64 {
-        let topic = self.topics.iter().find(|one| *one.name == *topic);
-        topic.and_then(|topic| topic.partitions.get(partition as usize)).map_or(0, |one| one.high_watermark)
+        Groups { groups, places }
     }
 
     /// What groups do with a partition, in the order of groups.

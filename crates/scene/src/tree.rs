@@ -54,16 +54,16 @@ impl Stage {
             let reader = snapshot.consumers.get(card.index).filter(|reader| membership(reader).is_none())?;
             Some(card_node(card, reader_words(snapshot, reader), "readers"))
         });
-        producers.chain(brokers).chain(group_nodes(self, &groups)).chain(readers).collect()
+        producers.chain(brokers).chain(group_nodes(self, snapshot, &groups)).chain(readers).collect()
     }
 }
 
 /// Groups with all their members, those that share a square as well.
-fn group_nodes(stage: &Stage, groups: &Groups<'_>) -> Vec<Node> {
+fn group_nodes(stage: &Stage, snapshot: &Snapshot, groups: &Groups<'_>) -> Vec<Node> {
     let nodes = groups.groups.iter().filter_map(|group| {
         let at = stage.group(group.name)?;
         let member = |member: &Member<'_>| {
-            let lag = groups.lag_of(member);
+            let lag = member.lag(snapshot);
             Node::leaf(&format!("consumer:{}", member.consumer.name).into(), member_words(group, member, lag))
         };
         let children = group.members.iter().map(member).collect();

@@ -2,7 +2,6 @@
 //!
 //! A scanner for `<link>` and `<script>` as we write them, with quoted attributes; not a parser of HTML.
 
-use std::fs;
 use std::ops::Range;
 use std::path::Path;
 
@@ -46,7 +45,7 @@ pub struct Page {
 impl Page {
     /// Reads a page from a file.
     pub fn read(path: &Path) -> Result<Self> {
-        let html = fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?;
+        let html = crate::site::read_text(path)?;
         Self::scan(html).with_context(|| format!("cannot understand {}", path.display()))
     }
 

@@ -2,8 +2,8 @@
 //!
 //! No version is written in Rust: the root `Cargo.toml` is the one place.
 
+use std::env;
 use std::path::{Path, PathBuf};
-use std::{env, fs};
 
 use anyhow::{Context, Result};
 
@@ -52,6 +52,6 @@ pub fn bindgen_version() -> Result<String> {
 
 fn manifest() -> Result<toml::Table> {
     let path = root().join("Cargo.toml");
-    let text = fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
+    let text = crate::site::read_text(&path)?;
     text.parse().with_context(|| format!("cannot understand {}", path.display()))
 }

@@ -46,7 +46,7 @@ impl Draw<'_> {
             .mark(Mark::Diff, member.is_still() && !member.is_gone())
             .mark(Mark::Selected, self.is_selected(&card.id));
         let radius = if card.form == CardForm::Member { 12.0 } else { 10.0 };
-        let label = member_words(group, member, self.groups.lag_of(member));
+        let label = member_words(group, member, member.lag(self.snapshot));
         Some(Item::new(class, rect(card.area, radius)).id(card.id.clone()).label(label).with(children))
     }
 
@@ -92,7 +92,7 @@ impl Draw<'_> {
     /// The line below the name: what the member is about, then its generation and its lag, as far as there is room.
     fn member_line(&self, member: &Member<'_>, at: (f32, f32), room: f32) -> Vec<Item> {
         let generation = generation_words(member);
-        let lag = format!("lag {}", text::count(self.groups.lag_of(member)));
+        let lag = format!("lag {}", text::count(member.lag(self.snapshot)));
         if let Some(state) = telling_state(member, self.snapshot.moment.time) {
             let mut words = vec![format!("{state} · {generation}"), state];
             if member.membership.callback.is_some() {
@@ -164,7 +164,7 @@ impl Draw<'_> {
         let words: Rc<str> = if count < 1_000 { count.to_string() } else { format!("{}k", count / 1_000) }.into();
         let words = text::fit(&words, area.width - 2.0, 11.0, Face::MonoBold);
         let at = (area.center().0, area.center().1 + 4.0);
-        let mut label = member_words(group, member, self.groups.lag_of(member));
+        let mut label = member_words(group, member, member.lag(self.snapshot));
         if is_missing {
             label.push_str(", has not joined yet");
         }

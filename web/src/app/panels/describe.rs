@@ -2,7 +2,7 @@
 
 use yew::{Html, Properties, component, html};
 
-use super::printed_lines;
+use super::printed::Printed;
 use crate::app::part::part;
 use crate::app::session::{Rate, Session, use_session};
 
@@ -26,7 +26,7 @@ pub fn Describe(props: &DescribeProps) -> Html {
         html! {
             <div key={topic.name.to_string()}>
                 <p class="prompt"><u>{ "$" }</u>{ format!(" kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic {}", topic.name) }</p>
-                { part!(Description { text: console::describe_topic(topic) }) }
+                { part!(Printed { text: console::describe_topic(topic) }) }
             </div>
         }
     };
@@ -37,17 +37,6 @@ pub fn Describe(props: &DescribeProps) -> Html {
             { for snapshot.topics.iter().filter(|topic| topic.is_internal).map(internal) }
         </div>
     }
-}
-
-#[derive(PartialEq, Properties)]
-struct DescriptionProps {
-    text: String,
-}
-
-/// A line for each partition, made again only when the text has changed.
-#[component]
-fn Description(props: &DescriptionProps) -> Html {
-    html! { <pre>{ printed_lines(&props.text) }</pre> }
 }
 
 /// Kafka's own topics have 50 partitions each: they are only named here.

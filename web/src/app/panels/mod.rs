@@ -18,6 +18,7 @@ pub mod lesson_panel;
 pub mod log;
 pub mod log_filter;
 pub mod metrics;
+pub mod printed;
 pub mod producer_metrics;
 pub mod prompt;
 pub mod prompt_line;
@@ -56,22 +57,4 @@ pub fn key_text_chip(palette: &Palette, key: &[u8], text: &str) -> Html {
             <span class="key-text">{ if text.is_empty() { "(empty)" } else { text } }</span>
         </span>
     }
-}
-
-/// What a tool printed to one of its two streams.
-pub fn printed_part(is_error: bool, text: &str) -> Html {
-    html! { <pre class={is_error.then_some("stderr")}>{ printed_lines(text) }</pre> }
-}
-
-/// What a tool printed; selecting and copying give the text as it is. A long line breaks with a hanging indent, except
-/// in a table, which goes from a heading in capitals to the next empty line.
-fn printed_lines(text: &str) -> Html {
-    let mut is_in_table = false;
-    let line = |(index, line): (usize, &str)| {
-        let is_heading = line.contains("  ") && !line.bytes().any(|letter| letter.is_ascii_lowercase());
-        is_in_table = !line.trim().is_empty() && (is_in_table || is_heading);
-        let class = if is_in_table { "printed-row" } else { "printed-line" };
-        html! { <span key={index} {class}>{ format!("{line}\n") }</span> }
-    };
-    text.lines().enumerate().map(line).collect()
 }

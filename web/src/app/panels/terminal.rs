@@ -2,7 +2,7 @@
 
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_node_ref};
 
-use super::printed_part;
+use super::printed::Printed;
 use super::prompt_line::PromptLine;
 use crate::app::part::part;
 use crate::app::session::{ConsoleEntry, Rate, Session, use_session};
@@ -63,7 +63,7 @@ fn printed(index: usize, entry: &ConsoleEntry) -> Html {
     html! {
         <div key={index}>
             <p class="prompt"><u>{ "$" }</u>{ " " }{ &entry.line }</p>
-            { for entry.printed.parts().into_iter().map(|(is_error, text)| printed_part(is_error, text)) }
+            { for entry.printed.parts().into_iter().map(|(is_error, text)| part!(Printed { is_error, text: text.to_owned() })) }
         </div>
     }
 }

@@ -7,7 +7,7 @@ use super::setup::SetUpProps;
 use super::terminal_files::{FilesEditor, awaits_file};
 use super::transcript::Entry;
 use super::workbench::Workbench;
-use crate::app::panels::printed_part;
+use crate::app::panels::printed::Printed;
 use crate::app::panels::prompt_line::PromptLine;
 use crate::app::part::part;
 use crate::app::session::{Rate, use_session};
@@ -83,7 +83,7 @@ fn entry(entry: &Entry) -> Html {
     html! {
         <div key={entry.number}>
             <p class="prompt"><time>{ &entry.time }</time><u>{ " $ " }</u>{ &entry.line }</p>
-            { for entry.printed.iter().map(|(is_error, text)| printed_part(*is_error, text)) }
+            { for entry.printed.iter().map(|(is_error, text)| part!(Printed { is_error: *is_error, text: text.clone() })) }
         </div>
     }
 }

@@ -3,7 +3,6 @@
 //! Follows `classicGroupSync`, `classicGroupHeartbeat`, `classicGroupLeave` and `expireClassicGroupMemberHeartbeat` of
 //! Kafka 4.3.1's `GroupMetadataManager`.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::ClassicGroup;
@@ -159,8 +158,8 @@ impl ClassicGroup {
         if !self.is_leader(&asked.member) {
             return;
         }
-        let mut partitions = BTreeMap::new();
-        partitions.extend(asked.assignments.iter().map(|(id, own)| (Rc::clone(id), own.as_slice().into())));
+        let partitions =
+            crate::order::map(asked.assignments.iter().map(|(id, own)| (Rc::clone(id), own.as_slice().into())));
         let brought = LeaderAssignment { group: Rc::clone(&self.name), generation: self.generation, partitions };
         let mut written = self.clone();
         written.assign(&brought);
