@@ -1,7 +1,9 @@
-//! How long the partitions of a group stood still: time in which no member might read them.
+//! Who owned the partitions of each group, and how long they had no owner.
 //!
-//! Told from events alone, so that the same counter serves pictures, comparisons and checks. It is no metric of
-//! Kafka's. Simplified: a process that is frozen or busy counts as one that reads.
+//! Derived from events alone, so that pictures, comparisons and checks agree. It is not a Kafka metric.
+//! Simplified: a process that is frozen or busy counts as one that reads.
+
+mod spans;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -12,6 +14,8 @@ use crate::scenario::ConsumerSpec;
 use crate::time::{Duration, Time};
 use crate::transaction::TransactionEvent;
 use crate::{Command, Scenario};
+pub use spans::OwnershipSpan;
+use spans::{Origin, Spans};
 
 /// The counter of all groups of a run.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -45,15 +49,11 @@ pub struct Stood {
 struct Group {
     /// Every partition that had a reader once, with the one it has now.
     readers: BTreeMap<TopicPartition, Option<Name>>,
-    /// When it was last read by nobody, for those that nobody reads.
-    idle_since: BTreeMap<TopicPartition, Time>,
+    spans: Spans,
     /// Readers when the count began.
     before: BTreeMap<TopicPartition, Name>,
     stopped: BTreeSet<TopicPartition>,
     given: u32,
-    counted: Duration,
-    /// What was counted when a member last joined, left or was removed.
-    counted_before: Duration,
     /// It has no members: then nobody waits for its partitions.
     is_empty: bool,
     /// Topics that its members subscribe to, once an assignment has told them: nobody waits for others.
@@ -111,7 +111,7 @@ impl Standstill {
             EventKind::TopicDeleted { topic } => {
                 for group in self.groups.values_mut() {
                     group.readers.retain(|partition, _| partition.topic != *topic);
-                    group.wait_only_for(|other| other != topic, self.now);
+                    group.spans.end_where(&|span| span.partition.topic == *topic, self.now);
                 }
             }
             EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } }) => {
@@ -163,7 +163,7 @@ impl Standstill {
     fn change(&mut self, group: &Name) {
         let now = self.now;
         if let Some(group) = self.groups.get_mut(group) {
-            group.counted_before = group.total(now);
+            group.spans.since_change = Origin::at(now);
         }
     }
 
@@ -187,9 +187,7 @@ impl Standstill {
         given_up.iter().for_each(|partition| group.give_up(partition, consumer, now));
         for partition in owned {
             group.readers.insert(partition.clone(), Some(Rc::clone(consumer)));
-            if let Some(since) = group.idle_since.remove(partition) {
-                group.counted.0 += now.since(since).0;
-            }
+            group.spans.begin(partition, Some(consumer), now);
         }
     }
 
@@ -201,30 +199,34 @@ impl Standstill {
                 group.readers.iter().filter_map(|(partition, reader)| Some((partition, reader.as_ref()?)));
             let with_reader = with_reader.map(|(partition, reader)| (partition.clone(), Rc::clone(reader)));
             group.before = crate::order::map(with_reader);
-            (group.counted, group.counted_before) = (Duration::ZERO, Duration::ZERO);
+            (group.spans.since_restart, group.spans.since_change) = (Origin::at(now), Origin::at(now));
             group.stopped.clear();
             group.given = 0;
-            group.idle_since.values_mut().for_each(|since| *since = self.now);
         }
     }
 
     /// What a group's partitions did, up to a time.
     pub fn of(&self, group: &str, until: Time) -> Stood {
         let Some(group) = self.groups.get(group) else { return Stood::default() };
-        let total = group.total(until);
         let moved = group.before.iter().filter(|(partition, reader)| {
             group.readers.get(partition).and_then(Option::as_ref).is_some_and(|now| now != *reader)
         });
         let moved_partitions: Vec<TopicPartition> = moved.map(|(partition, _)| partition.clone()).collect();
         Stood {
-            now: group.idle_since.len() as u32,
-            partition_time: total,
-            since_change: Duration(total.0.saturating_sub(group.counted_before.0)),
+            now: group.spans.unowned_count() as u32,
+            partition_time: group.spans.unowned_time(group.spans.since_restart, until),
+            since_change: group.spans.unowned_time(group.spans.since_change, until),
             stopped: group.stopped.len() as u32,
             moved: moved_partitions.len() as u32,
             moved_partitions,
             given: group.given,
         }
+    }
+
+    /// A group's ownership intervals: finished ones in the order of their ends, then those that still last. A partition
+    /// has none before its first owner, or while no member subscribes to it.
+    pub fn spans(&self, group: &str) -> impl Iterator<Item = &OwnershipSpan> + use<'_> {
+        self.groups.get(group).into_iter().flat_map(|group| group.spans.iter())
     }
 
     /// Partitions of a group that had a reader once.
@@ -239,33 +241,18 @@ impl Standstill {
 }
 
 impl Group {
-    /// Time up to now, open stretches included.
-    fn total(&self, now: Time) -> Duration {
-        Duration(self.counted.0 + self.idle_since.values().map(|since| now.since(*since).0).sum::<u64>())
-    }
-
     /// Its last member has gone, or a first one has come.
     fn turn(&mut self, is_empty: bool, now: Time) {
         self.is_empty = is_empty;
         if is_empty {
-            self.counted = self.total(now);
-            self.idle_since.clear();
+            self.spans.end_where(&|span| span.owner.is_none(), now);
         }
     }
 
     /// Its members subscribe to these topics: what stood still of others does so no longer.
     fn want(&mut self, topics: &[Name], now: Time) {
-        self.wait_only_for(|topic| topics.contains(topic), now);
+        self.spans.end_where(&|span| span.owner.is_none() && !topics.contains(&span.partition.topic), now);
         self.wanted = Some(topics.to_vec());
-    }
-
-    fn wait_only_for(&mut self, is_wanted: impl Fn(&Name) -> bool, now: Time) {
-        let counted = &mut self.counted;
-        self.idle_since.retain(|partition, since| {
-            let is_wanted = is_wanted(&partition.topic);
-            counted.0 += if is_wanted { 0 } else { now.since(*since).0 };
-            is_wanted
-        });
     }
 
     fn give_up(&mut self, partition: &TopicPartition, consumer: &Name, now: Time) {
@@ -274,8 +261,10 @@ impl Group {
             *reader = None;
             let is_wanted = self.wanted.as_ref().is_none_or(|topics| topics.contains(&partition.topic));
             if is_wanted && !self.is_empty {
-                self.idle_since.insert(partition.clone(), now);
+                self.spans.begin(partition, None, now);
                 self.stopped.insert(partition.clone());
+            } else {
+                self.spans.end(partition, now);
             }
         }
     }
