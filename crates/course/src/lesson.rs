@@ -16,7 +16,7 @@ use crate::predict::Prediction;
 use crate::settings::Settings;
 
 /// One lesson. All prose is Markdown with links such as `[offset](glossary:offset)`.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Lesson {
     /// Kebab-case name: route, file name and attribute.
@@ -29,6 +29,9 @@ pub struct Lesson {
     pub question: String,
     /// One or two sentences before the stage.
     pub intro: String,
+    /// One or two sentences shown when the main path ends.
+    #[serde(default)]
+    pub takeaway: String,
     /// The acts, in order. The first opens with the page.
     #[serde(rename = "act")]
     pub acts: Vec<Act>,
@@ -63,7 +66,7 @@ pub struct Lesson {
 }
 
 /// A stage and the steps on it.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Act {
     /// Unique in the lesson.
@@ -72,6 +75,21 @@ pub struct Act {
     pub title: String,
     /// Name of the scenario file.
     pub scenario: String,
+    /// The id of the view that it opens in; the cluster view if absent.
+    #[serde(default)]
+    pub view: Option<String>,
+    /// The topic, partition, group or producer that the view is about.
+    #[serde(default)]
+    pub focus: Option<String>,
+    /// Display labels by client name.
+    #[serde(default)]
+    pub labels: BTreeMap<String, String>,
+    /// It is not on the main path, but offered under "Go deeper".
+    #[serde(default)]
+    pub deeper: bool,
+    /// The settings whose controls it offers, the two most useful first; all of the lesson's if absent.
+    #[serde(default)]
+    pub controls: Option<Vec<String>>,
     /// Applied to the scenario when the act opens.
     #[serde(default)]
     pub settings: Settings,
@@ -92,8 +110,27 @@ pub struct Act {
 pub struct Step {
     /// Unique in the lesson.
     pub id: String,
-    /// What to do and what to see.
+    /// The step's point in a few words. With a heading, `{name}` in it and in the caption is bound to a fact of the view,
+    /// a probe path or `setting.NAME`, read at the end of the step.
+    #[serde(default)]
+    pub heading: Option<String>,
+    /// What is on screen. `[words](show:NAME)` colors the words like the item with that name, and highlights it.
     pub caption: String,
+    /// Another view than the act's.
+    #[serde(default)]
+    pub view: Option<String>,
+    /// Another focus than the act's.
+    #[serde(default)]
+    pub focus: Option<String>,
+    /// The id of the item that is selected when the step begins.
+    #[serde(default)]
+    pub select: Option<String>,
+    /// Settings that the text stays true under, because it binds what they change.
+    #[serde(default)]
+    pub follows: Vec<String>,
+    /// What the text claims without binding it: names as in `{name}`, and their values. `!0` means any value but 0.
+    #[serde(default)]
+    pub requires: BTreeMap<String, String>,
     /// The button that does it.
     #[serde(default)]
     pub action: Option<Offer>,
@@ -120,6 +157,8 @@ pub struct Offer {
     /// Settings laid over those of the act (not of earlier steps); the stage then starts anew at time 0, without
     /// the commands of earlier steps.
     pub settings: Option<Settings>,
+    /// Show the result without playing up to it. An act opens with such a first step already taken.
+    pub instant: bool,
     /// Back to time 0 without a change of settings.
     pub reset: bool,
     /// Panels to open.
@@ -258,6 +297,12 @@ impl Lesson {
         let lesson: Lesson = crate::scenario_file::toml_text(text, "lesson.invalid")?;
         lesson.validate()?;
         Ok(lesson)
+    }
+
+    /// A lesson without text or steps, to show a bare scenario the way lessons are shown.
+    pub fn around(scenario: &str) -> Lesson {
+        let act = Act { scenario: scenario.to_owned(), ..Act::default() };
+        Lesson { acts: vec![act], ..Lesson::default() }
     }
 
     /// The act with that id.

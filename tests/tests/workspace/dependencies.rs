@@ -16,7 +16,7 @@ struct Rule {
     third_party: Option<&'static [&'static str]>,
 }
 
-const RULES: [Rule; 12] = [
+const RULES: [Rule; 16] = [
     Rule { package: "partitioner", ours: &[], third_party: Some(&[]) },
     Rule { package: "assignor", ours: &[], third_party: Some(&[]) },
     Rule {
@@ -30,6 +30,19 @@ const RULES: [Rule; 12] = [
         third_party: Some(&["regex-lite", "serde", "serde_json", "thiserror"]),
     },
     Rule { package: "scene", ours: &["engine", "partitioner"], third_party: Some(&["serde"]) },
+    Rule { package: "picture", ours: &[], third_party: Some(&[]) },
+    // The keys view can load without the simulator.
+    Rule { package: "keymap", ours: &["partitioner", "picture"], third_party: Some(&[]) },
+    Rule {
+        package: "views",
+        ours: &["engine", "keymap", "partitioner", "picture"],
+        third_party: Some(&["serde_json"]),
+    },
+    Rule {
+        package: "player",
+        ours: &["console", "course", "engine", "keymap", "partitioner", "picture", "scene", "views"],
+        third_party: Some(&["serde", "serde_json"]),
+    },
     // Numbers about a reader's own keys; it needs no cluster, so it sees no engine.
     Rule { package: "keylab", ours: &["partitioner"], third_party: Some(&["base64", "thiserror"]) },
     Rule { package: "assignlab", ours: &["assignor"], third_party: Some(&["thiserror"]) },
@@ -40,7 +53,20 @@ const RULES: [Rule; 12] = [
     },
     Rule {
         package: "web",
-        ours: &["partitioner", "assignor", "engine", "console", "scene", "keylab", "assignlab", "course"],
+        ours: &[
+            "partitioner",
+            "assignor",
+            "engine",
+            "console",
+            "scene",
+            "keylab",
+            "assignlab",
+            "course",
+            "picture",
+            "keymap",
+            "views",
+            "player",
+        ],
         third_party: Some(&[
             "console_error_panic_hook",
             "gloo-timers",
@@ -56,7 +82,20 @@ const RULES: [Rule; 12] = [
     },
     Rule {
         package: "tests",
-        ours: &["partitioner", "assignor", "engine", "console", "scene", "keylab", "assignlab", "course"],
+        ours: &[
+            "partitioner",
+            "assignor",
+            "engine",
+            "console",
+            "scene",
+            "keylab",
+            "assignlab",
+            "course",
+            "picture",
+            "keymap",
+            "views",
+            "player",
+        ],
         third_party: None,
     },
     // xtask starts programs of the workspace and links none of them.

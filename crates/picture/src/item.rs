@@ -1,0 +1,190 @@
+//! An item: one object of a picture, which keeps its identity from one picture to the next.
+
+use crate::color::Tone;
+use crate::control::Action;
+use crate::geometry::{Area, Point};
+use crate::part::{Part, Shape};
+
+/// An object made of parts. The first part is its body: the item travels by that part's center, and text that starts on
+/// the body must stay inside it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Item {
+    /// Unique in its picture. An item with the same id in the next picture is the same object.
+    pub id: String,
+    /// Painted in this order.
+    pub parts: Vec<Part>,
+    /// Names by which a caption can point at it, each with the color of the words.
+    pub names: Vec<(String, Tone)>,
+    /// What a screen reader says. Items without a label are decoration.
+    pub label: Option<String>,
+    /// The id of its parent in the accessibility tree.
+    pub parent: Option<String>,
+    /// What a click does.
+    pub click: Option<Action>,
+    /// Labelled actions that are offered when it is selected.
+    pub menu: Vec<(String, Action)>,
+    /// Whether it is painted above the items that do not float.
+    pub floats: bool,
+    /// Clockwise, in degrees.
+    pub tilt: f32,
+    /// From 0 to 1.
+    pub opacity: f32,
+    /// How it gets here and how it leaves.
+    pub motion: Motion,
+    /// Set by the tween: how far it is from where its parts say.
+    pub shift: Point,
+    /// Set by the tween: it is travelling, growing or fading.
+    pub is_moving: bool,
+}
+
+/// Hints for the tween. Without any, an item travels in a straight line, or fades in or out where it is.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Motion {
+    /// Where it starts if the picture before did not have it.
+    pub from: Option<Point>,
+    /// Points that it passes on its way here.
+    pub via: Vec<Point>,
+    /// The route on which it leaves if the next picture does not have it.
+    pub exit: Vec<Point>,
+    /// It appears or changes as the motion starts. Other items do when the motion ends, as its effect.
+    pub is_cause: bool,
+}
+
+impl Item {
+    /// An item without parts.
+    pub fn new(id: impl Into<String>) -> Item {
+        Item {
+            id: id.into(),
+            parts: Vec::new(),
+            names: Vec::new(),
+            label: None,
+            parent: None,
+            click: None,
+            menu: Vec::new(),
+            floats: false,
+            tilt: 0.0,
+            opacity: 1.0,
+            motion: Motion::default(),
+            shift: Point::default(),
+            is_moving: false,
+        }
+    }
+
+    /// With one more part.
+    #[must_use]
+    pub fn with(mut self, part: impl Into<Part>) -> Item {
+        self.parts.push(part.into());
+        self
+    }
+
+    /// With more parts.
+    #[must_use]
+    pub fn with_all<P: Into<Part>>(mut self, parts: impl IntoIterator<Item = P>) -> Item {
+        self.parts.extend(parts.into_iter().map(Into::into));
+        self
+    }
+
+    /// With a name for captions, such as `key:alice`. Several items may share one.
+    #[must_use]
+    pub fn named(mut self, name: impl Into<String>, tone: Tone) -> Item {
+        self.names.push((name.into(), tone));
+        self
+    }
+
+    /// With words for a screen reader.
+    #[must_use]
+    pub fn label(self, label: impl Into<String>) -> Item {
+        Item { label: Some(label.into()), ..self }
+    }
+
+    /// As a child of another labelled item in the accessibility tree.
+    #[must_use]
+    pub fn inside(self, parent: impl Into<String>) -> Item {
+        Item { parent: Some(parent.into()), ..self }
+    }
+
+    /// Selected by a click.
+    #[must_use]
+    pub fn selectable(self) -> Item {
+        Item { click: Some(Action::Select(self.id.clone())), ..self }
+    }
+
+    /// With an action for a click.
+    #[must_use]
+    pub fn on_click(self, action: Action) -> Item {
+        Item { click: Some(action), ..self }
+    }
+
+    /// Selectable, with one more entry in its menu.
+    #[must_use]
+    pub fn offers(mut self, label: impl Into<String>, action: Action) -> Item {
+        self.menu.push((label.into(), action));
+        self.selectable()
+    }
+
+    /// Painted above the rest, as everything that travels should be.
+    #[must_use]
+    pub fn floating(self) -> Item {
+        Item { floats: true, ..self }
+    }
+
+    /// Tilted clockwise by some degrees.
+    #[must_use]
+    pub fn tilted(self, tilt: f32) -> Item {
+        Item { tilt, ..self }
+    }
+
+    /// Partly transparent.
+    #[must_use]
+    pub fn opacity(self, opacity: f32) -> Item {
+        Item { opacity, ..self }
+    }
+
+    /// See [`Motion::from`].
+    #[must_use]
+    pub fn enters_from(mut self, origin: Point) -> Item {
+        self.motion.from = Some(origin);
+        self
+    }
+
+    /// See [`Motion::via`].
+    #[must_use]
+    pub fn via(mut self, points: impl Into<Vec<Point>>) -> Item {
+        self.motion.via = points.into();
+        self
+    }
+
+    /// See [`Motion::exit`].
+    #[must_use]
+    pub fn exits_along(mut self, points: impl Into<Vec<Point>>) -> Item {
+        self.motion.exit = points.into();
+        self
+    }
+
+    /// See [`Motion::is_cause`].
+    #[must_use]
+    pub fn cause(mut self) -> Item {
+        self.motion.is_cause = true;
+        self
+    }
+
+    /// Where it is now: the center of its body, or the position of its text.
+    pub fn position(&self) -> Point {
+        let anchor = self.parts.first().map(|body| match &body.shape {
+            Shape::Text(text) => text.at,
+            _ => body.bounds().center(),
+        });
+        anchor.unwrap_or_default().offset(self.shift.x, self.shift.y)
+    }
+
+    /// The rectangle around its parts, where it is now.
+    pub fn bounds(&self) -> Area {
+        let area = self.parts.iter().map(Part::bounds).reduce(Area::union).unwrap_or_default();
+        Area { x: area.x + self.shift.x, y: area.y + self.shift.y, ..area }
+    }
+
+    /// The color of the words that point at it by this name, if it has the name.
+    pub fn tone_as(&self, name: &str) -> Option<Tone> {
+        self.names.iter().find(|(own, _)| own == name).map(|(_, tone)| *tone)
+    }
+}

@@ -1,0 +1,29 @@
+//! Pictures as data: what a view returns, how one picture turns into the next, and whether it can be read.
+//!
+//! A view lays out a resting [`Picture`]. Motion is not its job: [`tween`] moves every [`Item`] from its place in one
+//! picture to its place in the next, by id. This crate knows neither the simulator nor a browser.
+
+pub mod check;
+mod color;
+mod control;
+pub mod font;
+mod geometry;
+mod icon;
+mod item;
+pub mod marks;
+pub mod markup;
+mod part;
+mod picture;
+mod svg;
+mod tween;
+
+pub use color::{Color, Shade, Theme, Tone};
+pub use control::{Action, Control, ControlKind, Segment};
+pub use font::Face;
+pub use geometry::{Area, Point, Size, along, curve, point};
+pub use icon::Icon;
+pub use item::{Item, Motion};
+pub use part::{Align, Dash, Part, Shape, Span, Stroke, Text, text};
+pub use picture::{LegendEntry, Picture, Swatch};
+pub use svg::svg;
+pub use tween::{ease, tween};

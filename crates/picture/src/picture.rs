@@ -1,0 +1,103 @@
+//! What a view returns: a display list, an accessibility tree, the places of controls, and facts for captions.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use crate::color::Tone;
+use crate::control::Control;
+use crate::geometry::{Point, Size};
+use crate::item::Item;
+use crate::part::Part;
+
+/// One frame of a view.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Picture {
+    /// Nothing is drawn outside it.
+    pub size: Size,
+    /// In painting order. Labelled items form the accessibility tree.
+    pub items: Vec<Rc<Item>>,
+    /// Laid over the items.
+    pub controls: Vec<Control>,
+    /// Shown beside the picture where there is room. The picture must be understood without it.
+    pub legend: Vec<LegendEntry>,
+    /// One or two plain sentences on what the picture shows. It names the picture for screen readers, and replaces a
+    /// caption that a changed setting has made untrue.
+    pub summary: String,
+    /// Names and numbers for captions to bind, such as `moved`. They do not depend on the size.
+    pub facts: BTreeMap<String, String>,
+}
+
+/// One line of a legend.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LegendEntry {
+    /// The form of the sample.
+    pub swatch: Swatch,
+    /// The color of the sample.
+    pub tone: Tone,
+    /// What it stands for.
+    pub label: String,
+}
+
+/// The sample in a legend.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Swatch {
+    /// A filled box.
+    Filled,
+    /// A striped box.
+    Hatched,
+    /// A dashed outline.
+    Outline,
+    /// A diamond.
+    Marker,
+    /// A dot.
+    Dot,
+}
+
+impl Picture {
+    /// An empty picture.
+    pub fn new(size: Size) -> Picture {
+        Picture { size, ..Picture::default() }
+    }
+
+    /// Adds an item above the others, but below those that float unless it floats too.
+    pub fn add(&mut self, item: Item) {
+        let place = if item.floats { self.items.len() } else { self.items.partition_point(|other| !other.floats) };
+        self.items.insert(place, Rc::new(item));
+    }
+
+    /// Records a fact for captions.
+    pub fn fact(&mut self, name: impl Into<String>, value: impl ToString) {
+        self.facts.insert(name.into(), value.to_string());
+    }
+
+    /// Adds a line to the legend.
+    pub fn explain(&mut self, swatch: Swatch, tone: Tone, label: impl Into<String>) {
+        self.legend.push(LegendEntry { swatch, tone, label: label.into() });
+    }
+
+    /// The item with this id.
+    pub fn item(&self, id: &str) -> Option<&Item> {
+        self.items.iter().find(|item| item.id == id).map(Rc::as_ref)
+    }
+
+    /// The color for words that point at this name; `None` if nothing has it.
+    pub fn tone_of(&self, name: &str) -> Option<Tone> {
+        self.items.iter().find_map(|item| item.tone_as(name))
+    }
+
+    /// The topmost item at a point that does something when clicked.
+    pub fn hit(&self, at: Point) -> Option<&Item> {
+        self.items.iter().rev().find(|item| item.click.is_some() && item.bounds().contains(at)).map(Rc::as_ref)
+    }
+
+    /// Draws a ring around every item with this name or id.
+    pub fn highlight(&mut self, name: &str) {
+        let ring = |item: &Rc<Item>| {
+            let tone = item.tone_as(name).or((item.id == name).then_some(Tone::Accent))?;
+            let outline = Part::rect(item.bounds().inset(-3.0, -3.0), 10.0).stroke(tone, 2.5);
+            Some(Item::new(format!("ring:{}", item.id)).with(outline).floating())
+        };
+        let rings: Vec<Item> = self.items.iter().filter_map(ring).collect();
+        rings.into_iter().for_each(|ring| self.add(ring));
+    }
+}

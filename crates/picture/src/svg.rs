@@ -1,0 +1,99 @@
+//! A picture as a standalone SVG document.
+
+use std::fmt::Write;
+
+use crate::color::{Color, Theme, Tone};
+use crate::item::Item;
+use crate::markup::{self, Element, number};
+use crate::picture::Picture;
+
+/// The file carries no fonts, so the fallbacks are ones that are no wider than ours.
+const SANS: &str = "'Logarium Inter', Inter, Helvetica, Arial, 'Liberation Sans', sans-serif";
+const MONO: &str = "'Logarium Mono', 'JetBrains Mono', Menlo, Consolas, 'Liberation Mono', monospace";
+
+/// The document, exactly as large as the picture. It has no script, style sheet or reference to another file.
+pub fn svg(picture: &Picture, theme: Theme) -> String {
+    let (width, height) = (number(picture.size.width), number(picture.size.height));
+    let mut out = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
+         role=\"img\" fill=\"none\" stroke-linecap=\"round\" stroke-linejoin=\"round\" font-family=\"{SANS}\" \
+         text-rendering=\"geometricPrecision\">\n<title>{}</title>\n<rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n",
+        escape(&picture.summary),
+        Color::from(Tone::Panel).hex(theme),
+    );
+    picture.items.iter().for_each(|item| write_item(&mut out, item, theme));
+    picture.controls.iter().for_each(|control| write_item(&mut out, &control.still(), theme));
+    out + "</svg>\n"
+}
+
+fn write_item(out: &mut String, item: &Item, theme: Theme) {
+    let _ = write!(out, "<g data-id=\"{}\"", escape(&item.id));
+    let transform = markup::transform(item);
+    if !transform.is_empty() {
+        let _ = write!(out, " transform=\"{transform}\"");
+    }
+    if item.opacity < 1.0 {
+        let _ = write!(out, " opacity=\"{:.2}\"", item.opacity);
+    }
+    out.push('>');
+    if let Some(label) = &item.label {
+        let _ = write!(out, "<title>{}</title>", escape(label));
+    }
+    item.parts.iter().for_each(|part| write_element(out, &markup::element(part), theme));
+    out.push_str("</g>\n");
+}
+
+fn write_element(out: &mut String, element: &Element, theme: Theme) {
+    if element.tag == "text" && element.content.is_empty() && element.children.is_empty() {
+        return;
+    }
+    let _ = write!(out, "<{}", element.tag);
+    for (name, value) in &element.attributes {
+        let (name, value) = if *name == "class" { ("font-family", MONO) } else { (*name, value.as_str()) };
+        let _ = write!(out, " {name}=\"{value}\"");
+    }
+    for (name, color) in [("fill", element.fill), ("stroke", element.stroke)] {
+        if let Some(color) = color {
+            let _ = write!(out, " {name}=\"{}\"", color.hex(theme));
+        }
+    }
+    let _ = write!(
+        out,
+        "{}>{}",
+        if element.tag == "text" { " xml:space=\"preserve\"" } else { "" },
+        escape(&element.content)
+    );
+    element.children.iter().for_each(|child| write_element(out, child, theme));
+    let _ = write!(out, "</{}>", element.tag);
+}
+
+fn escape(text: &str) -> String {
+    let mut escaped = String::with_capacity(text.len());
+    for character in text.chars() {
+        match character {
+            '&' => escaped.push_str("&amp;"),
+            '<' => escaped.push_str("&lt;"),
+            '>' => escaped.push_str("&gt;"),
+            '"' => escaped.push_str("&quot;"),
+            '\0'..='\x1f' | '\u{fffe}' | '\u{ffff}' => escaped.push('\u{fffd}'),
+            _ => escaped.push(character),
+        }
+    }
+    escaped
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Size, point, text};
+
+    #[test]
+    fn user_text_stays_text() {
+        let key = "<b a=\"1\">&\u{1}\u{ffff}";
+        let mut picture = Picture { summary: key.to_owned(), ..Picture::new(Size::new(300.0, 100.0)) };
+        picture.add(Item::new(key).label(key).with(text(point(10.0, 20.0), key)));
+        let document = svg(&picture, Theme::Dark);
+        assert_eq!(document.matches("&lt;b a=&quot;1&quot;&gt;&amp;\u{fffd}\u{fffd}").count(), 4, "{document}");
+        assert!(!document.contains("<b "));
+    }
+}

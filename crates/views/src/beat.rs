@@ -1,0 +1,66 @@
+//! Beats: the events that a view gives display time to. Everything between them is skipped.
+
+use engine::{Event, Scenario, Snapshot};
+use picture::Tone;
+
+use crate::input::Subject;
+
+/// One run as a whole, from which a view picks its beats.
+#[derive(Clone, Copy, Debug)]
+pub struct Trace<'a> {
+    /// With its settings applied.
+    pub scenario: &'a Scenario,
+    /// The kept past and the look-ahead, oldest first.
+    pub events: &'a [Event],
+    /// The state at the end of the look-ahead.
+    pub last: &'a Snapshot,
+    /// What the view is about. Beats do not depend on the selection.
+    pub subject: &'a Subject,
+}
+
+/// Which beat a picture is drawn for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cue {
+    /// The `index` of its event.
+    pub event: u64,
+    /// For an event that is shown in several stages, which of them.
+    pub phase: u8,
+}
+
+/// A change worth seeing. Its picture shows the state after the queue entry that produced the event.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Beat {
+    /// Passed back to the view when it draws this beat.
+    pub cue: Cue,
+    /// How long the motion toward it takes at normal speed. The player shortens or drops beats where they are dense.
+    pub millis: u32,
+    /// It happens together with the beat before, as one motion.
+    pub is_joined: bool,
+    /// A key moment gets a labelled dot on the time bar and is announced to screen readers.
+    pub key_moment: Option<(String, Tone)>,
+}
+
+impl Beat {
+    /// A beat at an event.
+    pub fn at(event: &Event, millis: u32) -> Beat {
+        Beat { cue: Cue { event: event.index, phase: 0 }, millis, is_joined: false, key_moment: None }
+    }
+
+    /// As a later stage of its event.
+    #[must_use]
+    pub fn phase(self, phase: u8) -> Beat {
+        Beat { cue: Cue { phase, ..self.cue }, ..self }
+    }
+
+    /// See [`Beat::is_joined`].
+    #[must_use]
+    pub fn joined(self, is_joined: bool) -> Beat {
+        Beat { is_joined, ..self }
+    }
+
+    /// As a key moment, with a short sentence such as "Consumer B gave up P5".
+    #[must_use]
+    pub fn key_moment(self, sentence: impl Into<String>, tone: Tone) -> Beat {
+        Beat { key_moment: Some((sentence.into(), tone)), ..self }
+    }
+}

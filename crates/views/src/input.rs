@@ -1,0 +1,98 @@
+//! Everything that a view may look at.
+
+use std::collections::BTreeMap;
+
+use engine::standstill::Standstill;
+use engine::{Event, Scenario, Snapshot, Time};
+use picture::Size;
+
+use crate::beat::Cue;
+use crate::key_styles::KeyStyles;
+
+/// The input of a view.
+#[derive(Clone, Copy, Debug)]
+pub struct Input<'a> {
+    /// One to three runs on one clock. A view that does not compare draws the first.
+    pub runs: &'a [Run<'a>],
+    /// The simulated time of the picture.
+    pub now: Time,
+    /// The simulated time that the time bar spans. It holds `now` and stays the same during an act.
+    pub window: (Time, Time),
+    /// The beat being drawn. `None` at rest: everything in the past has finished.
+    pub cue: Option<Cue>,
+    /// What was on screen before the last change of a setting.
+    pub baseline: Option<&'a Baseline>,
+    /// At least [`crate::SIZE_MIN`].
+    pub size: Size,
+    /// What the view is about.
+    pub subject: &'a Subject,
+    /// False while a prediction is open: the look-ahead may then reserve room, but nothing may give it away.
+    pub shows_future: bool,
+}
+
+/// One run at the moment of the picture.
+#[derive(Clone, Copy, Debug)]
+pub struct Run<'a> {
+    /// With its settings applied.
+    pub scenario: &'a Scenario,
+    /// The state now, with the newest records of each partition. Share consumers are also among its consumers.
+    pub snapshot: &'a Snapshot,
+    /// The events that the view keeps, up to now, oldest first. The start of a long run is missing.
+    pub past: &'a [Event],
+    /// The same for the look-ahead, which includes what the next steps of a lesson will do.
+    pub future: &'a [Event],
+    /// The state at the end of the look-ahead: reserve room for it.
+    pub last: &'a Snapshot,
+    /// Ownership intervals up to the end of the look-ahead. Clip them to `now`.
+    pub ownership: &'a Standstill,
+    /// The color and sign of each key.
+    pub keys: &'a KeyStyles,
+}
+
+/// An earlier run to show changes against.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Baseline {
+    /// With its settings applied.
+    pub scenario: Scenario,
+    /// Its state when it was replaced, without records.
+    pub snapshot: Snapshot,
+}
+
+/// What a view is about, and what it calls things.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Subject {
+    /// The name of a topic, partition, group or producer. A view ignores a name that means nothing to it.
+    pub focus: Option<String>,
+    /// The id of the selected item.
+    pub selection: Option<String>,
+    /// Display labels by client name, such as "Zombie" for `writer-1`.
+    pub labels: BTreeMap<String, String>,
+    /// Settings that the view may offer controls for. `None` allows all.
+    pub adjustable: Option<Vec<String>>,
+}
+
+impl<'a> Input<'a> {
+    /// The first run.
+    pub fn run(&self) -> &'a Run<'a> {
+        &self.runs[0]
+    }
+}
+
+impl<'a> Run<'a> {
+    /// The past and the look-ahead, oldest first.
+    pub fn events(&self) -> impl DoubleEndedIterator<Item = &'a Event> + Clone + use<'a> {
+        self.past.iter().chain(self.future)
+    }
+}
+
+impl Subject {
+    /// What to call a client.
+    pub fn label<'a>(&'a self, name: &'a str) -> &'a str {
+        self.labels.get(name).map_or(name, String::as_str)
+    }
+
+    /// Whether the view may offer a control for this setting.
+    pub fn may_adjust(&self, setting: &str) -> bool {
+        self.adjustable.as_ref().is_none_or(|settings| settings.iter().any(|other| other == setting))
+    }
+}

@@ -1,0 +1,55 @@
+//! Gives each key of a run its color and sign, the same in every view and for every client.
+
+use std::collections::BTreeMap;
+
+use engine::scenario::Workload;
+use engine::{Command, Scenario};
+use picture::marks::KeyStyle;
+
+/// Keys that are styled by their order. Later ones are styled by a hash of their text.
+const LISTED_MAX: usize = 72;
+
+/// The styles of a run's keys, in the order in which its scenario and commands name them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct KeyStyles(BTreeMap<String, usize>);
+
+impl KeyStyles {
+    /// The styles for a scenario and the commands given to it.
+    pub fn new<'a>(scenario: &'a Scenario, commands: impl IntoIterator<Item = &'a Command>) -> KeyStyles {
+        let mut styles = KeyStyles::default();
+        scenario.producers.iter().for_each(|producer| styles.add_workload(producer.workload.as_ref()));
+        for command in scenario.script.iter().map(|scripted| &scripted.command).chain(commands) {
+            match command {
+                Command::Send { key: Some(key), .. } => styles.add(key),
+                Command::SetWorkload { workload, .. } => styles.add_workload(workload.as_ref()),
+                Command::Producer(spec) => styles.add_workload(spec.workload.as_ref()),
+                _ => {}
+            }
+        }
+        styles
+    }
+
+    /// The style of a key, given as the text that it is shown as.
+    pub fn of(&self, key: Option<&str>) -> KeyStyle {
+        let Some(key) = key else { return KeyStyle::KEYLESS };
+        let hashed = || key.bytes().fold(0, |hash, byte| (hash * 31 + usize::from(byte)) % LISTED_MAX);
+        KeyStyle::nth(self.0.get(key).copied().unwrap_or_else(hashed))
+    }
+
+    fn add(&mut self, key: &str) {
+        let next = self.0.len();
+        if next < LISTED_MAX {
+            self.0.entry(key.to_owned()).or_insert(next);
+        }
+    }
+
+    fn add_workload(&mut self, workload: Option<&Workload>) {
+        let Some(workload) = workload else { return };
+        workload.keys.iter().take(LISTED_MAX).for_each(|key| self.add(key));
+        if let Some(pattern) = &workload.key_pattern {
+            for number in 0..pattern.count.min(LISTED_MAX as u64) {
+                self.add(&format!("{}{}", pattern.prefix, pattern.first.saturating_add(number)));
+            }
+        }
+    }
+}

@@ -1,0 +1,21 @@
+//! One view per question. A view is a pure function from runs and a size to a [`picture::Picture`].
+//!
+//! Views draw resting states only. Each names the [`Beat`]s worth seeing; the player draws a picture at every beat and
+//! moves the items between them. To add a view, write a module with a `DEFINITION` and list it in `registry.rs`.
+
+mod beat;
+mod group;
+mod input;
+mod key_styles;
+mod keys;
+mod producer;
+mod registry;
+mod timeline;
+mod topic;
+mod transaction;
+pub mod words;
+
+pub use beat::{Beat, Cue, Trace};
+pub use input::{Baseline, Input, Run, Subject};
+pub use key_styles::KeyStyles;
+pub use registry::{Definition, SIZE_MIN, View};

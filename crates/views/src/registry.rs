@@ -1,0 +1,119 @@
+//! The list of views, and which of them suits a scenario.
+
+use engine::{Command, Event, Scenario};
+use picture::{Picture, Size, marks};
+
+use crate::beat::{Beat, Trace};
+use crate::input::Input;
+use crate::{group, keys, producer, timeline, topic, transaction};
+
+/// The smallest size that views lay themselves out for. Below it, a picture is its summary in words.
+pub const SIZE_MIN: Size = Size::new(300.0, 280.0);
+
+/// What a view consists of.
+#[derive(Clone, Copy, Debug)]
+pub struct Definition {
+    /// Whether the view needs this event. It is given no others.
+    pub keeps: fn(&Event) -> bool,
+    /// What takes display time, in the order of the events.
+    pub beats: fn(&Trace<'_>) -> Vec<Beat>,
+    /// Whether the picture changes as simulated time passes, so that waiting takes display time too.
+    pub has_clock: bool,
+    /// The resting picture.
+    pub draw: fn(&Input<'_>) -> Picture,
+}
+
+/// A view, by the question that it answers.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum View {
+    /// Where does each key go, and which keys move?
+    Keys,
+    /// How does `send()` pick a partition?
+    Producer,
+    /// Who writes and who reads what?
+    Topic,
+    /// What is written where, and who sees it?
+    Transaction,
+    /// Who owns which partition?
+    Group,
+    /// What did that rebalance cost?
+    Timeline,
+    /// What is on every broker? The `scene` crate draws it, at its own height and pace.
+    #[default]
+    Cluster,
+}
+
+impl View {
+    /// In the order of their tabs.
+    pub const ALL: [View; 7] =
+        [View::Keys, View::Producer, View::Topic, View::Transaction, View::Group, View::Timeline, View::Cluster];
+
+    fn entry(self) -> (&'static str, &'static str, Option<&'static Definition>) {
+        match self {
+            View::Keys => ("keys", "Keys", Some(&keys::DEFINITION)),
+            View::Producer => ("producer", "Producer", Some(&producer::DEFINITION)),
+            View::Topic => ("topic", "Topic", Some(&topic::DEFINITION)),
+            View::Transaction => ("transaction", "Transaction", Some(&transaction::DEFINITION)),
+            View::Group => ("group", "Group", Some(&group::DEFINITION)),
+            View::Timeline => ("timeline", "Timeline", Some(&timeline::DEFINITION)),
+            View::Cluster => ("cluster", "Cluster", None),
+        }
+    }
+
+    /// Its name in attributes, links, lessons and the API.
+    pub fn id(self) -> &'static str {
+        self.entry().0
+    }
+
+    /// Its name on a tab.
+    pub fn title(self) -> &'static str {
+        self.entry().1
+    }
+
+    /// `None` for the cluster view.
+    pub fn definition(self) -> Option<&'static Definition> {
+        self.entry().2
+    }
+
+    /// The view with this id.
+    pub fn from_id(id: &str) -> Option<View> {
+        View::ALL.into_iter().find(|view| view.id() == id)
+    }
+
+    /// Draws it; `None` for the cluster view.
+    pub fn draw(self, input: &Input<'_>) -> Option<Picture> {
+        let draw = self.definition()?.draw;
+        if input.size.width >= SIZE_MIN.width && input.size.height >= SIZE_MIN.height {
+            return Some(draw(input));
+        }
+        let whole = draw(&Input { size: SIZE_MIN, ..*input });
+        Some(Picture { facts: whole.facts, ..marks::notice(input.size, self.title(), &whole.summary, None) })
+    }
+
+    /// The views that have something to show for a scenario and its commands, the most fitting one first.
+    pub fn suiting<'a>(scenario: &'a Scenario, commands: impl IntoIterator<Item = &'a Command>) -> Vec<View> {
+        let mut producers: Vec<_> = scenario.producers.iter().collect();
+        let mut consumers: Vec<_> = scenario.consumers.iter().collect();
+        let mut has_group = !scenario.share_consumers.is_empty();
+        for command in scenario.script.iter().map(|scripted| &scripted.command).chain(commands) {
+            match command {
+                Command::Producer(spec) => producers.push(spec),
+                Command::Consumer(spec) => consumers.push(spec),
+                Command::ShareConsumer(_) => has_group = true,
+                _ => {}
+            }
+        }
+        has_group |= consumers.iter().any(|spec| spec.configs.contains_key("group.id") && spec.assign.is_empty());
+        let has_transactions = producers.iter().any(|spec| spec.configs.contains_key("transactional.id"));
+        let views = [
+            (View::Transaction, has_transactions),
+            (View::Group, has_group),
+            (View::Timeline, has_group),
+            (View::Topic, true),
+            (View::Keys, !producers.is_empty()),
+            (View::Producer, !producers.is_empty()),
+            (View::Cluster, true),
+        ];
+        views.into_iter().filter(|(_, suits)| *suits).map(|(view, _)| view).collect()
+    }
+}
