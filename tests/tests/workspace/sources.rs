@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Folders that hold nothing written here.
-const SKIPPED: [&str; 5] = ["target", "dist", "artifacts", "conformance", "node_modules"];
+const SKIPPED: [&str; 6] = ["target", "dist", "artifacts", "conformance", "released", "node_modules"];
 
 /// One text file.
 pub struct Source {
