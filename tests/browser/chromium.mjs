@@ -1,5 +1,5 @@
 // Starts the Chromium in which pages are tested and measured. It knows nothing of the site.
-import { createRequire } from "node:module";
+import { chromium } from "playwright-core";
 
 import { setting } from "../node/report.mjs";
 
@@ -12,7 +12,7 @@ const DISABLED_FEATURES = [
 ];
 
 // No network of the browser's own, and no GPU.
-const FLAGS = [
+export const FLAGS = [
   "--disable-gpu", "--disable-quic", "--no-first-run",
   "--disable-background-networking", "--disable-component-update", "--disable-sync",
   `--disable-features=${DISABLED_FEATURES}`,
@@ -20,6 +20,5 @@ const FLAGS = [
 
 // Playwright starts it without a sandbox, so that it runs as root too.
 export function launch() {
-  const { chromium } = createRequire(import.meta.url)(setting("LOGARIUM_PLAYWRIGHT"));
   return chromium.launch({ executablePath: setting("LOGARIUM_CHROMIUM"), args: FLAGS });
 }

@@ -1,4 +1,4 @@
-// What a browser suite works with: cases, and pages on which every request, message and error is recorded.
+// What a browser suite works with: pages on which every request, message and error is recorded.
 //
 // A case fails when one of its pages has said anything on the console, thrown, or asked for anything outside, unless
 // the case has taken those lines with `take()` or `hear()`. No case is run again. A page is drawn some frames after it
@@ -19,7 +19,6 @@ const LOOK_AGAIN = 20;
 
 export class Stage {
   #suite;
-  #report;
   #browser;
   #hosts;
   #artifacts;
@@ -27,9 +26,8 @@ export class Stage {
   #slowdown;
   #open = [];
 
-  constructor({ suite, report, browser, site, hosts, dist, artifacts, axe, slowdown }) {
+  constructor({ suite, browser, site, hosts, dist, artifacts, axe, slowdown }) {
     this.#suite = suite;
-    this.#report = report;
     this.#browser = browser;
     this.#hosts = hosts;
     this.#artifacts = artifacts;
@@ -42,35 +40,35 @@ export class Stage {
     this.origins = [site.origin, hosts.origin];
   }
 
-  // Runs one case, then checks and closes the pages that it opened.
-  test(name, body) {
-    return this.#report.test(`${this.#suite}: ${name}`, async () => {
-      try {
-        await body();
-        assert.deepEqual(this.#open.flatMap((opened) => opened.take()), [], "the page was quiet");
-      } catch (error) {
-        await this.#keepPictures(name);
-        throw error;
-      } finally {
-        await Promise.all(this.#open.splice(0).map((opened) => opened.context.close()));
-      }
-    });
+  // Ends a case: closes the pages that it opened, and checks them unless it has failed already.
+  async finish(hasFailed) {
+    const lines = this.#open.flatMap((opened) => opened.take());
+    await Promise.all(this.#open.splice(0).map((opened) => opened.context.close()));
+    if (!hasFailed) assert.deepEqual(lines, [], "the page was quiet");
+    else if (lines.length > 0) console.log(lines.join("\n"));
   }
 
   // Opens a page in a browser profile of its own. `address` is relative to the site, or whole.
   // Options are Playwright's for a context (viewport, colorScheme, reducedMotion, forcedColors ...).
   async open(address, options = {}) {
     const context = await this.#browser.newContext({ viewport: { width: 1280, height: 900 }, ...options });
-    context.setDefaultTimeout(WAIT);
-    const opened = new Opened(context, await context.newPage());
-    this.#open.push(opened);
     const url = new URL(address, this.base).href;
-    await opened.record([...this.origins, ...(url.startsWith("file:") ? [url] : [])]);
+    const opened = await this.watch(await context.newPage(), url.startsWith("file:") ? [url] : []);
+    await opened.page.goto(url);
+    return opened;
+  }
+
+  // Records a page until the case ends. It may ask for our two origins and for `allowed`.
+  async watch(page, allowed = []) {
+    const context = page.context();
+    context.setDefaultTimeout(WAIT);
+    const opened = new Opened(context, page);
+    this.#open.push(opened);
+    await opened.record([...this.origins, ...allowed]);
     if (this.#slowdown > 1) {
       const session = await context.newCDPSession(opened.page);
       await session.send("Emulation.setCPUThrottlingRate", { rate: this.#slowdown });
     }
-    await opened.page.goto(url);
     return opened;
   }
 
@@ -120,14 +118,6 @@ export class Stage {
   // Keeps a picture for people to look at.
   async screenshot(opened, name, options = {}) {
     await opened.page.screenshot({ path: join(this.#artifacts, `${this.#suite}-${name}.png`), fullPage: true, ...options });
-  }
-
-  async #keepPictures(name) {
-    for (const [index, opened] of this.#open.entries()) {
-      const file = `failed-${this.#suite}-${name.replace(/[^a-z0-9]+/gi, "-")}-${index}.png`;
-      // A page that cannot be drawn must not hide why the case failed.
-      await opened.page.screenshot({ path: join(this.#artifacts, file) }).catch(() => {});
-    }
   }
 }
 

@@ -2,7 +2,7 @@
 // Numbers here are those of the lessons' tables; how they are computed is tested beside the code.
 import assert from "node:assert/strict";
 
-export const name = "assignment lab";
+import { test } from "../fixtures.mjs";
 
 const LOOKS = [
   ["light", { viewport: { width: 1440, height: 900 }, colorScheme: "light" }],
@@ -15,7 +15,10 @@ const LOOKS = [
 
 const TWO_TOPICS = "#/assign?topics=orders:3,payments:3&members=c1,c2";
 
-export async function run(t) {
+test.describe("assignment lab", () => {
+  let t;
+  test.beforeEach(({ stage }) => (t = stage));
+
   const open = async (address = "#/assign", options = {}) => {
     const opened = await t.open(address, options);
     await opened.page.getByRole("heading", { level: 1, name: "Assignment lab" }).waitFor();
@@ -40,7 +43,7 @@ export async function run(t) {
   });
 
   for (const [look, options] of LOOKS) {
-    await t.test(`is accessible and quiet (${look})`, async () => {
+    test(`is accessible and quiet (${look})`, async () => {
       const opened = await open("#/assign", options);
       await t.assertNoSidewaysScroll(opened);
       await t.screenshot(opened, look);
@@ -54,7 +57,7 @@ export async function run(t) {
     });
   }
 
-  await t.test("there is something to see at once, and what moved is marked with more than a color", async () => {
+  test("there is something to see at once, and what moved is marked with more than a color", async () => {
     const { page } = await open();
     await moved(page, { Range: "3", RoundRobin: "4", Sticky: "2", CooperativeSticky: "2", "uniform, broker": "2" });
     assert.deepEqual(await members(page, "Sticky"), { A: "p0 p1", B: "p3 p4", C: "↷p2 ↷p5" });
@@ -65,7 +68,7 @@ export async function run(t) {
     assert.equal((await counters(page, "CooperativeSticky"))["Given up"], "2");
   });
 
-  await t.test("members join and leave, and the counters follow", async () => {
+  test("members join and leave, and the counters follow", async () => {
     const { page } = await open();
     await button(page, "Next: B leaves").click();
     await moved(page, { Range: "2", RoundRobin: "4", Sticky: "2", CooperativeSticky: "2" });
@@ -79,7 +82,7 @@ export async function run(t) {
     await t.eventually(async () => assert.equal((await counters(page, "Range")).Idle, "0"));
   });
 
-  await t.test("steps go back and forward, and a change in the past forgets what came later", async () => {
+  test("steps go back and forward, and a change in the past forgets what came later", async () => {
     const { page } = await open();
     await button(page, "Back").click();
     await t.eventually(async () => assert.deepEqual(await members(page, "Range"), { A: "p0 p1 p2", B: "↷p3 ↷p4 ↷p5" }));
@@ -92,7 +95,7 @@ export async function run(t) {
     await t.eventually(async () => assert.equal(await page.locator(".assign-step").count(), 4));
   });
 
-  await t.test("partitions of one number meet under Range and split under RoundRobin", async () => {
+  test("partitions of one number meet under Range and split under RoundRobin", async () => {
     const { page } = await open(TWO_TOPICS);
     await t.eventually(async () => {
       const [range, dealt] = [await counters(page, "Range"), await counters(page, "RoundRobin")];
@@ -105,7 +108,7 @@ export async function run(t) {
     });
   });
 
-  await t.test("the table says who has what", async () => {
+  test("the table says who has what", async () => {
     const { page } = await open("#/assign?topics=orders:6&members=A,B&do=join:C&show=client-range,client-sticky");
     const cells = (row) => page.locator(".assign-table tr").nth(row).locator("th, td").allInnerTexts();
     await t.eventually(async () => {
@@ -115,7 +118,7 @@ export async function run(t) {
     });
   });
 
-  await t.test("topics grow, come and go, and members choose among them", async () => {
+  test("topics grow, come and go, and members choose among them", async () => {
     const { page } = await open();
     const topics = page.getByRole("region", { name: "Topics" });
     await topics.getByLabel("partitions").fill("4");
@@ -134,7 +137,7 @@ export async function run(t) {
     await page.getByRole("group", { name: "A subscribes to" }).waitFor({ state: "detached" });
   });
 
-  await t.test("racks turn Range, and not the broker's assignors", async () => {
+  test("racks turn Range, and not the broker's assignors", async () => {
     const { page } = await open("#/assign?topics=orders:3&members=A,B,C");
     await page.getByRole("region", { name: "Topics" }).getByLabel("racks").fill("a b c");
     await page.keyboard.press("Enter");
@@ -148,7 +151,7 @@ export async function run(t) {
     });
   });
 
-  await t.test("a link brings the same story back", async () => {
+  test("a link brings the same story back", async () => {
     const { page } = await open("#/assign", { permissions: ["clipboard-read", "clipboard-write"] });
     await button(page, "D joins").click();
     await page.getByRole("region", { name: "What to show" }).getByRole("button", { name: "RoundRobin" }).click();
@@ -165,7 +168,7 @@ export async function run(t) {
     });
   });
 
-  await t.test("a broken link and a bad id say what is wrong", async () => {
+  test("a broken link and a bad id say what is wrong", async () => {
     const { page } = await open("#/assign?topics=orders:0&members=A");
     await page.getByText("The link cannot be shown: A topic has 1 to 100 partitions here, not 0.").waitFor();
     await page.getByLabel("A member joins").fill("my member");
@@ -179,7 +182,7 @@ export async function run(t) {
     await later.page.getByText("this page reads version 1", { exact: false }).waitFor();
   });
 
-  await t.test("a new address on the open page is followed", async () => {
+  test("a new address on the open page is followed", async () => {
     const { page } = await open();
     await page.evaluate(() => { location.hash = "#/assign?topics=orders:5&members=A,B"; });
     await t.eventually(async () => {
@@ -188,14 +191,14 @@ export async function run(t) {
     });
   });
 
-  await t.test("touch targets are 44 px high", async () => {
+  test("touch targets are 44 px high", async () => {
     const { page } = await open("#/assign", { viewport: { width: 375, height: 812 }, hasTouch: true, isMobile: true });
     const low = await page.locator(".assign button:visible, .assign input:visible, .assign select:visible").evaluateAll((targets) =>
       targets.filter((target) => target.getBoundingClientRect().height < 44).map((target) => target.outerHTML.slice(0, 90)));
     assert.deepEqual(low, []);
   });
 
-  await t.test("everything is reached and done with the keyboard alone", async () => {
+  test("everything is reached and done with the keyboard alone", async () => {
     const { page } = await open();
     const focus = async (locator) => {
       for (let presses = 0; presses < 90; presses += 1) {
@@ -216,4 +219,4 @@ export async function run(t) {
     await t.eventually(async () => assert.ok("Z" in (await members(page, "Range"))));
     await focus(page.getByRole("region", { name: "Partitions and the members that have them" }));
   });
-}
+});

@@ -2,9 +2,12 @@
 // The widget in the preview is tested by its own suite.
 import assert from "node:assert/strict";
 
-export const name = "embed builder";
+import { test } from "../fixtures.mjs";
 
-export async function run(t) {
+test.describe("embed builder", () => {
+  let t;
+  test.beforeEach(({ stage }) => (t = stage));
+
   const reads = (locator, expected) => t.eventually(async () => assert.match(await locator.innerText(), expected));
 
   async function open(address = "#/embed", options = {}) {
@@ -15,7 +18,7 @@ export async function run(t) {
     return opened;
   }
 
-  await t.test("what is picked is in the preview and in the text", async () => {
+  test("what is picked is in the preview and in the text", async () => {
     const opened = await open("#/embed?lesson=grow-the-topic");
     const { page } = opened;
     const element = page.locator(".snippet pre").first();
@@ -33,7 +36,7 @@ export async function run(t) {
     assert.equal(opened.requestsFor(".wasm").length, 1, "page and preview share one module");
   });
 
-  await t.test("a partition count that cannot be is said beside the field", async () => {
+  test("a partition count that cannot be is said beside the field", async () => {
     const { page } = await open();
     await page.getByLabel("Partitions", { exact: true }).fill("0");
     await page.keyboard.press("Enter");
@@ -42,11 +45,11 @@ export async function run(t) {
   });
 
   for (const [look, options] of [["light", {}], ["320", { viewport: { width: 320, height: 700 }, hasTouch: true }]]) {
-    await t.test(`the page can be read (${look})`, async () => {
+    test(`the page can be read (${look})`, async () => {
       const opened = await open("#/embed", options);
       await opened.page.getByRole("heading", { name: "The element" }).waitFor();
       await t.assertNoSidewaysScroll(opened);
       await t.screenshot(opened, look);
     });
   }
-}
+});

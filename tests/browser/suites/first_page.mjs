@@ -2,7 +2,7 @@
 // What the page shows of Kafka is tested by other suites.
 import assert from "node:assert/strict";
 
-export const name = "first page";
+import { test } from "../fixtures.mjs";
 
 const LOOKS = [
   ["light", { colorScheme: "light" }],
@@ -13,9 +13,12 @@ const LOOKS = [
   ["768", { viewport: { width: 768, height: 1024 } }],
 ];
 
-export async function run(t) {
+test.describe("first page", () => {
+  let t;
+  test.beforeEach(({ stage }) => (t = stage));
+
   for (const [look, options] of LOOKS) {
-    await t.test(`is accessible and quiet (${look})`, async () => {
+    test(`is accessible and quiet (${look})`, async () => {
       const opened = await t.open("", options);
       await t.ready(opened.page);
       await t.assertNoSidewaysScroll(opened);
@@ -24,15 +27,15 @@ export async function run(t) {
     });
   }
 
-  await t.test("loads one module, and every file from below its own folder", async () => {
+  test("loads one module, and every file from below its own folder", async () => {
     const opened = await t.open("");
     await t.ready(opened.page);
     assert.equal(opened.requestsFor(".wasm").length, 1);
     assert.deepEqual(opened.requests.filter((url) => !url.startsWith(t.base)), []);
   });
 
-  await t.test("says what is needed where scripts do not run", async () => {
+  test("says what is needed where scripts do not run", async () => {
     const opened = await t.open("", { javaScriptEnabled: false });
     assert.match(await opened.page.locator("noscript").innerText(), /JavaScript/);
   });
-}
+});

@@ -2,12 +2,14 @@
 // What protocols and assignors decide is tested beside the engine.
 import assert from "node:assert/strict";
 
+import { test } from "../fixtures.mjs";
 import { LOOKS, act, breakAndMend, choose, condition, fill, isFocused, item, processOf, said } from "../playground.mjs";
 import { drawn, stepUntil } from "../stage.mjs";
 
-export const name = "groups";
+test.describe("groups", () => {
+  let t;
+  test.beforeEach(({ stage }) => (t = stage));
 
-export async function run(t) {
   // Two members that read six partitions, a minute after their start.
   const group = async (options = {}) => {
     const opened = await t.open("#/play", options);
@@ -39,7 +41,7 @@ export async function run(t) {
   };
 
   for (const [look, options] of LOOKS) {
-    await t.test(`is accessible and quiet with the form of a member open (${look})`, async () => {
+    test(`is accessible and quiet with the form of a member open (${look})`, async () => {
       const opened = await running(options);
       await opened.page.getByText("Its partitions: seek, pause, resume").click();
       await opened.page.getByText("Its subscription, its work, its listener").click();
@@ -49,7 +51,7 @@ export async function run(t) {
     });
   }
 
-  await t.test("the table of --describe keeps its columns in a narrow terminal", async () => {
+  test("the table of --describe keeps its columns in a narrow terminal", async () => {
     const opened = await running({ viewport: { width: 375, height: 800 } });
     const { page } = opened;
     await page.getByRole("tab", { name: "Terminal" }).click();
@@ -59,7 +61,7 @@ export async function run(t) {
     await t.assertNoSidewaysScroll(opened);
   });
 
-  await t.test("lets one more join, who takes partitions over, and leave again", async () => {
+  test("lets one more join, who takes partitions over, and leave again", async () => {
     const { page } = await running();
     await page.getByRole("button", { name: "One more joins" }).click();
     await said(page, "You started worker-3.");
@@ -75,7 +77,7 @@ export async function run(t) {
     await stepUntil(page, condition(page, /^worker-3 is closed\.$/));
   });
 
-  await t.test("commits, asks for a rebalance, and closes", async () => {
+  test("commits, asks for a rebalance, and closes", async () => {
     const { page } = await running();
     const before = await page.locator(".act-form .hint").first().textContent();
     const sentences = {
@@ -93,7 +95,7 @@ export async function run(t) {
     await stepUntil(page, condition(page, /^worker is closed\.$/));
   });
 
-  await t.test("freezes, wakes, stops to poll, crashes and starts again", async () => {
+  test("freezes, wakes, stops to poll, crashes and starts again", async () => {
     const { page } = await running();
     const press = (word) => processOf(page).getByRole("button", { name: word, exact: true }).click();
     await press("Freeze");
@@ -104,7 +106,7 @@ export async function run(t) {
     await condition(page, /^worker runs/).waitFor();
   });
 
-  await t.test("seeks, goes to both ends, pauses and resumes a partition, and takes no offset that is none", async () => {
+  test("seeks, goes to both ends, pauses and resumes a partition, and takes no offset that is none", async () => {
     const { page } = await running();
     await page.getByText("Its partitions: seek, pause, resume").click();
     await choose(page, "Partition", "orders-1");
@@ -125,7 +127,7 @@ export async function run(t) {
     await said(page, "You resumed orders-1 at worker.");
   });
 
-  await t.test("subscribes to something else, to what is not there, and to nothing", async () => {
+  test("subscribes to something else, to what is not there, and to nothing", async () => {
     const { page } = await running();
     await page.getByText("Its subscription, its work, its listener").click();
     await fill(page, "Subscribe to (topics)", "orders, nowhere");
@@ -137,7 +139,7 @@ export async function run(t) {
     await said(page, "You unsubscribed worker.");
   });
 
-  await t.test("works longer on records, and its listener takes its time", async () => {
+  test("works longer on records, and its listener takes its time", async () => {
     const { page } = await running();
     await page.getByText("Its subscription, its work, its listener").click();
     await fill(page, "Works on each record for", "a while");
@@ -150,7 +152,7 @@ export async function run(t) {
     await stepUntil(page, condition(page, /; onPartitionsRevoked runs\.$/));
   });
 
-  await t.test("sets protocol, assignor and static id, and a second process of one id fences the first", async () => {
+  test("sets protocol, assignor and static id, and a second process of one id fences the first", async () => {
     const { page } = await group();
     for (const worker of ["worker", "worker-2"]) {
       await row(page, worker).click();
@@ -160,7 +162,7 @@ export async function run(t) {
     await oneSays(page, /FencedInstanceIdException/);
   });
 
-  await t.test("moves to the consumer protocol, whose second process of one id is refused", async () => {
+  test("moves to the consumer protocol, whose second process of one id is refused", async () => {
     const { page } = await group();
     for (const worker of ["worker", "worker-2"]) {
       await row(page, worker).click();
@@ -172,7 +174,7 @@ export async function run(t) {
     await oneSays(page, /UnreleasedInstanceIdException/);
   });
 
-  await t.test("says that assignors do not fit together", async () => {
+  test("says that assignors do not fit together", async () => {
     const { page } = await group();
     await row(page, "worker").click();
     await page.getByRole("combobox", { name: "Assignor", exact: true }).selectOption("RangeAssignor");
@@ -183,7 +185,7 @@ export async function run(t) {
     await oneSays(page, /InconsistentGroupProtocolException/);
   });
 
-  await t.test("says what is wrong with a pattern, and keeps it", async () => {
+  test("says what is wrong with a pattern, and keeps it", async () => {
     const { page } = await group();
     await row(page, "worker").click();
     await page.getByText("Subscription by a pattern").click();
@@ -201,7 +203,7 @@ export async function run(t) {
     await page.locator(".setup .field-error", { hasText: "UnsupportedOperationException" }).waitFor();
   });
 
-  await t.test("is used by keyboard alone", async () => {
+  test("is used by keyboard alone", async () => {
     const { page } = await group();
     await t.goToEnd(page);
     const button = page.locator('[data-act="Members"]');
@@ -216,7 +218,7 @@ export async function run(t) {
     await page.keyboard.press("Escape");
     await t.eventually(async () => assert.ok(await isFocused(button), "Escape gives the focus back"));
   });
-}
+});
 
 // The row of a member of the set-up by its name.
 function row(page, name) {

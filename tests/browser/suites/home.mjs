@@ -2,7 +2,7 @@
 // How partitions are computed is tested beside the code; here are the results that the published table has.
 import assert from "node:assert/strict";
 
-export const name = "home";
+import { test } from "../fixtures.mjs";
 
 const LOOKS = [
   ["1440-light", { viewport: { width: 1440, height: 900 } }],
@@ -16,12 +16,15 @@ const LOOKS = [
 const lane = (page, side, partition) =>
   page.locator(".scene-frame").nth(side).locator(`[data-id="partition:${partition}"] [data-id^="record:"]`);
 
-export async function run(t) {
+test.describe("home", () => {
+  let t;
+  test.beforeEach(({ stage }) => (t = stage));
+
   const has = (locator, count, what) => t.eventually(async () => assert.equal(await locator.count(), count, what));
   const reads = (page, text) => t.eventually(async () => assert.equal(await page.locator(".readout").innerText(), text));
 
   for (const [look, options] of LOOKS) {
-    await t.test(`plays and is accessible (${look})`, async () => {
+    test(`plays and is accessible (${look})`, async () => {
       const opened = await t.open("", options);
       await opened.page.locator(".difference", { hasText: "elsewhere" }).waitFor();
       await t.assertNoSidewaysScroll(opened);
@@ -30,7 +33,7 @@ export async function run(t) {
     });
   }
 
-  await t.test("shows three of four keys elsewhere, and none with the same rule", async () => {
+  test("shows three of four keys elsewhere, and none with the same rule", async () => {
     const { page } = await t.open("", { reducedMotion: "reduce" });
     await t.goToEnd(page);
     await page.locator(".difference", { hasText: "3 of 4 keys land elsewhere" }).waitFor();
@@ -41,7 +44,7 @@ export async function run(t) {
     await has(lane(page, 1, "events-2"), 4);
   });
 
-  await t.test("keeps the time when the partition count is switched", async () => {
+  test("keeps the time when the partition count is switched", async () => {
     const { page } = await t.open("", { reducedMotion: "reduce" });
     await t.goToEnd(page);
     const before = await page.locator(".readout").innerText();
@@ -51,13 +54,13 @@ export async function run(t) {
     await has(lane(page, 0, "events-5"), 1, "user-3 of Java");
   });
 
-  await t.test("does not play by itself where less motion is wished for", async () => {
+  test("does not play by itself where less motion is wished for", async () => {
     const { page } = await t.open("", { reducedMotion: "reduce" });
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
     await reads(page, "t = 0.0 s");
   });
 
-  await t.test("renders nothing while it plays without a change", async () => {
+  test("renders nothing while it plays without a change", async () => {
     // It does not play by itself at first, so that all of it plays at the speed that is chosen.
     const { page } = await t.open("#/?debug", { reducedMotion: "reduce" });
     await page.getByRole("button", { name: "Even time" }).click();
@@ -68,7 +71,7 @@ export async function run(t) {
     await page.locator(".overlay", { hasText: /^0 Yew renders\/s[1-9]\d* frames\/s/ }).waitFor();
   });
 
-  await t.test("opens a lesson, a lab and the list of what is modelled by links", async () => {
+  test("opens a lesson, a lab and the list of what is modelled by links", async () => {
     const { page } = await t.open("");
     await page.getByRole("link", { name: /Adding partitions remaps keys/ }).click();
     await page.getByRole("heading", { level: 1, name: "Adding partitions remaps keys" }).waitFor();
@@ -80,18 +83,18 @@ export async function run(t) {
     await has(page.locator("footer", { hasText: "trademark of the Apache Software Foundation" }), 1);
   });
 
-  await t.test("says which address does not exist", async () => {
+  test("says which address does not exist", async () => {
     const { page } = await t.open("#/nowhere");
     await page.getByRole("heading", { name: "There is no such page" }).waitFor();
     await page.locator("main", { hasText: "#/nowhere" }).waitFor();
   });
 
-  await t.test("says what is wrong with a damaged link", async () => {
+  test("says what is wrong with a damaged link", async () => {
     const { page } = await t.open("#/s/AQIDBAUGBwgJ");
     await page.getByRole("heading", { name: "This link cannot be opened" }).waitFor();
   });
 
-  await t.test("keeps the place in a link when the module is lost", async () => {
+  test("keeps the place in a link when the module is lost", async () => {
     const opened = await t.open("", { reducedMotion: "reduce" });
     const { page } = opened;
     await t.goToEnd(page);
@@ -108,4 +111,4 @@ export async function run(t) {
     await page.getByRole("button", { name: "Start again from here" }).click();
     await page.locator(".readout", { hasText: "t = 3.0 s" }).waitFor();
   });
-}
+});

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 
-export const name = "key lab";
+import { test } from "../fixtures.mjs";
 
 const LOOKS = [
   ["light", { viewport: { width: 1440, height: 900 }, colorScheme: "light" }],
@@ -21,7 +21,10 @@ const users = (count) => Array.from({ length: count }, (_, number) => `user-${nu
 
 const file = (text, fileName = "keys.csv") => ({ name: fileName, mimeType: "text/csv", buffer: Buffer.from(text) });
 
-export async function run(t) {
+test.describe("key lab", () => {
+  let t;
+  test.beforeEach(({ stage }) => (t = stage));
+
   const open = async (options = {}, address = "#/keys") => {
     const opened = await t.open(address, options);
     await opened.page.getByRole("heading", { level: 1, name: "Key lab" }).waitFor();
@@ -33,7 +36,7 @@ export async function run(t) {
   const table = (page) => page.getByRole("region", { name: "Keys and their partitions" });
 
   for (const [look, options] of LOOKS) {
-    await t.test(`is accessible and quiet, empty and full (${look})`, async () => {
+    test(`is accessible and quiet, empty and full (${look})`, async () => {
       const opened = await open(options);
       await opened.page.getByRole("heading", { name: "Put in some keys to begin" }).waitFor();
       await t.assertAccessible(opened);
@@ -47,7 +50,7 @@ export async function run(t) {
     });
   }
 
-  await t.test("the sample answers at once", async () => {
+  test("the sample answers at once", async () => {
     const { page } = await open();
     await page.getByRole("button", { name: SAMPLE }).click();
     await answers(page, /Java and librdkafka agree on 7 of 30 keys at 6 partitions \(23\.33 %\)/);
@@ -57,7 +60,7 @@ export async function run(t) {
     ]));
   });
 
-  await t.test("CSV is found out, counts weigh, and bad lines are listed", async () => {
+  test("CSV is found out, counts weigh, and bad lines are listed", async () => {
     const { page } = await open();
     await type(page, "region,user_id,count\neu,user-1,5\neu,user-2,x\neu\nus,user-3,2\nus,user-1,1\n\n\"us,user-4,1\n");
     await t.eventually(async () => {
@@ -73,7 +76,7 @@ export async function run(t) {
     await page.getByRole("button", { name: "us", exact: true }).waitFor();
   });
 
-  await t.test("keys in another notation are other bytes", async () => {
+  test("keys in another notation are other bytes", async () => {
     const { page } = await open({}, "#/keys?clients=java&counts=12");
     await type(page, "42\n");
     await page.getByRole("row", { name: /417700972/ }).waitFor();
@@ -84,7 +87,7 @@ export async function run(t) {
     await page.locator(".keys-bad tbody tr", { hasText: "whole decimal number" }).waitFor();
   });
 
-  await t.test("a file of 100,000 keys is a table of a few rows", async () => {
+  test("a file of 100,000 keys is a table of a few rows", async () => {
     const { page } = await open();
     await page.locator("input[type=file]").setInputFiles(file(users(100_000)));
     await answers(page, /of 100\u202f000 keys/);
@@ -100,7 +103,7 @@ export async function run(t) {
     await page.locator("th[aria-sort=ascending]", { hasText: "Key" }).waitFor();
   });
 
-  await t.test("reading can be cancelled, and what was there stays", async () => {
+  test("reading can be cancelled, and what was there stays", async () => {
     const { page } = await open();
     await page.getByRole("button", { name: SAMPLE }).click();
     await answer(page).waitFor();
@@ -114,7 +117,7 @@ export async function run(t) {
     await answers(page, /7 of 30 keys/);
   });
 
-  await t.test("dropped files and long pastes are read without filling the text field", async () => {
+  test("dropped files and long pastes are read without filling the text field", async () => {
     const { page } = await open();
     await page.evaluate((text) => {
       const data = new DataTransfer();
@@ -134,7 +137,7 @@ export async function run(t) {
     await page.locator(".keys-text textarea").waitFor({ state: "detached" });
   });
 
-  await t.test("filters and the question who shares a partition narrow the table", async () => {
+  test("filters and the question who shares a partition narrow the table", async () => {
     const { page } = await open();
     await page.getByRole("button", { name: SAMPLE }).click();
     await page.getByText("30 keys in the table").waitFor();
@@ -151,7 +154,7 @@ export async function run(t) {
     await page.getByText("11 keys of 30 in the table").waitFor();
   });
 
-  await t.test("clients and counts are added, refused and taken away", async () => {
+  test("clients and counts are added, refused and taken away", async () => {
     const { page } = await open();
     await page.getByRole("button", { name: SAMPLE }).click();
     await page.getByText("Add a client:").click();
@@ -168,7 +171,7 @@ export async function run(t) {
     await page.getByText("Choose at least one partition count.").waitFor();
   });
 
-  await t.test("what is exported is what the table shows, and formulas are guarded", async () => {
+  test("what is exported is what the table shows, and formulas are guarded", async () => {
     const { page } = await open({ acceptDownloads: true });
     await type(page, "user-3\n=1+1\n");
     await answer(page).waitFor();
@@ -183,7 +186,7 @@ export async function run(t) {
     ].join("\r\n"));
   });
 
-  await t.test("a link carries the settings, and the keys only if asked", async () => {
+  test("a link carries the settings, and the keys only if asked", async () => {
     const options = { permissions: ["clipboard-read", "clipboard-write"] };
     const { page } = await open(options, "#/keys?clients=java,sarama&counts=8");
     await type(page, "user-1\nuser-2\n");
@@ -204,7 +207,7 @@ export async function run(t) {
     await answers(other.page, /Java and Sarama.* of 2 keys at 8 partitions/);
   });
 
-  await t.test("a broken link says what is wrong with it", async () => {
+  test("a broken link says what is wrong with it", async () => {
     const { page } = await open({}, "#/keys?v=1&clients=jaba");
     await page.getByText('The link cannot be shown: there is no client "jaba"').waitFor();
     await page.getByRole("button", { name: SAMPLE }).click();
@@ -213,7 +216,7 @@ export async function run(t) {
     await cut.page.getByText("incomplete or changed", { exact: false }).waitFor();
   });
 
-  await t.test("everything is reached and done with the keyboard alone", async () => {
+  test("everything is reached and done with the keyboard alone", async () => {
     const { page } = await open();
     const focus = async (locator) => {
       for (let presses = 0; presses < 80; presses += 1) {
@@ -233,4 +236,4 @@ export async function run(t) {
     await page.keyboard.press("Enter");
     await page.locator("th[aria-sort=ascending]", { hasText: "Key" }).waitFor();
   });
-}
+});

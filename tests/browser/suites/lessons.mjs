@@ -1,10 +1,10 @@
 // Every built lesson as a reader takes it: opened, its steps done in order, its stage in view, its link copied.
 // The numbers of the prose are tested beside the course; here it is that the page leads to them.
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-export const name = "lessons";
+import { DIST, test } from "../fixtures.mjs";
 
 // That every step of every lesson can be completed is tested without a browser. Walked here are lessons that differ in
 // what the page has to do: several acts, questions, the terminal, the shelf, days that pass.
@@ -46,12 +46,15 @@ async function copyLink(page) {
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
-export async function run(t) {
-  const index = JSON.parse(await readFile(join(t.dist, "lessons/index.json"), "utf8"));
+test.describe("lessons", () => {
+  let t;
+  test.beforeEach(({ stage }) => (t = stage));
+
+  const index = JSON.parse(readFileSync(join(DIST, "lessons/index.json"), "utf8"));
   const built = index.groups.flatMap((group) => group.lessons).filter((lesson) => !lesson.later);
 
   for (const lesson of built) {
-    if (WALKED.includes(lesson.slug)) await t.test(`leads through the steps of ${lesson.slug}`, async () => {
+    if (WALKED.includes(lesson.slug)) test(`leads through the steps of ${lesson.slug}`, async () => {
       const opened = await t.open(`#/learn/${lesson.slug}`, { viewport: { width: 1440, height: 900 } });
       const { page } = opened;
       await page.getByRole("heading", { level: 1, name: lesson.title }).waitFor();
@@ -77,7 +80,7 @@ export async function run(t) {
       await t.assertAccessible(opened);
     });
 
-    await t.test(`fits a phone and a dark room: ${lesson.slug}`, async () => {
+    test(`fits a phone and a dark room: ${lesson.slug}`, async () => {
       const opened = await t.open(`#/learn/${lesson.slug}`, { viewport: { width: 320, height: 640 }, colorScheme: "dark", hasTouch: true });
       await opened.page.getByRole("heading", { level: 1, name: lesson.title }).waitFor();
       await opened.page.locator(".scene").first().waitFor();
@@ -87,7 +90,7 @@ export async function run(t) {
     });
   }
 
-  await t.test("brings the stage of a run into view that a small window had below its edge", async () => {
+  test("brings the stage of a run into view that a small window had below its edge", async () => {
     const { page } = await t.open("#/learn/commit-in-two-phases", { viewport: { width: 375, height: 500 }, hasTouch: true });
     await take(page);
     await step(page).getByRole("button", { name: "Next", exact: true }).click();
@@ -98,7 +101,7 @@ export async function run(t) {
     });
   });
 
-  await t.test("on a tablet the members of three protocols stand level", async () => {
+  test("on a tablet the members of three protocols stand level", async () => {
     const opened = await t.open("#/learn/protocol-race", { viewport: { width: 768, height: 800 } });
     const members = opened.page.locator('.scene [data-id="consumer:A"]');
     await t.eventually(async () => {
@@ -109,7 +112,7 @@ export async function run(t) {
     await t.assertAccessible(opened);
   });
 
-  await t.test("on a tablet the header does not cover the step that stays at the top", async () => {
+  test("on a tablet the header does not cover the step that stays at the top", async () => {
     const { page } = await t.open("#/learn/protocol-race", { viewport: { width: 768, height: 800 } });
     await page.locator(".scene").first().waitFor();
     await t.eventually(async () => {
@@ -120,13 +123,13 @@ export async function run(t) {
     });
   });
 
-  await t.test("three protocols share one line of arithmetic", async () => {
+  test("three protocols share one line of arithmetic", async () => {
     const { page } = await t.open("#/learn/protocol-race");
     await page.locator(".scene").nth(2).waitFor();
     await t.eventually(async () => assert.equal(await page.locator(".strip-row").count(), 1));
   });
 
-  await t.test("remembers what was done, and forgets it when asked", async () => {
+  test("remembers what was done, and forgets it when asked", async () => {
     const { page } = await t.open("#/learn/one-key-two-libraries");
     await take(page);
     await page.reload();
@@ -135,7 +138,7 @@ export async function run(t) {
     await page.locator(".steps li.done").waitFor({ state: "detached" });
   });
 
-  await t.test("keeps what was typed and says what is expected", async () => {
+  test("keeps what was typed and says what is expected", async () => {
     const { page } = await t.open("#/learn/key-to-partition");
     const field = page.getByLabel("Explicit partition");
     await field.fill("many");
@@ -144,7 +147,7 @@ export async function run(t) {
     await t.eventually(async () => assert.equal(await field.inputValue(), "many"));
   });
 
-  await t.test("goes on from a copied link at the same time", async () => {
+  test("goes on from a copied link at the same time", async () => {
     const opened = await t.open("#/learn/key-to-partition", { permissions: ["clipboard-read", "clipboard-write"] });
     const { page } = opened;
     await take(page);
@@ -157,7 +160,7 @@ export async function run(t) {
     await again.page.locator(".strip-part.result", { hasText: "1" }).first().waitFor();
   });
 
-  await t.test("links hold the moment to which the reader went last", async () => {
+  test("links hold the moment to which the reader went last", async () => {
     const { page } = await t.open("#/learn/key-to-partition", { permissions: ["clipboard-read", "clipboard-write"] });
     await t.goToEnd(page);
     const end = await readout(page).innerText();
@@ -168,7 +171,7 @@ export async function run(t) {
     await t.eventually(async () => assert.equal(await readout(page).innerText(), end));
   });
 
-  await t.test("holds a caption back until its question is answered or skipped", async () => {
+  test("holds a caption back until its question is answered or skipped", async () => {
     const { page } = await t.open("#/learn/grow-the-topic");
     await openStep(page, "Add partitions");
     await step(page).getByText("Which of the six keys move?").waitFor();
@@ -186,7 +189,7 @@ export async function run(t) {
     await step(page).getByText("You skipped this. The engine says 6.").waitFor();
   });
 
-  await t.test("leads on from the end of an act to the next act, and from the last one to the next lesson", async () => {
+  test("leads on from the end of an act to the next act, and from the last one to the next lesson", async () => {
     const { page } = await t.open("#/learn/grow-the-topic");
     await openStep(page, "Open the wheel");
     const onward = step(page).getByText(/^Next/);
@@ -205,7 +208,7 @@ export async function run(t) {
     await page.getByRole("heading", { level: 1, name: title }).waitFor();
   });
 
-  await t.test("explains a term without leaving the lesson", async () => {
+  test("explains a term without leaving the lesson", async () => {
     const { page } = await t.open("#/learn/key-to-partition");
     await page.locator("a.term").first().click();
     const dialog = page.getByRole("dialog", { name: /Glossary/ });
@@ -213,4 +216,4 @@ export async function run(t) {
     await page.keyboard.press("Escape");
     await dialog.waitFor({ state: "hidden" });
   });
-}
+});

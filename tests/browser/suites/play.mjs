@@ -3,10 +3,9 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 
+import { test } from "../fixtures.mjs";
 import { LOOKS, act, choose, fill, item, said } from "../playground.mjs";
 import { stepUntil } from "../stage.mjs";
-
-export const name = "playground";
 
 // Two more than other suites look at: the narrowest page, and colors that the system forces.
 const ALL_LOOKS = [
@@ -15,7 +14,10 @@ const ALL_LOOKS = [
   ["forced-colors", { forcedColors: "active" }],
 ];
 
-export async function run(t) {
+test.describe("playground", () => {
+  let t;
+  test.beforeEach(({ stage }) => (t = stage));
+
   const holds = (field, expected) => t.eventually(async () => assert.match(await field.inputValue(), expected));
   const focus = (element, is) => t.eventually(async () => assert.equal(await element.evaluate((one) => one === document.activeElement), is));
   const open = async (address = "#/play", options = {}) => {
@@ -25,7 +27,7 @@ export async function run(t) {
   };
 
   for (const [look, options] of ALL_LOOKS) {
-    await t.test(`is accessible and quiet, empty and with a form open (${look})`, async () => {
+    test(`is accessible and quiet, empty and with a form open (${look})`, async () => {
       const opened = await open("#/play", options);
       await t.assertNoSidewaysScroll(opened);
       await t.assertAccessible(opened);
@@ -41,7 +43,7 @@ export async function run(t) {
     });
   }
 
-  await t.test("starts empty and is built step by step", async () => {
+  test("starts empty and is built step by step", async () => {
     const { page } = await open();
     await page.getByRole("button", { name: "Add a topic" }).first().click();
     await page.getByText("events is there, and nobody writes to it.").waitFor();
@@ -53,7 +55,7 @@ export async function run(t) {
     await item(page, "events").waitFor();
   });
 
-  await t.test("edits the set-up and keeps what cannot be used, with the client's own words", async () => {
+  test("edits the set-up and keeps what cannot be used, with the client's own words", async () => {
     const { page } = await open("#/play?scenario=grow-the-topic");
     await item(page, "orders-service").click();
     await page.getByText("Producer settings").click();
@@ -75,7 +77,7 @@ export async function run(t) {
     await page.getByLabel("Client library").waitFor({ state: "detached" });
   });
 
-  await t.test("adds, changes and removes brokers and readers", async () => {
+  test("adds, changes and removes brokers and readers", async () => {
     const { page } = await open("#/play?scenario=one-key-two-libraries");
     await page.getByRole("button", { name: "Add a broker" }).click();
     await page.getByLabel("broker.rack").fill("a");
@@ -87,7 +89,7 @@ export async function run(t) {
     await page.locator("svg.scene", { hasText: "reader" }).waitFor();
   });
 
-  await t.test("grows a topic with one click, and an act in the past sets the future aside", async () => {
+  test("grows a topic with one click, and an act in the past sets the future aside", async () => {
     const { page } = await open("#/play?scenario=one-key-two-libraries");
     for (let step = 0; step < 12; step += 1) await page.keyboard.press("ArrowRight");
     await page.getByRole("button", { name: "Grow events to 6" }).click();
@@ -99,7 +101,7 @@ export async function run(t) {
     await page.getByRole("button", { name: "Undo" }).click();
   });
 
-  await t.test("sends a record, and says beside the button what does not fit", async () => {
+  test("sends a record, and says beside the button what does not fit", async () => {
     const { page } = await open("#/play?scenario=one-key-two-libraries");
     await page.getByRole("button", { name: "Send a record" }).click();
     await page.getByLabel("Key", { exact: true }).fill("not a number");
@@ -112,7 +114,7 @@ export async function run(t) {
     await page.getByRole("heading", { name: "What you did" }).waitFor();
   });
 
-  await t.test("tells what a key in two partitions breaks once a topic has grown", async () => {
+  test("tells what a key in two partitions breaks once a topic has grown", async () => {
     const { page } = await open("#/play?scenario=one-key-two-libraries");
     await page.getByRole("button", { name: "Grow to …" }).click();
     await page.getByLabel("Partitions", { exact: true }).fill("5");
@@ -127,7 +129,7 @@ export async function run(t) {
     await stepUntil(page, page.getByRole("heading", { name: "What this breaks" }));
   });
 
-  await t.test("restarts a producer with another client", async () => {
+  test("restarts a producer with another client", async () => {
     const { page } = await open("#/play?scenario=one-key-two-libraries");
     await page.getByRole("button", { name: "Producers", exact: true }).click();
     await page.getByText("Restart it with another client or other settings").click();
@@ -136,7 +138,7 @@ export async function run(t) {
     await page.locator("svg.scene", { hasText: "librdkafka" }).waitFor();
   });
 
-  await t.test("compares with one difference and counts the keys that land elsewhere", async () => {
+  test("compares with one difference and counts the keys that land elsewhere", async () => {
     const opened = await open("#/play?scenario=one-key-two-libraries");
     const { page } = opened;
     await page.getByRole("button", { name: "Compare", exact: true }).click();
@@ -149,7 +151,7 @@ export async function run(t) {
     await t.screenshot(opened, "compare");
   });
 
-  await t.test("shares what was built as a link that opens again", async () => {
+  test("shares what was built as a link that opens again", async () => {
     const opened = await open("#/play?scenario=one-key-two-libraries");
     await opened.page.getByRole("button", { name: "Grow events to 6" }).click();
     await opened.page.locator(".said", { hasText: "You asked for 6 partitions of events." }).waitFor();
@@ -165,7 +167,7 @@ export async function run(t) {
     await again.page.getByRole("heading", { name: "What you did" }).waitFor();
   });
 
-  await t.test("goes on where it was left, and from a lesson's present state", async () => {
+  test("goes on where it was left, and from a lesson's present state", async () => {
     const { page } = await open();
     await page.getByRole("button", { name: /^One hot key/ }).click();
     await item(page, "orders-service").waitFor();
@@ -177,12 +179,12 @@ export async function run(t) {
     await item(lesson.page, "orders-service").waitFor();
   });
 
-  await t.test("says what is wrong with a broken link", async () => {
+  test("says what is wrong with a broken link", async () => {
     const { page } = await t.open("#/play?link=AAAA");
     await page.getByRole("heading", { name: "This cannot be opened" }).waitFor();
   });
 
-  await t.test("saves a scenario file and opens it, and shows a broken one with its line", async () => {
+  test("saves a scenario file and opens it, and shows a broken one with its line", async () => {
     const { page } = await open("#/play?scenario=grow-the-topic");
     await page.getByRole("button", { name: "File", exact: true }).click();
     const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save as TOML" }).click()]);
@@ -203,7 +205,7 @@ export async function run(t) {
     await item(page, "third-service").waitFor();
   });
 
-  await t.test("takes a file that is dropped on the page", async () => {
+  test("takes a file that is dropped on the page", async () => {
     const { page } = await open();
     const transfer = await page.evaluateHandle(() => {
       const data = new DataTransfer();
@@ -214,7 +216,7 @@ export async function run(t) {
     await item(page, "from-a-file").waitFor();
   });
 
-  await t.test("runs Kafka's command lines with completion and history, and lets the keyboard out", async () => {
+  test("runs Kafka's command lines with completion and history, and lets the keyboard out", async () => {
     const { page } = await open("#/play?scenario=one-key-two-libraries");
     await page.getByRole("tab", { name: "Terminal" }).click();
     const line = page.getByLabel("Command line");
@@ -235,7 +237,7 @@ export async function run(t) {
     await focus(line, false);
   });
 
-  await t.test("gives a broker its place, its settings and its limits, and refuses what Kafka refuses", async () => {
+  test("gives a broker its place, its settings and its limits, and refuses what Kafka refuses", async () => {
     const { page } = await open("#/play?scenario=one-key-two-libraries");
     await page.getByRole("button", { name: "Add a broker" }).click();
     await fill(page, "Bytes a second that it can send", "50");
@@ -252,7 +254,7 @@ export async function run(t) {
     await item(page, "2 s without a controller").waitFor();
   });
 
-  await t.test("places replicas by hand and fills partitions", async () => {
+  test("places replicas by hand and fills partitions", async () => {
     const { page } = await open();
     await page.getByRole("button", { name: "Add a topic" }).first().click();
     await item(page, "events").click();
@@ -271,7 +273,7 @@ export async function run(t) {
     await describe(page, /Partition: 0\s+Leader: 3\s+Replicas: 3,1/);
   });
 
-  await t.test("kills a broker, sees who leads, and starts it again", async () => {
+  test("kills a broker, sees who leads, and starts it again", async () => {
     const { page } = await cluster(open);
     await act(page, "Brokers");
     await choose(page, "Broker", "1");
@@ -287,7 +289,7 @@ export async function run(t) {
     await said(page, "Broker 1 now needs 20 ms");
   });
 
-  await t.test("cuts, slows and heals a link between any two nodes", async () => {
+  test("cuts, slows and heals a link between any two nodes", async () => {
     const { page } = await cluster(open);
     await act(page, "Links");
     await choose(page, "Between", "broker-2");
@@ -300,7 +302,7 @@ export async function run(t) {
     await page.getByText("All links are whole.").first().waitFor();
   });
 
-  await t.test("shows Kafka's refusals with name and text, for each partition", async () => {
+  test("shows Kafka's refusals with name and text, for each partition", async () => {
     const { page } = await cluster(open);
     await act(page, "Partitions");
     await page.getByRole("button", { name: "Elect its preferred leader" }).click();
@@ -317,7 +319,7 @@ export async function run(t) {
     await said(page, "You closed the active segment of events-0.");
   });
 
-  await t.test("changes settings at run time, with the broker's own words for what it does not take", async () => {
+  test("changes settings at run time, with the broker's own words for what it does not take", async () => {
     const { page } = await cluster(open);
     await act(page, "Settings");
     await page.getByLabel("Find a setting of topics").fill("retention.ms");
@@ -329,7 +331,7 @@ export async function run(t) {
     await page.locator(".configs tr", { hasText: "retention.ms" }).getByText("DYNAMIC_TOPIC_CONFIG").waitFor();
   });
 
-  await t.test("stops a reader and sends it back", async () => {
+  test("stops a reader and sends it back", async () => {
     const { page } = await cluster(open);
     await act(page, "Readers");
     await page.getByRole("button", { name: "Stop polling" }).click();
@@ -340,7 +342,7 @@ export async function run(t) {
     await said(page, "You sent console to offset 1 of events-2.");
   });
 
-  await t.test("builds the cluster of pasted output and names the lines that it cannot read", async () => {
+  test("builds the cluster of pasted output and names the lines that it cannot read", async () => {
     const opened = await open();
     const { page } = opened;
     await page.getByRole("button", { name: "Paste real output" }).click();
@@ -364,7 +366,7 @@ export async function run(t) {
     await holds(dialog.getByRole("textbox"), /something else/);
   });
 
-  await t.test("types records into a producer and keeps files for the tools", async () => {
+  test("types records into a producer and keeps files for the tools", async () => {
     const { page } = await cluster(open);
     await page.getByRole("tab", { name: "Terminal" }).click();
     const line = page.getByLabel("Command line");
@@ -385,7 +387,7 @@ export async function run(t) {
     await page.locator(".console pre", { hasText: "Reassignment of partition events-0 is completed." }).waitFor();
   });
 
-  await t.test("inspects a partition: sets, replicas, settings, and the way to an offset", async () => {
+  test("inspects a partition: sets, replicas, settings, and the way to an offset", async () => {
     const opened = await cluster(open);
     const { page } = opened;
     await page.locator("svg.scene [data-id='partition:events-0'] text").first().click();
@@ -400,7 +402,7 @@ export async function run(t) {
     await t.screenshot(opened, "metrics");
   });
 
-  await t.test("is used by keyboard alone: a form opens, Escape closes it and gives the focus back", async () => {
+  test("is used by keyboard alone: a form opens, Escape closes it and gives the focus back", async () => {
     const { page } = await open("#/play?scenario=one-key-two-libraries");
     const send = page.getByRole("button", { name: "Send a record" });
     await send.focus();
@@ -417,7 +419,7 @@ export async function run(t) {
     await page.getByRole("dialog", { name: "The set-up as text" }).waitFor({ state: "hidden" });
     await focus(text, true);
   });
-}
+});
 
 // A cluster of three brokers whose topic has three replicas, a producer and a reader, two seconds after its start.
 async function cluster(open) {

@@ -3,12 +3,14 @@
 // What Kafka does is tested beside the engine.
 import assert from "node:assert/strict";
 
+import { test } from "../fixtures.mjs";
 import { LOOKS, act, breakAndMend, choose, condition, fill, isFocused, item, processOf, said } from "../playground.mjs";
 import { drawn, stepUntil } from "../stage.mjs";
 
-export const name = "share";
+test.describe("share", () => {
+  let t;
+  test.beforeEach(({ stage }) => (t = stage));
 
-export async function run(t) {
   // Three share consumers of one group; by-hand does what it is told, and the others work by themselves.
   const group = async (options = {}) => {
     const opened = await t.open("#/play", options);
@@ -33,7 +35,7 @@ export async function run(t) {
   };
 
   for (const [look, options] of LOOKS) {
-    await t.test(`is accessible and quiet with records in the hands of a member (${look})`, async () => {
+    test(`is accessible and quiet with records in the hands of a member (${look})`, async () => {
       const opened = await holding(options);
       const { page } = opened;
       await page.getByText("Its subscription, its work, what it says").click();
@@ -48,7 +50,7 @@ export async function run(t) {
     });
   }
 
-  await t.test("accepts, releases, renews and rejects records, one after the other", async () => {
+  test("accepts, releases, renews and rejects records, one after the other", async () => {
     const { page } = await holding();
     for (const kind of ["RENEW", "RELEASE", "ACCEPT"]) {
       const record = await offered(page);
@@ -65,7 +67,7 @@ export async function run(t) {
     await said(page, "You asked by-hand to commit without waiting.");
   });
 
-  await t.test("polls what was said away and gets the next records", async () => {
+  test("polls what was said away and gets the next records", async () => {
     const { page } = await holding();
     await call(page, "poll");
     await page.locator(".act-form .field-error", { hasText: "All records must be acknowledged in explicit acknowledgement mode." }).first().waitFor();
@@ -74,7 +76,7 @@ export async function run(t) {
     await said(page, "You called poll() of by-hand.");
   });
 
-  await t.test("an implicit consumer is refused an acknowledgement in the client's words", async () => {
+  test("an implicit consumer is refused an acknowledgement in the client's words", async () => {
     const { page } = await group();
     await item(page, "by-hand").click();
     await page.getByRole("radio", { name: "implicit" }).check({ force: true });
@@ -89,7 +91,7 @@ export async function run(t) {
     assert.match(await error.first().textContent(), /^acknowledge\(\) threw IllegalStateException/);
   });
 
-  await t.test("lets a lock run out, and the record goes to somebody else", async () => {
+  test("lets a lock run out, and the record goes to somebody else", async () => {
     const { page } = await holding();
     await processOf(page).getByRole("button", { name: "Freeze", exact: true }).click();
     await condition(page, /^by-hand stands still/).waitFor();
@@ -105,14 +107,14 @@ export async function run(t) {
     await condition(page, /^by-hand does what you call/).waitFor();
   });
 
-  await t.test("stops to poll, polls again, crashes and starts again", async () => {
+  test("stops to poll, polls again, crashes and starts again", async () => {
     const { page } = await running();
     await choose(page, "Member", "worker");
     await breakAndMend(page, "worker");
     await stepUntil(page, condition(page, /^worker runs, STABLE/));
   });
 
-  await t.test("one more joins under a free name, unsubscribes, subscribes and closes", async () => {
+  test("one more joins under a free name, unsubscribes, subscribes and closes", async () => {
     const { page } = await running();
     await choose(page, "Member", "worker");
     await page.getByRole("button", { name: "One more joins" }).click();
@@ -133,7 +135,7 @@ export async function run(t) {
     await stepUntil(page, condition(page, /^worker-3 is closed\.$/));
   });
 
-  await t.test("changes what an application says of its records, and keeps a rule that is none", async () => {
+  test("changes what an application says of its records, and keeps a rule that is none", async () => {
     const { page } = await running();
     await choose(page, "Member", "worker");
     await page.getByText("Its subscription, its work, what it says").click();
@@ -152,7 +154,7 @@ export async function run(t) {
     await page.locator(".log li", { hasText: "worker says RELEASE of tasks-" }).first().waitFor();
   });
 
-  await t.test("a refused timeout holds poll back, keeps what was typed and gets the focus", async () => {
+  test("a refused timeout holds poll back, keeps what was typed and gets the focus", async () => {
     const { page } = await running();
     const timeout = page.getByLabel("Timeout of poll, ms", { exact: true });
     await timeout.fill("soon");
@@ -166,7 +168,7 @@ export async function run(t) {
     await said(page, "You called poll() of by-hand.");
   });
 
-  await t.test("is set up: name, group, topics, mode, work and rules, and says what does not fit", async () => {
+  test("is set up: name, group, topics, mode, work and rules, and says what does not fit", async () => {
     const { page } = await group();
     await page.getByRole("button", { name: "Add a share consumer" }).first().click();
     await fill(page, "Name", "auditor");
@@ -193,7 +195,7 @@ export async function run(t) {
     await item(page, "auditor").waitFor({ state: "detached" });
   });
 
-  await t.test("a first share consumer joins a cluster that has none", async () => {
+  test("a first share consumer joins a cluster that has none", async () => {
     const { page } = await t.open("#/play?scenario=grow-the-topic");
     await page.locator(".play").waitFor();
     await act(page, "Members");
@@ -202,7 +204,7 @@ export async function run(t) {
     await stepUntil(page, condition(page, /^sharer runs, STABLE at \d+ in share group sharers, reads /));
   });
 
-  await t.test("settings of the group are set, and a refusal stands beside the field", async () => {
+  test("settings of the group are set, and a refusal stands beside the field", async () => {
     const { page } = await running();
     await act(page, "Settings");
     await choose(page, "Settings of", "group workers");
@@ -218,7 +220,7 @@ export async function run(t) {
     await page.locator(".config-rows .given", { hasText: "share.delivery.count.limit" }).waitFor();
   });
 
-  await t.test("the inspector tells a member, a share partition, a record and the group", async () => {
+  test("the inspector tells a member, a share partition, a record and the group", async () => {
     const opened = await holding();
     const { page } = opened;
     const inspector = page.getByRole("region", { name: "Inspector" });
@@ -239,7 +241,7 @@ export async function run(t) {
     await t.assertAccessible(opened);
   });
 
-  await t.test("is used by keyboard alone", async () => {
+  test("is used by keyboard alone", async () => {
     const { page } = await running();
     const button = page.locator('[data-act="Members"]');
     await page.keyboard.press("Escape");
@@ -259,7 +261,7 @@ export async function run(t) {
     await page.keyboard.press("Escape");
     await t.eventually(async () => assert.ok(await isFocused(button), "Escape gives the focus back"));
   });
-}
+});
 
 function calls(page) {
   return page.locator(".act-form").getByRole("group", { name: "Calls of its application" });

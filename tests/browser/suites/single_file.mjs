@@ -3,10 +3,13 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
-export const name = "single file";
+import { test } from "../fixtures.mjs";
 
-export async function run(t) {
-  await t.test("opens from a file and asks for nothing else", async () => {
+test.describe("single file", () => {
+  let t;
+  test.beforeEach(({ stage }) => (t = stage));
+
+  test("opens from a file and asks for nothing else", async () => {
     const url = pathToFileURL(join(t.dist, "logarium.html")).href;
     const opened = await t.open(url);
     await t.ready(opened.page);
@@ -14,7 +17,7 @@ export async function run(t) {
     await t.assertAccessible(opened);
   });
 
-  await t.test("carries every data file of the site", async () => {
+  test("carries every data file of the site", async () => {
     const opened = await t.open("logarium.html");
     await t.ready(opened.page);
     const paths = await opened.page.evaluate(() => Object.keys(globalThis.__logariumData));
@@ -22,7 +25,7 @@ export async function run(t) {
   });
 
   for (const page of ["logarium.html", "embed.html"]) {
-    await t.test(`${page} runs in a sandboxed frame of another site`, async () => {
+    test(`${page} runs in a sandboxed frame of another site`, async () => {
       const host = t.host(`<!doctype html><html lang="en"><title>Course</title><iframe title="Logarium" sandbox="allow-scripts"
         width="640" height="600" src="${new URL(page, t.base)}"></iframe></html>`);
       const opened = await t.open(host);
@@ -31,4 +34,4 @@ export async function run(t) {
       await t.screenshot(opened, page);
     });
   }
-}
+});

@@ -2,9 +2,12 @@
 // No time is measured here; the page's clock is made to run away.
 import assert from "node:assert/strict";
 
-export const name = "slow machine";
+import { test } from "../fixtures.mjs";
 
-export async function run(t) {
+test.describe("slow machine", () => {
+  let t;
+  test.beforeEach(({ stage }) => (t = stage));
+
   async function open(address, shown) {
     const { page } = await t.open(address);
     await page.locator(shown).first().waitFor();
@@ -18,7 +21,7 @@ export async function run(t) {
     return page;
   }
 
-  await t.test("the time bar never stands without its value", async () => {
+  test("the time bar never stands without its value", async () => {
     const page = await open("#/embed", ".embed-form");
     const first = await page.evaluate(() => new Promise((seen) => {
       new MutationObserver(() => {
@@ -30,10 +33,10 @@ export async function run(t) {
     assert.equal(first, "0");
   });
 
-  await t.test("a choice does not undo the one before it", async () => {
+  test("a choice does not undo the one before it", async () => {
     const page = await open("#/embed?lesson=grow-the-topic", ".embed-form");
     await page.getByRole("combobox", { name: "Lesson" }).selectOption("one-key-two-libraries");
     await page.getByRole("group", { name: "Locked" }).getByLabel("cluster").check();
     await page.locator(".snippet pre", { hasText: 'lesson="one-key-two-libraries" lock="cluster"' }).waitFor();
   });
-}
+});

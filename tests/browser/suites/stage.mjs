@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 
-export const name = "stage";
+import { test } from "../fixtures.mjs";
 
 const LESSON = "#/learn/key-to-partition";
 const readout = (page) => page.locator(".readout");
@@ -13,8 +13,11 @@ async function open(t, options) {
   return opened;
 }
 
-export async function run(t) {
-  await t.test("time is moved by keys alone", async () => {
+test.describe("stage", () => {
+  let t;
+  test.beforeEach(({ stage }) => (t = stage));
+
+  test("time is moved by keys alone", async () => {
     const { page } = await open(t);
     await page.keyboard.press("ArrowRight");
     await page.locator(".log li.now", { hasText: "InitProducerId request" }).waitFor();
@@ -32,7 +35,7 @@ export async function run(t) {
     await page.getByRole("dialog", { name: "Keys and help" }).waitFor();
   });
 
-  await t.test("a click on the time bar goes there, and what played goes on playing", async () => {
+  test("a click on the time bar goes there, and what played goes on playing", async () => {
     const { page } = await open(t);
     const bar = page.getByRole("slider");
     const time = async () => Number(await bar.getAttribute("aria-valuenow"));
@@ -62,7 +65,7 @@ export async function run(t) {
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   });
 
-  await t.test("the picture is walked as a tree, and Enter opens the inspector", async () => {
+  test("the picture is walked as a tree, and Enter opens the inspector", async () => {
     const { page } = await open(t);
     await page.locator("[role=treeitem][tabindex='0']").focus();
     const focused = (kind) => page.locator(`[data-node^="${kind}:"]:focus`).waitFor({ state: "attached" });
@@ -81,7 +84,7 @@ export async function run(t) {
     });
   });
 
-  await t.test("an event of the log is a place to go to", async () => {
+  test("an event of the log is a place to go to", async () => {
     const { page } = await open(t);
     await t.goToEnd(page);
     const event = page.locator(".log li", { hasText: "orders-1 offset 1: cust-2" });
@@ -93,14 +96,14 @@ export async function run(t) {
     });
   });
 
-  await t.test("a click on a record shows its bytes", async () => {
+  test("a click on a record shows its bytes", async () => {
     const { page } = await open(t);
     await t.goToEnd(page);
     await page.locator('[data-id="partition:orders-3"] [data-id^="record:"]').first().click();
     await page.locator(".inspector", { hasText: "63 75 73 74 2d 36" }).waitFor();
   });
 
-  await t.test("the strip opens to the same key with every other client", async () => {
+  test("the strip opens to the same key with every other client", async () => {
     const opened = await open(t);
     const { page } = opened;
     await t.goToEnd(page);
@@ -109,7 +112,7 @@ export async function run(t) {
     await t.assertAccessible(opened);
   });
 
-  await t.test("acting in the past keeps the future that was", async () => {
+  test("acting in the past keeps the future that was", async () => {
     const { page } = await t.open("#/learn/grow-the-topic");
     await t.goToEnd(page);
     const end = await readout(page).innerText();
@@ -121,7 +124,7 @@ export async function run(t) {
     await t.eventually(async () => assert.notEqual(await readout(page).innerText(), end));
   });
 
-  await t.test("a picture is saved as a file that stands alone", async () => {
+  test("a picture is saved as a file that stands alone", async () => {
     const { page } = await open(t);
     const download = page.waitForEvent("download");
     await page.getByRole("button", { name: "Save picture" }).click();
@@ -131,7 +134,7 @@ export async function run(t) {
     assert.match(text, /orders-service/);
   });
 
-  await t.test("less motion shows the same states without travel", async () => {
+  test("less motion shows the same states without travel", async () => {
     const opened = await open(t, { reducedMotion: "reduce" });
     const { page } = opened;
     await page.keyboard.press(" ");
@@ -142,14 +145,14 @@ export async function run(t) {
     await t.assertAccessible(opened);
   });
 
-  await t.test("everything can be told apart with forced colors", async () => {
+  test("everything can be told apart with forced colors", async () => {
     const opened = await open(t, { forcedColors: "active" });
     await t.goToEnd(opened.page);
     await t.screenshot(opened, "forced-colors");
     await t.assertAccessible(opened);
   });
 
-  await t.test("on a screen with more pixels what moves is where what stands is", async () => {
+  test("on a screen with more pixels what moves is where what stands is", async () => {
     const opened = await t.open("#/learn/key-to-partition", { viewport: { width: 375, height: 800 }, deviceScaleFactor: 2 });
     await opened.page.locator("svg.scene").waitFor();
     await t.eventually(async () => {
@@ -164,4 +167,4 @@ export async function run(t) {
     assert.equal(await opened.page.evaluate(() => document.querySelector(".scene-motion").width / document.querySelector("svg.scene").width.baseVal.value), 2);
     await t.assertNoSidewaysScroll(opened);
   });
-}
+});

@@ -3,14 +3,16 @@
 // What Kafka does is tested beside the engine.
 import assert from "node:assert/strict";
 
+import { test } from "../fixtures.mjs";
 import { LOOKS, act, choose, said } from "../playground.mjs";
 import { stepUntil } from "../stage.mjs";
 
-export const name = "transactions";
+test.describe("transactions", () => {
+  let t;
+  test.beforeEach(({ stage }) => (t = stage));
 
-export async function run(t) {
   for (const [look, options] of LOOKS) {
-    await t.test(`an open transaction is accessible and quiet (${look})`, async () => {
+    test(`an open transaction is accessible and quiet (${look})`, async () => {
       const opened = await byHand(t, options);
       await openTransaction(opened.page);
       await t.assertNoSidewaysScroll(opened);
@@ -22,7 +24,7 @@ export async function run(t) {
     });
   }
 
-  await t.test("a transaction is begun, written and committed by keyboard alone", async () => {
+  test("a transaction is begun, written and committed by keyboard alone", async () => {
     const { page } = await byHand(t);
     const press = async (label) => {
       const button = page.locator(".act-form").getByRole("button", { name: label, exact: true });
@@ -41,7 +43,7 @@ export async function run(t) {
     await stepUntil(page, ended(page, "CompleteCommit"));
   });
 
-  await t.test("an illegal call gets the client's exception where it was called", async () => {
+  test("an illegal call gets the client's exception where it was called", async () => {
     const { page } = await byHand(t);
     await call(page, "beginTransaction");
     const error = page.locator(".act-form .field-error", { hasText: "IllegalStateException" }).first();
@@ -49,7 +51,7 @@ export async function run(t) {
     assert.match(await error.textContent(), /^beginTransaction\(\) threw/);
   });
 
-  await t.test("a refused field holds its buttons back, keeps what was typed and gets the focus", async () => {
+  test("a refused field holds its buttons back, keeps what was typed and gets the focus", async () => {
     const { page } = await byHand(t);
     const timeout = page.locator(".act-form").getByRole("textbox", { name: "Timeout of close, ms" });
     await timeout.fill("0.5");
@@ -64,7 +66,7 @@ export async function run(t) {
     await stepTo(page, "CLOSED");
   });
 
-  await t.test("an answer that waits for time to go on offers it beside the call", async () => {
+  test("an answer that waits for time to go on offers it beside the call", async () => {
     const { page } = await byHand(t);
     await call(page, "initTransactions");
     await page.locator(".act-form").getByRole("button", { name: "Play", exact: true }).click();
@@ -72,7 +74,7 @@ export async function run(t) {
     assert.equal(await page.locator(".act-form").getByRole("button", { name: "Play", exact: true }).count(), 0);
   });
 
-  await t.test("a producer that died is started again in its place, and the focus stays there", async () => {
+  test("a producer that died is started again in its place, and the focus stays there", async () => {
     const { page } = await byHand(t);
     const form = page.locator(".act-form");
     await form.getByRole("button", { name: "Freeze", exact: true }).focus();
@@ -87,7 +89,7 @@ export async function run(t) {
     await form.getByRole("button", { name: "Crash", exact: true }).waitFor();
   });
 
-  await t.test("a long key does not make the page scroll sideways", async () => {
+  test("a long key does not make the page scroll sideways", async () => {
     const opened = await byHand(t);
     await opened.page.locator(".act-form").getByRole("textbox", { name: "Key" }).first().fill("x".repeat(300));
     await opened.page.locator(".act-form").getByRole("button", { name: "Send", exact: true }).click();
@@ -95,7 +97,7 @@ export async function run(t) {
     await t.assertNoSidewaysScroll(opened);
   });
 
-  await t.test("a second instance takes the id over, and the first one is told", async () => {
+  test("a second instance takes the id over, and the first one is told", async () => {
     const { page } = await byHand(t);
     await openTransaction(page);
     await page.getByRole("button", { name: "Second instance" }).click();
@@ -105,7 +107,7 @@ export async function run(t) {
     await stepUntil(page, ended(page, "CompleteAbort"));
   });
 
-  await t.test("a crash between two events of a commit leaves the decision", async () => {
+  test("a crash between two events of a commit leaves the decision", async () => {
     const { page } = await byHand(t);
     await openTransaction(page);
     await call(page, "commitTransaction");
@@ -116,7 +118,7 @@ export async function run(t) {
     await stepUntil(page, ended(page, "CompleteCommit"));
   });
 
-  await t.test("the inspector tells a transactional id, its log and its instances", async () => {
+  test("the inspector tells a transactional id, its log and its instances", async () => {
     const { page } = await byHand(t);
     await openTransaction(page);
     await page.locator("svg.scene [data-id='transaction:fare-writer-7'] text").first().click();
@@ -125,7 +127,7 @@ export async function run(t) {
     await inspector.getByText("fare-service: IN_TRANSACTION, epoch 0").waitFor();
   });
 
-  await t.test("a full buffer shows who waits, and its metrics", async () => {
+  test("a full buffer shows who waits, and its metrics", async () => {
     const opened = await t.open("#/play");
     const { page } = opened;
     await page.getByRole("button", { name: /^A full buffer/ }).click();
@@ -136,7 +138,7 @@ export async function run(t) {
     await page.getByRole("row", { name: /^bufferpool-wait-ratio/ }).waitFor();
     await t.screenshot(opened, "full-buffer");
   });
-}
+});
 
 // The example with the form of its producer open.
 async function byHand(t, options = {}) {

@@ -2,9 +2,8 @@
 // The stage itself is tested by the suites of the app.
 import assert from "node:assert/strict";
 
+import { test } from "../fixtures.mjs";
 import { drawn } from "../stage.mjs";
-
-export const name = "widget";
 
 // A course page on another origin. `script` runs before the element is loaded.
 function page(t, body, script = "") {
@@ -19,7 +18,10 @@ const WIDGET = '<logarium-widget lesson="one-key-two-libraries"><p>Words of the 
 // Counts the frames that the page asks for.
 const COUNT_FRAMES = "globalThis.frames_asked = 0; const ask = requestAnimationFrame.bind(globalThis); globalThis.requestAnimationFrame = (f) => { frames_asked += 1; return ask(f); }; globalThis.plain_frame = () => new Promise(ask);";
 
-export async function run(t) {
+test.describe("widget", () => {
+  let t;
+  test.beforeEach(({ stage }) => (t = stage));
+
   // Opens a page and waits until its first widget is ready.
   async function open(address, options) {
     const opened = await t.open(address, options);
@@ -32,7 +34,7 @@ export async function run(t) {
     await page.evaluate(() => document.querySelector("logarium-widget").ready.then(() => null));
   }
 
-  await t.test("three widgets of the course example share one module and one style sheet", async () => {
+  test("three widgets of the course example share one module and one style sheet", async () => {
     const opened = await open("course-example/");
     for (const place of [0, 1, 2]) {
       await opened.page.locator("logarium-widget").nth(place).scrollIntoViewIfNeeded();
@@ -51,7 +53,7 @@ export async function run(t) {
   });
 
   for (const [look, options] of [["dark", { colorScheme: "dark" }], ["320", { viewport: { width: 320, height: 640 }, hasTouch: true }]]) {
-    await t.test(`the course example can be read (${look})`, async () => {
+    test(`the course example can be read (${look})`, async () => {
       const opened = await open("course-example/", options);
       await t.assertNoSidewaysScroll(opened);
       await t.screenshot(opened, `course-example-${look}`);
@@ -59,12 +61,12 @@ export async function run(t) {
     });
   }
 
-  await t.test("without scripts the teacher's words stay", async () => {
+  test("without scripts the teacher's words stay", async () => {
     const opened = await t.open("course-example/", { javaScriptEnabled: false });
     assert.equal(await opened.page.getByText("Java’s client hashes them with murmur2").isVisible(), true);
   });
 
-  await t.test("nothing is loaded before a widget comes near", async () => {
+  test("nothing is loaded before a widget comes near", async () => {
     const opened = await t.open(page(t, `<div style="height: 6000px"></div>${WIDGET}`));
     await opened.page.waitForFunction(() => customElements.get("logarium-widget"));
     await drawn(opened.page);
@@ -77,7 +79,7 @@ export async function run(t) {
     await opened.page.getByText("Words of the teacher.").waitFor({ state: "hidden" });
   });
 
-  await t.test("an element that is moved goes on where it was", async () => {
+  test("an element that is moved goes on where it was", async () => {
     const opened = await open(page(t, `<section id="a">${WIDGET}</section><section id="b"></section>`));
     const times = await opened.page.evaluate(async () => {
       const widget = document.querySelector("logarium-widget");
@@ -92,7 +94,7 @@ export async function run(t) {
     assert.deepEqual(times, [1500, 0, true]);
   });
 
-  await t.test("an element that is removed stops, and comes back where it was", async () => {
+  test("an element that is removed stops, and comes back where it was", async () => {
     const opened = await open(page(t, WIDGET, COUNT_FRAMES));
     const told = await opened.page.evaluate(async () => {
       const widget = document.querySelector("logarium-widget");
@@ -122,7 +124,7 @@ export async function run(t) {
     assert.ok(told.back >= 1200, `${told.back}`);
   });
 
-  await t.test("off screen it asks for no frame", async () => {
+  test("off screen it asks for no frame", async () => {
     const opened = await open(page(t, `${WIDGET}<div style="height: 6000px"></div>`, COUNT_FRAMES));
     await opened.page.evaluate(() => document.querySelector("logarium-widget").play());
     await opened.page.waitForFunction(() => frames_asked > 3);
@@ -138,7 +140,7 @@ export async function run(t) {
     assert.equal(await opened.page.evaluate(() => scrollY > 1000), true);
   });
 
-  await t.test("methods act, and events come after the call has returned", async () => {
+  test("methods act, and events come after the call has returned", async () => {
     const opened = await open(page(t, WIDGET));
     const told = await opened.page.evaluate(async () => {
       const widget = document.querySelector("logarium-widget");
@@ -167,7 +169,7 @@ export async function run(t) {
     assert.ok(told.heard > 0, "the page heard what happened");
   });
 
-  await t.test("properties mirror attributes, and a changed one is taken over", async () => {
+  test("properties mirror attributes, and a changed one is taken over", async () => {
     const opened = await open(page(t, WIDGET));
     await opened.page.evaluate(() => {
       Object.assign(document.querySelector("logarium-widget"), { client: "librdkafka", partitions: 6, autoplay: false });
@@ -190,7 +192,7 @@ export async function run(t) {
     ["nothing to show", "<logarium-widget></logarium-widget>", /needs to know what to show/],
   ];
   for (const [what, html, expected] of MISTAKES) {
-    await t.test(`${what} is told in the widget, in the console and to the page`, async () => {
+    test(`${what} is told in the widget, in the console and to the page`, async () => {
       const listen = "globalThis.told = []; addEventListener('logarium-error', ({ detail }) => told.push(detail));";
       const opened = await t.open(page(t, html, listen));
       const message = opened.page.locator("logarium-widget .widget-message").first();
@@ -204,7 +206,7 @@ export async function run(t) {
     });
   }
 
-  await t.test("a crash touches every widget, and each starts again from its link", async () => {
+  test("a crash touches every widget, and each starts again from its link", async () => {
     const opened = await open(page(t, `${WIDGET}<logarium-widget lesson="key-bytes"></logarium-widget>`));
     await opened.page.evaluate(() => document.querySelectorAll("logarium-widget")[1].ready.then(() => null));
     await opened.page.evaluate(async (door) => {
@@ -233,7 +235,7 @@ export async function run(t) {
     await opened.page.evaluate(() => document.querySelectorAll("logarium-widget")[1].ready.then(() => null));
   });
 
-  await t.test("embed.html works in a sandboxed frame and tells its height", async () => {
+  test("embed.html works in a sandboxed frame and tells its height", async () => {
     const listen = "globalThis.heard = []; addEventListener('message', ({ data }) => heard.push(data));";
     const host = t.host(`<!doctype html><html lang="en"><title>Course</title><script>${listen}</script><iframe title="Logarium"
       sandbox="allow-scripts" width="640" height="700" src="${new URL("embed.html?lesson=grow-the-topic&lock=cluster", t.base)}"></iframe></html>`);
@@ -246,7 +248,7 @@ export async function run(t) {
   });
 
   for (const lesson of ["one-key-two-libraries", "grow-the-topic"]) {
-    await t.test(`${lesson} is complete in a column of 640 px`, async () => {
+    test(`${lesson} is complete in a column of 640 px`, async () => {
       const opened = await open(page(t, `<logarium-widget lesson="${lesson}"></logarium-widget>`));
       const widget = opened.page.locator("logarium-widget");
       await opened.page.evaluate(() => document.querySelector("logarium-widget").seek(2));
@@ -268,7 +270,7 @@ export async function run(t) {
     });
   }
 
-  await t.test("the steps of a lesson are told to the page", async () => {
+  test("the steps of a lesson are told to the page", async () => {
     const listen = "globalThis.told = []; for (const kind of ['step', 'predict', 'complete']) addEventListener('logarium-' + kind, ({ detail }) => told.push([kind, detail]));";
     const opened = await open(page(t, '<logarium-widget lesson="one-key-two-libraries" speed="100"></logarium-widget>', listen));
     await opened.page.getByRole("button", { name: "Send with Java" }).click();
@@ -280,7 +282,7 @@ export async function run(t) {
     await opened.page.waitForFunction(() => told.some(([kind]) => kind === "complete"));
   });
 
-  await t.test("a terminal and a partition's folder are there when the page asks for them", async () => {
+  test("a terminal and a partition's folder are there when the page asks for them", async () => {
     const opened = await open(page(t, '<logarium-widget lesson="grow-the-topic" panels="terminal shelf"></logarium-widget>'));
     const widget = opened.page.locator("logarium-widget");
     await opened.page.evaluate(() => document.querySelector("logarium-widget").seek(2));
@@ -301,4 +303,4 @@ export async function run(t) {
     await t.screenshot(opened, "terminal-and-shelf");
     await t.assertAccessible(opened);
   });
-}
+});

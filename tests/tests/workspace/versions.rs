@@ -67,8 +67,17 @@ fn trunk_asks_for_the_same_tools() {
 }
 
 #[test]
+fn npm_packages_have_exact_versions_that_the_lock_file_holds() {
+    let json = |path| serde_json::from_str::<serde_json::Value>(&sources::read(path)).expect("JSON");
+    let (manifest, lock) = (json("package.json"), json("package-lock.json"));
+    for (name, version) in manifest["devDependencies"].as_object().expect("devDependencies") {
+        assert_eq!(version, &lock["packages"][format!("node_modules/{name}")]["version"], "{name}");
+    }
+}
+
+#[test]
 fn no_program_names_the_version_of_a_tool() {
-    let mut versions: Vec<String> = ["trunk", "binaryen", "playwright-core", "axe-core"].map(tool).into();
+    let mut versions: Vec<String> = ["trunk", "binaryen"].map(tool).into();
     versions.extend(locked("wasm-bindgen"));
     let broken: Vec<String> = sources::with_extension(&["rs", "mjs", "js", "sh", ""])
         .iter()

@@ -1,0 +1,24 @@
+// Playwright's settings. `cargo xtask test browser` starts it and names the site and the browser in the environment.
+import { defineConfig } from "@playwright/test";
+
+import { setting } from "../node/report.mjs";
+import { FLAGS } from "./chromium.mjs";
+
+export default defineConfig({
+  testDir: ".",
+  testMatch: ["specs/**/*.spec.{mjs,ts}", "suites/*.mjs"],
+  outputDir: "artifacts/results",
+  fullyParallel: true,
+  workers: 2,
+  // A test that passes only on a second try has found a bug.
+  retries: 0,
+  forbidOnly: Boolean(process.env.CI),
+  timeout: 180_000,
+  expect: { timeout: 20_000 },
+  reportSlowTests: null,
+  use: {
+    viewport: { width: 1280, height: 900 },
+    screenshot: "only-on-failure",
+    launchOptions: { executablePath: setting("LOGARIUM_CHROMIUM"), args: FLAGS },
+  },
+});
