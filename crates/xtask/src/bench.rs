@@ -23,6 +23,6 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
     // A Java machine compiles for the processor that it runs on; so does this.
     native.env("LOGARIUM_BENCH_WASM", module).env("RUSTFLAGS", "-C target-cpu=native");
     let native_held = command::status(&mut native)?.success();
-    let browser_held = command::status(&mut node_suite::browser("tests/bench/run.mjs")?)?.success();
+    let browser_held = command::status(&mut node_suite::browser("tests/bench/run.mjs", &workspace::dist())?)?.success();
     Ok(if native_held && browser_held { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

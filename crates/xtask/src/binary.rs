@@ -1,6 +1,6 @@
 //! Tools that are Rust programs, built once into the tool cache: wasm-bindgen and trunk.
 //!
-//! They run for seconds and compile for minutes, so they are built without optimization.
+//! wasm-bindgen runs after every edit, so it is optimized. Trunk runs for seconds and compiles for minutes, so it is not.
 
 use std::fs;
 use std::path::PathBuf;
@@ -10,6 +10,8 @@ use anyhow::{Context, Result};
 
 use crate::{command, tool_cache, workspace};
 
+const BINDGEN_OPT_LEVEL: &str = "2";
+
 /// The folder that holds a `wasm-bindgen` of the version that `Cargo.lock` pins.
 pub fn bindgen_folder() -> Result<PathBuf> {
     let version = workspace::bindgen_version()?;
@@ -18,11 +20,11 @@ pub fn bindgen_folder() -> Result<PathBuf> {
     // The program's own source is part of the key: a change of it must not meet an old binary.
     let mut checksum = flate2::Crc::new();
     checksum.update(&source);
-    let key = format!("{version}-{:08x}", checksum.sum());
+    let key = format!("{version}-{:08x}-O{BINDGEN_OPT_LEVEL}", checksum.sum());
     tool_cache::entry("wasm-bindgen", &key, |folder| {
-        println!("building wasm-bindgen {version}, once (about 1 min)");
+        println!("building wasm-bindgen {version}, once (about 2 min)");
         let target = folder.join("target");
-        let mut build = unoptimized(command::cargo());
+        let mut build = cargo(BINDGEN_OPT_LEVEL);
         build.args(["build", "--quiet", "--release", "--package", "bindgen", "--target-dir"]).arg(&target);
         command::run(&mut build)?;
         let built = target.join("release").join(executable("bindgen"));
@@ -38,7 +40,7 @@ pub fn trunk_folder() -> Result<PathBuf> {
     let folder = tool_cache::entry("trunk", &version, |folder| {
         println!("building trunk {version}, once (about 5 min)");
         let target = folder.join("target");
-        let mut install = unoptimized(command::cargo());
+        let mut install = cargo("0");
         install
             .current_dir(folder)
             .args(["install", "trunk", "--quiet", "--locked", "--version", &version])
@@ -51,10 +53,12 @@ pub fn trunk_folder() -> Result<PathBuf> {
     Ok(folder.join("bin"))
 }
 
-fn unoptimized(mut cargo: Command) -> Command {
+/// A cargo whose release profile has this optimization level and no link-time optimization.
+fn cargo(opt_level: &str) -> Command {
+    let mut cargo = command::cargo();
     cargo
         .env_remove("CARGO_BUILD_TARGET")
-        .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0")
+        .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", opt_level)
         .env("CARGO_PROFILE_RELEASE_LTO", "off")
         .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
         .env("CARGO_PROFILE_RELEASE_DEBUG", "0")

@@ -12,7 +12,10 @@ pub fn run(arguments: &[String]) -> Result<()> {
     let mut folders = vec![root.join("dist"), root.join("tests/browser/artifacts"), root.join("target")];
     match arguments {
         [] => {}
-        [option] if option == "--tools" => folders.extend(tool_cache::entries()?),
+        [option] if option == "--tools" => {
+            folders.push(root.join("node_modules"));
+            folders.extend(tool_cache::entries()?);
+        }
         _ => bail!("clean takes only --tools"),
     }
     for folder in folders.into_iter().filter(|folder| folder.exists()) {

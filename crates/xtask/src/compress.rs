@@ -1,22 +1,49 @@
-//! Sizes as a static host would send them.
-//!
-//! Nothing here is served: the host compresses, this only measures (and packs the wasm of self-contained pages).
+//! Compression: gzip for the module inside self-contained pages, and the sizes that a static host would send.
 
 use std::io::Write;
+use std::path::Path;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
-/// `bytes` as gzip at its best level.
-pub fn gzip(bytes: &[u8]) -> Result<Vec<u8>> {
-    let mut encoder = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::best());
+use crate::command;
+use crate::wasm::Effort;
+
+/// Node includes the reference Brotli encoder, already optimized. Its defaults are the best compression.
+const BROTLI_SIZES: &str = "for (const file of process.argv.slice(1)) \
+    console.log(String(require('zlib').brotliCompressSync(require('fs').readFileSync(file)).length))";
+
+/// Compresses `bytes` with gzip: quickly for development, as small as possible for publishing.
+pub fn gzip(bytes: &[u8], effort: Effort) -> Result<Vec<u8>> {
+    let level = match effort {
+        Effort::Develop => flate2::Compression::fast(),
+        Effort::Publish => flate2::Compression::best(),
+    };
+    let mut encoder = flate2::write::GzEncoder::new(Vec::new(), level);
     encoder.write_all(bytes).context("cannot compress")?;
     encoder.finish().context("cannot compress")
 }
 
-/// The size of `bytes` as brotli at its best level.
-pub fn brotli_size(bytes: &[u8]) -> Result<usize> {
-    let mut packed = Vec::new();
-    let parameters = brotli::enc::BrotliEncoderParams { quality: 11, lgwin: 22, ..Default::default() };
-    brotli::BrotliCompress(&mut &bytes[..], &mut packed, &parameters).context("cannot compress")?;
-    Ok(packed.len())
+/// The size of each of these files in `folder` after Brotli compression. Needs Node.
+pub fn brotli_sizes(folder: &Path, files: &[String]) -> Result<Vec<usize>> {
+    let mut node = command::new("node");
+    node.args(["--input-type=commonjs", "--eval", BROTLI_SIZES]).args(files.iter().map(|file| folder.join(file)));
+    let output = command::capture(&mut node)?;
+    let sizes: Vec<usize> = output.text.lines().map_while(|line| line.parse().ok()).collect();
+    ensure!(output.success && sizes.len() == files.len(), "cannot measure Brotli sizes:\n{}", output.text);
+    Ok(sizes)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::brotli_sizes;
+    use crate::{system, workspace};
+
+    #[test]
+    fn brotli_sizes_come_in_the_order_of_the_files() {
+        system::ensure_node().unwrap();
+        let files = ["LICENSE-APACHE", "LICENSE-MIT"].map(String::from);
+        let sizes = brotli_sizes(workspace::root(), &files).unwrap();
+        assert!(matches!(sizes[..], [2000..4000, 300..800]), "{sizes:?}");
+        assert!(brotli_sizes(workspace::root(), &["missing".into()]).unwrap_err().to_string().contains("missing"));
+    }
 }

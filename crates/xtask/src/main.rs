@@ -1,6 +1,6 @@
-//! `cargo xtask`: the commands of this workspace, from nothing to a site, its proof and its measurements.
+//! `cargo xtask`: the commands that build, serve, test and measure Logarium.
 //!
-//! This file only picks the command. It uses no crate of the workspace: it starts programs of it.
+//! xtask links no other crate of the workspace, so it still runs when they do not compile.
 
 mod bench;
 mod binary;
@@ -15,17 +15,17 @@ mod linker;
 mod node_suite;
 mod npm;
 mod page;
-mod report;
 mod serve;
 mod setup;
+mod shots;
 mod single_file;
 mod site;
-mod stages;
+mod stylesheet;
 mod system;
 mod test;
 mod tool_cache;
-mod trunk;
 mod wasm;
+mod wasm_opt;
 mod wasm_target;
 mod workspace;
 
@@ -34,23 +34,32 @@ use std::process::ExitCode;
 use anyhow::{Result, bail};
 
 const HELP: &str = "\
-cargo xtask COMMAND
+Usage: cargo xtask COMMAND
 
-  serve [--port N]    build for development and serve on this machine (first time about 5 min, then seconds);
-                      needs neither Node nor a browser
-  build               the static site in dist/, small and optimized, with its size table (about 6 min)
-  test                everything that is proved: format, lints, unit tests, lessons, wasm, trunk, browser
-                      (first time about 35 min because trunk is built once, then 20 to 25 from an empty target folder)
-  bench               measure against the bars of this project (about 8 min after its builds)
-  fuzz [--seeds N]    random scenarios and faults over N seeds, 2000 unless told (about 4 min per 1000)
-  conform PATH...     run recordings of real brokers and clients, count what agrees
-  setup               install and build every tool that the commands above need, so that they need no network
-  clean [--tools]     remove what was built; with --tools also the cached tools
-  pages DIR           finish the site in DIR: its script and its self-contained pages (trunk calls this)
-  help                this text
+  serve [--port N]    Serve a development build and reload the page after every edit.
+                      Needs neither Node nor a browser. The first build takes about 6 minutes.
+  build               Build the optimized site into dist/ and check its size (about 6 minutes).
+  build --dev         Build the development site into target/dev/.
+  shots [LESSON...]   Draw lesson steps on a contact sheet, without building wasm.
+  test                Run every check. This is what CI runs.
+  test --quick        Run the checks that untested edits can affect, without the release build.
+  test STAGE... [--dev] [FILTER...] [-- ARGUMENT...]
+                      Run some stages: format, scripts, lints, docs, native, site, \"web lints\",
+                      trunk, wasm, released, browser. --dev tests the development build instead of
+                      dist/. A FILTER selects tests by name. ARGUMENTs go to the stage's test runner.
+  bench               Measure speed against the project's targets (about 8 minutes after building).
+  fuzz [--seeds N]    Run random scenarios and faults (2000 seeds by default, about 4 minutes per 1000).
+  conform PATH...     Replay recordings of real brokers and clients and count the matches.
+  setup               Install every tool now, so that later commands need no network.
+  clean [--tools]     Delete build output. With --tools, also delete the installed tools.
+  pages DIR           Add the self-contained pages to a site that Trunk built. Trunk calls this.
+  help                Show this text.
 
-Tools are kept in $LOGARIUM_TOOLS, else in the user's cache folder, by version.
-LOGARIUM_WASM_TOOLCHAIN=rustup|debian chooses where the wasm target comes from.";
+Environment:
+  LOGARIUM_TOOLS            Where tools are kept. The default is the user's cache folder.
+  LOGARIUM_WASM_TOOLCHAIN   Where the wasm target comes from: rustup or debian.
+
+See docs/development.md for details.";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -64,6 +73,9 @@ fn main() -> ExitCode {
 }
 
 fn run(arguments: &[String]) -> Result<ExitCode> {
+    if std::env::current_exe().is_ok_and(|path| path.file_stem().is_some_and(|name| name == wasm_opt::NAME)) {
+        return wasm_opt::run(arguments).map(|()| ExitCode::SUCCESS);
+    }
     let (name, rest) = match arguments.split_first() {
         Some((name, rest)) => (name.as_str(), rest),
         None => ("help", &[][..]),
@@ -71,6 +83,7 @@ fn run(arguments: &[String]) -> Result<ExitCode> {
     match name {
         "serve" => serve::run(rest)?,
         "build" => build::run(rest)?,
+        "shots" => return shots::run(rest),
         "test" => return test::run(rest),
         "bench" => return bench::run(rest),
         "fuzz" => return fuzz::run(rest),
@@ -79,7 +92,7 @@ fn run(arguments: &[String]) -> Result<ExitCode> {
         "clean" => clean::run(rest)?,
         "pages" => site::run(rest)?,
         "help" | "--help" | "-h" => println!("{HELP}"),
-        other => bail!("there is no command {other:?}; `cargo xtask help` lists them"),
+        other => bail!("unknown command {other:?}; see `cargo xtask help`"),
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -89,7 +102,7 @@ fn expect_no_arguments(command: &str, arguments: &[String]) -> Result<()> {
     match arguments.first() {
         None => Ok(()),
         Some(first) => {
-            bail!("{command} takes no arguments, got {first:?}; `cargo xtask help` lists what is taken")
+            bail!("{command} takes no arguments, but got {first:?}; see `cargo xtask help`")
         }
     }
 }

@@ -1,27 +1,25 @@
-//! Test programs that run in Node: which arguments and environment they get.
-//!
-//! The programs lie in `tests/`; what they print is counted in `report.rs`.
+//! Commands for the test programs that run in Node. They find the site and the browser in their environment.
 
+use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Result, ensure};
 
-use crate::{command, npm, system, workspace};
+use crate::{command, npm, system};
 
-/// A program that needs Node and the built site.
-pub fn plain(script: &str) -> Result<Command> {
-    ensure!(workspace::dist().is_dir(), "dist/ is missing: run `cargo xtask build` first");
+/// A program that tests the site in the folder `site`.
+pub fn plain(script: &str, site: &Path) -> Result<Command> {
+    ensure!(site.is_dir(), "{} is missing: run `cargo xtask build` first, or test with --dev", site.display());
     system::ensure_node()?;
     let mut node = command::new("node");
-    node.arg(script).env("LOGARIUM_DIST", workspace::dist());
+    node.arg(script).env("LOGARIUM_DIST", site);
     Ok(node)
 }
 
-/// A program that also needs a browser.
-pub fn browser(script: &str) -> Result<Command> {
-    let mut node = plain(script)?;
-    node.env("LOGARIUM_CHROMIUM", system::chromium()?)
-        .env("LOGARIUM_PLAYWRIGHT", npm::modules_folder("playwright-core")?.join("playwright-core"))
-        .env("LOGARIUM_AXE", npm::modules_folder("axe-core")?.join("axe-core"));
+/// A program that also needs Playwright and Chromium.
+pub fn browser(script: &str, site: &Path) -> Result<Command> {
+    let mut node = plain(script, site)?;
+    npm::ensure_dev_packages()?;
+    node.env("LOGARIUM_CHROMIUM", system::chromium()?);
     Ok(node)
 }

@@ -1,14 +1,32 @@
-//! Packages of the npm registry at the versions of `Cargo.toml`, each in its own folder of the tool cache.
-//!
-//! None of them has dependencies or install scripts, so an exact version is an exact tree.
+//! Installs npm packages: the build's own into the tool cache, and those of `package.json` into `node_modules`.
 
+use std::fs;
 use std::path::PathBuf;
+use std::sync::{Mutex, PoisonError};
 
 use anyhow::Result;
 
-use crate::{command, system, tool_cache, workspace};
+use crate::{command, site, system, tool_cache, workspace};
 
-/// The `node_modules` folder that holds `package`.
+/// Installs the test and lint tools of `package-lock.json`, unless that was already done for this lock file.
+pub fn ensure_dev_packages() -> Result<()> {
+    static INSTALLING: Mutex<()> = Mutex::new(());
+    let _one_stage_at_a_time = INSTALLING.lock().unwrap_or_else(PoisonError::into_inner);
+    system::ensure_node()?;
+    let wanted = site::read_text(&workspace::root().join("package-lock.json"))?;
+    let stamp = workspace::root().join("node_modules/.installed-lock.json");
+    if fs::read_to_string(&stamp).is_ok_and(|installed| installed == wanted) {
+        return Ok(());
+    }
+    println!("installing the packages of package-lock.json");
+    let flags = ["--prefer-offline", "--no-audit", "--no-fund", "--ignore-scripts", "--include=dev"];
+    command::run_quietly(command::new("npm").arg("ci").args(flags))?;
+    site::write(&stamp, wanted.as_bytes())
+}
+
+/// The `node_modules` folder in the tool cache that holds `package`, at the version that `Cargo.toml` names.
+///
+/// The package must have no dependencies, since nothing would pin them.
 pub fn modules_folder(package: &str) -> Result<PathBuf> {
     let version = workspace::tool_version(package)?;
     let folder = tool_cache::entry(package, &version, |folder| {

@@ -1,54 +1,68 @@
-//! `serve`: builds for development and serves the site on this machine, under the policy of the published site.
+//! `serve`: serves a development build with the published site's headers, and updates it after every edit.
 //!
-//! For rebuilds on every edit use `trunk serve`; this one serves what it built when it was started.
+//! Rust sources and the site's other files are watched by separate threads, so that an edit to a stylesheet does not
+//! wait for the compiler.
 
-use std::fs::File;
+mod headers;
+mod http;
+mod live;
+mod watch;
+
 use std::net::TcpListener;
-use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::thread;
+use std::time::Instant;
 
-use anyhow::{Context, Result, bail};
-use tiny_http::{Header, Request, Response, Server};
+use anyhow::{Context, Result, anyhow, bail};
+use tiny_http::Server;
 
-use crate::wasm::Effort;
-use crate::{site, wasm_target, workspace};
+use crate::wasm::{self, Diagnostics, Effort};
+use crate::wasm_target::{self, Toolchain};
+use crate::workspace;
+use live::Live;
+use watch::{Kind, Watcher};
 
 const DEFAULT_PORT: u16 = 8080;
-/// How many ports after the wanted one are tried.
+/// How many ports after the requested one are tried.
 const PORTS_TRIED: u16 = 50;
-/// Enough for a browser's parallel requests.
-const THREADS: usize = 4;
-const POLICY: &str = "Content-Security-Policy";
-const ORIGINS: &str = "Access-Control-Allow-Origin";
 
-/// Builds, then serves until it is ended.
+/// Builds the site, then serves it until the process is stopped.
 pub fn run(arguments: &[String]) -> Result<()> {
     let wanted = port(arguments)?;
     let toolchain = wasm_target::ensure()?;
-    let folder = workspace::root().join("target").join("serve");
-    site::assemble(toolchain, Effort::Develop, &folder)?;
-    let headers = Headers::read(&folder)?;
+    let live = &Live::new(workspace::root().join("target").join("serve"));
+    // The watchers start first, so that they notice edits made during the first build.
+    let mut code = Watcher::new(workspace::root(), Kind::Code);
+    let mut assets = Watcher::new(workspace::root(), Kind::Assets);
+    compile(toolchain, live);
     let (listener, port) = listen(wanted)?;
-    let server = Server::from_listener(listener, None).map_err(|error| anyhow::anyhow!("cannot serve: {error}"))?;
+    let server = Server::from_listener(listener, None).map_err(|error| anyhow!("cannot serve: {error}"))?;
     if port != wanted {
         println!("port {wanted} is taken");
     }
-    println!("Logarium is at http://127.0.0.1:{port}/ (Ctrl+C ends it)");
-    let site = Arc::new((server, folder, headers));
-    let threads: Vec<_> = (0..THREADS)
-        .map(|_| {
-            let site = Arc::clone(&site);
-            std::thread::spawn(move || {
-                for request in site.0.incoming_requests() {
-                    answer(request, &site.1, &site.2);
-                }
-            })
-        })
-        .collect();
-    for thread in threads {
-        thread.join().map_err(|_| anyhow::anyhow!("a thread of the server ended"))?;
-    }
+    println!("Logarium is at http://127.0.0.1:{port}/ and reloads after every edit (press Ctrl+C to stop)");
+    thread::scope(|scope| {
+        scope.spawn(move || after_every_edit(&mut code, || compile(toolchain, live)));
+        scope.spawn(move || after_every_edit(&mut assets, || live.refresh()));
+        for request in server.incoming_requests() {
+            scope.spawn(move || http::answer(request, live));
+        }
+    });
     Ok(())
+}
+
+/// Calls `update` after each edit. It returns whether the site now shows the edit.
+fn after_every_edit(watcher: &mut Watcher, update: impl Fn() -> bool) {
+    loop {
+        let file = watcher.wait();
+        let start = Instant::now();
+        if update() {
+            println!("{} changed: updated in {:.1} s", file.display(), start.elapsed().as_secs_f64());
+        }
+    }
+}
+
+fn compile(toolchain: Toolchain, live: &Live) -> bool {
+    live.compiled(wasm::build(toolchain, Effort::Develop, Diagnostics::Return))
 }
 
 fn port(arguments: &[String]) -> Result<u16> {
@@ -69,125 +83,4 @@ fn listen(wanted: u16) -> Result<(TcpListener, u16)> {
         }
     }
     bail!("no port from {wanted} to {} is free: choose one with --port N", wanted.saturating_add(PORTS_TRIED))
-}
-
-/// What `_headers` says, in the notation of static hosts.
-#[derive(Debug, PartialEq)]
-struct Headers {
-    policy: String,
-    /// Whose pages may load the files.
-    origins: Option<String>,
-    /// Pages that carry a policy of their own.
-    without_policy: Vec<String>,
-}
-
-impl Headers {
-    fn read(folder: &Path) -> Result<Self> {
-        Self::parse(&site::read_text(&folder.join("_headers"))?)
-    }
-
-    fn parse(text: &str) -> Result<Self> {
-        let mut headers = Self { policy: String::new(), origins: None, without_policy: Vec::new() };
-        let mut path = "";
-        for line in text.lines().filter(|line| !line.starts_with('#') && !line.trim().is_empty()) {
-            match line.trim().split_once(':') {
-                _ if line.starts_with('/') => path = line.trim(),
-                Some((POLICY, policy)) if path == "/*" => policy.trim().clone_into(&mut headers.policy),
-                Some((ORIGINS, origins)) if path == "/*" => headers.origins = Some(origins.trim().to_owned()),
-                None if line.trim() == format!("! {POLICY}") => headers.without_policy.push(path.to_owned()),
-                _ => bail!("static/_headers: cannot understand {line:?}"),
-            }
-        }
-        anyhow::ensure!(!headers.policy.is_empty(), "static/_headers holds no {POLICY} for /*");
-        Ok(headers)
-    }
-}
-
-fn answer(request: Request, folder: &Path, headers: &Headers) {
-    let url = request.url().split(['?', '#']).next().unwrap_or_default().to_owned();
-    let sent = match locate(folder, &url).and_then(|path| Some((File::open(&path).ok()?, path))) {
-        Some((file, path)) => {
-            let mut response = Response::from_file(file)
-                .with_header(header("Content-Type", content_type(&path)))
-                .with_header(header("Cache-Control", "no-cache"));
-            if !headers.without_policy.contains(&url) {
-                response.add_header(header(POLICY, &headers.policy));
-            }
-            if let Some(origins) = &headers.origins {
-                response.add_header(header(ORIGINS, origins));
-            }
-            request.respond(response)
-        }
-        None => request.respond(Response::from_string("There is no such file.\n").with_status_code(404)),
-    };
-    // A browser that has gone away is no error of the server.
-    drop(sent);
-}
-
-/// The file for a path of a URL; nothing outside `folder`.
-fn locate(folder: &Path, url: &str) -> Option<PathBuf> {
-    let inside = url.trim_start_matches('/');
-    if inside.split('/').any(|part| part == "..") || inside.contains(['\\', '%', ':']) {
-        return None;
-    }
-    let path = folder.join(inside);
-    Some(if path.is_dir() { path.join("index.html") } else { path })
-}
-
-fn content_type(path: &Path) -> &'static str {
-    match path.extension().and_then(|extension| extension.to_str()).unwrap_or_default() {
-        "html" => "text/html; charset=utf-8",
-        "js" | "mjs" => "text/javascript; charset=utf-8",
-        "css" => "text/css; charset=utf-8",
-        "wasm" => "application/wasm",
-        "json" => "application/json",
-        "svg" => "image/svg+xml",
-        "png" => "image/png",
-        "webmanifest" => "application/manifest+json",
-        "csv" => "text/csv; charset=utf-8",
-        _ => "text/plain; charset=utf-8",
-    }
-}
-
-fn header(name: &str, value: &str) -> Header {
-    Header::from_bytes(name, value).expect("header names and values are plain ASCII")
-}
-
-#[cfg(test)]
-mod tests {
-    use std::path::Path;
-
-    use super::{Headers, locate};
-
-    fn check(url: &str, expected: Option<&str>) {
-        assert_eq!(locate(Path::new("/site"), url).as_deref(), expected.map(Path::new), "{url}");
-    }
-
-    #[test]
-    fn only_files_of_the_site_are_found() {
-        check("/a/b.js", Some("/site/a/b.js"));
-        check("/../secret", None);
-        check("/a/%2e%2e/secret", None);
-    }
-
-    #[test]
-    fn headers_name_the_policy_and_its_exceptions() {
-        let text =
-            "# why\n/*\n  Content-Security-Policy: default-src 'none'\n/embed.html\n  ! Content-Security-Policy\n";
-        let expected =
-            Headers { policy: "default-src 'none'".into(), origins: None, without_policy: vec!["/embed.html".into()] };
-        assert_eq!(Headers::parse(text).expect("headers"), expected);
-    }
-
-    #[test]
-    fn the_site_can_be_embedded_from_any_origin() {
-        let headers = Headers::read(&crate::workspace::root().join("static")).expect("headers");
-        assert_eq!(headers.origins.as_deref(), Some("*"));
-    }
-
-    #[test]
-    fn a_header_that_is_not_served_is_refused() {
-        let refused = Headers::parse("/*\n  X-Other: 1\n").expect_err("not served");
-        assert!(refused.to_string().contains("X-Other"), "{refused}");
-    }
 }

@@ -15,15 +15,13 @@ pub fn run(arguments: &[String]) -> Result<()> {
     println!("fetching the crates of Cargo.lock (about 1 min the first time)");
     command::run(command::cargo().args(["fetch", "--locked", "--quiet"]))?;
     let steps: [(&str, Step); 7] = [
-        ("C compiler", || system::ensure_c_compiler().map(|()| "there".into())),
+        ("C compiler", || system::ensure_c_compiler().map(|()| "installed".into())),
         ("wasm target", || wasm_target::ensure().map(|toolchain| format!("{toolchain:?} toolchain"))),
         ("wasm-bindgen", || binary::bindgen_folder().map(|folder| folder.display().to_string())),
-        ("Node", || system::ensure_node().map(|()| "there".into())),
+        ("Node", || system::ensure_node().map(|()| "installed".into())),
         ("npm packages", || {
-            for package in ["binaryen", "playwright-core", "axe-core"] {
-                npm::modules_folder(package)?;
-            }
-            Ok("binaryen, playwright-core, axe-core".into())
+            npm::modules_folder("binaryen")?;
+            npm::ensure_dev_packages().map(|()| "installed".into())
         }),
         ("Chromium", || system::chromium().map(|path| path.display().to_string())),
         ("trunk", || binary::trunk_folder().map(|folder| folder.display().to_string())),

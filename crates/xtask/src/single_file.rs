@@ -1,4 +1,4 @@
-//! Pages that carry everything inside: styles, script, wasm and every data file of the site.
+//! Pages that carry everything inside: styles, fonts, script, wasm and every data file of the site.
 //!
 //! They open from a file and in a sandboxed frame, and hold their own content policy: nothing outside the page can be
 //! loaded at all, and only the script and styles that were put in here run.
@@ -13,7 +13,8 @@ use base64::prelude::BASE64_STANDARD;
 use sha2::{Digest, Sha256};
 
 use crate::page::{Page, Tag};
-use crate::{compress, linker, site};
+use crate::wasm::Effort;
+use crate::{compress, linker, site, stylesheet};
 
 /// Source page and self-contained page, both in the site's folder.
 const PAGES: [(&str, &str); 2] = [("index.html", "logarium.html"), ("embed.html", "embed.html")];
@@ -32,17 +33,23 @@ globalThis.__logariumWasm = () => {
 };
 "#;
 
-/// Makes the self-contained pages of the site in `folder`.
-pub fn make_all(folder: &Path) -> Result<()> {
+/// Whether `name` is one of the self-contained pages.
+pub fn is_page(name: &str) -> bool {
+    PAGES.iter().any(|(_, target)| *target == name)
+}
+
+/// Writes the self-contained pages of the site in `folder`. Call it once: `embed.html` replaces its own source.
+pub fn make_all(folder: &Path, effort: Effort) -> Result<()> {
     let wasm = read_bytes(&folder.join("logarium_wasm_bg.wasm"))?;
-    let wasm = BASE64_STANDARD.encode(compress::gzip(&wasm)?);
+    let wasm = BASE64_STANDARD.encode(compress::gzip(&wasm, effort)?);
     let data = data(folder)?;
+    let mut pages = Vec::new();
     for (source, target) in PAGES {
         let page = Page::read(&folder.join(source))?;
         let html = make(folder, &page, &wasm, &data).with_context(|| format!("cannot make {target} from {source}"))?;
-        site::write(&folder.join(target), html.as_bytes())?;
+        pages.push((target, html));
     }
-    Ok(())
+    pages.iter().try_for_each(|(target, html)| site::write(&folder.join(target), html.as_bytes()))
 }
 
 /// One page with everything inside.
@@ -97,11 +104,7 @@ fn data(folder: &Path) -> Result<String> {
 
 fn style(folder: &Path, tag: &Tag) -> Result<String> {
     let file = tag.file().context("a stylesheet needs an href")?;
-    let text = site::read_text(&folder.join(file))?;
-    for outside in ["@import", "url("] {
-        anyhow::ensure!(!text.contains(outside), "{file} holds {outside}: a self-contained page cannot follow it");
-    }
-    Ok(text)
+    stylesheet::inline_fonts(file, &site::read_text(&folder.join(file))?, |font| read_bytes(&folder.join(font)))
 }
 
 fn icon(folder: &Path, tag: &Tag) -> Result<String> {
@@ -116,8 +119,8 @@ fn policy(script: &str, styles: &[String]) -> String {
     let hash = |text: &str| format!("'sha256-{}'", BASE64_STANDARD.encode(Sha256::digest(text)));
     let styles: Vec<String> = styles.iter().map(|style| hash(style)).collect();
     format!(
-        "default-src 'none'; script-src {} 'wasm-unsafe-eval'; style-src {}; img-src data: blob:; worker-src blob:; \
-         base-uri 'none'; form-action 'none'",
+        "default-src 'none'; script-src {} 'wasm-unsafe-eval'; style-src {}; font-src data:; img-src data: blob:; \
+         worker-src blob:; base-uri 'none'; form-action 'none'",
         hash(script),
         styles.join(" ")
     )

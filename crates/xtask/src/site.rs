@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail, ensure};
 
 use crate::page::{Page, Tag};
-use crate::wasm::{self, Effort};
+use crate::wasm::{self, Diagnostics, Effort};
 use crate::wasm_target::Toolchain;
 use crate::{glue, single_file, tool_cache, workspace};
 
@@ -19,32 +19,42 @@ pub fn run(arguments: &[String]) -> Result<()> {
         [folder] => Some(folder.into()),
         _ => None,
     };
-    finish(&folder.context("pages takes one folder, or TRUNK_STAGING_DIR as trunk sets it")?)
+    let folder = folder.context("pages takes one folder, or reads it from TRUNK_STAGING_DIR")?;
+    glue::stop_clock(&folder)?;
+    single_file::make_all(&folder, Effort::Publish)
 }
 
-/// Builds the whole site into `out`, replacing what was there only when all has succeeded.
+/// Builds the whole site into `out`. The previous site stays in place if the build fails.
 pub fn assemble(toolchain: Toolchain, effort: Effort, out: &Path) -> Result<()> {
+    wasm::build(toolchain, effort, Diagnostics::Print)?;
+    let staging = stage(effort, out)?;
+    single_file::make_all(&staging, effort)?;
+    replace(out, &staging)
+}
+
+/// Copies the last built module and the site's other files into a new folder, which is meant to replace `out`.
+///
+/// The self-contained pages are not made yet.
+pub fn stage(effort: Effort, out: &Path) -> Result<PathBuf> {
     let web = workspace::root().join("web");
     let page = Page::read(&web.join("index.html"))?;
     let name = out.file_name().context("the site needs a folder of its own")?.to_string_lossy();
     let staging = workspace::root().join("target").join(format!("{name}.staging"));
     tool_cache::remove(&staging)?;
-    fs::create_dir_all(&staging).with_context(|| format!("cannot make {}", staging.display()))?;
-    wasm::build(toolchain, effort, &page, &staging)?;
+    wasm::with_module(effort, |module| copy_folder(module, &staging))?;
+    glue::stop_clock(&staging)?;
     for tag in page.tags.iter().filter(|tag| tag.is_for_trunk()) {
         copy(tag, &web, &staging)?;
     }
     let html = page.rewrite(|tag| Ok(tag.is_for_trunk().then(String::new)))?;
     write(&staging.join("index.html"), html.as_bytes())?;
-    finish(&staging)?;
-    tool_cache::remove(out)?;
-    fs::rename(&staging, out).with_context(|| format!("cannot replace {}", out.display()))
+    Ok(staging)
 }
 
-/// What trunk cannot do by itself.
-fn finish(folder: &Path) -> Result<()> {
-    glue::stop_clock(folder)?;
-    single_file::make_all(folder)
+/// Replaces the folder `out` with the folder `new`.
+pub fn replace(out: &Path, new: &Path) -> Result<()> {
+    tool_cache::remove(out)?;
+    fs::rename(new, out).with_context(|| format!("cannot replace {}", out.display()))
 }
 
 /// Does what trunk does for `copy-file` and `copy-dir`.

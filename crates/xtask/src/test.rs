@@ -1,63 +1,148 @@
-//! `test`: runs every stage, also after one has failed, and ends with the sum. Native builds and those for the
-//! browser run at the same time.
+//! `test`: runs the chosen stages, even after one has failed, and ends with the total.
 //!
-//! What a stage does is in `stages.rs`.
+//! A stage starts as soon as the stages that it follows have ended, so several run at once and no core is idle.
+
+mod changes;
+mod native;
+mod options;
+mod quick;
+mod report;
+mod scripts;
+mod stages;
+mod trunk;
 
 use std::process::ExitCode;
+use std::sync::OnceLock;
 use std::thread;
 use std::time::Instant;
 
-use anyhow::{Result, bail};
+use anyhow::Result;
 
-use crate::report::Count;
-use crate::stages::{self, Lane, Stage};
 use crate::system;
+use changes::Snapshot;
+use options::Options;
+use report::Count;
+use stages::Stage;
 
-/// `test [STAGE...]`: all stages, or those named.
+/// A stage and what it is asked to do.
+pub struct Job {
+    stage: &'static Stage,
+    options: Options,
+}
+
+/// How a job ended.
+struct Outcome {
+    summary: String,
+    count: Count,
+}
+
+/// Runs `test`; `Options` describes the arguments.
 pub fn run(arguments: &[String]) -> Result<ExitCode> {
-    if let Some(unknown) = arguments.iter().find(|name| !stages::ALL.iter().any(|stage| stage.name == **name)) {
-        let names: Vec<_> = stages::ALL.iter().map(|stage| stage.name).collect();
-        bail!("test has no stage {unknown:?}; they are {}", names.join(", "));
-    }
+    let options = Options::parse(arguments, &stages::ALL.map(|stage| stage.name))?;
     system::ensure_c_compiler()?;
-    let wanted = |stage: &&Stage| arguments.is_empty() || arguments.iter().any(|name| name == stage.name);
-    let chosen: Vec<&'static Stage> = stages::ALL.iter().filter(wanted).collect();
-    let mut done = run_lane(&chosen, Lane::First);
-    // Two builds at once leave no core idle, and never wait for each other's target folder.
-    let (native, web) = thread::scope(|scope| {
-        let web = scope.spawn(|| run_lane(&chosen, Lane::Web));
-        (run_lane(&chosen, Lane::Native), web.join().expect("a stage that fails is counted and does not panic"))
-    });
-    done.extend(native);
-    done.extend(web);
-    done.extend(run_lane(&chosen, Lane::Last));
+    // Taken before the tests run, so that an edit made meanwhile still counts as untested.
+    let snapshot = (options.stages.is_empty() && !options.dev).then(Snapshot::take).transpose()?;
+    let jobs = match &snapshot {
+        Some(snapshot) if options.quick => quick::jobs(&snapshot.untested_files())?,
+        _ => chosen_jobs(&options),
+    };
+    let outcomes = run_jobs(&jobs);
     let mut total = Count::default();
     println!();
-    for (line, count) in done {
-        println!("{line}");
-        total += count;
+    for outcome in outcomes {
+        println!("{}", outcome.summary);
+        total += outcome.count;
+    }
+    if let Some(snapshot) = snapshot.filter(|_| total.failed == 0) {
+        snapshot.save_as_tested()?;
     }
     println!("{} passed, {} failed", total.passed, total.failed);
     Ok(if total.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// Runs the stages of a lane in their order; a line and a count for each.
-fn run_lane(chosen: &[&'static Stage], lane: Lane) -> Vec<(String, Count)> {
-    chosen.iter().filter(|stage| stage.lane == lane).map(|stage| run_stage(stage)).collect()
+fn chosen_jobs(options: &Options) -> Vec<Job> {
+    let tests_the_site = options.stages.iter().any(|name| ["wasm", "released", "browser"].contains(&name.as_str()));
+    let is_chosen = |stage: &&Stage| match stage.name {
+        // The development build is brought up to date before it is tested. Trunk is compared with `dist/` only.
+        "site" if options.dev && tests_the_site => true,
+        "trunk" if options.dev => false,
+        name => options.stages.is_empty() || options.stages.iter().any(|chosen| chosen == name),
+    };
+    stages::ALL.iter().filter(is_chosen).map(|stage| Job { stage, options: options.clone() }).collect()
 }
 
-/// Runs one stage; one that cannot run at all is one failure.
-fn run_stage(stage: &Stage) -> (String, Count) {
+/// Runs each job on a thread of its own. The outcomes are in the order of the jobs.
+fn run_jobs(jobs: &[Job]) -> Vec<Outcome> {
+    let outcomes: Vec<OnceLock<Outcome>> = jobs.iter().map(|_| OnceLock::new()).collect();
+    thread::scope(|scope| {
+        for (job, outcome) in jobs.iter().zip(&outcomes) {
+            let earlier = jobs.iter().zip(&outcomes).filter(|(other, _)| job.stage.after.contains(&other.stage.name));
+            scope.spawn(move || {
+                for (_, outcome) in earlier {
+                    outcome.wait();
+                }
+                outcome.get_or_init(|| run_job(job));
+            });
+        }
+    });
+    outcomes.into_iter().filter_map(OnceLock::into_inner).collect()
+}
+
+/// A stage that cannot run, or that panics, counts as one failure.
+fn run_job(Job { stage, options }: &Job) -> Outcome {
     println!("== {}: {}", stage.name, stage.about);
     let start = Instant::now();
-    let count = (stage.run)().unwrap_or_else(|error| {
-        eprintln!("error: {error:#}");
+    let result = std::panic::catch_unwind(|| (stage.run)(options));
+    let count = result.unwrap_or(Ok(Count::one(false))).unwrap_or_else(|error| {
+        eprintln!("error in stage {}: {error:#}", stage.name);
         Count::one(false)
     });
-    let outcome = if count.failed == 0 { "ok" } else { "FAILED" };
+    let verdict = if count.failed == 0 { "ok" } else { "FAILED" };
     let seconds = start.elapsed().as_secs();
-    let line =
-        format!("{:<10} {outcome:<7} {:>5} passed {:>4} failed {seconds:>5} s", stage.name, count.passed, count.failed);
-    println!("{line}");
-    (line, count)
+    let summary =
+        format!("{:<10} {verdict:<7} {:>5} passed {:>4} failed {seconds:>5} s", stage.name, count.passed, count.failed);
+    println!("{summary}");
+    Outcome { summary, count }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::atomic::{AtomicBool, Ordering};
+
+    use super::{Count, Job, Options, Stage, chosen_jobs, run_jobs};
+
+    #[test]
+    fn a_stage_waits_for_the_one_it_follows_and_runs_even_if_that_failed() {
+        static HAS_RUN: AtomicBool = AtomicBool::new(false);
+        static STAGES: [Stage; 2] = [
+            Stage {
+                name: "second",
+                after: &["first", "not chosen"],
+                about: "",
+                run: |_| Ok(Count::one(HAS_RUN.load(Ordering::SeqCst))),
+            },
+            Stage {
+                name: "first",
+                after: &[],
+                about: "",
+                run: |_| {
+                    HAS_RUN.store(true, Ordering::SeqCst);
+                    anyhow::bail!("this stage fails on purpose")
+                },
+            },
+        ];
+        let jobs: Vec<Job> = STAGES.iter().map(|stage| Job { stage, options: Options::default() }).collect();
+        let counts: Vec<Count> = run_jobs(&jobs).iter().map(|outcome| outcome.count).collect();
+        assert_eq!(counts, [Count::one(true), Count::one(false)]);
+    }
+
+    #[test]
+    fn the_development_build_is_made_before_it_is_tested() {
+        let names = |dev| {
+            let options = Options { stages: vec!["browser".into()], dev, ..Options::default() };
+            chosen_jobs(&options).iter().map(|job| job.stage.name).collect::<Vec<_>>()
+        };
+        assert_eq!(names(true), ["site", "browser"]);
+        assert_eq!(names(false), ["browser"]);
+    }
 }

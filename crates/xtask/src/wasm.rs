@@ -1,40 +1,87 @@
-//! From Rust to the module that the browser loads: cargo, then wasm-bindgen, then wasm-opt.
+//! Builds the module that the browser loads: cargo, then wasm-bindgen, then wasm-opt.
 //!
-//! Its flags are those of the `rust` link in `web/index.html`, so that trunk builds the same module.
+//! The flags come from the `rust` link in `web/index.html`, so that Trunk builds the same module.
 
-use std::fs;
+use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
 use crate::page::{Page, Tag};
 use crate::wasm_target::Toolchain;
-use crate::{binary, command, npm, system, workspace};
+use crate::{binary, command, site, system, tool_cache, wasm_opt, workspace};
 
 /// How much work goes into the module.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Effort {
-    /// Compiles fast: what `serve` shows.
+    /// Quick to compile, for `serve` and `--dev`.
     Develop,
-    /// Small and fast: what is published.
+    /// Small and fast, for publishing.
     Publish,
 }
 
-/// Builds the module into `out` as `<name>.js` and `<name>_bg.wasm`.
-pub fn build(toolchain: Toolchain, effort: Effort, page: &Page, out: &Path) -> Result<()> {
-    let link = page.rust_link()?;
-    let name = link.attribute("data-bin").context("the rust link of web/index.html names no data-bin")?;
-    let compiled = compile(toolchain, effort, link, name)?;
-    let mut bindgen = command::new(binary::bindgen_folder()?.join("wasm-bindgen"));
-    bindgen.args(["--target", "web", "--no-typescript", "--out-name", name, "--out-dir"]).arg(out).arg(&compiled);
-    command::run(&mut bindgen)?;
-    if effort == Effort::Publish {
-        optimize(link, &out.join(format!("{name}_bg.wasm")))?;
+impl Effort {
+    /// The folder with the last module that was built with this effort.
+    fn folder(self) -> PathBuf {
+        workspace::web_target().join(match self {
+            Self::Develop => "module-dev",
+            Self::Publish => "module",
+        })
     }
-    Ok(())
 }
 
-fn compile(toolchain: Toolchain, effort: Effort, link: &Tag, name: &str) -> Result<PathBuf> {
+/// Where the compiler's messages go.
+#[derive(Clone, Copy)]
+pub enum Diagnostics {
+    /// To the terminal, as they appear.
+    Print,
+    /// Into the returned error, so that a page can show them.
+    Return,
+}
+
+/// Brings the module up to date; [`with_module`] gives access to it. The steps after cargo run only if it changed.
+pub fn build(toolchain: Toolchain, effort: Effort, diagnostics: Diagnostics) -> Result<()> {
+    let page = Page::read(&workspace::root().join("web/index.html"))?;
+    let link = page.rust_link()?;
+    let name = link.attribute("data-bin").context("the rust link of web/index.html has no data-bin")?;
+    let _building = lock(&effort.folder().with_extension("build-lock"))?;
+    let compiled = compile(toolchain, effort, link, name, diagnostics)?;
+    let bindgen = binary::bindgen_folder()?.join("wasm-bindgen");
+    let shrinks = effort == Effort::Publish && can_optimize();
+    let modified = fs::metadata(&compiled).and_then(|file| file.modified()).context("cargo wrote no module")?;
+    let binaryen = workspace::tool_version("binaryen")?;
+    let inputs = format!("{modified:?} {bindgen:?} {shrinks} {binaryen} {}", &page.html[link.range.clone()]);
+    let stamp = effort.folder().with_extension("inputs");
+    if effort.folder().is_dir() && fs::read_to_string(&stamp).is_ok_and(|known| known == inputs) {
+        return Ok(());
+    }
+    let new = effort.folder().with_extension("new");
+    tool_cache::remove(&new)?;
+    let mut bindgen = command::new(bindgen);
+    bindgen.args(["--target", "web", "--no-typescript", "--out-name", name, "--out-dir"]).arg(&new).arg(&compiled);
+    command::run_quietly(&mut bindgen)?;
+    if shrinks {
+        optimize(link, &new.join(format!("{name}_bg.wasm")))?;
+    }
+    with_module(effort, |folder| site::replace(folder, &new))?;
+    site::write(&stamp, inputs.as_bytes())
+}
+
+/// Calls `use_folder` with the folder that holds `<name>.js` and `<name>_bg.wasm`. No build replaces it meanwhile.
+pub fn with_module(effort: Effort, use_folder: impl FnOnce(&Path) -> Result<()>) -> Result<()> {
+    let folder = effort.folder();
+    let _reading = lock(&folder.with_extension("lock"))?;
+    use_folder(&folder)
+}
+
+/// Waits for a lock that is shared with other threads and other runs of xtask. Dropping the file releases it.
+fn lock(path: &Path) -> Result<File> {
+    fs::create_dir_all(workspace::web_target()).context("cannot create the target folder")?;
+    let file = File::create(path).and_then(|file| file.lock().map(|()| file));
+    file.with_context(|| format!("cannot lock {}", path.display()))
+}
+
+fn compile(toolchain: Toolchain, effort: Effort, link: &Tag, name: &str, diagnostics: Diagnostics) -> Result<PathBuf> {
     let attribute = match effort {
         Effort::Develop => "data-cargo-profile-dev",
         Effort::Publish => "data-cargo-profile-release",
@@ -42,14 +89,23 @@ fn compile(toolchain: Toolchain, effort: Effort, link: &Tag, name: &str) -> Resu
     let profile =
         link.attribute(attribute).with_context(|| format!("the rust link of web/index.html has no {attribute}"))?;
     let target = workspace::tool_version("wasm-target")?;
-    println!("compiling the app for the browser, profile {profile} (about 4 min from nothing)");
+    let compiled = workspace::web_target().join(&target).join(profile).join(format!("{name}.wasm"));
+    let duration = if compiled.exists() { "" } else { " (the first time takes several minutes)" };
+    println!("compiling the app with profile {profile}{duration}");
     let mut cargo = toolchain.cargo();
     cargo
         .args(["build", "--quiet", "--package", "web", "--bin", name, "--target", &target, "--profile", profile])
         .arg("--target-dir")
         .arg(workspace::web_target());
-    command::run(&mut cargo)?;
-    Ok(workspace::web_target().join(target).join(profile).join(format!("{name}.wasm")))
+    match diagnostics {
+        Diagnostics::Print => command::run(&mut cargo)?,
+        Diagnostics::Return => {
+            let output = command::capture(cargo.args(["--color", "never"]))?;
+            ensure!(output.success, "the app does not compile\n\n{}", output.text.trim_end());
+            eprint!("{}", output.text);
+        }
+    }
+    Ok(compiled)
 }
 
 /// Builds the bench's plain module with the settings of the published one; its path.
@@ -65,23 +121,16 @@ pub fn bench_module(toolchain: Toolchain) -> Result<PathBuf> {
     Ok(workspace::web_target().join(target).join("web/examples/bench_wasm.wasm"))
 }
 
-/// Shrinks the module in place; without Node it stays as it is, and that is said.
+/// Whether wasm-opt can run. Without Node the site is still built, with a warning.
+fn can_optimize() -> bool {
+    let warn = |missing: &anyhow::Error| println!("skipping wasm-opt, so the module is a third larger: {missing:#}");
+    system::ensure_node().inspect_err(warn).is_ok()
+}
+
+/// Shrinks the module in place.
 fn optimize(link: &Tag, module: &Path) -> Result<()> {
-    if let Err(missing) = system::ensure_node() {
-        println!("wasm-opt is skipped, the module stays a third larger: {missing:#}");
-        return Ok(());
-    }
     let level = link.attribute("data-wasm-opt").context("the rust link of web/index.html has no data-wasm-opt")?;
-    println!("shrinking the module with wasm-opt (about 40 s)");
-    let optimized = module.with_extension("optimized");
-    let mut wasm_opt = command::new("node");
-    wasm_opt
-        .arg(npm::modules_folder("binaryen")?.join("binaryen/bin/wasm-opt"))
-        .arg(format!("-O{level}"))
-        .args(link.attribute("data-wasm-opt-params").unwrap_or_default().split_whitespace())
-        .arg(module)
-        .arg("--output")
-        .arg(&optimized);
-    command::run(&mut wasm_opt)?;
-    fs::rename(&optimized, module).with_context(|| format!("cannot replace {}", module.display()))
+    let level = format!("-O{level}");
+    let parameters = link.attribute("data-wasm-opt-params").unwrap_or_default().split_whitespace();
+    wasm_opt::optimize(module, &[level.as_str()].into_iter().chain(parameters).collect::<Vec<_>>(), module)
 }

@@ -20,6 +20,11 @@ pub fn dist() -> PathBuf {
     root().join("dist")
 }
 
+/// Where `build --dev` puts the site.
+pub fn dev_site() -> PathBuf {
+    root().join("target").join("dev")
+}
+
 /// The target folder of every wasm build; apart from the native one so that neither waits for the other's lock.
 pub fn web_target() -> PathBuf {
     root().join("target").join("web")

@@ -61,9 +61,25 @@ pub fn json_lines(text: &str) -> Count {
     count
 }
 
+/// Reads the totals of Playwright's JSON report. A test that needed a retry counts as failed.
+pub fn playwright(json: &str) -> Count {
+    let report = serde_json::from_str::<Value>(json).unwrap_or_default();
+    let total = |name: &str| report["stats"][name].as_u64().unwrap_or(0);
+    Count { passed: total("expected"), failed: total("unexpected") + total("flaky") }
+}
+
+/// Reads the last line of the form `12 passed, 3 failed`.
+pub fn summary_line(text: &str) -> Count {
+    let parse = |line: &str| {
+        let (passed, failed) = line.strip_suffix(" failed")?.split_once(" passed, ")?;
+        Some(Count { passed: passed.parse().ok()?, failed: failed.parse().ok()? })
+    };
+    text.lines().rev().find_map(parse).unwrap_or_default()
+}
+
 #[cfg(test)]
 mod tests {
-    use super::{Count, json_lines, libtest};
+    use super::{Count, json_lines, libtest, playwright, summary_line};
 
     fn check(got: Count, passed: u64, failed: u64) {
         assert_eq!(got, Count { passed, failed });
@@ -84,6 +100,18 @@ mod tests {
             1,
             1,
         );
+    }
+
+    #[test]
+    fn playwright_totals_count_flaky_tests_as_failed() {
+        check(playwright(r#"{"stats":{"expected":7,"skipped":4,"unexpected":2,"flaky":1}}"#), 7, 3);
+        check(playwright(""), 0, 0);
+    }
+
+    #[test]
+    fn the_last_summary_line_is_read() {
+        check(summary_line("1 passed, 0 failed\nlinks: 3 checks, 1 s\n12 passed, 3 failed\n"), 12, 3);
+        check(summary_line("FAILED it passed, then failed\n"), 0, 0);
     }
 
     #[test]

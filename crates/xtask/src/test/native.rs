@@ -1,0 +1,86 @@
+//! The `native` stage: the workspace's Rust tests.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use anyhow::{Context, Result, ensure};
+use serde_json::Value;
+
+use super::options::Options;
+use super::report::{self, Count};
+use crate::command;
+
+/// A compiled test program.
+pub struct Program {
+    package: String,
+    folder: PathBuf,
+    executable: PathBuf,
+}
+
+/// Runs the tests of every package, or of `options.packages`.
+pub fn run(options: &Options) -> Result<Count> {
+    let programs = compile()?;
+    let Some(packages) = &options.packages else {
+        return count(cargo_test().args(["--no-fail-fast", "--"]).args(options.runner_arguments()));
+    };
+    // `cargo test --package` would select other features and compile the engine again, so the programs run directly.
+    let mut total = Count::default();
+    for program in programs.iter().filter(|program| packages.contains(&program.package)) {
+        let mut test = command::new(&program.executable);
+        if program.package == "tests" {
+            test.args(options.skipped.iter().flat_map(|name| ["--skip", name]));
+        }
+        total += count(test.current_dir(&program.folder).env("CARGO_MANIFEST_DIR", &program.folder))?;
+    }
+    if options.doc_tests {
+        total += count(cargo_test().args(["--no-fail-fast", "--doc"]))?;
+    }
+    Ok(total)
+}
+
+/// Compiles every test, and with them the programs of the `tests` package.
+pub fn compile() -> Result<Vec<Program>> {
+    let _compiling = compilation();
+    let output =
+        command::watch(cargo_test().args(["--no-run", "--message-format=json-render-diagnostics"]), |_| false)?;
+    ensure!(output.success, "the tests do not compile");
+    let messages = output.text.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
+    let is_test = |message: &Value| message["profile"]["test"] == true && message["executable"].is_string();
+    messages.filter(is_test).map(|message| program(&message).context("cannot read cargo's list of tests")).collect()
+}
+
+/// Waits while [`compile`] runs. Both need cargo's lock, and if the tests get it first, they can run during the lints.
+pub fn wait_for_compilation() {
+    drop(compilation());
+}
+
+fn compilation() -> MutexGuard<'static, ()> {
+    static COMPILING: Mutex<()> = Mutex::new(());
+    COMPILING.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Every package is named after its folder.
+fn program(artifact: &Value) -> Option<Program> {
+    let folder = Path::new(artifact["manifest_path"].as_str()?).parent()?;
+    let package = folder.file_name()?.to_str()?.to_owned();
+    Some(Program { package, folder: folder.to_owned(), executable: artifact["executable"].as_str()?.into() })
+}
+
+/// Any other selection of packages would compile the engine once more.
+fn cargo_test() -> Command {
+    let mut cargo = command::cargo();
+    // bindgen has no tests of its own, and every build of the site exercises it.
+    cargo.args(["test", "--quiet", "--workspace", "--exclude", "bindgen"]);
+    cargo
+}
+
+/// Runs tests and counts them. Their output is shown if one fails.
+fn count(tests: &mut Command) -> Result<Count> {
+    let output = command::watch(tests, |_| false)?;
+    let count = report::libtest(&output.text).with_exit(output.success);
+    if count.failed > 0 {
+        println!("{}", output.text);
+    }
+    Ok(count)
+}

@@ -1,0 +1,122 @@
+//! The command line of `cargo xtask test`.
+
+use std::path::PathBuf;
+
+use anyhow::{Result, bail, ensure};
+
+use crate::workspace;
+
+/// The stages whose tests can be selected with filters.
+const FILTERED: [&str; 4] = ["native", "wasm", "released", "browser"];
+
+/// What `cargo xtask test` was asked to do.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Options {
+    /// The stages to run. Empty means all.
+    pub stages: Vec<String>,
+    /// Test the development build instead of `dist/`.
+    pub dev: bool,
+    /// Choose the stages and tests from the untested changes.
+    pub quick: bool,
+    /// Run only the tests that match one of these.
+    pub filters: Vec<String>,
+    /// What follows `--`, for the stage's test runner.
+    pub passed_on: Vec<String>,
+    /// Set by `--quick`: the packages whose native tests run. `None` runs all, with their documentation tests.
+    pub packages: Option<Vec<String>>,
+    /// Set by `--quick`: parts of the names of tests in the `tests` package that do not run.
+    pub skipped: Vec<String>,
+    /// Set by `--quick`: whether the documentation tests run as well as `packages`.
+    pub doc_tests: bool,
+}
+
+impl Options {
+    /// Parses the arguments. A word is a stage if it is one of `stages`, and otherwise a filter.
+    pub fn parse(arguments: &[String], stages: &[&str]) -> Result<Self> {
+        let mut options = Self::default();
+        let mut arguments = arguments.iter();
+        while let Some(argument) = arguments.next() {
+            match argument.as_str() {
+                "--" => options.passed_on.extend(arguments.by_ref().cloned()),
+                "--dev" => options.dev = true,
+                "--quick" => options.quick = true,
+                flag if flag.starts_with('-') => {
+                    bail!("test has no option {flag}; put options for the test runner after `--`")
+                }
+                name if stages.contains(&name) => options.stages.push(argument.clone()),
+                _ => options.filters.push(argument.clone()),
+            }
+        }
+        let is_only_quick = options == Self { quick: true, ..Self::default() };
+        ensure!(!options.quick || is_only_quick, "--quick chooses its own tests and takes no other arguments");
+        let compares_trunk = options.stages.iter().any(|stage| stage == "trunk");
+        ensure!(!(options.dev && compares_trunk), "the trunk stage compares release builds and cannot run with --dev");
+        if let Some(word) = options.runner_arguments().next() {
+            ensure!(
+                matches!(options.stages.as_slice(), [stage] if FILTERED.contains(&stage.as_str())),
+                "test has no stage {word:?}; the stages are {}. To filter tests, name exactly one of {}",
+                stages.join(", "),
+                FILTERED.join(", ")
+            );
+        }
+        Ok(options)
+    }
+
+    /// The folder of the site under test.
+    pub fn site(&self) -> PathBuf {
+        if self.dev { workspace::dev_site() } else { workspace::dist() }
+    }
+
+    /// The filters and the passed-on arguments, for a runner that takes filters as plain words.
+    pub fn runner_arguments(&self) -> impl Iterator<Item = &String> {
+        self.filters.iter().chain(&self.passed_on)
+    }
+
+    /// The same for Playwright. A filter is a file, such as `keys.mjs:36`, or text in a test's file name or title.
+    pub fn playwright_arguments(&self) -> Vec<String> {
+        let is_file = |filter: &String| filter.contains(".mjs") || filter.contains(".spec.");
+        let (mut arguments, texts): (Vec<_>, Vec<_>) = self.filters.iter().cloned().partition(is_file);
+        if !texts.is_empty() {
+            let patterns: Vec<String> = texts.iter().map(|text| escape_regex(text)).collect();
+            arguments.push(format!("--grep={}", patterns.join("|")));
+        }
+        arguments.extend(self.passed_on.iter().cloned());
+        arguments
+    }
+}
+
+fn escape_regex(text: &str) -> String {
+    text.chars().flat_map(|c| r"\^$.|?*+()[]{}/".contains(c).then_some('\\').into_iter().chain([c])).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Options;
+
+    fn parse(arguments: &[&str]) -> anyhow::Result<Options> {
+        let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
+        Options::parse(&arguments, &["format", "web lints", "wasm", "browser"])
+    }
+
+    #[test]
+    fn several_stages_can_be_named() {
+        assert_eq!(parse(&["web lints", "browser"]).unwrap().stages, ["web lints", "browser"]);
+    }
+
+    #[test]
+    fn filters_select_files_or_literal_text() {
+        let options = parse(&["browser", "--dev", "quiet (dark)", "keys.mjs:36", "home", "--", "--headed"]).unwrap();
+        assert!(options.dev);
+        assert_eq!(options.playwright_arguments(), ["keys.mjs:36", r"--grep=quiet \(dark\)|home", "--headed"]);
+    }
+
+    #[test]
+    fn a_misspelled_stage_is_not_taken_for_a_filter() {
+        for arguments in [&["brwser"][..], &["format", "brwser"], &["wasm", "browser", "brwser"]] {
+            let error = parse(arguments).unwrap_err().to_string();
+            assert!(error.starts_with("test has no stage \"brwser\""), "{error}");
+        }
+        assert!(parse(&["--quick", "browser"]).unwrap_err().to_string().contains("no other arguments"));
+        assert!(parse(&["browser", "--headed"]).unwrap_err().to_string().contains("after `--`"));
+    }
+}

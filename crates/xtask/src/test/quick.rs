@@ -1,0 +1,266 @@
+//! `test --quick`: chooses the checks that a set of changed files can affect. It never makes the release build.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use anyhow::{Context, Result, ensure};
+use serde_json::Value;
+
+use super::options::Options;
+use super::{Job, stages};
+use crate::command;
+
+/// Packages whose tests read nothing from `static/` or `web/`.
+const SELF_CONTAINED: [&str; 8] =
+    ["partitioner", "assignor", "engine", "console", "keylab", "assignlab", "xtask", "bindgen"];
+/// Packages that only draw and play what the simulator did.
+const PRESENTATION: [&str; 6] = ["picture", "keymap", "scene", "views", "player", "web"];
+/// Packages that hold views and what they are drawn with.
+const VIEWS: [&str; 4] = ["picture", "keymap", "scene", "views"];
+/// The slow tests of the `tests` package, by a part of their names. They need the simulator but no view or lesson.
+const SIMULATOR_TESTS: [&str; 5] = ["conform", "crash_matrix::", "fuzz::", "group_faults::", "assignors::"];
+/// The browser tests that an edit to a view or a lesson runs, besides those that name it.
+const SMOKE_TAG: &str = "@smoke";
+
+/// Each package of the workspace with the packages that it uses. A package is named after its folder.
+type Graph = BTreeMap<String, Vec<String>>;
+
+/// How much of a stage runs.
+#[derive(Debug, Default, PartialEq)]
+enum Selection {
+    #[default]
+    Nothing,
+    Matching(BTreeSet<String>),
+    All,
+}
+
+impl Selection {
+    fn add(&mut self, filters: &[&str]) {
+        let filters = filters.iter().map(|filter| (*filter).to_owned());
+        match self {
+            Self::Nothing => *self = Self::Matching(filters.collect()),
+            Self::Matching(known) => known.extend(filters),
+            Self::All => {}
+        }
+    }
+
+    /// The stage's filters, or `None` if it does not run.
+    fn filters(&self) -> Option<Vec<String>> {
+        match self {
+            Self::Nothing => None,
+            Self::Matching(filters) => Some(filters.iter().cloned().collect()),
+            Self::All => Some(Vec::new()),
+        }
+    }
+}
+
+/// What has to be checked.
+#[derive(Debug, Default)]
+struct Plan {
+    rust: bool,
+    scripts: bool,
+    simulator_tests: bool,
+    packages: BTreeSet<String>,
+    wasm: Selection,
+    released: Selection,
+    browser: Selection,
+}
+
+/// The jobs that check these files.
+pub fn jobs(changed: &BTreeSet<String>) -> Result<Vec<Job>> {
+    let shown: Vec<&str> = changed.iter().take(5).map(String::as_str).collect();
+    match changed.len() {
+        0 => println!("no untested changes"),
+        1..=5 => println!("untested changes: {}", shown.join(", ")),
+        count => println!("untested changes: {} and {} more", shown.join(", "), count - shown.len()),
+    }
+    let plan = Plan::new(changed.iter().map(String::as_str), &graph()?);
+    Ok(stages::ALL.iter().filter_map(|stage| Some(Job { stage, options: plan.options(stage.name)? })).collect())
+}
+
+impl Plan {
+    fn new<'a>(changed: impl IntoIterator<Item = &'a str>, graph: &Graph) -> Self {
+        // The `tests` package holds the tidy tests, which read every file.
+        let mut plan = Self { packages: ["tests".to_owned()].into(), ..Self::default() };
+        for file in changed {
+            plan.add_file(file, graph);
+        }
+        plan
+    }
+
+    fn add_file(&mut self, file: &str, graph: &Graph) {
+        let parts: Vec<&str> = file.split('/').collect();
+        let name = parts.last().copied().unwrap_or_default();
+        let stem = name.split('.').next().unwrap_or_default();
+        self.scripts |= [".js", ".mjs", ".ts", ".mts"].iter().any(|extension| name.ends_with(extension));
+        self.rust |= name.ends_with(".rs") || name == "Cargo.toml";
+        match parts[..] {
+            ["crates", package, "tests" | "examples", ..] => drop(self.packages.insert(package.to_owned())),
+            ["crates", package, ..] => self.add_package(package, &parts, graph),
+            ["web", "src", ..] | ["web", "Cargo.toml"] => self.add_package("web", &parts, graph),
+            ["static", "lessons" | "scenarios", ..] if stem != "index" => {
+                self.add_site_readers(graph);
+                self.wasm.add(&["api", "determinism"]);
+                self.released.add(&["ids", "links", "storage"]);
+                self.browser.add(&[SMOKE_TAG, stem]);
+            }
+            ["static" | "web", ..] => {
+                self.add_site_readers(graph);
+                self.packages.insert("xtask".into());
+                self.add_whole_site();
+            }
+            ["tests", "browser", "specs" | "suites", ..] if name.contains(".spec.") || parts[2] == "suites" => {
+                self.browser.add(&[&format!("{stem}.")]);
+            }
+            ["tests", "browser", ..] => self.browser = Selection::All,
+            ["tests", "wasm" | "determinism", ..] => self.wasm = Selection::All,
+            ["tests", "released", ..] => self.released = Selection::All,
+            ["tests", "node", ..] | ["package.json" | "package-lock.json"] => {
+                self.scripts = true;
+                self.add_whole_site();
+            }
+            ["tests", "tests", "workspace", ..] | ["tests", "tests", "runs", "lessons" | "lessons.rs", ..] => {}
+            ["tests", ..] => self.simulator_tests = true,
+            ["tsconfig.json"] => self.scripts = true,
+            ["clippy.toml" | "rustfmt.toml"] => self.rust = true,
+            ["Cargo.toml" | "Cargo.lock"] | [".cargo", ..] => {
+                (self.rust, self.simulator_tests) = (true, true);
+                self.packages.extend(graph.keys().cloned());
+                self.add_whole_site();
+            }
+            _ => {}
+        }
+    }
+
+    /// Adds a package whose own code has changed. `parts` is the path of the changed file.
+    fn add_package(&mut self, package: &str, parts: &[&str], graph: &Graph) {
+        self.rust = true;
+        self.packages.extend(dependents(package, graph));
+        self.simulator_tests |= !PRESENTATION.contains(&package) && dependents(package, graph).contains("tests");
+        if VIEWS.contains(&package) {
+            // The native tests check every view's layout. The browser only confirms that pages show it.
+            let module = parts.get(3).map_or(package, |name| name.trim_end_matches(".rs"));
+            self.wasm.add(&["api"]);
+            self.browser.add(&[SMOKE_TAG, &format!("{module} view")]);
+        } else {
+            self.add_whole_site();
+        }
+    }
+
+    fn add_site_readers(&mut self, graph: &Graph) {
+        self.packages.extend(graph.keys().filter(|package| !SELF_CONTAINED.contains(&package.as_str())).cloned());
+    }
+
+    fn add_whole_site(&mut self) {
+        (self.wasm, self.released, self.browser) = (Selection::All, Selection::All, Selection::All);
+    }
+
+    /// The options of a stage, or `None` if it does not run.
+    fn options(&self, stage: &str) -> Option<Options> {
+        let all = Options { dev: true, ..Options::default() };
+        let selected = |selection: &Selection| Some(Options { filters: selection.filters()?, ..all.clone() });
+        match stage {
+            "format" | "lints" | "docs" => self.rust.then_some(all),
+            "scripts" => self.scripts.then_some(all),
+            "web lints" => self.packages.contains("partitioner").then_some(all),
+            "native" => {
+                let skipped = SIMULATOR_TESTS.iter().filter(|_| !self.simulator_tests);
+                Some(Options {
+                    packages: Some(self.packages.iter().cloned().collect()),
+                    skipped: skipped.map(|name| (*name).to_owned()).collect(),
+                    doc_tests: self.rust,
+                    ..all
+                })
+            }
+            "site" => [&self.wasm, &self.released, &self.browser].into_iter().find_map(selected).map(|_| all),
+            "wasm" => selected(&self.wasm),
+            "released" => selected(&self.released),
+            // A filter may name a spec that was deleted.
+            "browser" => Some(Options { passed_on: vec!["--pass-with-no-tests".into()], ..selected(&self.browser)? }),
+            _ => None,
+        }
+    }
+}
+
+/// `package` and every package that uses it, directly or not.
+fn dependents(package: &str, graph: &Graph) -> BTreeSet<String> {
+    let mut found = BTreeSet::new();
+    let mut pending = vec![package];
+    while let Some(used) = pending.pop() {
+        if found.insert(used.to_owned()) {
+            let users = graph.iter().filter(|(_, uses)| uses.iter().any(|name| name == used));
+            pending.extend(users.map(|(user, _)| user.as_str()));
+        }
+    }
+    found
+}
+
+fn graph() -> Result<Graph> {
+    let output = command::watch(command::cargo().args(["metadata", "--no-deps", "--format-version=1"]), |_| false)?;
+    ensure!(output.success, "cargo cannot read the workspace");
+    let metadata: Value = serde_json::from_str(&output.text).context("cannot read cargo's metadata")?;
+    let name = |item: &Value| item["name"].as_str().unwrap_or_default().to_owned();
+    let uses = |package: &Value| package["dependencies"].as_array().into_iter().flatten().map(name).collect();
+    Ok(metadata["packages"].as_array().into_iter().flatten().map(|package| (name(package), uses(package))).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Graph, Plan, Selection, stages};
+
+    fn plan(changed: &[&str]) -> Plan {
+        let graph: Graph = [
+            ("engine", &["serde"][..]),
+            ("course", &["engine"]),
+            ("views", &["engine"]),
+            ("player", &["views", "course"]),
+            ("web", &["player"]),
+            ("tests", &["engine", "course", "player"]),
+            ("xtask", &[]),
+        ]
+        .map(|(package, uses)| (package.to_owned(), uses.iter().map(|name| (*name).to_owned()).collect()))
+        .into();
+        Plan::new(changed.iter().copied(), &graph)
+    }
+
+    fn stage_names(plan: &Plan) -> Vec<&'static str> {
+        stages::ALL.iter().map(|stage| stage.name).filter(|name| plan.options(name).is_some()).collect()
+    }
+
+    #[test]
+    fn a_view_is_checked_with_its_users_but_without_the_simulator() {
+        let plan = plan(&["crates/views/src/keys/layout.rs"]);
+        assert_eq!(Vec::from_iter(&plan.packages), ["player", "tests", "views", "web"]);
+        assert_eq!(stage_names(&plan), ["format", "native", "lints", "docs", "site", "wasm", "browser"]);
+        assert_eq!(plan.browser.filters().unwrap(), ["@smoke", "keys view"]);
+        assert!(!plan.simulator_tests);
+    }
+
+    #[test]
+    fn a_lesson_needs_no_lints() {
+        let plan = plan(&["static/lessons/protocol-race.toml"]);
+        assert_eq!(Vec::from_iter(&plan.packages), ["course", "player", "tests", "views", "web"]);
+        assert_eq!(stage_names(&plan), ["native", "site", "wasm", "released", "browser"]);
+        assert_eq!(plan.browser.filters().unwrap(), ["@smoke", "protocol-race"]);
+    }
+
+    #[test]
+    fn the_engine_affects_everything_whatever_else_has_changed() {
+        let plan = plan(&["crates/engine/src/lib.rs", "static/lessons/a.toml"]);
+        assert!(plan.simulator_tests && plan.packages.contains("engine") && !plan.packages.contains("xtask"));
+        assert_eq!([&plan.wasm, &plan.released, &plan.browser], [&Selection::All; 3]);
+    }
+
+    #[test]
+    fn a_spec_runs_alone_and_a_document_needs_only_the_tidy_tests() {
+        let spec = plan(&["tests/browser/specs/home.spec.mjs"]);
+        assert_eq!(stage_names(&spec), ["scripts", "native", "site", "browser"]);
+        assert_eq!(spec.browser.filters().unwrap(), ["home."]);
+        assert_eq!(stage_names(&plan(&["docs/development.md"])), ["native"]);
+    }
+
+    #[test]
+    fn the_release_build_is_never_made() {
+        let plan = plan(&["Cargo.lock", "Trunk.toml"]);
+        assert!(plan.options("trunk").is_none() && plan.options("site").unwrap().dev);
+    }
+}

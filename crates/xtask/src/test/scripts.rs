@@ -1,0 +1,99 @@
+//! The stages that run in Node: `scripts`, `wasm`, `released` and `browser`.
+
+use std::fs;
+use std::process::Command;
+
+use anyhow::{Context, Result, ensure};
+
+use super::native;
+use super::options::Options;
+use super::report::{self, Count};
+use super::stages::check;
+use crate::{command, node_suite, npm, site, workspace};
+
+/// The sections of `tests/released/check.mjs`. The script itself would pass an unknown one without checking anything.
+const RELEASED_SECTIONS: [&str; 10] =
+    ["exports", "ids", "commands", "links", "routes", "pages", "files", "storage", "widget", "frame"];
+
+/// Runs ESLint and the type checker.
+pub fn lint(_: &Options) -> Result<Count> {
+    npm::ensure_dev_packages()?;
+    let mut count = check(command::new("node").args(["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]))?;
+    count += check(command::new("node").arg("node_modules/typescript/bin/tsc"))?;
+    Ok(count)
+}
+
+/// Runs the suites of `tests/wasm`. A filter is the name of a suite.
+pub fn wasm(options: &Options) -> Result<Count> {
+    let mut node = node_suite::plain("tests/wasm/run.mjs", &options.site())?;
+    let mut suites: Vec<String> = options.runner_arguments().cloned().collect();
+    if options.dev && suites.is_empty() {
+        // The `module` suite checks how the published module is packaged.
+        let files = site::relative_files(&workspace::root().join("tests/wasm/suites"))?;
+        let names = files.iter().filter_map(|file| file.strip_suffix(".mjs"));
+        suites.extend(names.filter(|name| *name != "module").map(String::from));
+    }
+    if suites.is_empty() || suites.iter().any(|suite| suite == "determinism") {
+        // That suite compares the module with the native `trace` program.
+        native::compile()?;
+    }
+    node.args(suites).env("LOGARIUM_TRACE", workspace::program("trace")?);
+    let output = command::watch(&mut node, |line| line.contains("\"ok\":false"))?;
+    Ok(report::json_lines(&output.text).with_exit(output.success))
+}
+
+/// Runs the check of released behavior. A filter is the name of a section.
+pub fn released(options: &Options) -> Result<Count> {
+    for section in options.runner_arguments() {
+        let known = RELEASED_SECTIONS.join(", ");
+        ensure!(RELEASED_SECTIONS.contains(&section.as_str()), "there is no section {section:?}; choose from {known}");
+    }
+    let mut node = node_suite::browser("tests/released/check.mjs", &options.site())?;
+    offer_chromium(&mut node)?;
+    node.arg(options.site()).args(options.runner_arguments());
+    let output = command::watch(&mut node, |line| !line.ends_with(" failed") || line.starts_with([' ', 'F']))?;
+    Ok(report::summary_line(&output.text).with_exit(output.success))
+}
+
+/// The check looks for `chromium` on the `PATH`. This gives that name to the browser of the other tests.
+#[cfg(unix)]
+fn offer_chromium(node: &mut Command) -> Result<()> {
+    use std::os::unix::fs::PermissionsExt;
+
+    let folder = workspace::root().join("target").join("chromium");
+    let script = folder.join("chromium");
+    site::write(&script, b"#!/bin/sh\nexec \"$LOGARIUM_CHROMIUM\" \"$@\"\n")?;
+    fs::set_permissions(&script, fs::Permissions::from_mode(0o755)).context("cannot make a script executable")?;
+    node.env("PATH", command::path_with(&[&folder])?);
+    Ok(())
+}
+
+#[cfg(not(unix))]
+fn offer_chromium(_: &mut Command) -> Result<()> {
+    Ok(())
+}
+
+/// Runs Playwright.
+pub fn browser(options: &Options) -> Result<Count> {
+    let results = workspace::root().join("target").join(format!("playwright-{}.json", std::process::id()));
+    let mut playwright = node_suite::browser("node_modules/@playwright/test/cli.js", &options.site())?;
+    let reporters = if options.filters.is_empty() { "--reporter=dot,json" } else { "--reporter=list,json" };
+    playwright.args(["test", "--config", "tests/browser", reporters]).env("PLAYWRIGHT_JSON_OUTPUT_FILE", &results);
+    let status = command::status(playwright.args(options.playwright_arguments()))?;
+    let count = report::playwright(&site::read_text(&results).context("Playwright wrote no report")?);
+    fs::remove_file(&results).with_context(|| format!("cannot remove {}", results.display()))?;
+    Ok(count.with_exit(status.success()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::RELEASED_SECTIONS;
+    use crate::{site, workspace};
+
+    #[test]
+    fn the_released_sections_are_those_of_the_check() {
+        let script = site::read_text(&workspace::root().join("tests/released/check.mjs")).unwrap();
+        let sections = script.lines().filter_map(|line| Some(line.strip_prefix("  async ")?.split_once("({")?.0));
+        assert_eq!(sections.collect::<Vec<_>>(), RELEASED_SECTIONS);
+    }
+}
