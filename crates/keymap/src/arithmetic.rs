@@ -1,0 +1,208 @@
+//! Draws how the selected key gets its partition: bytes, hash, sign rule and remainder.
+
+use partitioner::encoding::Encoding;
+use partitioner::{Decision, Hashed, SignRule};
+use picture::font::{self, Face};
+use picture::marks::{self, Emphasis};
+use picture::{Area, Dash, Icon, Item, Part, Picture, Shade, Tone, text};
+
+use crate::map::{Key, Mapping, Route};
+use crate::outcome::{Change, Outcome};
+use crate::wording;
+
+/// Bytes that are spelled out.
+const BYTES_MAX: usize = 8;
+/// The room for an arrow between two stages.
+const ARROW: f32 = 34.0;
+
+/// One mapping's decision about the key.
+struct Working {
+    mapping: Mapping,
+    /// "Before", "Now" or the client's name.
+    title: String,
+    /// If the key was not hashed, the reason as a sentence.
+    hashed: Result<Hashed, String>,
+}
+
+impl Working {
+    fn new(key: &Key, mapping: Mapping, title: String) -> Working {
+        let explain = |bytes: Vec<u8>| mapping.client.explain(Some(&bytes), mapping.partitions).decision;
+        let hashed = match (&key.route, key.bytes(mapping.encoding).map(explain)) {
+            (Route::Explicit(Some(partition)), _) => Err(format!("The application sets partition {partition} itself.")),
+            (Route::Explicit(None), _) => Err("The application sets the partition of each record itself.".to_owned()),
+            (_, Err(error)) => Err(error.to_string()),
+            (_, Ok(Decision::NotHashed(why))) => Err(format!("Not hashed, because {}.", why.reason())),
+            (_, Ok(Decision::Hashed(hashed))) => Ok(hashed),
+        };
+        Working { mapping, title, hashed }
+    }
+
+    /// "murmur2, sign bit cleared".
+    fn method(&self) -> String {
+        let hash = wording::hash(&self.mapping).unwrap_or_default();
+        match self.hashed.as_ref().map(|hashed| hashed.sign) {
+            Ok(SignRule::Unsigned) => hash.to_owned(),
+            Ok(sign) => format!("{hash}, {}", sign.words()),
+            Err(_) => "not by key".to_owned(),
+        }
+    }
+
+    /// The last step, from the longest wording to the shortest.
+    fn results(&self) -> Vec<String> {
+        let hashed = match &self.hashed {
+            Ok(hashed) => hashed,
+            Err(reason) => return vec![reason.clone(), "Not decided by the key".to_owned()],
+        };
+        let (count, partition) = (self.mapping.partitions, hashed.partition);
+        let dividend = hashed.dividend.map_or("hash".to_owned(), |dividend| dividend.to_string());
+        let bar = if hashed.remainder.is_some_and(|remainder| remainder < 0) { "|" } else { "" };
+        let division = format!("{bar}{dividend} mod {count}{bar}");
+        let short = format!("{bar}… mod {count}{bar} = P{partition}");
+        vec![format!("{division} = partition {partition}"), format!("{division} = P{partition}"), short]
+    }
+}
+
+/// The workings under the baseline, if there is one, and now.
+fn workings(outcome: &Outcome<'_>, key: &Key) -> (Option<Working>, Working) {
+    let now = outcome.map.mapping;
+    let Some(before) = outcome.map.before().filter(|_| outcome.change != Change::None) else {
+        return (None, Working::new(key, now, wording::client(&now)));
+    };
+    let (old, new) = match outcome.change {
+        Change::Partitions | Change::Other => ("Before".to_owned(), "Now".to_owned()),
+        _ => (wording::difference(&before, &now), wording::difference(&now, &before)),
+    };
+    (Some(Working::new(key, before, old)), Working::new(key, now, new))
+}
+
+/// Adds the arithmetic as a row of stages if `is_staged`, otherwise as two lines of text.
+pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, area: Area, is_staged: bool) {
+    let key = outcome.keys[outcome.selected].key;
+    let (before, now) = workings(outcome, key);
+    let (size, height, longest) = if is_staged { (15.0, 38.0, 170.0) } else { (13.0, 30.0, area.width * 0.22) };
+    let width = (marks::key_chip_width(&key.shown(), size) + 6.0).min(longest).max(40.0);
+    let (chip, rest) = area.split_left(width, if is_staged { 0.0 } else { 9.0 });
+    let chip =
+        marks::key_chip(Area::around(chip.center(), width, height), &key.shown(), key.style, size, Emphasis::Solid);
+    picture.add(Item::new("arithmetic:key").with_all(chip).cause());
+    let parts = match is_staged {
+        true => stages(key, before.as_ref(), &now, rest),
+        false => lines(key, before.as_ref(), &now, rest),
+    };
+    let sentence = |working: &Working| format!("{} ({}): {}", working.title, working.method(), working.results()[0]);
+    let sentences: Vec<String> = before.iter().chain([&now]).map(sentence).collect();
+    let label = format!("How {} gets its partition. {}", key.shown(), sentences.join("; "));
+    let item = Item::new("arithmetic").with(Part::rect(rest, 0.0)).with_all(parts);
+    picture.add(item.named("arithmetic", key.style.tone).label(label).cause());
+}
+
+fn lines(key: &Key, before: Option<&Working>, now: &Working, area: Area) -> Vec<Part> {
+    let size = if area.width >= 330.0 { 13.0 } else { 12.0 };
+    let titled = |working: &Working| {
+        let (title, results) = (&working.title, working.results());
+        let hash = wording::hash(&working.mapping).map(|hash| format!("{title} ({hash}): {}", results[0]));
+        let short = font::fit(title, size, Face::Bold, area.width * 0.4);
+        let wordings = results.iter().take(2).map(|result| format!("{title}: {result}"));
+        hash.into_iter().chain(wordings).chain(results.iter().map(|result| format!("{short}: {result}"))).collect()
+    };
+    let (first, second): (Vec<String>, Vec<String>) = match (before, &now.hashed) {
+        (_, Err(reason)) => {
+            let lines = font::wrap(reason, size, Face::Sans, area.width, 2);
+            let y = |row: usize| (row as f32 - (lines.len() as f32 - 1.0) / 2.0) * 18.0;
+            let line = |(row, line)| text(area.at(0.0, 0.5).offset(0.0, y(row)), line).size(size).dim().into();
+            return lines.iter().enumerate().map(line).collect();
+        }
+        (Some(before), Ok(_)) => (titled(before), titled(now)),
+        (None, Ok(hashed)) => {
+            let hash = format!("{} hash {}", wording::hash(&now.mapping).unwrap_or_default(), hashed.raw);
+            (vec![format!("{hash}, {}", hashed.sign.words()), now.method(), hash], now.results())
+        }
+    };
+    let line = |wordings: &[String], face: Face, y: f32| {
+        text(area.at(0.0, 0.5).offset(0.0, y), font::first_that_fits(wordings, size, face, area.width)).size(size)
+    };
+    vec![line(&first, Face::Sans, -9.0).dim().into(), line(&second, Face::Bold, 9.0).bold().tone(key.style.tone).into()]
+}
+
+/// The steps that both workings have in common, as a caption and a value each.
+fn shared_steps(key: &Key, before: Option<&Working>, now: &Working) -> Vec<(String, String)> {
+    let encoding = now.mapping.encoding;
+    let Some(bytes) = key.bytes(encoding).ok().filter(|_| before.is_none_or(|old| old.mapping.encoding == encoding))
+    else {
+        return Vec::new();
+    };
+    let digits: Vec<String> = bytes.iter().take(BYTES_MAX).map(|byte| format!("{byte:02x}")).collect();
+    let digits = if bytes.is_empty() { "none".to_owned() } else { digits.join(" ") };
+    let is_text = encoding == Encoding::Utf8 && bytes == key.text.as_bytes();
+    let caption = if is_text { "UTF-8 bytes" } else { "Serialized bytes" };
+    let mut steps = vec![(caption.to_owned(), digits + if bytes.len() > BYTES_MAX { " …" } else { "" })];
+    let has_one_hash = before.is_none_or(|old| old.mapping.client.id == now.mapping.client.id);
+    if let Some(hashed) = now.hashed.as_ref().ok().filter(|_| has_one_hash) {
+        let hash = wording::hash(&now.mapping).unwrap_or_default();
+        steps.push((format!("{hash} hash"), font::fit(&hashed.raw, 15.0, Face::Mono, 150.0)));
+        let is_own_step = matches!(hashed.sign, SignRule::Mask | SignRule::AbsFirst | SignRule::AbsMinZero);
+        if let Some(dividend) = hashed.dividend.filter(|_| is_own_step) {
+            let (first, rest) = hashed.sign.words().split_at(1);
+            steps.push((first.to_uppercase() + rest, dividend.to_string()));
+        }
+    }
+    steps
+}
+
+fn stages(key: &Key, before: Option<&Working>, now: &Working, area: Area) -> Vec<Part> {
+    let mut steps = shared_steps(key, before, now);
+    let follows_hash = steps.len() > 1;
+    let results: Vec<&Working> = before.into_iter().chain([now]).collect();
+    let least = if follows_hash { 190.0 } else { 300.0 } * results.len() as f32;
+    let width = |(caption, value): &(String, String)| {
+        font::width(caption, 12.0, Face::Sans).max(font::width(value, 15.0, Face::Mono)) + ARROW
+    };
+    let needed = |steps: &[(String, String)]| steps.iter().map(width).sum::<f32>() + ARROW;
+    if !steps.is_empty() && needed(&steps) + least > area.width {
+        steps.remove(0);
+    }
+    let most = if now.hashed.is_ok() { least * 1.2 } else { area.width };
+    let (boxes, mut rest) = area.split_right((area.width - needed(&steps)).min(most), 0.0);
+    let gap = ARROW + (rest.width - needed(&steps)) / (steps.len() + 1) as f32;
+    let arrow = |area: Area| Part::icon(Icon::Arrow, area.at(0.0, 0.5).offset(gap / 2.0, 0.0), 14.0, Tone::Faint);
+    let mut parts = vec![arrow(rest)];
+    for step in &steps {
+        let at = rest.at(0.0, 0.5).offset(gap, 0.0);
+        parts.push(text(at.offset(0.0, -11.0), &step.0).size(12.0).dim().into());
+        parts.push(text(at.offset(0.0, 9.0), &step.1).size(15.0).mono().into());
+        rest = rest.split_left(width(step) - ARROW, gap).1;
+        parts.push(arrow(rest));
+    }
+    for (index, working) in results.iter().enumerate() {
+        let area = boxes.column(index, results.len(), 10.0);
+        parts.extend(result(working, area, key.style.tone, index + 1 == results.len(), follows_hash));
+    }
+    parts
+}
+
+/// A box with the remainder. If the hash is not among the stages before it, the box names it.
+fn result(working: &Working, area: Area, tone: Tone, is_now: bool, follows_hash: bool) -> [Part; 3] {
+    let body = Part::rect(area, 10.0).stroke(tone.shade(Shade::Vivid), 1.0);
+    let (body, ink) =
+        if is_now { (body.fill(tone.shade(Shade::Tint)), tone) } else { (body.dash(Dash::Dashed), Tone::Dim) };
+    let (mut titles, mut results) = (vec![working.title.clone()], working.results());
+    match &working.hashed {
+        Ok(hashed) if follows_hash => {
+            let sign = if hashed.remainder.is_some_and(|remainder| remainder < 0) { ", negated" } else { "" };
+            let division = format!("mod {}{sign} =", working.mapping.partitions);
+            results =
+                vec![format!("{division} partition {}", hashed.partition), format!("{division} P{}", hashed.partition)];
+        }
+        Ok(_) => {
+            let methods = [working.method(), wording::hash(&working.mapping).unwrap_or_default().to_owned()];
+            titles.splice(..0, methods.map(|method| format!("{}: {method}", working.title)));
+        }
+        Err(_) => {}
+    }
+    let (at, room) = (area.at(0.0, 0.5).offset(14.0, 0.0), area.width - 20.0);
+    let (size, face) = (if working.hashed.is_ok() { 15.0 } else { 13.0 }, if is_now { Face::Bold } else { Face::Sans });
+    let title =
+        text(at.offset(0.0, -11.0), font::first_that_fits(&titles, 12.0, Face::Sans, room)).size(12.0).tone(ink);
+    let value = text(at.offset(0.0, 9.0), font::first_that_fits(&results, size, face, room)).size(size).tone(ink);
+    [body, title.into(), if is_now { value.bold() } else { value }.into()]
+}

@@ -1,0 +1,143 @@
+//! Draws each key in its column: its chip, the outline and arrow that it leaves behind, and its records.
+
+use std::collections::BTreeMap;
+
+use picture::font::{self, Face};
+use picture::marks::{self, Emphasis};
+use picture::{Area, Item, Part, Picture, Point, Shade, Swatch, Text, Tone, point, text};
+
+use crate::grid::{Column, Grid};
+use crate::outcome::{Change, Outcome, Placed};
+use crate::{lanes, wording};
+
+/// Records that are drawn for one key in one partition, and in all.
+const DOTS_MAX: usize = 3;
+const DOTS_TOTAL_MAX: usize = 96;
+const DOT_RADIUS: f32 = 3.5;
+
+/// `origin` is where records come from.
+pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, origin: Point) {
+    let mut dots = Vec::new();
+    for column in &grid.columns {
+        let cell =
+            Cell { grid, column, placed: &outcome.keys[column.key], is_selected: column.key == outcome.selected };
+        if grid.row_of(cell.placed.now) != grid.row_of(cell.placed.before) {
+            picture.add(cell.outline());
+            picture.add(cell.arrow());
+        }
+        picture.add(cell.chip(outcome));
+        if column.is_named && grid.span == 1 {
+            dots.extend(cell.records(origin));
+        }
+    }
+    if outcome.moved > 0 {
+        let label = if outcome.change == Change::Comparison { "The other side's choice" } else { "Where a key was" };
+        picture.explain(Swatch::Outline, Tone::Dim, label);
+    }
+    if !dots.is_empty() {
+        picture.explain(Swatch::Dot, Tone::Dim, format!("A record that was sent (up to {DOTS_MAX} shown)"));
+    }
+    if grid.overflow.is_some() && outcome.moved > 0 {
+        picture.explain(Swatch::Filled, Tone::Accent, "More keys that changed partition");
+    }
+    dots.into_iter().take(DOTS_TOTAL_MAX).for_each(|dot| picture.add(dot));
+}
+
+struct Cell<'a> {
+    grid: &'a Grid,
+    column: &'a Column,
+    placed: &'a Placed<'a>,
+    is_selected: bool,
+}
+
+impl Cell<'_> {
+    fn area(&self, partition: Option<u32>) -> Area {
+        let height = if self.column.is_named { self.grid.chip_height } else { self.column.chip_width };
+        Area::around(self.grid.center(self.column, partition), self.column.chip_width, height)
+    }
+
+    fn parts(&self, area: Area, emphasis: Emphasis) -> Vec<Part> {
+        let key = self.placed.key;
+        marks::key_chip(area, &key.shown(), key.style, self.grid.font_size, emphasis)
+    }
+
+    /// In a row of several partitions, says under a chip which of them it is in.
+    fn tag(&self, area: Area, from: Option<u32>, partition: Option<u32>) -> Text {
+        let wordings = match (from, partition.filter(|_| self.grid.span > 1)) {
+            (Some(from), Some(to)) if from != to => {
+                vec![format!("P{from} to P{to}"), format!("{from} to {to}"), format!("P{to}")]
+            }
+            (_, Some(partition)) => vec![format!("P{partition}")],
+            (_, None) => Vec::new(),
+        };
+        let words = font::first_that_fits(&wordings, 12.0, Face::Sans, area.width + 2.0);
+        let at = if words.is_empty() { area.center() } else { area.at(0.5, 1.0).offset(0.0, 11.0) };
+        text(at, words).size(12.0).dim().middle()
+    }
+
+    fn chip(&self, outcome: &Outcome<'_>) -> Item {
+        let Placed { key, now, before } = *self.placed;
+        let emphasis = match self.is_selected {
+            true => Emphasis::Solid,
+            false if outcome.moved > 0 && now == before => Emphasis::Quiet,
+            false => Emphasis::Edged,
+        };
+        let (area, row) = (self.area(now), self.grid.row_of(now));
+        let ring = Part::rect(area.inset(-2.5, -2.5), (area.height * 0.3).min(10.0) + 2.5).stroke(key.style.tone, 1.25);
+        let item = Item::new(key.id())
+            .with_all(self.parts(area, emphasis))
+            .with(ring.opacity(if self.is_selected { 1.0 } else { 0.0 }))
+            .with(self.tag(area, before.filter(|_| self.grid.row_of(before) == row), now))
+            .named(key.id(), key.style.tone)
+            .label(wording::key_label(self.placed, outcome.change))
+            .inside(lanes::id(outcome, &self.grid.rows[row]))
+            .selectable()
+            .floating()
+            .cause();
+        if now == before { item } else { item.enters_from(self.area(before).center()) }
+    }
+
+    fn outline(&self) -> Item {
+        let Placed { key, before, .. } = *self.placed;
+        let area = self.area(before);
+        let area = area.inset(0.0, ((area.height - 24.0) / 4.0).clamp(0.0, 3.0));
+        Item::new(format!("outline:{}:{}", wording::place(before), key.text))
+            .with_all(self.parts(area, Emphasis::Ghost))
+            .with(self.tag(area, None, before))
+            .named("outlines", Tone::Dim)
+            .cause()
+    }
+
+    fn arrow(&self) -> Item {
+        let Placed { key, now, before } = *self.placed;
+        let (from, to) = (self.area(before), self.area(now));
+        let is_down = from.y < to.y;
+        let (upper, lower) = if is_down { (from, to) } else { (to, from) };
+        let (top, bottom) = (upper.bottom() + if self.grid.span > 1 { 17.0 } else { 0.0 }, lower.y);
+        let clearance = ((bottom - top - 6.0) / 2.0).clamp(0.0, if self.is_selected { 6.0 } else { 4.0 });
+        let ends = if is_down { [top, bottom - clearance] } else { [bottom, top + clearance] };
+        let (shade, width) = if self.is_selected { (Shade::Solid, 2.0) } else { (Shade::Vivid, 1.4) };
+        let line = Part::arrow(ends.map(|y| point(self.column.x, y)), key.style.tone.shade(shade), width);
+        let route = format!("{}:{}", wording::place(before), wording::place(now));
+        Item::new(format!("arrow:{route}:{}", key.text)).with(line).cause()
+    }
+
+    /// A dot per record, on the top edge of the key's place in that partition. Dots stay when the key moves.
+    fn records(&self, origin: Point) -> Vec<Item> {
+        let key = self.placed.key;
+        let mut counts: BTreeMap<u32, usize> = BTreeMap::new();
+        let exists = |partition: &u32| self.grid.rows.iter().any(|row| row.partitions.contains(partition));
+        key.records.iter().for_each(|partition| *counts.entry(*partition).or_default() += 1);
+        let dots = counts.into_iter().filter(|(partition, _)| exists(partition));
+        let dot = |(partition, index): (u32, usize)| {
+            let at = self.area(Some(partition)).at(1.0, 0.0).offset(-6.0 - index as f32 * 8.0, -1.0);
+            Item::new(format!("record:{partition}:{index}:{}", key.text))
+                .with(Part::circle(at, DOT_RADIUS).fill(key.style.tone).stroke(Tone::Panel, 1.0))
+                .enters_from(origin)
+                .floating()
+        };
+        dots.flat_map(|(partition, count)| (0..count.min(DOTS_MAX)).map(move |index| (partition, index)))
+            .map(dot)
+            .collect()
+    }
+}

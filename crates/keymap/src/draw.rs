@@ -1,0 +1,73 @@
+//! Divides the picture between the header, the lanes and the arithmetic.
+
+use picture::{Action, Area, Item, Part, Picture, Size, Tone, marks, point};
+
+use crate::controls::key_field;
+use crate::grid::Grid;
+use crate::map::KeyMap;
+use crate::outcome::Outcome;
+use crate::{arithmetic, chips, header, lanes, wording};
+
+/// Below this size the picture is its summary in words.
+const SIZE_MIN: Size = Size::new(300.0, 280.0);
+/// From this width on, the key field is in the header and the arithmetic is a row of stages.
+const ROOMY: f32 = 900.0;
+
+impl KeyMap {
+    /// The resting picture. A key has the id `key:TEXT` in every picture, so [`picture::tween`] slides it.
+    pub fn draw(&self, size: Size) -> Picture {
+        let Some(outcome) = Outcome::of(self) else {
+            let offer = ("Use sample keys", Action::Set("keys".to_owned(), "user-1..6".to_owned()));
+            let detail = "This view shows which partition each key goes to.";
+            return marks::notice(size, "There are no keys", detail, self.controls.keys.then_some(offer));
+        };
+        let summary = wording::summary(&outcome);
+        let mut picture = if size.width < SIZE_MIN.width || size.height < SIZE_MIN.height {
+            marks::notice(size, &wording::headline(&outcome)[0], &summary, None)
+        } else {
+            figure(&outcome, size)
+        };
+        picture.summary = summary;
+        wording::add_facts(&mut picture, &outcome);
+        picture
+    }
+}
+
+fn figure(outcome: &Outcome<'_>, size: Size) -> Picture {
+    let mut picture = Picture::new(size);
+    let (is_narrow, is_roomy) = (size.is_narrow(), size.width >= ROOMY);
+    let (margin, footer_height) = match (is_narrow, is_roomy) {
+        (true, _) => (if size.width < 360.0 { 6.0 } else { 10.0 }, 46.0),
+        (false, false) => (16.0, 52.0),
+        (false, true) => (24.0, if size.height >= 400.0 { 72.0 } else { 62.0 }),
+    };
+    let (footer, above) =
+        size.area().inset(margin, 0.0).split_bottom(footer_height, if is_narrow { 7.0 } else { 12.0 });
+    let above = above.split_top(if is_narrow { 8.0 } else { 12.0 }, 0.0).1;
+    let body = match is_narrow {
+        true => header::add_narrow(&mut picture, outcome, above),
+        false => header::add_wide(&mut picture, outcome, above, is_roomy),
+    };
+    let mut grid = Grid::new(outcome, body, is_narrow);
+    let (context, below) = body.split_top(16.0, 5.0);
+    if header::has_context(outcome, &grid) {
+        grid = Grid::new(outcome, below, is_narrow);
+        header::add_context(&mut picture, outcome, &grid, context);
+    }
+    lanes::add(&mut picture, outcome, &grid);
+    chips::add(&mut picture, outcome, &grid, context.at(0.0, 0.5).offset(70.0, 0.0));
+    add_footer(&mut picture, outcome, footer, is_roomy);
+    picture
+}
+
+fn add_footer(picture: &mut Picture, outcome: &Outcome<'_>, footer: Area, is_roomy: bool) {
+    let rule = [point(0.0, footer.y), point(picture.size.width, footer.y)];
+    picture.add(Item::new("rule").with(Part::line(rule, Tone::Line, 1.0)));
+    let mut area = footer.inset(0.0, if is_roomy { (footer.height - 52.0) / 2.0 } else { 4.0 });
+    if let Some(mut field) = key_field(outcome.map, "Add key").filter(|_| !is_roomy && !picture.size.is_narrow()) {
+        let (place, rest) = area.split_right(field.natural_width() + 12.0, 8.0);
+        (field.area, area) = (Area::around(place.center(), place.width, 32.0), rest);
+        picture.controls.push(field);
+    }
+    arithmetic::add(picture, outcome, area, is_roomy);
+}

@@ -1,0 +1,127 @@
+//! Draws what is above the lanes: the headline, the controls, and the line that names the producer and the topic.
+
+use picture::font::{self, Face};
+use picture::{Area, Item, Picture, Point, Tone, text};
+
+use crate::controls::{ControlRow, key_field};
+use crate::grid::Grid;
+use crate::map::Baseline;
+use crate::outcome::Outcome;
+use crate::wording::{self, number};
+
+/// Keys without a column whose names point at the note that counts them.
+const HIDDEN_NAMES_MAX: usize = 64;
+
+/// The headline with the controls beside it. Returns the room below.
+pub fn add_wide(picture: &mut Picture, outcome: &Outcome<'_>, area: Area, has_field: bool) -> Area {
+    let is_tall = picture.size.height >= 400.0;
+    let (header, rest) = area.split_top(if is_tall { 46.0 } else { 42.0 }, if is_tall { 10.0 } else { 4.0 });
+    let row = ControlRow::fitting(outcome.map, header.width - (header.width * 0.36).max(230.0), has_field);
+    let (controls, words) = header.split_right(row.width() + if has_field { 16.0 } else { 0.0 }, 10.0);
+    row.add(picture, controls.inset(0.0, (header.height - 34.0) / 2.0));
+    let size = if has_field { 24.0 } else { 20.0 };
+    add_headline(picture, outcome, words.at(0.0, 0.0).offset(0.0, 13.0), size, words.width);
+    add_subline(picture, outcome, words.at(0.0, 1.0).offset(0.0, -7.0), 13.0, words.width);
+    rest
+}
+
+/// The headline with the key field beside it and the other controls below. Returns the room below.
+pub fn add_narrow(picture: &mut Picture, outcome: &Outcome<'_>, area: Area) -> Area {
+    let (mut title, rest) = area.split_top(28.0, 1.0);
+    if let Some(mut field) = key_field(outcome.map, "Add key").filter(|_| area.width >= 310.0) {
+        (field.area, title) = title.split_right(field.natural_width(), 6.0);
+        picture.controls.push(field);
+    }
+    add_headline(picture, outcome, title.at(0.0, 0.5), 18.0, title.width);
+    let (subline, rest) = rest.split_top(16.0, 6.0);
+    add_subline(picture, outcome, subline.at(0.0, 0.5), 12.0, subline.width);
+    let row = ControlRow::fitting(outcome.map, area.width, false);
+    if row.width() == 0.0 {
+        return rest;
+    }
+    let (controls, rest) = rest.split_top(32.0, 6.0);
+    row.add(picture, controls);
+    rest
+}
+
+fn add_headline(picture: &mut Picture, outcome: &Outcome<'_>, at: Point, size: f32, room: f32) {
+    let wordings = wording::headline(outcome);
+    let words = text(at, font::first_that_fits(&wordings, size, Face::Bold, room)).size(size).bold();
+    picture.add(Item::new("headline").with(words).named("moved", Tone::Ink).label(&wordings[0]).cause());
+}
+
+fn add_subline(picture: &mut Picture, outcome: &Outcome<'_>, at: Point, size: f32, room: f32) {
+    let wordings = wording::subline(outcome);
+    let words = text(at, font::first_that_fits(&wordings, size, Face::Sans, room)).size(size).dim();
+    let mut item = Item::new("subline").with(words).label(&wordings[0]).cause();
+    if let Some(Baseline::Beside(_, Some(other))) = &outcome.map.baseline {
+        item = item.named(format!("producer:{}", other.name), Tone::Dim);
+    }
+    picture.add(item);
+}
+
+/// Whether there is anything to say in the line above the lanes.
+pub fn has_context(outcome: &Outcome<'_>, grid: &Grid) -> bool {
+    outcome.map.topic.is_some() || outcome.map.producer.is_some() || !omissions(outcome, grid).is_empty()
+}
+
+/// What the picture leaves out, from the longest wording to the shortest.
+fn omissions(outcome: &Outcome<'_>, grid: &Grid) -> Vec<String> {
+    let named = grid.columns.iter().filter(|column| column.is_named).count();
+    let (counted, omitted) = (number(outcome.keys.len() as u64), outcome.map.omitted);
+    let total = number(omitted.saturating_add(outcome.keys.len() as u64));
+    let verb = if grid.columns.len() > named { "named" } else { "shown" };
+    let short = [format!("{named} of {total} keys {verb}"), format!("{named} of {total} {verb}")];
+    match (named < outcome.keys.len(), omitted) {
+        (false, 0) => Vec::new(),
+        (_, 0) => [format!("{}; counts include all", short[0])].into_iter().chain(short).collect(),
+        _ => [format!("{}; the first {counted} are counted", short[0])].into_iter().chain(short).collect(),
+    }
+}
+
+/// The producer and the topic on the left, and what is left out on the right.
+pub fn add_context(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, mut area: Area) {
+    let (map, wordings) = (outcome.map, omissions(outcome, grid));
+    if let Some(whole) = wordings.first() {
+        let share = if map.topic.is_some() { 0.42 } else { 1.0 };
+        let words = font::first_that_fits(&wordings, 12.0, Face::Sans, area.width * share);
+        let words = text(area.at(1.0, 0.5), words).size(12.0).dim().end();
+        area = area.split_right(words.width(), 6.0).1;
+        let is_hidden = |index: &usize| grid.columns.iter().all(|column| column.key != *index);
+        let hidden =
+            (0..outcome.keys.len()).filter(is_hidden).take(HIDDEN_NAMES_MAX).map(|index| outcome.keys[index].key);
+        let note = Item::new("omitted").with(words).label(whole).cause();
+        picture.add(hidden.fold(note, |note, key| note.named(key.id(), key.style.tone)));
+    }
+    let (size, is_roomy) = if area.width >= 440.0 { (13.0, true) } else { (12.0, false) };
+    let stale = map.producer.as_ref().and_then(|producer| producer.known_partitions);
+    let stale = stale.filter(|known| *known != map.mapping.partitions);
+    let mut at = area.at(0.0, 0.5);
+    if let Some(producer) = &map.producer {
+        let words = text(at, if is_roomy { "Producer " } else { "" }).size(size).dim().then(&producer.label).bold();
+        let words = words.fit(area.width * 0.56);
+        at.x = words.bounds().right();
+        let (id, client) = (format!("producer:{}", producer.name), wording::client(&map.mapping));
+        let item = Item::new(&id).with(words).named(id, if stale.is_some() { Tone::Warn } else { Tone::Ink });
+        picture.add(item.label(format!("Producer {}, using {client}", producer.label)).cause());
+    }
+    let Some(topic) = &map.topic else { return };
+    let room = area.right() - at.x;
+    let lead = match (&map.producer, is_roomy) {
+        (None, _) => "Topic ",
+        (Some(_), true) => "writes to topic ",
+        (Some(_), false) => " to ",
+    };
+    let mut words = text(at, lead).size(size).dim().then(topic).bold().fit(room);
+    let mut label = format!("Topic {topic}");
+    if let Some(known) = stale {
+        let whole = format!("still uses {known} partitions until it refreshes its metadata");
+        label = format!("{label}. The producer {whole}");
+        let notes =
+            [format!(" and {whole}"), format!(" still uses {known} partitions"), format!(" still uses {known}")];
+        let left = room - words.width();
+        words = words.then(font::first_that_fits(&notes, size, Face::Bold, left)).bold().tone(Tone::Warn);
+    }
+    let id = format!("topic:{topic}");
+    picture.add(Item::new(&id).with(words).named(id, Tone::Ink).label(label).cause());
+}

@@ -1,0 +1,137 @@
+//! Draws the partitions as lanes, with the count of their keys.
+
+use picture::font::{self, Face};
+use picture::{Area, Dash, Item, Part, Picture, Shade, Text, Tone, marks, point, text};
+
+use crate::grid::{Grid, Row};
+use crate::outcome::{Change, Outcome};
+use crate::wording::{count, number};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Plain,
+    New,
+    /// Only the baseline has it.
+    Gone,
+    Reserved,
+    /// It holds the keys that have no fixed partition.
+    Undecided,
+}
+
+/// The keys in one row.
+#[derive(Clone, Copy, Default)]
+struct Tally {
+    keys: usize,
+    /// Those without a column, and how many of them moved.
+    hidden: usize,
+    hidden_moved: usize,
+}
+
+/// The id of a row's item.
+pub fn id(outcome: &Outcome<'_>, row: &Row) -> String {
+    if row.partitions.is_empty() { "undecided".to_owned() } else { outcome.map.partition_id(row.partitions.start) }
+}
+
+pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid) {
+    let mut tallies = vec![Tally::default(); grid.rows.len()];
+    let mut columns = grid.columns.iter().map(|column| column.key).peekable();
+    for (index, placed) in outcome.keys.iter().enumerate() {
+        let (tally, is_hidden) = (&mut tallies[grid.row_of(placed.now)], columns.next_if_eq(&index).is_none());
+        tally.keys += 1;
+        tally.hidden += usize::from(is_hidden);
+        tally.hidden_moved += usize::from(is_hidden && placed.has_moved());
+    }
+    let most = tallies.iter().map(|tally| tally.hidden).max().unwrap_or(0);
+    for (row, tally) in grid.rows.iter().zip(tallies) {
+        let kind = kind(outcome, row);
+        if kind == Kind::Reserved && !outcome.map.shows_reserved {
+            continue;
+        }
+        picture.add(lane(outcome, grid, row, kind, tally.keys));
+        if let Some((x, width)) = grid.overflow.filter(|_| !matches!(kind, Kind::Reserved | Kind::Gone)) {
+            let area = Area::new(x, row.area.y, width, row.area.height);
+            picture.add(bar(format!("more:{}", id(outcome, row)), area, tally, most));
+        }
+    }
+}
+
+fn kind(outcome: &Outcome<'_>, row: &Row) -> Kind {
+    let now = outcome.map.mapping.partitions;
+    let before = outcome.map.before().map_or(now, |before| before.partitions);
+    match row.partitions.start {
+        _ if row.partitions.is_empty() => Kind::Undecided,
+        first if first >= now.max(before) => Kind::Reserved,
+        first if first >= now => Kind::Gone,
+        first if first >= before && outcome.change != Change::Comparison => Kind::New,
+        _ => Kind::Plain,
+    }
+}
+
+/// The row's title, in a long and a short form.
+fn titles(outcome: &Outcome<'_>, row: &Row, kind: Kind) -> [String; 2] {
+    let is_missing = matches!(kind, Kind::Gone | Kind::Reserved);
+    let end = if is_missing { row.partitions.end } else { row.partitions.end.min(outcome.map.mapping.partitions) };
+    match (row.partitions.start, end.saturating_sub(1)) {
+        _ if kind == Kind::Undecided => ["Not by key".to_owned(), "?".to_owned()],
+        (first, last) if first == last => [format!("Partition {first}"), format!("P{first}")],
+        (first, last) => [format!("Partitions {first}–{last}"), format!("P{first}–{last}")],
+    }
+}
+
+fn lane(outcome: &Outcome<'_>, grid: &Grid, row: &Row, kind: Kind, keys: usize) -> Item {
+    let outline = || Part::rect(row.area, 10.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
+    let tinted = |tone: Tone| marks::lane(row.area).fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Soft), 1.0);
+    let (counted, bare) = (count(keys, "key"), number(keys as u64));
+    let (body, tone, notes) = match kind {
+        Kind::Plain => (marks::lane(row.area), Tone::Ink, vec![counted, bare]),
+        Kind::New => (tinted(Tone::Accent), Tone::Accent, vec![format!("New · {counted}"), counted, bare]),
+        Kind::Undecided => (tinted(Tone::Warn), Tone::Warn, vec![counted, bare]),
+        Kind::Gone => (outline(), Tone::Faint, vec!["Does not exist".to_owned(), String::new()]),
+        Kind::Reserved => (outline(), Tone::Faint, vec!["Not added yet".to_owned(), String::new()]),
+    };
+    let titles = titles(outcome, row, kind);
+    let label = format!("{}: {}", titles[0], notes[0]);
+    let mut item = Item::new(id(outcome, row)).with(body).with_all(words(grid, row.area, &titles, &notes, tone));
+    let is_added = matches!(kind, Kind::New | Kind::Reserved);
+    for partition in row.partitions.clone() {
+        item = item.named(outcome.map.partition_id(partition), if is_added { Tone::Accent } else { Tone::Ink });
+    }
+    if is_added {
+        item = item.named("new-partitions", Tone::Accent);
+    }
+    // A partition has to be there before keys can slide into it.
+    item.motion.is_cause = kind != Kind::Plain;
+    item.label(label)
+}
+
+/// The title and the note under it. In a low row the note is beside the title, or left out.
+fn words(grid: &Grid, area: Area, titles: &[String], notes: &[String], tone: Tone) -> [Text; 2] {
+    let (is_wide, is_tall) = (grid.title_width >= 100.0, area.height >= 38.0);
+    let indent = if is_wide { 14.0 } else { 5.0 };
+    let (room, size) = (grid.title_width - indent - 1.0, if is_wide && is_tall { 14.0 } else { 13.0 });
+    let at = point(area.x + indent, area.center().y);
+    let title = font::first_that_fits(titles, size, Face::Bold, room);
+    let title = text(at.offset(0.0, if is_tall { -9.0 } else { 0.0 }), title).size(size).bold().tone(tone);
+    let (note_at, room) = match is_tall {
+        true => (at.offset(0.0, 9.0), room),
+        false => (
+            at.offset(title.width() + 2.0, 0.0),
+            if grid.title_width > 120.0 { room - title.width() - 2.0 } else { 0.0 },
+        ),
+    };
+    let note = notes.iter().find(|note| font::width(note, 12.0, Face::Sans) <= room).map_or("", String::as_str);
+    [title, text(note_at, note).size(12.0).tone(if tone == Tone::Ink { Tone::Dim } else { tone })]
+}
+
+/// The keys without a column: those that stayed in gray, then those that moved in color.
+fn bar(id: String, area: Area, tally: Tally, most: usize) -> Item {
+    let room = area.width - font::width(&format!("+{}", number(most as u64)), 12.0, Face::Sans) - 10.0;
+    let length = |keys: usize| room.max(0.0) * keys as f32 / most.max(1) as f32;
+    let whole = Area::new(area.x, area.center().y - 6.0, length(tally.hidden), 12.0);
+    let moved = whole.split_right(length(tally.hidden_moved), 0.0).0;
+    let words = if tally.hidden == 0 { String::new() } else { format!("+{}", number(tally.hidden as u64)) };
+    Item::new(id)
+        .with(Part::rect(whole, 3.0).fill(Tone::Wire))
+        .with(Part::rect(moved, 3.0).fill(Tone::Accent))
+        .with(text(whole.at(1.0, 0.5).offset(5.0, 0.0), words).size(12.0).dim())
+}
