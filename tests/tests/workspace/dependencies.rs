@@ -16,7 +16,7 @@ struct Rule {
     third_party: Option<&'static [&'static str]>,
 }
 
-const RULES: [Rule; 16] = [
+const RULES: [Rule; 17] = [
     Rule { package: "partitioner", ours: &[], third_party: Some(&[]) },
     Rule { package: "assignor", ours: &[], third_party: Some(&[]) },
     Rule {
@@ -24,9 +24,10 @@ const RULES: [Rule; 16] = [
         ours: &["partitioner", "assignor"],
         third_party: Some(&["serde", "thiserror", "regex-lite"]),
     },
+    Rule { package: "secrets", ours: &["engine"], third_party: Some(&[]) },
     Rule {
         package: "console",
-        ours: &["engine", "partitioner"],
+        ours: &["engine", "partitioner", "secrets"],
         third_party: Some(&["regex-lite", "serde", "serde_json", "thiserror"]),
     },
     Rule { package: "scene", ours: &["engine", "partitioner"], third_party: Some(&["serde"]) },
@@ -48,7 +49,7 @@ const RULES: [Rule; 16] = [
     Rule { package: "assignlab", ours: &["assignor"], third_party: Some(&["thiserror"]) },
     Rule {
         package: "course",
-        ours: &["engine", "partitioner", "assignlab"],
+        ours: &["engine", "partitioner", "assignlab", "secrets"],
         third_party: Some(&["base64", "miniz_oxide", "serde", "serde_json", "thiserror", "toml"]),
     },
     Rule {
@@ -66,6 +67,7 @@ const RULES: [Rule; 16] = [
             "keymap",
             "views",
             "player",
+            "secrets",
         ],
         third_party: Some(&[
             "console_error_panic_hook",

@@ -1,0 +1,188 @@
+//! The definition of a secret: by the name of a config, or by what its value contains.
+
+/// Stands in for the value of a secret in text that is shown.
+pub const HIDDEN: &str = "***";
+
+/// A name is secret if it ends with one of these, even inside a word (`truststorepassword`).
+const SECRET_SUFFIXES: [&str; 4] = ["password", "passwd", "passphrase", "secret"];
+
+/// A name is secret if its last words are one of these. Matching the end covers every prefix, such as
+/// `listener.name.internal.plain.`, `producer.override.` or `KAFKA_`.
+const SECRET_ENDINGS: [&str; 26] = [
+    // Kafka's configs of type PASSWORD that no suffix covers.
+    "jaas.config",
+    "keystore.key",
+    "keystore.certificate.chain",
+    "truststore.certificates",
+    "secret.key",
+    "master.key",
+    // librdkafka.
+    "pem",
+    "ssl.key",
+    "oauthbearer.config",
+    // Credentials in kafka-configs.sh and kafka-storage.sh.
+    "scram.sha.256",
+    "scram.sha.512",
+    // Schema registries, connectors and cloud plug-ins.
+    "user.info",
+    "userinfo",
+    "token",
+    "api.key",
+    "apikey",
+    "access.key",
+    "account.key",
+    "private.key",
+    "secretkey",
+    "credential",
+    "credentials",
+    "authorization",
+    "license",
+    "pass",
+    "pwd",
+];
+
+/// Whether a config must not be kept: its name is that of a secret, or its value contains a private key, a JAAS
+/// login, `password=…` or a URL with a password. A value that has been replaced by [`HIDDEN`] counts too.
+pub fn is_secret(name: &str, value: &str) -> bool {
+    is_secret_name(name) || value == HIDDEN || secret_start(value, &['=']).is_some()
+}
+
+/// Whether a config of this name holds a secret. Case does not matter, and words may be separated by dots,
+/// underscores, dashes or capitals.
+pub fn is_secret_name(name: &str) -> bool {
+    let words = dotted(leading_name(name));
+    let ends_with_words = |ending: &&str| words.strip_suffix(ending).is_some_and(|rest| rest.ends_with('.'));
+    SECRET_SUFFIXES.iter().any(|suffix| words.ends_with(suffix)) || SECRET_ENDINGS.iter().any(ends_with_words)
+}
+
+/// Free text up to its first secret, followed by [`HIDDEN`]; `None` if it has no secret. The rest is cut off because
+/// nothing tells where a value ends in text that could not be parsed.
+pub fn redact(text: &str) -> Option<String> {
+    secret_start(text, &['=', ':', ',']).map(|start| format!("{}{HIDDEN}", &text[..start]))
+}
+
+/// The name that a text starts with. A mistyped entry can have its value in its name (`"ssl.key.password=x"`).
+pub(crate) fn leading_name(text: &str) -> &str {
+    let text = text.trim_start_matches(|letter| !is_name_letter(letter));
+    text.split(|letter| !is_name_letter(letter)).next().unwrap_or_default()
+}
+
+fn is_name_letter(letter: char) -> bool {
+    letter.is_ascii_alphanumeric() || matches!(letter, '.' | '_' | '-')
+}
+
+/// `.ssl.key.password` for `SSL_KEY_PASSWORD`, `ssl-key-password` and `sslKeyPassword`.
+fn dotted(name: &str) -> String {
+    // A name in mixed case that has separators is not camel case: `Sasl.JaaS.Config`.
+    let is_camel_case = !name.contains(['.', '_', '-']);
+    let mut words = String::from(".");
+    let mut follows_lowercase = false;
+    for letter in name.chars() {
+        let is_separator = !letter.is_ascii_alphanumeric();
+        let starts_word = is_camel_case && follows_lowercase && letter.is_ascii_uppercase();
+        if (is_separator || starts_word) && !words.ends_with('.') {
+            words.push('.');
+        }
+        if !is_separator {
+            words.push(letter.to_ascii_lowercase());
+        }
+        follows_lowercase = letter.is_ascii_lowercase();
+    }
+    words
+}
+
+/// The byte at which the first secret inside a text starts.
+fn secret_start(text: &str, separators: &[char]) -> Option<usize> {
+    let markers = [text.find("-----BEGIN "), text.find("LoginModule ").map(|at| at + "LoginModule ".len())];
+    markers.into_iter().chain([assigned_secret(text, separators), url_password(text)]).flatten().min()
+}
+
+/// The byte after the first separator that follows the name of a secret.
+fn assigned_secret(text: &str, separators: &[char]) -> Option<usize> {
+    let mut start = 0;
+    for part in text.split_inclusive(separators) {
+        start += part.len();
+        let before = part.strip_suffix(separators)?.trim_end_matches([' ', '\t', '"', '\'', '\\']);
+        if before.rsplit(|letter| !is_name_letter(letter)).next().is_some_and(is_secret_name) {
+            return Some(start);
+        }
+    }
+    None
+}
+
+/// The first byte of `user:password` in `https://user:password@host`.
+fn url_password(text: &str) -> Option<usize> {
+    text.match_indices("://").map(|(at, found)| at + found.len()).find(|start| {
+        let authority = text[*start..].split(['/', ',', ' ']).next().unwrap_or_default();
+        authority.rsplit_once('@').is_some_and(|(user, _)| user.contains(':'))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use engine::client::configs::{
+        ConfigLibrary, Kind, broker_definitions, consumer_definitions, definitions, group_definitions,
+        topic_definitions,
+    };
+
+    use super::*;
+
+    #[test]
+    fn of_kafkas_own_configs_exactly_those_of_type_password_are_secret() {
+        let clients = [ConfigLibrary::Java, ConfigLibrary::Librdkafka].map(definitions);
+        let tables = [broker_definitions(), topic_definitions(), consumer_definitions(), group_definitions()];
+        for definition in clients.into_iter().chain(tables).flatten() {
+            let expected = definition.kind == Kind::Password;
+            assert_eq!(is_secret(definition.name, definition.default), expected, "{}", definition.name);
+        }
+    }
+
+    #[test]
+    fn secrets_are_recognized_with_any_prefix_case_and_separator() {
+        let names = "listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config listener.name.internal.ssl.keystore.key
+            producer.override.sasl.jaas.config SASL.JAAS.CONFIG Sasl.JaaS.Config KAFKA_SSL_KEYSTORE_PASSWORD
+            spring.kafka.ssl.key-store-password sslKeyPassword saslJaasConfig sasl.password ssl.key.pem ssl_key
+            sasl.oauthbearer.client.secret sasl.oauthbearer.config sasl.oauthbearer.assertion.private.key.pem
+            SCRAM-SHA-256 basic.auth.user.info schema.registry.basic.auth.user.info bearer.auth.token
+            password.encoder.old.secret delegation.token.master.key aws.secret.access.key ssl.key.password=x";
+        for name in names.split_whitespace() {
+            assert!(is_secret_name(name), "{name}");
+        }
+    }
+
+    #[test]
+    fn configs_with_similar_names_are_not_secret() {
+        let configs = [
+            ("ssl.key.location", "/etc/kafka/client.key"),
+            ("ssl.keystore.type", "PEM"),
+            ("password.encoder.iterations", "4096"),
+            ("basic.auth.credentials.source", "USER_INFO"),
+            ("listener.name.x.scram-sha-256.sasl.login.class", "com.example.Login"),
+            ("sasl.enabled.mechanisms", "SCRAM-SHA-256,SCRAM-SHA-512"),
+            ("sasl.oauthbearer.token.endpoint.url", "https://example.org:8443/token?tenant=a@b"),
+            ("ssl.principal.mapping.rules", "RULE:^CN=(.*?),OU=.*$/$1/"),
+            ("bootstrap.servers", "secret:9092,token:9092"),
+            ("group.id", "password"),
+            ("cache.bypass", "true"),
+        ];
+        for (name, value) in configs {
+            assert!(!is_secret(name, value), "{name}");
+        }
+    }
+
+    #[test]
+    fn a_value_can_be_secret_under_any_name() {
+        assert!(is_secret("sasl.jass.config", "a.PlainLoginModule required user_admin=\"x\";"));
+        assert!(is_secret("plugin.options", "user=a;Password = x"));
+        assert!(is_secret("plugin.identity", "-----BEGIN PRIVATE KEY-----\nMIIE"));
+        assert!(is_secret("schema.registry.url", "https://a:x@example.org"));
+    }
+
+    #[test]
+    fn free_text_is_cut_off_at_its_first_secret() {
+        assert_eq!(redact("a=1,ssl.key.password=x,b=2").as_deref(), Some("a=1,ssl.key.password=***"));
+        assert_eq!(redact("{\"sasl.password\": \"x\"}").as_deref(), Some("{\"sasl.password\":***"));
+        assert_eq!(redact("put(\"sasl.password\", \"x\")").as_deref(), Some("put(\"sasl.password\",***"));
+        assert_eq!(redact("größe=1, linger.ms=5"), None);
+    }
+}

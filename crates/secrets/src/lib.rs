@@ -1,0 +1,19 @@
+//! Recognizes configs that hold credentials, and removes them from scenarios and commands.
+//!
+//! The simulation has no authentication or encryption, so a secret never changes a run. It could only leak into a
+//! share link, a saved file or local storage. Every reader and writer of configs uses the one definition here.
+//!
+//! ```
+//! let mut scenario = engine::Scenario::empty(1);
+//! scenario.cluster.configs.insert("ssl.key.password".into(), "hunter2".into());
+//! let mut dropped = secrets::Dropped::default();
+//! dropped.scrub_scenario(&mut scenario);
+//! assert!(scenario.cluster.configs.is_empty());
+//! assert_eq!(dropped.names().collect::<Vec<_>>(), ["ssl.key.password"]);
+//! ```
+
+mod detect;
+mod dropped;
+
+pub use detect::{HIDDEN, is_secret, is_secret_name, redact};
+pub use dropped::Dropped;
