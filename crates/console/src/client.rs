@@ -5,7 +5,8 @@
 
 use engine::command::{ElectionKind, Outcome};
 use engine::snapshot::{BrokerState, Snapshot};
-use engine::{Command, Duration, KafkaError, Observer, Status, Timeline};
+use engine::{Command, Duration, InputError, KafkaError, Observer, Status, Timeline};
+use secrets::Dropped;
 
 use crate::exception::Exception;
 use crate::stop::Stop;
@@ -15,13 +16,19 @@ pub(crate) const API_TIMEOUT: Duration = Duration::from_secs(60);
 /// What kafka-configs.sh and kafka-leader-election.sh wait.
 pub(crate) const SHORT_TIMEOUT: Duration = Duration::from_secs(30);
 
+/// Gives a command without its secrets. `invoke` has already hidden their values, and reports their names.
+pub(crate) fn act<O: Observer>(timeline: &mut Timeline<O>, mut command: Command) -> Result<Outcome, InputError> {
+    Dropped::default().scrub_command(&mut command);
+    timeline.act(command)
+}
+
 /// Acts and runs simulated time until the answer is there; no answer within `patience` is none.
 pub(crate) fn ask<O: Observer>(
     timeline: &mut Timeline<O>,
     command: Command,
     patience: Duration,
 ) -> Result<Option<Outcome>, Stop> {
-    let mut outcome = timeline.act(command).map_err(Stop::Refused)?;
+    let mut outcome = act(timeline, command).map_err(Stop::Refused)?;
     let deadline = timeline.now() + patience;
     while outcome.status == Status::Pending {
         let is_due = timeline.peek().is_some_and(|next| next.time <= deadline);

@@ -1,8 +1,8 @@
 //! kafka-console-consumer.sh: records as lines.
 //!
 //! Follows `ConsoleConsumer` of 4.3.1; the lines are made in `console_consumer/formatter.rs`.
-//! Simplified: it reads the leaders' logs without Fetch requests and without a group of its own, so it
-//! neither waits for a rebalance nor shows up among the readers; `--group` comes with consumer groups.
+//! Simplified: kafka-console-consumer.sh reads the leaders' logs without Fetch requests and without a group of
+//! its own, so it neither waits for a rebalance nor shows up among the consumers. It does not take `--group`.
 
 mod arguments;
 mod formatter;

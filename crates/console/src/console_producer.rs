@@ -13,7 +13,7 @@ use engine::command::Outcome;
 use engine::scenario::ProducerSpec;
 use engine::{Command, Duration, Observer, Status, Timeline};
 
-use crate::client::ask;
+use crate::client::{act, ask};
 use crate::exception::Exception;
 use crate::place::log_stamp;
 use crate::stop::Stop;
@@ -63,7 +63,7 @@ fn produce<O: Observer>(
         random_start: None,
         only: Vec::new(),
     };
-    timeline.act(Command::Producer(spec)).map_err(refused)?;
+    act(timeline, Command::Producer(spec)).map_err(refused)?;
     let mut sent = Vec::new();
     let mut stopped = Ok(());
     for (number, text) in (1..).zip(typed) {
@@ -98,7 +98,7 @@ fn send<O: Observer>(timeline: &mut Timeline<O>, arguments: &Arguments, line: &L
         timestamp_ms: None,
         headers: line.headers.clone(),
     };
-    timeline.act(command).map_err(Stop::Refused)
+    act(timeline, command).map_err(Stop::Refused)
 }
 
 /// `send(record).get()`.

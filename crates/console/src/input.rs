@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 
 use crate::exception::Exception;
+use crate::properties::{Entry, entries};
 
 /// Lines and files at hand.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,22 +34,19 @@ impl Input {
         if argument.trim_start().starts_with('{') { Ok(argument) } else { self.file(argument) }
     }
 
-    /// A properties file as pairs, as `java.util.Properties` reads the common forms.
+    /// A properties file as pairs, without its secrets.
     pub(crate) fn properties(&self, name: &str) -> Result<BTreeMap<String, String>, Exception> {
         Ok(properties(self.file(name)?))
     }
 }
 
-/// Pairs of a properties text: `name=value` or `name: value`; lines that begin with `#` or `!` are
-/// comments. Simplified: continued lines and escapes are not read.
 fn properties(text: &str) -> BTreeMap<String, String> {
     let mut pairs = BTreeMap::new();
-    for line in text.lines().map(str::trim) {
-        if line.is_empty() || line.starts_with(['#', '!']) {
-            continue;
+    for Entry { name, value, .. } in entries(text) {
+        let value = value.unwrap_or_default();
+        if !secrets::is_secret(&name, &value) {
+            pairs.insert(name, value);
         }
-        let (name, value) = line.split_once(['=', ':']).unwrap_or((line, ""));
-        pairs.insert(name.trim().to_string(), value.trim().to_string());
     }
     pairs
 }

@@ -29,9 +29,11 @@ mod options;
 pub mod paste;
 mod pattern;
 pub mod place;
+mod properties;
 mod reassign;
 #[cfg(test)]
 mod recorded;
+mod scrub;
 mod settings;
 mod share_groups;
 mod stop;
@@ -44,11 +46,13 @@ mod words;
 use std::collections::BTreeMap;
 
 use engine::{Observer, Timeline};
+use secrets::{Dropped, HIDDEN};
 use thiserror::Error;
 
 pub use complete::complete;
 pub use describe::{describe_partition_line, describe_topic};
 pub use input::Input;
+pub use scrub::without_secrets;
 pub use tool::Tool;
 
 /// What a command line asks for: a tool and its arguments, quotes removed.
@@ -147,10 +151,14 @@ pub fn parse(text: &str) -> Result<Invocation, ConsoleError> {
     let mut words = words.into_iter();
     let name = words.next().ok_or(ConsoleError::Empty)?;
     let Some(tool) = Tool::named(&name) else {
-        return Err(ConsoleError::UnknownCommand(name));
+        return Err(ConsoleError::UnknownCommand(secrets::redact(&name).unwrap_or(name)));
     };
     match lines.iter().find(|line| !line.trim().is_empty()) {
-        Some(left) if !tool.reads_lines() => Err(ConsoleError::LinesLeft(name, left.clone())),
+        Some(left) if !tool.reads_lines() => {
+            // The line may be the rest of a secret that spans several lines.
+            let left = if secrets::redact(text).is_some() { HIDDEN } else { left };
+            Err(ConsoleError::LinesLeft(name, left.to_string()))
+        }
         _ => Ok(Invocation { tool, arguments: words.collect(), input: Input { lines, files: BTreeMap::new() } }),
     }
 }
@@ -183,10 +191,20 @@ pub fn run_with<O: Observer>(timeline: &mut Timeline<O>, line: &str, input: &Inp
     }
 }
 
-/// Runs a tool with arguments that are already split.
+/// Runs a tool with arguments that are already split. Secrets are dropped, and a last line on standard error names
+/// them.
 pub fn invoke<O: Observer>(timeline: &mut Timeline<O>, invocation: &Invocation) -> Printed {
-    let Invocation { tool, arguments, input } = invocation;
-    match *tool {
+    let mut dropped = Dropped::default();
+    let arguments = scrub::arguments(invocation, &mut dropped);
+    let mut printed = run_tool(timeline, invocation.tool, &arguments, &invocation.input);
+    if let Some(notice) = dropped.notice() {
+        printed.err(&format!("{notice}\n"));
+    }
+    printed
+}
+
+fn run_tool<O: Observer>(timeline: &mut Timeline<O>, tool: Tool, arguments: &[String], input: &Input) -> Printed {
+    match tool {
         Tool::Topics => topics::run(timeline, arguments),
         Tool::Configs => configs::run(timeline, arguments, input),
         Tool::ConsoleProducer => console_producer::run(timeline, arguments, input),

@@ -15,6 +15,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use engine::Scenario;
 use engine::scenario::{BrokerSpec, Brokers, Cluster, ConsumerSpec, Scripted, TopicSpec};
+use secrets::Dropped;
+
+use crate::properties::entries;
 
 /// What a pasted text came to.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -34,6 +37,8 @@ pub struct Pasted {
     pub notes: Vec<String>,
     /// Lines that could not be read.
     pub unread: Vec<Unread>,
+    /// Secrets that were left out. One of the notes names them.
+    pub dropped: Dropped,
 }
 
 /// A line that could not be read.
@@ -86,8 +91,22 @@ impl Pasted {
     }
 
     fn unread(&mut self, number: usize, text: &str, expected: impl Into<String>) {
-        let text = text.chars().take(SHOWN_MAX).collect();
+        let text = secrets::redact(text).as_deref().unwrap_or(text).chars().take(SHOWN_MAX).collect();
         self.unread.push(Unread { number, text, expected: expected.into() });
+    }
+
+    /// Adds the note on secrets. Those that stood among the output of a tool are not listed as unread lines.
+    fn report_secrets(mut self, text: &str) -> Pasted {
+        for entry in entries(text).iter().filter(|entry| entry.value.is_some() && secrets::is_secret_name(&entry.name))
+        {
+            let before = self.unread.len();
+            self.unread.retain(|line| !entry.lines.contains(&line.number));
+            if self.unread.len() < before {
+                self.dropped.add(&entry.name);
+            }
+        }
+        self.notes.extend(self.dropped.notice());
+        self
     }
 
     fn note(&mut self, text: String) {
@@ -122,22 +141,22 @@ pub fn read(text: &str) -> Pasted {
 
 /// Reads the output of `kafka-topics.sh --describe`, with tabs or with blanks in their place.
 pub fn describe(text: &str) -> Pasted {
-    describe::read(text)
+    describe::read(text).report_secrets(text)
 }
 
 /// Reads the output of `kafka-consumer-groups.sh --describe`: offsets, members and states.
 pub fn groups(text: &str) -> Pasted {
-    groups::read(text)
+    groups::read(text).report_secrets(text)
 }
 
 /// Reads the JSON of kafka-reassign-partitions.sh, also with the tool's other lines around it.
 pub fn reassignment(text: &str) -> Pasted {
-    reassignment::read(text)
+    reassignment::read(text).report_secrets(text)
 }
 
 /// Reads a properties file: broker settings, or settings of topics.
 pub fn properties(text: &str) -> Pasted {
-    properties::read(text)
+    properties::read(text).report_secrets(text)
 }
 
 /// Replicas of the partitions from 0 on. Gaps get the replicas of the partition before them.

@@ -106,6 +106,7 @@ fn topic_line(number: usize, line: &str, fields: &BTreeMap<&str, &str>, entry: &
     }
     for pair in split_configs(fields.get("Configs:").copied().unwrap_or_default()) {
         match pair.split_once('=') {
+            Some((name, value)) if pasted.dropped.catches(name, value) => {}
             Some((name, value)) => match validate_topic(name.trim(), value.trim()) {
                 Ok(_) => {
                     entry.configs.insert(name.trim().to_string(), value.trim().to_string());

@@ -1,11 +1,10 @@
 //! Properties files: `server.properties` of a broker, or settings of a topic one under the other.
-//!
-//! Simplified: a line that ends in a backslash is not continued.
 
 use engine::client::configs::{broker_definitions, validate_broker, validate_topic};
 use engine::scenario::TopicSpec;
 
 use super::Pasted;
+use crate::properties::entries;
 
 /// The topic that gets settings which are a topic's only.
 const TOPIC: &str = "pasted";
@@ -30,16 +29,15 @@ pub(super) fn read(text: &str) -> Pasted {
     let mut pasted = Pasted::default();
     let mut topic = TopicSpec { name: TOPIC.to_string(), ..TopicSpec::default() };
     let mut left_out = Vec::new();
-    for (number, line) in (1..).zip(text.lines()) {
-        let trimmed = line.trim();
-        if trimmed.is_empty() || trimmed.starts_with(['#', '!']) {
-            continue;
-        }
-        let Some((name, value)) = trimmed.split_once(['=', ':']) else {
+    for entry in entries(text) {
+        let (number, line, name) = (*entry.lines.start(), entry.text, entry.name.as_str());
+        let Some(value) = entry.value.as_deref() else {
             pasted.unread(number, line, "A setting is a name, an equals sign and a value.");
             continue;
         };
-        let (name, value) = (name.trim(), value.trim());
+        if pasted.dropped.catches(name, value) {
+            continue;
+        }
         let is_broker = broker_definitions().iter().any(|definition| definition.name == name);
         match name {
             "node.id" | "broker.id" => match value.parse() {

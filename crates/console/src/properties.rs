@@ -1,0 +1,115 @@
+//! Reads a properties file into entries, keeping all the lines of a multi-line secret together.
+//!
+//! Follows `java.util.Properties` for separators, comments and continued lines.
+//! Simplified: escape sequences in a properties file stay as they are written; Java decodes them.
+
+use std::ops::RangeInclusive;
+
+use secrets::is_secret;
+
+const PEM_BEGIN: &str = "-----BEGIN ";
+const PEM_END: &str = "-----END ";
+
+/// One logical line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Entry<'a> {
+    /// The numbers of its lines, from 1.
+    pub(crate) lines: RangeInclusive<usize>,
+    /// Its first line as written.
+    pub(crate) text: &'a str,
+    pub(crate) name: String,
+    /// `None` if the line is a single word.
+    pub(crate) value: Option<String>,
+}
+
+/// The entries of a text, in order.
+pub(crate) fn entries(text: &str) -> Vec<Entry<'_>> {
+    let mut entries = Vec::new();
+    let mut lines = (1..).zip(text.trim_start_matches('\u{feff}').lines()).peekable();
+    while let Some((first, text)) = lines.next() {
+        let (mut logical, mut last) = (text.trim().to_string(), first);
+        if logical.is_empty() || logical.starts_with(['#', '!']) {
+            continue;
+        }
+        while is_continued(&logical) {
+            logical.pop();
+            let Some((number, line)) = lines.next() else { break };
+            logical.push_str(line.trim());
+            last = number;
+        }
+        let (name, value) = split(&logical);
+        // People also paste PEM blocks and JAAS logins without the backslashes that Java needs.
+        if let Some(value) = value.as_ref().filter(|value| is_secret(&name, value)) {
+            let mut previous = value.clone();
+            let mut is_in_pem = opens_pem(value);
+            while let Some((number, line)) = lines.next_if(|(_, line)| continues_secret(&previous, is_in_pem, line)) {
+                is_in_pem = opens_pem(line) || is_in_pem && !line.contains(PEM_END);
+                (previous, last) = (line.trim().to_string(), number);
+            }
+        }
+        entries.push(Entry { lines: first..=last, text, name, value });
+    }
+    entries
+}
+
+/// Whether a line ends with an odd number of backslashes.
+fn is_continued(line: &str) -> bool {
+    line.bytes().rev().take_while(|byte| *byte == b'\\').count() % 2 == 1
+}
+
+/// A name ends at the first `=`, `:` or blank. Lines from shell scripts and Compose files start with one more word.
+fn split(line: &str) -> (String, Option<String>) {
+    if line.starts_with(PEM_BEGIN) {
+        return ("PEM".to_string(), Some(line.to_string()));
+    }
+    let line = ["export ", "- "].iter().find_map(|word| line.strip_prefix(word)).unwrap_or(line);
+    let Some(end) = line.find(['=', ':', ' ', '\t']) else { return (line.to_string(), None) };
+    let rest = line[end..].trim_start();
+    (line[..end].to_string(), Some(rest.strip_prefix(['=', ':']).unwrap_or(rest).trim().to_string()))
+}
+
+fn opens_pem(text: &str) -> bool {
+    text.rfind(PEM_BEGIN) > text.rfind(PEM_END)
+}
+
+/// Whether a line is more of a secret's value, and not the next entry.
+fn continues_secret(previous: &str, is_in_pem: bool, line: &str) -> bool {
+    let trimmed = line.trim();
+    let (name, _) = split(trimmed);
+    let is_config = name.contains(['.', '_']) && !name.starts_with("user_") && !name.ends_with("LoginModule");
+    if is_in_pem || trimmed.starts_with(PEM_BEGIN) {
+        return !is_config;
+    }
+    let is_login_option = trimmed.contains("LoginModule") || trimmed.contains("=\"") || trimmed.ends_with(';');
+    !is_config && !previous.ends_with(';') && is_login_option
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[track_caller]
+    fn check(text: &str, expected: &[(&str, RangeInclusive<usize>)]) {
+        let found = entries(text);
+        let found: Vec<_> = found.iter().map(|entry| (entry.name.as_str(), entry.lines.clone())).collect();
+        assert_eq!(found, expected);
+    }
+
+    #[test]
+    fn separators_and_continued_lines_are_those_of_java() {
+        let found = entries("a=1\nb : 2\nc 3\n# d=4\ne=x,\\\n  y\nf=\\\\\ng");
+        let pairs: Vec<_> = found.iter().map(|entry| (entry.name.as_str(), entry.value.as_deref())).collect();
+        let values = [Some("1"), Some("2"), Some("3"), Some("x,y"), Some("\\\\"), None];
+        assert_eq!(pairs, ["a", "b", "c", "e", "f", "g"].into_iter().zip(values).collect::<Vec<_>>());
+    }
+
+    #[test]
+    fn a_secret_keeps_its_lines_even_without_backslashes() {
+        let pem = "-----BEGIN PRIVATE KEY-----\nMIIE\nvQ==\n-----END PRIVATE KEY-----";
+        check(&format!("ssl.keystore.key={pem}\n{pem}\nacks=1"), &[("ssl.keystore.key", 1..=8), ("acks", 9..=9)]);
+        check(&format!("{pem}\nacks=1"), &[("PEM", 1..=4), ("acks", 5..=5)]);
+        let login = "sasl.jaas.config=\na.PlainLoginModule required\nusername=\"a\"\nuser_a=\"b\";\nacks=1";
+        check(login, &[("sasl.jaas.config", 1..=4), ("acks", 5..=5)]);
+        check("ssl.key.password=a\nacks=1", &[("ssl.key.password", 1..=1), ("acks", 2..=2)]);
+    }
+}

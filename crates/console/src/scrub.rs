@@ -1,0 +1,98 @@
+//! Hides the values of secrets in a command line, so that no tool can store or print them.
+//!
+//! The names stay, so a tool parses its arguments as usual. `client::act` then removes the hidden configs.
+
+use secrets::{Dropped, HIDDEN};
+
+use crate::{Input, Invocation, Tool, parse, properties};
+
+/// A command line as it may be shown and kept in a history: the same text with the values of secrets hidden.
+///
+/// ```
+/// let line = "kafka-configs.sh --add-config ssl.key.password=hunter2,num.io.threads=4";
+/// assert_eq!(console::without_secrets(line), "kafka-configs.sh --add-config ssl.key.password=***,num.io.threads=4");
+/// ```
+pub fn without_secrets(text: &str) -> String {
+    let (Ok(invocation), Ok(typed)) = (parse(text), crate::words::split(text)) else {
+        return secrets::redact(text).unwrap_or_else(|| text.to_string());
+    };
+    let arguments = arguments(&invocation, &mut Dropped::default());
+    if arguments == invocation.arguments {
+        return text.to_string();
+    }
+    let words: Vec<String> = typed.words.iter().take(1).chain(&arguments).map(|word| quoted(word)).collect();
+    std::iter::once(words.join(" ")).chain(typed.lines).collect::<Vec<_>>().join("\n")
+}
+
+/// The arguments with the values of secrets hidden. Secrets in the files that they name are reported as well.
+pub(crate) fn arguments(invocation: &Invocation, dropped: &mut Dropped) -> Vec<String> {
+    let mut clean = Vec::new();
+    let mut is_in_login = false;
+    for word in &invocation.arguments {
+        // The shell splits a JAAS login without quotes into several words.
+        is_in_login &= !word.starts_with('-');
+        if is_in_login {
+            continue;
+        }
+        let (option, argument) = match word.split_once('=') {
+            Some((option, argument)) if option.starts_with('-') && !secrets::is_secret_name(option) => {
+                (&word[..=option.len()], argument)
+            }
+            _ => ("", word.as_str()),
+        };
+        report_file(&invocation.input, argument, dropped);
+        let pairs = if invocation.tool == Tool::Configs { list_items(argument) } else { vec![argument] };
+        let pairs: Vec<String> = pairs.into_iter().map(|pair| hide(pair, dropped)).collect();
+        let hidden = format!("{option}{}", pairs.join(","));
+        is_in_login = hidden != *word && word.ends_with("LoginModule");
+        clean.push(hidden);
+    }
+    clean
+}
+
+fn hide(pair: &str, dropped: &mut Dropped) -> String {
+    match pair.split_once('=') {
+        Some((name, value)) if dropped.catches(name, value) => format!("{name}={HIDDEN}"),
+        _ => pair.to_string(),
+    }
+}
+
+/// The pairs of `a=1,b=[2,3]`. A comma inside brackets or quotes, or one that no `name=` follows, is part of a value.
+fn list_items(list: &str) -> Vec<&str> {
+    let mut items = Vec::new();
+    let (mut start, mut depth, mut is_quoted) = (0, 0_usize, false);
+    for (at, letter) in list.char_indices() {
+        match letter {
+            '"' => is_quoted = !is_quoted,
+            '[' => depth += 1,
+            ']' => depth = depth.saturating_sub(1),
+            ',' if depth == 0
+                && !is_quoted
+                && list[at + 1..].split(',').next().is_some_and(|next| next.contains('=')) =>
+            {
+                items.push(&list[start..at]);
+                start = at + 1;
+            }
+            _ => {}
+        }
+    }
+    items.push(&list[start..]);
+    items
+}
+
+/// `Input::properties` leaves the secrets of a file out; this finds their names.
+fn report_file(input: &Input, name: &str, dropped: &mut Dropped) {
+    for entry in input.file(name).map(properties::entries).unwrap_or_default() {
+        if let Some(value) = &entry.value {
+            dropped.catches(&entry.name, value);
+        }
+    }
+}
+
+fn quoted(word: &str) -> String {
+    let is_plain = |letter: char| letter.is_alphanumeric() || "-_=.,:/*@+".contains(letter);
+    if !word.is_empty() && word.chars().all(is_plain) {
+        return word.to_string();
+    }
+    format!("'{}'", word.replace('\'', "'\\''"))
+}
