@@ -205,7 +205,8 @@ impl std::fmt::Display for Escaped<'_> {
                 '>' => out.write_str("&gt;")?,
                 '&' => out.write_str("&amp;")?,
                 '"' => out.write_str("&quot;")?,
-                // XML knows no other control characters, escaped or not.
+                // XML forbids these two and most control characters, escaped or not.
+                '\u{fffe}' | '\u{ffff}' => out.write_str("\u{fffd}")?,
                 control if control.is_control() => out.write_str("\u{fffd}")?,
                 letter => write!(out, "{letter}")?,
             }
@@ -224,7 +225,7 @@ mod tests {
         let text = Shape::Text {
             x: 0.0,
             y: 0.0,
-            text: "<b a=\"1\">&\u{0}".into(),
+            text: "<b a=\"1\">&\u{0}\u{fffe}\u{ffff}".into(),
             size: 12.0,
             face: Face::Mono,
             anchor: Anchor::Start,
@@ -232,7 +233,7 @@ mod tests {
         let item = Item::new(Role::Note, text).label("<script>");
         let list = DisplayList { width: 10.0, height: 10.0, items: vec![item] };
         let document = svg(&[&list], &Theme::dark());
-        assert!(document.contains("&lt;b a=&quot;1&quot;&gt;&amp;\u{fffd}</text>"), "{document}");
+        assert!(document.contains("&lt;b a=&quot;1&quot;&gt;&amp;\u{fffd}\u{fffd}\u{fffd}</text>"), "{document}");
         assert!(document.contains("<title>&lt;script&gt;</title>"), "{document}");
     }
 }
