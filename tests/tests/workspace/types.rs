@@ -78,6 +78,27 @@ fn fields(text: &str) -> Vec<String> {
     found
 }
 
+/// The `kind` of every event.
+fn event_kinds() -> Vec<String> {
+    let enums = [
+        ("event.rs", "EventKind"),
+        ("group.rs", "GroupEvent"),
+        ("share.rs", "ShareEvent"),
+        ("transaction.rs", "TransactionEvent"),
+    ];
+    let events = enums.into_iter().flat_map(|(file, name)| variants(&source(file), name));
+    let is_own = |event: &String| !["Transaction", "Group", "Share"].contains(&event.as_str());
+    events.filter(is_own).map(|event| snake_case(&event)).collect()
+}
+
+#[test]
+fn a_query_takes_every_event_kind() {
+    let listed = block(&sources::read("web/src/api/query.rs"), "pub const KINDS");
+    let is_missing = |name: &String| !listed.contains(&format!("    \"{name}\","));
+    let missing: Vec<String> = event_kinds().into_iter().filter(is_missing).collect();
+    sources::assert_none(&missing, "KINDS in web/src/api/query.rs lacks");
+}
+
 #[test]
 fn the_types_name_every_command_event_and_field() {
     let types = sources::read("web/logarium.d.ts");
@@ -91,18 +112,8 @@ fn the_types_name_every_command_event_and_field() {
         let name = snake_case(&command);
         check(&[format!("do: \"{name}\"")], &format!("command {name}"));
     }
-    let events = [
-        ("event.rs", "EventKind"),
-        ("group.rs", "GroupEvent"),
-        ("share.rs", "ShareEvent"),
-        ("transaction.rs", "TransactionEvent"),
-    ];
-    for (file, name) in events {
-        let is_own = |event: &String| !["Transaction", "Group", "Share"].contains(&event.as_str());
-        for event in variants(&source(file), name).into_iter().filter(is_own) {
-            let name = snake_case(&event);
-            check(&[format!("kind: \"{name}\"")], &format!("event {name}"));
-        }
+    for name in event_kinds() {
+        check(&[format!("kind: \"{name}\"")], &format!("event {name}"));
     }
     for file in DATA {
         for field in fields(&source(file)) {

@@ -5,8 +5,8 @@
 use course::condition::kind_of;
 use engine::{Event, InputError};
 
-/// Every kind of event, as the field `kind` of an event names it.
-pub const KINDS: [&str; 23] = [
+/// Every kind of event, as the field `kind` of an event names it. A workspace test compares it with the engine.
+pub const KINDS: &[&str] = &[
     "broker_registered",
     "topic_created",
     "partitions_created",
@@ -29,7 +29,81 @@ pub const KINDS: [&str; 23] = [
     "records_read",
     "command_applied",
     "command_finished",
+    "broker_started",
+    "broker_stopped",
+    "broker_paused",
+    "broker_resumed",
+    "broker_fenced",
+    "broker_unfenced",
+    "controller_elected",
+    "leader_lost",
+    "isr_changed",
+    "batch_replicated",
+    "follower_high_watermark_advanced",
+    "log_truncated",
+    "segment_rolled",
+    "segment_deleted",
+    "log_start_moved",
+    "log_cleaned",
+    "segment_uploaded",
+    "reassignment_started",
+    "reassignment_completed",
+    "reassignment_cancelled",
+    "config_changed",
+    "link_changed",
+    "position_reset",
+    "consumer_failed",
     "warned",
+    "producer_id_assigned",
+    "producer_epoch_raised",
+    "client_state_changed",
+    "call_blocked",
+    "call_returned",
+    "client_crashed",
+    "client_frozen",
+    "client_thawed",
+    "coordinator_loaded",
+    "transaction_state_logged",
+    "transaction_state_changed",
+    "transaction_timed_out",
+    "producer_fenced",
+    "marker_appended",
+    "marker_skipped",
+    "last_stable_offset_advanced",
+    "transactional_id_expired",
+    "groups_loaded",
+    "group_state_changed",
+    "member_joined",
+    "member_removed",
+    "generation_started",
+    "assignment_made",
+    "member_reconciled",
+    "offsets_committed",
+    "offsets_removed",
+    "client_member_state_changed",
+    "member_id_assigned",
+    "join_answered",
+    "callback_started",
+    "callback_returned",
+    "assignment_changed",
+    "poll_failed",
+    "commit_returned",
+    "records_read_again",
+    "consumer_closed",
+    "share_coordinator_loaded",
+    "share_partitions_initialized",
+    "share_partition_opened",
+    "records_acquired",
+    "records_acknowledged",
+    "locks_expired",
+    "locks_released",
+    "records_archived",
+    "share_state_written",
+    "share_start_offset_moved",
+    "records_polled",
+    "record_work_started",
+    "acknowledgement_chosen",
+    "acknowledgements_returned",
 ];
 
 /// The kinds that were asked for; all, if none was named.
@@ -42,7 +116,7 @@ impl Query {
     pub fn new(kinds: Option<Vec<String>>) -> Result<Query, InputError> {
         let unknown = kinds.iter().flatten().find(|kind| !KINDS.contains(&kind.as_str()));
         if let Some(kind) = unknown {
-            let hint = course::suggest::hint(kind, KINDS);
+            let hint = course::suggest::hint(kind, KINDS.iter().copied());
             let message = format!("There is no event kind \"{kind}\".");
             return Err(InputError::new("query.kinds", message).at("query.kinds").hint(hint));
         }
