@@ -7,6 +7,68 @@ use yew::{Html, component, html, use_effect_with, use_state};
 
 use super::data;
 
+/// What the engine does, by topic.
+const SIMULATED: &[(&str, &str)] = &[
+    (
+        "Partitioning",
+        "Which partition a record goes to, for every client in the table below, including the sticky and adaptive rules for records without a key.",
+    ),
+    (
+        "Producers",
+        "Metadata and its refresh, batching with linger.ms and batch.size, idempotence, in-flight requests, retries, timeouts and errors under Kafka's names.",
+    ),
+    (
+        "Producer memory",
+        "The buffer.memory pool, send() blocking for up to max.block.ms, librdkafka's queue and its limits, and the metrics of both clients.",
+    ),
+    (
+        "Consumers",
+        "Subscriptions by name or pattern, manual assignment, the poll loop, seeking, pausing, offset resets, both isolation levels, and fetching from a nearby follower.",
+    ),
+    (
+        "Consumer groups",
+        "Eager and cooperative rebalances in the classic protocol, and the consumer protocol of KIP-848. This includes client-side and server-side assignors, static membership, rebalance listeners, session and poll timeouts, and migration between the protocols.",
+    ),
+    (
+        "Committed offsets",
+        "Automatic, synchronous and asynchronous commits, stored in __consumer_offsets and reloaded when the group coordinator fails over.",
+    ),
+    (
+        "Share groups",
+        "Record locks and their expiry, acknowledgements, delivery counts, and the share coordinator with __share_group_state (KIP-932).",
+    ),
+    (
+        "Transactions",
+        "Versions 1 and 2 of the protocol: producer ids and epochs, __transaction_state, commit and abort markers, offsets sent in a transaction, timeouts, fencing, coordinator failover and the last stable offset.",
+    ),
+    (
+        "Replication",
+        "Follower fetches, the ISR, high watermarks, leader epochs and truncation, acks and min.insync.replicas.",
+    ),
+    (
+        "The controller",
+        "Broker sessions and fencing, rack-aware placement, preferred and unclean elections, eligible leader replicas, topic and broker configs, and reassignments with or without a throttle.",
+    ),
+    ("Storage", "Record batches with their real sizes, segments, indexes, retention, compaction and tiered storage."),
+    (
+        "Command-line tools",
+        "The tools for topics, configs, groups, transactions, reassignments and logs, and the console producer and consumer. They print what Kafka's own tools print.",
+    ),
+    (
+        "Faults",
+        "Brokers that stop, crash or hang, clients that crash or freeze, cut or slow network links, and slow disks.",
+    ),
+];
+
+/// What Kafka has and the engine leaves out entirely.
+const NOT_SIMULATED: &[(&str, &str)] = &[
+    ("The KRaft quorum", "The controller is one process that can fail over. It has no votes and no metadata log."),
+    ("Security", "There is no TLS, SASL or ACL. Passwords and other secrets in configs are dropped."),
+    ("Client quotas", "Only replication can be throttled."),
+    ("The wire format", "Requests are not encoded as bytes, and compression only scales the size of a batch."),
+    ("The wider ecosystem", "There is no Kafka Streams, Kafka Connect, MirrorMaker or schema registry."),
+];
+
 /// One sentence out of the code that says what was left out.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 struct Simplified {
@@ -30,21 +92,11 @@ pub fn ModelPage() -> Html {
     html! {
         <article class="page">
             <h1>{ "What is modelled" }</h1>
-            <p>{ format!("Logarium simulates Apache Kafka {} at the level of protocol requests: clients, brokers and the controller are state machines that exchange messages in simulated time. A run follows from its scenario, its seed and what you did; nothing else. Playing it twice, going back, or opening a link gives the same run to the byte.", engine::version::KAFKA) }</p>
-            <h2>{ "Modelled now" }</h2>
-            <ul>
-                <li>{ "Which partition a record goes to, for every client of the table below, with the arithmetic of each decision." }</li>
-                <li>{ "Producers with metadata and its refresh, batches with linger.ms and batch.size, the sticky and adaptive rules for records without a key, idempotence, requests in flight, retries, timeouts and errors under Kafka's names." }</li>
-                <li>{ "The producer's memory: buffer.memory as a pool of whole buffers that batches take and give back, send() that waits up to max.block.ms, and librdkafka's queue with its own limits; the metrics of both under their real names." }</li>
-                <li>{ "Transactions, version 1 and version 2 of the protocol: finding the coordinator, producer ids and epochs, a decision that counts once __transaction_state has it replicated, markers that land later, timeouts, fencing by a second instance, processes that freeze and wake, coordinators that fail over, the last stable offset, and readers of both isolation levels." }</li>
-                <li>{ "Brokers that replicate: followers that fetch, in-sync sets, high watermarks that each replica learns of in its turn, leader epochs and truncation, acks and min.insync.replicas, reading from a nearby follower." }</li>
-                <li>{ "A controller: sessions and fencing, placement with racks, elections (preferred, unclean, eligible leader replicas), topics and settings, replicas that move with and without a throttle." }</li>
-                <li>{ "Logs on disk: record batches of Kafka's size in bytes, segments, indexes, lookups, retention, compaction, tiered storage, and the files as kafka-dump-log.sh shows them." }</li>
-                <li>{ "Kafka's command-line tools in a terminal, line by line as the real ones print." }</li>
-                <li>{ "Readers of single partitions, and faults: brokers that stop, crash or hang, links that are cut or slow, slow disks." }</li>
-            </ul>
-            <h2>{ "Not modelled yet" }</h2>
-            <p>{ "Consumer groups: members, rebalances and committed positions. A transaction can carry offsets of a group, and its coordinator keeps them, but no member is there to go on from them. Steps of lessons that need groups are shown as later. The controller is one process that can fail over: the votes of its quorum and its metadata log are not simulated." }</p>
+            <p>{ format!("Logarium simulates Apache Kafka {} at the level of protocol requests. Clients, brokers and the controller are state machines that exchange messages in simulated time. A run is fully determined by its scenario, its seed and your commands, so replaying it, rewinding it or opening its link gives the same result. A link that cannot replay exactly says so.", engine::version::KAFKA) }</p>
+            <h2>{ "What is simulated" }</h2>
+            { topic_list(SIMULATED) }
+            <h2>{ "What is not simulated" }</h2>
+            { topic_list(NOT_SIMULATED) }
             <h2>{ "Simplified" }</h2>
             { simplified_list((*simplified).as_ref()) }
             <h2>{ "Clients" }</h2>
@@ -57,6 +109,12 @@ pub fn ModelPage() -> Html {
                 <li>{ "The same run natively and in the browser, by playing and by seeking, must have the same digest." }</li>
             </ul>
         </article>
+    }
+}
+
+fn topic_list(topics: &[(&'static str, &'static str)]) -> Html {
+    html! {
+        <ul>{ for topics.iter().map(|(topic, text)| html! { <li><strong>{ *topic }{ ". " }</strong>{ *text }</li> }) }</ul>
     }
 }
 
