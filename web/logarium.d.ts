@@ -144,6 +144,11 @@ export class Simulation {
   readonly now: number;
   /** How far this branch has been run. */
   readonly end: number;
+  /**
+   * Sentences for the user: why a run from `fromLink` may differ from the saved one, and which secrets (such as
+   * `sasl.jaas.config`) were dropped from the scenario or from `act`. Empty if there is nothing to report.
+   */
+  readonly notices: string[];
   /** Acts now. Before `end` the future is set aside as a branch. Errors of Kafka are in the outcome. */
   act(command: Command): Outcome;
   /** Runs on; the number of events. */

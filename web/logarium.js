@@ -170,6 +170,10 @@ export class Simulation {
     return this.#call((raw) => raw.end());
   }
 
+  get notices() {
+    return this.#call((raw) => raw.notices());
+  }
+
   act(command) {
     const text = json(command, "command");
     return this.#call((raw) => raw.act(text));

@@ -1,22 +1,38 @@
-//! Share links: scenario, seed, settings, commands and moment in one checked piece of text.
+//! Share links: scenario, settings, commands, playhead and view in one checksummed string.
 //!
-//! Deliberately not here: the page's address; a link is the text after `#/s/` or in an attribute.
+//! [`LinkWriter`] saves a run, [`decode`] reads the string, and [`replay()`] places what it holds in a new run. The
+//! format is described in `docs/formats.md`.
+
+mod cursor;
+mod position;
+mod replay;
+mod writer;
+
+use std::rc::Rc;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use engine::event::Moment;
 use engine::limits::COMMANDS_MAX;
-use engine::timeline::TimedCommand;
-use engine::{InputError, Scenario};
+use engine::{Command, InputError, Scenario};
 use partitioner::hash::crc32::absorb_byte;
+use secrets::Dropped;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use thiserror::Error;
 
+pub use position::{Position, Within};
+pub use replay::{Replay, by_time, replay};
+pub use writer::LinkWriter;
+
+use crate::scrub::scrub;
 use crate::settings::Settings;
-use crate::{read, suggest, tree};
+use crate::{Lesson, read, suggest, tree};
 
 /// The newest version of links, which [`encode`] writes. All versions up to it are read.
-pub const VERSION: u32 = 1;
+pub const VERSION: u32 = 2;
+/// The version of the engine's behavior. Raise it whenever the same scenario and commands give a different run; a
+/// test that pins the traces of stored links says when.
+pub const ENGINE_VERSION: u32 = 1;
 /// Characters of a link: browsers take longer addresses, mail programs and chats break them.
 pub const LINK_CHARS_MAX: usize = 1024 * 1024;
 /// Bytes of the content of a link, so that a small link cannot ask for all memory.
@@ -31,23 +47,56 @@ const COMPRESSION: u8 = 9;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Shared {
-    /// The scenario.
+    /// The [`ENGINE_VERSION`] that saved the link.
+    #[serde(default = "first_engine")]
+    pub engine: u32,
+    /// The scenario, without the settings.
     pub scenario: LinkScenario,
-    /// The lesson that was open, if one was.
+    /// The [`scenario_hash`] of the scenario with the settings applied. Version 1 has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub scenario_hash: Option<u32>,
+    /// The slug of the lesson that was open.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lesson: Option<String>,
-    /// The act of the lesson.
+    /// The id of the lesson's act.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub act: Option<String>,
-    /// Settings laid over the scenario, the seed among them.
+    /// The id of the lesson's step.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub step: Option<String>,
+    /// The name of the view that was shown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub view: Option<String>,
+    /// What that view was focused on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub focus: Option<String>,
+    /// Settings applied to the scenario, including the seed.
     #[serde(default)]
     pub settings: Settings,
-    /// The commands of the branch.
+    /// The commands of the current branch, in time order.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub commands: Vec<TimedCommand>,
+    pub commands: Vec<SavedCommand>,
     /// Where the playhead was.
     #[serde(default)]
-    pub moment: Moment,
+    pub moment: Position,
+    /// Names of the secrets that were dropped when the link was written or read.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub dropped: Vec<String>,
+}
+
+/// A command in a link.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SavedCommand {
+    /// The point in the run at which the command was given.
+    pub moment: Position,
+    /// What was done there.
+    pub command: Rc<Command>,
+}
+
+/// Version 1 links do not name their engine; they were all saved by the first one.
+fn first_engine() -> u32 {
+    1
 }
 
 /// A scenario by name or in full.
@@ -124,46 +173,55 @@ impl From<LinkError> for InputError {
 }
 
 impl Shared {
-    /// The scenario of this link with its settings applied. `named` finds a scenario by its name; `known` are the
-    /// names that exist, for the hint.
-    pub fn stage<'a>(
-        &self,
-        named: impl FnOnce(&str) -> Option<Scenario>,
-        known: impl IntoIterator<Item = &'a str>,
-    ) -> Result<Scenario, LinkError> {
-        let scenario = match &self.scenario {
-            LinkScenario::Full(scenario) => (**scenario).clone(),
-            LinkScenario::Name(name) => named(name).ok_or_else(|| unknown_scenario(name, known))?,
-        };
-        Ok(self.settings.apply(&scenario)?)
+    /// A link to the start of a scenario.
+    pub fn new(scenario: LinkScenario) -> Shared {
+        Shared {
+            engine: ENGINE_VERSION,
+            scenario,
+            scenario_hash: None,
+            lesson: None,
+            act: None,
+            step: None,
+            view: None,
+            focus: None,
+            settings: Settings::default(),
+            commands: Vec::new(),
+            moment: Position::default(),
+            dropped: Vec::new(),
+        }
     }
 }
 
-/// The error for a name that no scenario file has.
-pub fn unknown_scenario<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) -> LinkError {
-    let hint = suggest::hint(name, known);
-    LinkError::Scenario {
-        reason: format!("there is no scenario \"{name}\". {hint}"),
-        path: "scenario.name".to_string(),
-    }
+/// The CRC-32 of a scenario as JSON, without its secrets and without the parts that its choices leave out.
+pub fn scenario_hash(scenario: &Scenario) -> u32 {
+    let mut scenario = scenario.chosen();
+    Dropped::default().scrub_scenario(&mut scenario);
+    crc32(&serde_json::to_vec(&scenario).expect("a scenario is made of text, numbers and lists"))
 }
 
-/// The text of a link: letters, digits, `-` and `_`.
+/// The index of the act that a link names.
+///
+/// # Errors
+/// The lesson has no such act.
+pub fn find_act(lesson: &Lesson, id: &str) -> Result<usize, InputError> {
+    lesson.acts.iter().position(|act| act.id == id).ok_or_else(|| {
+        let message = format!("The lesson \"{}\" has no act \"{id}\".", lesson.slug);
+        let hint = suggest::hint(id, lesson.acts.iter().map(|act| act.id.as_str()));
+        InputError::new("link.unknown_act", message).at("act").hint(hint)
+    })
+}
+
+/// The text of a link: letters, digits, `-` and `_`. Secrets are left out. To save a run, use [`LinkWriter`].
 ///
 /// ```
 /// use course::link::{LinkScenario, Shared, decode, encode};
-/// let shared = Shared {
-///     scenario: LinkScenario::Name("grow-the-topic".to_string()),
-///     lesson: None,
-///     act: None,
-///     settings: course::Settings::default(),
-///     commands: Vec::new(),
-///     moment: Default::default(),
-/// };
+/// let shared = Shared::new(LinkScenario::Name("grow-the-topic".to_string()));
 /// assert_eq!(decode(&encode(&shared)), Ok(shared));
 /// ```
 pub fn encode(shared: &Shared) -> String {
-    let json = serde_json::to_vec(shared).expect("a link is made of text, numbers and lists");
+    let mut tree = serde_json::to_value(shared).expect("a link is made of text, numbers and lists");
+    drop_secrets(&mut tree);
+    let json = tree.to_string().into_bytes();
     let content = miniz_oxide::deflate::compress_to_vec(&json, COMPRESSION);
     let mut bytes = Vec::with_capacity(HEADER_BYTES + content.len());
     bytes.push(VERSION as u8);
@@ -172,8 +230,8 @@ pub fn encode(shared: &Shared) -> String {
     URL_SAFE_NO_PAD.encode(bytes)
 }
 
-/// Reads a link. Spaces and line ends, as mail programs put them in, are left out. Never panics, never needs more
-/// memory than [`CONTENT_BYTES_MAX`] asks for.
+/// Reads a link of any version and drops its secrets. White space, which mail programs insert, is ignored. Never
+/// panics, and never unpacks more than [`CONTENT_BYTES_MAX`].
 pub fn decode(link: &str) -> Result<Shared, LinkError> {
     if link.len() > LINK_CHARS_MAX {
         return Err(LinkError::broken(format!("it is longer than {LINK_CHARS_MAX} characters.")));
@@ -189,7 +247,7 @@ pub fn decode(link: &str) -> Result<Shared, LinkError> {
         return Err(LinkError::Checksum);
     }
     match version {
-        1 => version_1(content),
+        1..=2 => read_content(content),
         0 => Err(LinkError::broken("there is no version 0.")),
         _ => Err(LinkError::Version { version: u32::from(version), max: VERSION }),
     }
@@ -210,19 +268,40 @@ fn bytes_of(text: &str) -> Result<Vec<u8>, LinkError> {
 }
 
 fn checksum(version: u8, content: &[u8]) -> u32 {
-    !content.iter().fold(absorb_byte(!0, version), |state, byte| absorb_byte(state, *byte))
+    crc32([&version].into_iter().chain(content))
 }
 
-fn version_1(content: &[u8]) -> Result<Shared, LinkError> {
+fn crc32<'a>(bytes: impl IntoIterator<Item = &'a u8>) -> u32 {
+    !bytes.into_iter().fold(!0, |state, byte| absorb_byte(state, *byte))
+}
+
+/// The link without its secrets, if it has any. It keeps their names, so whoever opens it still gets the notice.
+pub fn without_secrets(link: &str) -> Option<String> {
+    let shared = decode(link).ok().filter(|shared| !shared.dropped.is_empty())?;
+    Some(encode(&shared)).filter(|clean| clean != link)
+}
+
+/// Removes the secrets from the content of a link and lists their names in it.
+fn drop_secrets(content: &mut Value) {
+    let mut dropped = Dropped::default();
+    scrub(content, &mut dropped);
+    if let Some(fields) = content.as_object_mut().filter(|_| !dropped.is_empty()) {
+        fields.insert("dropped".to_string(), dropped.names().collect());
+    }
+}
+
+/// Version 2 only adds fields to version 1, so one reader serves both.
+fn read_content(content: &[u8]) -> Result<Shared, LinkError> {
     let json = miniz_oxide::inflate::decompress_to_vec_with_limit(content, CONTENT_BYTES_MAX)
         .map_err(|_| LinkError::broken("its content cannot be unpacked, or is too large."))?;
     let strange = || LinkError::broken("its content is not what a link holds.");
-    let tree = std::str::from_utf8(&json).ok().and_then(|json| tree::of_json(json).ok()).ok_or_else(strange)?;
+    let mut tree = std::str::from_utf8(&json).ok().and_then(|json| tree::of_json(json).ok()).ok_or_else(strange)?;
+    drop_secrets(&mut tree);
     let shared: Shared = read::value(&tree).map_err(|refused| refused.input_error("link.scenario"))?;
     if shared.commands.len() > COMMANDS_MAX {
         return Err(LinkError::broken(format!("it has more than {COMMANDS_MAX} commands.")));
     }
-    let ordered = shared.commands.windows(2).all(|pair| pair[0].moment <= pair[1].moment);
+    let ordered = shared.commands.windows(2).all(|pair| pair[0].moment.time <= pair[1].moment.time);
     if !ordered {
         return Err(LinkError::broken("its commands are not in the order of their moments."));
     }

@@ -3,10 +3,12 @@
 //! Deliberately not here: what is read. Scenarios, lessons, links and commands all come through these functions.
 
 use engine::InputError;
+use secrets::Dropped;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use toml::de::DeTable;
 
+use crate::scrub::scrub;
 use crate::tree::Path;
 use crate::{suggest, traced, tree};
 
@@ -29,18 +31,39 @@ pub struct Refused {
 /// assert_eq!(refused.input_error("numbers.invalid").path, "line 2, [1]");
 /// ```
 pub fn json<T: DeserializeOwned>(text: &str) -> Result<T, Refused> {
-    let tree = json_tree(text)?;
-    traced::read(&tree).map_err(|(message, path)| {
-        let line = tree::line_at(text, tree::byte_in_json(text, &path));
-        Refused::new(message, &path, Some(line))
-    })
+    typed_json(text, &json_tree(text)?)
+}
+
+/// Reads a scenario or a command from JSON, and drops the secrets among its configs.
+pub fn json_without_secrets<T: DeserializeOwned>(text: &str, dropped: &mut Dropped) -> Result<T, Refused> {
+    let mut tree = json_tree(text)?;
+    scrub(&mut tree, dropped);
+    typed_json(text, &tree)
 }
 
 /// Reads TOML into a value.
 pub fn toml<T: DeserializeOwned>(text: &str) -> Result<T, Refused> {
     let (tree, table) = toml_tree(text)?;
-    traced::read(&tree).map_err(|(message, path)| {
-        let line = tree::line_at(text, tree::byte_in_toml(&table, &path));
+    typed_toml(text, &tree, &table)
+}
+
+/// Reads a scenario from TOML, and drops the secrets among its configs.
+pub(crate) fn toml_without_secrets<T: DeserializeOwned>(text: &str, dropped: &mut Dropped) -> Result<T, Refused> {
+    let (mut tree, table) = toml_tree(text)?;
+    scrub(&mut tree, dropped);
+    typed_toml(text, &tree, &table)
+}
+
+fn typed_json<T: DeserializeOwned>(text: &str, tree: &Value) -> Result<T, Refused> {
+    traced::read(tree).map_err(|(message, path)| {
+        let line = tree::line_at(text, tree::byte_in_json(text, &path));
+        Refused::new(message, &path, Some(line))
+    })
+}
+
+fn typed_toml<T: DeserializeOwned>(text: &str, tree: &Value, table: &toml::Spanned<DeTable<'_>>) -> Result<T, Refused> {
+    traced::read(tree).map_err(|(message, path)| {
+        let line = tree::line_at(text, tree::byte_in_toml(table, &path));
         Refused::new(message, &path, Some(line))
     })
 }

@@ -3,6 +3,7 @@
 //! Deliberately not here: the reading itself, in `read.rs`, and what a scenario means. Names and bounds are checked by the engine when it starts one.
 
 use engine::{InputError, Scenario};
+use secrets::Dropped;
 use serde::de::DeserializeOwned;
 
 use crate::read;
@@ -10,7 +11,7 @@ use crate::read;
 /// Bytes of a file that is read; the largest scenario with a key list of its own is far below it.
 pub const FILE_BYTES_MAX: usize = 4 * 1024 * 1024;
 
-/// Reads a scenario from TOML or JSON: JSON if the first character is `{`.
+/// Reads a scenario from TOML or JSON: JSON if the first character is `{`. Secrets are dropped.
 ///
 /// The error's path names the line and, where it is known, the field: `line 6, topic[0].partitons`.
 ///
@@ -21,21 +22,41 @@ pub const FILE_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// assert_eq!(error.hint, "Did you mean \"partitions\"?");
 /// ```
 pub fn scenario_from_text(text: &str) -> Result<Scenario, InputError> {
-    if text.trim_start().starts_with('{') {
-        json_text(text, "scenario.invalid")
-    } else if text.trim().is_empty() {
-        Err(InputError::new("scenario.invalid", "The file is empty.").hint("A scenario has at least a name."))
-    } else {
-        toml_text(text, "scenario.invalid")
-    }
+    read_scenario(text).map(|(scenario, _)| scenario)
 }
 
-/// The scenario as TOML; reading it back gives an equal scenario. A scenario with a number that TOML cannot hold
-/// (above 2^63) is written as JSON, which [`scenario_from_text`] reads as well.
+/// Like [`scenario_from_text`], and also returns which secrets were dropped. Use this for text from a user.
+pub fn read_scenario(text: &str) -> Result<(Scenario, Dropped), InputError> {
+    const CODE: &str = "scenario.invalid";
+    check_size(text, CODE)?;
+    if text.trim().is_empty() {
+        return Err(InputError::new(CODE, "The file is empty.").hint("A scenario has at least a name."));
+    }
+    let mut dropped = Dropped::default();
+    let scenario = if text.trim_start().starts_with('{') {
+        read::json_without_secrets(text, &mut dropped)
+    } else {
+        read::toml_without_secrets(text, &mut dropped)
+    };
+    Ok((scenario.map_err(|refused| refused.input_error(CODE))?, dropped))
+}
+
+/// The scenario as TOML, without secrets; reading it back gives an equal scenario. A scenario with a number that TOML
+/// cannot hold (above 2^63) is written as JSON, which [`scenario_from_text`] reads as well.
 pub fn scenario_to_toml(scenario: &Scenario) -> String {
-    toml::to_string(scenario)
-        .or_else(|_| serde_json::to_string_pretty(scenario))
-        .expect("a scenario is made of text, numbers and lists")
+    toml::to_string(&without_secrets(scenario)).unwrap_or_else(|_| scenario_to_json(scenario))
+}
+
+/// The scenario as indented JSON, without secrets.
+pub fn scenario_to_json(scenario: &Scenario) -> String {
+    let json = serde_json::to_string_pretty(&without_secrets(scenario));
+    json.expect("a scenario is made of text, numbers and lists") + "\n"
+}
+
+fn without_secrets(scenario: &Scenario) -> Scenario {
+    let mut scenario = scenario.clone();
+    Dropped::default().scrub_scenario(&mut scenario);
+    scenario
 }
 
 /// Reads a TOML file into a value.

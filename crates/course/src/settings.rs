@@ -14,6 +14,7 @@ use engine::{Duration, InputError, Scenario};
 
 pub use protocol::Protocol;
 pub use text::NAMES;
+pub(crate) use text::is_config;
 
 /// Changes to a scenario. Empty changes nothing. In files they are a table; [`NAMES`] are its fields.
 ///

@@ -13,6 +13,8 @@ pub mod palette;
 
 pub mod text;
 
+mod instants;
+
 pub mod pace;
 
 pub mod tally;

@@ -14,6 +14,7 @@ use engine::standstill::Standstill;
 use engine::transaction::{TransactionEvent, TransactionState};
 use engine::{Observer, Time};
 
+use crate::instants::Instants;
 use crate::tally::Tally;
 
 /// A point of the display axis, in microseconds from its start.
@@ -85,6 +86,7 @@ pub struct Pace {
     standstill: Rc<Standstill>,
     /// The last entry that was more than what members of groups do at intervals.
     eventful: Time,
+    instants: Instants,
 }
 
 /// A notable message on its way.
@@ -125,6 +127,7 @@ impl Density {
 
 impl Observer for Pace {
     fn observe(&mut self, moment: Moment, events: &[Event]) {
+        self.instants.observe(moment, events);
         let is_idle = moment.time.since(self.quiet.0).0 >= ROUTINE_AFTER;
         if events.iter().any(|event| is_notable(event) && !is_upkeep(event)) {
             self.eventful = moment.time;
@@ -170,6 +173,11 @@ impl Observer for Pace {
 }
 
 impl Pace {
+    /// Entries processed before an instant. Known for the latest instant, and for earlier ones that have a command.
+    pub fn entries_before(&self, time: Time) -> Option<u64> {
+        self.instants.entries_before(time)
+    }
+
     /// Where a recent moment stands; none if it is too long ago to matter for the picture.
     pub fn display(&self, mode: PaceMode, moment: Moment) -> Option<Display> {
         if mode == PaceMode::Even {

@@ -7,10 +7,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use course::link::{LinkScenario, Shared, decode, encode, unknown_scenario};
-use course::{LinkError, Settings};
-use engine::timeline::TimedCommand;
-use engine::{Command, Moment, Scenario, Time};
+use course::Settings;
+use course::link::{LinkScenario, Position, SavedCommand, Shared, Within, decode, encode};
+use engine::{Command, Scenario, Time};
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("links")
@@ -24,47 +23,35 @@ fn settings(entries: &[(&str, &str)]) -> Settings {
     settings
 }
 
-fn at(millis: u64, sequence: u64) -> Moment {
-    Moment { time: Time::from_millis(millis), sequence }
+fn at(millis: u64, sequence: u64) -> Position {
+    Position { time: Time::from_millis(millis), within: Within::Sequence(sequence) }
 }
 
-fn grow(millis: u64, sequence: u64, partitions: i32) -> TimedCommand {
+fn grow(millis: u64, sequence: u64, partitions: i32) -> SavedCommand {
     let command = Command::CreatePartitions { topic: "events".to_string(), partitions, assignment: None };
-    TimedCommand { moment: at(millis, sequence), command: Rc::new(command) }
+    SavedCommand { moment: at(millis, sequence), command: Rc::new(command) }
 }
 
 /// What the stored links hold.
 fn stored() -> BTreeMap<&'static str, Shared> {
     let by_name = Shared {
-        scenario: LinkScenario::Name("grow-the-topic".to_string()),
+        engine: 1,
         lesson: Some("grow-the-topic".to_string()),
         act: Some("to-six".to_string()),
         settings: settings(&[("client", "librdkafka"), ("grow", "6"), ("seed", "7"), ("keys", "user-1..3")]),
         commands: vec![grow(4_000, 12, 6)],
         moment: at(12_400, 96),
+        ..Shared::new(LinkScenario::Name("grow-the-topic".to_string()))
     };
     let mut scenario = Scenario::empty(3);
     scenario.seed = 11;
-    let in_full = Shared {
-        scenario: LinkScenario::Full(Box::new(scenario)),
-        lesson: None,
-        act: None,
-        settings: Settings::default(),
-        commands: Vec::new(),
-        moment: Moment::default(),
-    };
+    let in_full = Shared { engine: 1, moment: at(0, 0), ..Shared::new(LinkScenario::Full(Box::new(scenario))) };
     BTreeMap::from([("by-name", by_name), ("in-full", in_full)])
 }
 
 #[test]
 fn stored_links_of_version_1_decode_to_what_was_shared() {
-    let stored = stored();
-    let names: Vec<String> = fs::read_dir(folder())
-        .expect("the folder exists")
-        .map(|entry| entry.expect("an entry").path().file_stem().expect("a name").to_string_lossy().into_owned())
-        .collect();
-    assert_eq!(names.len(), stored.len(), "{names:?}");
-    for (name, shared) in stored {
+    for (name, shared) in stored() {
         let text = fs::read_to_string(folder().join(format!("{name}.txt"))).expect("a stored link");
         assert_eq!(decode(&text), Ok(shared), "{name}");
     }
@@ -95,12 +82,9 @@ fn every_scenario_file_fits_into_a_link() {
         let text = fs::read_to_string(&path).expect("a scenario file");
         let scenario = course::scenario_from_text(&text).expect("a valid scenario");
         let shared = Shared {
-            scenario: LinkScenario::Full(Box::new(scenario.clone())),
-            lesson: None,
-            act: None,
-            settings: Settings::default(),
             commands: vec![grow(0, 0, 6)],
             moment: at(5_000, 77),
+            ..Shared::new(LinkScenario::Full(Box::new(scenario.clone())))
         };
         let link = encode(&shared);
         assert!(link.len() < 2_000, "{} has {} characters", path.display(), link.len());
@@ -139,7 +123,7 @@ fn a_link_that_cannot_be_read_says_why() {
 }
 
 /// A link made of any version and any content, with a right checksum.
-fn sealed(version: u8, content: &[u8]) -> String {
+pub fn sealed(version: u8, content: &[u8]) -> String {
     use base64::Engine as _;
     let mut crc = crc32fast::Hasher::new();
     crc.update(&[version]);
@@ -148,13 +132,13 @@ fn sealed(version: u8, content: &[u8]) -> String {
     base64::engine::general_purpose::URL_SAFE_NO_PAD.encode(bytes)
 }
 
-fn deflated(content: &[u8]) -> Vec<u8> {
+pub fn deflated(content: &[u8]) -> Vec<u8> {
     miniz_oxide::deflate::compress_to_vec(content, 9)
 }
 
 #[test]
 fn a_whole_link_with_wrong_content_says_what_is_wrong() {
-    check(&sealed(2, b"whatever comes next"), "link.version", "version 2");
+    check(&sealed(3, b"whatever comes next"), "link.version", "version 3");
     check(&sealed(0, b""), "link.broken", "no version 0");
     check(&sealed(1, b"not deflated"), "link.broken", "unpacked");
     check(&sealed(1, &deflated(b"not json")), "link.broken", "not what a link holds");
@@ -174,18 +158,6 @@ fn a_whole_link_with_wrong_content_says_what_is_wrong() {
         {"moment":{"time":2,"sequence":2},"command":{"do":"delete_topic","topic":"a"}},
         {"moment":{"time":1,"sequence":1},"command":{"do":"delete_topic","topic":"a"}}]}"#;
     check(&sealed(1, &deflated(backwards)), "link.broken", "order of their moments");
-}
-
-#[test]
-fn an_unknown_scenario_is_named_with_the_nearest_one() {
-    let error = unknown_scenario("grow-teh-topic", ["key-bytes", "grow-the-topic"]);
-    assert_eq!(error.code(), "link.scenario");
-    assert!(
-        error.to_string().ends_with("there is no scenario \"grow-teh-topic\". Did you mean \"grow-the-topic\"?"),
-        "{error}"
-    );
-    let shared = &stored()["by-name"];
-    assert!(matches!(shared.stage(|_| None, ["grow-the-topic"]), Err(LinkError::Scenario { .. })));
 }
 
 /// A small generator, so that every run damages in the same way.

@@ -11,5 +11,7 @@ mod fuzz;
 mod group_faults;
 mod groups;
 mod lessons;
+mod link_replay;
 mod links;
 mod scenario_index;
+mod secrets;

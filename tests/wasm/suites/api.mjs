@@ -280,6 +280,23 @@ export async function run(t) {
     assert.throws(() => Simulation.fromLink(""), (error) => /^link\./.test(error.code));
   });
 
+  await t.test("secrets are dropped with a notice", () => {
+    const simulation = new Simulation({ name: "leaky", cluster: { configs: { "ssl.key.password": "hunter2" } } });
+    simulation.act({ do: "producer", name: "p", configs: { "sasl.jaas.config": "hunter2" } });
+    assert.match(simulation.notices.join(), /dropped: sasl\.jaas\.config, ssl\.key\.password\./);
+    assert.doesNotMatch(JSON.stringify([simulation.events(), simulation.snapshot()]), /hunter2/);
+    assert.deepEqual(Simulation.fromLink(simulation.link()).notices, []);
+  });
+
+  await t.test("a query takes every kind of event", async () => {
+    const types = await readFile(`${t.dist}/logarium.d.ts`, "utf8");
+    const kinds = [...types.matchAll(/ kind: "(\w+)"(?! \|)/g)].map(([, kind]) => kind);
+    const simulation = new Simulation("eager-rebalance");
+    simulation.advance(5000);
+    assert.deepEqual(simulation.events({ kinds }), simulation.events());
+    assert.ok(simulation.events({ kinds: ["member_joined"] }).length > 0);
+  });
+
   await t.test("the picture is a document of its own", () => {
     const simulation = new Simulation("one-key-two-libraries");
     simulation.advance(1500);

@@ -2,9 +2,10 @@
 //!
 //! Every method is one call of the engine; `Simulation` in `logarium.js` checks the shapes of arguments.
 
-use course::{LinkScenario, Settings, Shared};
-use engine::{Command, Event, InputError, Moment, Scenario, Time, Timeline, limits};
+use course::{LinkScenario, LinkWriter, Settings, Shared};
+use engine::{Command, Event, InputError, Scenario, Time, Timeline, limits};
 use scene::Pace;
+use secrets::Dropped;
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -42,8 +43,12 @@ struct Printed {
 #[wasm_bindgen]
 pub struct ApiSimulation {
     timeline: Timeline<Pace>,
-    /// Everything of a link but commands and moment.
+    /// Everything in a link except the run.
     origin: Shared,
+    link_writer: LinkWriter,
+    /// Why the run may differ from the link that it was opened from.
+    link_notices: Vec<String>,
+    dropped: Dropped,
 }
 
 #[wasm_bindgen]
@@ -57,10 +62,10 @@ impl ApiSimulation {
 
     /// From a scenario as JSON.
     pub fn from_data(json: &str, seed: Option<f64>) -> Result<ApiSimulation, JsValue> {
-        course::scenario_from_text(json)
-            .and_then(|scenario| {
+        course::read_scenario(json)
+            .and_then(|(scenario, dropped)| {
                 let full = LinkScenario::Full(Box::new(scenario.clone()));
-                ApiSimulation::new(scenario, full, seed)
+                Ok(ApiSimulation { dropped, ..ApiSimulation::new(scenario, full, seed)? })
             })
             .map_err(|error| error::to_js(&error))
     }
@@ -152,14 +157,15 @@ impl ApiSimulation {
         Err(error::to_js(&refused))
     }
 
-    /// The share link of now.
-    pub fn link(&self) -> String {
-        let shared = Shared {
-            commands: self.timeline.commands().to_vec(),
-            moment: self.timeline.moment(),
-            ..self.origin.clone()
-        };
-        course::link::encode(&shared)
+    /// The share link of the current moment.
+    pub fn link(&mut self) -> String {
+        let timeline = &self.timeline;
+        self.link_writer.write(self.origin.clone(), timeline, |time| timeline.observer().entries_before(time))
+    }
+
+    /// Why the run may differ from its link, and which secrets were dropped.
+    pub fn notices(&self) -> Vec<String> {
+        self.link_notices.iter().cloned().chain(self.dropped.notice()).collect()
     }
 
     /// Runs a Kafka command line.
@@ -184,13 +190,18 @@ impl ApiSimulation {
         // The door has checked that it is a whole number below 2^53.
         let settings = Settings { seed: seed.map(|seed| seed as u64), ..Settings::default() };
         let scenario = settings.apply(&scenario)?;
-        let (commands, moment) = (Vec::new(), Moment::default());
-        let origin = Shared { scenario: named, lesson: None, act: None, settings, commands, moment };
-        Ok(ApiSimulation { timeline: Timeline::new(scenario, Pace::default())?, origin })
+        let origin = Shared { settings, ..Shared::new(named) };
+        Ok(ApiSimulation::running(Timeline::new(scenario, Pace::default())?, origin))
+    }
+
+    fn running(timeline: Timeline<Pace>, origin: Shared) -> ApiSimulation {
+        let (link_writer, link_notices, dropped) = Default::default();
+        ApiSimulation { timeline, origin, link_writer, link_notices, dropped }
     }
 
     fn try_act(&mut self, json: &str) -> Result<JsValue, InputError> {
-        let command: Command = course::read::json(json).map_err(|refused| error::from_command_json(&refused))?;
+        let command: Command = course::read::json_without_secrets(json, &mut self.dropped)
+            .map_err(|refused| error::from_command_json(&refused))?;
         Ok(value::to_js(&self.timeline.act(command)?))
     }
 
@@ -212,10 +223,11 @@ fn open_link(link: &str) -> Result<ApiSimulation, InputError> {
         LinkScenario::Name(name) => catalog::scenario(name)?,
         LinkScenario::Full(scenario) => (**scenario).clone(),
     };
-    let scenario = shared.settings.apply(&scenario)?;
-    let mut timeline = Timeline::with_commands(scenario, shared.commands.clone(), Pace::default())?;
-    timeline.seek_moment(shared.moment);
-    Ok(ApiSimulation { timeline, origin: Shared { commands: Vec::new(), ..shared } })
+    let replay = course::link::replay(&shared, &scenario)?;
+    let mut timeline = Timeline::with_commands(replay.scenario, replay.commands, Pace::default())?;
+    timeline.seek_moment(replay.moment);
+    let origin = Shared { commands: Vec::new(), ..shared };
+    Ok(ApiSimulation { link_notices: replay.notices, ..ApiSimulation::running(timeline, origin) })
 }
 
 fn told(event: &Event) -> JsValue {

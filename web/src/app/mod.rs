@@ -13,6 +13,7 @@ pub mod keys;
 pub mod lesson;
 pub mod model;
 pub mod not_found;
+pub mod notices;
 pub mod opening;
 pub mod overlay;
 pub mod panels;

@@ -1,10 +1,11 @@
-//! From a lesson, a scenario or a link to what a stage shows: files are fetched, read and laid over each other.
+//! Loads a lesson, a scenario or a share link, and turns it into what a player needs.
 //!
-//! The result runs nothing yet; a player is made from it, now and after each change of a setting.
+//! The result runs nothing yet. A player is made from it at the start and after each change of a setting.
 
 use std::rc::Rc;
 
-use course::{Act, Lesson, LinkScenario, Settings, Shared};
+use course::link::by_time;
+use course::{Act, Lesson, LinkScenario, LinkWriter, Settings, Shared};
 use engine::timeline::TimedCommand;
 use engine::{InputError, Moment, Scenario, Time};
 use scene::Player;
@@ -21,14 +22,24 @@ pub struct Opened {
     pub scenario: Scenario,
     /// The lesson, if one was named.
     pub lesson: Option<Rc<Lesson>>,
-    /// The act of the lesson.
+    /// The index of the lesson's act.
     pub act: usize,
     /// Settings of the act, of the link and of the attributes, in this order.
     pub settings: Settings,
-    /// Commands of the link.
+    /// Commands of the link, placed for the link's own settings; see [`Opened::sides`].
     pub commands: Vec<TimedCommand>,
-    /// Where the playhead starts.
+    /// Where the playhead starts. The sequence number `u64::MAX` means the end of that instant.
     pub moment: Moment,
+    /// Why the link may not replay exactly as it was saved. Show these with `role="status"`.
+    pub notices: Vec<String>,
+    /// The view that the link names.
+    pub view: Option<String>,
+    /// What that view is focused on.
+    pub focus: Option<String>,
+    /// The id of the lesson step that the link names.
+    pub step: Option<String>,
+    /// The scenario for which the sequence numbers of a link's commands and playhead are valid.
+    placed_on: Option<Rc<Scenario>>,
 }
 
 impl Opened {
@@ -37,18 +48,32 @@ impl Opened {
         self.lesson.as_ref().map(|lesson| &lesson.acts[self.act])
     }
 
+    /// The scenario and the commands of each side under some settings. A side that differs from the run in the link
+    /// gets the commands by time, because its entries are numbered differently.
+    pub fn sides(&self, settings: &Settings) -> Result<Vec<(Scenario, Vec<TimedCommand>)>, InputError> {
+        let scenarios = std::iter::once(settings.apply(&self.scenario)?).chain(settings.apply_compare(&self.scenario)?);
+        let with_commands = |scenario: Scenario| {
+            let commands = if self.is_placed_on(&scenario) { self.commands.clone() } else { by_time(&self.commands) };
+            (scenario, commands)
+        };
+        Ok(scenarios.map(with_commands).collect())
+    }
+
     /// A player under settings, at the opening moment.
     pub fn player(&self, settings: &Settings) -> Result<Player, InputError> {
-        let first = settings.apply(&self.scenario)?;
-        let others = settings.apply_compare(&self.scenario)?;
-        let sides = std::iter::once(first).chain(others).map(|scenario| (scenario, self.commands.clone()));
-        let mut player = Player::new(sides.collect())?;
+        let mut player = Player::new(self.sides(settings)?)?;
         match self.moment {
             Moment { time: Time::ZERO, sequence: 0 } => player.to_start(),
-            moment if moment.sequence == u64::MAX => player.seek(moment.time),
-            moment => player.seek_moment(0, moment),
+            moment if moment.sequence > 0 && self.is_placed_on(player.timeline(0).scenario()) => {
+                player.seek_moment(0, moment);
+            }
+            moment => player.seek(moment.time),
         }
         Ok(player)
+    }
+
+    fn is_placed_on(&self, scenario: &Scenario) -> bool {
+        self.placed_on.as_deref() == Some(scenario)
     }
 
     /// A session under settings. It goes on from where `previous` stands: time, speed, pace and whether it plays.
@@ -67,18 +92,29 @@ impl Opened {
         Ok(Session::new(player))
     }
 
-    /// The link of a player's present moment.
+    /// The link of a player's current moment, with the view, focus and step that were opened.
     pub fn link(&self, player: &Player, settings: &Settings) -> String {
-        let timeline = player.timeline(0);
-        course::link::encode(&Shared {
-            scenario: self.named.clone(),
+        write_link(&mut LinkWriter::default(), self.link_head(settings), player)
+    }
+
+    /// Everything in a link except the run. Change its view, focus or step, then pass it to [`write_link`].
+    pub fn link_head(&self, settings: &Settings) -> Shared {
+        Shared {
             lesson: self.lesson.as_ref().map(|lesson| lesson.slug.clone()),
             act: self.act().map(|act| act.id.clone()),
+            step: self.step.clone(),
+            view: self.view.clone(),
+            focus: self.focus.clone(),
             settings: settings.clone(),
-            commands: timeline.commands().to_vec(),
-            moment: timeline.moment(),
-        })
+            ..Shared::new(self.named.clone())
+        }
     }
+}
+
+/// The link of a player's first side at its current moment.
+pub fn write_link(writer: &mut LinkWriter, head: Shared, player: &Player) -> String {
+    let timeline = player.timeline(0);
+    writer.write(head, timeline, |time| timeline.observer().entries_before(time))
 }
 
 /// A built lesson with its first act.
@@ -110,15 +146,7 @@ pub async fn scenario(name: &str) -> Result<Opened, InputError> {
     let known = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
     let text = if name.chars().all(known) { data::load(&format!("scenarios/{name}.toml")).await.ok() } else { None };
     let Some(text) = text else { return Err(unknown_scenario(name).await) };
-    Ok(Opened {
-        named: LinkScenario::Name(name.to_string()),
-        scenario: course::scenario_from_text(&text)?,
-        lesson: None,
-        act: 0,
-        settings: Settings::default(),
-        commands: Vec::new(),
-        moment: Moment::default(),
-    })
+    Ok(Opened { named: LinkScenario::Name(name.to_string()), ..full_scenario(&course::scenario_from_text(&text)?) })
 }
 
 async fn unknown_scenario(name: &str) -> InputError {
@@ -130,20 +158,33 @@ async fn unknown_scenario(name: &str) -> InputError {
     InputError::new("scenario.unknown", format!("There is no scenario \"{name}\".")).at("scenario").hint(hint)
 }
 
-/// What a share link names.
+/// What a share link names, with its commands and playhead placed.
+///
+/// # Errors
+/// The link is damaged, or its lesson, act, scenario or one of its settings does not exist or does not fit.
 pub async fn shared(link: &str) -> Result<Opened, InputError> {
-    let shared = course::link::decode(link).map_err(InputError::from)?;
+    let shared = course::link::decode(link)?;
     let mut opened = match (&shared.lesson, &shared.scenario) {
         (Some(slug), _) => lesson(slug).await?,
         (None, LinkScenario::Name(name)) => scenario(name).await?,
         (None, LinkScenario::Full(full)) => full_scenario(full),
     };
-    if let (Some(wanted), Some(lesson)) = (&shared.act, opened.lesson.clone())
-        && let Some(place) = lesson.acts.iter().position(|act| act.id == *wanted)
-    {
+    if let (Some(wanted), Some(lesson)) = (&shared.act, opened.lesson.clone()) {
+        let place = course::link::find_act(&lesson, wanted)?;
         opened = act(lesson, place).await?;
     }
-    Ok(Opened { settings: shared.settings, commands: shared.commands, moment: shared.moment, ..opened })
+    let replay = course::link::replay(&shared, &opened.scenario)?;
+    Ok(Opened {
+        settings: shared.settings,
+        commands: replay.commands,
+        moment: replay.moment,
+        notices: replay.notices,
+        view: shared.view,
+        focus: shared.focus,
+        step: shared.step,
+        placed_on: Some(Rc::new(replay.scenario)),
+        ..opened
+    })
 }
 
 /// A scenario that has no file.
@@ -156,6 +197,11 @@ pub fn full_scenario(scenario: &Scenario) -> Opened {
         settings: Settings::default(),
         commands: Vec::new(),
         moment: Moment::default(),
+        notices: Vec::new(),
+        view: None,
+        focus: None,
+        step: None,
+        placed_on: None,
     }
 }
 

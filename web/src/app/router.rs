@@ -110,6 +110,14 @@ impl Location {
             let _ = window.location().set_hash(&self.to_string());
         }
     }
+
+    /// Puts this in the address bar, without a new history entry and without notifying a [`Watch`].
+    pub fn replace(&self) {
+        if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
+            // A page opened from a file may not be allowed to rewrite its address.
+            let _ = history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&self.to_string()));
+        }
+    }
 }
 
 impl fmt::Display for Location {

@@ -3,16 +3,42 @@
 //! What a link holds is `course`'s business.
 
 use course::Settings;
+use course::link::without_secrets;
 
 use super::opening::Opened;
 use super::router::{Location, Route};
 use super::session::{Rate, Session, Subscription};
+use super::store;
+
+/// The name under which the last state of the playground is stored, as a link.
+pub const REMEMBERED: &str = "play";
 
 /// The whole address of a link.
 pub fn absolute(link: &str) -> String {
     let hash = Location::new(Route::Shared(link.to_owned())).to_string();
     let href = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     format!("{}{hash}", href.split('#').next().unwrap_or_default())
+}
+
+/// Removes the secrets from a link that an earlier release left in local storage.
+pub fn scrub_storage() {
+    if let Some(clean) = store::get(REMEMBERED).and_then(|link| without_secrets(&link)) {
+        store::set(REMEMBERED, Some(&clean));
+    }
+}
+
+/// Replaces an old link that holds secrets in the address bar and in the history, from where it could be copied.
+pub fn scrub_address(mut location: Location) {
+    let link = match &mut location.route {
+        Route::Shared(link) => Some(link),
+        _ => location.query.iter_mut().find(|(name, _)| name == "link").map(|(_, link)| link),
+    };
+    if let Some(link) = link
+        && let Some(clean) = without_secrets(link)
+    {
+        *link = clean;
+        location.replace();
+    }
 }
 
 /// Leaves a link on the page's root, where `main.js` finds it when this instance is gone.

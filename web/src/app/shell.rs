@@ -17,6 +17,7 @@ use super::not_found::NotFoundPage;
 use super::overlay::Overlay;
 use super::play::PlayPage;
 use super::router::{Location, Route, Watch};
+use super::share;
 use super::shared::SharedPage;
 use super::size::SizePage;
 use super::theme::Theme;
@@ -29,11 +30,13 @@ pub fn App() -> Html {
         let location = location.clone();
         use_effect_with((), move |()| {
             Theme::remembered().apply();
+            share::scrub_storage();
             let watch = Watch::new(move |next| location.set(next));
             move || drop(watch)
         });
     }
     use_arrival(&location.route);
+    use_effect_with((*location).clone(), |location| share::scrub_address(location.clone()));
     html! {
         <>
             <a class="skip" href="#main">{ "Skip to the content" }</a>

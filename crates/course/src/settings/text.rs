@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use engine::limits::{BROKERS_MAX, BURST_MAX, PARTITIONS_MAX};
 use engine::{Duration, InputError};
 use partitioner::encoding::Encoding;
+use secrets::Dropped;
 use serde::de::{Deserializer, Error as _};
 use serde::ser::SerializeMap;
 use serde::{Deserialize, Serialize, Serializer};
@@ -66,10 +67,17 @@ impl Settings {
     /// Keys are separated by commas, and `user-1..30` stands for user-1 to user-30. A key in double quotes is taken as
     /// it is, with `""` for a quote in it: `a,"",c` has an empty key. In text with line ends each line is a key as it
     /// is.
+    ///
+    /// A config that holds a secret is not set; the error names it.
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), InputError> {
         let value = if name == "keys" { value } else { value.trim() };
         if value.is_empty() {
             return self.clear(name);
+        }
+        let mut dropped = Dropped::default();
+        if is_config(name) && dropped.catches(name, value) {
+            let path = dropped.names().collect::<String>();
+            return Err(InputError::new("settings.secret", dropped.notice().unwrap_or_default()).at(path));
         }
         match name.split_once('.') {
             Some(("client", producer)) => {
@@ -245,6 +253,11 @@ impl KeyKind {
             KeyKind::Empty => "empty",
         }
     }
+}
+
+/// Whether a setting stands for a Kafka config, such as `producer.acks`.
+pub(crate) fn is_config(name: &str) -> bool {
+    matches!(name.split_once('.'), Some(("topic" | "cluster" | "producer" | "consumer", _)))
 }
 
 fn unknown(name: &str) -> InputError {

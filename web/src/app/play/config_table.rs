@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use engine::client::configs::{Definition, Valid};
+use secrets::Dropped;
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, html, use_state_eq,
 };
@@ -81,6 +82,10 @@ fn row(props: &ConfigTableProps, definition: &'static Definition) -> Html {
         let (accept, name) = (props.accept.clone(), definition.name);
         Callback::from(move |text: AttrValue| {
             let value = (!text.trim().is_empty()).then(|| text.to_string());
+            let mut dropped = Dropped::default();
+            if value.as_ref().is_some_and(|value| dropped.catches(name, value)) {
+                return Err(dropped.notice().unwrap_or_default());
+            }
             accept.emit((name, value))
         })
     };

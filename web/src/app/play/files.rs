@@ -25,10 +25,7 @@ pub enum Form {
 pub fn text(scenario: &Scenario, form: Form) -> String {
     match form {
         Form::Toml => course::scenario_to_toml(scenario),
-        Form::Json => {
-            let json = serde_json::to_string_pretty(scenario).expect("a scenario is made of text, numbers and lists");
-            format!("{json}\n")
-        }
+        Form::Json => course::scenario_to_json(scenario),
     }
 }
 
@@ -72,8 +69,10 @@ pub async fn read(file: &web_sys::File) -> Result<String, InputError> {
 /// # Errors
 /// The reader's or the engine's own, with the line.
 pub fn open(bench: &Workbench, text: &str) -> Result<(), InputError> {
-    let scenario = course::scenario_from_text(text)?;
-    bench.open(&opening::full_scenario(&scenario)).map_err(|error| with_line(text, error))
+    let (scenario, dropped) = course::read_scenario(text)?;
+    bench.open(&opening::full_scenario(&scenario)).map_err(|error| with_line(text, error))?;
+    bench.report_dropped(&dropped);
+    Ok(())
 }
 
 /// Takes a text over as the set-up of the present run.
@@ -81,8 +80,10 @@ pub fn open(bench: &Workbench, text: &str) -> Result<(), InputError> {
 /// # Errors
 /// The reader's or the engine's own, with the line.
 pub fn apply(bench: &Workbench, text: &str) -> Result<(), InputError> {
-    let scenario = course::scenario_from_text(text)?;
-    bench.set_up(scenario).map_err(|error| with_line(text, error))
+    let (scenario, dropped) = course::read_scenario(text)?;
+    bench.set_up(scenario).map_err(|error| with_line(text, error))?;
+    bench.report_dropped(&dropped);
+    Ok(())
 }
 
 /// An error of the engine with the line in the text to which its path leads.

@@ -49,7 +49,10 @@ pub fn PasteView(props: &PasteViewProps) -> Html {
     let using = |build: fn(&Workbench, &Pasted) -> Result<(), engine::InputError>| {
         let (bench, pasted, problem, onclose) = (bench.clone(), pasted.clone(), problem.clone(), onclose.clone());
         Callback::from(move |_| match build(&bench, &pasted) {
-            Ok(()) => onclose.emit(()),
+            Ok(()) => {
+                bench.report_dropped(&pasted.dropped);
+                onclose.emit(());
+            }
             Err(error) => problem.set(Some(error.to_string())),
         })
     };

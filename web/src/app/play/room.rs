@@ -14,11 +14,12 @@ use super::past::Past;
 use super::paste_view::PasteView;
 use super::setup::SetUp;
 use super::spoken::LastSaid;
-use super::start::{REMEMBERED, Start};
+use super::start::Start;
 use super::terminal::Terminal;
 use super::text_view::{Draft, TextView};
 use super::tools::Tools;
 use super::workbench::{Said, Workbench};
+use crate::app::notices::Notices;
 use crate::app::panels::comparison::ComparisonTable;
 use crate::app::panels::deck::Deck;
 use crate::app::part::part;
@@ -61,6 +62,10 @@ pub fn PlayRoom(props: &RoomProps) -> Html {
         None => titles(&session),
     };
     let controls = html! { <>{ part!(Acts { bench: bench.clone(), version }) }{ part!(LastSaid { bench: bench.clone(), version }) }</> };
+    let ondismiss = {
+        let bench = bench.clone();
+        Callback::from(move |()| bench.dismiss_notices())
+    };
     let bar = BarParts { branches: false, ..BarParts::ALL };
     html! {
         <article class={if *is_over { "play over" } else { "play" }} ondragover={over(&is_over, true)} ondragleave={over(&is_over, false)}
@@ -68,6 +73,7 @@ pub fn PlayRoom(props: &RoomProps) -> Html {
             <header class="play-head">
                 <h1>{ "Playground" }</h1>
                 { part!(Tools { bench: bench.clone(), version, ontext: ontext.clone(), onpaste: set_pastes(true), onfile }) }
+                <Notices notices={bench.notices()} {ondismiss} />
             </header>
             <div class="play-stage">
                 if wants_start { { part!(Start { bench: bench.clone(), version }) } }
@@ -107,7 +113,7 @@ fn use_bench(bench: &Workbench) -> u32 {
         let link = bench.link();
         share::keep(&link);
         if bench.can_undo() {
-            store::set(REMEMBERED, Some(&link));
+            store::set(share::REMEMBERED, Some(&link));
         }
     });
     *generation

@@ -14,10 +14,8 @@ use crate::app::controls::{Choice, Select};
 use crate::app::data;
 use crate::app::opening;
 use crate::app::part::part;
+use crate::app::share::REMEMBERED;
 use crate::app::store;
-
-/// Where the last state of the playground is remembered.
-pub const REMEMBERED: &str = "play";
 
 /// A scenario file of the site.
 #[derive(Clone, Debug, PartialEq, Deserialize)]

@@ -111,7 +111,8 @@ fn run(bench: &Workbench, text: &str) {
         "help" => vec![(false, HELP.to_owned())],
         _ => sides(session.apply(|player| player.operate(|timeline| console::run_with(timeline, text, &input)))),
     };
-    let (command, typed) = split(text);
+    let shown = console::without_secrets(text);
+    let (command, typed) = split(&shown);
     let echo = (!typed.is_empty()).then_some((false, typed));
     bench.transcript(|transcript| transcript.add(time, command, echo.into_iter().chain(printed).collect()));
     session.repaint();

@@ -5,16 +5,17 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use course::{LinkScenario, Settings, Shared, Side};
+use course::{LinkScenario, LinkWriter, Settings, Shared, Side};
 use engine::scenario::Plan;
 use engine::timeline::TimedCommand;
 use engine::{Command, InputError, Moment, Outcome, Scenario};
 use scene::Player;
+use secrets::Dropped;
 use yew::{AttrValue, Callback};
 
 use super::terminal_files::Files;
 use super::transcript::Transcript;
-use crate::app::opening::Opened;
+use crate::app::opening::{Opened, write_link};
 use crate::app::session::Session;
 
 /// Changes of the set-up that can be taken back.
@@ -42,6 +43,9 @@ struct Inner {
     compare: RefCell<Option<Side>>,
     edits: RefCell<Vec<Edited>>,
     said: RefCell<Option<Said>>,
+    /// Why the run may differ from its link, and which secrets were dropped. They stay until they are dismissed.
+    notices: RefCell<Vec<String>>,
+    link_writer: RefCell<LinkWriter>,
     transcript: RefCell<Transcript>,
     files: RefCell<Files>,
     generation: Cell<u32>,
@@ -74,6 +78,8 @@ impl Workbench {
             compare: RefCell::new(compare),
             edits: RefCell::default(),
             said: RefCell::default(),
+            notices: RefCell::new(opened.notices.clone()),
+            link_writer: RefCell::default(),
             transcript: RefCell::default(),
             files: RefCell::default(),
             generation: Cell::new(0),
@@ -110,6 +116,25 @@ impl Workbench {
     /// The last sentence.
     pub fn said(&self) -> Option<Said> {
         self.0.said.borrow().clone()
+    }
+
+    /// The notices that have not been dismissed.
+    pub fn notices(&self) -> Vec<String> {
+        self.0.notices.borrow().clone()
+    }
+
+    /// Removes all notices.
+    pub fn dismiss_notices(&self) {
+        self.0.notices.take();
+        self.tell();
+    }
+
+    /// Adds a notice that names the secrets that were dropped, if there were any.
+    pub fn report_dropped(&self, dropped: &Dropped) {
+        if let Some(notice) = dropped.notice().filter(|notice| !self.0.notices.borrow().contains(notice)) {
+            self.0.notices.borrow_mut().push(notice);
+            self.tell();
+        }
     }
 
     /// What the terminal shows.
@@ -150,7 +175,10 @@ impl Workbench {
     ///
     /// # Errors
     /// The engine's own, with the path inside the scenario; nothing is changed then.
-    pub fn set_up(&self, next: Scenario) -> Result<(), InputError> {
+    pub fn set_up(&self, mut next: Scenario) -> Result<(), InputError> {
+        let mut dropped = Dropped::default();
+        dropped.scrub_scenario(&mut next);
+        self.report_dropped(&dropped);
         let before = self.scenario();
         if next == before {
             return Ok(());
@@ -175,6 +203,7 @@ impl Workbench {
         let (scenario, compare) = set_up_of(opened)?;
         let player = player(&scenario, opened.commands.clone(), opened.moment, compare.as_ref())?;
         self.0.origin.replace(origin(opened));
+        self.0.notices.replace(opened.notices.clone());
         self.0.compare.replace(compare);
         self.replace_session(player);
         let command_count = self.command_count();
@@ -193,7 +222,10 @@ impl Workbench {
 
     /// Does something to the running cluster, now; on both sides of a comparison.
     pub fn act(&self, command: &Command) -> Result<Vec<Outcome>, InputError> {
-        self.session().apply(|player| player.act(None, command))
+        let (mut command, mut dropped) = (command.clone(), Dropped::default());
+        dropped.scrub_command(&mut command);
+        self.report_dropped(&dropped);
+        self.session().apply(|player| player.act(None, &command))
     }
 
     /// Acts, and lets the bench say what comes of it, now or when the answer is there.
@@ -271,17 +303,8 @@ impl Workbench {
             _ => LinkScenario::Full(Box::new(scenario)),
         };
         let settings = Settings { compare: self.compare(), ..Settings::default() };
-        self.session().read(|player| {
-            let timeline = player.timeline(0);
-            course::link::encode(&Shared {
-                scenario: named,
-                lesson: None,
-                act: None,
-                settings,
-                commands: timeline.commands().to_vec(),
-                moment: timeline.moment(),
-            })
-        })
+        let head = Shared { settings, ..Shared::new(named) };
+        self.session().read(|player| write_link(&mut self.0.link_writer.borrow_mut(), head, player))
     }
 
     fn command_count(&self) -> usize {

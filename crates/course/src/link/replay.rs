@@ -1,0 +1,162 @@
+//! Opening a link: its commands and playhead are placed in this engine's run, with a notice for each difference.
+
+use std::rc::Rc;
+
+use engine::limits::TIME_MAX;
+use engine::timeline::TimedCommand;
+use engine::{InputError, Moment, Scenario, Simulation, Time};
+use secrets::Dropped;
+
+use super::cursor::Cursor;
+use super::{ENGINE_VERSION, Position, Shared, Within, scenario_hash};
+use crate::Settings;
+
+/// Settings that are tried as the cause of an error; each try validates the scenario again.
+const SUSPECTS_MAX: usize = 64;
+
+/// What a timeline needs to show a link.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Replay {
+    /// The scenario with the link's settings applied. The sequence numbers below are valid only for it; on any other
+    /// scenario, such as the second side of a comparison, use [`by_time`].
+    pub scenario: Scenario,
+    /// The commands, for `Timeline::with_commands`.
+    pub commands: Vec<TimedCommand>,
+    /// The playhead, for `Timeline::seek_moment`. The sequence number `u64::MAX` means the end of the instant.
+    pub moment: Moment,
+    /// Why the run may differ from the one that was saved, in sentences. Empty if it replays exactly.
+    pub notices: Vec<String>,
+}
+
+/// Places a link's commands and playhead. `scenario` is the one that the link names, without any settings.
+///
+/// # Errors
+/// A setting or comparison does not fit the scenario, the result is invalid, or a time is out of range.
+pub fn replay(shared: &Shared, scenario: &Scenario) -> Result<Replay, InputError> {
+    check_times(shared)?;
+    let (scenario, mut cursor) =
+        start(&shared.settings, scenario).map_err(|error| blame(&shared.settings, scenario, error))?;
+    let mut playhead = Playhead::new(shared.moment);
+    let mut commands = Vec::with_capacity(shared.commands.len());
+    let mut moved = Vec::new();
+    for saved in &shared.commands {
+        playhead.place_before(saved.moment.time, &mut cursor);
+        if !cursor.run_to_command(saved.moment) {
+            moved.push(saved.moment.time);
+        }
+        commands.push(TimedCommand { moment: cursor.apply(&saved.command), command: Rc::clone(&saved.command) });
+    }
+    playhead.place_before(Time::MAX, &mut cursor);
+
+    let mut notices = origin_notices(shared, &scenario);
+    notices.extend(moved_notice(&moved));
+    if playhead.has_moved {
+        let time = shared.moment.time;
+        notices.push(format!("The exact point saved at {time} no longer exists, so the link opens at that time."));
+    }
+    Ok(Replay { scenario, commands, moment: playhead.moment, notices })
+}
+
+/// The same commands, each after everything else at its time.
+pub fn by_time(commands: &[TimedCommand]) -> Vec<TimedCommand> {
+    let at_end = |timed: &TimedCommand| TimedCommand {
+        moment: Moment { time: timed.moment.time, sequence: 0 },
+        command: Rc::clone(&timed.command),
+    };
+    commands.iter().map(at_end).collect()
+}
+
+/// The playhead while it is being placed.
+struct Playhead {
+    moment: Moment,
+    /// Its point within the instant, until that has been looked up.
+    pending: Option<Within>,
+    has_moved: bool,
+}
+
+impl Playhead {
+    fn new(Position { time, within }: Position) -> Playhead {
+        let (sequence, pending) = match within {
+            Within::Entries(0) | Within::Sequence(0) if time == Time::ZERO => (0, None),
+            // These need no counting, so the run up to the playhead is not simulated twice.
+            Within::End | Within::Sequence(0 | u64::MAX) => (u64::MAX, None),
+            counted => (u64::MAX, Some(counted)),
+        };
+        Playhead { moment: Moment { time, sequence }, pending, has_moved: false }
+    }
+
+    /// Looks the playhead up if its instant is before `time`. All commands of that instant have been applied by then.
+    fn place_before(&mut self, time: Time, cursor: &mut Cursor) {
+        let Some(within) = self.pending.take_if(|_| self.moment.time < time) else { return };
+        cursor.enter(self.moment.time);
+        cursor.run_within_instant(u64::MAX);
+        match cursor.sequence_of(within).filter(|sequence| *sequence <= cursor.moment().sequence) {
+            Some(sequence) => self.moment.sequence = sequence,
+            None => self.has_moved = true,
+        }
+    }
+}
+
+/// The scenario of the first side and a cursor at its start. The other sides are only checked.
+fn start(settings: &Settings, scenario: &Scenario) -> Result<(Scenario, Cursor), InputError> {
+    let first = settings.apply(scenario)?;
+    let cursor = Cursor::new(&first)?;
+    for other in settings.apply_compare(scenario)? {
+        Simulation::new(&other)?;
+    }
+    Ok((first, cursor))
+}
+
+/// Names the setting without which an error goes away. The engine's errors only know the resulting scenario.
+fn blame(settings: &Settings, scenario: &Scenario, mut error: InputError) -> InputError {
+    let is_cause = |(name, _): &(String, String)| {
+        let mut others = settings.clone();
+        others.set(name, "").is_ok() && start(&others, scenario).err().as_ref() != Some(&error)
+    };
+    if let Some((name, _)) = settings.entries().into_iter().take(SUSPECTS_MAX).find(is_cause) {
+        error.message = format!("The link's setting \"{name}\" does not fit its scenario. {}", error.message);
+    }
+    error
+}
+
+fn check_times(shared: &Shared) -> Result<(), InputError> {
+    let positions = shared.commands.iter().map(|saved| saved.moment).chain([shared.moment]);
+    if positions.map(|position| position.time).all(|time| time <= TIME_MAX) {
+        return Ok(());
+    }
+    let days = TIME_MAX.millis() / 86_400_000;
+    Err(InputError::new("link.broken", format!("This link goes beyond the {days} days that a simulation can run.")))
+}
+
+/// What has changed since the link was saved.
+fn origin_notices(shared: &Shared, scenario: &Scenario) -> Vec<String> {
+    let mut notices = Vec::new();
+    if shared.engine != ENGINE_VERSION {
+        notices.push(format!(
+            "This link was saved with version {} of the simulation engine, and this is version {ENGINE_VERSION}. \
+             The run may differ from the one that was shared.",
+            shared.engine
+        ));
+    }
+    if shared.scenario_hash.is_some_and(|saved| saved != scenario_hash(scenario)) {
+        notices.push(format!(
+            "The scenario \"{}\" has changed since this link was saved. The run may differ from the one that was shared.",
+            scenario.name
+        ));
+    }
+    let mut dropped = Dropped::default();
+    shared.dropped.iter().for_each(|name| dropped.add(name));
+    notices.extend(dropped.notice());
+    notices
+}
+
+fn moved_notice(times: &[Time]) -> Option<String> {
+    let first = times.first()?;
+    let what = match times.len() {
+        1 => format!("The command at {first} could not be replayed at its exact saved position, so it was"),
+        count => format!(
+            "{count} commands, the first at {first}, could not be replayed at their exact saved positions, so they were"
+        ),
+    };
+    Some(format!("{what} placed by time. The run may differ from the one that was shared."))
+}

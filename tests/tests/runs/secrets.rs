@@ -1,0 +1,214 @@
+//! Secrets are dropped wherever configs enter, are named in a notice, and never reach a link or a file.
+
+use console::{Input, paste};
+use course::link::{LinkScenario, Shared, decode, encode, replay, without_secrets};
+use course::{Settings, read_scenario, scenario_to_json, scenario_to_toml};
+use engine::{Command, Scenario, Time, Timeline};
+use serde_json::json;
+
+use crate::links::{deflated, sealed};
+
+/// Part of the value of every secret below.
+const SECRET: &str = "hunter2";
+
+#[track_caller]
+fn assert_clean(text: &str) {
+    assert!(!text.contains(SECRET), "{text}");
+}
+
+/// What a link really holds. `decode` would hide a leak, because it drops secrets itself.
+fn content(link: &str) -> String {
+    use base64::Engine as _;
+    let bytes = base64::engine::general_purpose::URL_SAFE_NO_PAD.decode(link).expect("base64");
+    String::from_utf8(miniz_oxide::inflate::decompress_to_vec(&bytes[5..]).expect("deflated")).expect("JSON")
+}
+
+/// A scenario with a secret in every map of configs, each next to a config that must survive.
+fn leaky_scenario() -> serde_json::Value {
+    let configs = |secret: &str| json!({ secret: SECRET, "ssl.keystore.type": "PEM" });
+    let set = json!({ "do": "alter_configs", "broker": 1, "set": configs("listener.name.a.ssl.keystore.key") });
+    json!({
+        "name": "leaky",
+        "cluster": { "brokers": [{ "id": 1, "configs": configs("ssl.key.password") }], "configs": configs("sasl.jaas.config") },
+        "topic": [{ "name": "password", "configs": { "sasl.password": SECRET } }],
+        "producer": [{ "name": "p", "configs": configs("SSL.Truststore.Password") }],
+        "consumer": [{ "name": "c", "subscribe": ["password"], "configs": configs("basic.auth.user.info") }],
+        "share_consumer": [{ "name": "s", "subscribe": ["password"], "configs": configs("ssl.key.pem") }],
+        "script": [{ "at": "1 s", "command": set }],
+    })
+}
+
+#[test]
+fn a_scenario_file_loses_its_secrets_and_nothing_else() {
+    let (scenario, dropped) = read_scenario(&leaky_scenario().to_string()).expect("a scenario");
+    let text = format!("{scenario:?}");
+    assert_clean(&text);
+    assert_eq!((dropped.names().count(), text.matches("ssl.keystore.type").count()), (7, 6));
+}
+
+#[test]
+fn a_secret_of_the_wrong_type_or_with_an_unquoted_name_is_dropped_and_not_echoed() {
+    let toml = "name = \"x\"\n[cluster.configs]\nssl.key.password = \"hunter2\"\n\"ssl.keystore.password\" = 1234\n\
+                \"ssl.keystore.key\" = \"\"\"\n-----BEGIN PRIVATE KEY-----\nhunter2\n\"\"\"\n\"num.partitions\" = \"2\"";
+    let (scenario, dropped) = read_scenario(toml).expect("a scenario");
+    assert_eq!(scenario.cluster.configs.keys().collect::<Vec<_>>(), ["num.partitions"]);
+    assert_eq!(dropped.names().collect::<Vec<_>>(), ["ssl.key.password", "ssl.keystore.key", "ssl.keystore.password"]);
+    for broken in ["configs = \"ssl.key.password=hunter2\"", "configs = { \"ssl.key.password\" = hunter2 }"] {
+        assert_clean(&read_scenario(&format!("name = \"x\"\n[cluster]\n{broken}")).expect_err(broken).to_string());
+    }
+}
+
+#[test]
+fn writers_drop_what_got_past_the_readers() {
+    let scenario: Scenario = serde_json::from_value(leaky_scenario()).expect("a scenario");
+    assert_clean(&scenario_to_toml(&scenario));
+    assert_clean(&scenario_to_json(&scenario));
+    let mut shared = Shared::new(LinkScenario::Full(Box::new(scenario)));
+    shared.settings.producer_configs.insert("sasl.jaas.config".into(), SECRET.into());
+    assert_clean(&content(&encode(&shared)));
+}
+
+#[test]
+fn an_old_link_opens_without_its_secrets_and_says_so() {
+    let at = |command| json!({ "moment": { "time": 5, "sequence": 0 }, "command": command });
+    let old = json!({
+        "scenario": { "full": { "name": "old", "cluster": { "configs": { "ssl.key.password": SECRET } },
+            "topic": [{ "name": "t" }], "producer": [{ "name": "password" }] } },
+        "settings": { "producer.sasl.jaas.config": SECRET, "client.password": "librdkafka" },
+        "commands": [
+            at(json!({ "do": "producer", "name": "q", "configs": { "ssl.keystore.password": SECRET } })),
+            at(json!({ "do": "alter_topic_config", "topic": "t", "name": "sasl.password", "value": SECRET })),
+        ],
+    });
+    let link = sealed(1, &deflated(old.to_string().as_bytes()));
+    let clean = without_secrets(&link).expect("it has secrets");
+    assert_clean(&content(&clean));
+    assert_eq!(without_secrets(&clean), None);
+    for link in [link, clean] {
+        let shared = decode(&link).expect("a link");
+        let LinkScenario::Full(scenario) = &shared.scenario else { panic!("the scenario is in the link") };
+        let replay = replay(&shared, scenario).expect("it fits");
+        assert_clean(&format!("{replay:?}"));
+        assert_eq!((replay.commands.len(), replay.scenario.producers[0].client.as_str()), (2, "librdkafka"));
+        let names = "producer.sasl.jaas.config, sasl.password, ssl.key.password, ssl.keystore.password.";
+        assert!(replay.notices.len() == 1 && replay.notices[0].contains(names), "{:?}", replay.notices);
+    }
+}
+
+#[test]
+fn a_setting_refuses_a_secret_by_name() {
+    let mut settings = Settings::default();
+    let error = settings.set("producer.sasl.jaas.config", SECRET).expect_err("a secret").to_string();
+    assert_clean(&error);
+    assert!(error.contains("dropped: producer.sasl.jaas.config"), "{error}");
+    assert_eq!(settings, Settings::default());
+}
+
+#[test]
+fn a_command_from_a_script_loses_its_secrets() {
+    let json = json!({ "do": "consumer", "name": "c", "configs": { "sasl.jaas.config": SECRET, "group.id": "g" } });
+    let mut dropped = Default::default();
+    let command: Command = course::read::json_without_secrets(&json.to_string(), &mut dropped).expect("a command");
+    let Command::Consumer(consumer) = command else { panic!("it starts a consumer") };
+    assert_eq!(consumer.configs.keys().collect::<Vec<_>>(), ["group.id"]);
+    assert_eq!(dropped.names().collect::<Vec<_>>(), ["sasl.jaas.config"]);
+}
+
+const PROPERTIES: &str = r#"num.partitions=6
+listener.name.sasl_ssl.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \
+    username="admin" \
+    user_admin="hunter2";
+ssl.keystore.password : hunter2
+ssl.truststore.password hunter2
+SSL.KEY.PASSWORD=hunter2
+ssl.keystore.key=-----BEGIN PRIVATE KEY-----
+hunter2
+-----END PRIVATE KEY-----
+ssl.keystore.location=/etc/kafka/server.jks
+"#;
+
+#[test]
+fn pasted_properties_lose_their_secrets() {
+    for text in [PROPERTIES.to_string(), PROPERTIES.replace('\n', "\r\n")] {
+        let pasted = paste::read(&text);
+        assert_clean(&format!("{pasted:?}"));
+        assert_eq!(pasted.configs.keys().collect::<Vec<_>>(), ["num.partitions", "ssl.keystore.location"]);
+        assert_eq!((pasted.dropped.names().count(), pasted.unread.len()), (5, 0));
+        assert!(pasted.notes[0].contains("ssl.keystore.password"), "{:?}", pasted.notes);
+    }
+}
+
+#[test]
+fn secrets_among_other_pasted_text_are_not_echoed() {
+    let describe = "Topic: a\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention.ms=5,sasl.password=hunter2\n";
+    let texts = [
+        format!("{describe}{PROPERTIES}"),
+        "{\n  \"acks\": \"all\",\n  \"sasl.password\": \"hunter2\"\n}".to_string(),
+        "export KAFKA_SSL_KEY_PASSWORD=hunter2\nprops.put(\"sasl.password\", \"hunter2\");".to_string(),
+    ];
+    for text in &texts {
+        assert_clean(&format!("{:?}", paste::read(text)));
+    }
+    let pasted = paste::read(describe);
+    assert_eq!((pasted.topics[0].configs.len(), pasted.dropped.names().count()), (1, 1));
+}
+
+/// Runs a line, checks that the secret is nowhere, and returns what was printed and the commands that were given.
+#[track_caller]
+fn type_line(line: &str) -> (console::Printed, String) {
+    let scenario = course::scenario_from_text("name = \"x\"\ntopic = [{ name = \"t\" }]").expect("a scenario");
+    let mut timeline = Timeline::new(scenario, ()).expect("a scenario");
+    timeline.advance_to(Time::ZERO);
+    let file = |first| PROPERTIES.replace("num.partitions=6", first).replace("ssl.keystore.location", "#");
+    let files =
+        [("a.properties".into(), file("num.io.threads=9")), ("b.properties".into(), file("send.buffer.bytes=9"))];
+    let input = Input { lines: Vec::new(), files: files.into() };
+    let printed = console::run_with(&mut timeline, line, &input);
+    let commands = format!("{:?}", timeline.commands());
+    assert_clean(&format!("{}\n{commands}\n{}", printed.text(), console::without_secrets(line)));
+    assert!(!commands.contains("***"), "{commands}");
+    (printed, commands)
+}
+
+#[test]
+fn the_terminal_drops_secrets_and_applies_the_other_configs() {
+    let alter = "kafka-configs.sh --bootstrap-server b:1 --alter --broker 1";
+    let produce = "kafka-console-producer.sh --bootstrap-server b:1 --topic t";
+    let jaas = "a.PlainLoginModule required username=\"a\" password=\"x,y=hunter2\";";
+    let lines = [
+        format!("{alter} --add-config listener.name.a.ssl.key.password=hunter2,num.io.threads=9"),
+        format!("{alter} '--add-config=num.io.threads=9,listener.name.a.plain.sasl.jaas.config=[{jaas}]'"),
+        format!("{alter} --add-config 'ssl.keystore.key=a,\nhunter2,num.io.threads=9'"),
+        format!("{alter} --add-config-file a.properties"),
+        format!("{produce} --command-property 'sasl.jaas.config={jaas}' --command-property send.buffer.bytes=9\nv"),
+        format!("{produce} --command-config b.properties\nv"),
+    ];
+    for line in lines {
+        let (printed, commands) = type_line(&line);
+        assert_eq!(printed.exit, 0, "{line}: {printed:?}");
+        assert!(printed.stderr.contains(" dropped: ") && commands.contains("\"9\""), "{line}: {printed:?}");
+    }
+}
+
+#[test]
+fn the_terminal_does_not_echo_a_secret_in_an_error() {
+    let configs = "kafka-configs.sh --bootstrap-server b:1 --alter";
+    type_line(&format!("{configs} --user a --add-config 'SCRAM-SHA-256=[iterations=8192,password=hunter2]'"));
+    type_line(&format!("{configs} --topic missing --add-config retention.ms=1,ssl.key.password=hunter2"));
+    type_line(&format!(
+        "{configs} --broker 7 --add-config sasl.jaas.config=a.PlainLoginModule required user_a=hunter2"
+    ));
+    type_line(&format!("{configs} --broker 1 --add-config ssl.keystore.key=-----BEGIN KEY-----\nhunter2"));
+    type_line(&format!("{configs} --broker 1 --add-config 'ssl.key.password=hunter2"));
+    type_line("kafka-topics.sh --bootstrap-server b:1 --create --topic u --config sasl.password=hunter2");
+    type_line("kafka-storage.sh format --add-scram 'SCRAM-SHA-512=[name=a,password=hunter2]'");
+    type_line("sasl.password=hunter2");
+}
+
+#[test]
+fn records_that_look_like_secrets_are_produced_as_typed() {
+    let line = "kafka-console-producer.sh --bootstrap-server b:1 --topic t\npassword=example";
+    let (printed, commands) = type_line(line);
+    assert!(printed.stderr.is_empty() && commands.contains("password=example"), "{printed:?} {commands}");
+    assert_eq!(console::without_secrets(line), line);
+}
