@@ -3,7 +3,12 @@
 //! Whole numbers only: rates are thousandths of a megabyte a second, so nothing is rounded by accident. Where a
 //! result is rounded, it says so. Deliberately not here: the page that asks for the numbers.
 
+mod fields;
+mod number;
+
 use engine::InputError;
+
+pub use fields::FIELDS;
 
 /// Counts with many divisors, from which a topic's count is best taken.
 pub const FRIENDLY_COUNTS: [u32; 9] = [6, 12, 24, 36, 48, 60, 72, 96, 120];
@@ -91,32 +96,6 @@ pub struct Plan {
 }
 
 impl Milli {
-    /// Reads "60", "66.67" or "0.5": at most three decimals.
-    ///
-    /// ```
-    /// use course::sizing::Milli;
-    ///
-    /// assert_eq!(Milli::parse("2.5").map(|rate| rate.0), Ok(2_500));
-    /// assert!(Milli::parse("2,5").is_err());
-    /// ```
-    pub fn parse(text: &str) -> Result<Milli, InputError> {
-        let wrong = || {
-            let text = format!("\"{}\" is not a number with at most three decimals.", text.trim());
-            InputError::new("sizing.number", text).hint("Write for example 60 or 2.5.")
-        };
-        let (whole, decimals) = text.trim().split_once('.').unwrap_or((text.trim(), ""));
-        let digits_only = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
-        if whole.is_empty() || decimals.len() > 3 || !digits_only(whole) || !digits_only(decimals) {
-            return Err(wrong());
-        }
-        let whole: u64 = whole.parse().map_err(|_| wrong())?;
-        let decimals: u64 = format!("{decimals:0<3}").parse().map_err(|_| wrong())?;
-        match whole.checked_mul(1_000).map(|thousandths| thousandths + decimals) {
-            Some(number) if number <= 1_000_000_000 => Ok(Milli(number)),
-            _ => Err(InputError::new("sizing.number", "That is more than a million.").hint("Check the unit: MB/s.")),
-        }
-    }
-
     /// `numerator / denominator`, rounded to the nearest thousandth.
     fn ratio(numerator: u64, denominator: u64) -> Milli {
         Milli(((u128::from(numerator) * 2_000 + u128::from(denominator)) / (2 * u128::from(denominator))) as u64)
@@ -282,8 +261,5 @@ mod tests {
         assert_eq!(refused(Sizing { consume: Milli(0), ..Sizing::default() }), "sizing.zero");
         assert_eq!(refused(Sizing { brokers: 2, ..Sizing::default() }), "sizing.replicas");
         assert_eq!(refused(Sizing { consume: Milli(1), ..Sizing::default() }), "sizing.too_many");
-        for text in ["", "-1", "1e3", "1.2345", "60 MB", "9999999"] {
-            assert!(Milli::parse(text).is_err(), "{text}");
-        }
     }
 }

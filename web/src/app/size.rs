@@ -5,13 +5,17 @@
 
 mod figures;
 
-use course::sizing::{Binds, FRIENDLY_COUNTS, Milli, Plan, Sizing};
+use course::sizing::{Binds, FIELDS, FRIENDLY_COUNTS, Milli, Plan, Sizing};
 use engine::InputError;
-use yew::{AttrValue, Callback, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_state};
+use yew::{
+    AttrValue, Callback, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_effect_with,
+    use_memo, use_state,
+};
 
 use super::controls::{TextField, unique_name};
+use super::notices::Notices;
 use super::part::part;
-use super::router::{Location, Route};
+use super::router::{Location, Route, Watch};
 pub use figures::grouped;
 
 /// The end of the slider: far more than one topic needs, so that the price shows.
@@ -29,13 +33,20 @@ const RATES: [(&str, &str, &str); 5] = [
 /// The page: the calculator with the numbers of the address.
 #[component]
 pub fn SizePage() -> Html {
+    // Following another link to this page starts the calculator again.
+    let visit = use_state(unique_name);
+    let setter = visit.setter();
+    use_effect_with((), move |()| {
+        let watch = Watch::new(move |_| setter.set(unique_name()));
+        move || drop(watch)
+    });
     html! {
         <article class="size">
             <header class="size-head">
                 <h1>{ "Sizing lab" }</h1>
                 <p>{ "How many partitions does a topic need? Measure three rates, plan for growth, take a count that many group sizes divide, and look at what each partition costs before you take more." }</p>
             </header>
-            { part!(Calculator { keeps_address: true }) }
+            { part!(Calculator { keeps_address: true }, key = (*visit).clone()) }
         </article>
     }
 }
@@ -57,6 +68,8 @@ struct CalculatorProps {
 #[derive(Clone)]
 struct Numbers {
     state: UseStateHandle<Sizing>,
+    /// What could not be read in the address.
+    problems: UseStateHandle<Vec<String>>,
     keeps_address: bool,
 }
 
@@ -64,13 +77,16 @@ struct Numbers {
 #[component]
 fn Calculator(props: &CalculatorProps) -> Html {
     let keeps_address = props.keeps_address;
-    let state = use_state(|| if keeps_address { from_address(&Location::current()) } else { Sizing::default() });
+    let opened = use_memo((), |()| if keeps_address { from_address() } else { Default::default() });
+    let state = use_state(|| opened.0);
+    let problems = use_state(|| opened.1.clone());
     let slider = use_state(unique_name);
     let sizing = *state;
-    let numbers = Numbers { state, keeps_address };
+    let numbers = Numbers { state, problems, keeps_address };
     let plan = sizing.plan();
     html! {
         <>
+            if keeps_address { <Notices notices={(*numbers.problems).clone()} /> }
             <div class="size-columns">
                 <section class="panel" aria-label="What you measured">
                     <h2>{ "What you measured" }</h2>
@@ -133,12 +149,16 @@ fn sides(sizing: &Sizing, plan: &Plan) -> Vec<Html> {
 
 /// A field for one number.
 fn number(numbers: &Numbers, name: &'static str, label: &'static str, example: &'static str) -> Html {
-    let value = field(&numbers.state, name).unwrap_or_default();
+    let value = numbers.state.get(name).unwrap_or_default();
     let accept = {
         let numbers = numbers.clone();
         Callback::from(move |text: AttrValue| {
             let mut next = *numbers.state;
-            set(&mut next, name, &text).map_err(|error| error.to_string())?;
+            next.set(name, &text).map_err(|error| error.to_string())?;
+            // Numbers from an address may not fit together, and it can take several changes to correct them.
+            if numbers.state.plan().is_ok() {
+                next.plan().map_err(|error| error.to_string())?;
+            }
             numbers.take(next);
             Ok(())
         })
@@ -179,88 +199,23 @@ impl Numbers {
     /// Shows the numbers; the page keeps them in its address, without an entry in the history for each.
     fn take(&self, next: Sizing) {
         self.state.set(next);
-        if !self.keeps_address {
-            return;
-        }
-        let address = address(&next).to_string();
-        if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
-            // A page opened from a file may not rewrite its address; the numbers stay on the page then.
-            let _ = history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&address));
+        self.problems.set(Vec::new());
+        if self.keeps_address {
+            address(&next).replace();
         }
     }
 }
 
 /// The address of the page with these numbers.
 fn address(sizing: &Sizing) -> Location {
-    let names = ["peak", "produce", "consume", "growth", "second", "replication_factor", "brokers", "count"];
-    let present = names.into_iter().filter_map(|name| Some((name, field(sizing, name)?)));
+    let present = FIELDS.into_iter().filter_map(|name| Some((name, sizing.get(name)?)));
     present.fold(Location::new(Route::Size), |location, (name, value)| location.with(name, value))
 }
 
-/// The numbers in an address; what cannot be read stays as it is in the lesson's example.
-fn from_address(location: &Location) -> Sizing {
-    let mut sizing = Sizing::default();
-    for (name, value) in &location.query {
-        let mut next = sizing;
-        if set(&mut next, name, value).is_ok() {
-            sizing = next;
-        }
-    }
-    sizing
-}
-
-fn field(sizing: &Sizing, name: &str) -> Option<String> {
-    let exact = |number: Milli| {
-        let text = format!("{}.{:03}", number.0 / 1_000, number.0 % 1_000);
-        text.trim_end_matches('0').trim_end_matches('.').to_owned()
-    };
-    match name {
-        "peak" => Some(exact(sizing.peak)),
-        "produce" => Some(exact(sizing.produce)),
-        "consume" => Some(exact(sizing.consume)),
-        "growth" => Some(exact(sizing.growth)),
-        "second" => sizing.second_consume.map(exact),
-        "replication_factor" => Some(sizing.replication_factor.to_string()),
-        "brokers" => Some(sizing.brokers.to_string()),
-        _ => sizing.chosen.map(|count| count.to_string()),
-    }
-}
-
-fn set(sizing: &mut Sizing, name: &str, text: &str) -> Result<(), InputError> {
-    let count = |text: &str| {
-        text.trim()
-            .parse::<u32>()
-            .map_err(|_| InputError::new("sizing.number", format!("\"{}\" is not a whole number.", text.trim())))
-    };
-    let before = *sizing;
-    match name {
-        "peak" => sizing.peak = Milli::parse(text)?,
-        "produce" => sizing.produce = Milli::parse(text)?,
-        "consume" => sizing.consume = Milli::parse(text)?,
-        "growth" => sizing.growth = Milli::parse(text)?,
-        "second" if text.trim().is_empty() => sizing.second_consume = None,
-        "second" => sizing.second_consume = Some(Milli::parse(text)?),
-        "replication_factor" => sizing.replication_factor = count(text)?,
-        "brokers" => sizing.brokers = count(text)?,
-        "count" => sizing.chosen = Some(count(text)?),
-        other => return Err(InputError::new("sizing.unknown", format!("There is no number \"{other}\" here."))),
-    }
-    if let Err(error) = sizing.plan() {
-        *sizing = before;
-        return Err(error);
-    }
-    Ok(())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn numbers_come_back_from_the_address() {
-        let sizing =
-            Sizing { peak: Milli(2_500), chosen: Some(48), second_consume: Some(Milli(9_125)), ..Sizing::default() };
-        assert_eq!(from_address(&address(&sizing)), sizing);
-        assert_eq!(from_address(&Location::parse("#/size?peak=sixty&brokers=0")), Sizing::default());
-    }
+/// The numbers in the current address, and a sentence for each that cannot be read.
+fn from_address() -> (Sizing, Vec<String>) {
+    let location = Location::current();
+    // `debug` belongs to the app's shell.
+    let fields = location.query.iter().filter(|(name, _)| name != "debug");
+    Sizing::from_fields(fields.map(|(name, value)| (name.as_str(), value.as_str())))
 }
