@@ -15,8 +15,8 @@ use engine::Scenario;
 mod numbers;
 mod walk;
 
-/// The groups of the course as its index names them.
-const GROUP: &str = "keys-and-partitioners";
+/// The first chapter of the course.
+const GROUP: &str = "topics-and-cli";
 
 fn folder(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../static").join(name)
