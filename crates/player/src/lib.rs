@@ -1,1 +1,20 @@
-//! Plays runs.
+//! Plays runs: the playhead, look-ahead, pacing and the lesson runner. Nothing here knows a browser or a clock.
+//!
+//! A [`Player`] owns one to three timelines and turns elapsed real time into pictures. A [`LessonRunner`] drives a
+//! player through the steps of a lesson, for the app, the widget and the tests alike.
+
+mod export;
+mod lesson;
+mod look_ahead;
+mod pacing;
+mod player;
+mod position;
+mod projector;
+mod reel;
+
+pub use lesson::{
+    FORMATS, Format, LessonRunner, News, Opening, Page, ReviewedStep, Verdict, Verdicts, review, shown_names,
+};
+pub use player::{Changed, ConsoleEntry, Hurry, Player, SPEED_MAX, SPEED_MIN, seek_start};
+pub use position::Position;
+pub use projector::KeyMoment;

@@ -19,8 +19,6 @@ pub mod pace;
 
 pub mod tally;
 
-pub mod player;
-
 pub mod log;
 
 mod members;
@@ -62,11 +60,10 @@ pub use frame::{FrameInput, frame};
 pub use layout::layout;
 pub use pace::{Display, Pace, PaceMode};
 pub use palette::{KeyColor, Palette};
-pub use player::{Changed, Hurry, Player, seek_start};
 pub use share::with_share_members;
 pub use shelf::{ShelfOptions, shelf, shelf_tree};
 pub use stage::{LayoutOptions, Stage, shown_topics};
 pub use still::{StillOptions, still};
-pub use svg::svg;
+pub use svg::{svg, svg_within};
 pub use tally::Tally;
 pub use theme::Theme;

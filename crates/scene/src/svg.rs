@@ -11,7 +11,7 @@ use crate::theme::{Look, Rgba, Theme};
 const SANS: &str = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Helvetica Neue', sans-serif";
 const MONO: &str = "ui-monospace, 'SF Mono', 'Cascadia Mono', 'JetBrains Mono', Menlo, Consolas, monospace";
 /// White space around the picture.
-const MARGIN: f32 = 16.0;
+pub const MARGIN: f32 = 16.0;
 
 /// The lists on top of each other as one SVG document.
 ///
@@ -20,13 +20,22 @@ const MARGIN: f32 = 16.0;
 /// assert!(document.starts_with("<svg xmlns="));
 /// ```
 pub fn svg(lists: &[&DisplayList], theme: &Theme) -> String {
+    svg_within(lists, theme, (f32::INFINITY, f32::INFINITY))
+}
+
+/// The same, scaled down if it would be wider or higher than `bounds`.
+pub fn svg_within(lists: &[&DisplayList], theme: &Theme, bounds: (f32, f32)) -> String {
     let width = lists.iter().map(|list| list.width).fold(0.0, f32::max) + 2.0 * MARGIN;
     let height = lists.iter().map(|list| list.height).fold(0.0, f32::max) + 2.0 * MARGIN;
+    let scale = (bounds.0 / width).min(bounds.1 / height).min(1.0);
     let mut out = String::new();
     let _ = write!(
         out,
-        r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="{} {} {width} {height}">"#,
-        -MARGIN, -MARGIN,
+        r#"<svg xmlns="http://www.w3.org/2000/svg" width="{}" height="{}" viewBox="{} {} {width} {height}">"#,
+        (width * scale).min(bounds.0),
+        (height * scale).min(bounds.1),
+        -MARGIN,
+        -MARGIN,
     );
     let paper = theme.look(Role::Paper.into()).fill.map_or_else(|| "none".to_string(), Rgba::css);
     let _ = write!(out, r#"<rect x="{}" y="{}" width="{width}" height="{height}" fill="{paper}"/>"#, -MARGIN, -MARGIN);

@@ -8,7 +8,7 @@ use course::link::by_time;
 use course::{Act, Lesson, LinkScenario, LinkWriter, Settings, Shared};
 use engine::timeline::TimedCommand;
 use engine::{InputError, Moment, Scenario, Time};
-use scene::Player;
+use player::Player;
 
 use super::data::{self, DataError};
 use super::session::Session;

@@ -3,7 +3,7 @@
 //! Only the move; when it is made is decided by the callers.
 
 use engine::event::Event;
-use scene::Player;
+use player::Player;
 
 /// Events of one step that are told, at most.
 const EVENTS_MAX: usize = 400;

@@ -8,7 +8,8 @@ use std::rc::Rc;
 
 use engine::event::{Event, EventKind};
 use engine::{Scenario, Snapshot};
-use scene::{Palette, Player};
+use player::Player;
+use scene::Palette;
 use web_sys::Element;
 use yew::{hook, use_effect_with, use_state_eq};
 

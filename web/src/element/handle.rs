@@ -68,7 +68,7 @@ impl WidgetHandle {
     /// Stops playing.
     pub fn pause(&self) {
         if let Some(model) = self.model() {
-            model.session().apply(scene::Player::pause);
+            model.session().apply(player::Player::pause);
         }
     }
 
@@ -88,12 +88,12 @@ impl WidgetHandle {
 
     /// One event forward, on every side; the events.
     pub fn step(&self) -> JsValue {
-        self.moved(scene::Player::step)
+        self.moved(player::Player::step)
     }
 
     /// One event back, on every side; the events.
     pub fn step_back(&self) -> JsValue {
-        self.moved(scene::Player::step_back)
+        self.moved(player::Player::step_back)
     }
 
     /// Back to what was opened.
@@ -147,7 +147,7 @@ impl WidgetHandle {
         }
     }
 
-    fn moved(&self, step: fn(&mut scene::Player) -> Vec<(usize, Event)>) -> JsValue {
+    fn moved(&self, step: fn(&mut player::Player) -> Vec<(usize, Event)>) -> JsValue {
         let Some(model) = self.model() else { return JsValue::NULL };
         let events = model.session().apply(step);
         let told: Vec<Told> = events.iter().map(|(_, event)| Told::new(event)).collect();

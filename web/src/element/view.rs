@@ -35,7 +35,7 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
     let model = &props.model;
     let version = use_model(model);
     let (session, options) = (model.session(), model.options());
-    let sides = session.read(scene::Player::sides);
+    let sides = session.read(player::Player::sides);
     let titles = if sides > 1 { titles(&session) } else { Rc::default() };
     let shows = |panel: &str, usually: bool| options.panels.as_ref().map_or(usually, |named| named.contains(panel));
     let controls = html! {
@@ -73,7 +73,7 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
 /// The panels that the page names, else those that the lesson has open; the comparison wherever there are two sides.
 fn lesson_panels(model: &Model, options: &Options, session: &Session, titles: &Rc<[AttrValue]>) -> Html {
     let (opened, settings) = (model.panels(), model.settings());
-    let sides = session.read(scene::Player::sides);
+    let sides = session.read(player::Player::sides);
     let shown: Vec<Panel> = LESSON_PANELS
         .into_iter()
         .filter(|panel| match (&options.panels, panel) {

@@ -7,7 +7,7 @@ use course::condition::{EVENTS_SEEN_MAX, kind_of};
 use course::settings::Settings;
 use engine::event::Moment;
 use engine::{Command, Event, InputError, Snapshot, Time, Timeline};
-use scene::Player;
+use player::Player;
 
 use crate::app::player_moves::step_events;
 use crate::app::session::Session;

@@ -29,7 +29,7 @@ pub fn Buffer(props: &BufferProps) -> Html {
     let session = &props.session;
     use_session(session, Rate::Table);
     let snapshot = session.snapshot(0);
-    let now = session.read(scene::Player::now);
+    let now = session.read(player::Player::now);
     let frame = use_node_ref();
     let width = use_width(&frame);
     let width = (*width as f32).max(WIDTH_MIN);

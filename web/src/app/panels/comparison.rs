@@ -24,7 +24,7 @@ pub struct ComparisonProps {
 pub fn ComparisonTable(props: &ComparisonProps) -> Html {
     let session = &props.session;
     use_session(session, Rate::Table);
-    if session.read(scene::Player::sides) < 2 {
+    if session.read(player::Player::sides) < 2 {
         return part!(BreaksList { session: session.clone() });
     }
     let comparison = Comparison::of(&session.snapshot(0), &session.snapshot(1));
@@ -77,7 +77,7 @@ struct BreaksProps {
 fn BreaksList(props: &BreaksProps) -> Html {
     let session = &props.session;
     use_session(session, Rate::Table);
-    let side = session.read(scene::Player::sides) - 1;
+    let side = session.read(player::Player::sides) - 1;
     let found = breaks(&session.snapshot(side));
     if found.is_empty() {
         return Html::default();

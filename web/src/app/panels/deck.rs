@@ -81,7 +81,7 @@ pub fn Deck(props: &DeckProps) -> Html {
     let left = use_state_eq(|| Tab::Describe);
     let right = use_state_eq(|| Tab::Events);
     let side = use_state_eq(|| 0_usize);
-    let sides = session.read(scene::Player::sides);
+    let sides = session.read(player::Player::sides);
     let shown_side = (*side).min(sides - 1);
     use_selection_opens(session, &right);
     let panel = |tab: Tab| match tab {

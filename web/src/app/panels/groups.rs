@@ -33,7 +33,7 @@ pub struct GroupsProps {
 pub fn Groups(props: &GroupsProps) -> Html {
     let session = &props.session;
     use_session(session, Rate::Table);
-    let sides = session.read(scene::Player::sides);
+    let sides = session.read(player::Player::sides);
     let side = |side: usize| {
         let snapshot = session.snapshot(side);
         let title = props.titles.get(side).filter(|_| sides > 1).cloned();

@@ -20,7 +20,7 @@ pub struct HashStepsProps {
 pub fn HashSteps(props: &HashStepsProps) -> Html {
     let session = &props.session;
     use_session(session, Rate::Table);
-    let sides = session.read(scene::Player::sides);
+    let sides = session.read(player::Player::sides);
     let explanations: Vec<_> = (0..sides).filter_map(|side| last_explanation(session, side)).collect();
     html! {
         <section class="panel hash-steps" aria-label="Hash steps">

@@ -99,7 +99,7 @@ fn window(
     pages_back: usize,
     accept: &dyn Fn(&Event) -> bool,
 ) -> (Vec<Event>, bool, bool) {
-    let is_running = pages_back == 0 && session.read(scene::Player::is_playing);
+    let is_running = pages_back == 0 && session.read(player::Player::is_playing);
     let wanted = if is_running { WINDOW_PLAYING } else { ((pages_back + 1) * WINDOW).min(EVENTS_MAX) };
     let first = session.event_count(side).saturating_sub(SEARCHED_MAX);
     // One more than is shown tells whether there are earlier ones.

@@ -38,7 +38,7 @@ pub fn ProducerMetrics(props: &ProducerMetricsProps) -> Html {
     use_session(session, Rate::Table);
     let courses = use_mut_ref(BTreeMap::<(Name, &'static str), Course>::new);
     let snapshot = session.snapshot(*side);
-    let now = session.read(scene::Player::now);
+    let now = session.read(player::Player::now);
     let measured = snapshot.producers.iter().filter(|producer| !producer.metrics.is_empty());
     let tables: Vec<Html> = measured
         .take(PRODUCERS_MAX)

@@ -33,7 +33,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let width = use_width(&frame);
     let facts = session.recent_where(0, FACTS_MAX, &is_told);
     let snapshot = session.snapshot(0);
-    let now = session.read(scene::Player::now);
+    let now = session.read(player::Player::now);
     let skipped = facts.len().saturating_sub(ROWS_MAX);
     html! {
         <section class="panel timeline" aria-label="Timeline" ref={frame}>

@@ -159,7 +159,7 @@ impl Doing {
     /// An answer takes simulated time, which may stand still: then there is a way on, where the reader looks.
     fn pending(&self) -> Html {
         let session = self.bench.session();
-        if session.read(scene::Player::is_playing) {
+        if session.read(player::Player::is_playing) {
             return Html::default();
         }
         // A stage that nobody sees does not play: it is brought onto the screen.

@@ -104,7 +104,7 @@ fn run(bench: &Workbench, text: &str) {
         return bench.transcript(|transcript| transcript.clear(line));
     }
     let session = bench.session();
-    let time = session.read(scene::Player::now).to_string();
+    let time = session.read(player::Player::now).to_string();
     let input = Input { lines: Vec::new(), files: bench.files(|files| files.contents().clone()) };
     let printed = match line {
         "" => Vec::new(),

@@ -9,7 +9,7 @@ use course::{LinkScenario, LinkWriter, Settings, Shared, Side};
 use engine::scenario::Plan;
 use engine::timeline::TimedCommand;
 use engine::{Command, InputError, Moment, Outcome, Scenario};
-use scene::Player;
+use player::Player;
 use secrets::Dropped;
 use yew::{AttrValue, Callback};
 

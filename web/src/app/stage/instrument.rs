@@ -53,7 +53,7 @@ pub struct InstrumentProps {
 pub fn Instrument(props: &InstrumentProps) -> Html {
     let InstrumentProps { session, titles, .. } = props;
     let revision = use_session(session, Rate::Table);
-    let sides = session.read(scene::Player::sides);
+    let sides = session.read(player::Player::sides);
     let comparison = use_memo((session.clone(), revision), |(session, _)| {
         (sides == 2).then(|| Comparison::of(&session.snapshot(0), &session.snapshot(1)))
     });

@@ -2,7 +2,7 @@
 //!
 //! Text fields and native controls keep their own keys.
 
-use scene::Player;
+use player::Player;
 use wasm_bindgen::JsCast;
 use yew::KeyboardEvent;
 

@@ -24,7 +24,7 @@ pub fn svg(session: &Session, side: usize, theme: &Theme) -> String {
 /// Offers the pictures of all sides as files.
 pub fn save(session: &Session, name: &str) {
     let theme = if is_dark() { Theme::dark() } else { Theme::light() };
-    for side in 0..session.read(scene::Player::sides) {
+    for side in 0..session.read(player::Player::sides) {
         let suffix = if side == 0 { String::new() } else { format!("-{}", side + 1) };
         save_file(&format!("{name}{suffix}.svg"), "image/svg+xml", &svg(session, side, &theme));
     }

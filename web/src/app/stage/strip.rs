@@ -67,7 +67,7 @@ pub fn HashStrip(props: &StripProps) -> Html {
 }
 
 /// Sides that differ in who reads would all show the same arithmetic.
-fn compares_consumers(player: &scene::Player) -> bool {
+fn compares_consumers(player: &player::Player) -> bool {
     let first = player.timeline(0).scenario();
     let mut others = (1..player.sides()).map(|side| player.timeline(side).scenario());
     others.all(|other| {

@@ -57,7 +57,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
     use_session(session, Rate::Table);
     let help = use_node_ref();
     use_page_keys(session, *page_keys, &help);
-    let is_playing = session.read(scene::Player::is_playing);
+    let is_playing = session.read(player::Player::is_playing);
     let (glyph, label) = if is_playing { (PAUSE, "Pause") } else { (PLAY, "Play") };
     html! {
         <div class="time" part="time">

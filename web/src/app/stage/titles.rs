@@ -11,7 +11,7 @@ use crate::app::session::Session;
 
 /// A name for each side of a session.
 pub fn titles(session: &Session) -> Rc<[AttrValue]> {
-    let sides = session.read(scene::Player::sides);
+    let sides = session.read(player::Player::sides);
     let scenarios: Vec<Scenario> = (0..sides).map(|side| session.scenario(side)).collect();
     match scenarios.as_slice() {
         all if differ(all.iter().map(Protocol::of)) => all.iter().map(|one| protocol(one).into()).collect(),

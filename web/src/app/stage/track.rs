@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use engine::Time;
 use engine::timeline::MarkKind;
-use scene::Player;
+use player::Player;
 use yew::{
     Callback, Html, KeyboardEvent, NodeRef, PointerEvent, Properties, component, html, use_effect_with, use_mut_ref,
 };

@@ -38,7 +38,7 @@ pub(super) fn producer(session: &Session, snapshot: &Snapshot, name: &str) -> Op
         };
         html! { <>{ key_chip(&session.palette(), &last.record) }{ format!(" to {}-{}: {why}", last.topic, last.partition) }</> }
     });
-    let now = session.read(scene::Player::now);
+    let now = session.read(player::Player::now);
     let configs: Vec<String> = found.configs.iter().map(|(name, value)| format!("{name}={value}")).collect();
     let mut rows = identity(found);
     rows.extend([

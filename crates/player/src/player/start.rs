@@ -6,7 +6,7 @@ use engine::event::{Event, EventKind};
 use engine::{Moment, Time, Timeline};
 
 use super::Player;
-use crate::pace::Pace;
+use scene::pace::Pace;
 
 /// Events of one entry that are looked at, at most.
 const EVENTS_MAX: usize = 400;

@@ -7,7 +7,7 @@ use engine::timeline::TimedCommand;
 use engine::{InputError, Scenario, Timeline};
 
 use super::{Player, Side};
-use crate::pace::Pace;
+use scene::pace::Pace;
 
 impl Player {
     /// Puts `others`, two at most, beside the first side, in place of any other side, with the first side's commands
@@ -24,6 +24,7 @@ impl Player {
         let commands: Vec<TimedCommand> = self.sides[0].timeline.commands().iter().map(by_time).collect();
         let timeline = |scenario| Timeline::with_commands(scenario, commands.clone(), Pace::default());
         let timelines = others.into_iter().take(2).map(timeline).collect::<Result<Vec<_>, InputError>>()?;
+        self.set_rehearsal(None);
         self.sides.truncate(1);
         self.sides.extend(timelines.into_iter().map(|timeline| Side { timeline, display: 0 }));
         for side in &mut self.sides[1..] {

@@ -3,8 +3,8 @@
 //! Scenarios here are small and made for one question each.
 
 use super::*;
-use crate::display::DisplayList;
-use crate::{FrameInput, LayoutOptions, Palette, StillOptions};
+use scene::display::DisplayList;
+use scene::{FrameInput, LayoutOptions, Palette, StillOptions};
 
 fn scenario(client: &str, partitions: u32, duration: &str) -> Scenario {
     toml::from_str(&format!(
@@ -36,7 +36,7 @@ fn picture(player: &mut Player, side: usize) -> (DisplayList, DisplayList) {
     let palette = Palette::of_run(player.timeline(side).scenario(), []);
     let snapshot = player.snapshot(side, 100);
     let events = player.timeline_mut(side).recent(100, &|_| true);
-    let stage = crate::layout(&snapshot, &LayoutOptions::new(960.0));
+    let stage = scene::layout(&snapshot, &LayoutOptions::new(960.0));
     let input = FrameInput {
         snapshot: &snapshot,
         events: &events,
@@ -47,7 +47,7 @@ fn picture(player: &mut Player, side: usize) -> (DisplayList, DisplayList) {
         palette: &palette,
         reduced_motion: false,
     };
-    (crate::still(&stage, &snapshot, &StillOptions::new(&palette)), crate::frame(&stage, &input))
+    (scene::still(&stage, &snapshot, &StillOptions::new(&palette)), scene::frame(&stage, &input))
 }
 
 fn play_to_end(player: &mut Player) -> u64 {

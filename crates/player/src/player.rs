@@ -6,18 +6,30 @@ mod clock;
 mod compare;
 mod hurry;
 mod operate;
+mod screen;
 mod start;
+mod terminal;
+mod transport;
+mod viewing;
 
 pub use hurry::Hurry;
 pub use start::seek_start;
+pub use terminal::ConsoleEntry;
+
+use std::cell::RefCell;
 
 use engine::event::Event;
 use engine::simulation::NextEntry;
 use engine::timeline::{BranchInfo, TimedCommand};
 use engine::{Command, Duration, InputError, Outcome, Scenario, Snapshot, Time, Timeline};
 
-use crate::pace::{Display, Pace, PaceMode};
-use crate::share::with_share_members;
+use scene::pace::{Display, Pace, PaceMode};
+use scene::with_share_members;
+use views::Subject;
+
+use crate::position::{Position, SIDES_MAX};
+use screen::Screen;
+use terminal::Transcript;
 
 /// What a tick changed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -56,6 +68,12 @@ pub struct Player {
     rest: u64,
     /// In a run that gets faster the longer it takes.
     hurry: Option<Hurry>,
+    /// Where playing ends, if not at the horizon.
+    stop: Option<Position>,
+    subject: Subject,
+    /// A cache of the look-ahead and its pictures, filled when somebody looks.
+    screen: RefCell<Screen>,
+    transcript: Transcript,
 }
 
 #[derive(Clone, Debug)]
@@ -90,15 +108,21 @@ impl Player {
     /// If `sides` is empty.
     pub fn new(sides: Vec<(Scenario, Vec<TimedCommand>)>) -> Result<Player, InputError> {
         assert!(!sides.is_empty(), "a player has at least one side");
-        if sides.len() > 3 {
+        if sides.len() > SIDES_MAX {
             let message = format!("Three runs can be compared at once, not {}.", sides.len());
             return Err(InputError::new("player.too_many_sides", message));
         }
-        let sides = sides.into_iter().map(|(scenario, commands)| {
-            let timeline = Timeline::with_commands(scenario, commands, Pace::default())?;
-            Ok(Side { timeline, display: 0 })
-        });
-        let sides = sides.collect::<Result<Vec<Side>, InputError>>()?;
+        let timeline = |(scenario, commands)| Timeline::with_commands(scenario, commands, Pace::default());
+        Ok(Player::of_timelines(sides.into_iter().map(timeline).collect::<Result<_, _>>()?))
+    }
+
+    /// A player of existing runs, at the time of the first.
+    ///
+    /// # Panics
+    /// If there are none, or more than three.
+    pub fn of_timelines(timelines: Vec<Timeline<Pace>>) -> Player {
+        assert!(timelines.len() <= SIDES_MAX, "a player has at most three sides");
+        let sides: Vec<Side> = timelines.into_iter().map(|timeline| Side { timeline, display: 0 }).collect();
         let mut player = Player {
             horizon: sides.iter().map(Side::horizon).max().expect("a player has at least one side"),
             sides,
@@ -109,9 +133,13 @@ impl Player {
             revision: 0,
             rest: 0,
             hurry: None,
+            stop: None,
+            subject: Subject::default(),
+            screen: RefCell::default(),
+            transcript: Transcript::default(),
         };
         player.settle(player.sides[0].timeline.now());
-        Ok(player)
+        player
     }
 
     /// How many timelines there are.
@@ -197,8 +225,9 @@ impl Player {
         }
         if self.now >= self.horizon {
             self.horizon = self.now + EXTENSION;
+            self.screen.get_mut().invalidate();
         }
-        self.hurry = None;
+        (self.hurry, self.stop) = (None, None);
         self.is_playing = true;
         true
     }
@@ -214,7 +243,7 @@ impl Player {
     /// Stops playing.
     pub fn pause(&mut self) {
         self.is_playing = false;
-        self.hurry = None;
+        (self.hurry, self.stop) = (None, None);
     }
 
     /// One event forward, on every side on which one happens at that time. The events, by side; none are left if
@@ -260,7 +289,7 @@ impl Player {
     }
 
     /// To the next mark within the time bar, or to the one before; false if there is none.
-    pub fn next_mark(&mut self, forward: bool) -> bool {
+    fn next_cluster_mark(&mut self, forward: bool) -> bool {
         self.pause();
         let horizon = self.horizon;
         let here: Vec<_> = self.sides.iter().map(|side| side.timeline.moment()).collect();
@@ -313,6 +342,7 @@ impl Player {
     /// The first side's error; sides before it have acted.
     pub fn act(&mut self, side: Option<usize>, command: &Command) -> Result<Vec<Outcome>, InputError> {
         self.align();
+        self.screen.get_mut().invalidate();
         let mut outcomes = Vec::new();
         for (index, one) in self.sides.iter_mut().enumerate() {
             if side.is_none_or(|side| side == index) {
@@ -339,6 +369,7 @@ impl Player {
             }
         }
         if undone {
+            self.screen.get_mut().invalidate();
             let now = self.sides.iter().map(|side| side.timeline.now()).min().unwrap_or(self.now);
             self.rewind(now);
         }
@@ -354,6 +385,7 @@ impl Player {
     pub fn open_branch(&mut self, side: usize, id: u64) -> bool {
         let opened = self.sides[side].timeline.open_branch(id);
         if opened {
+            self.screen.get_mut().invalidate();
             let now = self.sides[side].timeline.now();
             self.rewind(now);
         }
@@ -367,6 +399,7 @@ impl Player {
     pub fn rebase(&mut self, side: usize, scenario: Scenario) -> Result<(), InputError> {
         self.align();
         self.sides[side].timeline.rebase(scenario)?;
+        self.set_rehearsal(None);
         self.horizon = self.horizon.max(self.sides[side].horizon());
         self.settle(self.now);
         Ok(())
@@ -386,6 +419,7 @@ impl Player {
     fn settle(&mut self, now: Time) {
         self.now = now;
         self.rest = 0;
+        self.screen.get_mut().has_jumped = true;
         self.revision += 1;
         self.align();
         self.place_displays();

@@ -1,4 +1,4 @@
-//! How the playhead moves while playing: every side runs along its display axis, the slowest sets the pace.
+//! How the playhead moves in the cluster view: every side runs along its display axis, the slowest sets the pace.
 //!
 //! Nothing here jumps; see `player.rs` for seeking and stepping.
 
@@ -6,11 +6,11 @@ use engine::Time;
 use engine::simulation::NextEntry;
 
 use super::{Changed, Player, Side};
-use crate::pace::{Display, PaceMode};
+use scene::pace::{Display, PaceMode};
 
 impl Player {
     /// Advances by `elapsed_us` of real time, taking at most `budget_entries` entries from the queues.
-    pub fn tick(&mut self, elapsed_us: u64, budget_entries: u64) -> Changed {
+    pub(super) fn tick_cluster(&mut self, elapsed_us: u64, budget_entries: u64) -> Changed {
         let mut changed = Changed { revision: self.revision, ..Changed::default() };
         if !self.is_playing {
             return changed;

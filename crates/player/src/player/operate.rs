@@ -5,13 +5,14 @@
 use engine::Timeline;
 
 use super::{EXTENSION, Player};
-use crate::pace::Pace;
+use scene::pace::Pace;
 
 impl Player {
     /// Lets `work` use every side in turn. Simulated time may pass; afterwards all sides stand at the latest of
     /// their times. The answers, by side.
     pub fn operate<R>(&mut self, mut work: impl FnMut(&mut Timeline<Pace>) -> R) -> Vec<R> {
         self.align();
+        self.screen.get_mut().invalidate();
         let answers = self.sides.iter_mut().map(|side| work(&mut side.timeline)).collect();
         let now = self.sides.iter().map(|side| side.timeline.now()).max().map_or(self.now, |now| now.max(self.now));
         for side in &mut self.sides {

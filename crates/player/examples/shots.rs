@@ -1,0 +1,229 @@
+//! `cargo xtask shots`: draws lesson steps, or one moment of a scenario, on a contact sheet and prints their flaws.
+
+use std::collections::BTreeMap;
+use std::error::Error;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::rc::Rc;
+
+use course::Lesson;
+use engine::{Duration, Scenario, Time};
+use picture::{Picture, Shape, Size, Theme, check};
+use player::{FORMATS, LessonRunner, Opening, Player};
+use views::View;
+
+type Result<T> = std::result::Result<T, Box<dyn Error>>;
+
+const USAGE: &str = "\
+cargo xtask shots [LESSON...] [OPTIONS]    writes target/shots/LESSON.html; without a lesson, all of them
+  --step ID         only these steps (comma-separated)
+  --size NAMES      of laptop, widget, phone, narrow, or WIDTHxHEIGHT (default: laptop,widget,phone)
+  --theme NAME      light or dark (default: both)
+  --moving          also three frames on the way to each step's end
+  --no-text         without any text, to see what the shapes say by themselves
+  --png             also a PNG of the sheet, by way of Chromium
+  --scenario NAME   a shipped scenario or a file instead of a lesson, with --view ID, --at SECONDS, --focus NAME";
+const FLAGS: [&str; 3] = ["moving", "no-text", "png"];
+const OPTIONS: [&str; 7] = ["step", "size", "theme", "scenario", "view", "at", "focus"];
+const GAP: f32 = 12.0;
+const CAPTION_HEIGHT: f32 = 60.0;
+
+#[derive(Default)]
+struct Arguments {
+    lessons: Vec<String>,
+    options: BTreeMap<String, String>,
+}
+
+/// A caption and the pictures beside each other under it.
+struct Row {
+    caption: String,
+    pictures: Vec<(Size, String)>,
+}
+
+fn main() -> std::process::ExitCode {
+    let done = Arguments::parse().and_then(|arguments| arguments.run());
+    done.inspect_err(|error| eprintln!("error: {error}")).map_or(std::process::ExitCode::FAILURE, |()| 0.into())
+}
+
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).unwrap_or(Path::new(".")).to_owned()
+}
+
+fn read(folder: &str, name: &str) -> Result<String> {
+    let shipped = root().join(format!("static/{folder}/{name}.toml"));
+    let path = if shipped.exists() { shipped } else { name.into() };
+    Ok(fs::read_to_string(path).map_err(|error| format!("{name} is not in static/{folder} and not a file: {error}"))?)
+}
+
+fn scenario(name: &str) -> Result<(String, Scenario)> {
+    Ok((name.to_owned(), course::scenario_from_text(&read("scenarios", name)?)?))
+}
+
+fn without_text(picture: &Picture) -> Picture {
+    let mut bare = Picture { controls: Vec::new(), ..picture.clone() };
+    for item in &mut bare.items {
+        Rc::make_mut(item).parts.retain(|part| !matches!(part.shape, Shape::Text(_)));
+    }
+    bare
+}
+
+impl Arguments {
+    fn parse() -> Result<Arguments> {
+        let (mut parsed, mut words) = (Arguments::default(), std::env::args().skip(1));
+        while let Some(word) = words.next() {
+            match word.strip_prefix("--") {
+                None => parsed.lessons.push(word),
+                Some(name) if FLAGS.contains(&name) => drop(parsed.options.insert(name.to_owned(), String::new())),
+                Some(name) if OPTIONS.contains(&name) => {
+                    parsed.options.insert(name.to_owned(), words.next().ok_or(format!("{word} needs a value"))?);
+                }
+                Some(_) => return Err(format!("there is no option {word}\n{USAGE}").into()),
+            }
+        }
+        Ok(parsed)
+    }
+
+    fn get(&self, name: &str) -> Option<&str> {
+        self.options.get(name).map(String::as_str)
+    }
+
+    fn sizes(&self) -> Result<Vec<Size>> {
+        let size = |name: &str| {
+            let typed = || name.split_once('x').and_then(|(x, y)| Some(Size::new(x.parse().ok()?, y.parse().ok()?)));
+            let named = FORMATS.iter().find(|format| format.name == name).map(|format| format.size);
+            named.or_else(typed).ok_or_else(|| format!("there is no size {name}\n{USAGE}").into())
+        };
+        self.get("size").unwrap_or("laptop,widget,phone").split(',').map(size).collect()
+    }
+
+    fn themes(&self) -> Result<Vec<Theme>> {
+        match self.get("theme") {
+            None => Ok(vec![Theme::Light, Theme::Dark]),
+            Some("light") => Ok(vec![Theme::Light]),
+            Some("dark") => Ok(vec![Theme::Dark]),
+            Some(other) => Err(format!("the theme is light or dark, not {other}").into()),
+        }
+    }
+
+    fn run(&self) -> Result<()> {
+        if let Some(name) = self.get("scenario") {
+            let stem = Path::new(name).file_stem().unwrap_or_default().to_string_lossy();
+            return self.write(&stem, &self.scenario_rows(name)?);
+        }
+        let index = course::Index::from_json(&fs::read_to_string(root().join("static/lessons/index.json"))?)?;
+        let all = index.built().map(|(_, entry)| entry.slug.clone()).collect();
+        for name in if self.lessons.is_empty() { &all } else { &self.lessons } {
+            let lesson = Lesson::from_toml(&read("lessons", name)?)?;
+            self.write(&lesson.slug.clone(), &self.lesson_rows(lesson)?)?;
+        }
+        Ok(())
+    }
+
+    fn drawn(&self, frame: Option<&Rc<Picture>>, player: &Player, size: Size, theme: Theme) -> (Size, String) {
+        let document = match frame {
+            Some(frame) if self.get("no-text").is_some() => picture::svg(&without_text(frame), theme),
+            Some(frame) => picture::svg(frame, theme),
+            None => player.clone().svg(size, theme),
+        };
+        (size, document)
+    }
+
+    fn scenario_rows(&self, name: &str) -> Result<Vec<Row>> {
+        let view = self.get("view").map(|id| View::from_id(id).ok_or(format!("there is no view {id}"))).transpose()?;
+        let opening = Opening::new(Rc::new(Lesson::around(name)), [scenario(name)?].into());
+        let (_, mut player) =
+            LessonRunner::open(Opening { view, focus: self.get("focus").map(Into::into), ..opening })?;
+        player.seek(
+            Time::ZERO
+                + Duration::parse(&format!("{} ms", (self.get("at").unwrap_or("5").parse::<f64>()? * 1e3).round()))?,
+        );
+        let mut rows = Vec::new();
+        for theme in self.themes()? {
+            let mut row = Row { caption: player.summary().unwrap_or_default(), pictures: Vec::new() };
+            for size in self.sizes()? {
+                let frame = player.picture(size);
+                for flaw in frame.iter().filter(|_| rows.is_empty()).flat_map(|frame| check::flaws(frame, &[])) {
+                    println!("{} x {}: {flaw}", size.width, size.height);
+                }
+                row.pictures.push(self.drawn(frame.as_ref(), &player, size, theme));
+            }
+            rows.push(row);
+        }
+        Ok(rows)
+    }
+
+    fn lesson_rows(&self, lesson: Lesson) -> Result<Vec<Row>> {
+        let scenarios = lesson.scenarios().into_iter().map(scenario).collect::<Result<_>>()?;
+        let (opening, themes) = (Opening::new(Rc::new(lesson), scenarios), self.themes()?);
+        let mut rows: BTreeMap<(usize, usize, usize), Row> = BTreeMap::new();
+        for size in self.sizes()? {
+            for (index, step) in player::review(&opening, size)?.iter().enumerate() {
+                let (page, id) = (&step.page, step.page.step.as_deref().unwrap_or_default());
+                if self.get("step").is_some_and(|wanted| !wanted.split(',').any(|wanted| wanted == id)) {
+                    continue;
+                }
+                step.flaws.iter().for_each(|flaw| println!("{id} at {} x {}: {flaw}", size.width, size.height));
+                let (seconds, next) = (step.micros as f64 / 1e6, page.next.as_deref().unwrap_or("the end"));
+                let caption = format!("{id} ({seconds:.1} s). {}: {} [{next}]", page.heading, page.text);
+                let last = step.frames.len().saturating_sub(1);
+                for frame in if self.get("moving").is_some() { 0 } else { last }..=last {
+                    for (shade, theme) in themes.iter().enumerate() {
+                        let row = rows
+                            .entry((index, shade, frame))
+                            .or_insert(Row { caption: caption.clone(), pictures: Vec::new() });
+                        row.pictures.push(self.drawn(step.frames.get(frame), &step.player, size, *theme));
+                    }
+                }
+            }
+        }
+        Ok(rows.into_values().collect())
+    }
+
+    fn write(&self, name: &str, rows: &[Row]) -> Result<()> {
+        let folder = root().join("target/shots");
+        let caption_height = if self.get("no-text").is_some() { 0.0 } else { CAPTION_HEIGHT };
+        let mut html = format!(
+            "<!doctype html><meta charset=utf-8><title>Contact sheet</title><link rel=stylesheet href=fonts.css>\
+             <style>body{{margin:0 {GAP}px;background:#bbb;font:13px/1.4 'Logarium Inter'}}p{{margin:0;height:{caption_height}px;\
+             overflow:auto}}div{{display:flex;gap:{GAP}px;padding:{}px 0}}svg{{flex:none}}</style>\n",
+            GAP / 2.0
+        );
+        let (mut width, mut height) = (500.0_f32, 0.0);
+        for row in rows {
+            let pictures: String = row.pictures.iter().map(|(_, document)| document.as_str()).collect();
+            html +=
+                &format!("<p>{}</p><div>{pictures}</div>\n", row.caption.replace('&', "&amp;").replace('<', "&lt;"));
+            width = width.max(row.pictures.iter().map(|(size, _)| size.width + GAP).sum::<f32>() + GAP);
+            height += row.pictures.iter().map(|(size, _)| size.height).fold(0.0, f32::max) + GAP + caption_height;
+        }
+        fs::create_dir_all(&folder)?;
+        let fonts = fs::read_to_string(root().join("web/styles/fonts.css"))?;
+        fs::write(folder.join("fonts.css"), fonts.replace("../fonts/", "../../static/fonts/"))?;
+        let sheet = folder.join(format!("{name}.html"));
+        fs::write(&sheet, html)?;
+        println!("{}", sheet.display());
+        if self.get("png").is_some() { screenshot(&sheet, width, height) } else { Ok(()) }
+    }
+}
+
+fn screenshot(sheet: &Path, width: f32, height: f32) -> Result<()> {
+    let image = sheet.with_extension("png");
+    // Chromium refuses to run as root with its sandbox on.
+    let is_root = Command::new("id").arg("-u").output().is_ok_and(|id| id.stdout == b"0\n");
+    for program in ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"] {
+        let mut browser = Command::new(program);
+        browser.args(["--headless", "--disable-gpu", "--hide-scrollbars", "--disable-background-networking"]);
+        browser.args(is_root.then_some("--no-sandbox")).arg(format!("--window-size={width},{height}"));
+        if browser
+            .arg(format!("--screenshot={}", image.display()))
+            .arg(sheet)
+            .output()
+            .is_ok_and(|ran| ran.status.success())
+        {
+            println!("{}", image.display());
+            return Ok(());
+        }
+    }
+    Err("--png needs Chromium on the PATH".into())
+}

@@ -1,0 +1,16 @@
+//! Lessons in motion: the one runner that the app, the widget and the tests share.
+
+mod formats;
+mod page;
+mod review;
+mod runner;
+mod script;
+mod story;
+mod verdicts;
+
+pub use formats::{FORMATS, Format};
+pub use page::Page;
+pub use review::{ReviewedStep, review};
+pub use runner::{LessonRunner, News, Opening};
+pub use story::shown_names;
+pub use verdicts::{Verdict, Verdicts};

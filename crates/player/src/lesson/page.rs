@@ -1,0 +1,155 @@
+//! What a lesson shows beside its picture, and the path that its buttons follow.
+
+use std::collections::BTreeMap;
+
+use course::Step;
+use picture::Tone;
+
+use super::runner::{LessonRunner, Place};
+use super::story::escape;
+use crate::player::Player;
+
+/// The text and the buttons of the present step.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Page {
+    /// The step's number on its path, from 1. An introduction has the number of the step before it.
+    pub number: usize,
+    /// The steps of that path.
+    pub count: usize,
+    /// The id of the act.
+    pub act: String,
+    /// The id of the step; `None` on an introduction.
+    pub step: Option<String>,
+    /// Plain text.
+    pub heading: String,
+    /// Markdown, with names and numbers filled in.
+    pub text: String,
+    /// The color of each `show:` name in the text.
+    pub tones: BTreeMap<String, Tone>,
+    /// The step's text is not true of what is on screen, so `text` is the view's summary. Offer to reset.
+    pub is_off_story: bool,
+    /// The step is playing.
+    pub is_running: bool,
+    /// The id of the prediction to ask now, in place of the text.
+    pub question: Option<String>,
+    /// The id of the prediction that this step has settled.
+    pub verdict: Option<String>,
+    /// The label of the button; `None` on the last step.
+    pub next: Option<String>,
+    /// Whether there is a step before.
+    pub can_go_back: bool,
+    /// The last step of the path has reached its end.
+    pub is_finished: bool,
+    /// Why the step's settings or commands were refused.
+    pub problem: Option<String>,
+}
+
+impl LessonRunner {
+    /// What to show now.
+    pub fn page(&self, player: &Player) -> Page {
+        let places = self.places();
+        let steps = places.iter().filter(|place| place.1.is_some());
+        let has_ended = player.has_reached(self.taken.stop) && !player.is_playing_to(self.taken.stop);
+        let next = self.next_place().map(|_| match self.open_question() {
+            Some(_) if !self.is_asking => "Make a prediction".to_owned(),
+            _ => self.next_label.clone(),
+        });
+        let mut page = Page {
+            number: steps.clone().filter(|place| **place <= self.place).count(),
+            count: steps.count(),
+            act: self.act().id.clone(),
+            step: self.step().map(|step| step.id.clone()),
+            is_off_story: !self.objections(player).is_empty(),
+            is_running: player.is_playing_to(self.taken.stop),
+            question: self.open_question().filter(|_| self.is_asking),
+            verdict: self.step().and_then(|step| step.ask.clone()).filter(|id| has_ended && self.is_settled(id)),
+            is_finished: next.is_none() && has_ended && self.step().is_some(),
+            next,
+            can_go_back: self.is_asking || self.previous_place().is_some(),
+            problem: self.taken.refused.clone(),
+            ..Page::default()
+        };
+        (page.heading, page.text, page.tones) = if page.is_off_story {
+            let summary = player.summary().unwrap_or_else(|| self.summary.clone());
+            let summary = if summary.is_empty() { "This run differs from the lesson's.".to_owned() } else { summary };
+            ("What you see now".to_owned(), escape(&summary), BTreeMap::new())
+        } else if page.step.is_some() {
+            (self.story.heading.clone(), self.story.text.clone(), self.story.tones.clone())
+        } else {
+            let lesson = self.lesson();
+            (
+                self.act().title.clone(),
+                if self.place.0 == 0 { &lesson.intro } else { &lesson.question }.clone(),
+                BTreeMap::new(),
+            )
+        };
+        page
+    }
+
+    /// Why the step's text is not true of what is on screen. Empty if it is.
+    pub fn objections(&self, player: &Player) -> Vec<String> {
+        let mut objections = self.story.objections.clone();
+        if self.step().is_some_and(|step| step.heading.is_some()) {
+            if self.is_forked(player) {
+                objections.push("the run has other commands".to_owned());
+            } else if player.now() > self.taken.stop.time || !player.has_reached(self.taken.start) {
+                objections.push("the playhead is outside the step".to_owned());
+            }
+        }
+        objections
+    }
+
+    /// Whether the step's `done` condition holds at the playhead; `None` if it has none.
+    pub fn is_done(&self, player: &mut Player) -> Option<bool> {
+        self.opening.script(self.place.0, &self.own).ok()?.is_done(self.place.1?, &self.taken, player)
+    }
+
+    /// The main path, or the open act alone if that is off the path.
+    fn places(&self) -> Vec<Place> {
+        let acts = &self.lesson().acts;
+        let is_alone = self.opening.only_act || self.act().deeper;
+        let is_on_path =
+            |act: &usize| *act == self.place.0 || (!is_alone && !acts[*act].deeper && acts[*act].later.is_none());
+        let places = |act: usize| {
+            let introduction = Some(self.opening.entrance(act)).filter(|place| place.1.is_none());
+            introduction.into_iter().chain((0..acts[act].steps.len()).map(move |step| (act, Some(step))))
+        };
+        (0..acts.len()).filter(is_on_path).flat_map(places).collect()
+    }
+
+    pub(super) fn next_place(&self) -> Option<Place> {
+        self.places().into_iter().find(|place| *place > self.place)
+    }
+
+    pub(super) fn previous_place(&self) -> Option<Place> {
+        self.places().into_iter().rev().find(|place| *place < self.place)
+    }
+
+    fn next_step(&self) -> Option<&Step> {
+        let (act, step) = self.next_place()?;
+        self.lesson().acts[act].steps.get(step?)
+    }
+
+    pub(super) fn next_offer_label(&self) -> String {
+        let label = self.next_step().and_then(|step| step.action.as_ref()).map(|offer| offer.label.clone());
+        label.filter(|label| !label.is_empty()).unwrap_or_else(|| match self.next_place() {
+            Some((act, _)) if act != self.place.0 => format!("Next: {}", self.lesson().acts[act].title),
+            _ => "Continue".to_owned(),
+        })
+    }
+
+    fn is_settled(&self, prediction: &str) -> bool {
+        let slug = &self.lesson().slug;
+        self.verdicts().of(slug, prediction).is_some() || self.progress().answered(slug, prediction).is_some()
+    }
+
+    /// The prediction of the next step, unless it was answered or skipped.
+    pub(super) fn open_question(&self) -> Option<String> {
+        self.next_step()?.ask.clone().filter(|id| !self.is_settled(id))
+    }
+
+    pub(super) fn has_question_ahead(&self) -> bool {
+        let ahead = &self.act().steps[self.place.1.map_or(0, |step| step + 1)..];
+        ahead.iter().filter_map(|step| step.ask.as_ref()).any(|id| !self.is_settled(id))
+    }
+}

@@ -1,0 +1,114 @@
+//! Presses every button of a lesson and looks at each step, for the tests and the contact sheet.
+
+use std::rc::Rc;
+
+use engine::InputError;
+use picture::{Picture, Size, check};
+
+use super::page::Page;
+use super::runner::{LessonRunner, Opening};
+use super::story::shown_names;
+use crate::player::Player;
+
+/// One frame of a 50 Hz screen, in microseconds.
+const FRAME: u64 = 20_000;
+const ENTRIES_PER_FRAME: u64 = 20_000;
+/// A step is given up after this many frames.
+const FRAMES_MAX: u64 = 3_000;
+/// Something has to move within this many frames of a click.
+const FRAMES_UNTIL_MOTION: u64 = 15;
+const WORDS_MAX: usize = 60;
+
+/// A step as a learner gets to see it.
+#[derive(Clone, Debug)]
+pub struct ReviewedStep {
+    /// Its text and buttons, at its end.
+    pub page: Page,
+    /// Three frames on the way, if it plays, and the last. None in the cluster view.
+    pub frames: Vec<Rc<Picture>>,
+    /// The player at its end.
+    pub player: Player,
+    /// How long it plays at normal speed, in microseconds.
+    pub micros: u64,
+    /// What is wrong with it.
+    pub flaws: Vec<String>,
+}
+
+/// Every step of the main path and then of each deeper act, with predictions skipped.
+///
+/// # Errors
+/// If the lesson or one of its acts cannot be opened.
+pub fn review(opening: &Opening, size: Size) -> Result<Vec<ReviewedStep>, InputError> {
+    let acts = opening.lesson.acts.iter().enumerate();
+    let mut steps = Vec::new();
+    for (_, act) in acts.filter(|(index, act)| (*index == 0 || act.deeper) && act.later.is_none()) {
+        let (mut runner, mut player) = LessonRunner::open(Opening { act: Some(act.id.clone()), ..opening.clone() })?;
+        steps.extend(watch(&mut runner, &mut player, size, None));
+        while runner.page(&player).next.is_some() {
+            let before = player.picture(size);
+            runner.advance(&mut player);
+            if runner.page(&player).question.is_none() {
+                steps.extend(watch(&mut runner, &mut player, size, before));
+            }
+        }
+    }
+    Ok(steps)
+}
+
+/// Plays the present step to its end. `before` is the picture in which its button was pressed.
+fn watch(
+    runner: &mut LessonRunner,
+    player: &mut Player,
+    size: Size,
+    before: Option<Rc<Picture>>,
+) -> Option<ReviewedStep> {
+    let (mut frames, mut flaws) = (Vec::new(), Vec::new());
+    let has_played = player.is_playing();
+    // A copy finds out how long the step takes, so that frames can be spread over it.
+    let mut copy = player.picture(size).map(|_| player.clone());
+    let count = play(copy.as_mut().unwrap_or(player), |_, _| {});
+    if copy.is_some() {
+        play(player, |player, frame| {
+            if has_played && [1, 2, 3].iter().any(|quarter| count * quarter / 4 == frame) {
+                frames.extend(player.picture(size));
+            }
+            let is_still = |now: Rc<Picture>| before.as_ref().is_some_and(|before| before.items == now.items);
+            if has_played && frame == FRAMES_UNTIL_MOTION && player.picture(size).is_some_and(is_still) {
+                flaws.push("nothing moves within 300 ms of the click".to_owned());
+            }
+        });
+    }
+    frames.extend(player.picture(size));
+    runner.sync(player);
+    let (page, step) = (runner.page(player), runner.step()?);
+    flaws.extend(runner.objections(player));
+    if runner.is_done(player) == Some(false) {
+        flaws.push(format!("its condition does not hold at {}: {:?}", player.now(), page.problem));
+    }
+    let words = page.text.split_whitespace().count();
+    if step.heading.is_some() && (words > WORDS_MAX || page.next.as_ref().is_some_and(|label| label.contains('{'))) {
+        flaws.push(format!("it has {words} words, and the button {:?}", page.next));
+    }
+    for (index, frame) in frames.iter().enumerate() {
+        let found = check::flaws(frame, &shown_names(&page.text)).into_iter();
+        flaws.extend(found.map(|flaw| format!("frame {} of {}: {flaw}", index + 1, frames.len())));
+    }
+    Some(ReviewedStep {
+        page,
+        frames,
+        player: player.clone(),
+        micros: if has_played { count * FRAME } else { 0 },
+        flaws,
+    })
+}
+
+/// Ticks until nothing moves; the number of frames.
+fn play(player: &mut Player, mut look: impl FnMut(&mut Player, u64)) -> u64 {
+    let mut frame = 0;
+    while player.is_animating() && frame < FRAMES_MAX {
+        player.tick(FRAME, ENTRIES_PER_FRAME);
+        frame += 1;
+        look(player, frame);
+    }
+    frame
+}

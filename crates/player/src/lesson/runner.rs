@@ -1,0 +1,535 @@
+//! The state of an open lesson, and everything that a user can do to it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use course::{Act, Answer, Control, Lesson, Panel, Progress, Settings, Step, suggest};
+use engine::timeline::TimedCommand;
+use engine::{InputError, Moment, Scenario};
+use picture::Action;
+use views::{Subject, View};
+
+use super::script::{self, Script, Taken};
+use super::story::{self, Sources, Story};
+use super::verdicts::{Verdict, Verdicts};
+use crate::player::Player;
+use crate::position::Position;
+
+/// What to open.
+#[derive(Clone, Debug)]
+pub struct Opening {
+    /// [`Lesson::around`] for a bare scenario.
+    pub lesson: Rc<Lesson>,
+    /// The scenarios of its acts, by name.
+    pub scenarios: BTreeMap<String, Scenario>,
+    /// The id of an act; the first, or that of `step`, if absent.
+    pub act: Option<String>,
+    /// The id of a step, to open at its end.
+    pub step: Option<String>,
+    /// Another view than the lesson's.
+    pub view: Option<View>,
+    /// Another focus than the lesson's.
+    pub focus: Option<String>,
+    /// Laid over the lesson's settings. With `saved`, they are all the settings of that run.
+    pub settings: Settings,
+    /// The lesson ends with the act that it opens in.
+    pub only_act: bool,
+    /// Settings that views may offer controls for. If absent: those of the lesson, or all for a bare scenario.
+    pub adjustable: Option<Vec<String>>,
+    /// The commands and the moment of a share link.
+    pub saved: Option<(Vec<TimedCommand>, Moment)>,
+    /// What the user has completed and answered before.
+    pub progress: Progress,
+    /// What the simulation said to those answers.
+    pub verdicts: Verdicts,
+}
+
+/// Something that a page saves or reports.
+#[derive(Clone, Debug, PartialEq)]
+pub enum News {
+    /// A step was played to its end.
+    StepCompleted {
+        /// The id of its act.
+        act: String,
+        /// Its id.
+        step: String,
+    },
+    /// The last step of an act was.
+    ActCompleted {
+        /// Its id.
+        act: String,
+    },
+    /// A prediction was answered or skipped.
+    Predicted {
+        /// Its id.
+        id: String,
+        /// `None` if it was skipped.
+        answer: Option<Answer>,
+        /// What the simulation says.
+        verdict: Verdict,
+    },
+}
+
+/// An act by its index, and a step in it; no step on the act's introduction.
+pub(super) type Place = (usize, Option<usize>);
+
+/// An open lesson. It drives a [`Player`] that its caller owns, and may replace that player's runs.
+#[derive(Clone, Debug)]
+pub struct LessonRunner {
+    pub(super) opening: Opening,
+    pub(super) place: Place,
+    /// What the user has changed.
+    pub(super) own: Settings,
+    pub(super) settings: Settings,
+    pub(super) panels: BTreeSet<Panel>,
+    pub(super) taken: Taken,
+    /// How many commands the steps so far have given; `None` for a run that came from a link.
+    pub(super) scripted: Option<usize>,
+    pub(super) story: Story,
+    /// The label of the next step's button, bound like the story.
+    pub(super) next_label: String,
+    /// Stands in for the story in the cluster view, which has no summary of its own.
+    pub(super) summary: String,
+    pub(super) is_asking: bool,
+    is_reported: bool,
+    news: Vec<News>,
+}
+
+impl Opening {
+    /// The start of a lesson.
+    pub fn new(lesson: Rc<Lesson>, scenarios: BTreeMap<String, Scenario>) -> Opening {
+        Opening {
+            lesson,
+            scenarios,
+            act: None,
+            step: None,
+            view: None,
+            focus: None,
+            settings: Settings::default(),
+            only_act: false,
+            adjustable: None,
+            saved: None,
+            progress: Progress::default(),
+            verdicts: Verdicts::default(),
+        }
+    }
+
+    pub(super) fn script<'a>(&'a self, act: usize, own: &'a Settings) -> Result<Script<'a>, InputError> {
+        let act = &self.lesson.acts[act];
+        let missing = || InputError::new("scenario.unknown", format!("There is no scenario \"{}\".", act.scenario));
+        let scenario = self.scenarios.get(&act.scenario).ok_or_else(missing)?;
+        Ok(Script { slug: &self.lesson.slug, act, scenario, own, progress: &self.progress })
+    }
+
+    /// Where an act opens: on its first step if that needs neither a button nor a prediction.
+    pub(super) fn entrance(&self, act: usize) -> Place {
+        let is_open = |step: &Step| step.ask.is_none() && step.action.as_ref().is_none_or(|offer| offer.instant);
+        (act, self.lesson.acts[act].steps.first().is_some_and(is_open).then_some(0))
+    }
+
+    /// A step wins over an act, because a step may move to another act.
+    pub(super) fn find(&self, act: Option<&str>, step: Option<&str>) -> Result<Place, InputError> {
+        let acts = &self.lesson.acts;
+        let unknown = |what: &str, id: &str, hint: String| {
+            InputError::new(
+                if what == "act" { "lesson.unknown_act" } else { "lesson.unknown_step" },
+                format!("This lesson has no {what} \"{id}\"."),
+            )
+            .at(what)
+            .hint(hint)
+        };
+        let act = act.map_or(Ok(0), |id| {
+            let hint = || suggest::hint(id, acts.iter().map(|act| act.id.as_str()));
+            acts.iter().position(|act| act.id == id).ok_or_else(|| unknown("act", id, hint()))
+        })?;
+        let Some(id) = step else { return Ok(self.entrance(act)) };
+        let within =
+            |(index, act): (usize, &Act)| Some((index, Some(act.steps.iter().position(|step| step.id == id)?)));
+        let hint = || suggest::hint(id, acts.iter().flat_map(|act| &act.steps).map(|step| step.id.as_str()));
+        acts.iter().enumerate().find_map(within).ok_or_else(|| unknown("step", id, hint()))
+    }
+}
+
+impl LessonRunner {
+    /// Opens a lesson, paused.
+    ///
+    /// # Errors
+    /// An unknown act or step, or settings that do not fit the scenario.
+    pub fn open(mut opening: Opening) -> Result<(LessonRunner, Player), InputError> {
+        let place = opening.find(opening.act.as_deref(), opening.step.as_deref())?;
+        let (saved, given) = (opening.saved.take(), opening.settings.clone());
+        let script = opening.script(place.0, &given)?;
+        let own = story::without(&given, &script.written_settings(place.1), |own, written| own == written);
+        let (mut player, taken) = Script { own: &own, ..script }.replay(place.1)?;
+        opening.settings = if saved.is_some() { Settings::default() } else { own.clone() };
+        let mut runner = LessonRunner {
+            opening,
+            place,
+            settings: Settings::default(),
+            own,
+            panels: BTreeSet::new(),
+            taken: taken.clone(),
+            scripted: None,
+            story: Story::default(),
+            next_label: String::new(),
+            summary: String::new(),
+            is_asking: false,
+            is_reported: false,
+            news: Vec::new(),
+        };
+        // A link records the view that was on screen. If that is the lesson's own, later steps keep theirs.
+        let written = runner.written_view(&player);
+        runner.opening.view.take_if(|view| *view == written && saved.is_some());
+        runner.arrive(&mut player, taken, true);
+        if let Some((commands, moment)) = saved {
+            runner.restore(&mut player, &given, &commands, moment)?;
+        }
+        runner.sync(&player);
+        Ok((runner, player))
+    }
+
+    /// Continues with the run of a link. It is the step's own run if it has the same settings and commands.
+    fn restore(
+        &mut self,
+        player: &mut Player,
+        settings: &Settings,
+        commands: &[TimedCommand],
+        at: Moment,
+    ) -> Result<(), InputError> {
+        let brief = |commands: &[TimedCommand]| -> Vec<_> {
+            commands.iter().map(|timed| (timed.moment.time, Rc::clone(&timed.command))).collect()
+        };
+        if *settings != self.settings || brief(commands) != brief(player.timeline(0).commands()) {
+            player.replace_runs(script::new_player(self.scenario(), settings, commands)?);
+            (self.settings, self.scripted) = (settings.clone(), None);
+        }
+        if at == Moment::default() {
+            player.to_start()
+        } else {
+            player.go(Position::at(at))
+        }
+        Ok(())
+    }
+
+    /// Presses the step's button: asks the next prediction, or takes the next step.
+    pub fn advance(&mut self, player: &mut Player) {
+        let Some(next) = self.next_place() else { return };
+        let has_story = self.step().is_some_and(|step| step.heading.is_some());
+        let is_forked = self.is_forked(player);
+        if !is_forked && (has_story || !player.has_reached(self.taken.stop)) {
+            player.pause();
+            player.go(self.taken.stop);
+            self.sync(player);
+        }
+        match self.open_question() {
+            Some(_) if !self.is_asking => return self.is_asking = true,
+            Some(id) => self.answer(player, &id, None),
+            None => {}
+        }
+        let (true, Some(index)) = (next.0 == self.place.0, next.1) else { return self.enter_act(player, next) };
+        // The next text is about the lesson's run, not about one that the user has changed by commands.
+        if is_forked && self.act().steps[index].heading.is_some() {
+            self.revisit(player, self.place, self.own.clone()).ok();
+        }
+        let offer = self.act().steps[index].action.clone().unwrap_or_default();
+        if let Some(written) = &offer.settings {
+            self.own = story::without(&self.own, written, |_, _| true);
+        }
+        let Ok(script) = self.opening.script(next.0, &self.own) else { return };
+        let (taken, restarts) = (script.take(index, player), script::restarts(&self.act().steps[index]));
+        self.place = next;
+        let is_run = offer.run || offer.run_to.is_some();
+        let plays =
+            !offer.instant && (is_run || self.opening.view.unwrap_or(self.written_view(player)) != View::Cluster);
+        player.go(if plays { taken.start } else { taken.stop });
+        if plays && taken.start != taken.stop {
+            player.play_to(taken.stop);
+        }
+        self.arrive(player, taken, restarts);
+        self.sync(player);
+    }
+
+    /// Goes to the end of the step before.
+    pub fn back(&mut self, player: &mut Player) {
+        match self.previous_place() {
+            _ if self.is_asking => self.is_asking = false,
+            Some(place) if place.0 != self.place.0 => self.enter_act(player, place),
+            Some(place) => drop(self.revisit(player, place, self.own.clone())),
+            None => {}
+        }
+    }
+
+    /// Drops the user's own settings and commands, and returns to the end of the step.
+    pub fn reset(&mut self, player: &mut Player) {
+        if !self.act().steps.is_empty() {
+            self.opening.settings = Settings::default();
+        }
+        self.revisit(player, self.place, self.opening.settings.clone()).ok();
+    }
+
+    /// The play button: pauses, resumes the step, or plays it again. Without steps it plays the run.
+    pub fn toggle_play(&mut self, player: &mut Player) {
+        let Taken { start, stop, .. } = self.taken;
+        if player.is_playing() {
+            player.pause();
+        } else if self.step().is_none_or(|step| step.heading.is_none()) && player.has_reached(stop)
+            || self.is_forked(player)
+        {
+            if !player.play() {
+                player.to_start();
+                player.play();
+            }
+        } else if !player.has_reached(stop) {
+            player.play_to(stop);
+        } else if start == stop || self.step().and_then(|step| step.action.as_ref()).is_some_and(|offer| offer.instant)
+        {
+            self.advance(player);
+        } else {
+            player.go(start);
+            player.play_to(stop);
+        }
+    }
+
+    /// Opens an act by its id.
+    ///
+    /// # Errors
+    /// If there is no such act.
+    pub fn open_act(&mut self, player: &mut Player, id: &str) -> Result<(), InputError> {
+        self.opening.find(Some(id), None).map(|place| self.enter_act(player, place))
+    }
+
+    /// Goes to the end of a step, by its id.
+    ///
+    /// # Errors
+    /// If there is no such step.
+    pub fn open_step(&mut self, player: &mut Player, id: &str) -> Result<(), InputError> {
+        self.opening.find(None, Some(id)).map(|place| self.enter_act(player, place))
+    }
+
+    /// Changes a setting and shows the same step under it.
+    ///
+    /// # Errors
+    /// If the value does not fit. Nothing is changed then.
+    pub fn set(&mut self, player: &mut Player, name: &str, value: &str) -> Result<(), InputError> {
+        let mut own = self.own.clone();
+        own.set(name, value)?;
+        script::new_player(self.scenario(), &self.opening.script(self.place.0, &own)?.settings(self.place.1), &[])?;
+        let (before, view, subject) = (script::baseline(player), player.view(), player.subject().clone());
+        let (now, is_playing, commands) = (player.now(), player.is_playing(), player.timeline(0).commands().to_vec());
+        self.revisit(player, self.place, own)?;
+        if self.place.1.is_none() {
+            // No step says where to be, so the run keeps its commands and its time.
+            let by_time =
+                |timed: TimedCommand| TimedCommand { moment: Moment { sequence: 0, ..timed.moment }, ..timed };
+            let commands: Vec<_> = commands.into_iter().map(by_time).collect();
+            player.replace_runs(script::new_player(self.scenario(), &self.settings, &commands)?);
+            if now > engine::Time::ZERO || !commands.is_empty() {
+                player.seek(now);
+            }
+            if is_playing {
+                player.play();
+            }
+        }
+        player.set_baseline(Some(before).filter(|before| before.scenario != *player.timeline(0).scenario()));
+        player.set_subject(subject);
+        self.retell(player, view);
+        Ok(())
+    }
+
+    /// Does what was asked for in the picture.
+    ///
+    /// # Errors
+    /// That of the setting or the command.
+    pub fn perform(&mut self, player: &mut Player, action: &Action) -> Result<(), InputError> {
+        match action {
+            Action::Set(name, value) => self.set(player, name, value),
+            Action::Select(_) | Action::Focus(_) => player.perform(action).map(|()| self.retell(player, player.view())),
+            _ => player.perform(action),
+        }
+    }
+
+    /// Answers a prediction, or skips it with `None`. The next press of the button takes its step.
+    pub fn answer(&mut self, player: &mut Player, id: &str, answer: Option<Answer>) {
+        let lesson = Rc::clone(&self.opening.lesson);
+        let Some(prediction) = lesson.prediction(id) else { return };
+        let act = prediction.act.as_deref().and_then(|act| lesson.act(act)).unwrap_or(self.act());
+        let settings = if act.id == self.act().id { self.settings.clone() } else { act.settings.clone() };
+        let Some(scenario) = self.opening.scenarios.get(&act.scenario).cloned() else { return };
+        let verdict = self.opening.verdicts.freeze(&lesson.slug, prediction, &scenario, &settings).clone();
+        if let Some(answer) = &answer {
+            self.opening.progress.answer(&lesson.slug, id, answer.clone());
+        }
+        self.news.push(News::Predicted { id: id.to_owned(), answer, verdict });
+        self.is_asking = false;
+        player.set_hides_future(self.has_question_ahead());
+    }
+
+    /// Notices that the step has reached its end. Call it after the player has moved.
+    pub fn sync(&mut self, player: &Player) {
+        let Some(step) = self.step().map(|step| step.id.clone()) else { return };
+        if self.is_reported || !player.has_reached(self.taken.stop) || player.is_playing_to(self.taken.stop) {
+            return;
+        }
+        self.is_reported = true;
+        self.opening.progress.complete(&self.opening.lesson.slug, &step);
+        let act = self.act().id.clone();
+        self.news.push(News::StepCompleted { act: act.clone(), step });
+        if self.place.1 == self.act().steps.len().checked_sub(1) {
+            self.news.push(News::ActCompleted { act });
+        }
+    }
+
+    /// What has happened since the last call.
+    pub fn take_news(&mut self) -> Vec<News> {
+        std::mem::take(&mut self.news)
+    }
+
+    /// Forgets the progress and the answers of this lesson, and starts it again.
+    pub fn forget(&mut self, player: &mut Player) {
+        self.opening.progress.lessons.remove(&self.opening.lesson.slug);
+        self.opening.verdicts.forget(&self.opening.lesson.slug);
+        self.enter_act(player, self.opening.entrance(if self.opening.only_act { self.place.0 } else { 0 }));
+    }
+
+    /// The settings that the lesson was opened with carry over to another act if they fit it.
+    fn enter_act(&mut self, player: &mut Player, place: Place) {
+        let entered = self.revisit(player, place, self.opening.settings.clone());
+        if let Err(error) = entered.or_else(|_| self.revisit(player, place, Settings::default())) {
+            self.taken.refused = Some(error.to_string());
+        }
+    }
+
+    /// Goes to the end of a step at once.
+    fn revisit(&mut self, player: &mut Player, place: Place, own: Settings) -> Result<(), InputError> {
+        let (fresh, taken) = self.opening.script(place.0, &own)?.replay(place.1)?;
+        let baseline = fresh.baseline();
+        player.replace_runs(fresh);
+        player.set_baseline(baseline);
+        (self.place, self.own) = (place, own);
+        self.arrive(player, taken, true);
+        self.sync(player);
+        Ok(())
+    }
+
+    /// Sets everything that follows from the place.
+    fn arrive(&mut self, player: &mut Player, taken: Taken, is_new_run: bool) {
+        let Ok(script) = self.opening.script(self.place.0, &self.own) else { return };
+        if is_new_run || !player.has_rehearsal() {
+            player.set_rehearsal(script.rehearse(self.place.1));
+        }
+        (self.settings, self.panels) = (script.settings(self.place.1), script.panels(self.place.1));
+        (self.taken, self.scripted) = (taken, Some(player.timeline(0).commands().len()));
+        (self.is_asking, self.is_reported) = (false, false);
+        let (act, step) = (self.act(), self.step());
+        let written =
+            (!act.steps.is_empty()).then(|| self.controls().iter().map(|control| control.setting.clone()).collect());
+        player.set_subject(Subject {
+            focus: self.opening.focus.clone().or_else(|| step?.focus.clone()).or_else(|| act.focus.clone()),
+            selection: step.and_then(|step| step.select.clone()),
+            labels: act.labels.clone(),
+            adjustable: self.opening.adjustable.clone().or(written),
+        });
+        player.set_hides_future(self.has_question_ahead());
+        self.retell(player, self.opening.view.unwrap_or(self.written_view(player)));
+    }
+
+    /// Binds the step's text to its own view at its end, and then shows `shown`.
+    fn retell(&mut self, player: &mut Player, shown: View) {
+        player.set_view(shown);
+        let view = self.written_view(player);
+        let Ok(script) = self.opening.script(self.place.0, &self.own) else { return };
+        let mut story = Story::default();
+        self.next_label = self.next_offer_label();
+        if let Some((step, heading)) = self.step().and_then(|step| Some((step, step.heading.as_ref()?))) {
+            let mut copy = player.understudy(view);
+            copy.go(self.taken.stop);
+            let picture =
+                if shown == view { player.picture_at(self.taken.stop) } else { copy.picture_at(self.taken.stop) };
+            let sources =
+                Sources { picture: picture.as_deref(), snapshot: &copy.snapshot(0, 64), settings: &self.settings };
+            story = sources.tell(step, heading);
+            self.next_label = sources.bind(&self.next_label, false, &mut Vec::new());
+        } else if let Some(step) = self.step() {
+            story = Story { heading: self.act().title.clone(), text: step.caption.clone(), ..story };
+        }
+        let changed = story::changed_settings(script.scenario, &script.written_settings(self.place.1), &self.own);
+        let unfollowed = changed.iter().filter(|name| self.step().is_some_and(|step| !step.follows.contains(name)));
+        story.objections.extend(unfollowed.map(|name| format!("{name} was changed")));
+        let has_summary = shown == View::Cluster && !story.objections.is_empty();
+        self.summary = has_summary.then(|| player.understudy(suiting(player)).summary()).flatten().unwrap_or_default();
+        self.story = story;
+    }
+
+    /// The view that the lesson names. Without one: the cluster view for a lesson, a suiting one for a scenario.
+    fn written_view(&self, player: &Player) -> View {
+        let id = self.step().and_then(|step| step.view.as_deref()).or(self.act().view.as_deref());
+        id.and_then(View::from_id)
+            .unwrap_or_else(|| if self.act().steps.is_empty() { suiting(player) } else { View::Cluster })
+    }
+
+    /// Whether the run has commands that are not the lesson's.
+    pub(super) fn is_forked(&self, player: &Player) -> bool {
+        self.scripted != Some(player.timeline(0).commands().len())
+    }
+
+    /// The open lesson.
+    pub fn lesson(&self) -> &Rc<Lesson> {
+        &self.opening.lesson
+    }
+
+    /// The open act.
+    pub fn act(&self) -> &Act {
+        &self.opening.lesson.acts[self.place.0]
+    }
+
+    /// The step that is shown; `None` on an introduction.
+    pub fn step(&self) -> Option<&Step> {
+        self.act().steps.get(self.place.1?)
+    }
+
+    /// The act's scenario, without settings.
+    pub fn scenario(&self) -> &Scenario {
+        &self.opening.scenarios[&self.act().scenario]
+    }
+
+    /// The settings in force.
+    pub fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
+    /// The controls of the act, the most useful first. Those that mean nothing to its scenario are left out.
+    pub fn controls(&self) -> Vec<&Control> {
+        let lesson = &self.opening.lesson;
+        let fits = |control: &&Control| {
+            let with = |choice: &course::Choice| {
+                let mut settings = self.act().settings.clone();
+                settings.set(&control.setting, &choice.value).is_ok() && settings.apply(self.scenario()).is_ok()
+            };
+            control.choices.is_empty() || control.choices.iter().any(with)
+        };
+        match &self.act().controls {
+            Some(settings) => settings.iter().filter_map(|setting| lesson.control(setting)).collect(),
+            None => lesson.controls.iter().filter(fits).collect(),
+        }
+    }
+
+    /// The panels that the act and its steps so far have opened.
+    pub fn panels(&self) -> &BTreeSet<Panel> {
+        &self.panels
+    }
+
+    /// Completed steps and given answers, of all lessons.
+    pub fn progress(&self) -> &Progress {
+        &self.opening.progress
+    }
+
+    /// What the simulation said to predictions, of all lessons.
+    pub fn verdicts(&self) -> &Verdicts {
+        &self.opening.verdicts
+    }
+}
+
+fn suiting(player: &Player) -> View {
+    let timeline = player.timeline(0);
+    View::suiting(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command))[0]
+}

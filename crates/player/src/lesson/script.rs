@@ -1,0 +1,229 @@
+//! What the steps of an act do to a player, and where each of them ends.
+
+use std::collections::BTreeSet;
+
+use course::condition::{EVENTS_SEEN_MAX, kind_of};
+use course::{Act, Condition, Observation, Offer, Progress, Settings, Step};
+use engine::timeline::TimedCommand;
+use engine::{Command, Event, InputError, Scenario, Time};
+use views::{Baseline, View};
+
+use crate::player::Player;
+use crate::position::Position;
+use crate::reel::Rehearsal;
+
+/// Queue entries that are searched for the end of a step.
+const ENTRIES_SEARCHED_MAX: usize = 300_000;
+/// The newest records of a partition that a condition may look at.
+const RECORDS_SEEN: usize = 16;
+
+/// An act under the user's own settings.
+#[derive(Clone, Copy)]
+pub struct Script<'a> {
+    pub slug: &'a str,
+    pub act: &'a Act,
+    pub scenario: &'a Scenario,
+    pub own: &'a Settings,
+    pub progress: &'a Progress,
+}
+
+/// A step that was taken.
+#[derive(Clone, Debug)]
+pub struct Taken {
+    pub start: Position,
+    pub stop: Position,
+    /// The index of the first event that its condition may look at.
+    pub first_event: u64,
+    pub printed: String,
+    /// Why its settings or one of its commands were refused.
+    pub refused: Option<String>,
+}
+
+impl Taken {
+    /// Nothing was done.
+    pub fn nothing(player: &Player) -> Taken {
+        let (here, first_event) = (player.position(), player.timeline(0).observer().event_count());
+        Taken { start: here, stop: here, first_event, printed: String::new(), refused: None }
+    }
+}
+
+/// A player at the start of a scenario under settings.
+pub fn new_player(scenario: &Scenario, settings: &Settings, commands: &[TimedCommand]) -> Result<Player, InputError> {
+    let scenarios = std::iter::once(settings.apply(scenario)?).chain(settings.apply_compare(scenario)?);
+    let mut player = Player::new(scenarios.map(|scenario| (scenario, commands.to_vec())).collect())?;
+    player.to_start();
+    Ok(player)
+}
+
+/// The player's first run, to show a later one against.
+pub fn baseline(player: &Player) -> Baseline {
+    Baseline { scenario: player.timeline(0).scenario().clone(), snapshot: player.snapshot(0, 0) }
+}
+
+/// Whether a step starts the run afresh.
+pub fn restarts(step: &Step) -> bool {
+    step.action.as_ref().is_some_and(|offer| offer.settings.is_some() || offer.reset)
+}
+
+impl Script<'_> {
+    /// The settings that the lesson itself has at a step, or before the first.
+    pub fn written_settings(&self, step: Option<usize>) -> Settings {
+        let steps = &self.act.steps[..step.map_or(0, |step| step + 1)];
+        let last = steps.iter().rev().find_map(|step| step.action.as_ref()?.settings.as_ref());
+        last.map_or_else(|| self.act.settings.clone(), |over| self.act.settings.with(over))
+    }
+
+    pub fn settings(&self, step: Option<usize>) -> Settings {
+        self.written_settings(step).with(self.own)
+    }
+
+    /// Gives a step's commands. The player ends up somewhere between the step's start and its stop.
+    pub fn take(&self, index: usize, player: &mut Player) -> Taken {
+        player.pause();
+        let (step, settings) = (&self.act.steps[index], self.settings(Some(index)));
+        if restarts(step) {
+            match new_player(self.scenario, &settings, &[]) {
+                Ok(fresh) => {
+                    let before = baseline(player);
+                    player.replace_runs(fresh);
+                    player
+                        .set_baseline(Some(before).filter(|before| before.scenario != *player.timeline(0).scenario()));
+                }
+                // Some steps are about a config that the client refuses. The run stays as it was.
+                Err(error) => return Taken { refused: Some(error.to_string()), ..Taken::nothing(player) },
+            }
+        }
+        let mut taken = Taken::nothing(player);
+        let Some(offer) = &step.action else { return taken };
+        let given =
+            offer.commands.iter().try_for_each(|command| player.act(None, &grown(command, &settings)).map(drop));
+        taken.refused = given.err().map(|error| error.to_string());
+        if let Some(line) = offer.console_line(&settings) {
+            let printed = player.run_console(&line);
+            taken.printed = printed.stdout + &printed.stderr;
+        }
+        taken.stop = self.find_stop(index, offer, &taken, player);
+        taken
+    }
+
+    fn find_stop(&self, index: usize, offer: &Offer, taken: &Taken, player: &mut Player) -> Position {
+        let (here, horizon) = (player.position(), player.horizon());
+        let mut events = player.timeline_mut(0).recent_from(taken.first_event, EVENTS_SEEN_MAX, &|_| true);
+        let known = events.len();
+        let settings = self.settings(Some(index));
+        let done = self.act.steps[index].done.as_ref().filter(|_| offer.run);
+        let is_over = |player: &Player, events: &[Event]| match (&offer.step_to, done) {
+            (Some(kind), _) => events[known..].iter().any(|event| kind_of(event) == kind),
+            (None, Some(done)) => self.holds(done, (index, &settings), taken, player, events),
+            (None, None) => false,
+        };
+        match (&offer.step_to, offer.run_to) {
+            (None, Some(until)) if Time(until.0) >= here.time => return Position::after(Time(until.0)),
+            (None, None) if offer.run && done.is_none() => return Position::after(horizon),
+            (None, None) if offer.run && !is_over(player, &events) => {}
+            (None, _) => return here,
+            (Some(_), _) => {}
+        }
+        let mut stop = Position::after(horizon);
+        for _ in 0..ENTRIES_SEARCHED_MAX {
+            let timeline = player.timeline_mut(0);
+            let next = timeline.observer().event_count();
+            if timeline.peek().is_none_or(|entry| entry.time > horizon) || !timeline.step_entry() {
+                break;
+            }
+            if timeline.observer().event_count() > next {
+                events.extend(timeline.recent_from(next, EVENTS_SEEN_MAX, &|_| true));
+                if is_over(player, &events) {
+                    stop = Position::at(player.timeline(0).moment());
+                    break;
+                }
+            }
+        }
+        player.go(here);
+        stop
+    }
+
+    fn holds(
+        &self,
+        done: &Condition,
+        step: (usize, &Settings),
+        taken: &Taken,
+        player: &Player,
+        events: &[Event],
+    ) -> bool {
+        done.holds(&Observation {
+            snapshot: &player.snapshot(0, RECORDS_SEEN),
+            events,
+            settings: step.1,
+            printed: &taken.printed,
+            refused: taken.refused.as_deref().unwrap_or_default(),
+            panels: &self.panels(Some(step.0)),
+            progress: self.progress,
+            lesson: self.slug,
+        })
+    }
+
+    /// Whether a step's condition holds where the player stands; `None` if it has none.
+    pub fn is_done(&self, index: usize, taken: &Taken, player: &mut Player) -> Option<bool> {
+        let done = self.act.steps[index].done.as_ref()?;
+        let events = player.timeline_mut(0).recent_from(taken.first_event, EVENTS_SEEN_MAX, &|_| true);
+        Some(self.holds(done, (index, &self.settings(Some(index))), taken, player, &events))
+    }
+
+    /// The panels that the act and its steps so far have opened.
+    pub fn panels(&self, step: Option<usize>) -> BTreeSet<course::Panel> {
+        let offers = self.act.steps[..step.map_or(0, |step| step + 1)].iter().filter_map(|step| step.action.as_ref());
+        offers.flat_map(|offer| &offer.open).chain(&self.act.panels).copied().collect()
+    }
+
+    /// A player at the end of a step, having taken all steps up to it at once.
+    pub fn replay(&self, step: Option<usize>) -> Result<(Player, Taken), InputError> {
+        // Of the runs before the last restart, only the one before it matters, as the baseline.
+        let steps = &self.act.steps[..step.map_or(0, |step| step + 1)];
+        let starts = |index: &usize| restarts(&steps[*index]);
+        let first = (0..steps.len()).rev().filter(starts).nth(1).unwrap_or(0);
+        let before = first.checked_sub(1);
+        let mut player = new_player(self.scenario, &self.settings(before), &[])?;
+        let mut taken = Taken::nothing(&player);
+        for index in first..steps.len() {
+            taken = self.take(index, &mut player);
+            player.go(taken.stop);
+        }
+        Ok((player, taken))
+    }
+
+    /// Rehearses the steps that share their run with `step`, so that views can reserve room and pace each of them.
+    pub fn rehearse(&self, step: Option<usize>) -> Option<Rehearsal> {
+        let steps = &self.act.steps;
+        let is_drawn =
+            |id: &Option<String>| id.as_deref().and_then(View::from_id).is_some_and(|view| view != View::Cluster);
+        if !is_drawn(&self.act.view) && !steps.iter().any(|step| is_drawn(&step.view)) {
+            return None;
+        }
+        let first = (0..step.map_or(0, |step| step + 1)).rev().find(|index| restarts(&steps[*index]));
+        let mut player = new_player(self.scenario, &self.settings(first), &[]).ok()?;
+        let (mut start, mut stops) = (player.position(), Vec::new());
+        for (index, step) in steps.iter().enumerate().skip(first.unwrap_or(0)) {
+            if restarts(step) && Some(index) != first {
+                break;
+            }
+            let taken = self.take(index, &mut player);
+            player.go(taken.stop);
+            if stops.is_empty() && step.action.as_ref().is_some_and(|offer| offer.instant) {
+                start = player.position();
+            }
+            stops.push(player.position());
+        }
+        Some(Rehearsal { timelines: player.timelines(), start, stops })
+    }
+}
+
+/// The setting `grow` decides how far a lesson's topic grows.
+fn grown(command: &Command, settings: &Settings) -> Command {
+    match (command, settings.grow.and_then(|count| i32::try_from(count).ok())) {
+        (Command::CreatePartitions { topic, assignment, .. }, Some(partitions)) => {
+            Command::CreatePartitions { topic: topic.clone(), partitions, assignment: assignment.clone() }
+        }
+        _ => command.clone(),
+    }
+}

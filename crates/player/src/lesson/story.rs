@@ -1,0 +1,123 @@
+//! A step's text bound to the simulation, and whether it is still true.
+
+use std::collections::BTreeMap;
+
+use course::probe::{self, Reading};
+use course::{Settings, Step};
+use engine::{Scenario, Snapshot};
+use picture::{Picture, Tone};
+
+/// What the names in a text are read from, all at the end of its step.
+pub struct Sources<'a> {
+    pub picture: Option<&'a Picture>,
+    pub snapshot: &'a Snapshot,
+    pub settings: &'a Settings,
+}
+
+/// The words of a step.
+#[derive(Clone, Debug, Default)]
+pub struct Story {
+    pub heading: String,
+    /// Markdown.
+    pub text: String,
+    pub tones: BTreeMap<String, Tone>,
+    /// Why the text is not true of the run.
+    pub objections: Vec<String>,
+}
+
+/// The names that a Markdown text points at with `[words](show:NAME)`.
+pub fn shown_names(text: &str) -> Vec<&str> {
+    text.split("](show:").skip(1).filter_map(|rest| Some(rest.split_once(')')?.0)).collect()
+}
+
+/// Plain text as Markdown that reads the same.
+pub fn escape(text: &str) -> String {
+    let mut escaped = String::new();
+    for character in text.chars() {
+        if "\\`*_[]<>#&".contains(character) {
+            escaped.push('\\');
+        }
+        escaped.push(if character.is_control() { ' ' } else { character });
+    }
+    escaped
+}
+
+impl Sources<'_> {
+    fn read(&self, name: &str) -> Option<String> {
+        if let Some(fact) = self.picture.and_then(|picture| picture.facts.get(name)) {
+            return Some(fact.clone());
+        }
+        if let Some(setting) = name.strip_prefix("setting.") {
+            return self.settings.get(setting);
+        }
+        Some(match probe::read(self.snapshot, name).ok()? {
+            Reading::YesNo(is_so) => if is_so { "yes" } else { "no" }.to_owned(),
+            Reading::Number(number) => number.to_string(),
+            Reading::Numbers(numbers) => views::words::list(&numbers.iter().map(u64::to_string).collect::<Vec<_>>()),
+            Reading::Text(text) => text,
+        })
+    }
+
+    /// Replaces each `{name}`. Values are user text: they stay text in Markdown.
+    pub fn bind(&self, template: &str, is_markdown: bool, objections: &mut Vec<String>) -> String {
+        let (mut bound, mut rest) = (String::new(), template);
+        while let Some((before, (name, after))) =
+            rest.split_once('{').and_then(|(text, open)| Some((text, open.split_once('}')?)))
+        {
+            bound.push_str(before);
+            rest = after;
+            let written = &template[..template.len() - rest.len()];
+            let is_in_target = written.rsplit_once("](").is_some_and(|(_, target)| !target.contains(')'));
+            let is_in_code = written.matches('`').count() % 2 == 1;
+            match self.read(name) {
+                Some(value) if !is_markdown => bound.push_str(&value),
+                Some(value) if is_in_code => bound.push_str(&value.replace('`', "'")),
+                Some(value) if !is_in_target => bound.push_str(&escape(&value)),
+                Some(value) if !value.contains(|sign: char| sign.is_whitespace() || "()\\".contains(sign)) => {
+                    bound.push_str(&value)
+                }
+                _ => objections.push(format!("{{{name}}} has no value")),
+            }
+        }
+        bound + rest
+    }
+
+    /// The story of a step that has a heading.
+    pub fn tell(&self, step: &Step, heading: &str) -> Story {
+        let mut objections = Vec::new();
+        let heading = self.bind(heading, false, &mut objections);
+        let text = self.bind(&step.caption, true, &mut objections);
+        for (name, wanted) in &step.requires {
+            let found = self.read(name);
+            let holds = |found: &String| wanted.strip_prefix('!').map_or(found == wanted, |unwanted| found != unwanted);
+            if !found.as_ref().is_some_and(holds) {
+                objections.push(format!("{name} is {found:?}, not {wanted:?}"));
+            }
+        }
+        let tone = |name: &str| Some((name.to_owned(), self.picture?.tone_of(name)?));
+        let tones = shown_names(&text).into_iter().filter_map(tone).collect();
+        Story { heading, text, tones, objections }
+    }
+}
+
+/// The names of the user's own settings that make a difference to the lesson's.
+pub fn changed_settings(scenario: &Scenario, written: &Settings, own: &Settings) -> Vec<String> {
+    let effect = |settings: &Settings| (settings.apply(scenario).ok(), settings.compare.clone(), settings.grow);
+    let unchanged = effect(written);
+    let matters = |(name, value): &(String, String)| {
+        let mut changed = written.clone();
+        changed.set(name, value).is_err() || effect(&changed) != unchanged
+    };
+    own.entries().into_iter().filter(matters).map(|(name, _)| name).collect()
+}
+
+/// The settings without those that `other` has, for which `is_dropped` holds of both values.
+pub fn without(settings: &Settings, other: &Settings, is_dropped: impl Fn(&str, &str) -> bool) -> Settings {
+    let mut kept = Settings::default();
+    for (name, value) in settings.entries() {
+        if !other.get(&name).is_some_and(|theirs| is_dropped(&value, &theirs)) && kept.set(&name, &value).is_err() {
+            return settings.clone();
+        }
+    }
+    kept
+}

@@ -1,0 +1,93 @@
+//! Look-ahead: a private copy of a run that has been played beyond the playhead.
+
+use engine::standstill::Standstill;
+use engine::{Event, Moment, Snapshot, Time, Timeline};
+use scene::{Pace, with_share_members};
+use views::{KeyStyles, Run, Subject, Trace};
+
+use crate::position::Position;
+
+/// Queue entries that are processed ahead of the playhead.
+const ENTRIES_AHEAD_MAX: usize = 30_000;
+/// Past events that a view is given, and how many are searched for them.
+const PAST_MAX: usize = 20_000;
+const PAST_SEARCHED_MAX: u64 = 200_000;
+/// The newest records of each partition in a snapshot: many for a small cluster, few for a large one.
+const RECORDS: (usize, usize) = (64, 8);
+const PARTITIONS_FEW: u64 = 256;
+
+/// One run with its history and its near future.
+#[derive(Clone, Debug)]
+pub struct LookAhead {
+    timeline: Timeline<Pace>,
+    events: Vec<Event>,
+    last: Snapshot,
+    ownership: Standstill,
+    keys: KeyStyles,
+    /// From when on no event is missing.
+    pub first: Time,
+    /// Where the limit on entries stopped it, if it did.
+    pub cut: Option<Moment>,
+}
+
+fn snapshot(timeline: &Timeline<Pace>) -> Snapshot {
+    let records = if timeline.partition_count() < PARTITIONS_FEW { RECORDS.0 } else { RECORDS.1 };
+    with_share_members(timeline.snapshot(records))
+}
+
+impl LookAhead {
+    /// Plays `timeline` on from where it stands, up to `end` or the limit.
+    pub fn new(mut timeline: Timeline<Pace>, end: Moment, keeps: fn(&Event) -> bool) -> LookAhead {
+        let present = timeline.observer().event_count();
+        let searched = present.saturating_sub(PAST_SEARCHED_MAX);
+        let mut events = timeline.recent_from(searched, PAST_MAX, &keeps);
+        let is_whole = searched == 0 && events.len() < PAST_MAX;
+        let first =
+            if is_whole { Time::ZERO } else { events.first().map_or(timeline.now(), |event| event.moment.time) };
+        let is_due = |timeline: &Timeline<Pace>| {
+            timeline.moment().sequence < end.sequence && timeline.peek().is_some_and(|next| next.time <= end.time)
+        };
+        for _ in 0..ENTRIES_AHEAD_MAX {
+            if !is_due(&timeline) || !timeline.step_entry() {
+                break;
+            }
+        }
+        events.extend(timeline.recent_from(present, usize::MAX, &keeps));
+        LookAhead {
+            events,
+            first,
+            cut: is_due(&timeline).then(|| timeline.moment()),
+            last: snapshot(&timeline),
+            ownership: timeline.observer().standstill().clone(),
+            keys: KeyStyles::new(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command)),
+            timeline,
+        }
+    }
+
+    pub fn trace<'a>(&'a self, subject: &'a Subject) -> Trace<'a> {
+        Trace { scenario: self.timeline.scenario(), events: &self.events, last: &self.last, subject }
+    }
+
+    /// The moment of the event with this index.
+    pub fn moment_of(&self, index: u64) -> Option<Moment> {
+        let place = self.events.binary_search_by_key(&index, |event| event.index).ok()?;
+        Some(self.events[place].moment)
+    }
+
+    /// How many of the kept events have happened at a moment.
+    pub fn count_until(&self, moment: Moment) -> usize {
+        self.events.partition_point(|event| event.moment <= moment)
+    }
+
+    pub fn snapshot_at(&mut self, side: usize, position: Position) -> Snapshot {
+        position.place(side, &mut self.timeline);
+        snapshot(&self.timeline)
+    }
+
+    /// The run as a view sees it when `snapshot` is the present.
+    pub fn run<'a>(&'a self, snapshot: &'a Snapshot) -> Run<'a> {
+        let (past, future) = self.events.split_at(self.count_until(snapshot.moment));
+        let (scenario, last) = (self.timeline.scenario(), &self.last);
+        Run { scenario, snapshot, past, future, last, ownership: &self.ownership, keys: &self.keys }
+    }
+}

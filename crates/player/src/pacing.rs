@@ -1,0 +1,139 @@
+//! Pacing: turns the beats of a view into keyframes and gives each its display time. Kafka's own timing is untouched.
+
+use std::collections::BTreeMap;
+
+use engine::{Moment, Time};
+use picture::Tone;
+use views::{Beat, Cue};
+
+use crate::position::{Position, SIDES_MAX};
+
+const SECOND: u64 = 1_000_000;
+/// A lesson step plays for this long at least and at most.
+pub const STEP: (u64, u64) = (SECOND, 7_800_000);
+/// Outside lessons, one simulated second takes at most this long.
+pub const FREE_SECOND: (u64, u64) = (0, 4 * SECOND);
+/// Keyframes are dropped until each lasts this long on average.
+const KEYFRAME_MIN: u64 = 160_000;
+/// The motion into a resting picture that no beat leads to.
+const SETTLE: u64 = 200_000;
+/// A view with a clock shows waits of at least this much simulated time.
+const WAIT_MIN: u64 = 20_000;
+
+/// A picture that playing passes through.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Keyframe {
+    pub position: Position,
+    /// The side and beat that it is drawn for.
+    pub cue: Option<(usize, Cue)>,
+    /// Display time from the keyframe before, in microseconds.
+    pub micros: u64,
+    pub key_moment: Option<(String, Tone)>,
+    /// Playing can end here.
+    pub is_stop: bool,
+}
+
+impl Keyframe {
+    pub fn resting(position: Position, is_stop: bool) -> Keyframe {
+        Keyframe { position, cue: None, micros: SETTLE, key_moment: None, is_stop }
+    }
+}
+
+/// The beats of all sides on one axis. The nth beats of an instant on different sides share a keyframe.
+pub fn merge(sides: Vec<Vec<(Moment, Beat)>>) -> Vec<Keyframe> {
+    let mut instants: BTreeMap<Time, [Vec<(Moment, Beat)>; SIDES_MAX]> = BTreeMap::new();
+    for (side, beats) in sides.into_iter().enumerate() {
+        join(beats).into_iter().for_each(|beat| instants.entry(beat.0.time).or_default()[side].push(beat));
+    }
+    let mut keyframes = Vec::new();
+    for (time, sides) in instants {
+        for nth in 0..sides.iter().map(Vec::len).max().unwrap_or(0) {
+            let mut keyframe = Keyframe { micros: 1_000, ..Keyframe::resting(Position::after(time), false) };
+            for (side, beats) in sides.iter().enumerate() {
+                if let Some((moment, _)) = beats.get(nth).or(beats.last()) {
+                    keyframe.position.sequences[side] = moment.sequence;
+                }
+                if let Some((_, beat)) = beats.get(nth) {
+                    keyframe.cue = keyframe.cue.or(Some((side, beat.cue)));
+                    keyframe.micros = keyframe.micros.max(u64::from(beat.millis) * 1_000);
+                    keyframe.key_moment = keyframe.key_moment.or_else(|| beat.key_moment.clone());
+                }
+            }
+            keyframes.push(keyframe);
+        }
+    }
+    keyframes
+}
+
+fn join(beats: Vec<(Moment, Beat)>) -> Vec<(Moment, Beat)> {
+    let mut joined: Vec<(Moment, Beat)> = Vec::new();
+    for (moment, mut beat) in beats {
+        if let Some((_, before)) = joined.pop_if(|_| beat.is_joined) {
+            beat.millis = beat.millis.max(before.millis);
+            beat.key_moment = before.key_moment.or(beat.key_moment);
+        }
+        joined.push((moment, beat));
+    }
+    joined
+}
+
+/// For a view with a clock: time first passes up to each beat, and then the beat happens.
+pub fn with_waits(keyframes: Vec<Keyframe>, start: Time) -> Vec<Keyframe> {
+    let (mut paced, mut before) = (Vec::new(), start);
+    for mut keyframe in keyframes {
+        let time = keyframe.position.time;
+        let gap = time.0.saturating_sub(before.0);
+        let wait = (250_000 + gap / 3).min(1_600_000);
+        match keyframe.cue {
+            _ if gap < WAIT_MIN => {}
+            None => keyframe.micros = wait,
+            Some(_) => {
+                paced.push(Keyframe { micros: wait, ..Keyframe::resting(Position::after(Time(time.0 - 1)), false) })
+            }
+        }
+        paced.push(keyframe);
+        before = time;
+    }
+    paced
+}
+
+/// Stretches or compresses keyframes into a range of display time. The last one and every stop are kept.
+pub fn fit(keyframes: &[Keyframe], (least, most): (u64, u64)) -> Vec<Keyframe> {
+    let total: u64 = keyframes.iter().map(|keyframe| keyframe.micros).sum();
+    let stride = keyframes.len().div_ceil((most / KEYFRAME_MIN) as usize).max(1);
+    let mut kept = Vec::new();
+    let (mut micros, mut key_moment) = (0, None);
+    for (index, keyframe) in keyframes.iter().enumerate() {
+        micros += keyframe.micros;
+        key_moment = keyframe.key_moment.clone().or(key_moment);
+        if keyframe.is_stop || (keyframes.len() - 1 - index).is_multiple_of(stride) {
+            let share = u128::from(std::mem::take(&mut micros)) * u128::from(total.clamp(least, most));
+            let micros = share.div_ceil(u128::from(total.max(1))) as u64;
+            kept.push(Keyframe { micros: micros.max(1), key_moment: key_moment.take(), ..keyframe.clone() });
+        }
+    }
+    kept
+}
+
+/// Whether two keyframes belong to one simulated second.
+pub fn in_one_second(one: &Keyframe, other: &Keyframe) -> bool {
+    one.position.time.0 / SECOND == other.position.time.0 / SECOND
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_step_plays_for_one_to_eight_seconds_and_ends_where_it_should() {
+        for count in [1, 5, 40, 5_000] {
+            let keyframes: Vec<_> =
+                (0..count).map(|time| Keyframe::resting(Position::after(Time(time)), false)).collect();
+            let fitted = fit(&keyframes, STEP);
+            let total: u64 = fitted.iter().map(|keyframe| keyframe.micros).sum();
+            assert!((SECOND..=8 * SECOND).contains(&total), "{count} keyframes take {total} us");
+            assert!(total / fitted.len() as u64 >= KEYFRAME_MIN);
+            assert_eq!(fitted.last().map(|last| last.position.time), Some(Time(count - 1)));
+        }
+    }
+}

@@ -1,0 +1,202 @@
+//! Choosing what a player shows, and getting its picture.
+
+use std::cell::RefMut;
+use std::rc::Rc;
+
+use engine::{Command, InputError, Time};
+use picture::{Action, Picture, Size};
+use views::{Baseline, Subject, View};
+
+use super::Player;
+use super::screen::{Framing, Screen};
+use crate::position::Position;
+use crate::projector::Projector;
+use crate::reel::{Reel, Rehearsal, Stretch};
+
+impl Player {
+    /// The view that is shown.
+    pub fn view(&self) -> View {
+        self.screen.borrow().framing.view
+    }
+
+    /// Shows another view of the same moment.
+    pub fn set_view(&mut self, view: View) {
+        let screen = self.screen.get_mut();
+        if screen.framing.view != view {
+            (screen.framing.view, screen.projector) = (view, None);
+            screen.cut();
+            self.revision += 1;
+        }
+    }
+
+    /// What the view is about.
+    pub fn subject(&self) -> &Subject {
+        &self.subject
+    }
+
+    /// Changes the focus, the selection, the labels or the controls of the view.
+    pub fn set_subject(&mut self, subject: Subject) {
+        if subject == self.subject {
+            return;
+        }
+        let screen = self.screen.get_mut();
+        if (&subject.focus, &subject.labels) == (&self.subject.focus, &self.subject.labels) {
+            screen.redraw();
+        } else {
+            screen.invalidate();
+        }
+        screen.framing.subject = subject.clone();
+        self.subject = subject;
+        self.revision += 1;
+    }
+
+    /// With reduced motion, pictures follow each other without travel.
+    pub fn set_reduced_motion(&mut self, is_reduced: bool) {
+        self.screen.get_mut().is_motion_reduced = is_reduced;
+    }
+
+    /// The present frame; `None` for the cluster view. It is the same `Rc` for as long as nothing changes.
+    pub fn picture(&mut self, size: Size) -> Option<Rc<Picture>> {
+        self.prepared().picture(size)
+    }
+
+    /// The view's own description of the present; `None` for the cluster view.
+    pub fn summary(&self) -> Option<String> {
+        let screen = &mut *self.prepared();
+        Some(screen.projector.as_mut()?.last_still(screen.framing.look()).summary.clone())
+    }
+
+    /// Whether time changes the picture: it plays, or one picture is turning into another.
+    pub fn is_animating(&self) -> bool {
+        self.is_playing || self.screen.borrow().is_blending()
+    }
+
+    /// Does what was asked for in the picture.
+    ///
+    /// # Errors
+    /// A command's own error. Settings need a [`crate::LessonRunner`].
+    pub fn perform(&mut self, action: &Action) -> Result<(), InputError> {
+        match action {
+            Action::Select(id) => {
+                let selection = Some(id.clone()).filter(|id| self.subject.selection.as_ref() != Some(id));
+                self.set_subject(Subject { selection, ..self.subject.clone() });
+            }
+            Action::Focus(name) => self.set_subject(Subject { focus: Some(name.clone()), ..self.subject.clone() }),
+            Action::Run(json) => {
+                self.is_playing = true;
+                let commands: Result<Vec<Command>, _> = course::read::json(json);
+                let given = commands
+                    .map_err(|refused| refused.input_error("command.invalid"))
+                    .and_then(|commands| commands.iter().try_for_each(|command| self.act(None, command).map(drop)));
+                self.is_playing = given.is_ok();
+                given?;
+            }
+            Action::SeekAlong(from, _) => self.seek(Time(*from)),
+            Action::Set(name, _) => {
+                return Err(InputError::new("player.setting", format!("\"{name}\" cannot be changed here.")));
+            }
+        }
+        Ok(())
+    }
+
+    pub(crate) fn baseline(&self) -> Option<Baseline> {
+        self.screen.borrow().framing.baseline.as_deref().cloned()
+    }
+
+    pub(crate) fn has_rehearsal(&self) -> bool {
+        self.screen.borrow().rehearsal.is_some()
+    }
+
+    /// A paused copy in another view, to look at without disturbing what is on screen.
+    pub(crate) fn understudy(&self, view: View) -> Player {
+        let (mut copy, screen) = (Player::of_timelines(self.timelines()), self.screen.borrow());
+        copy.screen.get_mut().framing = Framing { view, ..screen.framing.clone() };
+        copy.screen.get_mut().rehearsal.clone_from(&screen.rehearsal);
+        (copy.subject, copy.horizon) = (self.subject.clone(), self.horizon);
+        copy
+    }
+
+    pub(crate) fn set_baseline(&mut self, baseline: Option<Baseline>) {
+        self.screen.get_mut().framing.baseline = baseline.map(Rc::new);
+        self.screen.get_mut().redraw();
+    }
+
+    pub(crate) fn set_hides_future(&mut self, hides_future: bool) {
+        if std::mem::replace(&mut self.screen.get_mut().framing.hides_future, hides_future) != hides_future {
+            self.screen.get_mut().redraw();
+            self.revision += 1;
+        }
+    }
+
+    pub(crate) fn set_rehearsal(&mut self, rehearsal: Option<Rehearsal>) {
+        self.screen.get_mut().rehearsal = rehearsal.map(Rc::new);
+        self.screen.get_mut().invalidate();
+    }
+
+    /// The resting picture at a position, without going there.
+    pub(crate) fn picture_at(&self, position: Position) -> Option<Rc<Picture>> {
+        let screen = &mut *self.prepared();
+        Some(screen.projector.as_mut()?.still((position, None), screen.framing.look()))
+    }
+
+    /// Continues with the runs of another player. The picture travels there; speed, view and size stay.
+    pub(crate) fn replace_runs(&mut self, mut other: Player) {
+        other.screen = self.screen.take().into();
+        other.set_rehearsal(None);
+        (other.speed, other.mode, other.revision) = (self.speed, self.mode, self.revision + 1);
+        other.subject = self.subject.clone();
+        *self = other;
+    }
+
+    /// The rehearsal, if the runs have done only what it did and the playhead is within it.
+    pub(super) fn rehearsed(&self, screen: &Screen) -> Option<Rc<Rehearsal>> {
+        let rehearsal = screen.rehearsal.clone()?;
+        let is_on_script = self.sides.iter().zip(&rehearsal.timelines).all(|(side, planned)| {
+            let (given, planned) = (side.timeline.commands(), planned.commands());
+            let is_same = given.len() <= planned.len()
+                && given
+                    .iter()
+                    .zip(planned)
+                    .all(|(one, other)| one.moment.time == other.moment.time && one.command == other.command);
+            is_same && planned.get(given.len()).is_none_or(|next| side.timeline.moment() < next.moment)
+        });
+        let end = self.stop.map_or(self.now, |stop| stop.time.max(self.now));
+        let is_within = rehearsal.start.time <= self.now && rehearsal.stops.last().is_some_and(|last| end <= last.time);
+        (is_on_script && is_within && self.sides.len() == rehearsal.timelines.len()).then_some(rehearsal)
+    }
+
+    /// The screen, with a projector at the playhead unless the view is the cluster view.
+    pub(super) fn prepared(&self) -> RefMut<'_, Screen> {
+        let mut screen = self.screen.borrow_mut();
+        let Some(definition) = screen.framing.view.definition() else { return screen };
+        let has_jumped = std::mem::take(&mut screen.has_jumped);
+        if screen.projector.is_some() && !has_jumped {
+            return screen;
+        }
+        let (here, rehearsal) = (self.position(), self.rehearsed(&screen));
+        let (start, end) = match &rehearsal {
+            Some(rehearsal) => (rehearsal.start, rehearsal.stops.last().copied().unwrap_or(here)),
+            None => (Position::after(Time::ZERO), Position::after(self.horizon.max(self.now))),
+        };
+        screen.touch();
+        if let Some(projector) = &mut screen.projector {
+            let Reel { window, is_cut, is_lesson, .. } = projector.reel;
+            let is_covered = window.0 <= here.time && if is_cut { here.time < window.1 } else { window.1 == end.time };
+            if is_covered && is_lesson == rehearsal.is_some() {
+                projector.locate(here);
+                return screen;
+            }
+        }
+        let is_lesson = rehearsal.is_some();
+        let (timelines, mut stops) = match rehearsal {
+            Some(rehearsal) => (rehearsal.timelines.clone(), rehearsal.stops.clone()),
+            None => (self.timelines(), Vec::new()),
+        };
+        stops.extend(self.stop);
+        // A run that has not been played yet starts where it stands, so that its first instant is seen too.
+        let start = if !is_lesson && here.time == Time::ZERO { here } else { start };
+        let reel = Reel::new(Stretch { timelines, here, start, end, stops, is_lesson }, definition, &self.subject);
+        screen.projector = Some(Projector::new(reel, here));
+        screen
+    }
+}

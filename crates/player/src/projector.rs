@@ -1,0 +1,168 @@
+//! The playhead on a reel: which two keyframes it is between, and the picture there.
+
+use std::rc::Rc;
+
+use engine::Time;
+use picture::{Picture, Size, Tone, ease, tween};
+use views::Cue;
+
+use crate::position::Position;
+use crate::reel::{Look, Reel};
+
+/// The share of a keyframe's time that things move; then they rest.
+const MOTION_SHARE: f32 = 0.88;
+/// Pictures that are kept: the two ends of the present motion, and the end of a lesson step.
+const DRAWN_MAX: usize = 3;
+/// Dots on a time bar. Beyond this, key moments are thinned out evenly.
+pub const KEY_MOMENTS_MAX: usize = 40;
+
+/// A labelled dot on the time bar.
+#[derive(Clone, Debug, PartialEq)]
+pub struct KeyMoment {
+    /// Its place on the bar, from 0 to 1.
+    pub progress: f32,
+    /// When it happens.
+    pub time: Time,
+    /// A short sentence.
+    pub label: String,
+    /// The color of what it is about.
+    pub tone: Tone,
+    /// Whether the playhead has reached it.
+    pub is_past: bool,
+}
+
+/// A resting picture's place in the run.
+type Still = (Position, Option<(usize, Cue)>);
+
+#[derive(Clone, Debug)]
+pub struct Projector {
+    pub reel: Reel,
+    /// Where the present motion began: a keyframe, or wherever a seek ended.
+    from: Still,
+    /// The keyframe that it leads to.
+    next: usize,
+    elapsed: u64,
+    drawn: Vec<(Still, Size, Rc<Picture>)>,
+}
+
+impl Projector {
+    pub fn new(reel: Reel, here: Position) -> Projector {
+        Projector { next: reel.next_after(here), from: (here, None), elapsed: 0, reel, drawn: Vec::new() }
+    }
+
+    /// Where the runs themselves stand.
+    pub fn position(&self) -> Position {
+        self.from.0
+    }
+
+    /// The index of the last keyframe that was reached.
+    pub fn reached(&self) -> usize {
+        self.next - 1
+    }
+
+    pub fn is_at_end(&self) -> bool {
+        self.next >= self.reel.keyframes.len()
+    }
+
+    pub fn locate(&mut self, here: Position) {
+        (self.from, self.next, self.elapsed) = ((here, None), self.reel.next_after(here), 0);
+    }
+
+    pub fn go_to_keyframe(&mut self, index: usize) {
+        let keyframe = &self.reel.keyframes[index];
+        (self.from, self.next, self.elapsed) = ((keyframe.position, keyframe.cue), index + 1, 0);
+    }
+
+    /// Lets display time pass, up to keyframe `last`.
+    pub fn advance(&mut self, mut micros: u64, last: usize) {
+        while let Some(keyframe) = self.reel.keyframes.get(self.next).filter(|_| self.next <= last) {
+            let needed = keyframe.micros - self.elapsed;
+            if micros < needed {
+                self.elapsed += micros;
+                return;
+            }
+            micros -= needed;
+            self.go_to_keyframe(self.next);
+        }
+    }
+
+    /// Goes to a share of the reel's display time, but not beyond keyframe `last`.
+    pub fn seek(&mut self, progress: f32, last: usize) {
+        self.go_to_keyframe(0);
+        self.advance((f64::from(progress.clamp(0.0, 1.0)) * self.reel.micros() as f64).round() as u64, last);
+    }
+
+    fn share(&self) -> f32 {
+        let micros = self.reel.keyframes.get(self.next).map_or(1, |keyframe| keyframe.micros);
+        (self.elapsed as f32 / micros as f32 / MOTION_SHARE).min(1.0)
+    }
+
+    pub fn shown_time(&self) -> Time {
+        let from = self.from.0.time;
+        let to = self.reel.keyframes.get(self.next).map_or(from, |keyframe| keyframe.position.time);
+        Time(from.0 + (to.0.saturating_sub(from.0) as f64 * f64::from(ease(self.share()))) as u64)
+    }
+
+    pub fn progress(&self) -> f32 {
+        let Some(next) = self.reel.keyframes.get(self.next) else { return 1.0 };
+        // A seek may have ended between two keyframes.
+        let before = self.reel.keyframes[self.reached()].position.time.0;
+        let skipped = self.from.0.time.0.saturating_sub(before) as f32
+            / next.position.time.0.saturating_sub(before).max(1) as f32;
+        let within = skipped * next.micros as f32 + (1.0 - skipped) * self.elapsed as f32;
+        (self.reel.arrivals[self.reached()] as f32 + within) / self.reel.micros().max(1) as f32
+    }
+
+    pub fn key_moments(&self) -> Vec<KeyMoment> {
+        let labelled = self.reel.keyframes.iter().enumerate().filter(|(_, keyframe)| keyframe.key_moment.is_some());
+        let stride = labelled.clone().count().div_ceil(KEY_MOMENTS_MAX).max(1);
+        let moments = labelled.step_by(stride).filter_map(|(index, keyframe)| {
+            let (label, tone) = keyframe.key_moment.clone()?;
+            let progress = self.reel.arrivals[index] as f32 / self.reel.micros().max(1) as f32;
+            Some(KeyMoment { progress, time: keyframe.position.time, label, tone, is_past: index < self.next })
+        });
+        moments.collect()
+    }
+
+    /// The nearest keyframe ahead, up to `last`, or behind. With `only_key`, the nearest key moment or stop.
+    pub fn neighbor(&self, forward: bool, only_key: bool, last: usize) -> Option<usize> {
+        let keyframes = &self.reel.keyframes;
+        let counts = |index: &usize| !only_key || keyframes[*index].is_stop || keyframes[*index].key_moment.is_some();
+        if forward {
+            return (self.next..=last).find(counts);
+        }
+        let is_on_keyframe =
+            self.elapsed == 0 && self.reel.rank(self.from.0) == self.reel.rank(keyframes[self.reached()].position);
+        (0..self.next - usize::from(is_on_keyframe)).rev().find(counts)
+    }
+
+    /// Forgets what was drawn, after a change of how to draw.
+    pub fn redraw(&mut self) {
+        self.drawn.clear();
+    }
+
+    /// The resting picture at a position.
+    pub fn still(&mut self, still: Still, look: Look<'_>) -> Rc<Picture> {
+        let entry = match self.drawn.iter().position(|(other, size, _)| *other == still && *size == look.size) {
+            Some(place) => self.drawn.remove(place),
+            None => (still, look.size, Rc::new(self.reel.draw(still.0, still.1, look))),
+        };
+        self.drawn.truncate(DRAWN_MAX - 1);
+        self.drawn.insert(0, entry);
+        Rc::clone(&self.drawn[0].2)
+    }
+
+    /// The picture that the present motion began with.
+    pub fn last_still(&mut self, look: Look<'_>) -> Rc<Picture> {
+        self.still(self.from, look)
+    }
+
+    /// The picture at the playhead. With reduced motion it is always a resting one.
+    pub fn picture(&mut self, look: Look<'_>, is_motion_reduced: bool) -> Rc<Picture> {
+        let share = if is_motion_reduced { self.share().round() } else { self.share() };
+        let from = self.last_still(look);
+        let Some(next) = self.reel.keyframes.get(self.next).filter(|_| share > 0.0) else { return from };
+        let to = self.still((next.position, next.cue), look);
+        if share >= 1.0 { to } else { Rc::new(tween(&from, &to, share)) }
+    }
+}

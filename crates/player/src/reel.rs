@@ -1,0 +1,171 @@
+//! A reel: the keyframes of one view over a stretch of one to three runs, and the look-ahead to draw them from.
+
+use engine::{Snapshot, Time, Timeline};
+use picture::{Picture, Size};
+use scene::Pace;
+use views::{Baseline, Cue, Definition, Input, Subject, View};
+
+use crate::look_ahead::LookAhead;
+use crate::pacing::{self, Keyframe};
+use crate::position::Position;
+
+/// Orders positions by what a view can tell apart: the time, then the number of its events that have happened.
+pub type Rank = (Time, usize);
+
+/// What the coming steps of a lesson will do, rehearsed on copies of the runs.
+#[derive(Clone, Debug)]
+pub struct Rehearsal {
+    /// The runs with the commands of all those steps.
+    pub timelines: Vec<Timeline<Pace>>,
+    /// Where the time bar begins.
+    pub start: Position,
+    /// Where each step ends, in order.
+    pub stops: Vec<Position>,
+}
+
+/// The stretch that a reel covers.
+#[derive(Clone, Debug)]
+pub struct Stretch {
+    /// Copies of the runs, which the reel keeps.
+    pub timelines: Vec<Timeline<Pace>>,
+    /// The playhead.
+    pub here: Position,
+    pub start: Position,
+    pub end: Position,
+    /// Where playing may have to end.
+    pub stops: Vec<Position>,
+    /// Whether the stops are those of lesson steps.
+    pub is_lesson: bool,
+}
+
+/// How to draw.
+#[derive(Clone, Copy, Debug)]
+pub struct Look<'a> {
+    pub view: View,
+    pub size: Size,
+    pub subject: &'a Subject,
+    pub baseline: Option<&'a Baseline>,
+    pub shows_future: bool,
+}
+
+#[derive(Clone, Debug)]
+pub struct Reel {
+    sides: Vec<LookAhead>,
+    /// In order of rank. The first is the start and takes no time.
+    pub keyframes: Vec<Keyframe>,
+    /// The display time at which each keyframe is reached.
+    pub arrivals: Vec<u64>,
+    pub window: (Time, Time),
+    /// The look-ahead ended before the stretch did.
+    pub is_cut: bool,
+    /// It was made from a rehearsal.
+    pub is_lesson: bool,
+}
+
+impl Reel {
+    pub fn new(stretch: Stretch, definition: &Definition, subject: &Subject) -> Reel {
+        let Stretch { timelines, here, mut start, mut end, stops, is_lesson } = stretch;
+        let look_ahead = |(side, mut timeline): (usize, Timeline<Pace>)| {
+            here.place(side, &mut timeline);
+            LookAhead::new(timeline, end.moment(side), definition.keeps)
+        };
+        let sides: Vec<LookAhead> = timelines.into_iter().enumerate().map(look_ahead).collect();
+        let cut = sides.iter().enumerate().filter_map(|(side, ahead)| Some((ahead.cut?, side))).min();
+        if let Some((moment, side)) = cut {
+            end = Position::after(moment.time);
+            end.sequences[side] = moment.sequence;
+        }
+        if let Some(first) = sides.iter().map(|side| side.first).max().filter(|first| *first > start.time) {
+            start = if first < here.time { Position::after(first) } else { here };
+        }
+        let window = (start.time, end.time);
+        let mut reel =
+            Reel { sides, keyframes: Vec::new(), arrivals: Vec::new(), window, is_cut: cut.is_some(), is_lesson };
+        let mut keyframes = reel.unpaced(definition, subject, (start, end), &stops);
+        if definition.has_clock {
+            keyframes = pacing::with_waits(keyframes, start.time);
+        }
+        reel.keyframes.push(Keyframe { micros: 0, ..Keyframe::resting(start, true) });
+        if is_lesson {
+            let steps = keyframes.split_inclusive(|keyframe| keyframe.is_stop);
+            reel.keyframes.extend(steps.flat_map(|step| pacing::fit(step, pacing::STEP)));
+        } else {
+            let seconds = keyframes.chunk_by(pacing::in_one_second);
+            reel.keyframes.extend(seconds.flat_map(|second| pacing::fit(second, pacing::FREE_SECOND)));
+        }
+        let arrive = |sum: &mut u64, keyframe: &Keyframe| {
+            *sum += keyframe.micros;
+            Some(*sum)
+        };
+        reel.arrivals = reel.keyframes.iter().scan(0, arrive).collect();
+        reel
+    }
+
+    /// The beats and stops after the start, up to the end.
+    fn unpaced(
+        &self,
+        view: &Definition,
+        subject: &Subject,
+        range: (Position, Position),
+        stops: &[Position],
+    ) -> Vec<Keyframe> {
+        let subject = Subject { selection: None, ..subject.clone() };
+        let beats = |side: &LookAhead| {
+            let beats = (view.beats)(&side.trace(&subject)).into_iter();
+            beats.filter_map(|beat| Some((side.moment_of(beat.cue.event)?, beat))).collect()
+        };
+        let mut keyframes = pacing::merge(self.sides.iter().map(beats).collect());
+        let (first, last) = (self.rank(range.0), self.rank(range.1));
+        keyframes.retain(|keyframe| (first < self.rank(keyframe.position)) && self.rank(keyframe.position) <= last);
+        for stop in stops.iter().chain([&range.1]) {
+            let rank = self.rank(*stop);
+            let place = keyframes.partition_point(|keyframe| self.rank(keyframe.position) <= rank);
+            let is_new =
+                !keyframes[..place].last().is_some_and(|before| before.is_stop && self.rank(before.position) == rank);
+            if is_new && first < rank && rank <= last {
+                keyframes.insert(place, Keyframe::resting(*stop, true));
+            }
+        }
+        keyframes
+    }
+
+    pub fn rank(&self, position: Position) -> Rank {
+        let counts = self.sides.iter().enumerate().map(|(side, ahead)| ahead.count_until(position.moment(side)));
+        (position.time, counts.sum())
+    }
+
+    /// The index of the first keyframe after a position.
+    pub fn next_after(&self, position: Position) -> usize {
+        let rank = self.rank(position);
+        self.keyframes.partition_point(|keyframe| self.rank(keyframe.position) <= rank).max(1)
+    }
+
+    /// The index of the stop at a position.
+    pub fn stop_at(&self, position: Position) -> Option<usize> {
+        let index = self.next_after(position) - 1;
+        let keyframe = &self.keyframes[index];
+        (keyframe.is_stop && self.rank(keyframe.position) == self.rank(position)).then_some(index)
+    }
+
+    /// Display time of the whole reel.
+    pub fn micros(&self) -> u64 {
+        self.arrivals.last().copied().unwrap_or(0)
+    }
+
+    pub fn draw(&mut self, position: Position, cue: Option<(usize, Cue)>, look: Look<'_>) -> Picture {
+        let snapshots: Vec<Snapshot> =
+            self.sides.iter_mut().enumerate().map(|(side, ahead)| ahead.snapshot_at(side, position)).collect();
+        let runs: Vec<_> = self.sides.iter().zip(&snapshots).map(|(side, snapshot)| side.run(snapshot)).collect();
+        let input = Input {
+            runs: &runs,
+            now: position.time,
+            window: (self.window.0.min(position.time), self.window.1.max(position.time)),
+            cue: cue.filter(|(side, _)| *side == 0).map(|(_, cue)| cue),
+            baseline: look.baseline,
+            size: look.size,
+            subject: look.subject,
+            shows_future: look.shows_future,
+        };
+        look.view.draw(&input).unwrap_or_default()
+    }
+}
