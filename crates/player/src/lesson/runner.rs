@@ -233,7 +233,11 @@ impl LessonRunner {
         }
         let offer = self.act().steps[index].action.clone().unwrap_or_default();
         if let Some(written) = &offer.settings {
-            self.own = story::without(&self.own, written, |_, _| true);
+            // The step shows its change against the lesson's run, even if the user has made that change already.
+            let own = story::without(&self.own, written, |_, _| true);
+            if own != self.own {
+                self.revisit(player, self.place, own).ok();
+            }
         }
         let Ok(script) = self.opening.script(next.0, &self.own) else { return };
         let (taken, restarts) = (script.take(index, player), script::restarts(&self.act().steps[index]));

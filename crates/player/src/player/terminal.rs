@@ -10,7 +10,7 @@ const ENTRIES_MAX: usize = 100;
 /// A command line and what it printed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConsoleEntry {
-    /// The line as it was typed.
+    /// The line as it was typed, without secrets.
     pub line: String,
     /// What the tool printed.
     pub printed: Printed,
@@ -30,7 +30,7 @@ impl Player {
         if entries.len() == ENTRIES_MAX {
             entries.remove(0);
         }
-        entries.push(ConsoleEntry { line: line.to_owned(), printed: printed.clone() });
+        entries.push(ConsoleEntry { line: console::without_secrets(line).to_string(), printed: printed.clone() });
         *count += 1;
         printed
     }
