@@ -1,0 +1,84 @@
+// Secrets are dropped with a notice, and reach neither a share link nor local storage.
+import { expect, test } from "../fixtures.mjs";
+import { seal, unpack } from "../links.mjs";
+
+const SECRET = "hunter2";
+const CONFIGS = { "ssl.keystore.password": SECRET, "ssl.keystore.type": "PKCS12" };
+const SCENARIO = { name: "leaky", cluster: { configs: CONFIGS }, topic: [{ name: "events" }] };
+const OLD_LINK = seal(1, { scenario: { full: SCENARIO } });
+
+const notice = (page) => page.getByRole("status").filter({ hasText: /dropped: .*ssl\.keystore\.password/ }).first();
+const stored = (page) => page.evaluate(() => localStorage.getItem("logarium.play"));
+
+function expectClean(link, kept = "PKCS12") {
+  expect(unpack(link)).toContain(kept);
+  expect(unpack(link)).not.toContain(SECRET);
+}
+
+async function expectStoredClean(page, kept = "PKCS12") {
+  await expect.poll(async () => unpack((await stored(page)) ?? seal(2, {}))).toContain(kept);
+  expectClean(await stored(page), kept);
+}
+
+test("pasted passwords reach neither the share link nor local storage", async ({ page, context, axe }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.goto("#/play");
+  await page.getByRole("button", { name: "Paste real output" }).click();
+  const dialog = page.getByRole("dialog", { name: "Paste real output" });
+  const jaas = `sasl.jaas.config=a.PlainLoginModule required \\\n  username="a" \\\n  password="${SECRET}";`;
+  await dialog.getByRole("textbox").fill(`ssl.keystore.type=PKCS12\nssl.keystore.password=${SECRET}\n${jaas}`);
+  await expect(dialog.getByRole("status")).toContainText("dropped: sasl.jaas.config, ssl.keystore.password");
+  await dialog.getByRole("button", { name: "Build this cluster" }).click();
+  await expect(dialog).toBeHidden();
+  await expect(notice(page)).toBeVisible();
+  await axe();
+  await expectStoredClean(page);
+  await page.getByRole("button", { name: "Copy link" }).click();
+  await expect(page.getByText("Link copied")).toBeVisible();
+  expectClean(await page.evaluate(() => navigator.clipboard.readText()));
+});
+
+test("a file, a form and the terminal drop secrets", async ({ page }) => {
+  await page.goto("#/play");
+  await page.getByRole("button", { name: "File", exact: true }).click();
+  const buffer = Buffer.from(JSON.stringify(SCENARIO));
+  await page.getByLabel("Open a file").setInputFiles({ name: "leaky.json", mimeType: "application/json", buffer });
+  await expect(notice(page)).toBeVisible();
+  await page.getByRole("button", { name: "Dismiss" }).click();
+  await expect(notice(page)).toBeHidden();
+
+  await page.getByRole("group", { name: "Do something now" }).getByRole("button", { name: "Settings" }).click();
+  await page.getByRole("combobox", { name: "Settings of" }).selectOption("broker 1");
+  await page.getByLabel("Find a setting of brokers", { exact: true }).fill("ssl.key.password");
+  await page.getByLabel("ssl.key.password").fill(SECRET);
+  await page.getByLabel("ssl.key.password").press("Enter");
+  await expect(page.getByRole("alert").filter({ hasText: "dropped: ssl.key.password" })).toBeVisible();
+
+  await page.getByRole("tab", { name: "Terminal" }).click();
+  const line = page.getByLabel("Command line");
+  await line.fill(`kafka-configs.sh --bootstrap-server b:1 --alter --broker 1 --add-config sasl.jaas.config=${SECRET},num.io.threads=9`);
+  await line.press("Enter");
+  const screen = page.getByRole("log", { name: "What was printed" });
+  await expect(screen).toContainText("dropped: sasl.jaas.config");
+  await expect(screen).not.toContainText(SECRET);
+  await line.press("ArrowUp");
+  await expect(line).toHaveValue(/sasl\.jaas\.config=\*\*\*,num/);
+  await expectStoredClean(page, "num.io.threads");
+});
+
+test("an old link opens without its secrets and leaves none in the address", async ({ page }) => {
+  await page.goto(`#/s/${OLD_LINK}`);
+  await expect(notice(page)).toBeVisible();
+  expectClean(page.url());
+});
+
+test("old local storage is cleaned on any page, and the playground says so", async ({ page }) => {
+  await page.goto("#/glossary");
+  await page.evaluate((link) => localStorage.setItem("logarium.play", link), OLD_LINK);
+  await page.reload();
+  await expect.poll(() => stored(page)).not.toBe(OLD_LINK);
+  expectClean(await stored(page));
+  await page.goto("#/play");
+  await page.getByRole("button", { name: "Go on where you left off" }).click();
+  await expect(notice(page)).toBeVisible();
+});
