@@ -12,7 +12,7 @@ const SEEDS: u64 = 24;
 const NAMES: [&str; 6] = [
     "orders",
     "a",
-    "payments.settlement.eu-west-1.high-priority.retry.dead-letter.v2",
+    "payments.settlement.eu-west-1.retry.dead-letter.v2",
     "WWWWWWWWWWWWWWWW",
     "fares",
     "x_1",

@@ -7,7 +7,7 @@ use engine::Time;
 use player::{LessonRunner, News, Opening, Player};
 use views::View;
 
-use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
+use crate::support::{LAPTOP, frames, player_at, scenario};
 
 const LESSON: &str = r#"
 slug = "test"
@@ -156,9 +156,9 @@ fn a_picture_is_the_same_however_its_moment_was_reached() {
 
 #[test]
 fn reduced_motion_shows_only_resting_pictures() {
-    let (mut runner, mut player) = at_step("protocol-race", "join");
+    let mut player = player_at(&scenario("protocol-race"), View::Group, 15_000);
     player.set_reduced_motion(true);
-    runner.advance(&mut player);
+    player.play_until(Time::from_millis(18_000));
     let frames = frames(&mut player, LAPTOP);
     assert!(frames.len() > 1 && frames.iter().flat_map(|frame| &frame.items).all(|item| !item.is_moving));
 }
