@@ -8,12 +8,12 @@ mod http;
 mod live;
 mod watch;
 
+use std::io::BufReader;
 use std::net::TcpListener;
 use std::thread;
 use std::time::Instant;
 
-use anyhow::{Context, Result, anyhow, bail};
-use tiny_http::Server;
+use anyhow::{Context, Result, bail};
 
 use crate::wasm::{self, Diagnostics, Effort};
 use crate::wasm_target::{self, Toolchain};
@@ -35,7 +35,6 @@ pub fn run(arguments: &[String]) -> Result<()> {
     let mut assets = Watcher::new(workspace::root(), Kind::Assets);
     compile(toolchain, live);
     let (listener, port) = listen(wanted)?;
-    let server = Server::from_listener(listener, None).map_err(|error| anyhow!("cannot serve: {error}"))?;
     if port != wanted {
         println!("port {wanted} is taken");
     }
@@ -43,8 +42,9 @@ pub fn run(arguments: &[String]) -> Result<()> {
     thread::scope(|scope| {
         scope.spawn(move || after_every_edit(&mut code, || compile(toolchain, live)));
         scope.spawn(move || after_every_edit(&mut assets, || live.refresh()));
-        for request in server.incoming_requests() {
-            scope.spawn(move || http::answer(request, live));
+        for connection in listener.incoming().flatten() {
+            // A browser may close a connection at any time, so errors are not reported.
+            scope.spawn(move || http::answer(BufReader::new(&connection), &connection, live).ok());
         }
     });
     Ok(())

@@ -1,11 +1,11 @@
 //! Answers the development server's requests: the site's files, the reload script and its stream of events.
+//!
+//! Each connection carries one request, so an open event stream never holds up another request.
 
 use std::fs;
-use std::io::{self, Cursor, Write};
+use std::io::{self, BufRead, Write};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-
-use tiny_http::{Header, Request, Response};
 
 use super::live::Live;
 use crate::single_file;
@@ -17,19 +17,51 @@ const SCRIPT: &str = include_str!("reload.js");
 const PLACEHOLDER: &str = "<!doctype html><html lang=\"en\"><head><title>Logarium</title></head><body></body></html>";
 /// An idle event stream repeats its last event this often, so that its thread ends after the page is closed.
 const HEARTBEAT: Duration = Duration::from_secs(15);
+/// The most that a request's line and headers may take, in bytes.
+const REQUEST_LIMIT: u64 = 1 << 20;
 
-type Answer = Response<Cursor<Vec<u8>>>;
+struct Response {
+    status: &'static str,
+    headers: Vec<(&'static str, String)>,
+    body: Vec<u8>,
+}
 
-/// Answers one request. For the event stream, this returns only when the page has gone.
-pub fn answer(request: Request, live: &Live) {
-    let path = request.url().split(['?', '#']).next().unwrap_or_default().to_owned();
-    let sent = match path.as_str() {
-        EVENTS_PATH => stream_events(request.into_writer(), live),
-        SCRIPT_PATH => request.respond(content(Path::new(SCRIPT_PATH), SCRIPT.into())),
-        _ => request.respond(file(&path, live)),
+impl Response {
+    fn content(file: &Path, body: Vec<u8>) -> Self {
+        Self { status: "200 OK", headers: vec![("Content-Type", content_type(file).into())], body }
+    }
+
+    fn error(status: &'static str, message: &str) -> Self {
+        Self { status, ..Self::content(Path::new("error.txt"), format!("{message}\n").into()) }
+    }
+
+    fn not_found() -> Self {
+        Self::error("404 Not Found", "Not found.")
+    }
+
+    fn head(&self) -> String {
+        let headers: String = self.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
+        let (status, length) = (self.status, self.body.len());
+        format!(
+            "HTTP/1.1 {status}\r\n{headers}Content-Length: {length}\r\nCache-Control: no-store\r\nConnection: close\r\n\r\n"
+        )
+    }
+}
+
+/// Reads one request and answers it. For the event stream, this returns only when the page has gone.
+pub fn answer(request: impl BufRead, mut out: impl Write, live: &Live) -> io::Result<()> {
+    let lines = request.take(REQUEST_LIMIT).lines().take_while(|line| !line.as_ref().is_ok_and(String::is_empty));
+    let head: Vec<String> = lines.collect::<io::Result<_>>()?;
+    let mut words = head.first().into_iter().flat_map(|line| line.split(' '));
+    let (method, path) = (words.next(), words.next().and_then(|url| url.split('?').next()));
+    let response = match (method, path) {
+        (Some("GET"), Some(EVENTS_PATH)) => return stream_events(out, live),
+        (Some("GET" | "HEAD"), Some(SCRIPT_PATH)) => Response::content(Path::new(SCRIPT_PATH), SCRIPT.into()),
+        (Some("GET" | "HEAD"), Some(path)) => file(path, live),
+        _ => Response::error("501 Not Implemented", "This server answers only GET and HEAD requests."),
     };
-    // A browser may close its connection at any time.
-    drop(sent);
+    out.write_all(response.head().as_bytes())?;
+    if method == Some("HEAD") { Ok(()) } else { out.write_all(&response.body) }
 }
 
 /// Sends the status as server-sent events, now and after every change.
@@ -38,18 +70,17 @@ fn stream_events(mut out: impl Write, live: &Live) -> io::Result<()> {
     let mut status = live.status();
     loop {
         let event = serde_json::json!({ "version": status.version.to_string(), "error": status.error() });
-        write!(out, "data: {event}\n\n")?;
-        out.flush()?;
+        out.write_all(format!("data: {event}\n\n").as_bytes())?;
         status = live.next_status(&status, HEARTBEAT);
     }
 }
 
-fn file(path: &str, live: &Live) -> Answer {
+fn file(path: &str, live: &Live) -> Response {
     // Read before the file: if the site changes in between, the page reloads once too often rather than too seldom.
     let version = live.status().version;
     let mut site = live.site();
     let Some(file) = locate(&site.folder, path) else {
-        return text(404, "Not found.");
+        return Response::not_found();
     };
     let is_self_contained = single_file::is_page(path.trim_start_matches('/'));
     let is_html = file.extension().is_some_and(|extension| extension == "html");
@@ -58,7 +89,7 @@ fn file(path: &str, live: &Live) -> Answer {
     } else if is_self_contained {
         // Their own policy allows no further script, so they do not reload.
         if let Err(error) = site.ensure_self_contained_pages() {
-            return text(500, &format!("{error:#}"));
+            return Response::error("500 Internal Server Error", &format!("{error:#}"));
         }
         fs::read(&file).ok()
     } else if is_html {
@@ -67,10 +98,11 @@ fn file(path: &str, live: &Live) -> Answer {
         fs::read(&file).ok()
     };
     let Some(bytes) = bytes else {
-        return text(404, "Not found.");
+        return Response::not_found();
     };
-    let headers = site.headers.for_path(path).into_iter().filter_map(|(name, value)| header(name, value));
-    headers.fold(content(&file, bytes), Response::with_header)
+    let mut response = Response::content(&file, bytes);
+    response.headers.extend(site.headers.for_path(path).into_iter().map(|(name, value)| (name, value.to_owned())));
+    response
 }
 
 /// Adds the reload script to a page. It is a file of the same origin, which the site's policy allows.
@@ -78,17 +110,6 @@ fn with_reload_script(html: &str, version: u128) -> String {
     let script = format!("<script type=\"module\" src=\"{SCRIPT_PATH}?version={version}\"></script>\n");
     let (before, after) = html.split_at(html.find("</head>").unwrap_or(html.len()));
     [before, &script, after].concat()
-}
-
-fn content(file: &Path, bytes: Vec<u8>) -> Answer {
-    let headers = [header("Content-Type", content_type(file)), header("Cache-Control", "no-store")];
-    // Without chunks the length is known, and the page can show how much of the module has loaded.
-    let response = Response::from_data(bytes).with_chunked_threshold(usize::MAX);
-    headers.into_iter().flatten().fold(response, Response::with_header)
-}
-
-fn text(status: u16, message: &str) -> Answer {
-    Response::from_string(format!("{message}\n")).with_status_code(status)
 }
 
 /// The file for a URL path, or `None` if the path leads out of `folder`.
@@ -117,15 +138,40 @@ fn content_type(path: &Path) -> &'static str {
     }
 }
 
-fn header(name: &str, value: &str) -> Option<Header> {
-    Header::from_bytes(name, value).ok()
-}
-
 #[cfg(test)]
 mod tests {
     use std::path::Path;
 
-    use super::{locate, with_reload_script};
+    use super::super::headers::Headers;
+    use super::{Live, answer, locate, with_reload_script};
+    use crate::workspace;
+
+    fn request(line: &str, live: &Live) -> String {
+        let mut response = Vec::new();
+        answer(format!("{line} HTTP/1.1\r\nHost: localhost\r\n\r\n").as_bytes(), &mut response, live).unwrap();
+        String::from_utf8(response).unwrap()
+    }
+
+    #[test]
+    fn files_are_served_with_the_policy_and_pages_with_the_reload_script() {
+        let live = Live::new(workspace::root().join("web"));
+        live.site().is_built = true;
+        live.site().headers = Headers::parse("/*\n  Content-Security-Policy: default-src 'none'").unwrap();
+        let page = request("GET /?debug", &live);
+        for part in ["200 OK", "text/html", "Content-Security-Policy: default-src 'none'", "main.js", "reload.js"] {
+            assert!(page.contains(part), "{part} is in {page}");
+        }
+        assert!(request("GET /__serve/reload.js?version=1", &live).contains("EventSource"));
+        assert!(request("HEAD /main.js", &live).ends_with("\r\n\r\n"));
+        assert!(request("GET /missing.js", &live).starts_with("HTTP/1.1 404"));
+        assert!(request("POST /", &live).starts_with("HTTP/1.1 501"));
+    }
+
+    #[test]
+    fn before_the_first_successful_build_a_page_can_still_show_the_error() {
+        let page = request("GET /", &Live::new(workspace::root().join("missing")));
+        assert!(page.starts_with("HTTP/1.1 200") && page.contains("reload.js"), "{page}");
+    }
 
     fn check(url: &str, expected: Option<&str>) {
         assert_eq!(locate(Path::new("/site"), url).as_deref(), expected.map(Path::new), "{url}");
