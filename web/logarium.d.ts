@@ -40,6 +40,12 @@ export function assign(assignor: string, input: AssignInput): AssignResult;
 /** The scenarios that `new Simulation(name)` takes. */
 export function scenarios(): { name: string; title: string }[];
 
+/** A way to draw a simulation. Each answers one question. */
+export type View = "keys" | "producer" | "topic" | "transaction" | "group" | "timeline" | "cluster";
+
+/** The views that `Simulation.svg` and the widget take. */
+export function views(): { id: View; title: string }[];
+
 /** The lessons that the widget takes. */
 export function lessons(): { slug: string; title: string; group: string }[];
 
@@ -175,8 +181,12 @@ export class Simulation {
   link(): string;
   /** 16 hex digits, equal for equal runs, native and wasm. */
   traceHash(): string;
-  /** The picture at `now`, as a document that stands by itself. */
-  svg(): string;
+  /**
+   * The picture at `now`, as a standalone SVG document. Without `view` it is the cluster view. `width` and `height`
+   * (100 to 8000 pixels) bound the whole document; below 300 x 280 a view is its summary in words. `focus` is the name
+   * of a topic, partition, group or producer.
+   */
+  svg(options?: { view?: View; width?: number; height?: number; theme?: "light" | "dark"; focus?: string }): string;
   /** Gives the memory back; nothing can be called afterwards. */
   free(): void;
 }

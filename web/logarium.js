@@ -81,6 +81,10 @@ export function scenarios() {
   return guard(() => api().api_scenarios());
 }
 
+export function views() {
+  return guard(() => api().api_views());
+}
+
 export function lessons() {
   return guard(() => api().api_lessons());
 }
@@ -236,8 +240,12 @@ export class Simulation {
     return this.#call((raw) => raw.trace_hash());
   }
 
-  svg() {
-    return this.#call((raw) => raw.svg());
+  svg(options = {}) {
+    const { view, width, height, theme, focus, ...others } = options ?? {};
+    if (typeof options === "string") throw new LogariumError("options.invalid", `Options are an object, such as { view: "${options}" }.`, { path: "options" });
+    refuseOthers("options", others, ["view", "width", "height", "theme", "focus"]);
+    const size = { width: pixels(width, "options.width"), height: pixels(height, "options.height") };
+    return this.#call((raw) => raw.svg(json({ view, theme, focus, ...size }, "options")));
   }
 
   free() {
@@ -257,6 +265,12 @@ export class Simulation {
 function milliseconds(ms, path = "ms") {
   if (typeof ms === "number" && ms >= 0 && ms < Infinity) return ms;
   throw new LogariumError("time.out_of_range", "A time is a number of milliseconds, 0 or more.", { path });
+}
+
+function pixels(length, path) {
+  if (length === undefined || length === null) return undefined;
+  if (Number.isFinite(length)) return Math.min(Math.max(Math.floor(length), 0), 0x7fffffff);
+  throw new LogariumError(path, "A width or height is a number of pixels.", { path });
 }
 
 function refuseOthers(path, others, known) {

@@ -1,6 +1,7 @@
 //! Lessons in motion: the one runner that the app, the widget and the tests share.
 
 mod formats;
+mod opening;
 mod page;
 mod review;
 mod runner;
@@ -9,8 +10,9 @@ mod story;
 mod verdicts;
 
 pub use formats::{FORMATS, Format};
+pub use opening::Opening;
 pub use page::Page;
 pub use review::{ReviewedStep, review};
-pub use runner::{LessonRunner, News, Opening};
+pub use runner::{LessonRunner, News};
 pub use story::shown_names;
 pub use verdicts::{Verdict, Verdicts};

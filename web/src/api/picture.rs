@@ -1,34 +1,85 @@
-//! The picture of a script's simulation, as a file. What it shows is the scene crate's affair.
+//! The list of views, and the picture of a script's simulation as an SVG document.
 
-use engine::Timeline;
-use scene::{FrameInput, LayoutOptions, Pace, PaceMode, Palette, StillOptions, Theme};
+use course::suggest;
+use engine::{InputError, Timeline};
+use picture::{Size, Theme};
+use player::Player;
+use scene::Pace;
+use serde::{Deserialize, Serialize};
+use views::{Subject, View};
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Width of the document in pixels: that of a stage on a desktop.
-const WIDTH: f32 = 1_000.0;
-/// The last records of each partition that are drawn.
-const RECORDS: usize = 200;
-/// Events that the moving layer can look back on.
-const RECENT_EVENTS: usize = 400;
+use super::value;
 
-/// The present moment in light colors, as a document that stands by itself.
-pub fn svg(timeline: &mut Timeline<Pace>) -> String {
-    let snapshot = scene::with_share_members(timeline.snapshot(RECORDS));
-    let events = timeline.recent(RECENT_EVENTS, &|_| true);
-    let palette = Palette::of_run(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command));
-    let options = LayoutOptions { chip_width: palette.widest_chip(), ..LayoutOptions::new(WIDTH) };
-    let stage = scene::layout(&snapshot, &options);
-    let still = scene::still(&stage, &snapshot, &StillOptions::new(&palette));
-    let (pace, mode, now) = (timeline.observer(), PaceMode::Elastic, timeline.now());
-    let input = FrameInput {
-        snapshot: &snapshot,
-        events: &events,
-        pace,
-        mode,
-        display: pace.display_at(mode, now, timeline.peek().as_ref()),
-        now,
-        palette: &palette,
-        reduced_motion: false,
+/// The size of a document unless the options give one. The cluster view takes the height that it needs.
+const SIZE: Size = Size::new(1_012.0, 480.0);
+const CLUSTER_SIZE: Size = Size::new(1_032.0, f32::INFINITY);
+/// Widths and heights that can be asked for, in pixels.
+const LENGTHS: std::ops::RangeInclusive<f32> = 100.0..=8_000.0;
+
+/// The options of `Simulation.svg`, whose shapes `logarium.js` has checked.
+#[derive(Deserialize)]
+struct Options {
+    view: Option<String>,
+    width: Option<u32>,
+    height: Option<u32>,
+    theme: Option<String>,
+    focus: Option<String>,
+}
+
+#[derive(Serialize)]
+struct ViewInfo {
+    id: &'static str,
+    title: &'static str,
+}
+
+/// Id and title of every view.
+#[wasm_bindgen]
+pub fn api_views() -> JsValue {
+    value::to_js(&View::ALL.map(|view| ViewInfo { id: view.id(), title: view.title() })[..])
+}
+
+/// The present moment. The simulation itself does not move: views look ahead on a copy.
+pub fn svg(timeline: &Timeline<Pace>, options: &str) -> Result<String, InputError> {
+    let options: Options = course::read::json(options).map_err(|refused| refused.input_error("options.invalid"))?;
+    let view = options.view.as_deref().map_or(Ok(View::Cluster), |id| {
+        View::from_id(id).ok_or_else(|| unknown("options.view", "view", id, View::ALL.map(View::id)))
+    })?;
+    let theme = match options.theme.as_deref() {
+        None | Some("light") => Theme::Light,
+        Some("dark") => Theme::Dark,
+        Some(other) => return Err(unknown("options.theme", "theme", other, ["light", "dark"])),
     };
-    let moving = scene::frame(&stage, &input);
-    scene::svg(&[&still, &moving], &Theme::light())
+    let usual = if view == View::Cluster { CLUSTER_SIZE } else { SIZE };
+    let size = Size::new(
+        length(options.width, "options.width")?.unwrap_or(usual.width),
+        length(options.height, "options.height")?.unwrap_or(usual.height),
+    );
+    let mut player = Player::of_timelines(vec![timeline.clone()]);
+    if let Some(focus) = &options.focus {
+        let names = player.focus_names();
+        if !names.contains(focus) {
+            let what = "topic, partition, group or producer";
+            return Err(unknown("options.focus", what, focus, names.iter().map(String::as_str)));
+        }
+    }
+    player.set_view(view);
+    // A file has nothing to click.
+    player.set_subject(Subject { focus: options.focus, adjustable: Some(Vec::new()), ..Subject::default() });
+    Ok(player.svg(size, theme))
+}
+
+fn unknown<'a>(path: &'static str, what: &str, given: &str, known: impl IntoIterator<Item = &'a str>) -> InputError {
+    InputError::new(path, format!("There is no {what} \"{given}\".")).at(path).hint(suggest::hint(given, known))
+}
+
+fn length(pixels: Option<u32>, path: &'static str) -> Result<Option<f32>, InputError> {
+    match pixels.map(|pixels| pixels as f32) {
+        Some(pixels) if !LENGTHS.contains(&pixels) => {
+            let message = format!("A width or height is {} to {} pixels.", LENGTHS.start(), LENGTHS.end());
+            Err(InputError::new(path, message).at(path))
+        }
+        pixels => Ok(pixels),
+    }
 }

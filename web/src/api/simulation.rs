@@ -174,9 +174,9 @@ impl ApiSimulation {
         value::to_js(&Printed { exit, stdout, stderr })
     }
 
-    /// The picture of now as an SVG document.
-    pub fn svg(&mut self) -> String {
-        picture::svg(&mut self.timeline)
+    /// The picture of now as an SVG document, with options written as JSON.
+    pub fn svg(&self, options: &str) -> Result<String, JsValue> {
+        picture::svg(&self.timeline, options).map_err(|error| error::to_js(&error))
     }
 
     /// Sixteen hex digits, equal for equal runs.

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use course::Step;
 use picture::Tone;
 
-use super::runner::{LessonRunner, Place};
+use super::opening::Place;
+use super::runner::LessonRunner;
 use super::story::escape;
 use crate::player::Player;
 

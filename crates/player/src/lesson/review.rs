@@ -5,8 +5,9 @@ use std::rc::Rc;
 use engine::InputError;
 use picture::{Picture, Size, check};
 
+use super::opening::Opening;
 use super::page::Page;
-use super::runner::{LessonRunner, Opening};
+use super::runner::LessonRunner;
 use super::story::shown_names;
 use crate::player::Player;
 

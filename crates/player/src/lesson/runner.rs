@@ -1,48 +1,20 @@
 //! The state of an open lesson, and everything that a user can do to it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use course::{Act, Answer, Control, Lesson, Panel, Progress, Settings, Step, suggest};
+use course::{Act, Answer, Control, Lesson, Panel, Progress, Settings, Step};
 use engine::timeline::TimedCommand;
 use engine::{InputError, Moment, Scenario};
 use picture::Action;
 use views::{Subject, View};
 
+use super::opening::{Opening, Place};
 use super::script::{self, Script, Taken};
 use super::story::{self, Sources, Story};
 use super::verdicts::{Verdict, Verdicts};
 use crate::player::Player;
 use crate::position::Position;
-
-/// What to open.
-#[derive(Clone, Debug)]
-pub struct Opening {
-    /// [`Lesson::around`] for a bare scenario.
-    pub lesson: Rc<Lesson>,
-    /// The scenarios of its acts, by name.
-    pub scenarios: BTreeMap<String, Scenario>,
-    /// The id of an act; the first, or that of `step`, if absent.
-    pub act: Option<String>,
-    /// The id of a step, to open at its end.
-    pub step: Option<String>,
-    /// Another view than the lesson's.
-    pub view: Option<View>,
-    /// Another focus than the lesson's.
-    pub focus: Option<String>,
-    /// Laid over the lesson's settings. With `saved`, they are all the settings of that run.
-    pub settings: Settings,
-    /// The lesson ends with the act that it opens in.
-    pub only_act: bool,
-    /// Settings that views may offer controls for. If absent: those of the lesson, or all for a bare scenario.
-    pub adjustable: Option<Vec<String>>,
-    /// The commands and the moment of a share link.
-    pub saved: Option<(Vec<TimedCommand>, Moment)>,
-    /// What the user has completed and answered before.
-    pub progress: Progress,
-    /// What the simulation said to those answers.
-    pub verdicts: Verdicts,
-}
 
 /// Something that a page saves or reports.
 #[derive(Clone, Debug, PartialEq)]
@@ -70,9 +42,6 @@ pub enum News {
     },
 }
 
-/// An act by its index, and a step in it; no step on the act's introduction.
-pub(super) type Place = (usize, Option<usize>);
-
 /// An open lesson. It drives a [`Player`] that its caller owns, and may replace that player's runs.
 #[derive(Clone, Debug)]
 pub struct LessonRunner {
@@ -93,61 +62,6 @@ pub struct LessonRunner {
     pub(super) is_asking: bool,
     is_reported: bool,
     news: Vec<News>,
-}
-
-impl Opening {
-    /// The start of a lesson.
-    pub fn new(lesson: Rc<Lesson>, scenarios: BTreeMap<String, Scenario>) -> Opening {
-        Opening {
-            lesson,
-            scenarios,
-            act: None,
-            step: None,
-            view: None,
-            focus: None,
-            settings: Settings::default(),
-            only_act: false,
-            adjustable: None,
-            saved: None,
-            progress: Progress::default(),
-            verdicts: Verdicts::default(),
-        }
-    }
-
-    pub(super) fn script<'a>(&'a self, act: usize, own: &'a Settings) -> Result<Script<'a>, InputError> {
-        let act = &self.lesson.acts[act];
-        let missing = || InputError::new("scenario.unknown", format!("There is no scenario \"{}\".", act.scenario));
-        let scenario = self.scenarios.get(&act.scenario).ok_or_else(missing)?;
-        Ok(Script { slug: &self.lesson.slug, act, scenario, own, progress: &self.progress })
-    }
-
-    /// Where an act opens: on its first step if that needs neither a button nor a prediction.
-    pub(super) fn entrance(&self, act: usize) -> Place {
-        let is_open = |step: &Step| step.ask.is_none() && step.action.as_ref().is_none_or(|offer| offer.instant);
-        (act, self.lesson.acts[act].steps.first().is_some_and(is_open).then_some(0))
-    }
-
-    /// A step wins over an act, because a step may move to another act.
-    pub(super) fn find(&self, act: Option<&str>, step: Option<&str>) -> Result<Place, InputError> {
-        let acts = &self.lesson.acts;
-        let unknown = |what: &str, id: &str, hint: String| {
-            InputError::new(
-                if what == "act" { "lesson.unknown_act" } else { "lesson.unknown_step" },
-                format!("This lesson has no {what} \"{id}\"."),
-            )
-            .at(what)
-            .hint(hint)
-        };
-        let act = act.map_or(Ok(0), |id| {
-            let hint = || suggest::hint(id, acts.iter().map(|act| act.id.as_str()));
-            acts.iter().position(|act| act.id == id).ok_or_else(|| unknown("act", id, hint()))
-        })?;
-        let Some(id) = step else { return Ok(self.entrance(act)) };
-        let within =
-            |(index, act): (usize, &Act)| Some((index, Some(act.steps.iter().position(|step| step.id == id)?)));
-        let hint = || suggest::hint(id, acts.iter().flat_map(|act| &act.steps).map(|step| step.id.as_str()));
-        acts.iter().enumerate().find_map(within).ok_or_else(|| unknown("step", id, hint()))
-    }
 }
 
 impl LessonRunner {

@@ -9,14 +9,8 @@ use player::Player;
 use views::{Subject, View};
 
 const SEEDS: u64 = 24;
-const NAMES: [&str; 6] = [
-    "orders",
-    "a",
-    "payments.settlement.eu-west-1.retry.dead-letter.v2",
-    "WWWWWWWWWWWWWWWW",
-    "fares",
-    "x_1",
-];
+const NAMES: [&str; 6] =
+    ["orders", "a", "payments.settlement.eu-west-1.retry.dead-letter.v2", "WWWWWWWWWWWWWWWW", "fares", "x_1"];
 const KEYS: [&str; 8] =
     ["alice", "bob", "", "<b>&'", "注文-東京-0001", "Zoë 🚚", "7", "3f2b8c1e-9d4a-4f6b-8c7d-0e1f2a3b4c5d"];
 const CLIENTS: [&str; 5] = ["java", "librdkafka", "sarama", "kafkajs", "librdkafka-random"];
