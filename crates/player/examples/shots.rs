@@ -42,6 +42,10 @@ struct Row {
 }
 
 fn main() -> std::process::ExitCode {
+    if std::env::args().any(|word| word == "--help") {
+        println!("{USAGE}");
+        return std::process::ExitCode::SUCCESS;
+    }
     let done = Arguments::parse().and_then(|arguments| arguments.run());
     done.inspect_err(|error| eprintln!("error: {error}")).map_or(std::process::ExitCode::FAILURE, |()| 0.into())
 }
