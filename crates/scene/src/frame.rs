@@ -418,7 +418,11 @@ impl Draw<'_> {
                 let count = batch.records.len();
                 let first = if self.detail == Detail::Chips { count.saturating_sub(TRAIN) } else { 0 };
                 for (index, record) in batch.records.iter().enumerate().skip(first) {
-                    items.push(self.record(&flight, record, goal.at(index), train));
+                    let goal = goal.at(index);
+                    items.push(match self.marker_in(&batch.partition, record) {
+                        Some(marker) => travelling_marker(&flight, marker, goal, train),
+                        None => self.record(&flight, record, goal, train),
+                    });
                     train += 1;
                 }
             }
@@ -440,12 +444,16 @@ impl Draw<'_> {
             let flight = self.flight(moving);
             for (train, partition) in moving.message.markers.iter().enumerate().take(TRAIN.min(room)) {
                 let goal = self.goal(moving, partition, 1).at(0);
-                let size = 2.0 * MARKER_RADIUS;
-                let (x, y) = flight.center(goal, size, train);
-                items.push(diamond(Area::new(x - MARKER_RADIUS, y - MARKER_RADIUS, size, size), end, false));
+                items.push(travelling_marker(&flight, end, goal, train));
                 room -= 1;
             }
         }
+    }
+
+    /// The marker that a fetched record is. A response does not say so, but the log that it was read from does.
+    fn marker_in(&self, at: &TopicPartition, record: &Record) -> Option<MarkerKind> {
+        let state = record.key.is_none().then(|| partition_of(self.input.snapshot, &at.topic, at.partition))??;
+        state.records.iter().rfind(|logged| logged.record.id == record.id)?.origin?.marker
     }
 
     fn record(&self, flight: &Flight, record: &Record, goal: Area, train: usize) -> Item {
@@ -492,6 +500,12 @@ impl Draw<'_> {
             |(lane, state)| Goal::Lane(lane, lane.landing(&Log::of(lane, state), count), count),
         )
     }
+}
+
+fn travelling_marker(flight: &Flight, marker: MarkerKind, goal: Area, train: usize) -> Item {
+    let size = 2.0 * MARKER_RADIUS;
+    let (x, y) = flight.center(goal, size, train);
+    diamond(Area::new(x - MARKER_RADIUS, y - MARKER_RADIUS, size, size), marker, false)
 }
 
 /// A coordinate of a pill's middle, kept off both ends of its way; the middle of a way that is too short.
