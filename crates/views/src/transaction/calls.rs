@@ -1,0 +1,200 @@
+//! The calls that each producer's application has made, and what came of them.
+
+use engine::event::{Name, Record};
+use engine::transaction::{Call, ClientState, TransactionEvent};
+use engine::{Command, Event, EventKind, KafkaError, NodeId, Outcome};
+
+use super::cast::Cast;
+
+/// More than the tallest card shows.
+const LINES_MAX: usize = 12;
+
+/// One line of a producer's card.
+#[derive(Clone, Debug)]
+pub struct Line<'a> {
+    /// Identifies the line while others scroll past it.
+    pub event: u64,
+    pub call: Call,
+    /// The key of the first record that it sent.
+    pub key: Option<&'a str>,
+    /// A workload's consecutive sends share a line.
+    pub count: u64,
+    pub progress: Progress<'a>,
+    /// The epoch that the call obtained.
+    pub epoch: Option<u16>,
+    /// The offset that its record got.
+    pub offset: Option<u64>,
+    /// Whether the process froze after it.
+    pub then_froze: bool,
+    command: Option<u64>,
+}
+
+/// How far a call is.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Progress<'a> {
+    Waiting,
+    Returned,
+    Failed(&'a KafkaError),
+}
+
+/// The producer, the call and the key of a command that a card shows.
+pub fn call_of(command: &Command) -> Option<(&str, Call, Option<&str>)> {
+    let (producer, call) = match command {
+        Command::Send { producer, key, .. } => return Some((producer, Call::Send, key.as_deref())),
+        Command::InitTransactions { producer, .. } => (producer, Call::InitTransactions),
+        Command::BeginTransaction { producer } => (producer, Call::BeginTransaction),
+        Command::SendOffsetsToTransaction { producer, .. } => (producer, Call::SendOffsetsToTransaction),
+        Command::CommitTransaction { producer, .. } => (producer, Call::CommitTransaction),
+        Command::AbortTransaction { producer, .. } => (producer, Call::AbortTransaction),
+        Command::Close { producer, .. } => (producer, Call::Close),
+        _ => return None,
+    };
+    Some((producer, call, None))
+}
+
+/// The call that takes a client into this state.
+pub fn call_into(state: ClientState) -> Option<Call> {
+    match state {
+        ClientState::Initializing => Some(Call::InitTransactions),
+        ClientState::InTransaction => Some(Call::BeginTransaction),
+        ClientState::CommittingTransaction => Some(Call::CommitTransaction),
+        ClientState::AbortingTransaction => Some(Call::AbortTransaction),
+        _ => None,
+    }
+}
+
+/// The latest lines of each producer of the cast, oldest first.
+pub fn lines<'a>(cast: &Cast<'_>, past: &'a [Event]) -> Vec<Vec<Line<'a>>> {
+    let mut cards: Vec<Card<'a>> = vec![Card::default(); cast.producers.len()];
+    for event in past {
+        if let EventKind::CommandFinished { outcome } = &event.kind {
+            cards.iter_mut().any(|card| card.finish(outcome));
+        } else if let Some(place) = producer_of(event).and_then(|name| cast.place(name)) {
+            cards[place].hear(event);
+        }
+    }
+    cards.into_iter().map(|card| card.0).collect()
+}
+
+/// The producer whose card an event changes.
+pub fn producer_of(event: &Event) -> Option<&str> {
+    let name: &Name = match &event.kind {
+        EventKind::CommandApplied { command, .. } => return call_of(command).map(|(producer, ..)| producer),
+        EventKind::RecordPartitioned { producer, .. }
+        | EventKind::SendFailed { producer, .. }
+        | EventKind::ProducerStarted { producer, .. }
+        | EventKind::Transaction(
+            TransactionEvent::ClientStateChanged { producer, .. }
+            | TransactionEvent::CallReturned { producer, .. }
+            | TransactionEvent::ProducerIdAssigned { producer, .. }
+            | TransactionEvent::ProducerEpochRaised { producer, .. }
+            | TransactionEvent::ClientFrozen { client: NodeId::Producer { name: producer } }
+            | TransactionEvent::ClientThawed { client: NodeId::Producer { name: producer } }
+            | TransactionEvent::ClientCrashed { client: NodeId::Producer { name: producer } },
+        ) => producer,
+        _ => return None,
+    };
+    Some(name)
+}
+
+#[derive(Clone, Default)]
+struct Card<'a>(Vec<Line<'a>>);
+
+impl<'a> Card<'a> {
+    fn hear(&mut self, event: &'a Event) {
+        match &event.kind {
+            EventKind::CommandApplied { number, command } => {
+                if let Some((_, call, key)) = call_of(command) {
+                    self.push(Line { key, command: Some(*number), ..Line::new(event, call, Progress::Waiting) });
+                }
+            }
+            EventKind::RecordPartitioned { record, .. } if record.command.is_none() => self.send(event, record),
+            EventKind::SendFailed { error, .. } => {
+                if let Some(line) = self.0.iter_mut().rfind(|line| line.call == Call::Send && line.command.is_none()) {
+                    line.progress = Progress::Failed(error);
+                }
+            }
+            EventKind::Transaction(change) => self.hear_transaction(event, change),
+            _ => {}
+        }
+    }
+
+    fn hear_transaction(&mut self, event: &'a Event, change: &'a TransactionEvent) {
+        match change {
+            // A workload makes its calls without commands.
+            TransactionEvent::ClientStateChanged { state, .. } => {
+                if let Some(call) = call_into(*state).filter(|call| self.waiting(|other| other == *call).is_none()) {
+                    let progress = if call == Call::BeginTransaction { Progress::Returned } else { Progress::Waiting };
+                    self.push(Line::new(event, call, progress));
+                }
+            }
+            TransactionEvent::CallReturned { call, error, .. } => {
+                if let Some(line) = self.waiting(|other| other == *call).filter(|line| line.command.is_none()) {
+                    line.progress = error.as_deref().map_or(Progress::Returned, Progress::Failed);
+                }
+            }
+            TransactionEvent::ProducerIdAssigned { epoch, .. }
+            | TransactionEvent::ProducerEpochRaised { epoch, .. } => {
+                if let Some(line) = self.waiting(|call| call != Call::Send) {
+                    line.epoch = Some(*epoch);
+                }
+            }
+            TransactionEvent::ClientFrozen { .. } => {
+                self.0.last_mut().into_iter().for_each(|line| line.then_froze = true)
+            }
+            _ => {}
+        }
+    }
+
+    fn send(&mut self, event: &Event, record: &'a Record) {
+        match self.0.last_mut() {
+            Some(line) if line.call == Call::Send && line.command.is_none() && line.progress == Progress::Returned => {
+                line.count += 1
+            }
+            _ => {
+                self.push(Line { key: record.key_text.as_deref(), ..Line::new(event, Call::Send, Progress::Returned) })
+            }
+        }
+    }
+
+    /// Returns whether the command was one of this card's.
+    fn finish(&mut self, outcome: &'a Outcome) -> bool {
+        let Some(line) = self.0.iter_mut().rfind(|line| line.command == Some(outcome.command)) else { return false };
+        line.progress = outcome.error.as_ref().map_or(Progress::Returned, Progress::Failed);
+        line.offset = outcome.record.as_ref().and_then(|record| record.offset);
+        true
+    }
+
+    fn waiting(&mut self, is_call: impl Fn(Call) -> bool) -> Option<&mut Line<'a>> {
+        self.0.iter_mut().find(|line| line.progress == Progress::Waiting && is_call(line.call))
+    }
+
+    fn push(&mut self, line: Line<'a>) {
+        if self.0.len() == LINES_MAX {
+            self.0.remove(0);
+        }
+        self.0.push(line);
+    }
+}
+
+impl<'a> Line<'a> {
+    fn new(event: &Event, call: Call, progress: Progress<'a>) -> Line<'a> {
+        Line {
+            event: event.index,
+            call,
+            key: None,
+            count: 1,
+            progress,
+            epoch: None,
+            offset: None,
+            then_froze: false,
+            command: None,
+        }
+    }
+
+    /// The exception that the call threw, or the error code where a client has no exceptions.
+    pub fn exception(&self) -> Option<&'a str> {
+        let Progress::Failed(error) = self.progress else { return None };
+        Some(if error.exception.is_empty() { &error.error } else { &error.exception })
+    }
+}

@@ -1,0 +1,131 @@
+//! Who the picture is about: producers, their transactional ids and the partitions that they write to.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use engine::event::{Name, TopicPartition};
+use engine::snapshot::{PartitionSnapshot, ProducerSnapshot};
+use engine::transaction::TransactionEvent;
+use engine::{Event, EventKind, Snapshot};
+use picture::{Tone, marks};
+
+/// Partitions that are shown while nothing is written anywhere.
+const IDLE_PARTITIONS: usize = 2;
+
+/// The participants of a whole run, so that they keep their places from its start to its end.
+pub struct Cast<'a> {
+    /// As they are at the end of the look-ahead, in the order of their cards.
+    pub producers: Vec<&'a ProducerSnapshot>,
+    /// The transactional ids of those producers.
+    pub ids: BTreeSet<&'a str>,
+    /// In the order of their lanes.
+    pub partitions: Vec<TopicPartition>,
+    /// Whether several producers share a transactional id, so that epochs tell them apart.
+    pub has_rivals: bool,
+    places: BTreeMap<&'a str, usize>,
+}
+
+impl<'a> Cast<'a> {
+    /// A focus on a producer leaves out other transactional ids; one on a topic or partition puts it first.
+    pub fn new(last: &'a Snapshot, events: impl Iterator<Item = &'a Event>, focus: Option<&str>) -> Cast<'a> {
+        let mut seen = BTreeSet::new();
+        let mut producers: Vec<_> = last.producers.iter().rev().filter(|one| seen.insert(&one.name)).collect();
+        producers.reverse();
+        let is_focus =
+            |one: &ProducerSnapshot| focus.is_some_and(|focus| [Some(&*one.name), id_of(one)].contains(&Some(focus)));
+        let chosen = producers.iter().copied().find(|one| is_focus(one));
+        let has_transactions = producers.iter().any(|one| one.transactional_id.is_some());
+        let is_main = |one: &ProducerSnapshot| match chosen {
+            Some(chosen) if chosen.transactional_id.is_some() => one.transactional_id == chosen.transactional_id,
+            Some(chosen) => one.name == chosen.name,
+            None => one.transactional_id.is_some() || !has_transactions,
+        };
+        let ids: BTreeSet<&str> = producers.iter().filter(|one| is_main(one)).filter_map(|one| id_of(one)).collect();
+        let written = written_by(events);
+        let own = |one: &ProducerSnapshot| {
+            [Some(&one.name), one.transactional_id.as_ref()]
+                .into_iter()
+                .flatten()
+                .filter_map(|name| written.get(name))
+                .flatten()
+                .copied()
+                .collect::<Vec<_>>()
+        };
+        let mut touched: BTreeSet<&TopicPartition> =
+            producers.iter().filter(|one| is_main(one)).flat_map(|one| own(one)).collect();
+        let logs = last.transactions.iter().filter(|known| ids.contains(&*known.transactional_id));
+        touched.extend(logs.flat_map(|known| &known.log).flat_map(|entry| entry.partitions.iter()));
+        // A producer without transactions matters where its records queue up behind an open one.
+        producers
+            .retain(|one| is_main(one) || (id_of(one).is_none() && own(one).iter().any(|at| touched.contains(at))));
+        let has_rivals = producers.iter().filter(|one| is_main(one) && id_of(one).is_some()).count() > ids.len();
+        if has_rivals && producers.len() <= 3 {
+            // The successor comes first, and the zombie stands next to where its write bounces.
+            producers.reverse();
+        }
+        let places = producers.iter().enumerate().map(|(place, one)| (&*one.name, place)).collect();
+        Cast { partitions: in_order(last, &touched, focus), producers, ids, has_rivals, places }
+    }
+
+    /// Where this producer is in [`Cast::producers`].
+    pub fn place(&self, producer: &str) -> Option<usize> {
+        self.places.get(producer).copied()
+    }
+
+    /// The color of a producer. One that is alone needs none of its own.
+    pub fn tone(&self, producer: &str) -> Tone {
+        match self.place(producer) {
+            Some(place) if self.producers.len() > 1 => marks::member_tone(place),
+            Some(_) => Tone::Accent,
+            None => Tone::Dim,
+        }
+    }
+}
+
+/// The `transactional.id` of a producer.
+pub fn id_of(producer: &ProducerSnapshot) -> Option<&str> {
+    producer.transactional_id.as_deref()
+}
+
+/// The state of a partition, if it exists.
+pub fn find<'a>(snapshot: &'a Snapshot, at: &TopicPartition) -> Option<&'a PartitionSnapshot> {
+    snapshot.topics.iter().find(|topic| topic.name == at.topic)?.partitions.get(at.partition as usize)
+}
+
+/// Partitions by the producer or the transactional id that writes to them.
+fn written_by<'a>(events: impl Iterator<Item = &'a Event>) -> BTreeMap<&'a Name, BTreeSet<&'a TopicPartition>> {
+    let mut written: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    for event in events {
+        match &event.kind {
+            EventKind::RecordPartitioned { producer, partition, .. } => {
+                written.entry(producer).or_default().insert(partition);
+            }
+            EventKind::Transaction(TransactionEvent::TransactionStateLogged {
+                transactional_id, partitions, ..
+            }) => {
+                written.entry(transactional_id).or_default().extend(partitions);
+            }
+            _ => {}
+        }
+    }
+    written
+}
+
+fn in_order(last: &Snapshot, touched: &BTreeSet<&TopicPartition>, focus: Option<&str>) -> Vec<TopicPartition> {
+    let mut topics: Vec<_> = last.topics.iter().filter(|topic| !touched.is_empty() || !topic.is_internal).collect();
+    topics.sort_by_key(|topic| topic.is_internal);
+    let all = topics.iter().flat_map(|topic| {
+        topic.partitions.iter().map(|one| TopicPartition { topic: topic.name.clone(), partition: one.partition })
+    });
+    let mut partitions: Vec<_> = if touched.is_empty() {
+        all.take(IDLE_PARTITIONS).collect()
+    } else {
+        all.filter(|at| touched.contains(at)).collect()
+    };
+    let is_focus = |at: &TopicPartition| {
+        focus
+            .is_some_and(|focus| focus == &*at.topic || TopicPartition::split(focus) == Some((&at.topic, at.partition)))
+    };
+    let first = partitions.iter().position(is_focus).unwrap_or(0);
+    partitions.rotate_left(first);
+    partitions
+}

@@ -1,0 +1,101 @@
+//! How a record looks wherever it is drawn, and the words and colors of markers.
+
+use engine::event::Record;
+use engine::event::internal::InternalRecord;
+use engine::snapshot::Fate;
+use engine::transaction::MarkerKind;
+use picture::{Area, Face, Icon, Part, Shade, Text, Tone, font, point, text};
+
+use super::story::Story;
+
+/// "COMMIT" or "ABORT".
+pub fn marker_word(kind: MarkerKind) -> &'static str {
+    if kind == MarkerKind::Commit { "COMMIT" } else { "ABORT" }
+}
+
+/// Green for a commit, red for an abort.
+pub fn marker_tone(kind: MarkerKind) -> Tone {
+    if kind == MarkerKind::Commit { Tone::Good } else { Tone::Bad }
+}
+
+/// The first line of a chip: the key, or the group of a committed offset.
+pub fn key_of(record: &Record) -> &str {
+    match (record.internal.as_deref(), record.key_text.as_deref()) {
+        (Some(InternalRecord::Offset(commit)), _) => &commit.group,
+        (_, Some("")) => "\"\"",
+        (_, key) => key.unwrap_or("no key"),
+    }
+}
+
+/// The second line of a chip.
+pub fn value_of(record: &Record) -> String {
+    match record.internal.as_deref() {
+        Some(InternalRecord::Offset(commit)) => format!("{} at {}", commit.partition, commit.offset),
+        _ => record.value.as_deref().unwrap_or_default().chars().take(40).collect(),
+    }
+}
+
+/// The color of a record's key.
+pub fn tone_of(story: &Story<'_>, record: &Record) -> Tone {
+    story.input.run().keys.of(record.key_text.as_deref()).tone
+}
+
+/// The first of these lines that fits, if one does.
+pub fn first_fitting(lines: impl IntoIterator<Item = Text>, room: f32) -> Option<Text> {
+    lines.into_iter().find(|line| line.width() <= room)
+}
+
+/// A record: hatched while its transaction is open, gray and struck through once it is aborted. There are always the
+/// same parts, so that a small chip in flight grows into its slot.
+pub fn chip(story: &Story<'_>, area: Area, record: &Record, fate: Option<Fate>) -> Vec<Part> {
+    let style = story.input.run().keys.of(record.key_text.as_deref());
+    let (is_open, is_aborted) = (fate == Some(Fate::Open), fate == Some(Fate::Aborted));
+    let tone = if is_aborted { Tone::Faint } else { style.tone };
+    let radius = (area.height.min(area.width) * 0.25).min(11.0);
+    let fill = if is_open || is_aborted { Tone::Panel.into() } else { tone.shade(Shade::Tint) };
+    let has_text = area.width >= 34.0 && area.height >= 15.0;
+    let value = if is_aborted { "aborted".to_owned() } else { value_of(record) };
+    let has_value = has_text
+        && area.height >= 34.0
+        && !value.is_empty()
+        && font::width(&value, 12.0, Face::Mono).min(72.0) <= area.width - 8.0;
+    let key = if has_text { key_of(record) } else { "" };
+    let key_width = font::width(key, 1.0, Face::Bold).max(0.1);
+    let size = ((area.width - 36.0) / key_width)
+        .min(area.height * if has_value { 0.31 } else { 0.5 })
+        .clamp(12.0, 17.0)
+        .floor();
+    let has_sign = style.sign.is_some() && (!has_text || key_width * size + 22.0 <= area.width);
+    let lead = if has_sign && has_text { size } else { 0.0 };
+    let key_at = area.at(0.5, if has_value { 0.31 } else { 0.5 }).offset(lead / 2.0, 0.0);
+    let key = text(key_at, key).size(size).bold().middle().tone(tone).fit(area.width - lead - 6.0);
+    let half = key.width() / 2.2;
+    let sign_at = key_at.offset(if has_text { -half - size * 0.6 } else { 0.0 }, 0.0);
+    let value = text(area.at(0.5, 0.72), if has_value { &value } else { "" })
+        .size(if size >= 16.0 { 13.0 } else { 12.0 })
+        .mono()
+        .middle();
+    let reach = if has_text { half } else { area.width * 0.35 };
+    let stripes = tone.shade(if has_text { Shade::Tint } else { Shade::Soft });
+    let shown = |is_shown: bool| if is_shown { 1.0 } else { 0.0 };
+    vec![
+        Part::rect(area, radius).fill(fill).stroke(tone.shade(Shade::Vivid), 1.25),
+        Part::hatch(area, radius, stripes).stroke(stripes, 3.0).opacity(shown(is_open)),
+        Part::icon(style.sign.unwrap_or(Icon::Key(0)), sign_at, 9.0, tone).opacity(shown(has_sign)),
+        key.into(),
+        value.tone(if is_aborted { Tone::Faint } else { Tone::Ink }).fit(area.width - 8.0).into(),
+        Part::line([point(key_at.x - reach, key_at.y), point(key_at.x + reach, key_at.y)], tone, 1.25)
+            .opacity(shown(is_aborted)),
+    ]
+}
+
+/// A record in words.
+pub fn describe(record: &Record, fate: Option<Fate>) -> String {
+    let state = match fate {
+        Some(Fate::Open) => ", in an open transaction",
+        Some(Fate::Committed) => ", committed",
+        Some(Fate::Aborted) => ", aborted",
+        None => "",
+    };
+    format!("{} {}", key_of(record), value_of(record)).trim_end().to_owned() + state
+}

@@ -1,0 +1,107 @@
+//! A card for each isolation level, with the records that its consumers have and those that they wait for.
+
+use picture::{Area, Dash, Face, Item, Part, Picture, Tone, font, marks, text};
+
+use super::audience::{Audience, Delivery, Receipt};
+use super::chips::{self, first_fitting};
+use super::lane::Track;
+use super::partition::fate;
+use super::story::Story;
+use crate::words;
+
+/// Consumers that a caption can name, at most.
+const NAMED_MAX: usize = 8;
+
+/// Draws the card of one audience.
+pub fn draw(picture: &mut Picture, story: &Story<'_>, audience: &Audience<'_>, area: Area, tracks: &[Track<'_>]) {
+    let id = format!("consumers:{}", audience.level());
+    let tone = if audience.is_read_committed { Tone::Accent } else { Tone::Ink };
+    let who = match audience.names[..] {
+        [_] => "Consumer".to_owned(),
+        _ => words::count(audience.names.len() as u64, "consumer"),
+    };
+    let mut card = Item::new(&id).with(marks::card(area)).named(&id, tone);
+    card = audience.names.iter().take(NAMED_MAX).fold(card, |card, name| card.named(format!("consumer:{name}"), tone));
+    let line = |row: Area, word: &str, size: f32| text(row.at(0.0, 0.5), word).size(size);
+    let list;
+    if area.height >= 190.0 {
+        let inner = area.inset(10.0, 10.0);
+        let (header, rest) = inner.split_top(40.0, 6.0);
+        let (footer, rest) = rest.split_bottom(52.0, 4.0);
+        let (count, unit) = footer.split_top(34.0, 0.0);
+        card = card.with_all([
+            line(header.row(0, 2, 0.0), &who, 12.0).dim(),
+            line(header.row(1, 2, 0.0), audience.level(), 13.0).bold().tone(tone),
+            line(count, &audience.tally(), 26.0).bold().tone(tone).fit(inner.width),
+            line(unit, "records received", 12.0).dim(),
+        ]);
+        list = rest;
+    } else {
+        let inner = area.inset(5.0, 2.0);
+        let (header, mut rest) = inner.split_top(22.0, 0.0);
+        let title = line(header.inset(1.0, 0.0), audience.level(), 12.0).bold().tone(tone).fit(header.width - 2.0);
+        let tally = |word: String| text(header.at(1.0, 0.5), word).size(12.0).bold().end().tone(tone);
+        let mut count = first_fitting(
+            [audience.tally(), audience.tally().replace(" of ", "/")].map(tally),
+            header.width - title.width() - 2.0,
+        );
+        if area.height >= 100.0 {
+            let (footer, above) = rest.split_bottom(24.0, 0.0);
+            let large = line(footer.inset(1.0, 0.0), &audience.tally(), 15.0).bold().tone(tone);
+            count = first_fitting([large.clone().then(" received").size(12.0).dim(), large], footer.width - 2.0);
+            rest = above;
+        }
+        card = card.with(title).with_all(count);
+        list = rest.split_bottom(3.0, 0.0).1;
+    }
+    picture.add(card.label(format!("{who} with {}: {} records received", audience.level(), audience.tally())));
+    receipts(picture, story, audience, list, tracks);
+}
+
+fn receipts(picture: &mut Picture, story: &Story<'_>, audience: &Audience<'_>, area: Area, tracks: &[Track<'_>]) {
+    let expected: usize = story.partitions.iter().map(|partition| partition.records.len()).sum();
+    let gap = if area.height >= 100.0 && expected <= 3 { 8.0 } else { 3.0 };
+    let rows = expected.max(2).min(((area.height + gap) / (19.0 + gap)) as usize).min(12);
+    let height = ((area.height + gap) / rows.max(1) as f32 - gap).min(56.0);
+    let latest = &audience.receipts[audience.receipts.len().saturating_sub(rows)..];
+    for (row, receipt) in latest.iter().enumerate() {
+        let cell = Area::new(area.x, area.y + row as f32 * (height + gap), area.width, height);
+        let (record, partition) = (receipt.record, &story.partitions[receipt.lane]);
+        let id = partition.item_id(&format!("{}:{:?}", audience.level(), receipt.delivery), record.offset);
+        let item = if receipt.delivery == Delivery::Received {
+            let source =
+                tracks.get(receipt.lane).map(|track| track.slots.get(record.offset).unwrap_or(track.lane.cells));
+            let item = Item::new(id).with_all(chips::chip(story, cell, &record.record, fate(record))).floating();
+            let item = item.label(format!("Received {}", chips::describe(&record.record, fate(record))));
+            source.into_iter().fold(item, |item, slot| item.enters_from(slot.center()))
+        } else {
+            missing(Item::new(id), receipt, cell)
+        };
+        picture.add(item.inside(format!("consumers:{}", audience.level())));
+    }
+}
+
+/// The outline of a record that has not been received, with the reason.
+fn missing(item: Item, receipt: &Receipt<'_>, cell: Area) -> Item {
+    let wordings: &[&str] = match receipt.delivery {
+        Delivery::Skipped => &["Aborted, so skipped", "Skipped"],
+        Delivery::AwaitsMarker => &["Waiting for the marker", "Waiting for marker", "Waiting"],
+        Delivery::Held => &["Waiting for the LSO", "Waiting"],
+        Delivery::NotFetched | Delivery::Received => &["Not fetched yet"],
+    };
+    let room = cell.width - 6.0;
+    let lines = if cell.height >= 36.0 {
+        font::wrap(wordings[0], 12.0, Face::Sans, room.min(96.0), 2)
+    } else {
+        vec![font::first_that_fits(wordings, 12.0, Face::Sans, room)]
+    };
+    let top = cell.center().offset(0.0, -8.0 * (lines.len() as f32 - 1.0));
+    item.with(Part::rect(cell, (cell.height * 0.25).min(11.0)).stroke(Tone::Faint, 1.0).dash(Dash::Dashed).opacity(0.7))
+        .with_all(
+            lines
+                .iter()
+                .enumerate()
+                .map(|(row, line)| text(top.offset(0.0, 16.0 * row as f32), line).size(12.0).dim().middle()),
+        )
+        .label(format!("{}: {}", chips::key_of(&receipt.record.record), wordings[0]))
+}

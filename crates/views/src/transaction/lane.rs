@@ -1,0 +1,279 @@
+//! A partition's lane: its title, its records and markers, and its last stable offset.
+
+use engine::snapshot::{Fate, LogRecord};
+use engine::transaction::MarkerKind;
+use picture::{Action, Area, Dash, Face, Item, Part, Picture, Point, Shade, Text, Tone, font, marks, point, text};
+
+use super::chips::{self, first_fitting, marker_tone, marker_word};
+use super::layout::Lane;
+use super::partition::{Partition, fate, marker_in};
+use super::slots::Slots;
+use super::story::Story;
+use crate::words;
+
+/// A partition with its place in the picture.
+pub struct Track<'a> {
+    pub story: &'a Story<'a>,
+    pub partition: &'a Partition<'a>,
+    pub lane: Lane,
+    pub slots: Slots,
+    /// The part of the header to the right of the title.
+    pub aside: Area,
+    title: Text,
+}
+
+impl<'a> Track<'a> {
+    /// Lays a partition out in its lane.
+    pub fn new(story: &'a Story<'a>, partition: &'a Partition<'a>, lane: Lane) -> Track<'a> {
+        let size = if lane.header.height >= 26.0 && lane.header.width >= 440.0 { 16.0 } else { 13.0 };
+        let at = point(lane.header.x + 2.0, lane.header.bottom() - (lane.header.height / 2.0).min(size * 0.9));
+        let name = text(at, &partition.name).size(size).bold();
+        let leader = match partition.state.map(|state| state.leader) {
+            Some(Some(broker)) => name.clone().then(format!("\u{a0}\u{a0}on broker {broker}")).size(12.0).dim(),
+            Some(None) => name.clone().then("\u{a0}\u{a0}no leader").size(12.0).tone(Tone::Bad),
+            None => name.clone(),
+        };
+        let room = lane.header.width * 0.55;
+        let title = first_fitting([leader], room.min(lane.header.width - 210.0)).unwrap_or_else(|| name.fit(room));
+        let aside = lane.header.split_left(title.width() + 2.0, 8.0).1;
+        Track { story, partition, lane, slots: Slots::new(story, partition, &lane), aside, title }
+    }
+
+    /// The id of the lane's own item.
+    pub fn id(&self) -> String {
+        format!("partition:{}", self.partition.name)
+    }
+
+    /// The radius of a marker in its slot.
+    pub fn marker_radius(&self, slot: Area) -> f32 {
+        (slot.height / 2.0 + if slot.height >= 48.0 { 3.0 } else { 0.0 }).min(slot.width / 2.0).min(32.0)
+    }
+
+    /// A line in the header, as close to starting at `x` as the title allows; `None` if no wording fits.
+    pub fn note(&self, wordings: &[&str], x: f32, tone: Tone) -> Option<Text> {
+        let size = if self.lane.header.height >= 26.0 { 13.0 } else { 12.0 };
+        let lines = wordings.iter().map(|word| text(self.title.at, word).size(size).bold().tone(tone).end());
+        let line = first_fitting(lines, self.aside.width - 2.0)?;
+        let right = (x.max(self.aside.x) + line.width()).min(self.aside.right() - 2.0);
+        Some(Text { at: point(right, self.title.at.y), ..line })
+    }
+
+    /// Draws everything but the markers in the log. `origin` says where a producer's records come from.
+    pub fn draw(&self, picture: &mut Picture, origin: impl Fn(&str) -> Point) {
+        let (partition, band) = (self.partition, self.lane.band);
+        let edge = self.slots.edge(partition.stable_offset());
+        let tag = self.stable_tag(edge);
+        let label = format!(
+            "Partition {}, last stable offset {}, log end offset {}",
+            partition.name,
+            partition.stable_offset(),
+            partition.end_offset()
+        );
+        let item = Item::new(self.id()).with(marks::lane(band)).with(self.title.clone()).named(self.id(), Tone::Ink);
+        picture.add(self.with_future_names(item).label(label));
+        let stable = Part::rect(band.split_left(edge - band.x, 0.0).0, 10.0).fill(Tone::Accent.shade(Shade::Wash));
+        picture.add(Item::new(format!("stable:{}", partition.name)).with(stable));
+        if let Some(area) = self.slots.fold {
+            picture.add(self.fold(area));
+        }
+        let mut taken = f32::MIN;
+        for (offset, slot) in self.slots.iter() {
+            let record = partition.record(offset);
+            match record.filter(|_| offset >= partition.first_offset) {
+                Some(record) if marker_in(record).is_some() => {}
+                Some(record) => picture.add(self.record(record, slot).enters_from(origin(&record.record.producer))),
+                None => self.placeholder(picture, offset, slot),
+            }
+            let is_due = offset == partition.next_marker_offset() && self.story.marker_due(partition).is_some();
+            if let Some(line) = self
+                .footer(offset, record, slot, tag)
+                .filter(|line| (offset < partition.end_offset() || is_due) && line.bounds().x >= taken)
+            {
+                taken = line.bounds().right() + 5.0;
+                picture.add(Item::new(partition.item_id("offset", offset)).with(line));
+            }
+        }
+        self.stable_offset(picture, edge, tag);
+    }
+
+    /// The lane stands in for records and markers that have no slot yet.
+    fn with_future_names(&self, mut item: Item) -> Item {
+        let partition = self.partition;
+        let has_slot = |offset: &u64| self.story.input.shows_future && self.slots.get(*offset).is_some();
+        let is_outlined = self.story.marker_due(partition).is_some();
+        if let Some((_, kind)) = partition
+            .markers
+            .range(partition.end_offset()..)
+            .next()
+            .filter(|(offset, _)| !has_slot(offset) && !is_outlined)
+        {
+            item = self.named_marker(item, *kind);
+        }
+        for (_, record) in
+            partition.records.range(partition.end_offset()..).filter(|(offset, _)| !has_slot(offset)).take(4)
+        {
+            item = item.named(format!("key:{}", chips::key_of(record)), chips::tone_of(self.story, record));
+        }
+        item
+    }
+
+    /// With the names that captions use for a marker.
+    pub fn named_marker(&self, item: Item, kind: MarkerKind) -> Item {
+        item.named(format!("marker:{}", self.partition.name), marker_tone(kind))
+            .named(format!("marker:{}", marker_word(kind)), marker_tone(kind))
+    }
+
+    fn record(&self, record: &LogRecord, slot: Area) -> Item {
+        let id = self.partition.item_id("record", record.offset);
+        let tone = chips::tone_of(self.story, &record.record);
+        Item::new(&id)
+            .with_all(chips::chip(self.story, slot, &record.record, fate(record)))
+            .named(format!("key:{}", chips::key_of(&record.record)), tone)
+            .named(id, if fate(record) == Some(Fate::Aborted) { Tone::Dim } else { tone })
+            .label(format!("Offset {}: {}", record.offset, chips::describe(&record.record, fate(record))))
+            .inside(self.id())
+            .floating()
+    }
+
+    /// A record from before the run, or the outline of what will be appended.
+    fn placeholder(&self, picture: &mut Picture, offset: u64, slot: Area) {
+        let (partition, body) = (self.partition, Part::rect(slot, (slot.height.min(slot.width) * 0.22).min(10.0)));
+        let item = Item::new(partition.item_id("slot", offset));
+        let due = self.story.marker_due(partition).filter(|_| offset == partition.next_marker_offset());
+        let diamond = |tone: Tone| {
+            Part::diamond(slot.center(), self.marker_radius(slot) - 1.0).stroke(tone, 1.0).dash(Dash::Dashed)
+        };
+        if offset < partition.end_offset() {
+            picture.add(item.with(body.fill(Tone::Series(11).shade(Shade::Tint))));
+        } else if let Some(kind) = due {
+            picture.add(self.named_marker(item.with(diamond(marker_tone(kind))), kind));
+        } else if !self.story.input.shows_future {
+        } else if let Some(kind) = partition.markers.get(&offset) {
+            picture.add(self.named_marker(item.with(diamond(Tone::Wire)).cause(), *kind));
+        } else if let Some(record) = partition.records.get(&offset) {
+            let tone = chips::tone_of(self.story, record);
+            let item = item.with(body.stroke(Tone::Wire, 1.0).dash(Dash::Dashed)).cause();
+            picture.add(
+                item.named(format!("key:{}", chips::key_of(record)), tone)
+                    .named(partition.item_id("record", offset), tone),
+            );
+        }
+    }
+
+    /// The offsets that have scrolled out, hatched if an open transaction began among them.
+    fn fold(&self, area: Area) -> Item {
+        let partition = self.partition;
+        let count = self.slots.first - partition.first_offset;
+        let is_open = partition.open_from().is_some_and(|start| start < self.slots.first);
+        let line = |share: f32, word: &str| text(area.at(0.5, share), word).size(12.0).middle().fit(area.width - 4.0);
+        let lines = if area.height >= 34.0 {
+            vec![line(0.31, &count.to_string()), line(0.7, "earlier").dim()]
+        } else {
+            vec![line(0.5, &format!("{count} …"))]
+        };
+        Item::new(format!("earlier:{}", partition.name))
+            .with(Part::rect(area, 8.0).fill(if is_open {
+                Tone::Panel.into()
+            } else {
+                Tone::Series(11).shade(Shade::Tint)
+            }))
+            .with(Part::hatch(area, 8.0, Tone::Dim.shade(Shade::Tint)).opacity(if is_open { 1.0 } else { 0.0 }))
+            .with_all(lines)
+            .label(
+                words::count(count, "earlier offset") + if is_open { ", where an open transaction begins" } else { "" },
+            )
+            .inside(self.id())
+    }
+
+    /// The offset under a slot, with its epoch where that matters, moved aside or left out for the tag.
+    fn footer(&self, offset: u64, record: Option<&LogRecord>, slot: Area, tag: Area) -> Option<Text> {
+        let footer = Some(self.lane.footer).filter(|footer| footer.height > 0.0)?;
+        let at = point(slot.center().x, footer.center().y);
+        let number = text(at, offset.to_string()).size(12.0).mono().dim().middle();
+        let mut lines = Vec::new();
+        if let Some((record, origin)) = record
+            .and_then(|record| Some((record, record.origin?)))
+            .filter(|(_, origin)| origin.is_transactional && self.story.shows_epochs())
+        {
+            let tone = origin.marker.map_or_else(|| self.story.cast.tone(&record.record.producer), marker_tone);
+            lines.push(number.clone().then(format!("\u{a0}Epoch {}", origin.epoch)).bold().tone(tone));
+            lines.push(text(at, format!("Epoch {}", origin.epoch)).size(12.0).bold().middle().tone(tone));
+        }
+        lines.retain(|line| line.width() <= slot.width + 12.0);
+        let placed = lines.into_iter().chain([number]).map(|line| {
+            let shift = if line.bounds().overlaps(tag) { tag.right() + 4.0 - line.bounds().x } else { 0.0 };
+            (Text { at: at.offset(shift, 0.0), ..line }, shift)
+        });
+        placed
+            .filter(|(line, shift)| *shift == 0.0 || line.bounds().right() <= slot.right())
+            .map(|(line, _)| line)
+            .find(|line| footer.holds(line.bounds()))
+    }
+
+    fn stable_word(&self) -> String {
+        format!("LSO {}", self.partition.stable_offset())
+    }
+
+    /// Whether the label of the last stable offset hangs below the band, with an explanation.
+    fn is_holding_back(&self) -> bool {
+        self.lane.margin.height >= 20.0 && self.partition.open_from().is_some()
+    }
+
+    fn stable_tag(&self, edge: f32) -> Area {
+        let (band, width) = (self.lane.band, font::width(&self.stable_word(), 12.0, Face::Bold) + 10.0);
+        let row = if self.is_holding_back() {
+            self.lane.margin
+        } else {
+            self.lane.footer.split_bottom(self.lane.footer.height.min(20.0), 0.0).0
+        };
+        Area::new((edge - 1.0).min(band.right() - width).max(band.x), row.y, width, row.height)
+    }
+
+    fn stable_offset(&self, picture: &mut Picture, edge: f32, tag: Area) {
+        let name = format!("lso:{}", self.partition.name);
+        let line = Part::line(
+            [point(edge, self.lane.band.y + 1.0), point(edge, tag.center().y.max(self.lane.band.bottom() - 4.0))],
+            Tone::Accent,
+            2.0,
+        );
+        let mut item = Item::new(&name).with(line).named(&name, Tone::Accent);
+        if tag.height > 0.0 {
+            item = item
+                .with(Part::rect(tag, 5.0).fill(Tone::Accent))
+                .with(text(tag.center(), self.stable_word()).size(12.0).bold().middle().tone(Tone::Panel));
+        }
+        picture.add(item.label(format!("Last stable offset {}", self.partition.stable_offset())).inside(self.id()));
+        let hint =
+            text(tag.at(1.0, 0.5).offset(9.0, 1.0), "read_committed consumers stop here").size(12.0).tone(Tone::Accent);
+        if self.is_holding_back() && hint.bounds().right() <= self.lane.band.right() {
+            picture.add(Item::new(format!("lso-hint:{}", self.partition.name)).with(hint));
+        }
+    }
+}
+
+/// One row for the partitions that have no lane: a sign for each, as far as they fit, and their number.
+pub fn overflow(story: &Story<'_>, partitions: &[Partition<'_>], area: Area) -> Item {
+    let open = partitions.iter().filter(|partition| partition.open_from().is_some()).count();
+    let more = words::count(partitions.len() as u64, "more partition");
+    let sentence = format!("{more}, {open} in an open transaction");
+    let wordings = [&sentence, &format!("{more}, {open} open"), &more];
+    let line =
+        text(area.at(0.0, 0.5).offset(8.0, 0.0), font::first_that_fits(&wordings, 12.0, Face::Sans, area.width * 0.62))
+            .size(12.0)
+            .dim();
+    let signs = area.inset(8.0, 0.0).split_right(area.width * 0.38 - 20.0, 0.0).0;
+    let sign = |(place, partition): (usize, &Partition<'_>)| {
+        let at = point(signs.x + 7.0 + 15.0 * place as f32, signs.center().y);
+        let square = Part::rect(Area::around(at, 10.0, 10.0), 2.0);
+        match (story.marker_due(partition), partition.log().last().and_then(marker_in)) {
+            (Some(kind), _) => Part::diamond(at, 6.5).stroke(marker_tone(kind), 1.0),
+            _ if partition.open_from().is_some() => square.stroke(Tone::Dim, 1.0),
+            (_, Some(kind)) => Part::diamond(at, 6.5).fill(marker_tone(kind)),
+            _ => square.fill(Tone::Series(11).shade(Shade::Tint)),
+        }
+    };
+    let item = Item::new("more-partitions").with(marks::lane(area)).with(line);
+    let item =
+        item.with_all(partitions.iter().enumerate().take((signs.width / 15.0) as usize).map(sign)).label(sentence);
+    partitions.first().into_iter().fold(item, |item, next| item.on_click(Action::Focus(next.name.clone())))
+}

@@ -1,0 +1,232 @@
+//! Where the producers, the coordinator, the lanes and the consumers go.
+//!
+//! One producer sits beside its coordinator, above the lanes. Several producers fill the top row, and the coordinator
+//! moves below the lanes, so that writes come from above and markers from below.
+
+use picture::{Area, Size, point};
+
+use super::story::Story;
+
+/// Wider pictures are centered.
+const WIDTH_MAX: f32 = 1400.0;
+/// The height of a lane with its title: the least, and the most.
+const PITCH: (f32, f32) = (44.0, 150.0);
+/// Lanes that are drawn in full, at most.
+const LANES_MAX: usize = 8;
+/// The height of the row that stands for the other partitions.
+const OVERFLOW: f32 = 26.0;
+
+/// The places of everything in the picture.
+pub struct Layout {
+    pub producers: Area,
+    pub coordinator: Area,
+    /// The strip between the coordinator and the lanes along which markers travel.
+    pub bus: Area,
+    /// The strip to the right of the lanes along which they travel on.
+    pub gutter: Area,
+    /// For the first partitions of the story.
+    pub lanes: Vec<Lane>,
+    /// For the other partitions, if there are any.
+    pub overflow: Option<Area>,
+    /// For each audience; empty where a rejected write needs their room.
+    pub consumers: Vec<Area>,
+    pub is_coordinator_below: bool,
+}
+
+/// The places within one lane.
+#[derive(Clone, Copy)]
+pub struct Lane {
+    /// The title on the left, and whatever is arriving on the right.
+    pub header: Area,
+    /// The background of the log.
+    pub band: Area,
+    /// The row of records.
+    pub cells: Area,
+    /// The row of offsets; without height in a flat lane.
+    pub footer: Area,
+    /// Room below the band for the label of the last stable offset.
+    pub margin: Area,
+    /// Room beside the band for a rejected write. Without it, the write bounces off the top.
+    pub side: Option<Area>,
+}
+
+impl Layout {
+    /// Depends only on what stays the same during a run.
+    pub fn new(story: &Story<'_>, size: Size) -> Layout {
+        let is_coordinator_below = story.cast.producers.len() > 1 || story.has_rejections();
+        let padding = if size.is_narrow() {
+            point(8.0, 8.0)
+        } else if size.width < 860.0 {
+            point(12.0, 10.0)
+        } else {
+            point(20.0, 14.0)
+        };
+        let height_max = 480.0 + PITCH.1 * story.partitions.len().saturating_sub(1) as f32;
+        let area = size.area().inset(padding.x, padding.y);
+        let area = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height.min(height_max));
+        let empty = Area::default();
+        let mut layout = Layout {
+            producers: empty,
+            coordinator: empty,
+            bus: empty,
+            gutter: empty,
+            lanes: Vec::new(),
+            overflow: None,
+            consumers: Vec::new(),
+            is_coordinator_below,
+        };
+        let rest = if size.is_narrow() { layout.stack(story, area) } else { layout.spread(story, area) };
+        layout.place_lanes(story, rest, size.is_narrow());
+        layout
+    }
+
+    /// The wide layout. Returns the room for the lanes and the gutter.
+    fn spread(&mut self, story: &Story<'_>, area: Area) -> Area {
+        let is_crowded = story.partitions.len() > 2 || (self.is_coordinator_below && story.partitions.len() > 1);
+        let top_height = (area.height * if is_crowded { 0.24 } else { 0.32 }).clamp(50.0, 150.0);
+        let (top, rest) = area.split_top(top_height, 0.0);
+        let bus_height = if area.height < 330.0 || is_crowded { 16.0 } else { (area.height * 0.075).min(38.0) };
+        let middle;
+        if self.is_coordinator_below {
+            self.producers = top;
+            let (coordinator, rest) =
+                rest.split_bottom((area.height * if is_crowded { 0.19 } else { 0.27 }).clamp(54.0, 130.0), 0.0);
+            let (bus, rest) = rest.split_bottom(
+                if story.partitions.len() == 1 { (area.height * 0.09).clamp(28.0, 44.0) } else { 16.0 },
+                0.0,
+            );
+            (self.coordinator, self.bus, middle) = (coordinator, bus, rest.split_top(8.0, 0.0).1);
+        } else {
+            let gap = if area.width >= 860.0 { 84.0 } else { 28.0 };
+            (self.producers, self.coordinator) = top.split_left((area.width * 0.29).clamp(196.0, 340.0), gap);
+            (self.bus, middle) = rest.split_top(bus_height, 0.0);
+        }
+        let count = story.audiences.len();
+        if count == 0 || (story.has_rejections() && area.width < 1200.0) {
+            return middle;
+        }
+        let is_side_by_side = area.width >= 900.0;
+        let width = if is_side_by_side {
+            (area.width * 0.15).clamp(150.0, 180.0) * count as f32 + 12.0 * (count - 1) as f32
+        } else {
+            150.0
+        };
+        let (column, lanes) = middle.split_right(width, 0.0);
+        let card = |place: usize| {
+            if is_side_by_side { column.column(place, count, 12.0) } else { column.row(place, count, 8.0) }
+        };
+        self.consumers = (0..count).map(card).collect();
+        lanes
+    }
+
+    /// The phone layout. Returns the room for the lanes and the gutter.
+    fn stack(&mut self, story: &Story<'_>, mut area: Area) -> Area {
+        let count = if story.has_rejections() { 0 } else { story.audiences.len() };
+        let is_one_lane = story.partitions.len() <= 1;
+        let spare = (area.height - 384.0).max(0.0);
+        if count > 0 {
+            let height = match area.height {
+                360.0.. => 74.0 + spare * 0.15,
+                310.0.. => 50.0,
+                _ => 26.0,
+            };
+            let (row, rest) = area.split_bottom(height, 8.0);
+            self.consumers = (0..count).map(|place| row.column(place, count, 6.0)).collect();
+            area = rest;
+        }
+        let is_roomy = is_one_lane && area.height >= 290.0;
+        let top_height = match story.cast.producers.len() {
+            1 if is_roomy => 84.0,
+            2.. if is_roomy || area.height >= 360.0 => 102.0,
+            _ => 46.0,
+        };
+        let coordinator_height = if area.height >= 340.0 {
+            76.0
+        } else if area.height >= 270.0 {
+            64.0
+        } else {
+            52.0
+        };
+        let (producers, rest) = area.split_top(top_height + spare * 0.25, 6.0);
+        self.producers = producers;
+        let lanes;
+        if self.is_coordinator_below {
+            let (coordinator, rest) = rest.split_bottom(coordinator_height, 0.0);
+            (self.bus, lanes) = rest.split_bottom(if is_one_lane { 28.0 } else { 10.0 }, 0.0);
+            self.coordinator = coordinator;
+        } else {
+            let (coordinator, rest) = rest.split_top(coordinator_height, 0.0);
+            (self.bus, lanes) = rest.split_top(10.0, 0.0);
+            self.coordinator = coordinator;
+        }
+        lanes
+    }
+
+    fn place_lanes(&mut self, story: &Story<'_>, area: Area, is_narrow: bool) {
+        let total = story.partitions.len();
+        let has_own_route = self.is_coordinator_below && total == 1;
+        let has_side = has_own_route && story.has_rejections() && area.width >= 720.0;
+        let gutter_width = match () {
+            () if has_side => (area.width * 0.3).min(300.0),
+            () if has_own_route => {
+                if self.consumers.is_empty() || is_narrow {
+                    0.0
+                } else {
+                    16.0
+                }
+            }
+            () if is_narrow => 40.0,
+            () => (area.width * 0.13).clamp(48.0, 88.0),
+        };
+        let (gutter, mut rest) = area.split_right(gutter_width, 0.0);
+        self.gutter = gutter;
+        let mut count = total;
+        if total > LANES_MAX || (total > 1 && total as f32 * PITCH.0 > rest.height) {
+            let (overflow, above) = rest.split_bottom(OVERFLOW, 2.0);
+            (self.overflow, rest) = (Some(overflow), above);
+            count = ((rest.height / PITCH.0) as usize).clamp(1, LANES_MAX.min(total - 1));
+        }
+        let pitch = (rest.height / count.max(1) as f32).min(PITCH.1);
+        let rows = Area::around(rest.center(), rest.width, pitch * count as f32);
+        let lane = |place: usize| {
+            let bounces_off_top = story.partitions[place].ever_rejects && !has_side;
+            let lane =
+                Lane::new(rows.row(place, count, 0.0), bounces_off_top, !self.is_coordinator_below && !is_narrow);
+            Lane {
+                side: has_side
+                    .then(|| Area::new(gutter.x, lane.header.y, gutter.width, self.bus.bottom() - lane.header.y)),
+                ..lane
+            }
+        };
+        self.lanes = (0..count).map(lane).collect();
+    }
+}
+
+impl Lane {
+    fn new(area: Area, bounces_off_top: bool, may_have_margin: bool) -> Lane {
+        let header_height = if bounces_off_top {
+            (area.height * 0.44).clamp(20.0, 66.0)
+        } else {
+            (area.height * 0.24).clamp(18.0, 32.0)
+        };
+        let (header, rest) = area.split_top(header_height, 0.0);
+        let (margin, band) = rest.split_bottom(if may_have_margin && area.height >= 126.0 { 20.0 } else { 2.0 }, 0.0);
+        let (footer, cells) = band.split_bottom(
+            match band.height {
+                76.0.. => 22.0,
+                46.0.. => 18.0,
+                _ => 0.0,
+            },
+            0.0,
+        );
+        let padding = (band.height * 0.11).clamp(2.0, 10.0);
+        let below = if footer.height > 0.0 { 0.0 } else { padding };
+        let cells = Area::new(
+            cells.x + padding.max(4.0),
+            cells.y + padding,
+            cells.width - 2.0 * padding.max(4.0),
+            cells.height - padding - below,
+        );
+        Lane { header, band, cells, footer, margin, side: None }
+    }
+}

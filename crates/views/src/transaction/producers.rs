@@ -1,0 +1,232 @@
+//! The cards of the producers: name, epoch and latest calls.
+
+use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
+use engine::transaction::{Call, ClientState};
+use picture::{Action, Area, Dash, Face, Icon, Item, Part, Picture, Shade, Text, Tone, font, marks, point, text};
+
+use super::calls::{Line, Progress};
+use super::cast::id_of;
+use super::chips::first_fitting;
+use super::offers;
+use super::story::Story;
+use crate::words;
+
+/// The smallest card: a name and one call.
+const CARD_MIN: (f32, f32) = (150.0, 42.0);
+/// Cards that are drawn, at most.
+const CARDS_MAX: usize = 12;
+/// The width between two cards that share a transactional id.
+const LINK: f32 = 200.0;
+
+/// Draws the producers, and returns the card of each producer of the cast that has one.
+pub fn draw(picture: &mut Picture, story: &Story<'_>, area: Area) -> Vec<Option<Area>> {
+    let producers = &story.cast.producers;
+    let is_linked = story.cast.has_rivals && producers.len() == 2 && area.width >= 900.0;
+    let cells =
+        if is_linked { vec![area.column(0, 2, LINK), area.column(1, 2, LINK)] } else { grid(area, producers.len()) };
+    let shown = if cells.len() < producers.len() { cells.len() - 1 } else { producers.len() };
+    let focus = story.input.subject.focus.as_deref().and_then(|name| story.cast.place(name));
+    let first = focus.filter(|_| shown < producers.len()).unwrap_or(0);
+    let mut cards = vec![None; producers.len()];
+    for (turn, cell) in cells.iter().take(shown).enumerate() {
+        let place = (first + turn) % producers.len();
+        card(picture, story, place, *cell, !is_linked);
+        cards[place] = Some(*cell);
+    }
+    if let Some(cell) = cells.get(shown).filter(|_| shown < producers.len()) {
+        let more = words::count((producers.len() - shown) as u64, "more producer");
+        let next = producers[(first + shown) % producers.len()].name.to_string();
+        let item = Item::new("more-producers").with(Part::rect(*cell, 10.0).stroke(Tone::Wire, 1.0));
+        picture.add(
+            item.with(text(cell.center(), &more).size(12.0).dim().middle().fit(cell.width - 8.0))
+                .label(more)
+                .on_click(Action::Focus(next)),
+        );
+    }
+    if is_linked && (story.input.shows_future || producers.iter().all(|one| story.producer(&one.name).is_some())) {
+        picture.add(link(story, Area::around(area.center(), LINK, 54.0_f32.min(area.height))));
+    }
+    cards
+}
+
+/// Up to `count` cards.
+fn grid(area: Area, count: usize) -> Vec<Area> {
+    let rows_max = (((area.height + 6.0) / (CARD_MIN.1 + 6.0)) as usize).max(1);
+    let columns_max = (((area.width + 6.0) / (CARD_MIN.0 + 40.0)) as usize).max(2);
+    let count = count.min(rows_max * columns_max).clamp(1, CARDS_MAX);
+    let rows = if area.width < 560.0 && count <= rows_max { count } else { count.div_ceil(columns_max) };
+    let columns = count.div_ceil(rows);
+    let gap = if area.width < 560.0 { 6.0 } else { 10.0 };
+    (0..count).map(|place| area.row(place / columns, rows, 6.0).column(place % columns, columns, gap)).collect()
+}
+
+fn link(story: &Story<'_>, area: Area) -> Item {
+    let body = area.inset(26.0, 0.0);
+    let id = story.cast.ids.first().copied().unwrap_or_default();
+    let wire = |side: f32, place: usize| {
+        Part::line([area.at(side, 0.5), body.at(side, 0.5)], story.cast.tone(&story.cast.producers[place].name), 2.0)
+    };
+    Item::new("transactional-id")
+        .with(marks::card(body))
+        .with_all([wire(0.0, 0), wire(1.0, 1)])
+        .with(text(body.at(0.5, 0.31), "Same transactional.id").size(12.0).dim().middle())
+        .with(text(body.at(0.5, 0.68), id).size(14.0).bold().middle().fit(body.width - 12.0))
+        .named("transactional-id", Tone::Ink)
+        .label(format!("Both producers have the transactional ID {id}"))
+}
+
+fn card(picture: &mut Picture, story: &Story<'_>, place: usize, area: Area, shows_id: bool) {
+    let name = &*story.cast.producers[place].name;
+    let (id, label, tone) = (format!("producer:{name}"), story.input.subject.label(name), story.cast.tone(name));
+    let is_alone = story.cast.producers.len() == 1;
+    // A link in a caption cannot contain a space.
+    let item = Item::new(&id).named(id.replace(' ', "-"), if is_alone { Tone::Ink } else { tone });
+    let Some(producer) = story.producer(name) else {
+        if story.input.shows_future {
+            let words = text(area.center(), label).middle().dim().then(" has not started").dim().fit(area.width - 12.0);
+            let outline = Part::rect(area, 12.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
+            picture.add(
+                item.with(outline)
+                    .with(words)
+                    .named(format!("epoch:{name}"), tone)
+                    .named(format!("call:{name}"), tone)
+                    .label(format!("Producer {name} has not started")),
+            );
+        }
+        return;
+    };
+    let is_tall = area.height >= 100.0;
+    let inner = area.inset(if is_tall && area.width >= 240.0 { 8.0 } else { 4.0 }, if is_tall { 7.0 } else { 2.0 });
+    let (header, body) = inner.split_top(if is_tall { 32.0 } else { (inner.height / 2.0).min(24.0) }, 0.0);
+    let mut room = header.inset(7.0, 0.0);
+    let mut item = item.with(marks::card(area));
+    if let Some(epoch) = producer.producer_epoch.filter(|_| producer.transactional_id.is_some()) {
+        let size = if is_tall && story.shows_epochs() { 14.0 } else { 12.0 };
+        let word = format!("Epoch {epoch}");
+        let (pill, rest) =
+            room.split_right(font::width(&word, size, Face::Bold) + if is_tall { 18.0 } else { 8.0 }, 4.0);
+        let pill = Area::around(pill.center().offset(4.0, 0.0), pill.width, (size + 12.0).min(header.height - 3.0));
+        item = item.with_all(marks::pill(
+            pill,
+            &word,
+            size,
+            if story.shows_epochs() { tone } else { Tone::Dim },
+            story.shows_epochs(),
+        ));
+        room = rest;
+    }
+    let condition = condition(producer);
+    item = item.with(title(story, producer, room, if is_tall { 15.0 } else { 13.0 }, shows_id));
+    let epoch = producer.producer_epoch.map(|epoch| format!(", epoch {epoch}")).unwrap_or_default();
+    let called = if label == name { String::new() } else { format!(" ({label})") };
+    item = item.label(format!(
+        "Producer {name}{called}{epoch}{}",
+        condition.map(|(word, _)| format!(", {word}")).unwrap_or_default()
+    ));
+    item = offers::menu(story, producer)
+        .into_iter()
+        .fold(item.selectable(), |item, (label, action)| item.offers(label, action));
+    item = item.named(format!("epoch:{name}"), tone);
+    if story.calls[place].is_empty() {
+        let words = text(body.at(0.0, 0.0).offset(7.0, (body.height / 2.0).min(12.0)), "No calls yet").size(12.0).dim();
+        item = item.with(words).named(format!("call:{name}"), tone);
+    }
+    picture.add(item.cause());
+    calls(picture, story, place, body);
+}
+
+/// What is wrong with a producer, if anything is.
+fn condition(producer: &ProducerSnapshot) -> Option<(&'static str, Tone)> {
+    let is_fenced = producer.client_error.as_ref().is_some_and(|error| error.error.contains("FENCED"));
+    match producer.process {
+        ClientProcess::Crashed => Some(("crashed", Tone::Bad)),
+        ClientProcess::Frozen => Some(("frozen", Tone::Warn)),
+        ClientProcess::Running if is_fenced => Some(("fenced", Tone::Bad)),
+        ClientProcess::Running if producer.state == ProducerState::Closed => Some(("closed", Tone::Dim)),
+        ClientProcess::Running => {
+            (producer.client_state == Some(ClientState::FatalError)).then_some(("failed", Tone::Bad))
+        }
+    }
+}
+
+fn title(story: &Story<'_>, producer: &ProducerSnapshot, room: Area, size: f32, shows_id: bool) -> Text {
+    let label = story.input.subject.label(&producer.name);
+    let start = |word: &str| text(room.at(0.0, 0.5), word).size(size).bold();
+    let after = |title: Text, word: &str| title.then(format!("\u{a0}\u{a0}{word}")).size(size.min(13.0));
+    let is_alone = story.cast.producers.len() == 1;
+    let name = if is_alone { start(label) } else { start(label).tone(story.cast.tone(&producer.name)) };
+    let wordings = match (condition(producer), id_of(producer)) {
+        (Some((word, tone)), _) => {
+            let condition = after(text(room.center(), ""), word).bold();
+            vec![after(name.clone().fit(room.width - condition.width() - 0.1), word).bold().tone(tone)]
+        }
+        _ if is_alone => vec![after(start("Producer"), label).dim()],
+        (_, Some(id)) if shows_id && id != label => vec![after(name.clone(), id).dim()],
+        (_, None) if !story.cast.ids.is_empty() => vec![after(name.clone(), "no transactions").dim()],
+        _ => Vec::new(),
+    };
+    first_fitting(wordings, room.width).unwrap_or_else(|| name.fit(room.width))
+}
+
+/// The latest calls, the newest highlighted.
+fn calls(picture: &mut Picture, story: &Story<'_>, place: usize, area: Area) {
+    let (name, lines) = (&*story.cast.producers[place].name, &story.calls[place]);
+    let rows = ((area.height / 19.0) as usize).max(1);
+    let rows = if area.height >= 88.0 { rows.min((area.height / 22.0) as usize) } else { rows };
+    let shown = &lines[lines.len().saturating_sub(rows)..];
+    for (row, line) in shown.iter().enumerate() {
+        let is_last = row + 1 == shown.len();
+        let cell = area.row(row, rows, 0.0);
+        let tone = if line.exception().is_some() { Tone::Bad } else { story.cast.tone(name) };
+        let words = match line.exception() {
+            Some(exception) => format!("{}() failed with {exception}", line.call.method()),
+            None if line.progress == Progress::Waiting => format!("{}() is waiting", line.call.method()),
+            None => format!("{}() returned", line.call.method()),
+        };
+        let item = Item::new(format!("call:{}", line.event))
+            .with(Part::rect(cell, 7.0).fill(tone.shade(Shade::Tint)).opacity(if is_last { 0.8 } else { 0.0 }))
+            .with_all(line_parts(line, cell.inset(7.0, 0.0), tone, is_last, story.shows_epochs()))
+            .label(words)
+            .cause()
+            .inside(format!("producer:{name}"));
+        picture.add(if is_last { item.named(format!("call:{name}"), tone) } else { item });
+    }
+}
+
+fn line_parts(line: &Line<'_>, area: Area, tone: Tone, is_last: bool, shows_epochs: bool) -> Vec<Part> {
+    let method = line.call.method();
+    let code = match (line.count, line.key) {
+        (1, Some(key)) => format!("{method}({key});"),
+        (1, None) => format!("{method}();"),
+        (count, _) => format!("{method}() × {count}"),
+    };
+    let size = if area.width >= 240.0 && area.height >= 21.0 { 13.0 } else { 12.0 };
+    let styled = |code: &str| {
+        let code = text(area.at(0.0, 0.5), code).size(size).mono();
+        if is_last { code.bold().tone(tone) } else { code.dim() }
+    };
+    let note = |word: &str| {
+        text(area.at(1.0, 0.5), word).size(12.0).end().tone(if is_last || shows_epochs { tone } else { Tone::Dim })
+    };
+    if let Some(exception) = line.exception() {
+        let verb = method.trim_end_matches("Transactions").trim_end_matches("Transaction");
+        let errors = [exception, exception.trim_end_matches("Exception")].map(|word| note(word).bold().tone(Tone::Bad));
+        let pairs = [(&*code, 0), (&*code, 1), (verb, 0), (verb, 1), ("", 0), ("", 1)]
+            .map(|(code, error)| (styled(code), errors[error].clone()));
+        let fitting = pairs.into_iter().find(|(code, error)| code.width() + error.width() + 6.0 <= area.width);
+        let (code, error) = fitting.unwrap_or_else(|| (styled(""), errors[1].clone().fit(area.width)));
+        return vec![code.into(), error.into()];
+    }
+    let word = match (line.progress, line.epoch.filter(|_| shows_epochs), line.offset) {
+        _ if line.then_froze => "then froze".to_owned(),
+        (Progress::Waiting, ..) => if line.call == Call::Send { "sending" } else { "waiting" }.to_owned(),
+        (_, Some(epoch), _) => format!("got epoch {epoch}"),
+        (_, _, Some(offset)) => format!("offset {offset}"),
+        _ => if is_last && line.call != Call::Send { "returned" } else { "" }.to_owned(),
+    };
+    let code = styled(&code).fit(area.width - 16.0);
+    let note = first_fitting([note(&word)], area.width - code.width() - 18.0).unwrap_or_else(|| note(""));
+    let icon = if line.progress == Progress::Waiting { Icon::Clock } else { Icon::Check };
+    let icon = Part::icon(icon, point(area.right() - note.width() / 1.05 - 9.0, area.center().y), 12.0, tone);
+    vec![code.into(), note.into(), icon.opacity(if is_last && !line.then_froze { 1.0 } else { 0.0 })]
+}

@@ -1,0 +1,171 @@
+//! Everything that the picture shows, whatever its size, and the same in words.
+
+use engine::snapshot::ProducerSnapshot;
+use engine::transaction::{MarkerKind, TransactionState};
+use picture::{Picture, Swatch, Tone};
+
+use super::audience::{self, Audience};
+use super::calls::{self, Line};
+use super::cast::Cast;
+use super::chips::{marker_tone, marker_word};
+use super::partition::{self, Partition, Rejection};
+use super::state_log::{self, StateLog};
+use crate::{Input, words};
+
+/// The state of the transactions at one moment.
+pub struct Story<'a> {
+    pub input: &'a Input<'a>,
+    pub cast: Cast<'a>,
+    /// The calls of each producer of the cast.
+    pub calls: Vec<Vec<Line<'a>>>,
+    pub log: StateLog<'a>,
+    pub partitions: Vec<Partition<'a>>,
+    pub audiences: Vec<Audience<'a>>,
+}
+
+impl<'a> Story<'a> {
+    /// Reads the first run.
+    pub fn new(input: &'a Input<'a>) -> Story<'a> {
+        let run = input.run();
+        let cast = Cast::new(run.last, run.events(), input.subject.focus.as_deref());
+        let partitions = partition::partitions(&cast, run);
+        Story {
+            input,
+            calls: calls::lines(&cast, run.past),
+            log: StateLog::new(&cast, run),
+            audiences: audience::audiences(&partitions, run),
+            partitions,
+            cast,
+        }
+    }
+
+    /// A producer as it is now; `None` before it starts.
+    pub fn producer(&self, name: &str) -> Option<&'a ProducerSnapshot> {
+        self.input.run().snapshot.producers.iter().rfind(|producer| &*producer.name == name)
+    }
+
+    /// Whether a partition rejects a write at any time of the run.
+    pub fn has_rejections(&self) -> bool {
+        self.partitions.iter().any(|partition| partition.ever_rejects)
+    }
+
+    /// Whether records, markers and states show their epochs.
+    pub fn shows_epochs(&self) -> bool {
+        self.cast.has_rivals || self.has_rejections()
+    }
+
+    /// The marker that a partition is owed: the coordinator has decided, and the transaction is still open there.
+    pub fn marker_due(&self, partition: &Partition<'_>) -> Option<MarkerKind> {
+        let is_open = |producer_id: u64| {
+            let mut producers = partition.state.iter().flat_map(|state| &state.producers);
+            producers.any(|producer| producer.producer_id == producer_id && producer.transaction_start.is_some())
+        };
+        let mut decided = self.log.transactions.iter().filter(|known| state_log::is_decision(known.state));
+        let owing = decided.find(|known| known.partitions.contains(&partition.at) && is_open(known.producer_id));
+        partition.marker_in_flight.or_else(|| state_log::marker_of(owing?.state))
+    }
+
+    /// The epoch that a partition has seen last for the id of a producer.
+    pub fn epoch_at(&self, partition: &Partition<'_>, producer: &str) -> Option<u16> {
+        let producer_id = self.producer(producer)?.producer_id?;
+        partition.state?.producers.iter().find(|known| known.producer_id == producer_id).map(|known| known.epoch)
+    }
+
+    fn rejection(&self) -> Option<(&Partition<'a>, Rejection<'a>)> {
+        let all = self.partitions.iter().filter_map(|partition| Some((partition, partition.rejection?)));
+        all.max_by_key(|(_, rejection)| rejection.event)
+    }
+
+    /// Sets the summary, the facts and the legend.
+    pub fn describe(&self, picture: &mut Picture) {
+        let received = self.audiences.iter().map(|audience| format!("{} has {}", audience.level(), audience.tally()));
+        let received = words::list(&received.collect::<Vec<_>>());
+        picture.summary = self.state_sentence();
+        if let Some((partition, rejection)) = self.rejection() {
+            let writer = self.input.subject.label(&rejection.record.producer);
+            picture.summary +=
+                &format!(" {} rejected a write from {writer} with {}.", partition.name, rejection.error.error);
+        } else if self.audiences.iter().any(|audience| !audience.receipts.is_empty()) {
+            picture.summary += &format!(" Of the records written, {received}.");
+        }
+        self.add_facts(picture);
+        picture.explain(Swatch::Hatched, Tone::Dim, "In an open transaction");
+        picture.explain(Swatch::Filled, Tone::Dim, if self.cast.ids.is_empty() { "Written" } else { "Committed" });
+        for kind in [MarkerKind::Commit, MarkerKind::Abort] {
+            let is_written = |partition: &Partition<'_>| {
+                partition.markers.range(..partition.end_offset()).any(|(_, other)| *other == kind)
+            };
+            let is_decided = self.log.written().any(|entry| state_log::marker_of(entry.state) == Some(kind));
+            if kind == MarkerKind::Commit || is_decided || self.partitions.iter().any(is_written) {
+                picture.explain(Swatch::Marker, marker_tone(kind), format!("{} marker", marker_word(kind)));
+            }
+        }
+    }
+
+    fn markers_due(&self) -> u64 {
+        self.partitions.iter().filter(|partition| self.marker_due(partition).is_some()).count() as u64
+    }
+
+    fn state_sentence(&self) -> String {
+        let Some(known) = self.log.latest() else {
+            let sentence = if self.cast.ids.is_empty() {
+                "No producer has a transactional.id, so each record is written on its own."
+            } else {
+                "The coordinator has no state yet: no call to initTransactions() has succeeded."
+            };
+            return sentence.to_owned();
+        };
+        let (id, epoch) = (&known.transactional_id, known.epoch.unwrap_or(0));
+        let verb = if state_log::marker_of(known.state) == Some(MarkerKind::Commit) { "commit" } else { "abort" };
+        match known.state {
+            TransactionState::Ongoing => format!(
+                "The transaction of {id} is open in {}.",
+                words::count(known.partitions.len() as u64, "partition")
+            ),
+            TransactionState::PrepareCommit | TransactionState::PrepareAbort => match self.markers_due() {
+                0 => format!(
+                    "The coordinator has decided to {verb} the transaction of {id}, and is waiting for the partitions to acknowledge their markers."
+                ),
+                due => format!(
+                    "The coordinator has decided to {verb} the transaction of {id}, with {} still to be written.",
+                    words::count(due, "marker")
+                ),
+            },
+            TransactionState::CompleteCommit => {
+                format!("The last transaction of {id} committed, and its epoch is {epoch}.")
+            }
+            TransactionState::CompleteAbort => {
+                format!("The last transaction of {id} was aborted, and its epoch is {epoch}.")
+            }
+            _ => format!("The transactional ID {id} is at epoch {epoch}, with no open transaction."),
+        }
+    }
+
+    fn add_facts(&self, picture: &mut Picture) {
+        picture.fact("markers_due", self.markers_due());
+        let in_flight = self.partitions.iter().filter(|partition| partition.marker_in_flight.is_some());
+        picture.fact("markers_in_flight", in_flight.count());
+        let written = self.partitions.iter().map(|partition| partition.markers.range(..partition.end_offset()).count());
+        picture.fact("markers_written", written.sum::<usize>());
+        picture.fact("rejected", self.partitions.iter().filter(|partition| partition.rejection.is_some()).count());
+        if let Some(known) = self.log.latest() {
+            picture.fact("state", known.state.name());
+            picture.fact("epoch", known.epoch.unwrap_or(0));
+        }
+        let decision = self.log.written().rfind(|entry| state_log::is_decision(entry.state));
+        if let Some((entry, kind)) = decision.and_then(|entry| Some((entry, state_log::marker_of(entry.state)?))) {
+            picture.fact("decision", entry.state.name());
+            picture.fact("marker", marker_word(kind));
+        }
+        for audience in &self.audiences {
+            picture.fact(audience.level(), audience.received);
+        }
+        for partition in &self.partitions {
+            picture.fact(format!("lso.{}", partition.name), partition.stable_offset());
+        }
+        for (producer, lines) in self.cast.producers.iter().zip(&self.calls) {
+            let exception = lines.iter().rev().find_map(Line::exception);
+            picture.fact(format!("exception.{}", producer.name), exception.unwrap_or("none"));
+        }
+    }
+}
