@@ -91,7 +91,8 @@ impl Grid {
                 if has_sign { marks::key_chip_width(&key, size) } else { font::width(&key, size, Face::Bold) + 4.1 };
             text.clamp(shortest, longest) + gap
         };
-        let styles = [(15.0, true), (14.0, true), (13.0, true), (12.0, true), (13.0, false), (12.0, false)];
+        let styles =
+            [(17.0, true), (15.0, true), (14.0, true), (13.0, true), (12.0, true), (13.0, false), (12.0, false)];
         for (size, has_sign) in
             styles.into_iter().filter(|(size, _)| total <= COLUMNS_MAX && *size <= 12f32.max(self.chip_height * 0.5))
         {

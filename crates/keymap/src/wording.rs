@@ -201,7 +201,9 @@ pub fn add_facts(picture: &mut Picture, outcome: &Outcome<'_>) {
     picture.fact("change", change);
     picture.fact("moved_keys", key_list(outcome, true));
     picture.fact("stayed_keys", key_list(outcome, false));
+    let number_of = |partition: Option<u32>| partition.map_or("none".to_owned(), |partition| partition.to_string());
     picture.fact("selected", &outcome.keys[outcome.selected].key.text);
+    picture.fact("selected_partition", number_of(outcome.keys[outcome.selected].now));
     picture.fact("topic", map.topic.as_deref().unwrap_or("topic"));
     if let Some(producer) = &map.producer {
         picture.fact("producer", &producer.label);
@@ -209,8 +211,7 @@ pub fn add_facts(picture: &mut Picture, outcome: &Outcome<'_>) {
     }
     for placed in outcome.keys.iter().take(FACTS_MAX) {
         for (prefix, partition) in [("at", placed.now), ("was", placed.before)] {
-            let value = partition.map_or("none".to_owned(), |partition| partition.to_string());
-            picture.fact(format!("{prefix}.{}", placed.key.text), value);
+            picture.fact(format!("{prefix}.{}", placed.key.text), number_of(partition));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The `keys` view of a simulation: the `keymap` picture for one producer and one topic.
 //!
-//! The names and facts for captions are listed in the `keymap` crate.
+//! The names and facts for captions are listed in the `keymap` crate. This view adds the fact `has_grown`.
 
 mod collect;
 mod source;
@@ -11,7 +11,7 @@ use std::rc::Rc;
 use engine::scenario::{ProducerSpec, Workload};
 use engine::{Command, Event, EventKind, NodeId};
 use keymap::{Baseline, Controls, KeyMap, Mapping};
-use picture::{Action, Picture, Tone, marks};
+use picture::{Action, ControlKind, Picture, Tone, marks};
 
 use self::source::Source;
 use crate::{Beat, Definition, Input, Trace, words};
@@ -57,7 +57,11 @@ fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                     let (name, client) = (trace.subject.label(&spec.name), source::client(spec).name);
                     beats.push(slide.key_moment(format!("{name} started with {client}"), Tone::Accent));
                 }
-                Command::SetWorkload { .. } => beats.push(Beat::at(event, RECORD_MILLIS)),
+                Command::SetWorkload { .. } => {
+                    // The same keys again change nothing by themselves, so the first record joins this beat.
+                    beats.push(Beat::at(event, RECORD_MILLIS));
+                    last_record = Some((beats.len(), event.moment.time.0));
+                }
                 _ => {}
             },
             EventKind::MetadataRefreshed { client: NodeId::Producer { name }, topics, .. } => {
@@ -100,8 +104,10 @@ fn draw(input: &Input<'_>) -> Picture {
     }
     let producer = source.producer(input.subject);
     let last = run.last.topics.iter().find(|topic| *topic.name == *source.topic);
-    // Settings change the scenario, so they have no effect on what commands have changed since.
-    let has_grown = source.declared_partitions.is_some_and(|declared| declared != source.mapping.partitions);
+    let reserved_partitions = last.map_or(0, |topic| topic.partitions.len() as u32).max(source.mapping.partitions);
+    // A setting changes the scenario, so it cannot change a count that a command sets later.
+    let is_settable = source.is_first_topic && source.declared_partitions == Some(reserved_partitions);
+    let is_settable = is_settable && input.subject.may_adjust("partitions");
     let map = KeyMap {
         selected: selection(input, source, &keys),
         keys,
@@ -111,15 +117,21 @@ fn draw(input: &Input<'_>) -> Picture {
         baseline: baseline(input, source, &sources),
         controls: Controls {
             client: source.is_declared && input.subject.may_adjust(&producer.client_setting),
-            partitions: source.is_first_topic && !has_grown && input.subject.may_adjust("partitions"),
+            partitions: is_settable || input.subject.may_adjust("commands"),
             keys: source.is_declared && source.workload.is_some() && input.subject.may_adjust("keys"),
         },
         producer: Some(producer),
-        reserved_partitions: last.map_or(0, |topic| topic.partitions.len() as u32),
+        reserved_partitions,
         shows_reserved: input.shows_future,
     };
     let mut picture = map.draw(input.size);
+    picture.fact("has_grown", if source.grown.is_some() { "yes" } else { "no" });
     add_menus(&mut picture, input, source, &sources);
+    for control in picture.controls.iter_mut().filter(|_| !is_settable) {
+        if let ControlKind::Stepper { less, more, .. } = &mut control.kind {
+            (*less, *more) = (None, growth(source));
+        }
+    }
     picture
 }
 
@@ -170,6 +182,13 @@ fn declared(input: &Input<'_>, source: &Source<'_>) -> Option<u32> {
     source::declared_partitions(&input.baseline.filter(|_| source.replaced.is_none())?.scenario, source.topic)
 }
 
+/// The command that adds one partition.
+fn growth(source: &Source<'_>) -> Option<Action> {
+    let (topic, count) = (source.topic.to_owned(), source.mapping.partitions);
+    let command = Command::CreatePartitions { topic, partitions: count as i32 + 1, assignment: None };
+    (count < engine::limits::PARTITIONS_MAX).then(|| words::run(&[command]))
+}
+
 /// Lets the producer's and the topic's name switch the focus, and the topic's name add a partition.
 fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) {
     let others = |name: fn(&Source<'_>) -> String| {
@@ -181,10 +200,8 @@ fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sour
         names.into_iter().take(MENU_MAX).map(entry).collect::<Vec<_>>()
     };
     let mut topics = others(|source| source.topic.to_owned());
-    if input.subject.may_adjust("commands") && source.mapping.partitions < engine::limits::PARTITIONS_MAX {
-        let (topic, partitions) = (source.topic.to_owned(), source.mapping.partitions as i32 + 1);
-        let grow = Command::CreatePartitions { topic, partitions, assignment: None };
-        topics.insert(0, ("Add a partition".to_owned(), words::run(&[grow])));
+    if let Some(grow) = growth(source).filter(|_| input.subject.may_adjust("commands")) {
+        topics.insert(0, ("Add a partition".to_owned(), grow));
     }
     let producers = others(|source| source.name.to_owned());
     for (id, menu) in [(format!("producer:{}", source.name), producers), (format!("topic:{}", source.topic), topics)] {

@@ -1,0 +1,149 @@
+//! The keys view by itself, as a widget or the home page uses it.
+
+use keymap::{KeyMap, list};
+use picture::check::flaws;
+use picture::{Action, ControlKind, Picture, Size, tween};
+
+const WIDGET: Size = Size::new(638.0, 400.0);
+const SIZES: [Size; 7] = [
+    Size::new(300.0, 280.0),
+    Size::new(341.0, 400.0),
+    Size::new(560.0, 280.0),
+    WIDGET,
+    Size::new(900.0, 280.0),
+    Size::new(1284.0, 420.0),
+    Size::new(1900.0, 1000.0),
+];
+
+fn map(settings: &[(&str, &str)]) -> KeyMap {
+    let mut map = KeyMap::default();
+    settings.iter().for_each(|(name, value)| map.set(name, value).expect("a valid setting"));
+    map
+}
+
+fn changed(map: &KeyMap, name: &str, value: &str) -> KeyMap {
+    let mut map = map.clone();
+    map.perform(&Action::Set(name.to_owned(), value.to_owned())).expect("a valid setting");
+    map
+}
+
+fn label(picture: &Picture, id: &str) -> String {
+    picture.item(id).and_then(|item| item.label.clone()).unwrap_or_else(|| panic!("{id} has no label"))
+}
+
+fn assert_legible(map: &KeyMap) {
+    for size in SIZES {
+        let picture = map.draw(size);
+        assert_eq!(flaws(&picture, &["moved", "arithmetic"]), [], "{size:?}: {}", picture.summary);
+        assert!(picture.items.len() < 400, "{size:?}: {} items", picture.items.len());
+        assert_eq!(picture.facts, map.draw(WIDGET).facts);
+    }
+}
+
+#[test]
+fn toggling_the_client_slides_the_same_chip_along_its_column() {
+    let java = map(&[("keys", "user-1..4")]);
+    for size in SIZES {
+        let (from, to) = (java.draw(size), changed(&java, "client", "librdkafka").draw(size));
+        let halfway = tween(&from, &to, 0.5);
+        let [start, middle, end] =
+            [&from, &halfway, &to].map(|it| it.item("key:user-3").expect("it is named").position());
+        assert!(end.y + 10.0 < middle.y && middle.y + 10.0 < start.y, "{size:?}: {start:?} {middle:?} {end:?}");
+        assert!((start.x - end.x).abs() < 0.01);
+        let outline = to.item("outline:partition 2:user-3").expect("it leaves an outline");
+        assert!(outline.position().distance(start) < 0.01);
+        assert_eq!(from.item("key:user-1").map(|it| it.position()), to.item("key:user-1").map(|it| it.position()));
+        assert_eq!(label(&to, "headline"), "3 of 4 keys moved");
+    }
+}
+
+#[test]
+fn a_key_that_moved_is_named_even_if_the_first_keys_stay() {
+    let java = map(&[]).mapping.client;
+    let stays = |key: &String| java.partition(Some(key.as_bytes()), 6).is_some_and(|partition| partition < 3);
+    let keys: Vec<String> = (0..200).map(|number| format!("k{number}")).filter(stays).collect();
+    let picture = changed(&map(&[("keys", &format!("{},user-3", keys.join(",")))]), "partitions", "6").draw(SIZES[1]);
+    assert_eq!(label(&picture, "key:user-3"), "Key user-3: moved from partition 2 to partition 5");
+}
+
+#[test]
+fn counts_include_the_keys_that_are_not_drawn() {
+    let picture = changed(&map(&[("keys", "user-1..30"), ("partitions", "6")]), "client", "librdkafka").draw(SIZES[1]);
+    assert_eq!(label(&picture, "headline"), "23 of 30 keys moved");
+    assert!(label(&picture, "omitted").contains("of 30 keys shown"));
+    let count =
+        |partition| label(&picture, &format!("partition:topic-{partition}")).split(' ').nth(2)?.parse::<u32>().ok();
+    assert_eq!((0..6).filter_map(count).sum::<u32>(), 30);
+}
+
+#[test]
+fn the_selected_key_shows_its_arithmetic_before_and_now() {
+    let mut map = changed(&map(&[("keys", "user-1..6")]), "partitions", "6");
+    map.perform(&Action::Select("key:user-5".to_owned())).expect("a selection is never refused");
+    let words = label(&map.draw(WIDGET), "arithmetic");
+    assert!(
+        words.contains("1801817326 mod 3 = partition 1") && words.contains("1801817326 mod 6 = partition 4"),
+        "{words}"
+    );
+}
+
+#[test]
+fn the_field_adds_and_selects_a_key_without_losing_the_comparison() {
+    let map = changed(&map(&[("keys", "\"a,b\",k1..80")]), "partitions", "4");
+    let controls = map.draw(WIDGET).controls;
+    let Some(ControlKind::Field { setting, prefix }) = controls.last().map(|control| &control.kind) else {
+        panic!("no field")
+    };
+    let more = changed(&map, setting, &format!("{prefix}mine"));
+    assert_eq!((more.keys.len(), &*more.keys[0].text, &more.baseline), (82, "a,b", &map.baseline));
+    assert!(more.draw(WIDGET).item("key:mine").is_some());
+}
+
+#[test]
+fn every_client_of_the_catalogue_is_legible_and_places_keys_by_its_own_rule() {
+    for client in partitioner::clients() {
+        let map = changed(&map(&[("keys", "clé,user-2,\"\""), ("partitions", "5")]), "client", client.id);
+        assert_legible(&map);
+        let expected = client.partition(Some(b"user-2"), 5).map_or("none".to_owned(), |it| it.to_string());
+        assert_eq!(map.draw(WIDGET).facts["at.user-2"], expected, "{}", client.id);
+    }
+    let picture = map(&[("client", "kafka-go")]).draw(WIDGET);
+    assert_eq!(label(&picture, "headline"), "The key does not pick the partition");
+    assert!(label(&picture, "arithmetic").contains("round robin"));
+}
+
+#[test]
+fn any_number_of_keys_and_partitions_is_legible() {
+    let long = format!("{},顧客-東京-0001,🙂🙂, ", "a-very-long-key-".repeat(9));
+    for keys in ["a", "user-1..6", "1..40", "user-1..500", &long] {
+        for (before, now) in [(1, 2), (6, 3), (12, 16), (31, 32), (199, 200), (4_096, 7)] {
+            let map = map(&[("keys", keys), ("partitions", &before.to_string()), ("topic", &"t".repeat(249))]);
+            assert_legible(&changed(&map, "partitions", &now.to_string()));
+        }
+    }
+    assert_legible(&changed(&map(&[("keys", "alice,42")]), "key_encoding", "int32"));
+}
+
+#[test]
+fn bad_settings_name_the_cause_and_change_nothing() {
+    let cases = [
+        ("client", "Librdkafak", "Did you mean \"librdkafka\"?"),
+        ("partitions", "0", "from 1 to 4096"),
+        ("keys", "a,\"b", "unmatched double quote"),
+        ("keys", "k0..18446744073709551615", "at most 10000 keys"),
+        ("topic", "my topic", "not a topic name"),
+        ("seed", "1", "not a setting of the keys view"),
+    ];
+    for (name, value, cause) in cases {
+        let mut map = KeyMap::default();
+        let error = map.perform(&Action::Set(name.to_owned(), value.to_owned())).expect_err(value);
+        assert!(error.to_string().contains(cause), "{error}");
+        assert_eq!(map, KeyMap::default());
+    }
+}
+
+#[test]
+fn a_written_list_reads_back() {
+    let keys = ["a", "", " b", "x,y", "\"5", "k1..3"];
+    assert_eq!(list::read(&list::write(keys)).expect("it was written"), keys);
+}
