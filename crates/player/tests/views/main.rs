@@ -5,3 +5,4 @@ mod lessons;
 mod random;
 mod runner;
 mod support;
+mod transaction;

@@ -1,0 +1,303 @@
+//! The transaction view: markers land, old epochs bounce, and every shipped scenario can be read.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use engine::event::Api;
+use engine::{Scenario, Time};
+use picture::{Action, ControlKind, Item, Picture, Shape, Size, Theme, check};
+use player::{FORMATS, Player};
+use views::{SIZE_MIN, Subject, View};
+
+use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
+
+fn picture(player: &mut Player, size: Size) -> Rc<Picture> {
+    frames(player, size).pop().expect("the view draws")
+}
+
+fn picture_at(scenario: &Scenario, millis: u64) -> Rc<Picture> {
+    picture(&mut player_at(scenario, View::Transaction, millis), LAPTOP)
+}
+
+fn item<'a>(picture: &'a Picture, id: &str) -> &'a Item {
+    picture.item(id).unwrap_or_else(|| panic!("{id} is not in the picture"))
+}
+
+fn is_hatched(item: &Item) -> bool {
+    item.parts.iter().any(|part| matches!(part.shape, Shape::Hatch(..)) && part.opacity > 0.0)
+}
+
+fn says(picture: &Picture, words: &str) -> bool {
+    let mut parts = picture.items.iter().flat_map(|item| &item.parts);
+    parts.any(|part| matches!(&part.shape, Shape::Text(text) if text.content().contains(words)))
+}
+
+fn choosing(name: &str, choices: &[(&str, &str)]) -> Scenario {
+    let mut scenario = scenario(name);
+    scenario.choices.extend(choices.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())));
+    scenario
+}
+
+fn written(text: &str) -> Scenario {
+    let text = format!("name = \"test\"\nduration = \"10 s\"\n[cluster]\nbrokers = 3\n{text}");
+    course::scenario_from_text(&text).expect("the scenario is valid")
+}
+
+/// One transaction of `count` records over a topic with this many partitions.
+fn one_transaction(partitions: u32, count: u32) -> Scenario {
+    written(&format!(
+        r#"[[topic]]
+        name = "orders"
+        partitions = {partitions}
+        replication_factor = 1
+        [[producer]]
+        name = "writer"
+        configs = {{ "transactional.id" = "writer" }}
+        [producer.workload]
+        topic = "orders"
+        key_pattern = {{ prefix = "order-", count = {count} }}
+        every = "10 ms"
+        count = {count}
+        records_per_transaction = {count}"#
+    ))
+}
+
+#[test]
+fn a_marker_travels_from_the_coordinator_into_its_slot_under_one_id() {
+    for format in FORMATS {
+        let mut player = player_at(&scenario("commit-in-two-phases-markers"), View::Transaction, 1_950);
+        player.play_until(Time::from_millis(8_000));
+        let frames = frames(&mut player, format.size);
+        let last = frames.last().expect("it plays");
+        for name in ["fares-2@41", "driver-payouts-7@119"] {
+            let way: Vec<_> =
+                frames.iter().filter_map(|frame| frame.item(&format!("marker:{name}"))).map(Item::position).collect();
+            let lane =
+                item(last, &format!("partition:{}", name.split('@').next().unwrap_or_default())).parts[0].bounds();
+            let coordinator = item(last, "coordinator").bounds().inset(-4.0, -4.0);
+            assert!(
+                coordinator.contains(way[0]) && lane.contains(way[way.len() - 1]),
+                "{name} on {}: {way:?}",
+                format.name
+            );
+            assert!(
+                way.iter().any(|at| !coordinator.contains(*at) && !lane.contains(*at)),
+                "{name} is seen on its way"
+            );
+            assert!(
+                way.windows(2).all(|leg| leg[0].distance(leg[1]) < 70.0),
+                "{name} jumps on {}: {way:?}",
+                format.name
+            );
+        }
+    }
+}
+
+#[test]
+fn between_the_markers_the_two_consumers_see_different_things() {
+    for format in FORMATS {
+        let picture = picture(&mut at_step("commit-in-two-phases", "first-marker").1, format.size);
+        let facts = ["markers_written", "markers_in_flight", "read_committed", "read_uncommitted"]
+            .map(|name| &*picture.facts[name]);
+        assert_eq!(facts, ["1", "1", "1", "2"]);
+        let (fare, payout) = (item(&picture, "record:fares-2@40"), item(&picture, "record:driver-payouts-7@118"));
+        assert_eq!((is_hatched(fare), is_hatched(payout)), (false, true));
+        let line = |id: &str| item(&picture, id).position().x;
+        assert!(line("lso:fares-2") > line("marker:fares-2@41") && line("lso:driver-payouts-7") < payout.position().x);
+        let received = |level: &str| {
+            let inside =
+                picture.items.iter().filter(|item| item.parent.as_deref() == Some(&format!("consumers:{level}")));
+            inside.filter(|item| item.label.as_ref().is_some_and(|label| label.starts_with("Received"))).count()
+        };
+        assert_eq!((received("read_committed"), received("read_uncommitted")), (1, 2), "on {}", format.name);
+        assert!(["trip-9001", "driver-512", "PrepareCommit", "in flight"].iter().all(|words| says(&picture, words)));
+    }
+}
+
+#[test]
+fn a_write_with_an_old_epoch_reaches_the_fence_and_bounces_off() {
+    for format in FORMATS {
+        let (mut runner, mut player) = at_step("zombie-fencing", "b-works");
+        runner.advance(&mut player);
+        let frames = frames(&mut player, format.size);
+        let last = frames.last().expect("it plays");
+        let fence = item(last, "fence:fares-2").parts[0].bounds();
+        let chips = frames.iter().filter_map(|frame| frame.items.iter().find(|item| item.id.starts_with("write:")));
+        let distance =
+            |at: picture::Point| if fence.width < fence.height { at.x - fence.right() } else { fence.y - at.y };
+        let way: Vec<f32> = chips.map(|chip| distance(chip.position())).collect();
+        let nearest = way.iter().copied().fold(f32::MAX, f32::min);
+        assert!(
+            nearest > 0.0 && way[0] > nearest + 5.0 && way[way.len() - 1] > nearest + 5.0,
+            "on {}: {way:?}",
+            format.name
+        );
+        assert!(says(last, "Rejected") && last.item("record:fares-2@44").is_none());
+        assert_eq!(last.facts["exception.A"], "InvalidProducerEpochException");
+        assert!(
+            ["record:fares-2@40", "marker:fares-2@41", "record:fares-2@42"].iter().all(|id| last.item(id).is_some())
+        );
+    }
+}
+
+#[test]
+fn the_layout_stays_put_during_a_commit() {
+    let places = |step: &str| {
+        let picture = picture(&mut at_step("commit-in-two-phases", step).1, LAPTOP);
+        ["coordinator", "partition:fares-2", "record:fares-2@40", "consumers:read_committed"]
+            .map(|id| item(&picture, id).position())
+    };
+    assert_eq!(places("send"), places("complete"));
+}
+
+#[test]
+fn an_open_prediction_hides_the_slots_of_what_is_to_come() {
+    let outlines = |picture: &Picture| {
+        picture.items.iter().filter(|item| item.id.starts_with("state-slot:") || item.id == "slot:fares-2@41").count()
+    };
+    let (mut runner, mut player) = at_step("commit-in-two-phases", "send");
+    assert_eq!(outlines(&picture(&mut player, LAPTOP)), 0);
+    runner.answer(&mut player, "markers", None);
+    assert_eq!(outlines(&picture(&mut player, LAPTOP)), 3);
+}
+
+#[test]
+fn an_aborted_record_stays_in_the_log_and_only_read_committed_skips_it() {
+    let held = picture_at(&scenario("abort-and-readers"), 5_500);
+    assert_eq!((&*held.facts["read_committed"], &*held.facts["lso.ledger-0"]), ("0", "0"));
+    assert!(says(&held, "Waiting for the LSO") && held.item("producer:N").is_some());
+    let ended = picture_at(&scenario("abort-and-readers"), 8_000);
+    assert_eq!((&*ended.facts["read_committed"], &*ended.facts["read_uncommitted"]), ("2", "4"));
+    assert_eq!(item(&ended, "record:ledger-0@0").label.as_deref(), Some("Offset 0: a1 a1, aborted"));
+}
+
+#[test]
+fn the_coordinator_says_when_it_aborts_after_a_timeout() {
+    assert!(!says(&picture_at(&scenario("transaction-limits"), 30_000), "timeout"));
+    let picture = picture_at(&scenario("transaction-limits"), 74_000);
+    assert!(says(&picture, "timeout of 60.0 s") && picture.tone_of("marker:ABORT").is_some(), "{}", picture.summary);
+}
+
+#[test]
+fn offsets_in_a_transaction_get_a_lane_and_a_marker() {
+    let mut player = player_at(&scenario("commit-in-two-phases-markers"), View::Transaction, 1_700);
+    let send =
+        r#"[{"do":"send_offsets_to_transaction","producer":"fare-writer-7","group":"rides","offsets":{"fares-0":7}}]"#;
+    player.perform(&Action::Run(send.to_owned())).expect("the command is valid");
+    player.pause();
+    player.seek(Time::from_millis(8_000));
+    let picture = picture(&mut player, LAPTOP);
+    assert!(says(&picture, "__consumer_offsets-") && says(&picture, "rides"));
+    assert_eq!(picture.facts["markers_written"], "3");
+}
+
+#[test]
+fn a_long_open_transaction_stays_hatched_where_it_is_folded() {
+    let picture = picture_at(&one_transaction(1, 200), 1_500);
+    let records: Vec<_> = picture.items.iter().filter(|item| item.id.starts_with("record:")).collect();
+    assert!(records.len() >= 12 && records.iter().all(|record| is_hatched(record)));
+    assert!(is_hatched(item(&picture, "earlier:orders-0")));
+}
+
+#[test]
+fn partitions_without_a_lane_are_counted_and_a_click_brings_them_in() {
+    let mut player = player_at(&one_transaction(40, 400), View::Transaction, 9_000);
+    let lanes = |picture: &Picture| -> BTreeSet<String> {
+        picture.items.iter().map(|item| item.id.clone()).filter(|id| id.starts_with("partition:")).collect()
+    };
+    let before = picture(&mut player, LAPTOP);
+    assert!(says(&before, &format!("{} more partitions", 40 - lanes(&before).len())) && before.items.len() < 400);
+    assert_eq!(before.facts["markers_written"], "40");
+    player.perform(item(&before, "more-partitions").click.as_ref().expect("it can be clicked")).expect("a focus");
+    assert!(lanes(&picture(&mut player, LAPTOP)).is_disjoint(&lanes(&before)));
+}
+
+#[test]
+fn a_focus_leaves_out_other_transactional_ids() {
+    let mut player = player_at(&scenario("abort-and-readers"), View::Transaction, 8_000);
+    player.set_subject(Subject { focus: Some("T2".to_owned()), ..Subject::default() });
+    let picture = picture(&mut player, LAPTOP);
+    assert_eq!((picture.item("producer:T1").is_some(), &*picture.facts["state"]), (false, "CompleteCommit"));
+}
+
+#[test]
+fn without_transactions_the_offer_adds_a_producer_that_commits() {
+    for scenario in [written(""), scenario("two-sends-one-crash")] {
+        let mut player = player_at(&scenario, View::Transaction, 3_000);
+        let offer = picture(&mut player, LAPTOP).controls[0].kind.clone();
+        let ControlKind::Button(action) = offer else { panic!("the offer is a button") };
+        player.perform(&action).expect("the offer is valid");
+        player.pause();
+        player.seek(Time::from_millis(9_000));
+        assert_eq!(picture(&mut player, LAPTOP).facts["state"], "CompleteCommit");
+    }
+}
+
+#[test]
+fn the_menu_of_a_producer_runs_a_transaction_and_starts_a_rival() {
+    let mut player = player_at(&scenario("commit-in-two-phases"), View::Transaction, 3_000);
+    let choices = [
+        ("Begin a transaction", "CompleteCommit"),
+        ("Send a record", "Ongoing"),
+        ("Abort", "CompleteAbort"),
+        ("Freeze", "CompleteAbort"),
+        ("Start another producer with this ID", "Empty"),
+    ];
+    for (label, state) in choices {
+        let before = picture(&mut player, LAPTOP);
+        let (_, action) =
+            item(&before, "producer:fare-writer-7").menu.iter().find(|(other, _)| other == label).expect(label);
+        player.perform(action).expect("the command is valid");
+        player.pause();
+        player.seek(Time(player.now().0 + 900_000));
+        assert_eq!(picture(&mut player, LAPTOP).facts["state"], state, "after {label}");
+    }
+}
+
+#[test]
+fn every_beat_of_the_shipped_scenarios_is_legible() {
+    let runs = [
+        choosing("abort-and-readers", &[]),
+        choosing("crash-anywhere", &[("target", "broker-1"), ("tick", "7")]),
+        choosing("crash-anywhere", &[("tick", "5"), ("restart", "5 s")]),
+        choosing("id-names-a-shard", &[]),
+        choosing("settlement-capstone", &[("transaction", "on")]),
+        choosing("transaction-limits", &[("call", "send")]),
+        choosing("two-sends-one-crash", &[("crash", "between"), ("second", "yes")]),
+        choosing("zombie-fencing", &[("reopen", "yes")]),
+    ];
+    let sizes = FORMATS.map(|format| format.size).into_iter().chain([
+        SIZE_MIN,
+        Size::new(560.0, 280.0),
+        Size::new(1_284.0, 420.0),
+    ]);
+    let mut flaws = BTreeSet::new();
+    for scenario in runs {
+        let mut player = player_at(&scenario, View::Transaction, 0);
+        player.set_reduced_motion(true);
+        for _ in 0..60 {
+            for size in sizes.clone() {
+                let found = check::flaws(&player.picture(size).expect("the view draws"), &[]);
+                flaws.extend(
+                    found.iter().map(|flaw| format!("{} at {}x{}: {flaw}", scenario.name, size.width, size.height)),
+                );
+            }
+            if !player.step_beat(true) {
+                break;
+            }
+        }
+    }
+    assert!(flaws.is_empty(), "{}", Vec::from_iter(flaws).join("\n"));
+}
+
+#[test]
+fn in_the_cluster_view_a_fetched_marker_travels_as_a_marker() {
+    let mut player = player_at(&scenario("commit-in-two-phases"), View::Cluster, 2_280);
+    let snapshot = player.snapshot(0, 8);
+    let fetched = snapshot.in_flight.iter().filter(|message| message.api == Api::Fetch && message.is_response);
+    assert!(fetched.flat_map(|message| &message.batches).any(|batch| &*batch.partition.topic == "fares"));
+    let svg = player.svg(Size::new(1_280.0, 2_000.0), Theme::Light);
+    assert!(!svg.contains(">null<"));
+    // One lies in the leader's log, one is on its way from the coordinator, and both followers are fetching one.
+    assert!(svg.matches(">C<").count() >= 4, "{}", svg.matches(">C<").count());
+}
