@@ -1,11 +1,106 @@
-//! The `group` view.
+//! The `group` view: who owns which partition? A tile lifts off one member, waits without an owner, and lands on another.
+//!
+//! Names: `consumer:NAME`, `partition:TOPIC-N` (its tile), `bar:TOPIC-N`, `coordinator`, `state`, `barrier` (classic
+//! groups), `unowned` (the partitions in the air) and `history` (the bars and their total).
+//!
+//! Facts: `group`, `state`, `epoch`, `members`, `partitions`, `owned`, `unowned` (counts), `unowned.list`, `waits_for`
+//! (members that the barrier waits for), `owns.NAME` and `target.NAME` (lists such as "P2 and P5", or "nothing"),
+//! `epoch.NAME`, and for the whole axis `total`, `stopped` and `moved`. The last three also exist as `last.total`,
+//! `last.stopped` and `last.moved`, counted from the latest change of membership.
 
-use picture::{Picture, marks};
+mod air;
+mod barrier;
+mod cards;
+mod header;
+mod history;
+mod layout;
+mod member;
+mod menu;
+mod model;
+mod note;
+mod status;
+mod tiles;
 
-use crate::{Definition, Input};
+use engine::Time;
+use picture::Picture;
 
-pub const DEFINITION: Definition = Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: false, draw };
+use crate::ownership::{self, Kind, Pace, Roster};
+use crate::{Definition, Input, words};
+use layout::Layout;
+use model::Model;
+
+const PACE: Pace = Pace { handover: 1_000, other: 450, is_key: |kind| kind != Kind::Other };
+
+pub const DEFINITION: Definition =
+    Definition { keeps: ownership::keeps, beats: |trace| ownership::beats(trace, PACE), has_clock: true, draw };
 
 fn draw(input: &Input<'_>) -> Picture {
-    marks::notice(input.size, "This view is not drawn yet", "Open the cluster view.", None)
+    let run = input.run();
+    let Some(group) = ownership::group_of(run.scenario, run.last, input.subject) else {
+        return ownership::no_group(input);
+    };
+    let roster = Roster::new(group, [(run.scenario, run.last)], input.subject);
+    let model = Model::new(input, &roster);
+    let layout = Layout::new(input.size, &model);
+    let mut picture = Picture::new(input.size);
+    header::draw(&mut picture, &model, &layout);
+    cards::draw(&mut picture, &model, &layout);
+    history::draw(&mut picture, &model, layout.history);
+    let slots = tiles::Slots::new(&model, &layout);
+    tiles::draw(&mut picture, &model, &layout, &slots);
+    air::draw(&mut picture, &model, &layout, &slots);
+    let shown = model.members.iter().filter(|member| member.has_started || input.shows_future);
+    ownership::explain(&mut picture, &roster, &shown.map(|member| member.place).collect::<Vec<_>>());
+    picture.summary = summary(&model);
+    add_facts(&mut picture, &model);
+    picture
+}
+
+fn summary(model: &Model<'_>) -> String {
+    let owners: Vec<_> = model.members.iter().filter(|member| !member.held.is_empty()).collect();
+    let mut sentences = vec![format!("Group {} is {}.", model.roster.group, model.state().name())];
+    if owners.len() > 4 {
+        let owned = words::count(model.owned_count() as u64, "partition");
+        sentences.push(format!("{} consumers share {owned}.", owners.len()));
+    } else if !owners.is_empty() {
+        let owns = |member: &&member::Member<'_>| {
+            format!("{} owns {}", model.roster.label(member.place), model.ledger.list(&member.held))
+        };
+        sentences.push(owners.iter().map(owns).collect::<Vec<_>>().join("; ") + ".");
+    }
+    let unowned = model.unowned();
+    if !unowned.is_empty() {
+        let verb = if unowned.len() == 1 { "has" } else { "have" };
+        sentences.push(format!("{} {verb} no owner.", model.ledger.list(&unowned)));
+    }
+    sentences.join(" ")
+}
+
+fn add_facts(picture: &mut Picture, model: &Model<'_>) {
+    let list = |rows: &[usize]| if rows.is_empty() { "nothing".to_owned() } else { model.ledger.list(rows) };
+    let (unowned, now) = (model.unowned(), model.input.now);
+    picture.fact("group", model.roster.group);
+    picture.fact("state", model.state().name());
+    picture.fact("epoch", model.group.map_or(0, |group| group.epoch));
+    picture.fact("members", model.group.map_or(0, |group| group.members.len()));
+    picture.fact("partitions", model.ledger.count());
+    picture.fact("owned", model.owned_count());
+    picture.fact("unowned", unowned.len());
+    picture.fact("unowned.list", list(&unowned));
+    let awaited = model.awaited();
+    picture.fact("waits_for", if awaited.is_empty() { "nobody".to_owned() } else { model.roster.list(&awaited) });
+    for member in &model.members {
+        let name = model.roster.names[member.place];
+        picture.fact(format!("owns.{name}"), list(&member.held));
+        picture.fact(format!("target.{name}"), list(&member.target));
+        picture.fact(format!("epoch.{name}"), member.epoch().unwrap_or(0));
+    }
+    let mut changes = model.happenings.iter().filter(|happening| happening.kind.is_change() && happening.time() <= now);
+    let latest = changes.next_back().map_or(Time::ZERO, ownership::Happening::time);
+    for (prefix, from) in [("", model.axis.from), ("last.", latest)] {
+        let cost = model.ledger.cost(from, Time::MAX, now);
+        picture.fact(format!("{prefix}total"), words::duration(cost.unowned));
+        picture.fact(format!("{prefix}stopped"), cost.stopped);
+        picture.fact(format!("{prefix}moved"), cost.moved);
+    }
 }

@@ -1,0 +1,46 @@
+//! The synchronization barrier of a classic group: no partition passes it until every member has rejoined.
+
+use engine::group::{GroupState, GroupType};
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, point, text};
+
+use super::layout::Layout;
+use super::model::Model;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    if model.protocol() != GroupType::Classic {
+        return;
+    }
+    let (strip, is_closed) = (layout.barrier, model.is_at_barrier());
+    let ends = if layout.is_narrow {
+        [strip.at(0.5, 0.0), strip.at(0.5, 1.0)]
+    } else {
+        [strip.at(0.0, 0.5).offset(2.0, 0.0), strip.at(1.0, 0.5).offset(-2.0, 0.0)]
+    };
+    let item = Item::new("barrier").named("barrier", Tone::Warn).inside("coordinator");
+    if !is_closed {
+        let line = Part::line(ends, Tone::Wire, 1.5).dash(Dash::Dotted);
+        return picture.add(item.with(line).label("The barrier is open"));
+    }
+    let (awaited, count) = (model.awaited(), model.group.map_or(0, |group| group.members.len()));
+    let reasons = match model.state() {
+        GroupState::CompletingRebalance => ["waiting for the new assignment".to_owned(), "assigning".to_owned()],
+        _ if awaited.is_empty() => ["waiting for more members".to_owned(), "waiting".to_owned()],
+        _ => [
+            format!("waiting for {} to rejoin", model.roster.list(&awaited)),
+            format!("{} of {count} in", count - awaited.len()),
+        ],
+    };
+    let wordings = reasons.map(|reason| format!("Barrier: {reason}"));
+    let item = item.with(Part::line(ends, Tone::Warn, 4.0)).label(&wordings[0]);
+    if layout.is_narrow {
+        let at = point(layout.air.x + 7.0, layout.air.bottom() - 8.0);
+        let word = text(at.offset(10.0, 0.0), "Barrier").size(12.0).bold().tone(Tone::Warn);
+        return picture.add(item.with(Part::icon(Icon::Lock, at, 14.0, Tone::Warn)).with(word));
+    }
+    let wording = font::first_that_fits(&wordings, 12.0, Face::Bold, strip.width * 0.6);
+    let width = font::width(&wording, 12.0, Face::Bold) + 30.0;
+    let plate = Area::around(point(strip.right() - width / 2.0, strip.center().y), width, 21.0);
+    let words = text(plate.at(0.0, 0.5).offset(27.0, 0.0), wording).size(12.0).bold().tone(Tone::Panel);
+    let lock = Part::icon(Icon::Lock, plate.at(0.0, 0.5).offset(15.0, -0.5), 14.0, Tone::Panel);
+    picture.add(item.with(Part::rect(plate, 10.5).fill(Tone::Warn.shade(Shade::Solid))).with(lock).with(words));
+}

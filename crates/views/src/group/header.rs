@@ -1,0 +1,88 @@
+//! The top line: the coordinator, the group's epoch, and where the group is in its cycle of states.
+
+use engine::group::{GroupState, GroupType};
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, marks, text};
+
+use super::layout::Layout;
+use super::menu;
+use super::model::Model;
+
+/// Room for the arrow between two states.
+const ARROW: f32 = 24.0;
+/// Room that the coordinator's words keep before the states get any.
+const WORDS_MIN: f32 = 350.0;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    let state = model.state();
+    let mut cycle = match model.protocol() {
+        _ if matches!(state, GroupState::Empty | GroupState::Dead) => vec![state],
+        GroupType::Classic => vec![GroupState::PreparingRebalance, GroupState::CompletingRebalance, GroupState::Stable],
+        GroupType::Consumer => vec![GroupState::Assigning, GroupState::Reconciling, GroupState::Stable],
+        GroupType::Share => vec![state],
+    };
+    let width = |cycle: &[GroupState]| cycle.iter().map(|state| pill_width(*state) + ARROW).sum::<f32>() - ARROW;
+    if width(&cycle) + WORDS_MIN > layout.header.width || !cycle.contains(&state) {
+        cycle = vec![state];
+    }
+    let (states, words) = layout.header.split_right(width(&cycle), 8.0);
+    picture.add(coordinator(model, words));
+    let (mut rest, mut others) = (states.inset(0.0, 1.0), Item::new("states"));
+    for (index, &other) in cycle.iter().enumerate() {
+        let (area, after) = rest.split_left(pill_width(other), ARROW);
+        if index > 0 {
+            others =
+                others.with(Part::icon(Icon::Arrow, area.at(0.0, 0.5).offset(-ARROW / 2.0, 0.0), 13.0, Tone::Faint));
+        }
+        let outline = Part::rect(area, 13.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
+        let name = if other == state { "" } else { other.name() };
+        others = others.with(outline).with(text(area.center(), name).middle().dim());
+        rest = after;
+        if other == state {
+            let tone = if state == GroupState::Stable { Tone::Good } else { Tone::Ink };
+            let pill =
+                Item::new("state").with_all(marks::pill(area, state.name(), 13.0, tone, true)).named("state", tone);
+            picture.add(pill.label(format!("State: {}", state.name())).inside("coordinator").floating());
+        }
+    }
+    if cycle.len() > 1 {
+        picture.add(others);
+    }
+}
+
+fn pill_width(state: GroupState) -> f32 {
+    marks::pill_width(state.name(), 13.0).max(66.0)
+}
+
+fn coordinator(model: &Model<'_>, area: Area) -> Item {
+    let name = model.roster.group;
+    let broker = model.group.and_then(|group| group.coordinator);
+    let count = model.group.filter(|group| group.epoch > 0).map(|group| {
+        format!("{} {}", if group.group_type == GroupType::Classic { "generation" } else { "epoch" }, group.epoch)
+    });
+    let join = |parts: &[Option<String>]| parts.iter().flatten().cloned().collect::<Vec<_>>().join(" · ");
+    let group = Some(format!("Group {name}"));
+    let assignor =
+        model.group.filter(|group| !group.assignor.is_empty()).map(|group| format!("{} assignor", group.assignor));
+    let details = [
+        join(&[group.clone(), count.clone(), assignor]),
+        join(&[group, count.clone()]),
+        join(&[Some(name.to_owned()), count.clone()]),
+        count.unwrap_or_default(),
+        String::new(),
+    ];
+    let (room, size) = (area.width - 24.0, if model.input.size.is_narrow() { 13.0 } else { 15.0 });
+    let titles = ["Group coordinator", "Coordinator"];
+    let title = font::first_that_fits(
+        &titles,
+        size,
+        Face::Bold,
+        if size < 15.0 { room - 70.0 } else { room }.max(room.min(90.0)),
+    );
+    let title = text(area.at(0.0, 0.5).offset(24.0, 0.0), title).size(size).bold();
+    let detail = font::first_that_fits(&details, 13.0, Face::Sans, room - title.width() - 2.0);
+    let detail = text(title.at.offset(title.width() + 2.0, 0.5), detail).dim();
+    let crown = Part::icon(Icon::Crown, area.at(0.0, 0.5).offset(9.0, 0.0), 17.0, Tone::Warn.shade(Shade::Solid));
+    let on = broker.map(|broker| format!(" on broker {broker}")).unwrap_or_default();
+    let item = Item::new("coordinator").with(crown).with(title).with(detail).named("coordinator", Tone::Warn);
+    menu::for_group(item.label(format!("Group coordinator{on}. {}", details[0])), model)
+}

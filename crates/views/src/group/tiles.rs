@@ -1,0 +1,166 @@
+//! Partition tiles, and the slots on the cards that they rest in, have left or are due to reach.
+
+use engine::Time;
+use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Text, Tone, font, point, text};
+
+use super::layout::Layout;
+use super::model::Model;
+use crate::ownership::unowned;
+
+/// How a tile looks.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Look {
+    Owned(Tone),
+    /// Red and striped: somebody is waiting for it.
+    Unowned,
+    /// Gray: it has not been assigned yet, or nobody subscribes to it.
+    Unassigned,
+}
+
+/// What a slot holds.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Content {
+    Tile,
+    /// The outline of a tile that has left.
+    Left,
+    /// The outline of a tile that is due.
+    Due,
+}
+
+/// The occupied slots of all cards.
+pub struct Slots(Vec<Vec<(usize, Content)>>);
+
+impl Slots {
+    /// Tiles keep the order in which they arrived, so that those that stay do not move.
+    pub fn new(model: &Model<'_>, layout: &Layout) -> Slots {
+        let mut cards: Vec<Vec<(Time, usize, Content)>> = vec![Vec::new(); model.members.len()];
+        for (row, place) in model.partitions.iter().enumerate() {
+            let since = if model.ledger.is_shared { Time::ZERO } else { place.since.max(model.axis.from) };
+            let mut add = |member: Option<usize>, since: Time, content: Content| {
+                if let Some(card) = member.and_then(|member| model.card_of(member)) {
+                    cards[card].push((since, row, content));
+                }
+            };
+            place.owners.iter().for_each(|&owner| add(Some(owner), since, Content::Tile));
+            add(place.loader, Time::MAX, Content::Tile);
+            if place.loader.is_none() {
+                add(place.origin, since, Content::Left);
+                add(place.destination.filter(|&member| Some(member) != place.origin), Time::MAX, Content::Due);
+            }
+        }
+        let room = layout.grid.map_or(0, |grid| grid.count());
+        let arrange = |mut slots: Vec<(Time, usize, Content)>| {
+            // Outlines give way when a card is full.
+            slots.sort_unstable_by_key(|&(_, row, content)| (content, row));
+            slots.truncate(room);
+            slots.sort_unstable();
+            slots.into_iter().map(|(_, row, content)| (row, content)).collect()
+        };
+        Slots(cards.into_iter().map(arrange).collect())
+    }
+
+    /// Where a trail meets the slot that a member has for a partition. On a phone it passes the slots to its right.
+    pub fn find(&self, model: &Model<'_>, layout: &Layout, member: usize, row: usize) -> Option<Area> {
+        let card = model.card_of(member)?;
+        let index = self.0[card].iter().position(|(other, _)| *other == row)?;
+        let columns = layout.grid?.columns;
+        let last =
+            if layout.is_narrow { (index / columns * columns + columns).min(self.0[card].len()) - 1 } else { index };
+        Some(layout.slot(card, index)?.union(layout.slot(card, last)?))
+    }
+}
+
+/// Adds the tiles and outlines on the cards.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &Slots) {
+    for (card, (member, slots)) in model.members.iter().zip(&slots.0).enumerate() {
+        let (tone, name) = (model.roster.tone(member.place), model.roster.names[member.place]);
+        let mut outlines = Vec::new();
+        for (index, &(row, content)) in slots.iter().enumerate() {
+            let Some(area) = layout.slot(card, index) else { continue };
+            if content == Content::Tile {
+                picture.add(resting(model, layout, member.place, row, area));
+                continue;
+            }
+            let edge = Part::rect(area, radius(area)).stroke(tone.shade(Shade::Vivid), 1.0).dash(Dash::Dashed);
+            let words = labels(model, row, area, false).map(|label| label.tone(tone));
+            let id = format!("slot:{}@{name}", model.ledger.rows[row].partition);
+            outlines.push((Item::new(id).with(edge).with_all(words), content));
+        }
+        if model.partitions.len() > OUTLINED_MAX {
+            let parts = outlines.into_iter().flat_map(|(outline, _)| outline.parts);
+            let all = Item::new(format!("slots:{name}")).with_all(parts);
+            outlines = Vec::from_iter((!all.parts.is_empty()).then_some((all, Content::Due)));
+        }
+        for (outline, content) in outlines {
+            picture.add(if content == Content::Left { outline.cause() } else { outline });
+        }
+    }
+}
+
+/// With more partitions than this, the outlines of a card are one item.
+const OUTLINED_MAX: usize = 48;
+
+fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: Area) -> Item {
+    let (place, partition) = (&model.partitions[row], &model.ledger.rows[row].partition);
+    let is_loading = place.loader.is_some();
+    let mut item =
+        tile(model, row, area, if is_loading { Look::Unowned } else { Look::Owned(model.roster.tone(member)) });
+    if place.owners.first().is_some_and(|&first| first != member) {
+        item.id = format!("{}@{}", item.id, model.roster.names[member]);
+    }
+    if let Some(next) = place.destination.filter(|_| !is_loading && !model.ledger.is_shared) {
+        item.parts[0] = item.parts[0].clone().stroke(model.roster.tone(next), 2.0).dash(Dash::Dashed);
+    }
+    // It comes down onto its slot, or in from the side on a phone.
+    if place.since == model.input.now && layout.borders_air && !model.ledger.is_shared {
+        let at = area.center();
+        item = item.via([if layout.is_narrow { point(layout.air.x, at.y) } else { point(at.x, layout.air.bottom()) }]);
+    }
+    let state = if is_loading { "being loaded by" } else { "owned by" };
+    item.label(format!("{partition}, {state} {}", model.roster.title(member))).inside(model.roster.id(member))
+}
+
+fn radius(area: Area) -> f32 {
+    area.height.min(area.width) * 0.22
+}
+
+/// The partition's number and, if the group has several topics and there is room, its topic above it.
+fn labels(model: &Model<'_>, row: usize, area: Area, is_bold: bool) -> [Text; 2] {
+    let partition = &model.ledger.rows[row].partition;
+    let topic_room = area.width - 6.0;
+    let has_topic = !model.ledger.has_one_topic()
+        && area.height >= 36.0
+        && font::width(&partition.topic, 12.0, Face::Sans)
+            <= topic_room.max(0.0) * if topic_room < 70.0 { 1.0 } else { 9.0 };
+    let number = if has_topic { format!("P{}", partition.partition) } else { model.ledger.short(row) };
+    let bare = if model.ledger.has_one_topic() { partition.partition.to_string() } else { String::new() };
+    let largest = (area.height * 0.38).clamp(12.0, if has_topic { 18.0 } else { 30.0 }).round();
+    let at = area.center().offset(0.0, if has_topic { 7.0 } else { 0.0 });
+    let label = |(content, size): (&str, f32)| text(at, content).size(size).middle();
+    let mut wordings = [(&*number, largest), (&number, 12.0), (&bare, 12.0)].into_iter().map(label);
+    let fitting = wordings.find(|label| area.inset(1.0, 0.0).holds(label.clone().bold().bounds()));
+    let number = fitting.unwrap_or_else(|| text(at, "").size(12.0).middle());
+    let above = if has_topic { at.offset(0.0, -7.5 - number.height() * 0.6) } else { at };
+    let topic = text(above, if has_topic { &partition.topic } else { "" }).size(12.0).middle().fit(topic_room);
+    [if is_bold { number.bold() } else { number }, topic]
+}
+
+/// A partition's tile. It has the same parts in every look, so that one turns smoothly into another.
+pub fn tile(model: &Model<'_>, row: usize, area: Area, look: Look) -> Item {
+    let id = format!("partition:{}", model.ledger.rows[row].partition);
+    let words = labels(model, row, area, true);
+    let written = words.iter().filter(|label| label.width() > 0.0).map(Text::bounds).reduce(Area::union);
+    let patch = written.map_or(Area::around(area.center(), 0.0, 0.0), |written| written.inset(-1.0, 0.0));
+    let [red, stripes] = unowned(area, radius(area));
+    let patch = Part::rect(patch, 5.0).fill(Tone::Bad);
+    let (tone, ink, parts) = match look {
+        Look::Unowned => (Tone::Bad, Tone::Panel, [red, stripes, patch]),
+        Look::Owned(tone) => {
+            (tone, Tone::Ink, [red.fill(tone.shade(Shade::Strong)), stripes.opacity(0.0), patch.opacity(0.0)])
+        }
+        Look::Unassigned => {
+            (Tone::Dim, Tone::Ink, [red.fill(Tone::Ink.shade(Shade::Tint)), stripes.opacity(0.0), patch.opacity(0.0)])
+        }
+    };
+    Item::new(&id).with_all(parts).with_all(words.map(|label| label.tone(ink))).named(id, tone).floating()
+}

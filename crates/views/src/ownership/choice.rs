@@ -1,0 +1,90 @@
+//! Which group a picture is about, how to switch to another, and what to offer when there is none.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use engine::group::ClientMemberState;
+use engine::scenario::ConsumerSpec;
+use engine::{Command, Scenario, Snapshot};
+use picture::{Action, Area, Control, ControlKind, Picture, Segment, marks};
+
+use crate::{Input, Subject, words};
+
+/// Each consumer that subscribes as part of a group, with that group: those of the scenario, then those of commands.
+pub fn memberships<'a>(scenario: &'a Scenario, last: &'a Snapshot) -> Vec<(&'a str, &'a str)> {
+    let consumers = scenario.consumers.iter().filter(|spec| spec.assign.is_empty());
+    let specs = consumers.map(|spec| (&spec.name, &spec.configs));
+    let specs = specs.chain(scenario.share_consumers.iter().map(|spec| (&spec.name, &spec.configs)));
+    let planned = specs.filter_map(|(name, configs)| Some((name.as_str(), configs.get("group.id")?.as_str())));
+    let assigns_itself =
+        |name: &str| scenario.consumers.iter().any(|spec| !spec.assign.is_empty() && spec.name == name);
+    let started = last.consumers.iter().filter_map(|consumer| {
+        let membership = consumer.membership.as_ref()?;
+        let is_manual = membership.state == ClientMemberState::Unsubscribed
+            && (!membership.owned.is_empty() || assigns_itself(&consumer.name));
+        (!is_manual).then_some((&*consumer.name, &*membership.group))
+    });
+    let sharing = last.share_consumers.iter().map(|consumer| (&*consumer.name, &*consumer.group));
+    let mut seen = BTreeSet::new();
+    planned.chain(started).chain(sharing).filter(|membership| seen.insert(*membership)).collect()
+}
+
+fn groups<'a>(memberships: &[(&'a str, &'a str)]) -> Vec<&'a str> {
+    let mut seen = BTreeSet::new();
+    memberships.iter().map(|(_, group)| *group).filter(|group| seen.insert(*group)).collect()
+}
+
+/// The group in focus, or that of the consumer or topic in focus, or the first one.
+pub fn group_of<'a>(scenario: &'a Scenario, last: &'a Snapshot, subject: &Subject) -> Option<&'a str> {
+    let memberships = memberships(scenario, last);
+    let focused = subject.focus.as_deref().and_then(|focus| {
+        let subscribes = |name: &str| {
+            scenario.consumers.iter().any(|spec| spec.name == name && spec.subscribe.iter().any(|topic| topic == focus))
+        };
+        let named = memberships.iter().find(|(_, group)| *group == focus);
+        named.or_else(|| memberships.iter().find(|(name, _)| *name == focus || subscribes(name)))
+    });
+    focused.or(memberships.first()).map(|(_, group)| *group)
+}
+
+/// A control at the right end of `room` that leads to the other groups, if there are any.
+pub fn group_switch(input: &Input<'_>, current: &str, room: Area) -> Option<Control> {
+    let groups = groups(&memberships(input.run().scenario, input.run().last));
+    let place = groups.iter().position(|group| *group == current).filter(|_| groups.len() > 1)?;
+    let focus = |group: &str| Action::Focus(group.to_owned());
+    let segment = |group: &&str| Segment { label: (*group).to_owned(), action: focus(group), is_on: *group == current };
+    let kinds = [
+        ("Consumer group", ControlKind::Segments(groups.iter().map(segment).collect())),
+        ("Next group", ControlKind::Button(focus(groups[(place + 1) % groups.len()]))),
+    ];
+    kinds.into_iter().find_map(|(label, kind)| {
+        let control = Control { id: "group".to_owned(), label: label.to_owned(), area: room, kind };
+        let width = control.natural_width();
+        (width <= room.width).then(|| Control { area: room.split_right(width, 0.0).0, ..control })
+    })
+}
+
+/// The picture for a run without a group. Its offer starts one, and creates a topic first if need be.
+pub fn no_group(input: &Input<'_>) -> Picture {
+    let run = input.run();
+    let existing = run.snapshot.topics.iter().find(|topic| !topic.is_internal);
+    let topic = existing.map_or("orders", |topic| &*topic.name).to_owned();
+    let creation = existing.is_none().then(|| Command::CreateTopic {
+        topic: topic.clone(),
+        partitions: Some(6),
+        replication_factor: None,
+        assignment: None,
+        configs: BTreeMap::new(),
+    });
+    let is_free = |name: &String| {
+        run.last.consumers.iter().all(|consumer| *consumer.name != **name)
+            && run.last.producers.iter().all(|producer| *producer.name != **name)
+    };
+    let consumers = (1..).map(|number| format!("consumer-{number}")).filter(is_free).take(2).map(|name| {
+        let configs = BTreeMap::from([("group.id".to_owned(), "my-group".to_owned())]);
+        Command::Consumer(ConsumerSpec { name, subscribe: vec![topic.clone()], configs, ..ConsumerSpec::default() })
+    });
+    let commands: Vec<Command> = creation.into_iter().chain(consumers).collect();
+    let offer = input.subject.may_adjust("commands").then(|| ("Add a consumer group", words::run(&commands)));
+    let detail = "This view shows how the members of a group share the partitions of their topics.";
+    marks::notice(input.size, "There is no consumer group", detail, offer)
+}

@@ -1,0 +1,223 @@
+//! What happened to the members of a group, in the words that pins and key moments use.
+
+use std::collections::BTreeMap;
+
+use engine::event::{NodeId, TopicPartition};
+use engine::group::{Callback, ClientMemberState, GroupEvent, RemovalReason};
+use engine::transaction::TransactionEvent;
+use engine::{Command, Event, EventKind, Time};
+
+use super::Roster;
+
+/// The kinds of thing that happen in a group.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Joins,
+    Leaves,
+    Crashes,
+    Freezes,
+    Resumes,
+    StopsPolling,
+    PollsAgain,
+    /// The coordinator gave up on a member.
+    IsRemoved,
+    GivesUp,
+    Loses,
+    Gets,
+    /// A state, an epoch or a topic changed: worth drawing, but not worth a label.
+    Other,
+}
+
+/// One event of a group.
+#[derive(Clone, Copy, Debug)]
+pub struct Happening<'a> {
+    pub event: &'a Event,
+    pub kind: Kind,
+    pub member: Option<usize>,
+    /// What a member gives up, loses or gets.
+    pub partitions: &'a [TopicPartition],
+}
+
+impl Kind {
+    /// Its verb, for one member or several.
+    pub fn verb(self, is_plural: bool) -> &'static str {
+        let (one, several) = match self {
+            Kind::Joins => ("joins", "join"),
+            Kind::Leaves => ("leaves", "leave"),
+            Kind::Crashes => ("crashes", "crash"),
+            Kind::Freezes => ("freezes", "freeze"),
+            Kind::Resumes => ("resumes", "resume"),
+            Kind::StopsPolling => ("stops polling", "stop polling"),
+            Kind::PollsAgain => ("polls again", "poll again"),
+            Kind::IsRemoved => ("is removed", "are removed"),
+            Kind::GivesUp => ("gives up", "give up"),
+            Kind::Loses => ("loses", "lose"),
+            Kind::Gets => ("gets", "get"),
+            Kind::Other => ("changes", "change"),
+        };
+        if is_plural { several } else { one }
+    }
+
+    /// Whether the set of members changes, which is what starts a rebalance.
+    pub fn is_change(self) -> bool {
+        matches!(self, Kind::Joins | Kind::Leaves | Kind::Crashes | Kind::IsRemoved)
+    }
+
+    /// Whether partitions are left without an owner.
+    pub fn lifts(self) -> bool {
+        matches!(self, Kind::GivesUp | Kind::Loses | Kind::Leaves | Kind::Crashes)
+    }
+}
+
+impl Happening<'_> {
+    pub fn time(&self) -> Time {
+        self.event.moment.time
+    }
+}
+
+/// The events that both views need.
+pub fn keeps(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::Group(GroupEvent::MemberIdAssigned { .. }) => true,
+        EventKind::CommandApplied { command, .. } if matches!(**command, Command::Consumer(_)) => true,
+        EventKind::CommandApplied { command, .. } if matches!(**command, Command::ShareConsumer(_)) => true,
+        kind => read(kind).is_some(),
+    }
+}
+
+/// Whom an event is about.
+enum About<'a> {
+    Consumer(&'a str),
+    /// A group, and a member id.
+    Member(&'a str, &'a str),
+    Group(&'a str),
+    Everybody,
+}
+
+fn read(event: &EventKind) -> Option<(About<'_>, Kind)> {
+    Some(match event {
+        EventKind::Group(event) => return read_group(event),
+        EventKind::CommandApplied { command, .. } => match &**command {
+            Command::CloseConsumer { consumer, .. } => (About::Consumer(consumer), Kind::Leaves),
+            Command::StopPoll { consumer } => (About::Consumer(consumer), Kind::StopsPolling),
+            Command::ResumePoll { consumer } => (About::Consumer(consumer), Kind::PollsAgain),
+            _ => return None,
+        },
+        EventKind::Transaction(event) => match event {
+            TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } } => {
+                (About::Consumer(name), Kind::Crashes)
+            }
+            TransactionEvent::ClientFrozen { client: NodeId::Consumer { name } } => {
+                (About::Consumer(name), Kind::Freezes)
+            }
+            TransactionEvent::ClientThawed { client: NodeId::Consumer { name } } => {
+                (About::Consumer(name), Kind::Resumes)
+            }
+            _ => return None,
+        },
+        EventKind::ConsumerFailed { consumer, .. } => (About::Consumer(consumer), Kind::Other),
+        EventKind::TopicCreated { .. } | EventKind::PartitionsCreated { .. } | EventKind::TopicDeleted { .. } => {
+            (About::Everybody, Kind::Other)
+        }
+        _ => return None,
+    })
+}
+
+fn read_group(event: &GroupEvent) -> Option<(About<'_>, Kind)> {
+    Some(match event {
+        GroupEvent::MemberJoined { group, member, .. } => (About::Member(group, member), Kind::Joins),
+        GroupEvent::MemberRemoved { group, member, reason, .. } => {
+            let kind = match reason {
+                RemovalReason::Left => Kind::Leaves,
+                RemovalReason::Replaced => Kind::Other,
+                _ => Kind::IsRemoved,
+            };
+            (About::Member(group, member), kind)
+        }
+        GroupEvent::GroupStateChanged { group, .. }
+        | GroupEvent::AssignmentMade { group, .. }
+        | GroupEvent::MemberReconciled { group, .. } => (About::Group(group), Kind::Other),
+        GroupEvent::CallbackStarted { consumer, callback, partitions, .. } if !partitions.is_empty() => {
+            let kind = match callback {
+                Callback::Revoked => Kind::GivesUp,
+                Callback::Lost => Kind::Loses,
+                Callback::Assigned => Kind::Gets,
+            };
+            (About::Consumer(consumer), kind)
+        }
+        GroupEvent::ConsumerClosed { consumer } => (About::Consumer(consumer), Kind::Leaves),
+        GroupEvent::AssignmentChanged { consumer, .. }
+        | GroupEvent::ClientMemberStateChanged { consumer, state: ClientMemberState::Joining, .. } => {
+            (About::Consumer(consumer), Kind::Other)
+        }
+        _ => return None,
+    })
+}
+
+/// The events of the roster's group. A departure takes several events; only the first one counts as leaving.
+pub fn happenings<'a>(events: impl Iterator<Item = &'a Event>, roster: &Roster<'_>) -> Vec<Happening<'a>> {
+    let mut ids: BTreeMap<&str, Option<usize>> = BTreeMap::new();
+    let mut is_gone = vec![false; roster.names.len()];
+    let mut found = Vec::new();
+    for event in events {
+        let mut partitions = &[][..];
+        match &event.kind {
+            EventKind::Group(
+                GroupEvent::MemberIdAssigned { consumer: name, member }
+                | GroupEvent::MemberJoined { client: name, member, .. },
+            ) => drop(ids.entry(member).or_insert_with(|| roster.place(name))),
+            EventKind::Group(GroupEvent::CallbackStarted { partitions: named, .. }) => partitions = named,
+            _ => {}
+        }
+        let Some((about, mut kind)) = read(&event.kind) else { continue };
+        let member = match about {
+            About::Consumer(name) if roster.place(name).is_some() => roster.place(name),
+            About::Member(group, id) if group == roster.group => ids.get(id).copied().flatten(),
+            About::Group(group) if group == roster.group => None,
+            About::Everybody => None,
+            _ => continue,
+        };
+        match (member, kind) {
+            (None, _) => kind = Kind::Other,
+            (Some(member), Kind::Leaves) if is_gone[member] => kind = Kind::Other,
+            (Some(member), Kind::Leaves | Kind::Crashes) => is_gone[member] = true,
+            (Some(member), Kind::Joins | Kind::Gets) => is_gone[member] = false,
+            _ => {}
+        }
+        found.push(Happening { event, kind, member, partitions });
+    }
+    found
+}
+
+/// Members that do the same thing at about the same time.
+#[derive(Clone, Debug)]
+pub struct Change {
+    pub time: Time,
+    pub kind: Kind,
+    pub members: Vec<usize>,
+}
+
+impl Change {
+    /// "C joins", "A and B give up".
+    pub fn sentence(&self, roster: &Roster<'_>) -> String {
+        format!("{} {}", roster.list(&self.members), self.kind.verb(self.members.len() > 1))
+    }
+}
+
+/// Microseconds within which members are taken to act together.
+pub const TOGETHER: u64 = 20_000;
+
+/// The happenings of the wanted kinds, with simultaneous ones of a kind merged.
+pub fn changes(happenings: &[Happening<'_>], is_wanted: impl Fn(Kind) -> bool) -> Vec<Change> {
+    let mut changes: Vec<Change> = Vec::new();
+    for happening in happenings.iter().filter(|happening| is_wanted(happening.kind)) {
+        let Some(member) = happening.member else { continue };
+        let mut recent = changes.iter_mut().rev().take_while(|last| happening.time().since(last.time).0 <= TOGETHER);
+        match recent.find(|last| last.kind == happening.kind) {
+            Some(last) if last.members.contains(&member) => {}
+            Some(last) => last.members.push(member),
+            None => changes.push(Change { time: happening.time(), kind: happening.kind, members: vec![member] }),
+        }
+    }
+    changes
+}

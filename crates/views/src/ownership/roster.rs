@@ -1,0 +1,83 @@
+//! The members of a group over a whole run, each with one color and one name in every picture.
+
+use std::collections::BTreeMap;
+
+use engine::{Scenario, Snapshot};
+use picture::{Tone, marks};
+
+use super::choice::memberships;
+use crate::{Subject, words};
+
+/// Members that a sentence names one by one.
+const LISTED_MAX: usize = 3;
+
+/// Every consumer that is a member of one group at some time. Members are referred to by their place in it.
+pub struct Roster<'a> {
+    pub group: &'a str,
+    pub names: Vec<&'a str>,
+    places: BTreeMap<&'a str, usize>,
+    subject: &'a Subject,
+}
+
+impl<'a> Roster<'a> {
+    /// The members of `group` in any of these runs, each given by its scenario and its last state.
+    pub fn new(
+        group: &'a str,
+        runs: impl IntoIterator<Item = (&'a Scenario, &'a Snapshot)>,
+        subject: &'a Subject,
+    ) -> Roster<'a> {
+        let mut roster = Roster { group, names: Vec::new(), places: BTreeMap::new(), subject };
+        let all = runs.into_iter().flat_map(|(scenario, last)| memberships(scenario, last));
+        for (name, _) in all.filter(|(_, own)| *own == group) {
+            roster.places.entry(name).or_insert_with(|| {
+                roster.names.push(name);
+                roster.names.len() - 1
+            });
+        }
+        roster
+    }
+
+    pub fn place(&self, name: &str) -> Option<usize> {
+        self.places.get(name).copied()
+    }
+
+    pub fn tone(&self, member: usize) -> Tone {
+        marks::member_tone(member)
+    }
+
+    /// Its item's id, and its name for captions.
+    pub fn id(&self, member: usize) -> String {
+        format!("consumer:{}", self.names[member])
+    }
+
+    /// "A", "worker-1".
+    pub fn label(&self, member: usize) -> &'a str {
+        self.subject.label(self.names[member])
+    }
+
+    /// "Consumer A", "worker-1".
+    pub fn title(&self, member: usize) -> String {
+        let label = self.label(member);
+        if label.chars().count() <= 2 { format!("Consumer {label}") } else { label.to_owned() }
+    }
+
+    /// "A", "1": what tells it from the others where its label does not fit.
+    pub fn initial(&self, member: usize) -> String {
+        let label = self.label(member);
+        let number = &label[label.trim_end_matches(|sign: char| sign.is_ascii_digit()).len()..];
+        let suffix = label.rsplit(['-', '_', ' ']).next().unwrap_or(label);
+        match (suffix.chars().count(), number.len()) {
+            (1..=2, _) => suffix.to_owned(),
+            (_, 1..=3) => number.to_owned(),
+            _ => label.chars().take(1).flat_map(char::to_uppercase).collect(),
+        }
+    }
+
+    /// "A and B", "12 consumers".
+    pub fn list(&self, members: &[usize]) -> String {
+        if members.len() > LISTED_MAX {
+            return words::count(members.len() as u64, "consumer");
+        }
+        words::list(&members.iter().map(|&member| self.label(member)).collect::<Vec<_>>())
+    }
+}
