@@ -361,8 +361,9 @@ impl LessonRunner {
         if let Some((step, heading)) = self.step().and_then(|step| Some((step, step.heading.as_ref()?))) {
             let mut copy = player.understudy(view);
             copy.go(self.taken.stop);
-            let picture =
-                if shown == view { player.picture_at(self.taken.stop) } else { copy.picture_at(self.taken.stop) };
+            // In the rehearsal, the end of that instant would include the commands of the next step.
+            let stop = copy.position();
+            let picture = if shown == view { player.picture_at(stop) } else { copy.picture_at(stop) };
             let sources =
                 Sources { picture: picture.as_deref(), snapshot: &copy.snapshot(0, 64), settings: &self.settings };
             story = sources.tell(step, heading);

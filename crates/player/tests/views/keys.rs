@@ -61,6 +61,12 @@ fn the_caption_follows_librdkafka_and_six_partitions() {
 }
 
 #[test]
+fn a_caption_does_not_see_what_the_next_step_does_at_the_same_instant() {
+    let (runner, player) = at_step("grow-the-topic", "before");
+    assert!(runner.page(&player).text.contains("has 3 partitions"), "{}", runner.page(&player).text);
+}
+
+#[test]
 fn a_grown_topic_keeps_its_records_and_says_that_the_producer_lags() {
     let mut player = player_at(&scenario("grow-the-topic"), View::Keys, 4_000);
     give(&mut player, r#"{ "do": "create_partitions", "topic": "events", "partitions": 6 }"#);
