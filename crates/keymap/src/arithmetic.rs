@@ -101,7 +101,9 @@ fn lines(key: &Key, before: Option<&Working>, now: &Working, area: Area) -> Vec<
     let titled = |working: &Working| {
         let (title, results) = (&working.title, working.results());
         let hash = wording::hash(&working.mapping).map(|hash| format!("{title} ({hash}): {}", results[0]));
-        let short = font::fit(title, size, Face::Bold, area.width * 0.4);
+        // Of a client with a partitioner in brackets, the partitioner says more.
+        let variant = title.strip_suffix(')').and_then(|title| title.split_once(" (")).map_or(&**title, |(_, it)| it);
+        let short = font::fit(variant, size, Face::Bold, area.width * 0.48);
         let wordings = results.iter().take(2).map(|result| format!("{title}: {result}"));
         hash.into_iter().chain(wordings).chain(results.iter().map(|result| format!("{short}: {result}"))).collect()
     };

@@ -13,7 +13,6 @@ use crate::{lanes, wording};
 /// Records that are drawn for one key in one partition, and in all.
 const DOTS_MAX: usize = 3;
 const DOTS_TOTAL_MAX: usize = 96;
-const DOT_RADIUS: f32 = 3.5;
 
 /// `origin` is where records come from.
 pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, origin: Point) {
@@ -122,22 +121,27 @@ impl Cell<'_> {
         Item::new(format!("arrow:{route}:{}", key.text)).with(line).cause()
     }
 
-    /// A dot per record, on the top edge of the key's place in that partition. Dots stay when the key moves.
+    /// A dot per record, on the top edge of the key's place in that partition. Dots stay when the key moves, and get
+    /// the key's name if it has neither a chip nor an outline there.
     fn records(&self, origin: Point) -> Vec<Item> {
-        let key = self.placed.key;
+        let Placed { key, now, before } = *self.placed;
         let mut counts: BTreeMap<u32, usize> = BTreeMap::new();
-        let exists = |partition: &u32| self.grid.rows.iter().any(|row| row.partitions.contains(partition));
         key.records.iter().for_each(|partition| *counts.entry(*partition).or_default() += 1);
-        let dots = counts.into_iter().filter(|(partition, _)| exists(partition));
-        let dot = |(partition, index): (u32, usize)| {
-            let at = self.area(Some(partition)).at(1.0, 0.0).offset(-6.0 - index as f32 * 8.0, -1.0);
-            Item::new(format!("record:{partition}:{index}:{}", key.text))
-                .with(Part::circle(at, DOT_RADIUS).fill(key.style.tone).stroke(Tone::Panel, 1.0))
-                .enters_from(origin)
-                .floating()
-        };
-        dots.flat_map(|(partition, count)| (0..count.min(DOTS_MAX)).map(move |index| (partition, index)))
-            .map(dot)
-            .collect()
+        counts.retain(|partition, _| self.grid.rows.iter().any(|row| row.partitions.contains(partition)));
+        let radius = (self.grid.chip_height / 5.5).clamp(3.5, 5.5);
+        let mut items = Vec::new();
+        for (partition, count) in counts {
+            let area = self.area(Some(partition));
+            if ![now, before].contains(&Some(partition)) {
+                let name = text(area.center(), key.shown()).size(12.0).tone(key.style.tone).middle().fit(area.width);
+                items.push(Item::new(format!("history:{partition}:{}", key.text)).with(name));
+            }
+            items.extend((0..count.min(DOTS_MAX)).map(|index| {
+                let at = area.at(1.0, 0.0).offset(-radius * (1.7 + index as f32 * 2.2), -1.0);
+                let dot = Part::circle(at, radius).fill(key.style.tone).stroke(Tone::Panel, 1.0);
+                Item::new(format!("record:{partition}:{index}:{}", key.text)).with(dot).enters_from(origin).floating()
+            }));
+        }
+        items
     }
 }

@@ -8,6 +8,8 @@ use crate::map::KeyMap;
 use crate::settings::PARTITIONS_MAX;
 
 const GAP: f32 = 8.0;
+/// The widest name on the client toggle.
+const LABEL: f32 = 124.0;
 const COMMON_CLIENTS: [&str; 3] = ["java", "librdkafka", "sarama"];
 
 /// Controls side by side, some with a caption before them.
@@ -16,16 +18,16 @@ pub struct ControlRow(Vec<(Control, bool)>);
 impl ControlRow {
     /// The fullest row that fits. With `has_field` it ends in the key field.
     pub fn fitting(map: &KeyMap, room: f32, has_field: bool) -> ControlRow {
-        let row = |(common, captions): (usize, usize)| {
+        let row = |(common, captions, label_width): (usize, usize, f32)| {
             let controls = [
-                client_toggle(map, common).map(|control| (control, captions > 1)),
+                client_toggle(map, common, label_width).map(|control| (control, captions > 1)),
                 stepper(map).map(|control| (control, captions > 0)),
                 key_field(map, "Try your own key").filter(|_| has_field).map(|control| (control, false)),
             ];
             ControlRow(controls.into_iter().flatten().collect())
         };
-        let mut rows = [(3, 2), (3, 1), (2, 1), (2, 0), (1, 0)].into_iter().map(row);
-        rows.find(|row| row.width() <= room).unwrap_or_else(|| row((1, 0)))
+        let mut rows = [(3, 2, LABEL), (3, 1, LABEL), (2, 1, LABEL), (2, 0, LABEL), (1, 0, LABEL)].into_iter().map(row);
+        rows.find(|row| row.width() <= room).unwrap_or_else(|| row((1, 0, 100.0)))
     }
 
     pub fn width(&self) -> f32 {
@@ -60,7 +62,7 @@ fn control(id: &str, label: &str, kind: ControlKind) -> Control {
 }
 
 /// The first `common` of the common clients. Any other client in use takes the third place.
-fn client_toggle(map: &KeyMap, common: usize) -> Option<Control> {
+fn client_toggle(map: &KeyMap, common: usize, label_width: f32) -> Option<Control> {
     let current = map.mapping.client;
     let setting = map.producer.as_ref().map_or("client", |producer| &producer.client_setting);
     let mut clients: Vec<_> = COMMON_CLIENTS[..common].iter().filter_map(|id| partitioner::client(id)).collect();
@@ -71,12 +73,7 @@ fn client_toggle(map: &KeyMap, common: usize) -> Option<Control> {
     let segment = |client: &partitioner::Client| {
         let partitioner = client.name.rsplit(" · ").next().unwrap_or(client.name);
         Segment {
-            label: font::first_that_fits(
-                &[client.name, partitioner],
-                13.0,
-                Face::Sans,
-                if common > 1 { 124.0 } else { 100.0 },
-            ),
+            label: font::first_that_fits(&[client.name, partitioner], 13.0, Face::Sans, label_width),
             action: Action::Set(setting.to_owned(), client.id.to_owned()),
             is_on: client.id == current.id,
         }

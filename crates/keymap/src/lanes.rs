@@ -42,9 +42,11 @@ pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid) {
         tally.hidden_moved += usize::from(is_hidden && placed.has_moved());
     }
     let most = tallies.iter().map(|tally| tally.hidden).max().unwrap_or(0);
+    let mut spare = Vec::new();
     for (row, tally) in grid.rows.iter().zip(tallies) {
         let kind = kind(outcome, row);
         if kind == Kind::Reserved && !outcome.map.shows_reserved {
+            spare.push(row.area);
             continue;
         }
         picture.add(lane(outcome, grid, row, kind, tally.keys));
@@ -52,6 +54,10 @@ pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid) {
             let area = Area::new(x, row.area.y, width, row.area.height);
             picture.add(bar(format!("more:{}", id(outcome, row)), area, tally, most));
         }
+    }
+    // One frame around the unused room says no more than the empty room would.
+    if let Some(area) = spare.into_iter().reduce(Area::union) {
+        picture.add(Item::new("spare").with(Part::rect(area, 10.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed)).cause());
     }
 }
 
@@ -81,13 +87,13 @@ fn titles(outcome: &Outcome<'_>, row: &Row, kind: Kind) -> [String; 2] {
 fn lane(outcome: &Outcome<'_>, grid: &Grid, row: &Row, kind: Kind, keys: usize) -> Item {
     let outline = || Part::rect(row.area, 10.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
     let tinted = |tone: Tone| marks::lane(row.area).fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Soft), 1.0);
-    let (counted, bare) = (count(keys, "key"), number(keys as u64));
+    let counted = count(keys, "key");
     let (body, tone, notes) = match kind {
-        Kind::Plain => (marks::lane(row.area), Tone::Ink, vec![counted, bare]),
-        Kind::New => (tinted(Tone::Accent), Tone::Accent, vec![format!("New · {counted}"), counted, bare]),
-        Kind::Undecided => (tinted(Tone::Warn), Tone::Warn, vec![counted, bare]),
-        Kind::Gone => (outline(), Tone::Faint, vec!["Does not exist".to_owned(), String::new()]),
-        Kind::Reserved => (outline(), Tone::Faint, vec!["Not added yet".to_owned(), String::new()]),
+        Kind::Plain => (marks::lane(row.area), Tone::Ink, vec![counted]),
+        Kind::New => (tinted(Tone::Accent), Tone::Accent, vec![format!("New · {counted}"), counted]),
+        Kind::Undecided => (tinted(Tone::Warn), Tone::Warn, vec![counted]),
+        Kind::Gone => (outline(), Tone::Faint, vec!["Does not exist".to_owned()]),
+        Kind::Reserved => (outline(), Tone::Faint, vec!["Not added yet".to_owned()]),
     };
     let titles = titles(outcome, row, kind);
     let label = format!("{}: {}", titles[0], notes[0]);
@@ -106,7 +112,7 @@ fn lane(outcome: &Outcome<'_>, grid: &Grid, row: &Row, kind: Kind, keys: usize) 
 
 /// The title and the note under it. In a low row the note is beside the title, or left out.
 fn words(grid: &Grid, area: Area, titles: &[String], notes: &[String], tone: Tone) -> [Text; 2] {
-    let (is_wide, is_tall) = (grid.title_width >= 100.0, area.height >= 38.0);
+    let (is_wide, is_tall) = (grid.title_width >= 100.0, area.height >= 38.0 && grid.title_width >= 60.0);
     let indent = if is_wide { 14.0 } else { 5.0 };
     let (room, size) = (grid.title_width - indent - 1.0, if is_wide && is_tall { 14.0 } else { 13.0 });
     let at = point(area.x + indent, area.center().y);
