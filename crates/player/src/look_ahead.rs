@@ -11,7 +11,10 @@ use crate::position::Position;
 const ENTRIES_AHEAD_MAX: usize = 30_000;
 /// Past events that a view is given, and how many are searched for them.
 const PAST_MAX: usize = 20_000;
-const PAST_SEARCHED_MAX: u64 = 200_000;
+const PAST_SEARCHED_MAX: u64 = 50_000;
+/// Of a lesson step with more entries than this, views get the events of these and the last few.
+const STEP_ENTRIES_MAX: usize = 8_000;
+const STEP_LAST_EVENTS: u64 = 4_000;
 /// The newest records of each partition in a snapshot: many for a small cluster, few for a large one.
 const RECORDS: (usize, usize) = (64, 8);
 const PARTITIONS_FEW: u64 = 256;
@@ -35,28 +38,43 @@ fn snapshot(timeline: &Timeline<Pace>) -> Snapshot {
     with_share_members(timeline.snapshot(records))
 }
 
+/// Processes at most so many entries on the way to `end`; whether that was enough.
+fn play(timeline: &mut Timeline<Pace>, end: Moment, entries: usize) -> bool {
+    (0..=entries).any(|_| {
+        let is_due =
+            timeline.moment().sequence < end.sequence && timeline.peek().is_some_and(|next| next.time <= end.time);
+        !is_due || !timeline.step_entry()
+    })
+}
+
 impl LookAhead {
     /// Plays `timeline` on from where it stands, up to `end` or the limit.
-    pub fn new(mut timeline: Timeline<Pace>, end: Moment, keeps: fn(&Event) -> bool) -> LookAhead {
+    ///
+    /// A run that was rehearsed has checkpoints up to its `stops`. It is not cut: the middle of a long step is skipped.
+    pub fn new(mut timeline: Timeline<Pace>, stops: &[Moment], end: Moment, keeps: fn(&Event) -> bool) -> LookAhead {
         let present = timeline.observer().event_count();
         let searched = present.saturating_sub(PAST_SEARCHED_MAX);
         let mut events = timeline.recent_from(searched, PAST_MAX, &keeps);
         let is_whole = searched == 0 && events.len() < PAST_MAX;
         let first =
             if is_whole { Time::ZERO } else { events.first().map_or(timeline.now(), |event| event.moment.time) };
-        let is_due = |timeline: &Timeline<Pace>| {
-            timeline.moment().sequence < end.sequence && timeline.peek().is_some_and(|next| next.time <= end.time)
-        };
-        for _ in 0..ENTRIES_AHEAD_MAX {
-            if !is_due(&timeline) || !timeline.step_entry() {
-                break;
+        let mut is_cut = false;
+        for stop in stops.iter().chain([&end]) {
+            let first = timeline.observer().event_count();
+            is_cut = !play(&mut timeline, *stop, if stops.is_empty() { ENTRIES_AHEAD_MAX } else { STEP_ENTRIES_MAX });
+            events.extend(timeline.recent_from(first, usize::MAX, &keeps));
+            if is_cut && !stops.is_empty() {
+                let first = timeline.observer().event_count();
+                Position::at(*stop).place(0, &mut timeline);
+                let first = first.max(timeline.observer().event_count().saturating_sub(STEP_LAST_EVENTS));
+                events.extend(timeline.recent_from(first, usize::MAX, &keeps));
+                is_cut = false;
             }
         }
-        events.extend(timeline.recent_from(present, usize::MAX, &keeps));
         LookAhead {
             events,
             first,
-            cut: is_due(&timeline).then(|| timeline.moment()),
+            cut: is_cut.then(|| timeline.moment()),
             last: snapshot(&timeline),
             ownership: timeline.observer().standstill().clone(),
             keys: KeyStyles::new(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command)),

@@ -67,7 +67,8 @@ impl Reel {
         let Stretch { timelines, here, mut start, mut end, stops, is_lesson } = stretch;
         let look_ahead = |(side, mut timeline): (usize, Timeline<Pace>)| {
             here.place(side, &mut timeline);
-            LookAhead::new(timeline, end.moment(side), definition.keeps)
+            let rehearsed: Vec<_> = stops.iter().filter(|_| is_lesson).map(|stop| stop.moment(side)).collect();
+            LookAhead::new(timeline, &rehearsed, end.moment(side), definition.keeps)
         };
         let sides: Vec<LookAhead> = timelines.into_iter().enumerate().map(look_ahead).collect();
         let cut = sides.iter().enumerate().filter_map(|(side, ahead)| Some((ahead.cut?, side))).min();

@@ -154,16 +154,22 @@ impl LessonRunner {
             }
         }
         let Ok(script) = self.opening.script(next.0, &self.own) else { return };
-        let (taken, restarts) = (script.take(index, player), script::restarts(&self.act().steps[index]));
+        let begins_bar = script::begins_bar(&self.act().steps[index], player.now());
+        let before = if begins_bar { Vec::new() } else { script.bar(self.place.1, &self.taken) };
+        let taken = Taken { before, ..script.take(index, player) };
         self.place = next;
         let is_run = offer.run || offer.run_to.is_some();
-        let plays =
-            !offer.instant && (is_run || self.opening.view.unwrap_or(self.written_view(player)) != View::Cluster);
+        let is_drawn = self.opening.view.unwrap_or(self.written_view(player)) != View::Cluster;
+        let plays = !offer.instant && (is_run || is_drawn);
+        if is_drawn {
+            // The step is simulated once, here. Its copies and the playback then find checkpoints.
+            player.go(taken.stop);
+        }
         player.go(if plays { taken.start } else { taken.stop });
         if plays && taken.start != taken.stop {
             player.play_to(taken.stop);
         }
-        self.arrive(player, taken, restarts);
+        self.arrive(player, taken, begins_bar);
         self.sync(player);
     }
 
@@ -330,10 +336,10 @@ impl LessonRunner {
     }
 
     /// Sets everything that follows from the place.
-    fn arrive(&mut self, player: &mut Player, taken: Taken, is_new_run: bool) {
+    fn arrive(&mut self, player: &mut Player, taken: Taken, is_new_bar: bool) {
         let Ok(script) = self.opening.script(self.place.0, &self.own) else { return };
-        if is_new_run || !player.has_rehearsal() {
-            player.set_rehearsal(script.rehearse(self.place.1));
+        if is_new_bar || !player.has_rehearsal() {
+            player.set_rehearsal(script.rehearse(self.place.1, &taken, player));
         }
         (self.settings, self.panels) = (script.settings(self.place.1), script.panels(self.place.1));
         (self.taken, self.scripted) = (taken, Some(player.timeline(0).commands().len()));

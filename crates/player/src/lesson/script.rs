@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use course::condition::{EVENTS_SEEN_MAX, kind_of};
 use course::{Act, Condition, Observation, Offer, Progress, Settings, Step};
 use engine::timeline::TimedCommand;
-use engine::{Command, Event, InputError, Scenario, Time};
+use engine::{Command, Duration, Event, InputError, Scenario, Time};
 use views::{Baseline, View};
 
 use crate::player::Player;
@@ -16,6 +16,8 @@ use crate::reel::Rehearsal;
 const ENTRIES_SEARCHED_MAX: usize = 300_000;
 /// The newest records of a partition that a condition may look at.
 const RECORDS_SEEN: usize = 16;
+/// A step that waits longer gets a time bar of its own, so that the steps before it need not simulate the wait.
+const WAIT_MAX: Duration = Duration::from_secs(600);
 
 /// An act under the user's own settings.
 #[derive(Clone, Copy)]
@@ -37,13 +39,15 @@ pub struct Taken {
     pub printed: String,
     /// Why its settings or one of its commands were refused.
     pub refused: Option<String>,
+    /// Where its time bar begins, and where the earlier steps on that bar ended. Empty if the bar begins with it.
+    pub before: Vec<Position>,
 }
 
 impl Taken {
     /// Nothing was done.
     pub fn nothing(player: &Player) -> Taken {
         let (here, first_event) = (player.position(), player.timeline(0).observer().event_count());
-        Taken { start: here, stop: here, first_event, printed: String::new(), refused: None }
+        Taken { start: here, stop: here, first_event, printed: String::new(), refused: None, before: Vec::new() }
     }
 }
 
@@ -61,8 +65,14 @@ pub fn baseline(player: &Player) -> Baseline {
 }
 
 /// Whether a step starts the run afresh.
-pub fn restarts(step: &Step) -> bool {
+fn restarts(step: &Step) -> bool {
     step.action.as_ref().is_some_and(|offer| offer.settings.is_some() || offer.reset)
+}
+
+/// Whether a step that is taken at `now` begins a new time bar.
+pub fn begins_bar(step: &Step, now: Time) -> bool {
+    let until = step.action.as_ref().and_then(|offer| offer.run_to);
+    restarts(step) || until.is_some_and(|until| until.0.saturating_sub(now.0) > WAIT_MAX.0)
 }
 
 impl Script<'_> {
@@ -186,33 +196,41 @@ impl Script<'_> {
         let mut player = new_player(self.scenario, &self.settings(before), &[])?;
         let mut taken = Taken::nothing(&player);
         for index in first..steps.len() {
-            taken = self.take(index, &mut player);
+            let is_first = index == first || begins_bar(&steps[index], player.now());
+            let before = if is_first { Vec::new() } else { self.bar(Some(index - 1), &taken) };
+            taken = Taken { before, ..self.take(index, &mut player) };
             player.go(taken.stop);
         }
         Ok((player, taken))
     }
 
-    /// Rehearses the steps that share their run with `step`, so that views can reserve room and pace each of them.
-    pub fn rehearse(&self, step: Option<usize>) -> Option<Rehearsal> {
+    /// The start of a step's time bar, and the ends of the steps on it up to this one. What an instant step does to set
+    /// the scene lies before the bar.
+    pub fn bar(&self, step: Option<usize>, taken: &Taken) -> Vec<Position> {
+        let is_instant = step.and_then(|step| self.act.steps[step].action.as_ref()).is_some_and(|offer| offer.instant);
+        let start = [if is_instant { taken.stop } else { taken.start }];
+        [if taken.before.is_empty() { &start[..] } else { &taken.before }, &[taken.stop]].concat()
+    }
+
+    /// Rehearses the later steps of a step's time bar on a copy, so that views can reserve room and pace each of them.
+    pub fn rehearse(&self, step: Option<usize>, taken: &Taken, player: &Player) -> Option<Rehearsal> {
         let steps = &self.act.steps;
         let is_drawn =
             |id: &Option<String>| id.as_deref().and_then(View::from_id).is_some_and(|view| view != View::Cluster);
         if !is_drawn(&self.act.view) && !steps.iter().any(|step| is_drawn(&step.view)) {
             return None;
         }
-        let first = (0..step.map_or(0, |step| step + 1)).rev().find(|index| restarts(&steps[*index]));
-        let mut player = new_player(self.scenario, &self.settings(first), &[]).ok()?;
-        let (mut start, mut stops) = (player.position(), Vec::new());
-        for (index, step) in steps.iter().enumerate().skip(first.unwrap_or(0)) {
-            if restarts(step) && Some(index) != first {
+        let mut stops = self.bar(step, taken);
+        let start = stops.remove(0);
+        let mut player = player.understudy(View::Cluster);
+        player.go(taken.stop);
+        for (index, step) in steps.iter().enumerate().skip(step.map_or(0, |step| step + 1)) {
+            if begins_bar(step, player.now()) {
                 break;
             }
-            let taken = self.take(index, &mut player);
-            player.go(taken.stop);
-            if stops.is_empty() && step.action.as_ref().is_some_and(|offer| offer.instant) {
-                start = player.position();
-            }
-            stops.push(player.position());
+            let stop = self.take(index, &mut player).stop;
+            player.go(stop);
+            stops.push(stop);
         }
         Some(Rehearsal { timelines: player.timelines(), start, stops })
     }
