@@ -8,7 +8,7 @@ use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind, Snapshot};
 use picture::{Tone, marks};
 
-/// Partitions that are shown while nothing is written anywhere.
+/// Partitions that are shown although nothing is written to them, at most.
 const IDLE_PARTITIONS: usize = 2;
 
 /// The participants of a whole run, so that they keep their places from its start to its end.
@@ -54,6 +54,8 @@ impl<'a> Cast<'a> {
             producers.iter().filter(|one| is_main(one)).flat_map(|one| own(one)).collect();
         let logs = last.transactions.iter().filter(|known| ids.contains(&*known.transactional_id));
         touched.extend(logs.flat_map(|known| &known.log).flat_map(|entry| entry.partitions.iter()));
+        let read = read_beside(last, &touched);
+        touched.extend(&read);
         // A producer without transactions matters where its records queue up behind an open one.
         producers
             .retain(|one| is_main(one) || (id_of(one).is_none() && own(one).iter().any(|at| touched.contains(at))));
@@ -108,6 +110,22 @@ fn written_by<'a>(events: impl Iterator<Item = &'a Event>) -> BTreeMap<&'a Name,
         }
     }
     written
+}
+
+/// What consumers read along with these partitions, if that is little. It may be where a record never arrived.
+fn read_beside(last: &Snapshot, touched: &BTreeSet<&TopicPartition>) -> Vec<TopicPartition> {
+    let few = last
+        .consumers
+        .iter()
+        .filter(|consumer| consumer.membership.is_none() && consumer.positions.len() <= IDLE_PARTITIONS);
+    let mut read = few.map(|consumer| -> Vec<_> {
+        consumer
+            .positions
+            .iter()
+            .map(|at| TopicPartition { topic: at.topic.clone(), partition: at.partition })
+            .collect()
+    });
+    read.find(|own| own.iter().any(|at| touched.contains(at))).unwrap_or_default()
 }
 
 fn in_order(last: &Snapshot, touched: &BTreeSet<&TopicPartition>, focus: Option<&str>) -> Vec<TopicPartition> {

@@ -11,6 +11,8 @@ use crate::words;
 
 /// Consumers that a caption can name, at most.
 const NAMED_MAX: usize = 8;
+/// Records in a card, at most.
+const ROWS_MAX: usize = 8;
 
 /// Draws the card of one audience.
 pub fn draw(picture: &mut Picture, story: &Story<'_>, audience: &Audience<'_>, area: Area, tracks: &[Track<'_>]) {
@@ -39,12 +41,11 @@ pub fn draw(picture: &mut Picture, story: &Story<'_>, audience: &Audience<'_>, a
     } else {
         let inner = area.inset(5.0, 2.0);
         let (header, mut rest) = inner.split_top(22.0, 0.0);
-        let title = line(header.inset(1.0, 0.0), audience.level(), 12.0).bold().tone(tone).fit(header.width - 2.0);
+        let title = line(header.inset(1.0, 0.0), audience.level(), 12.0).bold().tone(tone);
         let tally = |word: String| text(header.at(1.0, 0.5), word).size(12.0).bold().end().tone(tone);
-        let mut count = first_fitting(
-            [audience.tally(), audience.tally().replace(" of ", "/")].map(tally),
-            header.width - title.width() - 2.0,
-        );
+        let short = tally(audience.tally().replace(" of ", "/"));
+        let title = title.fit(header.width - 2.0 - if area.height >= 100.0 { 0.0 } else { short.width() });
+        let mut count = first_fitting([tally(audience.tally()), short], header.width - title.width() - 1.5);
         if area.height >= 100.0 {
             let (footer, above) = rest.split_bottom(24.0, 0.0);
             let large = line(footer.inset(1.0, 0.0), &audience.tally(), 15.0).bold().tone(tone);
@@ -58,13 +59,32 @@ pub fn draw(picture: &mut Picture, story: &Story<'_>, audience: &Audience<'_>, a
     receipts(picture, story, audience, list, tracks);
 }
 
+/// The records in a card, each with the number that it stands for. Past what fits, those that have not been received
+/// share one row for each reason.
+fn rows<'a>(audience: &'a Audience<'a>, room: usize) -> Vec<(&'a Receipt<'a>, usize)> {
+    if audience.receipts.len() <= room {
+        return audience.receipts.iter().map(|receipt| (receipt, 1)).collect();
+    }
+    let with = |deliveries: &'static [Delivery]| {
+        audience.receipts.iter().filter(|receipt| deliveries.contains(&receipt.delivery))
+    };
+    let reasons: [&[Delivery]; 3] =
+        [&[Delivery::AwaitsMarker, Delivery::Held], &[Delivery::Skipped], &[Delivery::NotFetched]];
+    let absent = reasons.into_iter().filter_map(|reason| Some((with(reason).next()?, with(reason).count())));
+    let absent: Vec<_> = absent.take(room.saturating_sub(usize::from(audience.received > 0))).collect();
+    let mut rows: Vec<_> =
+        with(&[Delivery::Received]).rev().take(room - absent.len()).map(|receipt| (receipt, 1)).collect();
+    rows.reverse();
+    rows.extend(absent);
+    rows
+}
+
 fn receipts(picture: &mut Picture, story: &Story<'_>, audience: &Audience<'_>, area: Area, tracks: &[Track<'_>]) {
     let expected: usize = story.partitions.iter().map(|partition| partition.records.len()).sum();
     let gap = if area.height >= 100.0 && expected <= 3 { 8.0 } else { 3.0 };
-    let rows = expected.max(2).min(((area.height + gap) / (19.0 + gap)) as usize).min(12);
-    let height = ((area.height + gap) / rows.max(1) as f32 - gap).min(56.0);
-    let latest = &audience.receipts[audience.receipts.len().saturating_sub(rows)..];
-    for (row, receipt) in latest.iter().enumerate() {
+    let room = expected.clamp(2, ROWS_MAX).min(((area.height + gap) / (19.0 + gap)) as usize);
+    let height = ((area.height + gap) / room.max(1) as f32 - gap).min(56.0);
+    for (row, (receipt, count)) in rows(audience, room).into_iter().enumerate() {
         let cell = Area::new(area.x, area.y + row as f32 * (height + gap), area.width, height);
         let (record, partition) = (receipt.record, &story.partitions[receipt.lane]);
         let id = partition.item_id(&format!("{}:{:?}", audience.level(), receipt.delivery), record.offset);
@@ -75,33 +95,38 @@ fn receipts(picture: &mut Picture, story: &Story<'_>, audience: &Audience<'_>, a
             let item = item.label(format!("Received {}", chips::describe(&record.record, fate(record))));
             source.into_iter().fold(item, |item, slot| item.enters_from(slot.center()))
         } else {
-            missing(Item::new(id), receipt, cell)
+            let wordings = reason(receipt.delivery, count, audience.total.is_some());
+            let subject = if count == 1 { chips::key_of(&record.record) } else { "Records" };
+            outline(Item::new(id).label(format!("{subject}: {}", wordings[0])), &wordings, cell)
         };
         picture.add(item.inside(format!("consumers:{}", audience.level())));
     }
 }
 
-/// The outline of a record that has not been received, with the reason.
-fn missing(item: Item, receipt: &Receipt<'_>, cell: Area) -> Item {
-    let wordings: &[&str] = match receipt.delivery {
-        Delivery::Skipped => &["Aborted, so skipped", "Skipped"],
-        Delivery::AwaitsMarker => &["Waiting for the marker", "Waiting for marker", "Waiting"],
-        Delivery::Held => &["Waiting for the LSO", "Waiting"],
-        Delivery::NotFetched | Delivery::Received => &["Not fetched yet"],
+/// Why records have not been received: a long wording and a short one.
+fn reason(delivery: Delivery, count: usize, is_count_exact: bool) -> [String; 2] {
+    let (several, one) = match delivery {
+        Delivery::Skipped => ("skipped", ["Aborted, so skipped", "Skipped"]),
+        Delivery::AwaitsMarker => ("held back", ["Waiting for the marker", "Waiting for marker"]),
+        Delivery::Held => ("held back", ["Waiting for the LSO", "Waiting for LSO"]),
+        Delivery::NotFetched | Delivery::Received => ("not fetched", ["Not fetched yet", "Not fetched"]),
     };
+    match count {
+        1 => one.map(str::to_owned),
+        _ if is_count_exact => [format!("{count} records {several}"), format!("{count} {several}")],
+        _ => [format!("Others {several}"), format!("More {several}")],
+    }
+}
+
+fn outline(item: Item, wordings: &[String], cell: Area) -> Item {
     let room = cell.width - 6.0;
     let lines = if cell.height >= 36.0 {
-        font::wrap(wordings[0], 12.0, Face::Sans, room.min(96.0), 2)
+        font::wrap(&wordings[0], 12.0, Face::Sans, room.min(96.0), 2)
     } else {
         vec![font::first_that_fits(wordings, 12.0, Face::Sans, room)]
     };
     let top = cell.center().offset(0.0, -8.0 * (lines.len() as f32 - 1.0));
+    let line = |(row, line): (usize, &String)| text(top.offset(0.0, 16.0 * row as f32), line).size(12.0).dim().middle();
     item.with(Part::rect(cell, (cell.height * 0.25).min(11.0)).stroke(Tone::Faint, 1.0).dash(Dash::Dashed).opacity(0.7))
-        .with_all(
-            lines
-                .iter()
-                .enumerate()
-                .map(|(row, line)| text(top.offset(0.0, 16.0 * row as f32), line).size(12.0).dim().middle()),
-        )
-        .label(format!("{}: {}", chips::key_of(&receipt.record.record), wordings[0]))
+        .with_all(lines.iter().enumerate().map(line))
 }

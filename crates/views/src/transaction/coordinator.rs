@@ -41,10 +41,11 @@ pub fn draw<'a>(picture: &mut Picture, story: &'a Story<'a>, layout: &Layout) ->
     let tray = tray.split_bottom(if is_tall { 4.0 } else { 3.0 }, 0.0).1;
     let (offsets, row) = match (is_tall, layout.is_coordinator_below) {
         (false, _) => (None, tray),
+        (true, _) if story.cast.ids.len() > 1 => (None, tray.inset(8.0, 9.0)),
         (true, is_below) => {
             let (offsets, row) = if is_below { tray.split_bottom(20.0, 0.0) } else { tray.split_top(22.0, 0.0) };
             let row = if is_below { row.split_top(7.0, 0.0).1 } else { row.split_bottom(9.0, 0.0).1 };
-            (Some(offsets).filter(|_| story.cast.ids.len() == 1), row.inset(8.0, 0.0))
+            (Some(offsets), row.inset(8.0, 0.0))
         }
     };
     let titles = titles(story, header.inset(4.0, 0.0), if is_tall { 15.0 } else { 13.0 });
@@ -105,7 +106,7 @@ fn without_transactions(picture: &mut Picture, story: &Story<'_>, area: Area) {
     let block = Area::around(
         area.center(),
         area.width - 12.0,
-        if offer.is_some() { (area.height - 4.0).min(62.0) } else { 20.0 },
+        if offer.is_some() { (area.height - 4.0).min(54.0) } else { 20.0 },
     );
     let wordings = ["No transactional.id, so no coordinator and no markers", "No transactional.id, so no markers"];
     let sentence = font::first_that_fits(&wordings, 13.0, Face::Sans, block.width);
@@ -190,7 +191,12 @@ fn titles(story: &Story<'_>, area: Area, size: f32) -> Vec<Text> {
 fn places<'a>(story: &'a Story<'a>, row: Area) -> (f32, Vec<(&'a Entry<'a>, Area)>) {
     let entries = &story.log.entries;
     let pitch = |entry: &Entry<'_>, size: f32| {
-        let least = if entry.state == TransactionState::Ongoing || story.cast.ids.len() > 1 { 72.0 } else { 52.0 };
+        let least = match entry.state {
+            TransactionState::Ongoing if entry.partition_count >= 10 => 86.0,
+            TransactionState::Ongoing => 72.0,
+            _ if story.cast.ids.len() > 1 => 72.0,
+            _ => 52.0,
+        };
         font::width(entry.state.name(), size, Face::Bold).max(least) + size - 4.0 + GAP
     };
     let span = |size: f32| entries.iter().map(|entry| pitch(entry, size)).sum::<f32>();

@@ -89,7 +89,7 @@ impl<'a> Track<'a> {
                 .footer(offset, record, slot, tag)
                 .filter(|line| (offset < partition.end_offset() || is_due) && line.bounds().x >= taken)
             {
-                taken = line.bounds().right() + 5.0;
+                taken = line.bounds().right() + 7.0;
                 picture.add(Item::new(partition.item_id("offset", offset)).with(line));
             }
         }

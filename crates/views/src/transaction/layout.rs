@@ -10,7 +10,7 @@ use super::story::Story;
 /// Wider pictures are centered.
 const WIDTH_MAX: f32 = 1400.0;
 /// The height of a lane with its title: the least, and the most.
-const PITCH: (f32, f32) = (44.0, 150.0);
+const PITCH: (f32, f32) = (44.0, 140.0);
 /// Lanes that are drawn in full, at most.
 const LANES_MAX: usize = 8;
 /// The height of the row that stands for the other partitions.
@@ -98,7 +98,7 @@ impl Layout {
             (self.coordinator, self.bus, middle) = (coordinator, bus, rest.split_top(8.0, 0.0).1);
         } else {
             let gap = if area.width >= 860.0 { 84.0 } else { 28.0 };
-            (self.producers, self.coordinator) = top.split_left((area.width * 0.29).clamp(196.0, 340.0), gap);
+            (self.producers, self.coordinator) = top.split_left((area.width * 0.29).clamp(212.0, 340.0), gap);
             (self.bus, middle) = rest.split_top(bus_height, 0.0);
         }
         let count = story.audiences.len();
@@ -109,7 +109,7 @@ impl Layout {
         let width = if is_side_by_side {
             (area.width * 0.15).clamp(150.0, 180.0) * count as f32 + 12.0 * (count - 1) as f32
         } else {
-            150.0
+            160.0
         };
         let (column, lanes) = middle.split_right(width, 0.0);
         let card = |place: usize| {
@@ -165,9 +165,9 @@ impl Layout {
     fn place_lanes(&mut self, story: &Story<'_>, area: Area, is_narrow: bool) {
         let total = story.partitions.len();
         let has_own_route = self.is_coordinator_below && total == 1;
-        let has_side = has_own_route && story.has_rejections() && area.width >= 720.0;
+        let has_side = has_own_route && story.has_rejections() && area.width >= 600.0;
         let gutter_width = match () {
-            () if has_side => (area.width * 0.3).min(300.0),
+            () if has_side => (area.width * 0.3).clamp(190.0, 300.0),
             () if has_own_route => {
                 if self.consumers.is_empty() || is_narrow {
                     0.0

@@ -146,6 +146,8 @@ impl Route {
             layout.lanes[0].band == lane.band && center.x - 24.0 > track.aside.x
         };
         if is_nearest && bus.height >= 26.0 {
+            // A decision is wide enough for a wire to leave it without a small jog.
+            let source = if (source.x - center.x).abs() < 30.0 { point(center.x, source.y) } else { source };
             let room = if layout.is_coordinator_below { bus } else { bus.union(lane.header) };
             let flying = (room.height / 2.4).min(22.0);
             let rest =

@@ -19,6 +19,9 @@ const REJECTIONS: [&str; 5] = [
     "TRANSACTION_ABORTABLE",
 ];
 
+/// Records further than this from the end of the log cannot be in the picture.
+const NEAR: u64 = 24;
+
 /// A partition now, and what the look-ahead knows of it.
 pub struct Partition<'a> {
     pub at: TopicPartition,
@@ -30,7 +33,7 @@ pub struct Partition<'a> {
     pub first_offset: u64,
     /// The offset after the last one that is written during the run.
     pub final_offset: u64,
-    /// The records of the kept past and the look-ahead, by offset.
+    /// The records just before and after the end of the log, by offset.
     pub records: BTreeMap<u64, &'a Record>,
     /// The markers of the kept past and the look-ahead, by offset.
     pub markers: BTreeMap<u64, MarkerKind>,
@@ -98,8 +101,6 @@ pub fn partitions<'a>(cast: &Cast<'_>, run: &Run<'a>) -> Vec<Partition<'a>> {
     }
     for (partition, now) in tracker.partitions.iter_mut().zip(present) {
         (partition.arriving, partition.rejection, partition.is_skipped) = now;
-        let appended = [partition.records.keys().next(), partition.markers.keys().next()].into_iter().flatten();
-        partition.first_offset = appended.copied().fold(partition.first_offset, u64::min);
     }
     tracker.partitions
 }
@@ -170,6 +171,13 @@ impl<'a> Partition<'a> {
         format!("{kind}:{}@{offset}", self.name)
     }
 
+    fn note_append(&mut self, base_offset: u64, batch: &'a BatchView) {
+        self.first_offset = self.first_offset.min(base_offset);
+        let near = self.end_offset().saturating_sub(NEAR)..self.end_offset() + NEAR;
+        let offsets = base_offset.max(near.start)..(base_offset + batch.records.len() as u64).min(near.end);
+        self.records.extend(offsets.map(|offset| (offset, &*batch.records[(offset - base_offset) as usize])));
+    }
+
     fn settle(&mut self, batch: &BatchView) {
         self.arriving.retain(|write| batch.records.first().is_none_or(|first| first.id != write.record.id));
     }
@@ -210,7 +218,7 @@ impl<'a> Tracker<'a, '_> {
             }
             EventKind::BatchAppended { batch, base_offset, .. } => self.change(&batch.partition, |partition| {
                 partition.settle(batch);
-                partition.records.extend((*base_offset..).zip(batch.records.iter().map(|record| &**record)));
+                partition.note_append(*base_offset, batch);
             }),
             EventKind::DuplicateIgnored { batch, .. } | EventKind::BatchRetried { batch, .. } => {
                 self.change(&batch.partition, |partition| partition.settle(batch));
@@ -229,6 +237,7 @@ impl<'a> Tracker<'a, '_> {
         match change {
             TransactionEvent::MarkerAppended { partition, marker, offset, .. } => self.change(partition, |partition| {
                 partition.markers.insert(*offset, *marker);
+                partition.first_offset = partition.first_offset.min(*offset);
                 partition.is_skipped = false;
             }),
             TransactionEvent::MarkerSkipped { partition, .. } => self.change(partition, |one| one.is_skipped = true),

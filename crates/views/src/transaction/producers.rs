@@ -2,7 +2,7 @@
 
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::{Call, ClientState};
-use picture::{Action, Area, Dash, Face, Icon, Item, Part, Picture, Shade, Text, Tone, font, marks, point, text};
+use picture::{Action, Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, marks, point, text};
 
 use super::calls::{Line, Progress};
 use super::cast::id_of;
@@ -116,12 +116,12 @@ fn card(picture: &mut Picture, story: &Story<'_>, place: usize, area: Area, show
         room = rest;
     }
     let condition = condition(producer);
-    item = item.with(title(story, producer, room, if is_tall { 15.0 } else { 13.0 }, shows_id));
+    item = item.with_all(title(story, producer, room, if is_tall { 15.0 } else { 13.0 }, shows_id));
     let epoch = producer.producer_epoch.map(|epoch| format!(", epoch {epoch}")).unwrap_or_default();
     let called = if label == name { String::new() } else { format!(" ({label})") };
     item = item.label(format!(
         "Producer {name}{called}{epoch}{}",
-        condition.map(|(word, _)| format!(", {word}")).unwrap_or_default()
+        condition.map(|(word, ..)| format!(", {word}")).unwrap_or_default()
     ));
     item = offers::menu(story, producer)
         .into_iter()
@@ -136,36 +136,41 @@ fn card(picture: &mut Picture, story: &Story<'_>, place: usize, area: Area, show
 }
 
 /// What is wrong with a producer, if anything is.
-fn condition(producer: &ProducerSnapshot) -> Option<(&'static str, Tone)> {
+fn condition(producer: &ProducerSnapshot) -> Option<(&'static str, Tone, Icon)> {
     let is_fenced = producer.client_error.as_ref().is_some_and(|error| error.error.contains("FENCED"));
     match producer.process {
-        ClientProcess::Crashed => Some(("crashed", Tone::Bad)),
-        ClientProcess::Frozen => Some(("frozen", Tone::Warn)),
-        ClientProcess::Running if is_fenced => Some(("fenced", Tone::Bad)),
-        ClientProcess::Running if producer.state == ProducerState::Closed => Some(("closed", Tone::Dim)),
+        ClientProcess::Crashed => Some(("crashed", Tone::Bad, Icon::Bolt)),
+        ClientProcess::Frozen => Some(("frozen", Tone::Warn, Icon::Pause)),
+        ClientProcess::Running if is_fenced => Some(("fenced", Tone::Bad, Icon::Lock)),
+        ClientProcess::Running if producer.state == ProducerState::Closed => Some(("closed", Tone::Dim, Icon::Cross)),
         ClientProcess::Running => {
-            (producer.client_state == Some(ClientState::FatalError)).then_some(("failed", Tone::Bad))
+            (producer.client_state == Some(ClientState::FatalError)).then_some(("failed", Tone::Bad, Icon::Cross))
         }
     }
 }
 
-fn title(story: &Story<'_>, producer: &ProducerSnapshot, room: Area, size: f32, shows_id: bool) -> Text {
+/// The name, and after it the producer's condition or id. An icon says the condition where words do not fit.
+fn title(story: &Story<'_>, producer: &ProducerSnapshot, room: Area, size: f32, shows_id: bool) -> Vec<Part> {
     let label = story.input.subject.label(&producer.name);
-    let start = |word: &str| text(room.at(0.0, 0.5), word).size(size).bold();
-    let after = |title: Text, word: &str| title.then(format!("\u{a0}\u{a0}{word}")).size(size.min(13.0));
     let is_alone = story.cast.producers.len() == 1;
-    let name = if is_alone { start(label) } else { start(label).tone(story.cast.tone(&producer.name)) };
-    let wordings = match (condition(producer), id_of(producer)) {
-        (Some((word, tone)), _) => {
-            let condition = after(text(room.center(), ""), word).bold();
-            vec![after(name.clone().fit(room.width - condition.width() - 0.1), word).bold().tone(tone)]
-        }
-        _ if is_alone => vec![after(start("Producer"), label).dim()],
-        (_, Some(id)) if shows_id && id != label => vec![after(name.clone(), id).dim()],
-        (_, None) if !story.cast.ids.is_empty() => vec![after(name.clone(), "no transactions").dim()],
-        _ => Vec::new(),
+    let ink = if is_alone { Tone::Ink } else { story.cast.tone(&producer.name) };
+    let start = |word: &str, size: f32| text(room.at(0.0, 0.5), word).size(size).bold().tone(ink);
+    let after = |title: &str, word: &str| start(title, size).then(format!("\u{a0}\u{a0}{word}")).size(13.0).dim();
+    let condition = condition(producer);
+    let whole = match (condition, id_of(producer)) {
+        (Some((word, tone, _)), _) => Some(after(label, word).bold().tone(tone)),
+        _ if is_alone => Some(after("Producer", label)),
+        (_, Some(id)) => (shows_id && id != label).then(|| after(label, id)),
+        (_, None) => (!story.cast.ids.is_empty()).then(|| after(label, "no transactions")),
     };
-    first_fitting(wordings, room.width).unwrap_or_else(|| name.fit(room.width))
+    if let Some(whole) = first_fitting(whole, room.width) {
+        return vec![whole.into()];
+    }
+    let width = room.width - if condition.is_some() { 14.0 } else { 0.0 };
+    let name =
+        first_fitting([start(label, size), start(label, 13.0)], width).unwrap_or_else(|| start(label, 12.0).fit(width));
+    let icon = condition.map(|(_, tone, icon)| Part::icon(icon, name.at.offset(name.width() + 6.0, 0.0), 12.0, tone));
+    std::iter::once(name.into()).chain(icon).collect()
 }
 
 /// The latest calls, the newest highlighted.
@@ -195,6 +200,7 @@ fn calls(picture: &mut Picture, story: &Story<'_>, place: usize, area: Area) {
 
 fn line_parts(line: &Line<'_>, area: Area, tone: Tone, is_last: bool, shows_epochs: bool) -> Vec<Part> {
     let method = line.call.method();
+    let verb = method.trim_end_matches("Transactions").trim_end_matches("Transaction").trim_end_matches("To");
     let code = match (line.count, line.key) {
         (1, Some(key)) => format!("{method}({key});"),
         (1, None) => format!("{method}();"),
@@ -209,7 +215,6 @@ fn line_parts(line: &Line<'_>, area: Area, tone: Tone, is_last: bool, shows_epoc
         text(area.at(1.0, 0.5), word).size(12.0).end().tone(if is_last || shows_epochs { tone } else { Tone::Dim })
     };
     if let Some(exception) = line.exception() {
-        let verb = method.trim_end_matches("Transactions").trim_end_matches("Transaction");
         let errors = [exception, exception.trim_end_matches("Exception")].map(|word| note(word).bold().tone(Tone::Bad));
         let pairs = [(&*code, 0), (&*code, 1), (verb, 0), (verb, 1), ("", 0), ("", 1)]
             .map(|(code, error)| (styled(code), errors[error].clone()));
@@ -224,7 +229,9 @@ fn line_parts(line: &Line<'_>, area: Area, tone: Tone, is_last: bool, shows_epoc
         (_, _, Some(offset)) => format!("offset {offset}"),
         _ => if is_last && line.call != Call::Send { "returned" } else { "" }.to_owned(),
     };
-    let code = styled(&code).fit(area.width - 16.0);
+    let short = if line.call == Call::Send { code.clone() } else { verb.to_owned() };
+    let code =
+        first_fitting([styled(&code)], area.width - 16.0).unwrap_or_else(|| styled(&short).fit(area.width - 16.0));
     let note = first_fitting([note(&word)], area.width - code.width() - 18.0).unwrap_or_else(|| note(""));
     let icon = if line.progress == Progress::Waiting { Icon::Clock } else { Icon::Check };
     let icon = Part::icon(icon, point(area.right() - note.width() / 1.05 - 9.0, area.center().y), 12.0, tone);

@@ -85,8 +85,17 @@ impl Slots {
         let room = row.width - FOLD - least.gap;
         let is_long =
             has_markers && longest_transaction(partition) as f32 * (least.record + least.gap) + least.marker > room;
-        let widths =
-            if is_long { Widths { record: DENSE, marker: row.height.clamp(DENSE, 36.0), gap: 3.0 } } else { least };
+        let widths = if is_long {
+            Widths { record: DENSE, marker: row.height.clamp(DENSE, 36.0), gap: 3.0 }
+        } else if room >= 300.0 {
+            Widths {
+                record: (least.record + 20.0).min(most.record),
+                marker: (least.marker + 10.0).min(most.marker),
+                ..least
+            }
+        } else {
+            least
+        };
         Slots::scrolled(partition, row, due.unwrap_or(0).max(partition.end_offset() + 1), widths.gap, |offset| {
             width(offset, widths)
         })

@@ -12,6 +12,8 @@ use crate::Cue;
 
 /// The thickness of the fence.
 const FENCE: f32 = 9.0;
+/// The length of a fence on top of a lane, at most.
+const TOP_FENCE_MAX: f32 = 320.0;
 /// Batches that are drawn on their way to one lane, at most.
 const ARRIVING_MAX: usize = 2;
 
@@ -38,7 +40,13 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, origin: impl Fn(&str) -> P
             }
         };
         room = Area::new(area.right() + 4.0, room.y, room.right() - area.right() - 4.0, room.height);
-        let item = travelling(track, record, offset, area).enters_from(origin(&record.producer));
+        let item = travelling(track, record, offset, area);
+        let source = origin(&record.producer);
+        let item = match track.lane.side.filter(|_| offset.is_none()) {
+            Some(side) if is_above(side, source) => item.enters_from(point(area.center().x, source.y)),
+            Some(_) => item.enters_from(source).via([point(area.center().x, source.y)]),
+            None => item.enters_from(source),
+        };
         picture.add(item.label(format!("{} on its way to {}", chips::key_of(record), partition.name)));
     }
     !partition.arriving.is_empty() || (has_fence && partition.marker_in_flight.is_none())
@@ -57,7 +65,7 @@ fn travelling(track: &Track<'_>, record: &Record, offset: Option<u64>, area: Are
     let badge = epoch.map(|epoch| {
         let word = format!("Epoch {epoch}");
         let width = marks::pill_width(&word, 12.0);
-        let pill = Area::new(area.right() - width - 8.0, area.y - 12.0, width, 19.0);
+        let pill = Area::new(area.right() - width - 8.0, area.y - 14.0, width, 19.0);
         marks::pill(pill, &word, 12.0, story.cast.tone(&record.producer), true)
     });
     Item::new(id)
@@ -74,8 +82,14 @@ fn beside(track: &Track<'_>, side: Area, distance: f32) -> Area {
     Area::new(side.x + FENCE + distance, cells.y, (side.width * 0.56).min(170.0), cells.height)
 }
 
+/// Whether the card that a record comes from reaches over the room beside the lane.
+fn is_above(side: Area, origin: Point) -> bool {
+    origin.x > side.x - 200.0
+}
+
 fn above_fence(track: &Track<'_>) -> Area {
-    track.aside.split_bottom(FENCE, 0.0).1
+    let room = track.aside.split_bottom(FENCE, 0.0).1;
+    room.split_right(room.width.min(TOP_FENCE_MAX), 0.0).0
 }
 
 /// The place of a record on top of the fence, lifted off it by `recoil` from 0 to 1.
@@ -117,7 +131,7 @@ fn fence(picture: &mut Picture, track: &Track<'_>) -> bool {
             FENCE,
             lane.band.height + 20.0_f32.min(lane.header.height) + 6.0,
         ),
-        None => Area::new(track.aside.x, lane.band.y - FENCE + 3.0, track.aside.width, FENCE - 3.0),
+        None => Area { y: lane.band.y - FENCE + 3.0, height: FENCE - 3.0, ..above_fence(track) },
     };
     let item = Item::new(format!("fence:{}", partition.name)).named("fence", Tone::Bad);
     let item = if partition.rejection.is_none() { item.named("rejected", Tone::Bad) } else { item };
@@ -133,8 +147,10 @@ fn fence(picture: &mut Picture, track: &Track<'_>) -> bool {
         (None, Some(_)) => upper_header(track).is_some() && note.bounds().right() + 4.0 < on_fence(track, 0.0).x,
         _ => true,
     };
-    let note =
-        track.note(&[&word], if lane.side.is_some() { f32::MAX } else { 0.0 }, Tone::Bad).filter(is_free).map(|note| {
+    let note = track
+        .note(&[&word], if lane.side.is_some() { f32::MAX } else { area.x }, Tone::Bad)
+        .filter(is_free)
+        .map(|note| {
             let shift = if lane.side.is_some() {
                 point(-6.0, 0.0)
             } else {
@@ -154,14 +170,22 @@ fn fence(picture: &mut Picture, track: &Track<'_>) -> bool {
 fn rejected(picture: &mut Picture, track: &Track<'_>, rejection: Rejection<'_>, origin: Point) {
     let has_bounced = track.story.input.cue != Some(Cue { event: rejection.event, phase: IMPACT });
     let recoil = if has_bounced { 1.0 } else { 0.0 };
-    let reason = match (rejection.epoch, fence_epoch(track)) {
-        (Some(epoch), Some(_)) => format!("Epoch {epoch} is too old"),
+    let reason = match (rejection.epoch, &*rejection.error.error) {
+        (Some(epoch), "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED") => format!("Epoch {epoch} is too old"),
         _ => rejection.error.error.clone(),
     };
     let (area, words) = match track.lane.side {
         Some(side) => {
             let area = beside(track, side, 30.0 * recoil);
-            (area, Area::new(side.x + FENCE + 14.0, area.bottom() + 10.0, side.width - FENCE - 14.0, 24.0))
+            (
+                area,
+                Area::new(
+                    side.x + FENCE + 14.0,
+                    area.bottom() + 10.0,
+                    side.width - FENCE - 14.0,
+                    if side.width < 262.0 && side.bottom() - area.bottom() >= 48.0 { 38.0 } else { 24.0 },
+                ),
+            )
         }
         None => {
             let (area, room) = (on_fence(track, recoil), upper_header(track).unwrap_or(above_fence(track)));
@@ -170,7 +194,7 @@ fn rejected(picture: &mut Picture, track: &Track<'_>, rejection: Rejection<'_>, 
     };
     let item = travelling(track, rejection.record, None, area)
         .enters_from(origin)
-        .tilted(-5.0 * recoil)
+        .tilted(-(area.height / 7.0).min(5.0) * recoil)
         .named("rejected", Tone::Bad);
     picture.add(item.label(format!("{} was rejected: {reason}", chips::key_of(rejection.record))));
     if !has_bounced {
@@ -186,18 +210,24 @@ fn rejected(picture: &mut Picture, track: &Track<'_>, rejection: Rejection<'_>, 
         });
         let x = origin.x.max(area.right() + 30.0).min(side.right() - 12.0);
         let wire = [point(x, origin.y), point(x, area.center().y - 7.0), point(area.right(), area.center().y - 7.0)];
-        let is_above = origin.x > side.x - 200.0;
-        verdict = verdict
-            .with_all(sparks)
-            .with_all(is_above.then(|| Part::line(wire, track.story.cast.tone(&rejection.record.producer), 2.0)));
+
+        verdict = verdict.with_all(sparks).with_all(
+            is_above(side, origin).then(|| Part::line(wire, track.story.cast.tone(&rejection.record.producer), 2.0)),
+        );
     }
     picture.add(verdict);
 }
 
 /// "Rejected", and why if there is room.
 fn verdict(area: Area, reason: &str, is_large: bool) -> Vec<Part> {
-    let size = if is_large { 18.0 } else { 13.0 };
-    let is_stacked = !is_large && area.height >= 36.0;
+    let is_stacked = area.height >= 36.0;
+    let size = if !is_large {
+        13.0
+    } else if is_stacked {
+        15.0
+    } else {
+        18.0
+    };
     let at = area.at(0.0, 0.5).offset(size + 4.0, if is_stacked { -8.0 } else { 0.0 });
     let room = area.width - size - 4.0;
     if font::width("Rejected", size, Face::Bold) > room {
@@ -205,11 +235,12 @@ fn verdict(area: Area, reason: &str, is_large: bool) -> Vec<Part> {
     }
     let word = text(at, "Rejected").size(size).bold().tone(Tone::Bad);
     let cross = Part::icon(Icon::Cross, at.offset(-size * 0.7, 0.0), size * 0.8, Tone::Bad);
+    let reasons = [reason, if reason.starts_with("Epoch") { "Old epoch" } else { reason }];
     if is_stacked {
-        let reasons = [reason, if reason.starts_with("Epoch") { "Old epoch" } else { reason }]
-            .map(|why| text(point(area.x, at.y + 17.0), why).size(12.0).dim());
-        return [cross, word.into()].into_iter().chain(first_fitting(reasons, area.width).map(Part::from)).collect();
+        let lines = reasons.map(|why| text(point(area.x, at.y + 18.0), why).size(12.0).dim());
+        return [cross, word.into()].into_iter().chain(first_fitting(lines, area.width).map(Part::from)).collect();
     }
-    let whole = word.clone().then(format!("\u{a0}\u{a0}{reason}")).size(if is_large { 13.0 } else { 12.0 }).dim();
-    vec![cross, first_fitting([whole], room).unwrap_or(word).into()]
+    let lines = reasons
+        .map(|why| word.clone().then(format!("\u{a0}\u{a0}{why}")).size(if is_large { 13.0 } else { 12.0 }).dim());
+    vec![cross, first_fitting(lines, room).unwrap_or(word).into()]
 }
