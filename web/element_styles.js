@@ -6,6 +6,8 @@ const FILES = [
   "styles/base.css",
   "styles/controls.css",
   "styles/stage.css",
+  "styles/figure.css",
+  "styles/time_bar.css",
   "styles/panels.css",
   "styles/terminal.css",
   "styles/transactions.css",

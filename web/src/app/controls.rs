@@ -73,10 +73,18 @@ pub fn Select(props: &SegmentsProps) -> Html {
     let onchange = props
         .onselect
         .reform(|event: Event| AttrValue::from(event.target_unchecked_into::<web_sys::HtmlSelectElement>().value()));
+    // Once the user has chosen an option, its `selected` attribute no longer has any effect.
+    let node = yew::use_node_ref();
+    let index = props.choices.iter().position(|choice| choice.value == props.selected);
+    yew::use_effect_with((node.clone(), index), |(node, index)| {
+        if let (Some(select), Some(index)) = (node.cast::<web_sys::HtmlSelectElement>(), index) {
+            select.set_selected_index(*index as i32);
+        }
+    });
     html! {
         <label class="field inline">
             <span class={props.quiet.then_some("hidden-visually")}>{ &props.legend }</span>
-            <select {onchange}>
+            <select {onchange} ref={node}>
                 { for props.choices.iter().map(|choice| html! {
                     <option key={choice.value.to_string()} value={choice.value.clone()}
                         selected={choice.value == props.selected}>{ &choice.label }</option>

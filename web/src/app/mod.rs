@@ -6,6 +6,7 @@ pub mod assign;
 pub mod controls;
 pub mod data;
 pub mod embed;
+pub mod figure;
 pub mod frame_loop;
 pub mod glossary;
 pub mod home;

@@ -1,6 +1,6 @@
-//! One player and everybody who looks at it: commands are queued, applied in the next frame, and told once.
-//!
-//! The bridge between the frame loop and Yew. Draws nothing itself, and reads the clock only through frames.
+//! A player and everything that shows it: the bridge between the frame loop and Yew.
+
+mod hooks;
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -8,14 +8,16 @@ use std::rc::Rc;
 
 use engine::event::{Event, EventKind};
 use engine::{Scenario, Snapshot};
+use picture::{Picture, Size};
+pub use player::ConsoleEntry;
 use player::Player;
 use scene::Palette;
 use web_sys::Element;
-use yew::{hook, use_effect_with, use_state_eq};
 
+pub use self::hooks::{use_selector, use_session};
 use super::frame_loop::{self, Animated, Membership};
 use super::reveal::reveal;
-use super::statistics;
+use super::{statistics, theme};
 
 /// Queue entries that one frame may process; at 60 frames a second that is 1.2 million a second.
 const ENTRIES_PER_FRAME: u64 = 20_000;
@@ -27,8 +29,8 @@ const RECORDS_SHOWN: usize = 200;
 const RECORDS_SHOWN_OF_MANY: usize = 24;
 /// From this many partitions on a cluster has many.
 const MANY_PARTITIONS: u64 = 64;
-/// Command lines that a terminal keeps.
-const CONSOLE_ENTRIES_MAX: usize = 100;
+/// Longer than any blend between two pictures.
+const BLEND_US_MAX: u64 = 10_000_000;
 /// Events that the moving layer can look back on.
 const RECENT_EVENTS: usize = 400;
 
@@ -53,15 +55,6 @@ impl Rate {
     }
 }
 
-/// A command line and what it printed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ConsoleEntry {
-    /// The line as it was typed.
-    pub line: String,
-    /// What the tool printed.
-    pub printed: console::Printed,
-}
-
 /// What is selected on a stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Selection {
@@ -73,8 +66,8 @@ pub struct Selection {
 
 type Job = Box<dyn FnOnce(&mut Player)>;
 type Painter = Rc<dyn Fn(&Session)>;
-/// What was made from the state, with the revision of the state.
-type Made<T> = Option<(u64, Rc<T>)>;
+/// By side: what was made from the state, with the revision of the state.
+type Cache<T> = RefCell<BTreeMap<usize, (u64, Rc<T>)>>;
 
 struct Listener {
     rate: Rate,
@@ -102,12 +95,16 @@ struct Inner {
     is_dirty: Cell<bool>,
     is_dead: Cell<bool>,
     last_frame_ms: Cell<Option<f64>>,
-    snapshots: RefCell<Vec<Made<Snapshot>>>,
-    recent: RefCell<Vec<Made<[Event]>>>,
+    /// The user has acted, so every listener hears of it in the next frame, whatever its rate.
+    is_urgent: Cell<bool>,
+    snapshots: Cache<Snapshot>,
+    recent: Cache<[Event]>,
     palette: RefCell<Option<Rc<Palette>>>,
-    console: RefCell<Vec<ConsoleEntry>>,
-    /// Command lines that were run, also those that are no longer kept.
-    console_count: Cell<u64>,
+    /// The size of the figure that shows this session.
+    size: Cell<Option<Size>>,
+    picture: RefCell<Option<Rc<Picture>>>,
+    reduces_motion: Cell<bool>,
+    motion_watch: RefCell<Option<theme::Watch>>,
     membership: RefCell<Option<Membership>>,
 }
 
@@ -138,8 +135,9 @@ impl Drop for Subscription {
 
 impl Session {
     /// A session around a player. It takes part in the page's frame loop until [`Session::close`].
-    pub fn new(player: Player) -> Session {
-        let sides = player.sides();
+    pub fn new(mut player: Player) -> Session {
+        let reduces_motion = theme::reduced_motion();
+        player.set_reduced_motion(reduces_motion);
         let session = Session(Rc::new(Inner {
             player: RefCell::new(player),
             jobs: RefCell::default(),
@@ -154,22 +152,32 @@ impl Session {
             is_dirty: Cell::new(true),
             is_dead: Cell::new(false),
             last_frame_ms: Cell::new(None),
-            snapshots: RefCell::new(vec![None; sides]),
-            recent: RefCell::new(vec![None; sides]),
+            is_urgent: Cell::new(false),
+            snapshots: RefCell::default(),
+            recent: RefCell::default(),
             palette: RefCell::default(),
-            console: RefCell::default(),
-            console_count: Cell::new(0),
+            size: Cell::new(None),
+            picture: RefCell::default(),
+            reduces_motion: Cell::new(reduces_motion),
+            motion_watch: RefCell::default(),
             membership: RefCell::default(),
         }));
         let membership = frame_loop::join(Rc::clone(&session.0) as Rc<dyn Animated>);
         session.0.membership.replace(Some(membership));
+        let watched = Rc::downgrade(&session.0);
+        session.0.motion_watch.replace(Some(theme::Watch::new(move || {
+            if let Some(inner) = watched.upgrade() {
+                inner.reduces_motion.set(theme::reduced_motion());
+                Session(inner).apply(|_| ());
+            }
+        })));
         session
     }
 
     /// Leaves the frame loop. A page that drops its session calls this once.
     pub fn close(&self) {
         self.0.is_dead.set(true);
-        drop(self.0.membership.take());
+        drop((self.0.membership.take(), self.0.motion_watch.take()));
         self.0.listeners.borrow_mut().clear();
         self.0.painters.borrow_mut().clear();
     }
@@ -183,11 +191,13 @@ impl Session {
 
     /// Does something to the player now and returns its answer; listeners hear of it in the next frame.
     /// What was queued before is done first, so that acts keep their order however late the next frame is.
+    /// The job may replace the player by another, with any number of sides.
     pub fn apply<R>(&self, job: impl FnOnce(&mut Player) -> R) -> R {
         let queued = self.0.jobs.take();
         let mut player = self.0.player.borrow_mut();
         queued.into_iter().for_each(|job| job(&mut player));
         let answer = job(&mut player);
+        player.set_reduced_motion(self.0.reduces_motion.get());
         drop(player);
         self.0.changed();
         answer
@@ -196,6 +206,50 @@ impl Session {
     /// Reads the player.
     pub fn read<R>(&self, look: impl FnOnce(&Player) -> R) -> R {
         look(&self.0.player.borrow())
+    }
+
+    /// Reads what the player computes on demand, such as its key moments. `look` must not move it.
+    pub fn query<R>(&self, look: impl FnOnce(&mut Player) -> R) -> R {
+        look(&mut self.0.player.borrow_mut())
+    }
+
+    /// The frame on screen; `None` in the cluster view, and until a figure has reported its size.
+    pub fn picture(&self) -> Option<Rc<Picture>> {
+        self.0.picture.borrow().clone()
+    }
+
+    /// Lays the picture out for a size and paints it at once. An empty size is that of a hidden figure.
+    pub fn resize(&self, size: Size) {
+        if size.width > 0.0 && size.height > 0.0 && self.0.size.replace(Some(size)) != Some(size) {
+            self.paint();
+            frame_loop::wake();
+        }
+    }
+
+    fn paint(&self) {
+        self.0.draw();
+        let painters: Vec<_> = self.0.painters.borrow().values().cloned().collect();
+        painters.iter().for_each(|paint| paint(self));
+    }
+
+    /// A component may ask for a side that is gone before its parent has removed it.
+    fn existing(&self, side: usize) -> usize {
+        side.min(self.read(Player::sides) - 1)
+    }
+
+    fn cached<T: ?Sized>(
+        &self,
+        cache: &Cache<T>,
+        side: usize,
+        make: impl FnOnce(&mut Player, usize) -> Rc<T>,
+    ) -> Rc<T> {
+        let (side, revision) = (self.existing(side), self.revision());
+        if let Some((_, value)) = cache.borrow().get(&side).filter(|(made, _)| *made == revision) {
+            return Rc::clone(value);
+        }
+        let value = self.query(|player| make(player, side));
+        cache.borrow_mut().insert(side, (revision, Rc::clone(&value)));
+        value
     }
 
     /// Changes whenever anything that is shown may have changed.
@@ -211,33 +265,17 @@ impl Session {
 
     /// The state of a side, made once for each revision.
     pub fn snapshot(&self, side: usize) -> Rc<Snapshot> {
-        let revision = self.revision();
-        if let Some((made, snapshot)) = &self.0.snapshots.borrow()[side]
-            && *made == revision
-        {
-            return Rc::clone(snapshot);
-        }
-        let snapshot = Rc::new(self.read(|player| {
-            let records =
-                if player.partition_count(side) < MANY_PARTITIONS { RECORDS_SHOWN } else { RECORDS_SHOWN_OF_MANY };
-            player.snapshot(side, records)
-        }));
-        self.0.snapshots.borrow_mut()[side] = Some((revision, Rc::clone(&snapshot)));
-        snapshot
+        self.cached(&self.0.snapshots, side, |player, side| {
+            let has_many = player.partition_count(side) >= MANY_PARTITIONS;
+            Rc::new(player.snapshot(side, if has_many { RECORDS_SHOWN_OF_MANY } else { RECORDS_SHOWN }))
+        })
     }
 
     /// The last events of a side that the moving layer may show.
     pub fn recent_events(&self, side: usize) -> Rc<[Event]> {
-        let revision = self.revision();
-        if let Some((made, events)) = &self.0.recent.borrow()[side]
-            && *made == revision
-        {
-            return Rc::clone(events);
-        }
-        let events: Rc<[Event]> =
-            self.0.player.borrow_mut().timeline_mut(side).recent(RECENT_EVENTS, &is_shown_moving).into();
-        self.0.recent.borrow_mut()[side] = Some((revision, Rc::clone(&events)));
-        events
+        self.cached(&self.0.recent, side, |player, side| {
+            player.timeline_mut(side).recent(RECENT_EVENTS, &is_shown_moving).into()
+        })
     }
 
     /// The last `limit` events of a side up to now that are accepted, oldest first.
@@ -247,12 +285,13 @@ impl Session {
 
     /// The same, of the events from number `first` on.
     pub fn recent_from(&self, side: usize, first: u64, limit: usize, accept: &dyn Fn(&Event) -> bool) -> Vec<Event> {
-        self.0.player.borrow_mut().timeline_mut(side).recent_from(first, limit, accept)
+        let side = self.existing(side);
+        self.query(|player| player.timeline_mut(side).recent_from(first, limit, accept))
     }
 
     /// How many events a side has had up to now; it is the number of the next one.
     pub fn event_count(&self, side: usize) -> u64 {
-        self.read(|player| player.timeline(side).observer().event_count())
+        self.read(|player| player.timeline(self.existing(side)).observer().event_count())
     }
 
     /// The colors of this run's keys, the same on every side.
@@ -268,17 +307,25 @@ impl Session {
 
     /// The scenario of a side.
     pub fn scenario(&self, side: usize) -> Scenario {
-        self.read(|player| player.timeline(side).scenario().clone())
+        self.read(|player| player.timeline(self.existing(side)).scenario().clone())
     }
 
-    /// What is selected.
+    /// What is selected in the current view.
     pub fn selection(&self) -> Option<Selection> {
-        self.0.selection.borrow().clone()
+        self.read(|player| match player.view() {
+            views::View::Cluster => {
+                self.0.selection.borrow().clone().filter(|selection| selection.side < player.sides())
+            }
+            _ => player.subject().selection.as_deref().map(|id| Selection { side: 0, id: id.into() }),
+        })
     }
 
     /// Selects something, or nothing.
     pub fn select(&self, selection: Option<Selection>) {
-        if *self.0.selection.borrow() != selection {
+        if self.read(Player::view) != views::View::Cluster {
+            let selection = selection.map(|selection| selection.id.to_string());
+            self.apply(|player| player.set_subject(views::Subject { selection, ..player.subject().clone() }));
+        } else if *self.0.selection.borrow() != selection {
             *self.0.selection.borrow_mut() = selection;
             self.0.changed();
         }
@@ -298,25 +345,17 @@ impl Session {
 
     /// Runs a Kafka command line on every side; what the first side's tool printed is kept and returned.
     pub fn run_console(&self, line: &str) -> console::Printed {
-        let mut printed = self.apply(|player| player.operate(|timeline| console::run(timeline, line)));
-        let printed = printed.swap_remove(0);
-        let mut entries = self.0.console.borrow_mut();
-        if entries.len() == CONSOLE_ENTRIES_MAX {
-            entries.remove(0);
-        }
-        entries.push(ConsoleEntry { line: line.to_owned(), printed: printed.clone() });
-        self.0.console_count.set(self.0.console_count.get() + 1);
-        printed
+        self.apply(|player| player.run_console(line))
     }
 
     /// How many command lines were run so far.
     pub fn console_count(&self) -> u64 {
-        self.0.console_count.get()
+        self.read(Player::console_count)
     }
 
     /// What the tools printed after the first `count` command lines, errors behind each line's output.
     pub fn printed_since(&self, count: u64) -> String {
-        let entries = self.0.console.borrow();
+        let entries = self.console_entries();
         let wanted = usize::try_from(self.console_count().saturating_sub(count)).unwrap_or(usize::MAX);
         let newest = &entries[entries.len().saturating_sub(wanted)..];
         newest.iter().flat_map(|entry| [entry.printed.stdout.as_str(), entry.printed.stderr.as_str()]).collect()
@@ -324,7 +363,7 @@ impl Session {
 
     /// The command lines of this session, oldest first.
     pub fn console_entries(&self) -> Vec<ConsoleEntry> {
-        self.0.console.borrow().clone()
+        self.read(|player| player.transcript().to_vec())
     }
 
     /// `tell` hears of changes at a rate, with the revision.
@@ -399,6 +438,7 @@ impl Inner {
     fn changed(&self) {
         self.revision.set(self.revision.get() + 1);
         self.palette.replace(None);
+        self.is_urgent.set(true);
         self.is_dirty.set(true);
         frame_loop::wake();
     }
@@ -425,12 +465,12 @@ impl Inner {
         let before = player.revision();
         let had_jobs = !jobs.is_empty();
         jobs.into_iter().for_each(|job| job(&mut player));
-        if player.is_playing() && self.is_seen() {
+        if player.is_animating() && self.is_seen() {
             let sequence = player.timeline(0).moment().sequence;
             let changed = player.tick((elapsed_ms * 1_000.0) as u64, ENTRIES_PER_FRAME);
             statistics::entries_processed(player.timeline(0).moment().sequence.saturating_sub(sequence));
-            has_moved |= changed.moved || changed.finished;
-            if changed.finished {
+            has_moved = true;
+            if changed.finished || !player.is_animating() {
                 self.revision.set(self.revision.get() + 1);
             }
         }
@@ -439,20 +479,35 @@ impl Inner {
             has_moved = true;
         }
         if had_jobs {
+            player.set_reduced_motion(self.reduces_motion.get());
             self.palette.replace(None);
+            self.is_urgent.set(true);
         }
         has_moved
+    }
+
+    /// Makes the frame that painters show.
+    fn draw(&self) {
+        let Some(size) = self.size.get() else { return };
+        let mut player = self.player.borrow_mut();
+        let mut picture = player.picture(size);
+        // Off screen there are no further frames, and a printout must not show the start of a blend.
+        if player.is_animating() && !player.is_playing() && !self.is_seen() {
+            player.tick(BLEND_US_MAX, ENTRIES_PER_FRAME);
+            picture = player.picture(size);
+        }
+        self.picture.replace(picture);
     }
 
     /// Tells the listeners whose time has come; all of them once nothing plays.
     fn tell(&self, now_ms: f64) {
         let revision = self.revision.get();
         let is_new = self.told_revision.replace(revision) != revision;
-        let is_playing = self.player.borrow().is_playing();
+        let is_urgent = self.is_urgent.replace(false) || !self.player.borrow().is_playing();
         let listeners: Vec<_> = self.listeners.borrow().values().cloned().collect();
         for listener in listeners {
             listener.is_pending.set(listener.is_pending.get() || is_new);
-            let is_due = !is_playing || now_ms - listener.heard_ms.get() >= listener.rate.interval_ms();
+            let is_due = is_urgent || now_ms - listener.heard_ms.get() >= listener.rate.interval_ms();
             if listener.is_pending.get() && is_due {
                 listener.is_pending.set(false);
                 listener.heard_ms.set(now_ms);
@@ -467,11 +522,11 @@ impl Animated for Inner {
         if self.is_dead.get() {
             return false;
         }
-        let is_playing = self.player.try_borrow().is_ok_and(|player| player.is_playing());
-        if !is_playing {
+        let is_running = self.player.try_borrow().is_ok_and(|player| player.is_animating()) && self.is_seen();
+        if !is_running {
             self.last_frame_ms.set(None);
         }
-        self.is_dirty.get() || (is_playing && self.is_seen())
+        self.is_dirty.get() || is_running
     }
 
     fn frame(self: Rc<Self>, now_ms: f64) {
@@ -479,9 +534,7 @@ impl Animated for Inner {
         let has_moved = self.advance(elapsed_ms.clamp(0.0, FRAME_MS_MAX));
         self.tell(now_ms);
         if has_moved {
-            let session = Session(Rc::clone(&self));
-            let painters: Vec<_> = self.painters.borrow().values().cloned().collect();
-            painters.iter().for_each(|paint| paint(&session));
+            Session(Rc::clone(&self)).paint();
         }
         statistics::frame_ended(now_ms);
     }
@@ -489,22 +542,6 @@ impl Animated for Inner {
 
 /// A queued job's answer comes too late for anybody.
 fn drop_answer<R>(_answer: R) {}
-
-/// Renders the component again when the session changes, at that rate; the revision.
-#[hook]
-pub fn use_session(session: &Session, rate: Rate) -> u64 {
-    let told = use_state_eq(|| session.revision());
-    {
-        let told = told.clone();
-        use_effect_with(session.clone(), move |session| {
-            told.set(session.revision());
-            let subscription = session.listen(rate, move |revision| told.set(revision));
-            move || drop(subscription)
-        });
-    }
-    statistics::rendered();
-    *told
-}
 
 fn is_shown_moving(event: &Event) -> bool {
     !matches!(

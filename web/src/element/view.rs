@@ -12,6 +12,7 @@ use super::model::{Model, reporting, use_model};
 use super::options::{LESSON_PANELS, Options, panel_name};
 use super::settings::SettingsControls;
 use crate::app::controls;
+use crate::app::figure::BarParts;
 use crate::app::panels::code::Code;
 use crate::app::panels::describe::Describe;
 use crate::app::panels::lesson_panel::lesson_panel;
@@ -19,7 +20,6 @@ use crate::app::panels::log::Log;
 use crate::app::part::part;
 use crate::app::session::Session;
 use crate::app::stage::instrument::Instrument;
-use crate::app::stage::time_bar::BarParts;
 use crate::app::stage::titles::titles;
 
 /// Which widget.
@@ -98,7 +98,6 @@ fn bar_parts(options: &Options) -> BarParts {
     BarParts {
         play: options.shows("play"),
         step: options.shows("step"),
-        mark: options.shows("step") && options.controls.is_some(),
         speed: options.shows("speed"),
         branches: options.shows("branch"),
         help: false,

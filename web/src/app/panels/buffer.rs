@@ -7,9 +7,9 @@ use engine::snapshot::{BufferSnapshot, CallSnapshot, ProducerSnapshot};
 use scene::pool;
 use yew::{Html, Properties, component, html, use_node_ref};
 
+use crate::app::figure::observe::use_width;
 use crate::app::session::{Rate, Session, use_session};
 use crate::app::stage::svg;
-use crate::app::stage::view::use_width;
 
 /// Partitions of one producer that are listed.
 const PARTITIONS_MAX: usize = 16;

@@ -13,11 +13,11 @@ use scene::{LayoutOptions, ShelfOptions};
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_node_ref, use_state_eq};
 
 use crate::app::controls::{Choice, Select, TextField};
+use crate::app::figure::observe::use_width;
 use crate::app::part::part;
 use crate::app::session::{Rate, Session, use_session};
 use crate::app::size::grouped;
 use crate::app::stage::svg;
-use crate::app::stage::view::use_width;
 
 /// Events that are looked through for passes over the log.
 const EVENTS_SEARCHED: u64 = 50_000;

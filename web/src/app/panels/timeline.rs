@@ -6,9 +6,9 @@ use engine::event::{Event, EventKind};
 use engine::transaction::TransactionEvent;
 use yew::{Html, Properties, component, html, use_node_ref};
 
+use crate::app::figure::observe::use_width;
 use crate::app::session::{Rate, Session, use_session};
 use crate::app::stage::svg;
-use crate::app::stage::view::use_width;
 
 /// Facts that the bars are made of: the last ones.
 const FACTS_MAX: usize = 600;

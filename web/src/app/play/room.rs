@@ -19,13 +19,13 @@ use super::terminal::Terminal;
 use super::text_view::{Draft, TextView};
 use super::tools::Tools;
 use super::workbench::{Said, Workbench};
+use crate::app::figure::BarParts;
 use crate::app::notices::Notices;
 use crate::app::panels::comparison::ComparisonTable;
 use crate::app::panels::deck::Deck;
 use crate::app::part::part;
 use crate::app::session::{Rate, use_session};
 use crate::app::stage::instrument::Instrument;
-use crate::app::stage::time_bar::BarParts;
 use crate::app::stage::titles::titles;
 use crate::app::{share, store};
 

@@ -53,7 +53,8 @@ impl MovingLayer {
     /// Paints the present moment of a side.
     pub fn paint(&self, session: &Session, side: usize) {
         let mut painter = self.painter.borrow_mut();
-        let Some(painter) = painter.as_mut() else { return };
+        // A side that is gone gets one more frame before its component is removed.
+        let Some(painter) = painter.as_mut().filter(|_| side < session.read(player::Player::sides)) else { return };
         let list = moving(session, side, &self.stage.borrow(), self.reduced_motion.get());
         painter.paint(&list);
     }

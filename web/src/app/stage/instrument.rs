@@ -1,18 +1,18 @@
-//! The framed stage that every page shows: controls, one or two sides, hash strip, time bar, then panels.
-//!
-//! Puts parts together. What the controls do is the page's business.
+//! The playground's figure: controls, view tabs, the picture and the time bar. The cluster view gets its full height.
 
 use std::rc::Rc;
 
-use scene::comparison::{Comparison, paused_sentence};
-use yew::{AttrValue, Html, Properties, component, html, use_memo};
+use player::Player;
+use views::View;
+use yew::{AttrValue, Html, Properties, component, html, use_node_ref};
 
-use super::live::Live;
-use super::strip::HashStrip;
-use super::time_bar::{BarParts, TimeBar};
-use super::view::StageView;
-use crate::app::part::part;
-use crate::app::session::{Rate, Session, use_session};
+use super::cluster::Cluster;
+use crate::app::figure::observe::{use_seen, use_width};
+use crate::app::figure::{BarParts, Figure, Legend, TimeBar, ViewTabs};
+use crate::app::session::{Rate, Session, use_selector};
+
+/// Below this width the view tabs become a drop-down list.
+const TABS_WIDTH_MIN: u32 = 760;
 
 /// What is shown.
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -51,50 +51,21 @@ pub struct InstrumentProps {
 /// The framed stage.
 #[component]
 pub fn Instrument(props: &InstrumentProps) -> Html {
-    let InstrumentProps { session, titles, .. } = props;
-    let revision = use_session(session, Rate::Table);
-    let sides = session.read(player::Player::sides);
-    let comparison = use_memo((session.clone(), revision), |(session, _)| {
-        (sides == 2).then(|| Comparison::of(&session.snapshot(0), &session.snapshot(1)))
-    });
-    let elsewhere = comparison.as_ref().as_ref().map(|comparison| Rc::new(comparison.elsewhere()));
-    let paused = session.read(|player| {
-        let standstill = |side: usize| (player.timeline(side).observer().standstill(), player.now());
-        paused_sentence((0..sides).map(standstill)).filter(|_| sides > 1)
-    });
-    // Where groups are compared, keys that land alike are no news.
-    let keys = comparison.as_ref().as_ref().filter(|one| paused.is_none() || !one.elsewhere().is_empty());
-    let side = |side: usize| {
-        // One side alone needs no name: the page has told it.
-        let title = titles.get(side).filter(|_| sides > 1).cloned();
-        let label = title.clone().unwrap_or_else(|| props.label.clone());
-        part!(
-            StageView {
-                session: session.clone(),
-                side,
-                title,
-                label,
-                elsewhere: elsewhere.clone(),
-                point_at: Rc::clone(&props.point_at)
-            },
-            key = side
-        )
-    };
+    let InstrumentProps { session, label, .. } = props;
+    let view = use_selector(session, Rate::Frame, |session| session.read(Player::view));
+    let node = use_node_ref();
+    use_seen(session, &node);
+    let compact = *use_width(&node) < TABS_WIDTH_MIN;
     html! {
-        <section class={if props.controls_below { "instrument controls-below" } else { "instrument" }} part="stage" aria-label={props.label.clone()}>
-            <div class="controls" part="controls">
-                { props.controls.clone() }
-                if let Some(paused) = paused {
-                    <strong class="difference" role="status">{ paused }</strong>
-                }
-                if let Some(comparison) = keys {
-                    <strong class={if comparison.elsewhere().is_empty() { "difference agrees" } else { "difference" }} role="status">{ comparison.sentence() }</strong>
-                }
-            </div>
-            <div class={format!("sides sides-{sides}")}>{ for (0..sides).map(side) }</div>
-            if props.strip { { part!(HashStrip { session: session.clone(), is_pointed_at: props.point_at.iter().any(|id| id == "strip") }) } }
-            { part!(TimeBar { session: session.clone(), parts: props.bar, page_keys: props.page_keys }) }
-            { part!(Live { session: session.clone() }) }
+        <section class={if props.controls_below { "instrument controls-below" } else { "instrument" }} aria-label={label.clone()} ref={node}>
+            <div class="controls">{ props.controls.clone() }</div>
+            <div class="figure-bar"><ViewTabs session={session.clone()} {compact} /><Legend session={session.clone()} /></div>
+            if view == View::Cluster {
+                <Cluster session={session.clone()} titles={Rc::clone(&props.titles)} point_at={Rc::clone(&props.point_at)} strip={props.strip} label={label.clone()} />
+            } else {
+                <Figure session={session.clone()} label={label.clone()} />
+            }
+            <TimeBar session={session.clone()} parts={props.bar} page_keys={props.page_keys} />
             { props.children.clone() }
         </section>
     }

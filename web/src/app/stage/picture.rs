@@ -1,4 +1,4 @@
-//! "Save picture": the present moment as an SVG file that needs nothing else. Draws nothing on the page.
+//! "Save picture": the current frame as a standalone SVG file.
 
 use scene::{LayoutOptions, StillOptions, Theme};
 
@@ -21,8 +21,12 @@ pub fn svg(session: &Session, side: usize, theme: &Theme) -> String {
     scene::svg(&[&still, &moving], theme)
 }
 
-/// Offers the pictures of all sides as files.
+/// Saves what the figure shows. In the cluster view each side gets its own file.
 pub fn save(session: &Session, name: &str) {
+    if let Some(picture) = session.picture() {
+        let theme = if is_dark() { picture::Theme::Dark } else { picture::Theme::Light };
+        return save_file(&format!("{name}.svg"), "image/svg+xml", &picture::svg(&picture, theme));
+    }
     let theme = if is_dark() { Theme::dark() } else { Theme::light() };
     for side in 0..session.read(player::Player::sides) {
         let suffix = if side == 0 { String::new() } else { format!("-{}", side + 1) };

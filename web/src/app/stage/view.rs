@@ -7,7 +7,6 @@ use std::rc::Rc;
 use scene::still::DiffKeys;
 use scene::{LayoutOptions, Stage, StillOptions};
 use wasm_bindgen::JsCast;
-use wasm_bindgen::prelude::Closure;
 use yew::{
     AttrValue, Callback, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, component, hook, html, use_effect_with,
     use_memo, use_node_ref, use_state_eq,
@@ -15,8 +14,9 @@ use yew::{
 
 use super::frame::MovingLayer;
 use super::tree::Tree;
-use super::{keyboard, style, svg};
-use crate::app::part::part;
+use super::{keyboard, svg};
+use crate::app::figure::observe::use_width;
+use crate::app::figure::sheet;
 use crate::app::session::{Rate, Selection, Session, use_session};
 use crate::app::theme;
 
@@ -54,7 +54,6 @@ pub fn StageView(props: &StageViewProps) -> Html {
     let focused = use_state_eq(|| None::<AttrValue>);
     let stop = use_state_eq(|| None::<AttrValue>);
     use_moving_layer(session, *side, &layer, &canvas, *width > 0);
-    use_seen(session, &frame);
     if *width == 0 {
         return html! { <div class="scene-frame" ref={frame} /> };
     }
@@ -79,7 +78,7 @@ pub fn StageView(props: &StageViewProps) -> Html {
     };
     html! {
         <div class="scene-frame" ref={frame}>
-            { part!(Tree { nodes, label: props.label.clone(), stop: (*stop).clone(), selected: selected(session, *side), onfocus, onkeydown }) }
+            <Tree {nodes} label={props.label.clone()} stop={(*stop).clone()} selected={selected(session, *side)} {onfocus} {onkeydown} />
             <svg class="stage scene" width={list.width.to_string()} height={list.height.to_string()} aria-hidden="true"
                 onclick={select_callback(session, *side)}>
                 { svg::nodes(&list) }
@@ -125,39 +124,6 @@ fn svg_id(target: &web_sys::EventTarget) -> Option<String> {
     element.closest("[data-id]").ok().flatten()?.get_attribute("data-id")
 }
 
-/// The width of an element in whole pixels, kept up to date.
-#[hook]
-pub fn use_width(node: &NodeRef) -> yew::UseStateHandle<u32> {
-    let width = use_state_eq(|| 0_u32);
-    {
-        let width = width.clone();
-        use_effect_with(node.clone(), move |node| {
-            let element = node.cast::<web_sys::Element>();
-            let measure = {
-                let node = node.clone();
-                move || {
-                    if let Some(element) = node.cast::<web_sys::Element>() {
-                        width.set(element.client_width().max(0) as u32);
-                    }
-                }
-            };
-            measure();
-            let callback = Closure::<dyn FnMut()>::new(measure);
-            let observer = web_sys::ResizeObserver::new(callback.as_ref().unchecked_ref()).ok();
-            if let (Some(observer), Some(element)) = (&observer, &element) {
-                observer.observe(element);
-            }
-            move || {
-                if let Some(observer) = observer {
-                    observer.disconnect();
-                }
-                drop(callback);
-            }
-        });
-    }
-    width
-}
-
 /// Connects the canvas with the session's frames and with changes of the theme.
 #[hook]
 fn use_moving_layer(session: &Session, side: usize, layer: &Rc<MovingLayer>, canvas: &NodeRef, is_there: bool) {
@@ -167,7 +133,7 @@ fn use_moving_layer(session: &Session, side: usize, layer: &Rc<MovingLayer>, can
         let (canvas, layer, attached) = (canvas.clone(), Rc::clone(layer), attached.clone());
         use_effect_with((is_there, session.clone()), move |_| {
             if let Some(canvas) = canvas.cast::<web_sys::HtmlCanvasElement>() {
-                style::adopt(&canvas);
+                sheet::adopt(&canvas, "cluster", scene::theme::stylesheet);
                 layer.attach(canvas);
                 attached.set(true);
             }
@@ -188,33 +154,5 @@ fn use_moving_layer(session: &Session, side: usize, layer: &Rc<MovingLayer>, can
             })
         };
         move || drop((subscription, watch))
-    });
-}
-
-/// Tells the session whether this view is on the screen.
-#[hook]
-fn use_seen(session: &Session, node: &NodeRef) {
-    let node = node.clone();
-    use_effect_with(session.clone(), move |session| {
-        let view = Rc::new(session.view(node.cast()));
-        let callback = {
-            let view = Rc::clone(&view);
-            Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
-                let last = entries.pop();
-                if let Some(entry) = last.dyn_ref::<web_sys::IntersectionObserverEntry>() {
-                    view.set_seen(entry.is_intersecting());
-                }
-            })
-        };
-        let observer = web_sys::IntersectionObserver::new(callback.as_ref().unchecked_ref()).ok();
-        if let (Some(observer), Some(element)) = (&observer, node.cast::<web_sys::Element>()) {
-            observer.observe(&element);
-        }
-        move || {
-            if let Some(observer) = observer {
-                observer.disconnect();
-            }
-            drop((callback, view));
-        }
     });
 }

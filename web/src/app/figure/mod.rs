@@ -1,0 +1,47 @@
+//! The figure that pages and widgets share: a picture, its controls, its view tabs, its legend and its time bar.
+//!
+//! Frames go from a session or a tween to a `Surface`, which patches one SVG without Yew. Yew renders only what lies
+//! over the picture, and only when that changes.
+
+mod colors;
+mod controls;
+mod help;
+mod keys;
+mod legend;
+mod live;
+mod menu;
+pub mod observe;
+mod outline;
+mod painter;
+mod picture_box;
+mod picture_figure;
+mod placed;
+mod session_figure;
+pub mod sheet;
+mod surface;
+mod tabs;
+mod time_bar;
+mod track;
+mod tree;
+
+pub use colors::tone_class;
+pub use legend::Legend;
+pub use picture_figure::PictureFigure;
+pub use session_figure::Figure;
+pub use tabs::ViewTabs;
+pub use time_bar::{BarParts, TimeBar};
+
+use yew::{Callback, Html, html};
+
+/// Carries out what a user asks for in a picture. The figure shows the message of an error.
+pub type OnAction = Callback<picture::Action, Result<(), String>>;
+
+/// A decorative icon from a path that is stroked in a 16 by 16 box.
+pub fn icon(path: &'static str) -> Html {
+    html! { <svg class="line-icon" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true"><path d={path} /></svg> }
+}
+
+/// The value of an ARIA state.
+fn aria(is_true: bool) -> &'static str {
+    if is_true { "true" } else { "false" }
+}

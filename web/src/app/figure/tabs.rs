@@ -1,0 +1,71 @@
+//! Switches between the views that suit a session's scenario.
+
+use std::rc::Rc;
+
+use player::Player;
+use views::View;
+use yew::{AttrValue, Callback, Html, Properties, component, html};
+
+use super::{aria, icon};
+use crate::app::controls::{Choice, Select};
+use crate::app::session::{Rate, Session, use_selector};
+
+/// Whose views, and in which form.
+#[derive(Clone, PartialEq, Properties)]
+pub struct ViewTabsProps {
+    /// The session of the figure.
+    pub session: Session,
+    /// Hears the chosen view. Without it, the player's view is set.
+    #[prop_or_default]
+    pub on_view: Option<Callback<View>>,
+    /// A drop-down list instead of a row of buttons.
+    #[prop_or_default]
+    pub compact: bool,
+}
+
+/// One button for each view.
+#[component]
+pub fn ViewTabs(props: &ViewTabsProps) -> Html {
+    let (current, views) = use_selector(&props.session, Rate::Table, |session| session.read(offered));
+    let on_view = props.on_view.clone().unwrap_or_else(|| {
+        let session = props.session.clone();
+        Callback::from(move |view| session.apply(|player| player.set_view(view)))
+    });
+    if props.compact {
+        let choices: Rc<[Choice]> =
+            views.iter().map(|view| Choice::new(view.id(), format!("{} view", view.title()))).collect();
+        let onselect = on_view.filter_reform(|id: AttrValue| View::from_id(&id));
+        let onselect = Callback::from(move |id| _ = onselect.emit(id));
+        return html! { <div class="view-picker"><Select legend="View" quiet=true {choices} selected={current.id()} {onselect} /></div> };
+    }
+    let tab = |view: View| {
+        html! {
+            <button key={view.id()} type="button" aria-pressed={aria(view == current)} onclick={on_view.reform(move |_| view)}>
+                { icon(glyph(view)) }{ view.title() }
+            </button>
+        }
+    };
+    html! { <div class="segmented view-tabs" role="group" aria-label="View">{ for views.into_iter().map(tab) }</div> }
+}
+
+/// The current view, and all that are offered.
+fn offered(player: &Player) -> (View, Vec<View>) {
+    let timeline = player.timeline(0);
+    let mut views = View::suiting(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command));
+    if !views.contains(&player.view()) {
+        views.insert(0, player.view());
+    }
+    (player.view(), views)
+}
+
+fn glyph(view: View) -> &'static str {
+    match view {
+        View::Keys => "M1.5 8a3 3 0 1 0 6 0a3 3 0 1 0-6 0M7.5 8h7v3M11.5 8v2",
+        View::Producer => "M2 8h8M7 4.5l3.5 3.5-3.5 3.5M13.5 3v10",
+        View::Topic => "M2.5 4h11M2.5 8h7M2.5 12h9",
+        View::Transaction => "M8 2l6 6-6 6-6-6z",
+        View::Group => "M2.5 2.5h4v4h-4zM9.5 2.5h4v4h-4zM2.5 9.5h4v4h-4zM9.5 9.5h4v4h-4z",
+        View::Timeline => "M2 4h6M5 8h9M2 12h4M9.5 12h4.5",
+        View::Cluster => "M2.5 2.5h11v4.5h-11zM2.5 9h11v4.5h-11z",
+    }
+}
