@@ -8,6 +8,7 @@ mod group;
 mod input;
 mod key_styles;
 mod keys;
+mod logs;
 mod ownership;
 mod producer;
 mod registry;

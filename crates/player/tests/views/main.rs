@@ -2,7 +2,9 @@
 
 mod keys;
 mod lessons;
+mod producer;
 mod random;
 mod runner;
 mod support;
+mod topic;
 mod transaction;

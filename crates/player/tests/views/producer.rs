@@ -1,0 +1,126 @@
+//! The producer view: a record passes the stations and lands, for every client, encoding and way to pick a partition.
+
+use engine::{Scenario, Time};
+use partitioner::encoding::Encoding;
+use picture::{Action, ControlKind, Picture, Shape, Size, check};
+use player::{FORMATS, Player};
+use views::View;
+
+use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
+
+const LESSON: &str = "key-to-partition";
+
+fn draw(player: &mut Player, size: Size) -> Picture {
+    Picture::clone(&player.picture(size).expect("the view draws"))
+}
+
+fn shows(picture: &Picture, word: &str) -> bool {
+    let mut parts = picture.items.iter().flat_map(|item| &item.parts);
+    parts.any(|part| matches!(&part.shape, Shape::Text(text) if text.content() == word))
+}
+
+fn with(settings: &[(&str, &str)]) -> Scenario {
+    let mut all = course::Settings::default();
+    settings.iter().for_each(|(name, value)| all.set(name, value).expect("the setting is valid"));
+    all.apply(&scenario(LESSON)).expect("the settings fit")
+}
+
+#[test]
+fn the_first_key_waits_and_nothing_gives_its_partition_away() {
+    let picture = draw(&mut at_step(LESSON, "key").1, LAPTOP);
+    assert!(shows(&picture, "cust-1") && shows(&picture, "mod 6 = ?"));
+    assert!(!shows(&picture, "344533579") && !picture.facts.contains_key("partition"));
+}
+
+#[test]
+fn a_record_passes_every_station_in_order_and_lands_in_its_log() {
+    for format in FORMATS {
+        let mut player = player_at(&scenario(LESSON), View::Producer, 400);
+        player.play_until(Time::from_millis(900));
+        let frames = frames(&mut player, format.size);
+        let last = &frames[frames.len() - 1];
+        let first = |word: &str| frames.iter().position(|frame| shows(frame, word)).expect("it is shown");
+        assert!(first("32") < first("-1762245835") && first("-1762245835") < first("385237813"));
+        let path: Vec<_> = frames.iter().filter_map(|frame| Some(frame.item("record:0.1")?.position())).collect();
+        let reach = |id: &str| {
+            let area = last.item(id).expect("it is drawn").bounds();
+            let near = if id.starts_with("partition") { area } else { area.inset(-14.0, -2.0) };
+            path.iter().position(|at| near.contains(*at)).unwrap_or_else(|| panic!("{id} on {}", format.name))
+        };
+        let order = ["serializer", "hash", "sign", "modulo", "partition:orders-1"].map(reach);
+        assert!(order.is_sorted(), "{order:?} on {}", format.name);
+        assert_eq!([&last.facts["partition"], &last.facts["offset"]], ["1", "1"]);
+    }
+}
+
+#[test]
+fn every_client_is_drawn_with_the_partition_that_it_picks() {
+    for (index, client) in partitioner::clients().iter().enumerate() {
+        let scenario = with(&[("client", client.id), ("keys", "cust-2"), ("partitions", "7")]);
+        let Ok(mut player) = Player::new(vec![(scenario, Vec::new())]) else { continue };
+        player.set_view(View::Producer);
+        player.seek(Time::from_millis(400));
+        let picture = draw(&mut player, FORMATS[index % FORMATS.len()].size);
+        assert_eq!(check::flaws(&picture, &["key:cust-2", "modulo"]), [], "{}", client.id);
+        match client.partition(Some(b"cust-2"), 7) {
+            Some(partition) => assert_eq!(picture.facts["partition"], partition.to_string(), "{}", client.id),
+            None => assert_ne!(picture.facts["rule"], "hash", "{}", client.id),
+        }
+    }
+}
+
+#[test]
+fn every_encoding_shows_its_own_bytes() {
+    for encoding in Encoding::ALL {
+        let keys = ["42", "123e4567-e89b-12d3-a456-426614174000", "YWJj"];
+        let (key, bytes) = keys.iter().find_map(|key| Some((key, encoding.encode(key).ok()?))).expect("one key fits");
+        let mut player = player_at(&with(&[("keys", key), ("key_encoding", &encoding.id())]), View::Producer, 400);
+        for format in FORMATS {
+            let picture = draw(&mut player, format.size);
+            assert_eq!(check::flaws(&picture, &["serializer"]), [], "{encoding:?}");
+            assert_eq!(picture.facts["bytes"], bytes.len().to_string());
+            assert!(shows(&picture, &format!("{:02x}", bytes[0])), "{encoding:?}");
+        }
+    }
+}
+
+#[test]
+fn records_without_a_key_fill_a_batch() {
+    let scenario = with(&[("key", "null"), ("every", "100 ms"), ("linger", "2 s")]);
+    let batched = |millis: u64| {
+        let picture = draw(&mut player_at(&scenario, View::Producer, millis), LAPTOP);
+        let batch = picture.item("batch").expect("a batch").bounds();
+        assert_eq!(picture.facts["rule"], "keyless");
+        picture.items.iter().filter(|item| item.id.starts_with("record:") && batch.holds(item.bounds())).count()
+    };
+    assert_eq!([150, 450, 2_500].map(batched), [2, 5, 0]);
+}
+
+#[test]
+fn an_explicit_partition_skips_the_hash_and_a_missing_one_fails() {
+    let picture = draw(&mut at_step(LESSON, "explicit").1, LAPTOP);
+    assert!(shows(&picture, "The key is not hashed") && shows(&picture, "partition 4"));
+    assert!(shows(&draw(&mut at_step(LESSON, "missing").1, LAPTOP), "TimeoutException"));
+}
+
+#[test]
+fn controls_change_the_client_the_count_the_serializer_and_the_key() {
+    let (mut runner, mut player) = at_step(LESSON, "land");
+    let picture = draw(&mut player, LAPTOP);
+    let mut actions = vec![Action::Set("keys".to_owned(), "heidi".to_owned())];
+    for control in &picture.controls {
+        match &control.kind {
+            ControlKind::Segments(segments) => actions.push(segments[1].action.clone()),
+            ControlKind::Stepper { more, .. } => actions.extend(more.clone()),
+            ControlKind::Field { setting, .. } => assert_eq!(setting, "keys"),
+            ControlKind::Button(_) => {}
+        }
+    }
+    actions.iter().for_each(|action| runner.perform(&mut player, action).expect("the setting fits"));
+    frames(&mut player, LAPTOP);
+    let facts = draw(&mut player, LAPTOP).facts;
+    let expected = partitioner::client("librdkafka").and_then(|client| client.partition(Some(b"\"heidi\""), 7));
+    assert_eq!(facts["partition"].parse().ok(), expected);
+    assert_eq!([&facts["function"], &facts["partitions"], &facts["bytes"]], ["crc32", "7", "7"]);
+    assert!(!runner.page(&player).is_off_story);
+}

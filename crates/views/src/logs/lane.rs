@@ -1,0 +1,255 @@
+//! One log as a row of slots, one for each offset, that ends with the slot of the next record.
+
+use std::collections::BTreeSet;
+
+use engine::event::{Record, RecordId};
+use engine::snapshot::{Fate, LogRecord};
+use engine::transaction::MarkerKind;
+use engine::{EventKind, Time};
+use picture::marks::{self, Emphasis, KeyStyle};
+use picture::{Area, Color, Dash, Face, Item, Part, Picture, Shade, Text, Tone, font, point, text};
+
+use super::{Log, key_label, key_of};
+use crate::{Input, Run};
+
+/// Slots in one lane, and in all lanes together.
+const SLOTS_MAX: usize = 20;
+const ALL_SLOTS_MAX: usize = 180;
+/// Keys that are measured to size the slots.
+const SAMPLES_MAX: usize = 32;
+/// A record above the high watermark is drawn as an outline once it has waited this many microseconds.
+const UNREPLICATED_AFTER: u64 = 100_000;
+
+/// The size of the slots, which all lanes of a picture share.
+#[derive(Clone, Copy, Debug)]
+pub struct Cells {
+    pitch: f32,
+    gap: f32,
+    count: u64,
+    pub font_size: f32,
+    /// Room for the offset inside a chip. Without any, offsets stand above the chips.
+    lead: f32,
+}
+
+/// A log and its place.
+#[derive(Clone, Debug)]
+pub struct Lane<'a> {
+    pub log: Log<'a>,
+    /// The background.
+    pub area: Area,
+    /// The slots with their offsets.
+    pub row: Area,
+    pub cells: Cells,
+    /// Whether the last slot is kept free for the next record.
+    pub has_next: bool,
+}
+
+/// Hands out item ids. A record keeps one id from `send()` to the log; a duplicate of it gets another.
+#[derive(Debug, Default)]
+pub struct RecordIds(BTreeSet<RecordId>, usize);
+
+impl RecordIds {
+    /// The id for a chip of this record.
+    pub fn claim(&mut self, record: &Record) -> String {
+        let id = format!("record:{}.{}", record.id.producer, record.id.number);
+        if self.0.insert(record.id) {
+            return id;
+        }
+        self.1 += 1;
+        format!("{id}#{}", self.1)
+    }
+}
+
+/// The width at 12 px of the longest key in a sample of the run.
+pub fn key_width(run: &Run<'_>, logs: &[Log<'_>]) -> f32 {
+    let sent = run.events().filter_map(|event| match &event.kind {
+        EventKind::RecordPartitioned { record, .. } => Some(&**record),
+        _ => None,
+    });
+    let preloaded = logs.iter().flat_map(|log| log.records.iter().rev().take(SLOTS_MAX)).map(|entry| &*entry.record);
+    let preloaded = preloaded.filter(|record| record.producer.is_empty() && record.key.is_some());
+    let keys = sent.take(SAMPLES_MAX).chain(preloaded.take(SAMPLES_MAX)).map(|record| key_label(key_of(record)));
+    keys.map(|key| font::width(key, 12.0, Face::Bold)).fold(24.0, f32::max)
+}
+
+/// A chip outside a log. It has the parts of a chip in a log, so that one turns smoothly into the other.
+pub fn record_chip(area: Area, label: &str, style: KeyStyle, size: f32, emphasis: Emphasis) -> Vec<Part> {
+    let mut parts = marks::key_chip(area, label, style, size, emphasis);
+    parts.push(text(area.center(), "").middle().into());
+    parts
+}
+
+impl Cells {
+    /// Slots for rows of this size. They shrink to show whole logs, and `spare` slots after them, if that keeps the
+    /// keys readable.
+    pub fn new(row: Area, key_width: f32, logs: &[Log<'_>], spare: u64) -> Cells {
+        let needed = (logs.iter().map(|log| log.final_end).max().unwrap_or(0) + spare).max(1);
+        let is_large = row.height >= 60.0 && row.width >= 520.0;
+        let (font_size, gap) = match row.width {
+            _ if is_large => (16.0, 8.0),
+            380.0.. if row.height >= 20.0 => (13.0, 5.0),
+            _ => (12.0, 3.0),
+        };
+        let offset = font::width(&(needed - 1).to_string(), 12.0, Face::Mono);
+        let lead = if row.height >= 44.0 { 0.0 } else { offset + 7.0 };
+        let key = key_width.min(if row.width < 380.0 { 56.0 } else { 84.0 }) * font_size / 12.0;
+        let tight = (lead + key + 4.5).max(offset + 4.0) + gap;
+        let (full, width) = (tight + 22.0, row.width + gap);
+        let whole = width / needed as f32;
+        let pitch = match () {
+            () if whole >= tight => whole.min(full * if is_large { 1.6 } else { 1.25 }),
+            () if width >= full * 6.0 => full,
+            () => tight + 4.0,
+        };
+        let count = ((width / pitch + 0.01) as usize).min(SLOTS_MAX).min(ALL_SLOTS_MAX / logs.len().max(1)).max(1);
+        let pitch = if (count as u64) < needed { width / count as f32 } else { pitch.min(width) };
+        Cells { pitch, gap, count: count as u64, font_size, lead }
+    }
+}
+
+impl Lane<'_> {
+    /// The first offset that has a slot.
+    pub fn first(&self) -> u64 {
+        (self.log.end + u64::from(self.has_next)).saturating_sub(self.cells.count)
+    }
+
+    /// The chip area of an offset, or of the nearest one that has a slot.
+    pub fn slot(&self, offset: u64) -> Area {
+        let index = (offset.clamp(self.first(), self.log.end) - self.first()).min(self.cells.count - 1);
+        let ruler = if self.cells.lead > 0.0 { 0.0 } else { (self.row.height * 0.28).clamp(17.0, 24.0) };
+        let x = self.row.x + self.cells.pitch * index as f32;
+        Area::new(x, self.row.y + ruler, self.cells.pitch - self.cells.gap, self.row.height - ruler)
+    }
+
+    /// Draws the slots. `finish` may restyle each record's item and say where it comes from.
+    pub fn draw(
+        &self,
+        picture: &mut Picture,
+        input: &Input<'_>,
+        ids: &mut RecordIds,
+        is_marked: impl Fn(&LogRecord) -> bool,
+        finish: impl Fn(Item, &LogRecord) -> Item,
+    ) {
+        let log = &self.log;
+        let is_listed = log.records.len() as u64 >= log.record_count;
+        for offset in self.first()..log.end {
+            let found = log.records.binary_search_by_key(&offset, |entry| entry.offset);
+            let item = match found.map(|index| &log.records[index]) {
+                _ if offset < log.start => self.gap(offset, "deleted"),
+                Ok(entry) => match entry.origin.and_then(|origin| origin.marker) {
+                    Some(kind) => self.marker(offset, kind),
+                    None => {
+                        let emphasis = self.emphasis(entry, input.now, is_marked(entry));
+                        finish(self.record(ids.claim(&entry.record), entry, input.run(), emphasis), entry)
+                    }
+                },
+                Err(index) if index > 0 || is_listed => self.gap(offset, "compacted"),
+                Err(_) => self.opaque(offset),
+            };
+            // The oldest chip gives way as soon as the row starts to slide.
+            let is_full = log.end + u64::from(self.has_next) >= self.cells.count;
+            let is_leaving = offset == self.first() && is_full && log.final_end > log.end;
+            picture.add(if is_leaving && log.end > offset + 1 { item.cause() } else { item }.inside(log.id()));
+        }
+    }
+
+    /// The dashed slot of the next record.
+    pub fn next_slot(&self, tone: Option<Tone>) -> Item {
+        let (area, end) = (self.slot(self.log.end), self.log.end);
+        let edge = tone.map_or(Tone::Wire.into(), |tone| tone.shade(Shade::Vivid));
+        let item = Item::new(format!("next:{}", self.log.name)).with(outline(area, edge));
+        let item = item.named(format!("next:{}", self.log.name), tone.unwrap_or(Tone::Dim));
+        let wordings = if self.cells.lead > 0.0 {
+            [format!("Offset {end}"), end.to_string()]
+        } else {
+            ["next".to_owned(), String::new()]
+        };
+        let word = font::first_that_fits(&wordings, 12.0, Face::Sans, area.width - 2.0);
+        let word = text(area.center(), word).size(12.0).middle().tone(tone.unwrap_or(Tone::Faint));
+        item.with(word).with_all((self.cells.lead == 0.0).then(|| self.offset(end)))
+    }
+
+    fn emphasis(&self, entry: &LogRecord, now: Time, is_marked: bool) -> Emphasis {
+        let has_waited = now.0.saturating_sub(entry.appended.time.0) >= UNREPLICATED_AFTER;
+        match entry.origin.and_then(|origin| origin.fate) {
+            Some(Fate::Aborted) => Emphasis::Quiet,
+            _ if entry.offset >= self.log.high_watermark && has_waited => Emphasis::Ghost,
+            _ if is_marked => Emphasis::Edged,
+            _ => Emphasis::Plain,
+        }
+    }
+
+    fn offset(&self, offset: u64) -> Text {
+        let (slot, lead) = (self.slot(offset), self.cells.lead);
+        let (at, room) = if lead > 0.0 {
+            (point(slot.x + lead.min(slot.width) / 2.0 + 2.0, slot.center().y), lead.min(slot.width) - 5.0)
+        } else {
+            (point(slot.center().x, (self.row.y + slot.y) / 2.0 - 1.0), slot.width)
+        };
+        text(at, offset.to_string()).size(12.0).mono().dim().middle().fit(room)
+    }
+
+    /// The part of a slot that its offset leaves free.
+    fn content(&self, offset: u64) -> Area {
+        let slot = self.slot(offset);
+        slot.split_left(self.cells.lead.min(slot.width), 0.0).1
+    }
+
+    fn record(&self, id: String, entry: &LogRecord, run: &Run<'_>, emphasis: Emphasis) -> Item {
+        let (key, slot, content) = (key_of(&entry.record), self.slot(entry.offset), self.content(entry.offset));
+        let (style, size) = (run.keys.of(key), self.cells.font_size);
+        let body = marks::key_chip(slot, "", style, size, emphasis).into_iter().take(1);
+        let words = marks::key_chip(content, key_label(key), style, size, emphasis).into_iter().skip(1);
+        let mut item = Item::new(id).with_all(body.chain(words)).with(self.offset(entry.offset));
+        let mut label = format!("Offset {}: {}", entry.offset, key_label(key));
+        if let Some(value) = entry.record.value.as_deref().filter(|value| !value.is_empty()) {
+            label += &format!(", value {}", value.chars().take(40).collect::<String>());
+        }
+        match emphasis {
+            Emphasis::Quiet => {
+                item = item.with(Part::line([content.at(0.1, 0.5), content.at(0.9, 0.5)], Tone::Bad, 1.5));
+                label += ", aborted";
+            }
+            Emphasis::Ghost => label += ", above the high watermark",
+            _ => {}
+        }
+        item.named(key.map_or("keyless".to_owned(), |key| format!("key:{key}")), style.tone).label(label)
+    }
+
+    fn marker(&self, offset: u64, kind: MarkerKind) -> Item {
+        let (content, is_commit) = (self.content(offset), kind == MarkerKind::Commit);
+        let radius = (content.height.min(content.width) / 2.0).min(20.0);
+        let (word, tone) = if is_commit { ("commit", Tone::Good) } else { ("abort", Tone::Bad) };
+        Item::new(format!("marker:{}@{offset}", self.log.name))
+            .with_all(marks::marker(content.center(), radius, is_commit))
+            .with(self.offset(offset))
+            .enters_from(point(content.center().x, self.area.y - 10.0))
+            .named(format!("marker:{}", self.log.name), tone)
+            .label(format!("Offset {offset}: {word} marker"))
+    }
+
+    /// An offset whose record is gone.
+    fn gap(&self, offset: u64, why: &str) -> Item {
+        let (slot, content) = (self.slot(offset), self.content(offset));
+        let word = font::first_that_fits(&[why, "gone", ""], 12.0, Face::Sans, content.width - 2.0);
+        Item::new(format!("gap:{}@{offset}", self.log.name))
+            .with(Part::hatch(slot, 6.0, Tone::Ink.shade(Shade::Wash)))
+            .with(text(content.center(), word).size(12.0).middle().dim())
+            .with(self.offset(offset))
+            .named(format!("deleted:{}", self.log.name), Tone::Dim)
+            .label(format!("Offset {offset}: {why}"))
+    }
+
+    /// A record whose content the snapshot does not have.
+    fn opaque(&self, offset: u64) -> Item {
+        let body = marks::key_chip(self.slot(offset), "", KeyStyle::KEYLESS, 12.0, Emphasis::Plain);
+        Item::new(format!("stored:{}@{offset}", self.log.name))
+            .with_all(body.into_iter().take(1))
+            .with(self.offset(offset))
+            .label(format!("Offset {offset}"))
+    }
+}
+
+fn outline(area: Area, color: Color) -> Part {
+    Part::rect(area, (area.height * 0.3).min(10.0)).stroke(color, 1.0).dash(Dash::Dashed)
+}

@@ -1,0 +1,48 @@
+//! The row that stands for the partitions that have no lane of their own.
+
+use picture::{Area, Item, Part, Shade, Tone, marks, text};
+
+use super::Topic;
+use crate::words;
+
+/// Bars in the row. With more partitions, neighbors share a bar.
+const BARS_MAX: usize = 48;
+
+/// The hidden partitions of a topic, and their row.
+#[derive(Clone, Debug)]
+pub struct Overflow {
+    pub area: Area,
+    pub hidden: Vec<u32>,
+}
+
+impl Overflow {
+    /// The row for the partitions that are not `shown`.
+    pub fn new(area: Area, topic: &Topic<'_>, shown: &[u32]) -> Overflow {
+        Overflow { area, hidden: (0..topic.lane_count() as u32).filter(|number| !shown.contains(number)).collect() }
+    }
+
+    /// Their number, and a bar for the records of each. It answers to the names of all of them.
+    pub fn item(&self, topic: &Topic<'_>) -> Item {
+        let partition = |number: &u32| topic.now?.partitions.get(*number as usize);
+        let counts: Vec<u64> = self.hidden.iter().filter_map(partition).map(|state| state.record_count).collect();
+        let mut item = Item::new("more-partitions").with(marks::lane(self.area));
+        item.names =
+            self.hidden.iter().map(|number| (format!("partition:{}-{number}", topic.name), Tone::Ink)).collect();
+        if counts.is_empty() {
+            return item;
+        }
+        let partitions = words::count(counts.len() as u64, "more partition");
+        let caption = text(self.area.at(0.0, 0.5).offset(10.0, 0.0), &partitions).size(12.0).dim();
+        let caption = caption.fit(self.area.width - 20.0);
+        let chart = self.area.inset(10.0, 3.0).split_left(caption.width(), 10.0).1;
+        let sums: Vec<u64> = counts.chunks(counts.len().div_ceil(BARS_MAX)).map(|some| some.iter().sum()).collect();
+        let (highest, pitch) = (sums.iter().copied().fold(1, u64::max), (chart.width / sums.len() as f32).min(14.0));
+        let bars = sums.iter().enumerate().filter(|_| pitch >= 1.0).map(|(index, sum)| {
+            let height = 1.5 + (chart.height - 1.5) * *sum as f32 / highest as f32;
+            let bar = Area::new(chart.x + pitch * index as f32, chart.bottom() - height, pitch * 0.75, height);
+            Part::rect(bar, 1.0).fill(Tone::Dim.shade(Shade::Strong))
+        });
+        let records = words::count(counts.iter().sum(), "record");
+        item.with(caption).with_all(bars).label(format!("{partitions} with {records}"))
+    }
+}

@@ -1,0 +1,85 @@
+//! The last station: a switch that sends the record down the pipe of its partition.
+
+use partitioner::{KeylessRule, SignRule};
+use picture::{Dash, Face, Item, Part, Picture, Shade, Tone, font, text};
+
+use super::layout::{Form, Layout};
+use super::model::{Model, Stage};
+use super::stations::station;
+
+/// Titles of the station, the longest first, and what it says before its result.
+fn wording(model: &Model<'_>) -> (Vec<String>, String) {
+    let owned = |titles: &[&str]| titles.iter().map(|title| (*title).to_owned()).collect::<Vec<_>>();
+    if model.explicit().is_some() {
+        return (owned(&["Use the given partition", "Explicit partition", "Explicit"]), "partition".to_owned());
+    }
+    if model.is_keyless() {
+        use KeylessRule as Rule;
+        let titles: &[&str] = match model.client.map(|client| client.keyless) {
+            Some(Rule::RoundRobin { .. }) => &["Round robin", "In turn"],
+            Some(Rule::Random { .. } | Rule::RandomTwice) => &["Random partition", "Random"],
+            Some(Rule::LeastBytes) => &["Least used partition", "Least used"],
+            Some(Rule::First | Rule::Given) => &["Fixed partition", "Fixed"],
+            _ => &["Sticky partition", "Sticky"],
+        };
+        return (owned(titles), "partition".to_owned());
+    }
+    let is_negated = model.hashed().is_some_and(|hashed| hashed.sign == SignRule::SignedNegate);
+    let modulo = format!("mod {}", model.divisor());
+    match is_negated {
+        true => (owned(&["Remainder without its sign", "Absolute remainder", &modulo]), format!("|{modulo}| =")),
+        false => (owned(&["Take the remainder", "Remainder", &modulo]), format!("{modulo} =")),
+    }
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    let (titles, formula) = wording(model);
+    let (content, tone, partition) = (layout.content(Stage::Pick), model.style.tone, model.partition());
+    let result = partition.map(i64::from).or(model.explicit()).map_or("?".to_owned(), |number| number.to_string());
+    let mut item = station(model, layout, Stage::Pick, "modulo", &titles);
+    item = item.label(format!("{}: {formula} {result}", titles[0]));
+    let ink = if partition.is_some() { tone } else { Tone::Faint };
+    let chosen = partition.map(|partition| layout.index_of(partition));
+    if layout.form == Form::Rows {
+        let line = text(content.at(0.0, 0.5), format!("partition {result}")).bold().tone(ink).fit(content.width);
+        picture.add(item.with_all(layout.outlet_pitch.is_none().then_some(line)));
+    } else {
+        let (formula, size) = (format!("{formula} {result}"), if layout.form == Form::Roomy { 21.0 } else { 17.0 });
+        let size = if font::width(&formula, size, Face::Bold) <= content.width { size } else { 13.0 };
+        let line = text(content.at(0.5, 0.0).offset(0.0, 10.0), formula).size(size).bold().tone(ink).middle();
+        let pivot = content.at(0.5, 0.0).offset(0.0, if layout.form == Form::Roomy { 37.0 } else { 31.0 });
+        let spoke = |index: usize| Part::line([pivot, layout.outlet(index)], Tone::Wire, 1.5).dash(Dash::Dotted);
+        picture.add(item.with(line.fit(content.width)).with_all((0..outlet_count(model, layout)).map(spoke)));
+        let tip = chosen.map_or(pivot, |index| layout.outlet(index));
+        let hub =
+            Part::circle(pivot, 6.0).fill(Tone::Panel).stroke(if chosen.is_some() { tone } else { Tone::Wire }, 4.0);
+        let arm = Item::new("arm").with(Part::circle(pivot, 1.0)).with(Part::line([pivot, tip], tone, 6.0));
+        picture.add(arm.with(hub).cause());
+    }
+    picture.add(outlets(model, layout, chosen));
+}
+
+fn outlet_count(model: &Model<'_>, layout: &Layout<'_>) -> usize {
+    match layout.outlet_pitch {
+        Some(_) => model.topic.partition_count(),
+        None => usize::from(layout.form != Form::Rows),
+    }
+}
+
+/// A numbered circle for each partition, or a single plain one if there are too many.
+fn outlets(model: &Model<'_>, layout: &Layout<'_>, chosen: Option<usize>) -> Item {
+    let largest = if layout.form == Form::Rows { 10.0 } else { 13.0 };
+    let radius = layout.outlet_pitch.map_or(7.0, |pitch| (pitch / 2.0 - 1.0).min(largest));
+    let outlet = |index: usize| {
+        let is_chosen = chosen.is_some_and(|chosen| chosen == index || layout.outlet_pitch.is_none());
+        let (at, number) = (layout.outlet(index), layout.outlet_pitch.map(|_| index.to_string()).unwrap_or_default());
+        let number = text(at, number).size(12.0).middle();
+        let circle = Part::circle(at, radius);
+        match is_chosen {
+            true => [circle.fill(model.style.tone.shade(Shade::Text)), number.bold().tone(Tone::Panel).into()],
+            false => [circle.fill(Tone::Panel).stroke(Tone::Wire, 1.0), number.dim().into()],
+        }
+    };
+    let item = Item::new("outlets").with(Part::rect(layout.station(Stage::Pick), 0.0));
+    item.with_all((0..outlet_count(model, layout)).flat_map(outlet))
+}

@@ -1,0 +1,176 @@
+//! The producers of the topic view: cards, wires, and the records that have not landed yet.
+
+use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
+use picture::marks::{self, Emphasis, KeyStyle};
+use picture::{Area, Face, Item, Part, Picture, Point, Shade, Tone, curve, font, point, text};
+
+use super::actions;
+use super::layout::Layout;
+use super::model::{Model, Producer};
+use crate::logs::{self, Bundle, Lane, RecordIds};
+use crate::words;
+
+/// The width of a chip that waits on a wire or in a card.
+const CHIP: f32 = 66.0;
+
+/// Where records leave a card.
+pub fn outlet(layout: &Layout<'_>, card: Area) -> Point {
+    if layout.is_beside { card.at(1.0, 0.5) } else { card.at(0.5, 1.0) }
+}
+
+/// The points that a record passes between its producer, or the place where it waited, and its slot.
+pub fn route(layout: &Layout<'_>, lane: &Lane<'_>, card: Area, offset: u64) -> Vec<Point> {
+    match () {
+        () if layout.is_beside => vec![waiting_place(layout, lane.slot(offset)).center()],
+        () if layout.is_single => elbow(layout, card, lane.slot(offset))[1..3].to_vec(),
+        () => Vec::new(),
+    }
+}
+
+fn waiting_place(layout: &Layout<'_>, row: Area) -> Area {
+    Area::around(layout.inlet(row).offset(-CHIP / 2.0 - 5.0, 0.0), CHIP, row.height.min(28.0))
+}
+
+/// The wire from a card above the log down to a slot.
+fn elbow(layout: &Layout<'_>, card: Area, slot: Area) -> [Point; 4] {
+    let (from, x) = (card.at(0.5, 1.0), slot.center().x);
+    let y = from.y + (layout.logs.y - from.y) * 0.4;
+    [from, point(from.x, y), point(x, y), point(x, layout.logs.y + 2.0)]
+}
+
+fn wire(layout: &Layout<'_>, card: Area, row: Area) -> Vec<Point> {
+    let (from, to) = (outlet(layout, card), layout.inlet(row));
+    let bend = (to.x - from.x) * 0.45;
+    curve([from, from.offset(bend, 0.0), to.offset(-bend * 1.4, 0.0), to])
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    for (place, area) in &layout.producers.shown {
+        let producer = &model.producers[*place];
+        let id = format!("producer:{}", producer.name);
+        match producer.now {
+            Some(now) => {
+                picture.add(wires(layout, producer, *area));
+                picture.add(card(model, layout, now, *area).named(id, Tone::Ink));
+            }
+            None => picture.add(logs::reserved(&id, *area, Tone::Ink, model.input.shows_future)),
+        }
+    }
+    if let Some(area) = layout.producers.rest {
+        let hidden = model.producers.iter().enumerate().filter(|(place, _)| !layout.producers.has(*place));
+        let hidden = hidden.map(|(_, producer)| (producer.name, Tone::Ink, producer.now.is_some()));
+        picture.add(rest_card("producer", area, hidden.collect()));
+    }
+}
+
+/// The card for the clients without one: each has a name, a tone and whether it has started.
+pub fn rest_card(noun: &str, area: Area, hidden: Vec<(&str, Tone, bool)>) -> Item {
+    let count = hidden.iter().filter(|(_, _, has_started)| *has_started).count();
+    let label = words::count(count as u64, &format!("more {noun}"));
+    let wordings = [label.clone(), format!("{count} more"), format!("+{count}")];
+    let line = font::first_that_fits(&wordings, 12.0, Face::Sans, area.width - 6.0);
+    let mut item = Item::new(format!("more-{noun}s"));
+    item.names = hidden.iter().map(|(name, tone, _)| (format!("{noun}:{name}"), *tone)).collect();
+    match count {
+        0 => item.with(Part::rect(area, 10.0)),
+        _ => item.with(marks::lane(area)).with(text(area.center(), line).size(12.0).dim().middle()).label(label),
+    }
+}
+
+fn wires(layout: &Layout<'_>, producer: &Producer<'_>, card: Area) -> Item {
+    let item = Item::new(format!("wires:{}", producer.name));
+    let is_written = |lane: &&Lane<'_>| {
+        lane.log.state.is_some() && (producer.topics.is_empty() || producer.topics.contains(&lane.log.topic))
+    };
+    let mut lanes = layout.lanes.iter().filter(is_written);
+    if layout.is_beside {
+        let rows = lanes.map(|lane| lane.slot(0)).chain(layout.overflow.as_ref().map(|overflow| overflow.area));
+        return item.with_all(rows.map(|row| Part::line(wire(layout, card, row), Tone::Line, 1.5)));
+    }
+    let down = [card.at(0.5, 1.0), point(card.center().x, layout.logs.y - 2.0)];
+    item.with_all(lanes.next().map(|lane| match layout.is_single {
+        true => Part::arrow(elbow(layout, card, lane.slot(lane.log.end)), Tone::Faint, 1.5),
+        false => Part::arrow(down, Tone::Faint, 1.5),
+    }))
+}
+
+fn status(producer: &ProducerSnapshot) -> Option<(String, Tone)> {
+    Some(match (producer.process, producer.state) {
+        (ClientProcess::Crashed, _) => ("Crashed".to_owned(), Tone::Bad),
+        (ClientProcess::Frozen, _) => ("Frozen".to_owned(), Tone::Warn),
+        (_, ProducerState::Closed) => ("Closed".to_owned(), Tone::Dim),
+        _ if producer.failed_count > 0 => (format!("{} failed", producer.failed_count), Tone::Bad),
+        _ => return None,
+    })
+}
+
+/// Where a card above the logs holds its waiting records.
+fn tray(layout: &Layout<'_>, card: Area) -> Area {
+    let width = if card.width >= 170.0 { CHIP } else { 14.0 };
+    let center = card.at(1.0, 0.5).offset(-width / 2.0 - 6.0, 0.0);
+    Area::around(center, if layout.is_beside { 0.0 } else { width }, width.min(card.height - 6.0).min(26.0))
+}
+
+fn card(model: &Model<'_>, layout: &Layout<'_>, producer: &ProducerSnapshot, area: Area) -> Item {
+    let name = model.input.subject.label(&producer.name);
+    let client = partitioner::client(&producer.client).map_or(&*producer.client, |client| client.name);
+    let padding = if area.width >= 120.0 { 12.0 } else { 6.0 };
+    let room = area.width - padding - 8.0 - tray(layout, area).width;
+    let sent = format!("{} sent", producer.sent_count);
+    let (details, tone) = match status(producer) {
+        Some((status, tone)) => (vec![status], tone),
+        None => (vec![format!("{client} producer · {sent}"), format!("{client} · {sent}"), sent], Tone::Dim),
+    };
+    let at = area.at(0.0, 0.5).offset(padding, 0.0);
+    let mut item = Item::new(format!("producer:{}", producer.name)).with(marks::card(area));
+    if area.height >= 36.0 {
+        let (size, apart) = if area.height >= 46.0 { (14.0, 9.0) } else { (13.0, 7.7) };
+        let detail = font::first_that_fits(&details, 12.0, Face::Sans, room);
+        item = item.with(text(at.offset(0.0, -apart), name).size(size).bold().fit(room));
+        item = item.with(text(at.offset(0.0, apart), detail).size(12.0).tone(tone));
+    } else {
+        item = item.with(text(at, name).bold().tone(if tone == Tone::Dim { Tone::Ink } else { tone }).fit(room));
+    }
+    if model.may_command() {
+        item.menu = actions::of_producer(producer, model.topic().name);
+    }
+    item.label(format!("Producer {name}: {}", details[0])).selectable()
+}
+
+/// Draws the records that have not landed: on the wire before each lane, or in the card of each producer.
+pub fn draw_bundles(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
+    let mut places: Vec<(Area, Area, Vec<&Bundle<'_>>)> = Vec::new();
+    for bundle in &model.bundles {
+        let producer = model.producers.iter().position(|producer| producer.name == bundle.producer);
+        let Some((producer, card)) = producer.and_then(|place| Some((place, layout.producers.of(place)?))) else {
+            continue;
+        };
+        let row = layout.lane(bundle.topic, bundle.partition).map(|lane| lane.slot(0));
+        let place = match row.or(layout.overflow.as_ref().map(|overflow| overflow.area)) {
+            Some(row) if layout.is_beside => waiting_place(layout, row),
+            _ if !layout.is_beside && layout.producers.has(producer) => tray(layout, card),
+            _ => continue,
+        };
+        match places.iter_mut().find(|(other, ..)| *other == place) {
+            Some((.., bundles)) => bundles.push(bundle),
+            None => places.push((place, card, vec![bundle])),
+        }
+    }
+    for (index, (place, card, bundles)) in places.iter().enumerate() {
+        let count: u64 = bundles.iter().map(|bundle| bundle.count).sum();
+        let newest = bundles.iter().filter_map(|bundle| bundle.records.first()).map(|(record, _)| *record);
+        let newest = newest.max_by_key(|record| (record.timestamp, record.id));
+        let id = newest.map_or_else(|| format!("bundle:{index}"), |record| ids.claim(record));
+        let (label, style) = match newest.filter(|_| count == 1).map(logs::key_of) {
+            Some(key) => (logs::key_label(key).to_owned(), model.run.keys.of(key)),
+            None => (format!("× {count}"), KeyStyle::KEYLESS),
+        };
+        if layout.is_beside {
+            let lit = Part::line(wire(layout, *card, *place), style.tone.shade(Shade::Vivid), 2.0);
+            picture.add(Item::new(format!("lit:{id}")).with(lit).cause());
+        }
+        let chip = Item::new(id).with_all(logs::record_chip(*place, &label, style, 12.0, Emphasis::Solid));
+        let label = format!("{} on the way", words::count(count, "record"));
+        picture.add(chip.enters_from(outlet(layout, *card)).floating().label(label));
+    }
+}

@@ -1,0 +1,53 @@
+//! The topic view in words and numbers.
+
+use picture::Picture;
+
+use super::model::{Model, assigned, is_share};
+use crate::words;
+
+/// Consumers that the summary names one by one.
+const NAMED_MAX: usize = 3;
+
+pub fn describe(picture: &mut Picture, model: &Model<'_>) {
+    let topic = model.topic();
+    let logs: Vec<_> = (0..topic.partition_count() as u32).map(|number| topic.log(number)).collect();
+    let records: u64 = logs.iter().map(|log| log.record_count).sum();
+    let in_flight: u64 = model.bundles.iter().filter(|each| each.topic == topic.name).map(|each| each.count).sum();
+    picture.fact("topic", topic.name);
+    picture.fact("partitions", logs.len());
+    picture.fact("records", records);
+    picture.fact("log_start", logs.iter().map(|log| log.start).sum::<u64>());
+    picture.fact("log_end", logs.iter().map(|log| log.end).sum::<u64>());
+    picture.fact("in_flight", in_flight);
+    let (mut readers, mut total_lag) = (Vec::new(), 0);
+    for consumer in &model.run.snapshot.consumers {
+        let positions = consumer.positions.iter().filter(|at| &*at.topic == topic.name);
+        let position = positions.map(|at| at.position).reduce(|sum, next| sum + next);
+        let lag = Model::lag(consumer, &model.topics[..1]);
+        picture.fact(format!("position.{}", consumer.name), position.unwrap_or(0));
+        picture.fact(format!("lag.{}", consumer.name), lag);
+        picture.fact(format!("read.{}", consumer.name), consumer.read_count);
+        let name = model.input.subject.label(&consumer.name);
+        readers.extend(position.map(|position| match logs.len() {
+            1 => format!("{name} is at offset {position}"),
+            _ => format!("{name} has a lag of {lag}"),
+        }));
+        let shares = is_share(consumer) && assigned(consumer).any(|(other, ..)| other == topic.name);
+        readers.extend(shares.then(|| format!("{name} has read {}", words::count(consumer.read_count, "record"))));
+        total_lag += lag;
+    }
+    let partitions = words::count(logs.len() as u64, "partition");
+    let mut summary = match topic.now {
+        Some(_) => format!("Topic {} holds {} in {partitions}", topic.name, words::count(records, "record")),
+        None => format!("Topic {} does not exist", topic.name),
+    };
+    if in_flight > 0 {
+        summary += &format!(", with {in_flight} more on the way");
+    }
+    picture.summary = match readers.len() {
+        0 => format!("{summary}. No consumer is reading it."),
+        1..=NAMED_MAX => format!("{summary}. Consumer {}.", words::list(&readers)),
+        count if total_lag == 0 => format!("{summary}. {count} consumers read it."),
+        count => format!("{summary}. {count} consumers read it, with a total lag of {total_lag}."),
+    };
+}
