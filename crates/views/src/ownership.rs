@@ -9,7 +9,7 @@ mod happenings;
 mod ledger;
 mod roster;
 
-use picture::{Area, Color, Part, Picture, Shade, Swatch, Tone};
+use picture::{Area, Part, Picture, Swatch, Tone};
 
 pub use axis::Axis;
 pub use bars::Bars;
@@ -24,7 +24,7 @@ const LEGEND_MAX: usize = 5;
 
 /// The red stripes that mean "no owner".
 pub fn unowned(area: Area, radius: f32) -> [Part; 2] {
-    let stripes = Part::hatch(area, radius, Color(Tone::Panel, Shade::Solid));
+    let stripes = Part::hatch(area, radius, Tone::Panel);
     [Part::rect(area, radius).fill(Tone::Bad), stripes.opacity(0.45)]
 }
 

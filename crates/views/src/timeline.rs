@@ -104,7 +104,7 @@ fn draw(input: &Input<'_>) -> Picture {
         draw_bars(&mut picture, input, side, bars);
     }
     match layout.panel {
-        Some(panel) => totals::panel(&mut picture, input, &roster, &sides, panel, &layout.runs),
+        Some(panel) => totals::panel(&mut picture, input, &roster, &sides, panel),
         None => picture.add(totals::key(&sides, layout.footer)),
     }
     ownership::explain(

@@ -117,7 +117,11 @@ fn flying(model: &Model<'_>, layout: &Layout, flight: &Flight, area: Area, count
             .label(format!("{partition}, not assigned"))
             .inside("unowned");
     };
-    let tilt = if count <= TRAILS_MAX { 6.0 } else { [-3.0, 3.0][flight.row % 2] };
+    let tilt = match count {
+        ..=TRAILS_MAX => 6.0,
+        _ if count <= HOVERING_MAX => [-3.0, 3.0][flight.row % 2],
+        _ => 0.0,
+    };
     let item = tile(model, flight.row, area, Look::Unowned).named("unowned", Tone::Bad).tilted(tilt).cause();
     let item = item.label(format!("{partition}, no owner")).inside("unowned");
     // It leaves its card first, and then heads for its place.

@@ -1,7 +1,7 @@
 //! The synchronization barrier of a classic group: no partition passes it until every member has rejoined.
 
 use engine::group::{GroupState, GroupType};
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, point, text};
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, point, text};
 
 use super::layout::Layout;
 use super::model::Model;
@@ -42,5 +42,5 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let plate = Area::around(point(strip.right() - width / 2.0, strip.center().y), width, 21.0);
     let words = text(plate.at(0.0, 0.5).offset(27.0, 0.0), wording).size(12.0).bold().tone(Tone::Panel);
     let lock = Part::icon(Icon::Lock, plate.at(0.0, 0.5).offset(15.0, -0.5), 14.0, Tone::Panel);
-    picture.add(item.with(Part::rect(plate, 10.5).fill(Tone::Warn.shade(Shade::Solid))).with(lock).with(words));
+    picture.add(item.with(Part::rect(plate, 10.5).fill(Tone::Warn)).with(lock).with(words));
 }

@@ -1,11 +1,12 @@
 //! The top line: the coordinator, the group's epoch, and where the group is in its cycle of states.
 
 use engine::group::{GroupState, GroupType};
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, marks, text};
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
 
-use super::layout::Layout;
+use super::layout::{Layout, Style};
 use super::menu;
 use super::model::Model;
+use crate::words;
 
 /// Room for the arrow between two states.
 const ARROW: f32 = 24.0;
@@ -24,8 +25,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     if width(&cycle) + WORDS_MIN > layout.header.width || !cycle.contains(&state) {
         cycle = vec![state];
     }
-    let (states, words) = layout.header.split_right(width(&cycle), 8.0);
-    picture.add(coordinator(model, words));
+    let (states, room) = layout.header.split_right(width(&cycle), 8.0);
+    picture.add(coordinator(model, layout, room));
     let (mut rest, mut others) = (states.inset(0.0, 1.0), Item::new("states"));
     for (index, &other) in cycle.iter().enumerate() {
         let (area, after) = rest.split_left(pill_width(other), ARROW);
@@ -53,7 +54,7 @@ fn pill_width(state: GroupState) -> f32 {
     marks::pill_width(state.name(), 13.0).max(66.0)
 }
 
-fn coordinator(model: &Model<'_>, area: Area) -> Item {
+fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
     let name = model.roster.group;
     let broker = model.group.and_then(|group| group.coordinator);
     let count = model.group.filter(|group| group.epoch > 0).map(|group| {
@@ -63,7 +64,7 @@ fn coordinator(model: &Model<'_>, area: Area) -> Item {
     let group = Some(format!("Group {name}"));
     let assignor =
         model.group.filter(|group| !group.assignor.is_empty()).map(|group| format!("{} assignor", group.assignor));
-    let details = [
+    let mut details = vec![
         join(&[group.clone(), count.clone(), assignor]),
         join(&[group, count.clone()]),
         join(&[Some(name.to_owned()), count.clone()]),
@@ -71,18 +72,20 @@ fn coordinator(model: &Model<'_>, area: Area) -> Item {
         String::new(),
     ];
     let (room, size) = (area.width - 24.0, if model.input.size.is_narrow() { 13.0 } else { 15.0 });
-    let titles = ["Group coordinator", "Coordinator"];
-    let title = font::first_that_fits(
-        &titles,
-        size,
-        Face::Bold,
-        if size < 15.0 { room - 70.0 } else { room }.max(room.min(90.0)),
-    );
+    let label =
+        format!("Group coordinator{}. {}", broker.map(|id| format!(" on broker {id}")).unwrap_or_default(), details[0]);
+    let mut titles = vec!["Group coordinator".to_owned(), "Coordinator".to_owned()];
+    if layout.style == Style::Bare {
+        let consumers = words::count(model.members.len() as u64, "consumer");
+        titles = vec![format!("Coordinator of {consumers}"), consumers];
+        details = [&format!("Group {name} · one box per consumer"), "one box each", ""].map(str::to_owned).to_vec();
+    }
+    let title = font::first_that_fits(&titles, size, Face::Bold, (room - 70.0).max(room.min(112.0)));
     let title = text(area.at(0.0, 0.5).offset(24.0, 0.0), title).size(size).bold();
     let detail = font::first_that_fits(&details, 13.0, Face::Sans, room - title.width() - 2.0);
     let detail = text(title.at.offset(title.width() + 2.0, 0.5), detail).dim();
-    let crown = Part::icon(Icon::Crown, area.at(0.0, 0.5).offset(9.0, 0.0), 17.0, Tone::Warn.shade(Shade::Solid));
-    let on = broker.map(|broker| format!(" on broker {broker}")).unwrap_or_default();
+    let crown = Part::icon(Icon::Crown, area.at(0.0, 0.5).offset(9.0, 0.0), 17.0, Tone::Warn);
+
     let item = Item::new("coordinator").with(crown).with(title).with(detail).named("coordinator", Tone::Warn);
-    menu::for_group(item.label(format!("Group coordinator{on}. {}", details[0])), model)
+    menu::for_group(item.label(label), model)
 }

@@ -244,7 +244,9 @@ impl Layout {
     /// A slot of a card; `None` if the card has no such slot.
     pub fn slot(&self, card: usize, index: usize) -> Option<Area> {
         let grid = self.grid.filter(|grid| index < grid.count())?;
-        Some(grid.cell(self.style.slots(*self.cards.get(card)?), index))
+        let room = self.style.slots(*self.cards.get(card)?);
+        let width = if self.style == Style::Bare { room.width } else { grid.size().width };
+        Some(grid.cell(Area { width, ..room }, index))
     }
 }
 

@@ -92,8 +92,10 @@ pub fn for_group(mut item: Item, model: &Model<'_>) -> Item {
     }) {
         choices.extend(match model.protocol() {
             GroupType::Classic => Some(("Use the KIP-848 protocol".to_owned(), "group.protocol", "consumer")),
-            GroupType::Consumer => Some(("Use the classic protocol".to_owned(), "group.protocol", "classic")),
-            GroupType::Share => None,
+            GroupType::Consumer if specs.iter().all(|spec| spec.member_id.is_none() && spec.re2j.is_none()) => {
+                Some(("Use the classic protocol".to_owned(), "group.protocol", "classic"))
+            }
+            _ => None,
         });
     }
     let (config, assignors) = match model.protocol() {

@@ -3,7 +3,7 @@
 use picture::{Area, Face, Icon, Item, Part, Tone, font, point, text};
 
 use super::layout::Layout;
-use super::model::Model;
+use super::model::{Model, Whereabouts};
 use crate::words;
 
 /// The room that the note leaves around tiles and trails.
@@ -63,12 +63,12 @@ pub fn item(model: &Model<'_>, layout: &Layout, taken: &[Area]) -> Item {
     // The first part never moves, so the note changes in place and does not travel across the tiles.
     let anchor = Part::rect(Area::around(layout.air.center(), 0.0, 0.0), 0.0);
     let item = Item::new("unowned").named("unowned", Tone::Bad).label(label).inside("coordinator");
+    // It turns red together with the first tile that lifts.
+    let is_fresh = |place: &Whereabouts| place.unowned_since.is_none_or(|since| since == model.input.now);
+    let item = if tone == Tone::Bad && model.partitions.iter().all(is_fresh) { item.cause() } else { item };
     if layout.is_narrow {
-        let at = if taken.is_empty() {
-            layout.air.center().offset(0.0, 10.0)
-        } else {
-            layout.air.at(0.5, 0.0).offset(0.0, 8.0)
-        };
+        let above = taken.iter().map(|area| (area.y - 11.0).max(layout.air.y + 8.0)).reduce(f32::min);
+        let at = point(layout.air.center().x, above.unwrap_or(layout.air.center().y + 10.0));
         let line = text(at, short).size(12.0).middle().tone(tone);
         let line = if tone == Tone::Bad { line.bold() } else { line };
         let check = (tone == Tone::Good).then(|| Part::icon(Icon::Check, at.offset(0.0, -19.0), 16.0, tone));

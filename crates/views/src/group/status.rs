@@ -34,6 +34,7 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Status {
             0 if member.record.is_none() && member.client.state == ClientMemberState::Unsubscribed => {
                 plain(["Not subscribed to any topic", "Unsubscribed"])
             }
+            0 if model.group.is_none() => plain(["Looking for the coordinator", "No coordinator", "Joining"]),
             0 if member.record.is_none() => plain(["Joining the group", "Joining"]),
             0 if model.state() != GroupState::Stable => plain(["Waiting for an assignment", "Waiting"]),
             0 => plain(["Idle: it has no partition", "Idle"]),

@@ -7,6 +7,9 @@ use super::layout::Layout;
 use super::model::Model;
 use crate::ownership::unowned;
 
+/// With more partitions than this, the outlines of a card are one item.
+const OUTLINED_MAX: usize = 48;
+
 /// How a tile looks.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Look {
@@ -81,7 +84,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
                 picture.add(resting(model, layout, member.place, row, area));
                 continue;
             }
-            let edge = Part::rect(area, radius(area)).stroke(tone.shade(Shade::Vivid), 1.0).dash(Dash::Dashed);
+            let dash = if area.height < 16.0 { Dash::Solid } else { Dash::Dashed };
+            let edge = Part::rect(area, radius(area)).stroke(tone.shade(Shade::Vivid), 1.0).dash(dash);
             let words = labels(model, row, area, false).map(|label| label.tone(tone));
             let id = format!("slot:{}@{name}", model.ledger.rows[row].partition);
             outlines.push((Item::new(id).with(edge).with_all(words), content));
@@ -96,9 +100,6 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
         }
     }
 }
-
-/// With more partitions than this, the outlines of a card are one item.
-const OUTLINED_MAX: usize = 48;
 
 fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: Area) -> Item {
     let (place, partition) = (&model.partitions[row], &model.ledger.rows[row].partition);
@@ -130,8 +131,7 @@ fn labels(model: &Model<'_>, row: usize, area: Area, is_bold: bool) -> [Text; 2]
     let topic_room = area.width - 6.0;
     let has_topic = !model.ledger.has_one_topic()
         && area.height >= 36.0
-        && font::width(&partition.topic, 12.0, Face::Sans)
-            <= topic_room.max(0.0) * if topic_room < 70.0 { 1.0 } else { 9.0 };
+        && (topic_room >= 70.0 || font::width(&partition.topic, 12.0, Face::Sans) <= topic_room);
     let number = if has_topic { format!("P{}", partition.partition) } else { model.ledger.short(row) };
     let bare = if model.ledger.has_one_topic() { partition.partition.to_string() } else { String::new() };
     let largest = (area.height * 0.38).clamp(12.0, if has_topic { 18.0 } else { 30.0 }).round();

@@ -11,8 +11,8 @@ const STEPS: [u64; 20] = [
     1, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 60_000, 120_000, 300_000, 600_000,
     1_200_000, 1_800_000, 3_600_000,
 ];
-/// The least room for the label of a tick.
-const TICK_PITCH: f32 = 64.0;
+/// The least room for the label of a tick, on a short axis and on a long one.
+const TICK_PITCH: (f32, f32) = (38.0, 64.0);
 
 /// A stretch of simulated time, laid over a stretch of pixels.
 #[derive(Clone, Copy, Debug)]
@@ -53,7 +53,8 @@ impl Axis {
 
     /// The place and the label of each tick, on the line at `y`. Labels at the ends stay inside the axis.
     pub fn ticks(&self, y: f32) -> Vec<(Time, Text)> {
-        let least = (self.to.since(self.from).0 as f64 * f64::from(TICK_PITCH / self.width.max(1.0))) as u64;
+        let pitch = (self.width / 10.0).clamp(TICK_PITCH.0, TICK_PITCH.1);
+        let least = (self.to.since(self.from).0 as f64 * f64::from(pitch / self.width.max(1.0))) as u64;
         let longest = STEPS[STEPS.len() - 1] * 1_000;
         let listed = STEPS.iter().map(|millis| millis * 1_000).find(|step| *step >= least);
         let step = listed.unwrap_or_else(|| longest.saturating_mul(least.div_ceil(longest).next_power_of_two()));
@@ -61,7 +62,7 @@ impl Axis {
         for time in (self.from.0.div_ceil(step)..=self.to.0 / step).map(|number| Time(number * step)) {
             let mut label = text(point(self.x(time), y), tick_label(time, step)).size(12.0).dim().middle();
             label.at.x = self.keep_inside(label.at.x, label.width());
-            if ticks.last().is_none_or(|(_, before)| before.bounds().right() + 6.0 < label.bounds().x) {
+            if ticks.last().is_none_or(|(_, before)| before.bounds().right() + 2.0 < label.bounds().x) {
                 ticks.push((time, label));
             }
         }

@@ -9,7 +9,9 @@ use crate::words;
 /// Beyond these, the bars give way to a chart of counts.
 const ROWS_MAX: usize = 64;
 const SPANS_MAX: usize = 400;
-const PITCH_MIN: f32 = 3.0;
+const PITCH_MIN: f32 = 1.0;
+/// Rows thinner than this have neither a gap between them nor stripes.
+const PITCH_PLAIN: f32 = 4.0;
 /// The height of a line of 12 px text.
 const LINE: f32 = 14.4;
 /// However short a gap in ownership is, it is this wide.
@@ -76,7 +78,7 @@ impl Bars<'_> {
     fn lane(&self, row: usize) -> Area {
         let pitch = self.pitch();
         let lane = Area::new(self.area.x, self.area.y + pitch * row as f32, self.area.width, pitch);
-        lane.inset(0.0, (pitch / 13.0).clamp(0.4, 2.0))
+        lane.inset(0.0, if pitch < PITCH_PLAIN { 0.0 } else { (pitch / 13.0).min(2.0) })
     }
 
     fn spans<'r>(&self, row: &'r Row) -> &'r [Span] {
@@ -103,7 +105,10 @@ impl Bars<'_> {
         }
         for span in self.spans(row).iter().filter(|span| span.owner.is_none()) {
             let [fill, stripes] = unowned(self.extent(index, span, until), 2.0);
-            parts.extend([fill, if span.from <= until { stripes } else { stripes.opacity(0.0) }]);
+            parts.extend([
+                fill,
+                if span.from <= until && self.pitch() >= PITCH_PLAIN { stripes } else { stripes.opacity(0.0) },
+            ]);
         }
         parts
     }
@@ -118,7 +123,10 @@ impl Bars<'_> {
             let bounds = label(&length).bounds();
             let fits = bounds.width + 4.0 <= area.width && self.is_free(bounds);
             let (width, content) = if fits { (bounds.width + 2.0, length.as_str()) } else { (0.0, "") };
-            [Part::rect(Area::around(area.center(), width, area.height), 0.0).fill(Tone::Bad), label(content).into()]
+            [
+                Part::rect(Area::around(area.center(), width, area.height.min(20.0)), 0.0).fill(Tone::Bad),
+                label(content).into(),
+            ]
         });
         labelled.collect()
     }
@@ -179,11 +187,14 @@ impl Bars<'_> {
         let names = |name: &dyn Fn(usize) -> String| span.owners().map(name).collect::<Vec<_>>().join(", ");
         let wordings =
             [names(&|member| self.roster.label(member).to_owned()), names(&|member| self.roster.initial(member))];
-        let mut labels = wordings.into_iter().map(|wording| {
+        let labels = wordings.into_iter().map(|wording| {
             let label = text(point(block.x + 7.0, block.center().y), wording).size(12.0);
             if span.from <= self.now { label.bold() } else { label.dim() }
         });
-        labels.find(|label| label.width() + 9.0 <= block.width && self.is_free(label.bounds()))
+        let fitting = labels.filter(|label| label.width() + 9.0 <= block.width && self.is_free(label.bounds()));
+        let playhead = self.axis.x(self.now);
+        let is_struck = |label: &Text| (label.at.x..label.bounds().right()).contains(&playhead);
+        fitting.reduce(|long, short| if is_struck(&long) { short } else { long })
     }
 
     /// The last few spans of a row, in words.

@@ -25,8 +25,7 @@ pub fn draw(bars: &Bars<'_>, picture: &mut Picture, parent: &str) {
     picture.add(Item::new(format!("{}:passed", bars.id)).with(passed));
     let red = columns(bars, bars.now).into_iter().flat_map(|column| unowned(column, 0.0));
     let all = words::count(bars.ledger.count() as u64, "partition");
-    let wordings =
-        [format!("Too many for a row each: red counts how many of {all} have no owner"), format!("{all}, as a count")];
+    let wordings = [format!("Red shows how many of the {all} had no owner"), "Count without an owner".to_owned()];
     let wording = font::first_that_fits(&wordings, 12.0, Face::Sans, area.width - 16.0);
     let note = text(point(area.x + 8.0, area.y + 10.0), wording).size(12.0).dim();
     let plate = Part::rect(note.bounds().inset(-3.0, 0.0), 4.0).fill(Tone::Panel);

@@ -9,6 +9,8 @@ use picture::{Action, Area, Control, ControlKind, Picture, Segment, marks};
 
 use crate::{Input, Subject, words};
 
+const OFFSETS: &str = "__consumer_offsets";
+
 /// Each consumer that subscribes as part of a group, with that group: those of the scenario, then those of commands.
 pub fn memberships<'a>(scenario: &'a Scenario, last: &'a Snapshot) -> Vec<(&'a str, &'a str)> {
     let consumers = scenario.consumers.iter().filter(|spec| spec.assign.is_empty());
@@ -68,13 +70,18 @@ pub fn no_group(input: &Input<'_>) -> Picture {
     let run = input.run();
     let existing = run.snapshot.topics.iter().find(|topic| !topic.is_internal);
     let topic = existing.map_or("orders", |topic| &*topic.name).to_owned();
-    let creation = existing.is_none().then(|| Command::CreateTopic {
-        topic: topic.clone(),
-        partitions: Some(6),
-        replication_factor: None,
+    let create = |topic: &str, partitions: i32, replication_factor: Option<i32>| Command::CreateTopic {
+        topic: topic.to_owned(),
+        partitions: Some(partitions),
+        replication_factor,
         assignment: None,
         configs: BTreeMap::new(),
-    });
+    };
+    // Brokers create the offsets topic with three replicas, so a smaller cluster has no coordinator without help.
+    let lacks_offsets =
+        run.snapshot.brokers.len() < 3 && run.snapshot.topics.iter().all(|topic| &*topic.name != OFFSETS);
+    let creation =
+        [existing.is_none().then(|| create(&topic, 6, None)), lacks_offsets.then(|| create(OFFSETS, 50, Some(1)))];
     let is_free = |name: &String| {
         run.last.consumers.iter().all(|consumer| *consumer.name != **name)
             && run.last.producers.iter().all(|producer| *producer.name != **name)
@@ -83,7 +90,7 @@ pub fn no_group(input: &Input<'_>) -> Picture {
         let configs = BTreeMap::from([("group.id".to_owned(), "my-group".to_owned())]);
         Command::Consumer(ConsumerSpec { name, subscribe: vec![topic.clone()], configs, ..ConsumerSpec::default() })
     });
-    let commands: Vec<Command> = creation.into_iter().chain(consumers).collect();
+    let commands: Vec<Command> = creation.into_iter().flatten().chain(consumers).collect();
     let offer = input.subject.may_adjust("commands").then(|| ("Add a consumer group", words::run(&commands)));
     let detail = "This view shows how the members of a group share the partitions of their topics.";
     marks::notice(input.size, "There is no consumer group", detail, offer)

@@ -206,13 +206,16 @@ impl Change {
 
 /// Microseconds within which members are taken to act together.
 pub const TOGETHER: u64 = 20_000;
+/// The same for joining: consumers that start together find their coordinator a few retries apart.
+const STARTING_TOGETHER: u64 = 500_000;
 
 /// The happenings of the wanted kinds, with simultaneous ones of a kind merged.
 pub fn changes(happenings: &[Happening<'_>], is_wanted: impl Fn(Kind) -> bool) -> Vec<Change> {
     let mut changes: Vec<Change> = Vec::new();
     for happening in happenings.iter().filter(|happening| is_wanted(happening.kind)) {
         let Some(member) = happening.member else { continue };
-        let mut recent = changes.iter_mut().rev().take_while(|last| happening.time().since(last.time).0 <= TOGETHER);
+        let reach = if happening.kind == Kind::Joins { STARTING_TOGETHER } else { TOGETHER };
+        let mut recent = changes.iter_mut().rev().take_while(|last| happening.time().since(last.time).0 <= reach);
         match recent.find(|last| last.kind == happening.kind) {
             Some(last) if last.members.contains(&member) => {}
             Some(last) => last.members.push(member),

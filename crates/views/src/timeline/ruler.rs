@@ -45,7 +45,7 @@ fn pins(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side], axis: Axis, line
     for &change in &changes {
         let (sentence, x, tone) = (change.sentence(roster), axis.x(change.time), tone(roster, change));
         let timed = format!("{} · {sentence}", words::duration(change.time.0));
-        let is_timed = sides.len() == 1 && line.width > 500.0;
+        let is_timed = sides.len() == 1 && line.width > 220.0 * changes.len() as f32;
         let wording = if is_timed { &timed } else { &sentence };
         let width = marks::pill_width(wording, 12.0).min(line.width / 2.0);
         // A pin slides sideways over its stem to make room for a neighbor.

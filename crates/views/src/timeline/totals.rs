@@ -9,6 +9,8 @@ use crate::{Input, words};
 
 /// The least height that a run needs in the panel.
 pub const BLOCK_MIN: f32 = 104.0;
+/// The most height that one sum takes.
+const CELL_MAX: f32 = 136.0;
 /// The least width of a column in the panel.
 const COLUMN_MIN: f32 = 76.0;
 
@@ -29,7 +31,7 @@ fn sums(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side], side: &Side, mos
     }
     let sums = side.periods.iter().enumerate().map(|(index, period)| {
         let is_past = period.change.time <= input.now;
-        if !is_past && !input.shows_future {
+        if !is_past && (!input.shows_future || period.cost.unowned > 0) {
             let heading = if index == 0 { "So far" } else { "" };
             return Sum { heading: heading.to_owned(), tone: Tone::Ink, cost: (index == 0).then_some(period.cost) };
         }
@@ -56,15 +58,8 @@ fn explanation(sides: &[Side]) -> String {
     if is_same { words::count(count as u64, "partition") } else { "all partitions".to_owned() }
 }
 
-/// The panel, with a block level with each run.
-pub fn panel(
-    picture: &mut Picture,
-    input: &Input<'_>,
-    roster: &Roster<'_>,
-    sides: &[Side],
-    area: Area,
-    runs: &[(Area, Area)],
-) {
+/// The panel, with a block beside each run.
+pub fn panel(picture: &mut Picture, input: &Input<'_>, roster: &Roster<'_>, sides: &[Side], area: Area) {
     let inner = area.inset(if area.width < 240.0 { 12.0 } else { 18.0 }, 0.0);
     let title = text(point(inner.x, area.y + 18.0), "Time without an owner").size(14.0).bold().fit(inner.width);
     let over = explanation(sides);
@@ -73,30 +68,28 @@ pub fn panel(
         .size(12.0)
         .dim();
     picture.add(Item::new("totals").with(Part::rect(area, 12.0).fill(Color::LANE)).with(title).with(detail));
-    let most = ((inner.width / COLUMN_MIN) as usize).min(3);
-    let all = sides.iter().flat_map(|side| sums(input, roster, sides, side, most));
-    let largest = all.filter_map(|sum| sum.cost).map(|cost| cost.unowned).max();
-    let top = area.y + 50.0;
-    for (side, (line, rows)) in sides.iter().zip(runs) {
-        let y = if side.number == 1 { top } else { line.y + 2.0 };
-        let block = Area::new(inner.x, y, inner.width, rows.bottom() - y);
-        let sums = sums(input, roster, sides, side, most);
+    let blocks = inner.split_top(50.0, 0.0).1;
+    let headings = sides[0].periods.iter().map(|period| font::width(&period.change.sentence(roster), 13.0, Face::Bold));
+    let columns = (((inner.width + 20.0) / (headings.fold(COLUMN_MIN, f32::max) + 12.0)) as usize).max(1);
+    let rows = ((blocks.height / sides.len() as f32 / BLOCK_MIN) as usize).max(1);
+    let sums: Vec<Vec<Sum>> = sides.iter().map(|side| sums(input, roster, sides, side, columns * rows)).collect();
+    let largest = sums.iter().flatten().filter_map(|sum| sum.cost).map(|cost| cost.unowned).max().unwrap_or(0);
+    for (side, sums) in sides.iter().zip(&sums) {
+        let block = blocks.row(side.number - 1, sides.len(), 0.0);
         let rule = Part::line([block.at(0.0, 0.0), block.at(1.0, 0.0)], Tone::Line, 1.0);
-        let columns = sums.iter().enumerate().filter(|(_, sum)| !sum.heading.is_empty()).flat_map(|(index, sum)| {
-            column(
-                sum,
-                side.ledger.count(),
-                largest.unwrap_or(0),
-                block.column(index, sums.len(), 12.0),
-                runs[0].1.bottom() - top,
-            )
+        let (columns, rows) = (columns.min(sums.len()), sums.len().div_ceil(columns));
+        let block = Area { height: block.height.min(CELL_MAX * rows as f32), ..block };
+        let cells = sums.iter().enumerate().filter(|(_, sum)| !sum.heading.is_empty()).flat_map(|(index, sum)| {
+            let area = block.row(index / columns, rows, 0.0).column(index % columns, columns, 12.0);
+            cell(sum, side.ledger.count(), largest, area)
         });
-        picture.add(item(side, &sums).with(rule).with_all(columns));
+        picture.add(item(side, sums).with(rule).with_all(cells));
     }
 }
 
-/// The heading, the sum, a meter and the counts, as large as `height` allows.
-fn column(sum: &Sum, partitions: usize, largest: u64, area: Area, height: f32) -> Vec<Part> {
+/// The heading, the sum, a meter and the counts, as large as fits.
+fn cell(sum: &Sum, partitions: usize, largest: u64, area: Area) -> Vec<Part> {
+    let height = area.height - 8.0;
     let is_roomy = height >= 116.0;
     let [heading, number, meter, counts] = if is_roomy { [19.0, 46.0, 66.0, 90.0] } else { [13.0, 36.0, 51.0, 71.0] };
     let at = |y: f32| point(area.x, area.y + y);

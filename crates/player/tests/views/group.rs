@@ -1,0 +1,274 @@
+//! The group view: partitions change hands visibly, in any kind of group and at any scale.
+
+use std::fmt::Write;
+use std::rc::Rc;
+
+use course::StageRun;
+use engine::standstill::{Standstill, Stood};
+use engine::{Duration, Scenario, Time};
+use picture::{Action, ControlKind, Item, Picture, Point, Shape, Size, Tone, check};
+use player::{FORMATS, Player};
+use views::{Subject, View};
+
+use crate::support::{LAPTOP, at_step, frames, player_at, scenario, shipped};
+
+const PHONE: Size = Size::new(375.0, 392.0);
+const P5: &str = "partition:orders-5";
+
+fn look(player: &mut Player, size: Size) -> Rc<Picture> {
+    player.picture(size).expect("the view draws")
+}
+
+fn item<'a>(picture: &'a Picture, id: &str) -> &'a Item {
+    picture.item(id).unwrap_or_else(|| panic!("there is no {id} in: {}", picture.summary))
+}
+
+/// The member on whose card a tile is.
+fn holder<'a>(picture: &'a Picture, tile: &str) -> Option<&'a str> {
+    let at = item(picture, tile).position();
+    let mut cards = picture.items.iter().filter(|card| card.bounds().contains(at));
+    cards.find_map(|card| card.id.strip_prefix("consumer:"))
+}
+
+fn is_striped_red(tile: &Item) -> bool {
+    let has_stripes = tile.parts.iter().any(|part| matches!(part.shape, Shape::Hatch(..)) && part.opacity > 0.0);
+    has_stripes && tile.parts[0].fill == Some(Tone::Bad.into())
+}
+
+/// All the text in a picture.
+pub fn words(picture: &Picture) -> Vec<String> {
+    let parts = picture.items.iter().flat_map(|item| &item.parts);
+    parts.filter_map(|part| if let Shape::Text(text) = &part.shape { Some(text.content()) } else { None }).collect()
+}
+
+/// A KIP-848 group whose second member crashes at 20 s.
+pub fn crowd(members: usize, partitions: usize) -> Scenario {
+    let mut text = format!(
+        "name = \"crowd\"\nduration = \"24 s\"\n[cluster]\nbrokers = 3\n\
+         [[topic]]\nname = \"orders\"\npartitions = {partitions}\nreplication_factor = 1\n"
+    );
+    for member in 0..members {
+        let _ = writeln!(text, "[[consumer]]\nname = \"worker-{member}\"\nsubscribe = [\"orders\"]");
+        text += "configs = { \"group.id\" = \"g\", \"group.protocol\" = \"consumer\", \"enable.auto.commit\" = \"false\" }\n";
+    }
+    if members > 1 {
+        text += "[[script]]\nat = \"20 s\"\ncommand = { do = \"crash\", client = \"worker-1\" }\n";
+    }
+    course::scenario_from_text(&text).expect("the scenario is valid")
+}
+
+/// What the engine counts for a group, from the start of a run to its end.
+pub fn stood(scenario: &Scenario, run: &StageRun, group: &str) -> Stood {
+    let mut standstill = Standstill::new(scenario);
+    run.events.iter().for_each(|event| standstill.take(event));
+    standstill.of(group, run.snapshot.moment.time)
+}
+
+fn choose(player: &mut Player, id: &str, label: &str) {
+    let picture = look(player, LAPTOP);
+    let menu = &item(&picture, id).menu;
+    let (_, action) = menu.iter().find(|(own, _)| own == label).unwrap_or_else(|| panic!("{label} in {menu:?}"));
+    player.perform(action).expect("an offer is accepted");
+}
+
+fn after(player: &mut Player, seconds: u64) -> Rc<Picture> {
+    player.pause();
+    player.seek(player.now() + Duration::from_secs(seconds));
+    frames(player, LAPTOP).pop().expect("a frame")
+}
+
+#[test]
+fn a_tile_lifts_off_one_member_and_lands_on_another() {
+    for size in FORMATS.map(|format| format.size) {
+        let (mut runner, mut player) = at_step("consumer-protocol-rebalance", "epoch");
+        let mut seen = Vec::new();
+        for _ in ["b-revokes", "hand-over"] {
+            runner.advance(&mut player);
+            seen.extend(frames(&mut player, size));
+            runner.sync(&player);
+        }
+        let mut holders: Vec<_> = seen.iter().map(|frame| holder(frame, P5)).collect();
+        holders.dedup();
+        assert_eq!(holders, [Some("B"), None, Some("C")], "{size:?}");
+
+        let mut airborne = seen.iter().filter(|frame| holder(frame, P5).is_none()).map(|frame| item(frame, P5));
+        assert!(airborne.clone().any(|tile| !tile.is_moving), "it rests in the air");
+        assert!(airborne.all(|tile| tile.is_moving || is_striped_red(tile)));
+        assert!(!is_striped_red(item(&seen[seen.len() - 1], P5)));
+
+        let route: Vec<Point> = seen.iter().map(|frame| item(frame, P5).position()).collect();
+        let legs: Vec<f32> = route.windows(2).map(|leg| leg[0].distance(leg[1])).filter(|leg| *leg > 0.0).collect();
+        assert!(legs.len() > 20 && legs.iter().all(|leg| *leg < 30.0), "it travels and does not jump: {legs:?}");
+        for still in ["partition:orders-0", "partition:orders-3", "consumer:C"] {
+            let places = |frame: &Rc<Picture>| item(frame, still).position();
+            assert!(seen.iter().all(|frame| places(frame) == places(&seen[0])), "{still} stays in its place");
+        }
+    }
+}
+
+#[test]
+fn one_partition_is_in_the_air_while_another_member_has_not_heard() {
+    let (_, mut player) = at_step("consumer-protocol-rebalance", "b-revokes");
+    let picture = look(&mut player, PHONE);
+    assert_eq!((holder(&picture, P5), holder(&picture, "partition:orders-2")), (None, Some("A")));
+    assert!(words(&picture).contains(&"Not told yet".to_owned()));
+    let facts = ["epoch.A", "epoch.B", "target.C", "unowned.list", "total"].map(|name| picture.facts[name].as_str());
+    assert_eq!(facts, ["3", "4", "P2 and P5", "P5", "1.6 s"]);
+}
+
+#[test]
+fn an_eager_rebalance_holds_every_tile_behind_the_barrier() {
+    let (_, mut player) = at_step("eager-rebalance", "revoke");
+    for size in [LAPTOP, PHONE] {
+        let picture = look(&mut player, size);
+        let barrier = item(&picture, "barrier").position();
+        for tile in (0..6).map(|number| item(&picture, &format!("partition:orders-{number}"))) {
+            let is_behind =
+                if size.is_narrow() { tile.position().x > barrier.x } else { tile.position().y < barrier.y };
+            assert!(is_behind && is_striped_red(tile), "{} at {size:?}", tile.id);
+        }
+    }
+    let (_, mut player) = at_step("eager-rebalance", "stalled");
+    assert_eq!(look(&mut player, LAPTOP).facts["waits_for"], "B");
+}
+
+#[test]
+fn an_open_prediction_hides_what_comes() {
+    let (_, mut player) = at_step("eager-rebalance", "stable");
+    let picture = look(&mut player, LAPTOP);
+    assert!(words(&picture).iter().all(|line| line.split(' ').all(|word| word != "C")), "{:?}", words(&picture));
+    let parts = picture.items.iter().flat_map(|item| &item.parts);
+    let mut red = parts.filter(|part| part.fill.is_some_and(|fill| fill.0 == Tone::Bad) && part.opacity > 0.0);
+    assert!(red.all(|part| part.bounds().width == 0.0));
+}
+
+#[test]
+fn shipped_groups_are_legible_and_agree_with_the_engine() {
+    let index: serde_json::Value = serde_json::from_str(&shipped("lessons/index.json")).expect("the index is JSON");
+    let chapters = index["groups"].as_array().expect("a list of chapters").iter();
+    let chapters =
+        chapters.filter(|chapter| chapter["slug"] == "groups-and-rebalancing" || chapter["slug"] == "assignment");
+    let lessons = chapters.flat_map(|chapter| chapter["lessons"].as_array().expect("a list of lessons"));
+    let names: Vec<&str> =
+        lessons.flat_map(|lesson| lesson["scenarios"].as_array()).flatten().flat_map(|name| name.as_str()).collect();
+    assert!(names.len() > 10);
+    for name in names {
+        let scenario = scenario(name).chosen();
+        let mut run = StageRun::new(&scenario, &[], Duration::ZERO).expect("the scenario is valid");
+        let mut player = player_at(&scenario, View::Group, 0);
+        for millis in [0, 3_050, 10_000, 17_600, 20_250, 24_100, 31_000] {
+            run.go_on(Duration::from_millis(millis));
+            player.seek(Time::from_millis(millis));
+            for size in [views::SIZE_MIN, PHONE, Size::new(638.0, 400.0), LAPTOP] {
+                assert_eq!(check::flaws(&look(&mut player, size), &[]), [], "{name} at {millis} ms, {size:?}");
+            }
+            let picture = look(&mut player, LAPTOP);
+            let Some(group) = picture.facts.get("group").filter(|_| scenario.share_consumers.is_empty()) else {
+                continue;
+            };
+            let stood = stood(&scenario, &run, group);
+            assert_eq!(picture.facts["total"], views::words::duration(stood.partition_time.0), "{name} at {millis} ms");
+            let tiles = picture.items.iter().filter(|item| item.id.starts_with("partition:"));
+            let red = tiles.filter(|tile| is_striped_red(tile)).count();
+            assert_eq!(red, stood.now as usize, "{name} at {millis} ms");
+        }
+    }
+}
+
+#[test]
+fn a_share_group_gives_one_partition_to_several_members() {
+    let mut player = player_at(&scenario("share-the-work-together"), View::Group, 15_000);
+    let picture = look(&mut player, LAPTOP);
+    let tiles = picture.items.iter().filter(|item| item.tone_as("partition:tasks-0").is_some());
+    let mut holders: Vec<_> = tiles.map(|tile| holder(&picture, &tile.id)).collect();
+    holders.dedup();
+    assert!(holders.len() > 1 && holders.iter().all(Option::is_some), "{holders:?}");
+    assert_eq!(picture.facts["unowned"], "0");
+}
+
+#[test]
+fn a_large_group_is_shown_as_counts() {
+    let mut player = player_at(&crowd(200, 1_000), View::Group, 22_000);
+    for size in [views::SIZE_MIN, PHONE, LAPTOP] {
+        let picture = look(&mut player, size);
+        assert_eq!(check::flaws(&picture, &["consumer:worker-199", "unowned"]), []);
+        assert!(picture.items.len() < 400, "{} items", picture.items.len());
+        assert_eq!(["members", "owned", "unowned"].map(|name| picture.facts[name].as_str()), ["200", "995", "5"]);
+    }
+    assert!(words(&look(&mut player, LAPTOP)).iter().any(|line| line.contains("200 consumers")));
+}
+
+#[test]
+fn the_offer_of_the_empty_state_starts_a_group() {
+    for text in [
+        "name = \"empty\"\nduration = \"20 s\"\n[cluster]\nbrokers = 1".to_owned(),
+        course::scenario_to_toml(&crowd(0, 4)),
+    ] {
+        for view in [View::Group, View::Timeline] {
+            let mut player = player_at(&course::scenario_from_text(&text).expect("it is valid"), view, 1_000);
+            let picture = look(&mut player, LAPTOP);
+            let ControlKind::Button(action) = &picture.controls[0].kind else { panic!("the offer is a button") };
+            player.perform(action).expect("the offer is accepted");
+            let picture = after(&mut player, 12);
+            assert_eq!(picture.facts["group"], "my-group");
+            assert!(picture.legend.iter().any(|entry| entry.label == "consumer-2"));
+            assert!(
+                picture
+                    .items
+                    .iter()
+                    .any(|item| item.label.as_ref().is_some_and(|label| label.ends_with("-0: consumer-1")))
+            );
+        }
+    }
+}
+
+#[test]
+fn members_can_be_added_closed_restarted_frozen_and_crashed() {
+    let mut player =
+        player_at(&Scenario { duration: Some(Duration::from_secs(90)), ..crowd(1, 4) }, View::Group, 6_000);
+    choose(&mut player, "coordinator", "Add a consumer");
+    assert_eq!(after(&mut player, 15).facts["members"], "2");
+    choose(&mut player, "consumer:worker-0", "Close");
+    assert_eq!(after(&mut player, 10).facts["owns.worker-2"], "4 partitions");
+    choose(&mut player, "consumer:worker-0", "Restart");
+    assert_ne!(after(&mut player, 15).facts["owns.worker-0"], "nothing");
+    choose(&mut player, "consumer:worker-0", "Freeze");
+    assert!(words(&after(&mut player, 1)).iter().any(|line| line.starts_with("Frozen")));
+    choose(&mut player, "consumer:worker-0", "Crash");
+    assert_eq!(after(&mut player, 1).facts["unowned"], "2");
+
+    player.set_subject(Subject { adjustable: Some(Vec::new()), ..Subject::default() });
+    let picture = after(&mut player, 1);
+    assert!(picture.controls.is_empty() && picture.items.iter().all(|item| item.menu.is_empty()));
+}
+
+#[test]
+fn every_protocol_and_assignor_on_offer_can_be_run() {
+    for name in ["eager-rebalance", "consumer-protocol-rebalance", "protocol-race"] {
+        let picture = look(&mut player_at(&scenario(name), View::Group, 15_000), LAPTOP);
+        let menu = item(&picture, "coordinator").menu.iter();
+        let offers: Vec<_> = menu.filter(|(_, action)| matches!(action, Action::Set(..))).collect();
+        assert!(!offers.is_empty(), "{name}");
+        for (label, action) in offers {
+            let (Action::Set(setting, value), mut settings) = (action, course::Settings::default()) else { continue };
+            settings.set(setting, value).expect("the setting exists");
+            let changed = settings.apply(&scenario(name)).expect("the setting applies");
+            let picture = look(&mut player_at(&changed, View::Group, 23_900), LAPTOP);
+            assert_eq!(picture.facts["members"], "3", "{name}: {label}");
+        }
+    }
+}
+
+#[test]
+fn a_control_switches_between_groups() {
+    let mut two = crowd(2, 4);
+    two.consumers[1].configs.insert("group.id".to_owned(), "other".to_owned());
+    for view in [View::Group, View::Timeline] {
+        let mut player = player_at(&two, view, 10_000);
+        let picture = look(&mut player, LAPTOP);
+        let ControlKind::Segments(groups) = &picture.controls[0].kind else { panic!("a segment for each group") };
+        assert_eq!(picture.facts["group"], "g");
+        player.perform(&groups[1].action).expect("focusing cannot fail");
+        assert_eq!(after(&mut player, 0).facts["group"], "other");
+    }
+}

@@ -1,0 +1,115 @@
+//! The timeline view: bars grow on one axis, and their totals are those of the engine.
+
+use course::{Settings, StageRun};
+use engine::{Duration, Scenario, Time};
+use picture::{Action, Picture, Shape, Size, Tone, check};
+use player::{FORMATS, Player};
+use views::View;
+
+use crate::group::{crowd, stood, words};
+use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
+
+/// The runs of a shipped scenario under a `compare` setting, and a player that shows them at a time.
+fn compare(name: &str, sides: &str, millis: u64) -> (Vec<Scenario>, Player) {
+    let mut settings = Settings::default();
+    settings.set("compare", sides).expect("the comparison is valid");
+    let mut runs = vec![scenario(name).chosen()];
+    runs.extend(settings.apply_compare(&scenario(name)).expect("the comparison applies"));
+    let mut player = Player::new(runs.iter().map(|run| (run.clone(), Vec::new())).collect()).expect("they are valid");
+    player.set_view(View::Timeline);
+    player.seek(Time::from_millis(millis));
+    (runs, player)
+}
+
+/// How much of a row is red, in pixels.
+fn red_width(picture: &Picture, row: &str) -> f32 {
+    let parts = picture.item(row).expect("the row exists").parts.iter();
+    parts.filter(|part| matches!(part.shape, Shape::Hatch(..))).map(|part| part.bounds().width).sum()
+}
+
+#[test]
+fn three_runs_show_the_cost_of_each_change_at_every_size() {
+    let (_, mut player) = at_step("protocol-race", "leave");
+    for format in FORMATS {
+        let picture = player.picture(format.size).expect("the view draws");
+        let runs = [("Eager", "0.6 s", "5.6 s"), ("Cooperative", "6.0 s", "1.8 s"), ("KIP-848", "3.0 s", "4.0 s")];
+        for (number, (title, join, leave)) in (1..).zip(runs) {
+            let facts =
+                ["title", "change1.total", "change2.total"].map(|name| &picture.facts[&format!("run{number}.{name}")]);
+            assert_eq!(facts, [title, join, leave]);
+            let is_written = |value: &str| words(&picture).iter().any(|line| line.contains(value));
+            assert!([title, join, leave].into_iter().all(is_written), "{title} on {}", format.name);
+        }
+        assert_eq!(["run1.change1.stopped", "run1.change1.moved"].map(|name| &picture.facts[name]), ["6", "3"]);
+        let rows = [1, 2, 3].map(|run| picture.item(&format!("bars{run}:orders-0")).expect("a row").bounds());
+        assert!(rows.iter().all(|row| (row.x - rows[0].x).abs() + (row.width - rows[0].width).abs() < 0.1), "one axis");
+    }
+}
+
+#[test]
+fn totals_are_those_of_the_engine_at_any_time() {
+    for (name, sides) in
+        [("protocol-race", "protocol=cooperative+consumer"), ("static-membership", "choice.member=dynamic")]
+    {
+        let (runs, mut player) = compare(name, sides, 0);
+        for millis in [9_000, 17_650, 20_300, 25_000, 31_000] {
+            player.seek(Time::from_millis(millis));
+            let picture = player.picture(LAPTOP).expect("the view draws");
+            for (number, scenario) in (1..).zip(&runs) {
+                let run = StageRun::new(scenario, &[], Duration::from_millis(millis)).expect("the scenario is valid");
+                let stood = stood(scenario, &run, &picture.facts["group"]);
+                let fact = |name: &str| picture.facts[&format!("run{number}.{name}")].clone();
+                let expected = [views::words::duration(stood.partition_time.0), stood.stopped.to_string()];
+                assert_eq!([fact("total"), fact("stopped")], expected, "run {number} of {name} at {millis} ms");
+            }
+        }
+    }
+}
+
+#[test]
+fn runs_are_titled_by_what_differs() {
+    for (name, sides, titles) in [
+        ("static-membership", "choice.member=dynamic", ["Static members", "Dynamic members"]),
+        ("static-membership", "choice.stop=kill", ["stop: close", "stop: kill"]),
+        ("consumer-protocol-rebalance", "9", ["6 partitions", "9 partitions"]),
+        ("consumer-protocol-rebalance", "seed=7", ["Seed 63", "Seed 7"]),
+    ] {
+        let picture = compare(name, sides, 25_000).1.picture(LAPTOP).expect("the view draws");
+        assert_eq!([&picture.facts["run1.title"], &picture.facts["run2.title"]], titles);
+        assert_eq!(check::flaws(&picture, &["run:2", "total:2"]), []);
+    }
+}
+
+#[test]
+fn red_grows_steadily_and_shows_nothing_in_advance() {
+    let (mut runner, mut player) = at_step("protocol-race", "lineup");
+    let before = player.picture(LAPTOP).expect("the view draws");
+    assert_eq!(red_width(&before, "bars2:orders-2"), 0.0);
+    assert!(words(&before).iter().all(|line| !line.contains("joins")) && words(&before).contains(&"B".to_owned()));
+    assert!(before.legend.iter().any(|entry| entry.tone == Tone::Bad));
+    runner.answer(&mut player, "least", None);
+    runner.advance(&mut player);
+    let mut widths: Vec<f32> =
+        frames(&mut player, LAPTOP).iter().map(|frame| red_width(frame, "bars2:orders-2")).collect();
+    widths.dedup();
+    assert!(widths.len() > 10 && widths.windows(2).all(|pair| pair[1] > pair[0] - 0.01), "{widths:?}");
+}
+
+#[test]
+fn a_click_on_the_bars_seeks() {
+    let (_, mut player) = at_step("protocol-race", "leave");
+    let picture = player.picture(LAPTOP).expect("the view draws");
+    let hit = picture.hit(picture.item("bars3:orders-1").expect("a row").position()).expect("something to click");
+    assert!(matches!(hit.click, Some(Action::SeekAlong(from, 28_000_000)) if from < 16_000_000));
+}
+
+#[test]
+fn many_partitions_are_shown_as_a_count() {
+    let mut player = player_at(&crowd(4, 200), View::Timeline, 22_000);
+    for size in [views::SIZE_MIN, LAPTOP, Size::new(1_900.0, 1_000.0)] {
+        let picture = player.picture(size).expect("the view draws");
+        assert_eq!(check::flaws(&picture, &["unowned"]), []);
+        assert!(picture.items.len() < 50 && picture.item("bars1:counts").is_some());
+        assert_eq!(picture.facts["run1.change2.total"], "100.0 s");
+    }
+}
