@@ -190,10 +190,11 @@ impl Script<'_> {
     pub fn replay(&self, step: Option<usize>) -> Result<(Player, Taken), InputError> {
         // Of the runs before the last restart, only the one before it matters, as the baseline.
         let steps = &self.act.steps[..step.map_or(0, |step| step + 1)];
-        let starts = |index: &usize| restarts(&steps[*index]);
+        let fresh = |step: Option<usize>| new_player(self.scenario, &self.settings(step), &[]);
+        // A step whose settings are refused leaves the run as it was.
+        let starts = |index: &usize| restarts(&steps[*index]) && fresh(Some(*index)).is_ok();
         let first = (0..steps.len()).rev().filter(starts).nth(1).unwrap_or(0);
-        let before = first.checked_sub(1);
-        let mut player = new_player(self.scenario, &self.settings(before), &[])?;
+        let mut player = fresh(first.checked_sub(1)).or_else(|_| fresh(None))?;
         let mut taken = Taken::nothing(&player);
         for index in first..steps.len() {
             let is_first = index == first || begins_bar(&steps[index], player.now());
