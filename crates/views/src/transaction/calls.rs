@@ -109,9 +109,10 @@ impl<'a> Card<'a> {
                 }
             }
             EventKind::RecordPartitioned { record, .. } if record.command.is_none() => self.send(event, record),
-            EventKind::SendFailed { error, .. } => {
-                if let Some(line) = self.0.iter_mut().rfind(|line| line.call == Call::Send && line.command.is_none()) {
-                    line.progress = Progress::Failed(error);
+            EventKind::SendFailed { records, error, .. } if records.iter().any(|record| record.command.is_none()) => {
+                match self.0.iter_mut().rfind(|line| line.call == Call::Send && line.command.is_none()) {
+                    Some(line) => line.progress = Progress::Failed(error),
+                    None => self.push(Line::new(event, Call::Send, Progress::Failed(error))),
                 }
             }
             EventKind::Transaction(change) => self.hear_transaction(event, change),

@@ -22,6 +22,7 @@ pub struct Cast<'a> {
     /// Whether several producers share a transactional id, so that epochs tell them apart.
     pub has_rivals: bool,
     places: BTreeMap<&'a str, usize>,
+    tones: Vec<Tone>,
 }
 
 impl<'a> Cast<'a> {
@@ -60,12 +61,15 @@ impl<'a> Cast<'a> {
         producers
             .retain(|one| is_main(one) || (id_of(one).is_none() && own(one).iter().any(|at| touched.contains(at))));
         let has_rivals = producers.iter().filter(|one| is_main(one) && id_of(one).is_some()).count() > ids.len();
+        let mut tones: Vec<_> = (0..producers.len()).map(marks::member_tone).collect();
         if has_rivals && producers.len() <= 3 {
             // The successor comes first, and the zombie stands next to where its write bounces.
             producers.reverse();
+            tones.swap(0, 1);
+            tones.reverse();
         }
         let places = producers.iter().enumerate().map(|(place, one)| (&*one.name, place)).collect();
-        Cast { partitions: in_order(last, &touched, focus), producers, ids, has_rivals, places }
+        Cast { partitions: in_order(last, &touched, focus), producers, ids, has_rivals, places, tones }
     }
 
     /// Where this producer is in [`Cast::producers`].
@@ -76,7 +80,7 @@ impl<'a> Cast<'a> {
     /// The color of a producer. One that is alone needs none of its own.
     pub fn tone(&self, producer: &str) -> Tone {
         match self.place(producer) {
-            Some(place) if self.producers.len() > 1 => marks::member_tone(place),
+            Some(place) if self.producers.len() > 1 => self.tones[place],
             Some(_) => Tone::Accent,
             None => Tone::Dim,
         }
@@ -125,7 +129,7 @@ fn read_beside(last: &Snapshot, touched: &BTreeSet<&TopicPartition>) -> Vec<Topi
             .map(|at| TopicPartition { topic: at.topic.clone(), partition: at.partition })
             .collect()
     });
-    read.find(|own| own.iter().any(|at| touched.contains(at))).unwrap_or_default()
+    read.find(|own| own.iter().any(|at| touched.is_empty() || touched.contains(at))).unwrap_or_default()
 }
 
 fn in_order(last: &Snapshot, touched: &BTreeSet<&TopicPartition>, focus: Option<&str>) -> Vec<TopicPartition> {

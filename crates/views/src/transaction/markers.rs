@@ -46,8 +46,13 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, layout: &Layout, outlets: 
             if route.is_direct && layout.is_coordinator_below {
                 bus_note(picture, layout, &route, kind, partition.item_id("wire-note", offset), &mut bus_notes);
             } else if is_newest {
-                let x = if route.is_direct { slot.center().x + 10.0 } else { f32::MAX };
-                note = track.note(&[&format!("{} written", marker_word(kind)), "written"], x, marker_tone(kind));
+                let wire = if route.is_direct { slot.center().x } else { layout.gutter.center().x };
+                note = note_beside(
+                    track,
+                    Area::around(point(wire, track.aside.center().y), 12.0, track.aside.height),
+                    kind,
+                    "written",
+                );
             }
         }
         let item = marker(track, offset, slot.center(), track.marker_radius(slot), kind, false);
@@ -62,9 +67,7 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, layout: &Layout, outlets: 
     if let Some(kind) = partition.marker_in_flight {
         let outlet = outlets.iter().rfind(|outlet| marker_of(outlet.entry.state) == Some(kind));
         let halo = in_flight(picture, track, layout, outlet.map_or(fallback, |outlet| outlet.at), kind);
-        let wordings = [&format!("{} in flight", marker_word(kind)), "in flight"];
-        let beside = |wording: &str| track.note(&[wording], halo.right() + 4.0, marker_tone(kind));
-        note = wordings.into_iter().filter_map(beside).find(|note| !note.bounds().overlaps(halo));
+        note = note_beside(track, halo, kind, "in flight");
     } else if partition.is_skipped {
         note = track.note(&["No leader, so no marker was sent", "No marker sent"], f32::MAX, Tone::Warn);
     } else if note.is_none() && track.lane.footer.height == 0.0 {
@@ -73,6 +76,17 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, layout: &Layout, outlets: 
     if let Some(note) = note.filter(|_| has_header) {
         picture.add(Item::new(format!("note:{}:{}", partition.name, note.content())).with(note));
     }
+}
+
+/// A note in the header, such as "COMMIT written", to the right or else to the left of a wire or a marker.
+fn note_beside(track: &Track<'_>, obstacle: Area, kind: MarkerKind, state: &str) -> Option<Text> {
+    let wordings = [&format!("{} {state}", marker_word(kind)), state];
+    let mut notes = wordings.into_iter().flat_map(|wording| {
+        let right = track.note(&[wording], obstacle.right() + 4.0, marker_tone(kind));
+        let width = right.as_ref().map_or(0.0, Text::width);
+        [right, track.note(&[wording], obstacle.x - 4.0 - width, marker_tone(kind))].into_iter().flatten()
+    });
+    notes.find(|note| !note.bounds().overlaps(obstacle))
 }
 
 /// Whether this decision is one that the marker may carry out.

@@ -215,7 +215,9 @@ fn line_parts(line: &Line<'_>, area: Area, tone: Tone, is_last: bool, shows_epoc
         text(area.at(1.0, 0.5), word).size(12.0).end().tone(if is_last || shows_epochs { tone } else { Tone::Dim })
     };
     if let Some(exception) = line.exception() {
-        let errors = [exception, exception.trim_end_matches("Exception")].map(|word| note(word).bold().tone(Tone::Bad));
+        // "KafkaException" would say nothing without its suffix.
+        let short = exception.strip_suffix("Exception").filter(|stem| stem.len() > 8).unwrap_or(exception);
+        let errors = [exception, short].map(|word| note(word).bold().tone(Tone::Bad));
         let pairs = [(&*code, 0), (&*code, 1), (verb, 0), (verb, 1), ("", 0), ("", 1)]
             .map(|(code, error)| (styled(code), errors[error].clone()));
         let fitting = pairs.into_iter().find(|(code, error)| code.width() + error.width() + 6.0 <= area.width);

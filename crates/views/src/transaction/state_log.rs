@@ -62,9 +62,11 @@ impl<'a> StateLog<'a> {
     /// Written entries come from the snapshot, which leaves out what a crash has truncated.
     pub fn new(cast: &Cast<'_>, run: &Run<'a>) -> StateLog<'a> {
         let is_cast = |entry: &Entry<'_>| cast.ids.contains(entry.transactional_id);
-        let recent = run.past.iter().filter_map(logged).filter(is_cast);
-        let moments: BTreeMap<_, _> =
-            recent.map(|entry| ((entry.transactional_id, entry.offset), entry.moment)).collect();
+        let recent = run.past.iter().rev().filter_map(logged).filter(is_cast).take(2 * ENTRIES_MAX);
+        let mut moments = BTreeMap::new();
+        for entry in recent {
+            moments.entry((entry.transactional_id, entry.offset)).or_insert(entry.moment);
+        }
         let transactions: Vec<_> =
             run.snapshot.transactions.iter().filter(|known| cast.ids.contains(&*known.transactional_id)).collect();
         let mut entries: Vec<Entry<'a>> = transactions.iter().flat_map(|known| written(known)).collect();
