@@ -18,7 +18,6 @@ const EXEMPT = [
   "tests/browser/suites/groups.mjs",
   "tests/browser/suites/home.mjs",
   "tests/browser/suites/keys.mjs",
-  "tests/browser/suites/lessons.mjs",
   "tests/browser/suites/play.mjs",
   "tests/browser/suites/runner.mjs",
   "tests/browser/suites/share.mjs",

@@ -1,13 +1,15 @@
-//! Prose: a small safe part of Markdown as HTML, with links into the glossary.
+//! Renders a small, safe subset of Markdown as HTML, with links to the glossary and to items in the picture.
 //!
-//! Deliberately not here: the rest of CommonMark. Its whole parser with its list of named characters would be a
-//! twentieth of the module; a test holds every text of the site to what that parser makes of it.
+//! A test compares the result with a CommonMark parser's for every text of the site.
 
-/// Markdown as HTML: paragraphs, headings, fenced code, flat lists; code, emphasis, links, and a backslash before a sign.
+/// Starts the target of a link to an item in the picture.
+const SHOW: &str = "show:";
+
+/// Markdown as HTML: paragraphs, headings, fenced code, flat lists, inline code, emphasis, links and backslash escapes.
 ///
-/// `[term](glossary:slug)` becomes `<a class="term" href="#/glossary/slug" data-term="slug">`; other
-/// links go to pages of this site (`#/...`) or to `https:` addresses, and anything else stays text. Raw HTML is
-/// escaped, so the result is safe to insert whatever the text was.
+/// `[term](glossary:slug)` becomes `<a class="term" href="#/glossary/slug" data-term="slug">`. Other links may go to
+/// pages of this site (`#/...`) or to `https:` addresses; anything else stays text. Raw HTML is escaped, so the result
+/// is safe to insert whatever the text was.
 ///
 /// ```
 /// let html = course::html("An [offset](glossary:offset) and <b>text</b>.");
@@ -17,34 +19,45 @@
 /// );
 /// ```
 pub fn html(markdown: &str) -> String {
-    let mut out = String::new();
+    caption_html(markdown, &|_| None)
+}
+
+/// Like [`html`], and `[words](show:NAME)` becomes a focusable span with the CSS class that `class_of` returns for the
+/// name. Without a class the words stay plain text.
+///
+/// ```
+/// let html = course::markdown::caption_html("[alice](show:key:alice)", &|_| Some("blue".to_owned()));
+/// assert_eq!(html, "<p><span class=\"show blue\" data-show=\"key:alice\" tabindex=\"0\">alice</span></p>\n");
+/// ```
+pub fn caption_html(markdown: &str, class_of: &dyn Fn(&str) -> Option<String>) -> String {
+    let mut writer = Writer { out: String::new(), class_of };
     let mut lines = markdown.lines().peekable();
     while let Some(line) = lines.next() {
         match Block::of(line) {
             Block::Blank => {}
             Block::Fence => {
-                out.push_str("<pre><code>");
+                writer.out.push_str("<pre><code>");
                 for line in lines.by_ref().take_while(|line| !matches!(Block::of(line), Block::Fence)) {
-                    escape(line, &mut out);
-                    out.push('\n');
+                    escape(line, &mut writer.out);
+                    writer.out.push('\n');
                 }
-                out.push_str("</code></pre>\n");
+                writer.out.push_str("</code></pre>\n");
             }
-            Block::Heading(level, text) => wrapped(&mut out, &format!("h{level}"), text),
+            Block::Heading(level, text) => writer.block(&format!("h{level}"), text),
             Block::Item(mut text) => {
-                out.push_str("<ul>\n");
+                writer.out.push_str("<ul>\n");
                 loop {
-                    wrapped(&mut out, "li", &joined(text, &mut lines));
+                    writer.block("li", &joined(text, &mut lines));
                     let Some(Block::Item(next)) = lines.peek().map(|line| Block::of(line)) else { break };
                     text = next;
                     lines.next();
                 }
-                out.push_str("</ul>\n");
+                writer.out.push_str("</ul>\n");
             }
-            Block::Text(text) => wrapped(&mut out, "p", &joined(text, &mut lines)),
+            Block::Text(text) => writer.block("p", &joined(text, &mut lines)),
         }
     }
-    out
+    writer.out
 }
 
 /// What a line begins.
@@ -87,74 +100,125 @@ fn joined<'t>(first: &str, lines: &mut std::iter::Peekable<impl Iterator<Item = 
     text
 }
 
-fn wrapped(out: &mut String, tag: &str, text: &str) {
-    out.push_str(&format!("<{tag}>"));
-    inline(text, out);
-    out.push_str(&format!("</{tag}>\n"));
+struct Writer<'a> {
+    out: String,
+    class_of: &'a dyn Fn(&str) -> Option<String>,
 }
 
-/// The signs inside a text.
-fn inline(text: &str, out: &mut String) {
-    let mut rest = text;
-    while let Some(place) = rest.find(['\\', '`', '*', '[', '!']) {
-        escape(&rest[..place], out);
-        rest = &rest[place..];
-        rest = sign(rest, out).unwrap_or_else(|| {
-            out.push_str(&rest[..1]);
-            &rest[1..]
-        });
+impl Writer<'_> {
+    fn block(&mut self, tag: &str, text: &str) {
+        self.element(tag, "", text);
+        self.out.push('\n');
     }
-    escape(rest, out);
-}
 
-/// Writes what the sign at the beginning opens and returns what is behind it; nothing if it is only a letter.
-fn sign<'t>(text: &'t str, out: &mut String) -> Option<&'t str> {
-    match text.as_bytes()[0] {
-        b'\\' => {
-            let next = text[1..].chars().next().filter(char::is_ascii_punctuation)?;
-            escape(next.encode_utf8(&mut [0]), out);
-            Some(&text[2..])
+    fn element(&mut self, tag: &str, attributes: &str, text: &str) {
+        self.out.push_str(&format!("<{tag}{attributes}>"));
+        self.inline(text);
+        self.out.push_str(&format!("</{tag}>"));
+    }
+
+    fn inline(&mut self, text: &str) {
+        let mut rest = text;
+        while let Some(place) = rest.find(['\\', '`', '*', '[', '!']) {
+            escape(&rest[..place], &mut self.out);
+            rest = &rest[place..];
+            rest = self.markup(rest).unwrap_or_else(|| {
+                self.out.push_str(&rest[..1]);
+                &rest[1..]
+            });
         }
-        b'`' => {
-            let (code, behind) = text[1..].split_once('`')?;
-            out.push_str("<code>");
-            escape(code, out);
-            out.push_str("</code>");
-            Some(behind)
-        }
-        b'*' => {
-            let (mark, tag) = if text.starts_with("**") { ("**", "strong") } else { ("*", "em") };
-            let (inside, behind) = text[mark.len()..].split_once(mark)?;
-            let hugs = |side: Option<char>| side.is_some_and(|letter| !letter.is_whitespace());
-            if !hugs(inside.chars().next()) || !hugs(inside.chars().next_back()) {
-                return None;
+        escape(rest, &mut self.out);
+    }
+
+    /// Writes the markup that starts the text and returns the rest; `None` if the first character is only text.
+    fn markup<'t>(&mut self, text: &'t str) -> Option<&'t str> {
+        match text.as_bytes()[0] {
+            b'\\' => {
+                let next = text[1..].chars().next().filter(char::is_ascii_punctuation)?;
+                escape(next.encode_utf8(&mut [0]), &mut self.out);
+                Some(&text[2..])
             }
-            out.push_str(&format!("<{tag}>"));
-            inline(inside, out);
-            out.push_str(&format!("</{tag}>"));
-            Some(behind)
+            b'`' => {
+                let (code, rest) = text[1..].split_once('`')?;
+                self.out.push_str("<code>");
+                escape(code, &mut self.out);
+                self.out.push_str("</code>");
+                Some(rest)
+            }
+            b'*' => {
+                let (mark, tag) = if text.starts_with("**") { ("**", "strong") } else { ("*", "em") };
+                let (inside, rest) = split_unescaped(&text[mark.len()..], mark)?;
+                let hugs = |side: Option<char>| side.is_some_and(|letter| !letter.is_whitespace());
+                if !hugs(inside.chars().next()) || !hugs(inside.chars().next_back()) {
+                    return None;
+                }
+                self.element(tag, "", inside);
+                Some(rest)
+            }
+            b'!' => {
+                let (words, target, rest) = link(&text[1..])?;
+                // An exclamation mark before colored words is punctuation, not an image.
+                if target.starts_with(SHOW) {
+                    return None;
+                }
+                self.inline(words);
+                Some(rest)
+            }
+            _ => {
+                let (words, target, rest) = link(text)?;
+                match self.link_element(target) {
+                    Some((tag, attributes)) => self.element(tag, &attributes, words),
+                    None => self.inline(words),
+                }
+                Some(rest)
+            }
         }
-        b'!' => {
-            let (name, _, behind) = link(&text[1..])?;
-            inline(name, out);
-            Some(behind)
+    }
+
+    /// The tag and attributes for a link target, if the target is allowed.
+    fn link_element(&self, target: &str) -> Option<(&'static str, String)> {
+        if let Some(name) = target.strip_prefix(SHOW).map(unescaped) {
+            let (class, name) = (attribute(&(self.class_of)(&name)?), attribute(&name));
+            return Some(("span", format!(" class=\"show {class}\" data-show=\"{name}\" tabindex=\"0\"")));
         }
-        _ => {
-            let (name, target, behind) = link(text)?;
-            let opening = opening(target);
-            out.push_str(opening.as_deref().unwrap_or_default());
-            inline(name, out);
-            out.push_str(opening.map_or("", |_| "</a>"));
-            Some(behind)
+        if let Some(slug) = target.strip_prefix("glossary:") {
+            let is_slug = !slug.is_empty() && slug.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+            return is_slug.then(|| ("a", format!(" class=\"term\" href=\"#/glossary/{slug}\" data-term=\"{slug}\"")));
         }
+        let is_plain = !target.contains(['"', '\'', '<', '>', '&', ' ']);
+        let is_inside = target.starts_with("#/");
+        let rel = if is_inside { "" } else { " rel=\"noopener\"" };
+        (is_plain && (is_inside || target.starts_with("https://"))).then(|| ("a", format!(" href=\"{target}\"{rel}")))
     }
 }
 
-/// `[name](target)` at the beginning, and what is behind it. No link stands in the name of another.
+/// The words and target of the `[words](target)` that starts the text, and the rest. Links do not nest.
 fn link(text: &str) -> Option<(&str, &str, &str)> {
-    let (name, behind) = text.strip_prefix('[')?.split_once(']')?;
-    let (target, behind) = behind.strip_prefix('(')?.split_once(')')?;
-    (!name.contains('[')).then_some((name, target, behind))
+    let (words, rest) = split_unescaped(text.strip_prefix('[')?, "]")?;
+    let (target, rest) = split_unescaped(rest.strip_prefix('(')?, ")")?;
+    split_unescaped(words, "[").is_none().then_some((words, target, rest))
+}
+
+/// Splits at the first `mark` that no backslash escapes.
+fn split_unescaped<'t>(text: &'t str, mark: &str) -> Option<(&'t str, &'t str)> {
+    let is_escaped = |at: usize| text[..at].bytes().rev().take_while(|byte| *byte == b'\\').count() % 2 == 1;
+    let (at, _) = text.match_indices(mark).find(|(at, _)| !is_escaped(*at))?;
+    Some((&text[..at], &text[at + mark.len()..]))
+}
+
+fn unescaped(text: &str) -> String {
+    let mut letters = text.chars().peekable();
+    let mut plain = String::new();
+    while let Some(letter) = letters.next() {
+        plain.push(letters.next_if(|next| letter == '\\' && next.is_ascii_punctuation()).unwrap_or(letter));
+    }
+    plain
+}
+
+fn attribute(text: &str) -> String {
+    let mut escaped = String::new();
+    escape(text, &mut escaped);
+    escaped.replace('"', "&quot;")
 }
 
 fn escape(text: &str, out: &mut String) {
@@ -166,20 +230,6 @@ fn escape(text: &str, out: &mut String) {
             letter => out.push(letter),
         }
     }
-}
-
-/// The opening tag of a link, if its target is allowed.
-fn opening(target: &str) -> Option<String> {
-    if let Some(slug) = target.strip_prefix("glossary:") {
-        let is_slug = !slug.is_empty() && slug.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-        return is_slug.then(|| format!("<a class=\"term\" href=\"#/glossary/{slug}\" data-term=\"{slug}\">"));
-    }
-    let is_plain = !target.contains(['"', '\'', '<', '>', '&', ' ']);
-    let is_inside = target.starts_with("#/");
-    (is_plain && (is_inside || target.starts_with("https://"))).then(|| {
-        let elsewhere = if is_inside { "" } else { " rel=\"noopener\"" };
-        format!("<a href=\"{target}\"{elsewhere}>")
-    })
 }
 
 #[cfg(test)]
@@ -201,6 +251,16 @@ mod tests {
             "[a [b](glossary:b)](javascript:x)",
             "[a <a class=\"term\" href=\"#/glossary/b\" data-term=\"b\">b</a>](javascript:x)",
         );
+    }
+
+    #[test]
+    fn shown_words_keep_any_name_as_text() {
+        let class_of = |name: &str| name.starts_with("key:").then(|| "blue".to_owned());
+        assert_eq!(
+            caption_html(r#"Go![a\]<b>](show:key:a\)"<b>) [gone](show:other)"#, &class_of),
+            "<p>Go!<span class=\"show blue\" data-show=\"key:a)&quot;&lt;b&gt;\" tabindex=\"0\">a]&lt;b&gt;</span> gone</p>\n"
+        );
+        check("[alice](show:key:alice)", "alice");
     }
 
     #[test]

@@ -20,7 +20,7 @@ pub fn SharedPage(props: &SharedProps) -> Html {
     let link = Some(props.link.clone());
     match decode(&props.link) {
         Ok(shared) => match shared.lesson {
-            Some(slug) => part!(LessonPage { slug, link }),
+            Some(slug) => html! { <LessonPage {slug} {link} /> },
             None => part!(PlayPage { link }),
         },
         Err(reason) => html! {

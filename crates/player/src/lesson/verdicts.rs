@@ -46,6 +46,12 @@ impl Verdicts {
             .or_insert_with(|| prediction.answer(scenario, settings).map_err(|error| error.to_string()))
     }
 
+    /// Replaces the verdicts of one lesson with those that `other` has for it.
+    pub fn copy_lesson(&mut self, lesson: &str, other: &Verdicts) {
+        self.forget(lesson);
+        self.0.extend(other.0.get(lesson).map(|verdicts| (lesson.to_owned(), verdicts.clone())));
+    }
+
     /// Forgets a lesson.
     pub fn forget(&mut self, lesson: &str) {
         self.0.remove(lesson);

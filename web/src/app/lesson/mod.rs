@@ -1,16 +1,27 @@
-//! A lesson beside its stage. Knows no lesson by name: all of it is data.
+//! The lesson page, and the parts of it that the widget shares. Everything about a lesson is data.
 //!
-//! `room` holds the state, the other files show its parts. Reading order: [`room`], [`offer`], [`steps`].
+//! `player::LessonRunner` decides what happens; [`guide`] connects it to a session and to the components.
 
+mod caption;
+mod closing;
 pub mod controls;
+pub mod drawer;
+mod guess;
+pub mod guide;
+mod load;
 pub mod offer;
+mod page;
 pub mod prediction;
 pub mod progress;
-pub mod room;
-mod room_view;
+mod question;
+pub mod settings;
+mod sharing;
+mod sidebar;
+pub mod step;
 pub mod steps;
 pub mod verdict;
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use course::Index;
@@ -18,49 +29,78 @@ use engine::InputError;
 use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state};
 
 use super::data;
-use super::opening::{self, Opened};
-use room::LessonRoom;
+use super::router::{Location, Route};
+use load::{Loaded, load};
+use page::LessonView;
 
-/// Which lesson.
+/// Where in a lesson an address points.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Place {
+    /// The id of an act.
+    pub act: Option<String>,
+    /// The id of a step.
+    pub step: Option<String>,
+    /// The id of a view.
+    pub view: Option<String>,
+}
+
+impl Place {
+    /// Reads `?act=&step=&view=`. An empty value counts as none.
+    pub fn of(location: &Location) -> Place {
+        let option = |name| location.option(name).filter(|value| !value.is_empty()).map(str::to_owned);
+        Place { act: option("act"), step: option("step"), view: option("view") }
+    }
+}
+
+/// Properties of [`LessonPage`]. Give the page a new `key` when they change.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct LessonProps {
-    /// Its slug.
+    /// The lesson's slug.
     pub slug: AttrValue,
-    /// A share link into it.
+    /// Where to open it.
+    #[prop_or_default]
+    pub place: Place,
+    /// A share link to resume instead.
     #[prop_or_default]
     pub link: Option<AttrValue>,
 }
 
-/// The page: loads the lesson, then shows it.
+/// Loads a lesson, then shows it.
 #[component]
 pub fn LessonPage(props: &LessonProps) -> Html {
-    let loaded = use_state(|| None::<Result<(Opened, Rc<Index>), InputError>>);
+    let loaded = use_state(|| None::<Result<Loaded, InputError>>);
     {
-        let loaded = loaded.clone();
+        let loaded = loaded.setter();
         use_effect_with(props.clone(), move |props| {
-            let props = props.clone();
-            wasm_bindgen_futures::spawn_local(async move { loaded.set(Some(load(&props).await)) });
+            let (props, is_gone) = (props.clone(), Rc::new(Cell::new(false)));
+            let has_left = Rc::clone(&is_gone);
+            wasm_bindgen_futures::spawn_local(async move {
+                match load(&props).await {
+                    Ok(lesson) if has_left.get() => lesson.guide.close(),
+                    result => loaded.set(Some(result)),
+                }
+            });
+            move || is_gone.set(true)
         });
     }
     match &*loaded {
         None => html! { <p class="loading-line" role="status">{ "Loading the lesson …" }</p> },
-        Some(Ok((opened, index))) => html! { <LessonRoom opened={opened.clone()} index={Rc::clone(index)} /> },
-        Some(Err(error)) => html! {
-            <section class="notice" role="alert">
-                <h1>{ "This lesson cannot be opened" }</h1>
-                <p>{ error.to_string() }</p>
-                <p><a class="button" href="#/">{ "All lessons" }</a></p>
-            </section>
-        },
+        Some(Ok(loaded)) => html! { <LessonView loaded={loaded.clone()} /> },
+        Some(Err(error)) => {
+            let has_place = props.link.is_some() || props.place != Place::default();
+            let start = Location::new(Route::Learn(props.slug.to_string())).to_string();
+            html! {
+                <section class="notice" role="alert">
+                    <h1>{ "This lesson cannot be opened" }</h1>
+                    <p>{ error.to_string() }</p>
+                    <p class="button-row">
+                        if has_place { <a class="button" href={start}>{ "Open it from the start" }</a> }
+                        <a class="button" href="#/">{ "All lessons" }</a>
+                    </p>
+                </section>
+            }
+        }
     }
-}
-
-async fn load(props: &LessonProps) -> Result<(Opened, Rc<Index>), InputError> {
-    let opened = match &props.link {
-        Some(link) => opening::shared(link).await?,
-        None => opening::lesson(&props.slug).await?,
-    };
-    Ok((opened, Rc::new(index().await?)))
 }
 
 /// The list of lessons.

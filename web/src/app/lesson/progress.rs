@@ -1,30 +1,32 @@
-//! The reader's progress and verdicts over all lessons, kept by the browser. What completes a step is decided by
-//! `course`.
+//! The user's progress and prediction results for all lessons, in local storage. A sandboxed frame stores nothing.
 
 use course::Progress;
+use player::{LessonRunner, Verdicts};
 
-use super::verdict::Verdicts;
 use crate::app::store;
 
-const NAME: &str = "progress";
+const PROGRESS: &str = "progress";
 const VERDICTS: &str = "verdicts";
 
-/// What is remembered; nothing is remembered in a sandboxed frame.
+/// The stored progress.
 pub fn load() -> Progress {
-    store::get(NAME).map(|text| Progress::from_json(&text)).unwrap_or_default()
+    store::get(PROGRESS).map(|text| Progress::from_json(&text)).unwrap_or_default()
 }
 
-/// Remembers.
-pub fn save(progress: &Progress) {
-    store::set(NAME, Some(&progress.to_json()));
-}
-
-/// The remembered verdicts.
+/// The stored results of predictions.
 pub fn verdicts() -> Verdicts {
     store::get(VERDICTS).map(|text| Verdicts::from_json(&text)).unwrap_or_default()
 }
 
-/// Remembers verdicts.
-pub fn save_verdicts(verdicts: &Verdicts) {
+/// Stores a runner's progress and results. Other lessons keep theirs, which another tab may have changed.
+pub fn save(runner: &LessonRunner) {
+    let slug = &runner.lesson().slug;
+    let (mut progress, mut verdicts) = (load(), verdicts());
+    match runner.progress().lessons.get(slug) {
+        Some(own) => progress.lessons.insert(slug.clone(), own.clone()),
+        None => progress.lessons.remove(slug),
+    };
+    verdicts.copy_lesson(slug, runner.verdicts());
+    store::set(PROGRESS, Some(&progress.to_json()));
     store::set(VERDICTS, Some(&verdicts.to_json()));
 }

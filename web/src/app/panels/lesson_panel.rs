@@ -52,3 +52,28 @@ pub fn lesson_panel(panel: Panel, session: &Session, titles: &Rc<[AttrValue]>, s
         Panel::Groups => part!(Groups { session, titles: Rc::clone(titles) }),
     }
 }
+
+/// The name of a panel on its tab.
+pub fn panel_title(panel: Panel) -> &'static str {
+    match panel {
+        Panel::HashSteps => "Hash steps",
+        Panel::Compare => "Comparison",
+        Panel::SignRules => "Sign rules",
+        Panel::KeyBytes => "Key bytes",
+        Panel::ResidueWheel => "Remainders",
+        Panel::ByteMeter => "Byte meter",
+        Panel::Terminal => "Terminal",
+        Panel::Readers => "Consumers",
+        Panel::Window => "Metadata age",
+        Panel::Shelf => "Segments",
+        Panel::Sizing => "Sizing lab",
+        Panel::TransactionBoard => "Transactions",
+        Panel::Timeline => "Client timeline",
+        Panel::Buffer => "Buffer",
+        Panel::Shards => "Transactional ids",
+        Panel::Counter => "Counters",
+        Panel::AssignorBench => "Assignors",
+        Panel::CoordinatorHash => "Coordinator hash",
+        Panel::Groups => "Groups",
+    }
+}

@@ -1,0 +1,97 @@
+// Every lesson in the browser. The native tests check each step's display list; these check what is rendered.
+import { readFileSync } from "node:fs";
+
+import { expect, test } from "../fixtures.mjs";
+import { LAPTOP, PHONE, layoutFlaws, nextButton, openLesson, painted, pictureFlaws, settled, speedUp, step } from "../lesson_page.mjs";
+
+const read = (file) => readFileSync(new URL(`../../../static/lessons/${file}`, import.meta.url), "utf8");
+const GROUPS = JSON.parse(read("index.json")).groups.map((group) => ({ ...group, lessons: group.lessons.filter((lesson) => !lesson.later) }));
+// Lessons whose steps have headings are drawn by the views other than `cluster`.
+const isDrawn = ({ slug }) => /^heading = /m.test(read(`${slug}.toml`));
+const DRAWN = GROUPS.flatMap((group) => group.lessons).filter(isDrawn);
+const PRESSES_MAX = 60;
+
+test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: "reduce" } });
+
+async function expectToFit(page, viewport) {
+  const place = `${await step(page).getAttribute("data-step")} (${await step(page).getAttribute("data-state")})`;
+  const flaws = [...(await layoutFlaws(page, { textMayScroll: viewport === PHONE })), ...(await pictureFlaws(page))];
+  expect.soft(flaws, `at step ${place}`).toEqual([]);
+}
+
+for (const { slug, title } of DRAWN) {
+  for (const [name, viewport, colorScheme] of [["laptop", LAPTOP, "light"], ["phone", PHONE, "dark"]]) {
+    const tag = slug === "commit-in-two-phases" ? "@smoke" : [];
+    test(`${slug} is finished by keyboard and fits a ${name} at every step`, { tag }, async ({ page, axe }) => {
+      await page.setViewportSize(viewport);
+      await page.emulateMedia({ colorScheme });
+      await openLesson(page, slug);
+      await expect(page.getByRole("heading", { level: 1 })).toHaveText(title);
+      await speedUp(page);
+      const button = await nextButton(page).elementHandle();
+      const hasFocus = () => button.evaluate((element) => element === document.activeElement && !element.disabled);
+      for (let press = 0; press < PRESSES_MAX && !(await hasFocus()); press += 1) await page.keyboard.press("Tab");
+
+      let state = await settled(page);
+      for (let press = 0; press < PRESSES_MAX && state !== "end"; press += 1) {
+        await expectToFit(page, viewport);
+        await expect(page.locator(".step-reset"), "the lesson's own path tells its story").toHaveCount(0);
+        if (press === 3) await axe();
+        await page.keyboard.press("Enter");
+        state = await settled(page);
+        expect(await hasFocus(), "the same button has the focus").toBe(true);
+      }
+      await expect(step(page).getByRole("heading", { name: "Takeaway" })).toBeVisible();
+      await expectToFit(page, viewport);
+      await axe();
+    });
+  }
+}
+
+for (const group of GROUPS.filter(({ lessons }) => !lessons.every(isDrawn))) {
+  const lessons = group.lessons.filter((lesson) => !isDrawn(lesson));
+  test(`opens and takes its first step: ${lessons.map(({ slug }) => slug).join(", ")}`, async ({ page, axe }) => {
+    for (const { slug, title } of lessons) {
+      await page.setViewportSize(LAPTOP);
+      await page.goto(`#/learn/${slug}`);
+      await expect(page.getByRole("heading", { level: 1 })).toHaveText(title);
+      await speedUp(page);
+      const first = await step(page).getAttribute("data-step");
+      await nextButton(page).click();
+      if ((await settled(page)) === "question") await nextButton(page).click();
+      await settled(page);
+      expect(await step(page).getAttribute("data-step"), slug).not.toBe(first);
+      await expect(page.locator(".figure[data-view=cluster] .scene").first()).toBeAttached();
+      for (const viewport of [PHONE, LAPTOP]) {
+        await page.setViewportSize(viewport);
+        await painted(page);
+        expect.soft(await layoutFlaws(page, { textMayScroll: true }), `${slug} at ${viewport.width} px`).toEqual([]);
+      }
+    }
+    await axe();
+  });
+}
+
+test("the checks of layout and picture can fail", async ({ page }) => {
+  await openLesson(page, "key-to-partition");
+  await settled(page);
+  const flaws = async () => [...(await layoutFlaws(page)), ...(await pictureFlaws(page))].join("\n");
+  expect(await flaws()).toBe("");
+  const spoilers = [
+    [/the page scrolls[^]*\.step-next is not on screen/, ".lesson", "height", "1400px"],
+    [/the text scrolls/, ".caption", "height", "900px"],
+    [/cuts off its content/, ".lesson h1", "cssText", "height: 20px; overflow: hidden"],
+    [/is under 12 px/, ".picture-svg text", "fontSize", "11px"],
+    [/is clipped/, ".picture-svg text", "translate", "2000px 0"],
+    [/overlaps/, ".picture-svg text", "fontSize", "300px"],
+  ];
+  for (const [flaw, selector, property, value] of spoilers) {
+    const element = page.locator(selector).first();
+    await element.evaluate((element, [property, value]) => void (element.style[property] = value), [property, value]);
+    expect(await flaws()).toMatch(flaw);
+    await element.evaluate((element) => element.removeAttribute("style"));
+    await painted(page);
+  }
+  await page.locator("[data-show]").first().evaluate((words) => void (words.dataset.show = "key:nobody"));
+  expect(await flaws()).toBe("key:nobody is not in the picture");
+});

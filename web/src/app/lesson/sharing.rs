@@ -1,0 +1,81 @@
+//! Share links of an open lesson: to copy, to open in the playground, and for the crash card.
+
+use std::cell::RefCell;
+
+use course::{LinkScenario, LinkWriter, Shared};
+use yew::{AttrValue, Callback, Html, Properties, component, html, use_mut_ref, use_state};
+
+use super::guide::{Guide, use_guide};
+use crate::app::controls::copy;
+use crate::app::icons::Icon;
+use crate::app::opening::write_link;
+use crate::app::router::{Location, Route};
+use crate::app::session::{Rate, Subscription, use_session};
+use crate::app::share;
+
+/// The link to what is on screen now.
+fn link(guide: &Guide, writer: &mut LinkWriter) -> String {
+    guide.read(|runner, player| {
+        let head = Shared {
+            lesson: Some(runner.lesson().slug.clone()),
+            act: Some(runner.act().id.clone()),
+            step: guide.page().step.clone(),
+            view: Some(player.view().id().to_owned()),
+            focus: player.subject().focus.clone(),
+            settings: runner.settings().clone(),
+            ..Shared::new(LinkScenario::Name(runner.act().scenario.clone()))
+        };
+        write_link(writer, head, player)
+    })
+}
+
+/// Keeps the crash card's link current: every few seconds while playing, and at once while paused.
+pub fn keep_for_crash(guide: &Guide) -> Subscription {
+    let (watched, writer) = (guide.clone(), RefCell::default());
+    guide.session().listen(Rate::Speech, move |_| share::keep(&link(&watched, &mut writer.borrow_mut())))
+}
+
+/// Properties of the components of this module.
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct SharingProps {
+    /// The lesson.
+    pub guide: Guide,
+}
+
+/// A link that continues the current run in the playground.
+#[component]
+pub fn PlaygroundLink(props: &SharingProps) -> Html {
+    use_session(props.guide.session(), Rate::Speech);
+    let writer = use_mut_ref(LinkWriter::default);
+    let href = Location::new(Route::Play).with("link", link(&props.guide, &mut writer.borrow_mut())).to_string();
+    html! { <a class="text-link" {href}>{ "Open in the playground" }</a> }
+}
+
+/// A button that copies the link. If the browser refuses, the link is shown for copying by hand.
+#[component]
+pub fn CopyLink(props: &SharingProps) -> Html {
+    let state = use_guide(&props.guide);
+    // The result holds for the state in which the button was pressed.
+    let copied = use_state(|| None);
+    let onclick = {
+        let (guide, copied) = (props.guide.clone(), copied.setter());
+        Callback::from(move |_| {
+            let address = AttrValue::from(share::absolute(&link(&guide, &mut LinkWriter::default())));
+            let (state, copied) = (guide.state(), copied.clone());
+            copy(&address.clone(), move |worked| copied.set(Some((state, (!worked).then_some(address)))));
+        })
+    };
+    let result = copied.as_ref().filter(|(then, _)| *then == state).map(|(_, refused)| refused);
+    html! {
+        <>
+            <span class="copied" role="status">{ matches!(result, Some(None)).then_some("Copied") }</span>
+            <button type="button" class="tool" {onclick}>{ Icon::Link.html() }{ "Copy link" }</button>
+            if let Some(Some(address)) = result {
+                <label class="field" role="status">
+                    { "The browser did not allow copying. Here is the link:" }
+                    <input type="text" readonly=true value={address.clone()} />
+                </label>
+            }
+        </>
+    }
+}
