@@ -156,14 +156,14 @@ impl LessonRunner {
         let Ok(script) = self.opening.script(next.0, &self.own) else { return };
         let begins_bar = script::begins_bar(&self.act().steps[index], player.now());
         let before = if begins_bar { Vec::new() } else { script.bar(self.place.1, &self.taken) };
-        let taken = Taken { before, ..script.take(index, player) };
+        let mut taken = Taken { before, ..script.take(index, player) };
         self.place = next;
         let is_run = offer.run || offer.run_to.is_some();
         let is_drawn = self.opening.view.unwrap_or(self.written_view(player)) != View::Cluster;
         let plays = !offer.instant && (is_run || is_drawn);
         if is_drawn {
             // The step is simulated once, here. Its copies and the playback then find checkpoints.
-            player.go(taken.stop);
+            taken.finish(player);
         }
         player.go(if plays { taken.start } else { taken.stop });
         if plays && taken.start != taken.stop {

@@ -44,6 +44,12 @@ pub struct Taken {
 }
 
 impl Taken {
+    /// Goes to the stop and pins it to the entries processed there, so that it comes before the next step's commands.
+    pub fn finish(&mut self, player: &mut Player) {
+        player.go(self.stop);
+        self.stop = player.position();
+    }
+
     /// Nothing was done.
     pub fn nothing(player: &Player) -> Taken {
         let (here, first_event) = (player.position(), player.timeline(0).observer().event_count());
@@ -200,7 +206,7 @@ impl Script<'_> {
             let is_first = index == first || begins_bar(&steps[index], player.now());
             let before = if is_first { Vec::new() } else { self.bar(Some(index - 1), &taken) };
             taken = Taken { before, ..self.take(index, &mut player) };
-            player.go(taken.stop);
+            taken.finish(&mut player);
         }
         Ok((player, taken))
     }
@@ -231,7 +237,7 @@ impl Script<'_> {
             }
             let stop = self.take(index, &mut player).stop;
             player.go(stop);
-            stops.push(stop);
+            stops.push(player.position());
         }
         Some(Rehearsal { timelines: player.timelines(), start, stops })
     }
