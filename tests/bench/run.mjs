@@ -1,8 +1,9 @@
 // Measures the app in Chromium on software raster: renders of Yew while nothing changes, and main-thread time per frame
-// with 300 and 1,000 moving records, and while a group of 200 members and 1,000 partitions rebalances. Started by `cargo xtask bench`; prints a line a bar and exits with 1 if one fails.
+// in lessons, with 300 and 1,000 moving records, and while a group of 200 members and 1,000 partitions rebalances. Started by `cargo xtask bench`; prints a line a bar and exits with 1 if one fails.
 import { setting } from "../node/report.mjs";
 import { launch } from "../browser/chromium.mjs";
 import { serveSite } from "../browser/server.mjs";
+import { LESSONS, frameTimes, lessonTimes } from "./frames.mjs";
 
 const site = await serveSite(setting("LOGARIUM_DIST"));
 const browser = await launch();
@@ -11,7 +12,7 @@ let failed = 0;
 function judge(what, value, most) {
   const holds = value <= most;
   failed += holds ? 0 : 1;
-  console.log(`${holds ? "held    " : "NOT HELD"} ${what.padEnd(48)} ${value.toFixed(2).padStart(8)}  (at most ${most})`);
+  console.log(`${holds ? "held    " : "NOT HELD"} ${what.padEnd(72)} ${value.toFixed(2).padStart(8)}  (at most ${most}${most ? `, ratio ${(value / most).toFixed(2)}` : ""})`);
 }
 
 // A cluster in which so many records are on their way at any time: each burst travels for a second.
@@ -49,7 +50,7 @@ const group = {
   duration: "10 min",
 };
 
-async function play(scenario, speed) {
+async function play(scenario, view, speed) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   const page = await context.newPage();
   await page.goto(site.base);
@@ -62,6 +63,7 @@ async function play(scenario, speed) {
   await page.goto(`${site.base}#/s/${encodeURIComponent(link)}?debug`);
   await page.reload();
   await page.locator("#loading").waitFor({ state: "detached" });
+  await page.getByRole("button", { name: view, exact: true }).click();
   if (speed) await page.getByRole("combobox", { name: /speed/i }).selectOption({ label: speed });
   await page.getByRole("button", { name: /^play/i }).first().click();
   return { context, page };
@@ -72,35 +74,37 @@ async function renders(page) {
   return Number(text.split(" ")[0]);
 }
 
-const still = await play(quiet, "0.1×");
-// The start of the cluster is over by then; one request is on its way.
-await still.page.waitForTimeout(3_000);
-const before = await renders(still.page);
-await still.page.waitForTimeout(2_000);
-judge("Yew renders in 2 s of play without a change", (await renders(still.page)) - before, 0);
-await still.context.close();
+for (const view of ["Topic", "Cluster"]) {
+  const still = await play(quiet, view, "0.1×");
+  // The start of the cluster is over by then; one request is on its way.
+  await still.page.waitForTimeout(3_000);
+  if (view !== "Cluster") await still.page.getByRole("button", { name: /^pause/i }).first().click();
+  await still.page.waitForTimeout(1_000);
+  const before = await renders(still.page);
+  await still.page.waitForTimeout(2_000);
+  judge(`Yew renders in 2 s without a change, ${view} view`, (await renders(still.page)) - before, 0);
+  await still.context.close();
+}
 
-async function frames(what, scenario, most) {
-  const { context, page } = await play(scenario);
+async function frames(what, scenario, view, most) {
+  const { context, page } = await play(scenario, view);
   // The button is below a tall stage.
   await page.evaluate(() => scrollTo(0, 0));
   await page.waitForTimeout(4_000);
-  const devtools = await context.newCDPSession(page);
-  await devtools.send("Performance.enable", { timeDomain: "threadTicks" });
-  const task = async () => (await devtools.send("Performance.getMetrics")).metrics.find(({ name }) => name === "TaskDuration").value;
-  const start = await task();
-  const count = await page.evaluate(() => new Promise((resolve) => {
-    let count = 0;
-    const end = performance.now() + 3000;
-    const next = (now) => (now < end ? (count++, requestAnimationFrame(next)) : resolve(count));
-    requestAnimationFrame(next);
-  }));
-  judge(`main-thread ms a frame, ${what}`, (((await task()) - start) * 1000) / count, most);
+  const { ms, count } = await frameTimes(page, 6_000);
+  judge(`main-thread ms a frame, ${what}, ${view} view`, ms / count, most);
   await context.close();
 }
 
-for (const [records, most] of [[300, 6], [1000, 15]]) await frames(`${records} moving records`, crowd(records), most);
-await frames("200 members rebalance", group, 15);
+for (const slug of LESSONS) {
+  const { worst, idleRenders } = await lessonTimes(browser, site.base, slug);
+  judge(`main-thread ms a frame, ${slug}, step ${worst.number}`, worst.ms, 4);
+  judge(`Yew renders at rest, ${slug}`, idleRenders, 0);
+}
+for (const view of ["Topic", "Producer", "Keys"]) await frames("1000 moving records", crowd(1000), view, 12);
+for (const view of ["Group", "Timeline"]) await frames("200 members rebalance", group, view, 12);
+for (const [records, most] of [[300, 6], [1000, 12]]) await frames(`${records} moving records`, crowd(records), "Cluster", most);
+await frames("200 members rebalance", group, "Cluster", 12);
 
 await browser.close();
 await site.close();
