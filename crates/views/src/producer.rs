@@ -4,7 +4,8 @@
 //! log. The focus may name the producer, or its topic.
 //!
 //! Names: `producer:NAME`, `topic:T`, `partition:T-N`, `next:T-N` (the slot of the next record), `key:K`, `keyless`,
-//! and the stations `serializer`, `hash`, `sign`, `modulo`, `batch` and `error`.
+//! `before` (outlines of keys that a changed setting has moved), and the stations `serializer`, `hash`, `sign`, `modulo`,
+//! `batch` and `error`.
 //!
 //! Facts: `producer`, `client`, `topic`, `partitions`, `used` and `empty` (partitions with and without records),
 //! `fullest` (the first partition with the most records) and `most` (their number). About the newest record: `key`,
@@ -13,6 +14,7 @@
 
 mod batch;
 mod beats;
+mod before;
 mod header;
 mod layout;
 mod model;
@@ -39,6 +41,7 @@ fn draw(input: &Input<'_>) -> Picture {
     header::draw(&mut picture, &model, &layout);
     stations::draw(&mut picture, &model, &layout);
     pipes::draw(&mut picture, &model, &layout, &mut ids);
+    before::draw(&mut picture, &model, &layout);
     switch::draw(&mut picture, &model, &layout);
     let batched = batch::draw(&mut picture, &model, &layout, &mut ids);
     pipes::draw_travellers(&mut picture, &model, &layout, batched, &mut ids);

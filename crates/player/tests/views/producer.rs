@@ -104,6 +104,19 @@ fn an_explicit_partition_skips_the_hash_and_a_missing_one_fails() {
 }
 
 #[test]
+fn outlines_show_where_moved_keys_went_before() {
+    let mut player = at_step(LESSON, "eight").1;
+    for format in FORMATS {
+        let picture = draw(&mut player, format.size);
+        let old_lane =
+            |number: u32| picture.item(&format!("before:cust-{number}")).and_then(|item| item.parent.clone());
+        let expected = [Some(1), Some(1), Some(1), None, Some(0), Some(3)];
+        let expected = expected.map(|lane| lane.map(|lane| format!("partition:orders-{lane}")));
+        assert_eq!([1, 2, 3, 4, 5, 6].map(old_lane), expected, "{}", format.name);
+    }
+}
+
+#[test]
 fn controls_change_the_client_the_count_the_serializer_and_the_key() {
     let (mut runner, mut player) = at_step(LESSON, "land");
     let picture = draw(&mut player, LAPTOP);

@@ -103,7 +103,7 @@ fn the_layout_stands_still_while_a_log_fills_and_expires() {
 fn a_thousand_records_in_flight_and_two_hundred_partitions_are_summed_up() {
     let text = SHOP.replace("partitions = 4", "partitions = 200").replace(
         r#"keys = ["alice", "bob", "erin"], every = "1 s", count = 20 }"#,
-        r#"key_pattern = { prefix = "user-", count = 900 }, every = "9 s", burst = 1000 }, configs = { "linger.ms" = "5000" }"#,
+        r#"key_pattern = { prefix = "user-", count = 900 }, every = "500 ms", burst = 1000, count = 1000 }, configs = { "linger.ms" = "5000" }"#,
     );
     let mut player = player_at(&parse(&text), View::Topic, 1_000);
     for format in FORMATS {

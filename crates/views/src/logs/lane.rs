@@ -14,7 +14,7 @@ use crate::{Input, Run};
 
 /// Slots in one lane, and in all lanes together.
 const SLOTS_MAX: usize = 20;
-const ALL_SLOTS_MAX: usize = 180;
+const ALL_SLOTS_MAX: usize = 160;
 /// Keys that are measured to size the slots.
 const SAMPLES_MAX: usize = 32;
 /// A record above the high watermark is drawn as an outline once it has waited this many microseconds.
@@ -80,17 +80,15 @@ pub fn record_chip(area: Area, label: &str, style: KeyStyle, size: f32, emphasis
 }
 
 impl Cells {
-    /// Slots for rows of this size. They shrink to show whole logs, and `spare` slots after them, if that keeps the
-    /// keys readable.
-    pub fn new(row: Area, key_width: f32, logs: &[Log<'_>], spare: u64) -> Cells {
-        let needed = (logs.iter().map(|log| log.final_end).max().unwrap_or(0) + spare).max(1);
+    /// Slots for `lanes` rows of this size. They shrink until `needed` of them fit, if that keeps the keys readable.
+    pub fn new(row: Area, key_width: f32, needed: u64, lanes: usize) -> Cells {
         let is_large = row.height >= 60.0 && row.width >= 520.0;
         let (font_size, gap) = match row.width {
             _ if is_large => (16.0, 8.0),
             380.0.. if row.height >= 20.0 => (13.0, 5.0),
             _ => (12.0, 3.0),
         };
-        let offset = font::width(&(needed - 1).to_string(), 12.0, Face::Mono);
+        let offset = font::width(&needed.to_string(), 12.0, Face::Mono);
         let lead = if row.height >= 44.0 { 0.0 } else { offset + 7.0 };
         let key = key_width.min(if row.width < 380.0 { 56.0 } else { 84.0 }) * font_size / 12.0;
         let tight = (lead + key + 4.5).max(offset + 4.0) + gap;
@@ -101,7 +99,7 @@ impl Cells {
             () if width >= full * 6.0 => full,
             () => tight + 4.0,
         };
-        let count = ((width / pitch + 0.01) as usize).min(SLOTS_MAX).min(ALL_SLOTS_MAX / logs.len().max(1)).max(1);
+        let count = ((width / pitch + 0.01) as usize).min(SLOTS_MAX).min(ALL_SLOTS_MAX / lanes.max(1)).max(1);
         let pitch = if (count as u64) < needed { width / count as f32 } else { pitch.min(width) };
         Cells { pitch, gap, count: count as u64, font_size, lead }
     }
@@ -119,6 +117,14 @@ impl Lane<'_> {
         let ruler = if self.cells.lead > 0.0 { 0.0 } else { (self.row.height * 0.28).clamp(17.0, 24.0) };
         let x = self.row.x + self.cells.pitch * index as f32;
         Area::new(x, self.row.y + ruler, self.cells.pitch - self.cells.gap, self.row.height - ruler)
+    }
+
+    /// The slots that stay empty until the end of the look-ahead, from the right end of the lane.
+    pub fn free_slots(&self) -> impl Iterator<Item = Area> {
+        let first = self.slot(self.first());
+        let at =
+            move |place: u64| Area { x: self.row.right() - first.width - self.cells.pitch * place as f32, ..first };
+        (0..self.cells.count.saturating_sub(self.log.final_end)).map(at)
     }
 
     /// Draws the slots. `finish` may restyle each record's item and say where it comes from.
@@ -220,10 +226,14 @@ impl Lane<'_> {
         let (content, is_commit) = (self.content(offset), kind == MarkerKind::Commit);
         let radius = (content.height.min(content.width) / 2.0).min(20.0);
         let (word, tone) = if is_commit { ("commit", Tone::Good) } else { ("abort", Tone::Bad) };
+        let caption = text(content.at(0.0, 0.5).offset(radius * 2.0 + 4.0, 0.0), word).size(12.0).bold().tone(tone);
+        let caption = content.holds(caption.bounds()).then_some(caption);
+        let center = if caption.is_some() { content.at(0.0, 0.5).offset(radius, 0.0) } else { content.center() };
         Item::new(format!("marker:{}@{offset}", self.log.name))
-            .with_all(marks::marker(content.center(), radius, is_commit))
+            .with_all(marks::marker(center, radius, is_commit))
+            .with_all(caption)
             .with(self.offset(offset))
-            .enters_from(point(content.center().x, self.area.y - 10.0))
+            .enters_from(point(center.x, self.area.y - 10.0))
             .named(format!("marker:{}", self.log.name), tone)
             .label(format!("Offset {offset}: {word} marker"))
     }

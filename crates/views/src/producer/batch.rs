@@ -1,8 +1,8 @@
 //! The batch that records without a key fill, and the bytes that count toward the next partition.
 
 use engine::event::{Decision, Record};
-use picture::marks::{self, Emphasis};
-use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, text};
+use picture::marks::{self, Emphasis, KeyStyle};
+use picture::{Area, Color, Face, Item, Part, Picture, Shade, Tone, font, text};
 
 use super::layout::{Form, Layout};
 use super::model::Model;
@@ -32,7 +32,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
     let title = text(head.at(0.0, 0.5), &heading).size(size).bold().fit(head.width);
     let beside = head.width - title.width() - 4.0;
     let mut item = Item::new("batch").with(marks::card(area)).with(title).named("batch", Tone::Dim);
-    item = item.with_all((0..COLUMNS * rows).map(|index| Part::rect(cell(index), 3.0).fill(picture::Color::LANE)));
+    item = item.with_all((0..COLUMNS * rows).map(|index| Part::rect(cell(index), 3.0).fill(Color::LANE)));
     let progress = match model.decision() {
         Some(Decision::Keyless { produced_bytes, threshold_bytes, .. }) if *threshold_bytes > 0 => {
             Some((*produced_bytes, *threshold_bytes))
@@ -48,17 +48,21 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
     let mut label = format!("{heading}: {count}");
     if let Some((bytes, threshold)) = progress {
         let short = format!("{bytes} of {threshold} bytes");
-        let wordings = [format!("{short} until the next switch"), short, format!("{bytes} B"), String::new()];
+        let (long, short) = match bytes < threshold {
+            true => (format!("{short} until the next switch"), short),
+            false => (format!("{bytes} bytes: it switches after this batch"), format!("{bytes} bytes sent")),
+        };
+        let wordings = [long, short, format!("{bytes} B"), String::new()];
         let filled = meter.split_left(meter.width * (bytes as f32 / threshold as f32).min(1.0), 0.0).0;
         label += &format!(", {}", wordings[0]);
         item = item.with(right(&wordings, note, if is_row { beside } else { note.width }));
         item = item.with(Part::rect(meter, 3.0).fill(Tone::Ink.shade(Shade::Wash)));
-        item = item.with(Part::rect(filled, 3.0).fill(Tone::Accent));
+        item = item.with(Part::rect(filled, 3.0).fill(model.tone.shade(Shade::Strong)));
     }
     picture.add(item.label(label));
     let pipe = layout.pipe(layout.index_of(model.partition().unwrap_or(0)));
     for (index, record) in records.iter().take(COLUMNS * rows).enumerate() {
-        let style = model.run.keys.of(logs::key_of(record));
+        let style = KeyStyle { tone: model.tone, ..model.run.keys.of(logs::key_of(record)) };
         let chip =
             Item::new(ids.claim(record)).with_all(logs::record_chip(cell(index), "", style, 12.0, Emphasis::Solid));
         picture.add(chip.enters_from(layout.key_chip().center()).exits_along(&pipe[..2]).floating());

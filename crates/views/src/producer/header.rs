@@ -100,7 +100,7 @@ fn key_field(model: &Model<'_>, layout: &Layout<'_>) -> Option<Control> {
         let kind = ControlKind::Field { setting: "keys".to_owned(), prefix: String::new() };
         Control { area, ..logs::control("keys", label, kind) }
     };
-    ["Type a key", "Edit key", "Key"].map(field).into_iter().find(|field| field.natural_width() <= area.width)
+    ["Type a key", "Edit key", "Edit"].map(field).into_iter().find(|field| field.natural_width() <= area.width)
 }
 
 /// The encodings that every key of the workload has bytes in, with the actions that choose them.
@@ -143,6 +143,11 @@ fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
         let stepper = logs::control("partitions", "Partitions", ControlKind::Stepper { value, less, more });
         logs::place_right(picture, &mut room, 80.0, stepper);
         detail = "on the brokers".to_owned();
+    }
+    let written: Vec<&str> = model.source.producer.metadata.keys().map(|topic| &**topic).collect();
+    if written.len() > 1 {
+        let switcher = logs::switcher("topic", &written, topic.name, room.width * 0.5, model.input.subject);
+        logs::place_right(picture, &mut room, 80.0, switcher);
     }
     let size = if room.width >= 300.0 { 15.0 } else { 13.0 };
     let name = text(room.at(0.0, 0.5).offset(2.0, 0.0), "Topic ").size(size).dim().then(topic.name).bold();

@@ -10,6 +10,8 @@ const TITLE: f32 = 28.0;
 const LANE_MIN: f32 = 20.0;
 const LANE_MAX: f32 = 52.0;
 const LANES_MAX: usize = 16;
+/// Lanes have room for this many records if their keys allow it, even if fewer arrive.
+const SLOTS_MIN: u64 = 4;
 /// The width of a travelling record, and of one that has no room for its key.
 const CHIP: f32 = 70.0;
 const DOT: f32 = 29.0;
@@ -88,7 +90,8 @@ impl<'a> Layout<'a> {
         };
         let row = |lane: Area| lane.inset(4.0, (lane.height * 0.12 - 1.0).max(1.0)).split_left(head, 0.0).1;
         let logs: Vec<_> = numbers.iter().map(|number| topic.log(*number)).collect();
-        let cells = Cells::new(row(area.row(0, rows, gap)), logs::key_width(model.run, &logs), &logs, 0);
+        let needed = logs.iter().map(|log| log.final_end).fold(SLOTS_MIN, u64::max);
+        let cells = Cells::new(row(area.row(0, rows, gap)), logs::key_width(model.run, &logs), needed, logs.len());
         let lane = |(index, log): (usize, Log<'a>)| {
             let has_next = model.bundles.iter().any(|bundle| bundle.partition == log.number);
             let area = area.row(index, rows, gap);
@@ -188,7 +191,7 @@ fn side_by_side(card: Area, form: Form) -> (Area, [Area; 5]) {
     };
     let gap = if is_roomy { 28.0 } else { 13.0 };
     let (unit, mut rest) = ((row.width - 4.0 * gap) / 100.0, row);
-    let shares = if is_roomy { [12.0, 21.0, 20.0, 20.0, 27.0] } else { [14.5, 19.5, 19.0, 19.0, 28.0] };
+    let shares = if is_roomy { [13.0, 21.0, 19.5, 19.5, 27.0] } else { [14.5, 19.5, 19.0, 19.0, 28.0] };
     let stations = shares.map(|share| {
         let (station, after) = rest.split_left(unit * share, gap);
         rest = after;

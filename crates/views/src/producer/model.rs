@@ -6,6 +6,7 @@ use engine::snapshot::ProducerSnapshot;
 use engine::{Event, EventKind, KafkaError, Scenario, Snapshot};
 use partitioner::encoding::Encoding;
 use partitioner::{Client, Hashed};
+use picture::Tone;
 use picture::marks::KeyStyle;
 
 use crate::logs::{self, Bundle, Topic};
@@ -61,6 +62,8 @@ pub struct Model<'a> {
     pub record: Option<&'a Record>,
     pub key: Option<String>,
     pub style: KeyStyle,
+    /// The color of the stations and the pipe that the record passes.
+    pub tone: Tone,
     pub outcome: Outcome<'a>,
     pub stage: Stage,
     /// This producer's records on their way to the topic.
@@ -146,6 +149,7 @@ impl<'a> Model<'a> {
             (Outcome::Placed { .. }, None) => Stage::Sent,
             _ => Stage::Key,
         };
+        let style = run.keys.of(key.as_deref());
         let is_own = |bundle: &Bundle<'_>| bundle.producer == &*source.producer.name && bundle.topic == source.topic;
         Model {
             input: *input,
@@ -154,7 +158,8 @@ impl<'a> Model<'a> {
             client: partitioner::client(&now.unwrap_or(source.producer).client),
             topic: Topic::new(run, source.topic),
             record,
-            style: run.keys.of(key.as_deref()),
+            style,
+            tone: if key.is_some() { style.tone } else { Tone::Accent },
             key,
             outcome,
             stage,

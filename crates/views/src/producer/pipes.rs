@@ -11,7 +11,7 @@ use crate::logs::{self, Lane, RecordIds};
 use crate::words;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
-    let (tone, chosen) = (model.style.tone, model.partition());
+    let (tone, chosen) = (model.tone, model.partition());
     let width = layout.outlet_pitch.filter(|_| layout.form != Form::Rows).map_or(10.0, |pitch| (pitch * 0.4).min(13.0));
     let pipe = |index: usize, color: Color| {
         let [start, bend, end] = layout.pipe(index);
@@ -56,7 +56,7 @@ fn background(model: &Model<'_>, lane: &Lane<'_>) -> Item {
     }
     let tone = match () {
         () if log.is_offline() => Tone::Bad,
-        () if model.partition() == Some(log.number) => model.style.tone,
+        () if model.partition() == Some(log.number) => model.tone,
         () => Tone::Ink,
     };
     let body = marks::lane(lane.area);

@@ -42,7 +42,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 
 /// A station's box with the first title that fits. In a row, the last title is the only one.
 pub fn station(model: &Model<'_>, layout: &Layout<'_>, stage: Stage, name: &str, titles: &[String]) -> Item {
-    let (area, tone) = (layout.station(stage), model.style.tone);
+    let (area, tone) = (layout.station(stage), model.tone);
     let is_active = model.record.is_some() && model.stage.min(Stage::Pick) == stage;
     let (body, title) = if layout.form == Form::Rows {
         let fill = if is_active { tone.shade(Shade::Wash) } else { Color::LANE };
@@ -81,8 +81,8 @@ fn conveyor(model: &Model<'_>, layout: &Layout<'_>) -> Item {
     let link = |pair: &[Stage]| {
         let (from, to) = (layout.station(pair[0]), layout.station(pair[1]));
         let is_passed = model.stage >= pair[1];
-        let band = if is_passed { model.style.tone.shade(Shade::Tint) } else { Tone::Ink.shade(Shade::Wash) };
-        let ink = if is_passed { model.style.tone } else { Tone::Faint };
+        let band = if is_passed { model.tone.shade(Shade::Tint) } else { Tone::Ink.shade(Shade::Wash) };
+        let ink = if is_passed { model.tone } else { Tone::Faint };
         if layout.form == Form::Rows {
             let on_rail = |stage: Stage| layout.passing_place(stage, 0).center();
             let dot = Part::circle(on_rail(pair[1]), 3.0).fill(ink);
@@ -154,7 +154,7 @@ fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 
 /// The bytes in hex, under their characters if there is room. What does not fit is counted in the last cell.
 fn byte_cells(model: &Model<'_>, bytes: &[u8], area: Area) -> Vec<Part> {
-    let tone = model.style.tone;
+    let tone = model.tone;
     let columns = ((area.width / 19.0) as usize).max(3);
     let has_letters = bytes.len() <= columns && area.height >= 44.0;
     let rows = bytes.len().div_ceil(columns).min((area.height / 18.0) as usize).max(1);
@@ -228,7 +228,7 @@ fn draw_arithmetic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
         }
         picture.add(item.with_all(bits(model, layout, stage, value, has_sign)));
     }
-    picture.explain(Swatch::Filled, model.style.tone, "Bit is 1");
+    picture.explain(Swatch::Filled, model.tone, "Bit is 1");
     if has_sign {
         picture.explain(Swatch::Filled, Tone::Warn, "Sign bit");
     }
@@ -255,7 +255,7 @@ fn bits(
     };
     let is_set = |bit: usize| value.as_ref().is_some_and(|(word, _)| word >> (31 - bit) & 1 == 1);
     let paint = |bit: usize| {
-        let fill = if is_set(bit) { model.style.tone.shade(Shade::Strong) } else { Tone::Ink.shade(Shade::Wash) };
+        let fill = if is_set(bit) { model.tone.shade(Shade::Strong) } else { Tone::Ink.shade(Shade::Wash) };
         Part::rect(cell(bit), if is_row { 1.0 } else { 3.0 }).fill(fill)
     };
     let mut parts: Vec<Part> = (0..32).map(paint).collect();

@@ -34,7 +34,7 @@ fn wording(model: &Model<'_>) -> (Vec<String>, String) {
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let (titles, formula) = wording(model);
-    let (content, tone, partition) = (layout.content(Stage::Pick), model.style.tone, model.partition());
+    let (content, tone, partition) = (layout.content(Stage::Pick), model.tone, model.partition());
     let result = partition.map(i64::from).or(model.explicit()).map_or("?".to_owned(), |number| number.to_string());
     let mut item = station(model, layout, Stage::Pick, "modulo", &titles);
     item = item.label(format!("{}: {formula} {result}", titles[0]));
@@ -76,7 +76,7 @@ fn outlets(model: &Model<'_>, layout: &Layout<'_>, chosen: Option<usize>) -> Ite
         let number = text(at, number).size(12.0).middle();
         let circle = Part::circle(at, radius);
         match is_chosen {
-            true => [circle.fill(model.style.tone.shade(Shade::Text)), number.bold().tone(Tone::Panel).into()],
+            true => [circle.fill(model.tone.shade(Shade::Text)), number.bold().tone(Tone::Panel).into()],
             false => [circle.fill(Tone::Panel).stroke(Tone::Wire, 1.0), number.dim().into()],
         }
     };

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use engine::event::LinkState;
 use engine::scenario::{ConsumerSpec, ProducerSpec, ShareConsumerSpec, Workload};
 use engine::snapshot::{BrokerSnapshot, BrokerState, ClientProcess, ConsumerSnapshot, ProducerSnapshot, ProducerState};
 use engine::{Command, Duration, NodeId, Snapshot};
@@ -141,7 +142,7 @@ pub fn of_consumer(consumer: &ConsumerSnapshot, is_share: bool) -> Menu {
 pub fn is_cut_off(snapshot: &Snapshot, id: u32) -> bool {
     let (own, is_server) =
         (NodeId::Broker { id }, |node: &NodeId| matches!(node, NodeId::Broker { .. } | NodeId::Controller));
-    let cut = snapshot.links.iter().filter(|link| link.link == engine::event::LinkState::Cut);
+    let cut = snapshot.links.iter().filter(|link| link.link == LinkState::Cut);
     let count =
         cut.filter(|link| (link.from == own && is_server(&link.to)) || (link.to == own && is_server(&link.from)));
     count.count() >= snapshot.brokers.len().max(1)

@@ -110,9 +110,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
         let time = event.moment.time.0;
         // In a dense stream, one write and one read stand for everything that happens within a short time.
         let is_joined = current.is_some_and(|(start, before)| {
-            time < start + TOGETHER
-                && motion != Motion::Jump
-                && (motion == before || (before, motion) == (Motion::Read, Motion::Write))
+            time < start + TOGETHER && motion != Motion::Jump && (motion == before || before == Motion::Read)
         });
         if !is_joined {
             current = Some((time, motion));

@@ -1,6 +1,6 @@
 //! The row of brokers, each with its replicas of the partitions in view.
 
-use engine::snapshot::{BrokerSnapshot, BrokerState};
+use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
 use picture::{Area, Dash, Icon, Item, Part, Picture, Point, Swatch, Tone, marks, text};
 
 use super::actions;
@@ -47,7 +47,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 
 fn replicas(topic: &Topic<'_>, id: u32) -> Vec<(u32, Role)> {
     let partitions = topic.now.iter().flat_map(|topic| &topic.partitions);
-    let role = |state: &engine::snapshot::PartitionSnapshot| match () {
+    let role = |state: &PartitionSnapshot| match () {
         () if state.leader == Some(id) => Role::Leader,
         () if state.isr.contains(&id) => Role::InSync,
         () => Role::OutOfSync,

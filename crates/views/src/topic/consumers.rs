@@ -36,9 +36,9 @@ impl Card {
             (card.name, card.status) = (line(0.31, 16.0), line(0.72, 16.0));
             card.copies = Area::around(area.at(0.5, 0.0).offset(14.0, -1.0), 11.0, 11.0);
         } else if area.height >= 52.0 {
-            (card.status, card.name) = line(0.27, 16.0).split_right((inner.width * 0.38).min(130.0), 4.0);
+            (card.status, card.name) = line(0.27, 16.0).split_right((inner.width - 96.0).max(inner.width * 0.38), 4.0);
             let bottom = line(0.69, (area.height * 0.36).min(26.0));
-            (card.copies, card.assignment) = bottom.split_right((inner.width - 104.0).max(inner.width * 0.38), 4.0);
+            (card.copies, card.assignment) = bottom.split_right((inner.width - 104.0).max(inner.width * 0.45), 4.0);
         } else {
             let (dot, rest) = line(0.5, 16.0).split_right(16.0, 6.0);
             card.copies = dot;
@@ -139,7 +139,8 @@ fn card(model: &Model<'_>, layout: &Layout<'_>, consumer: &Consumer<'_>, now: &C
         (title.at, state.at) = (card.name.center(), card.status.center());
         (title, state) = (title.middle(), state.middle());
     }
-    let mut item = Item::new(format!("consumer:{}", consumer.name)).with(body).with(title.fit(card.name.width));
+    let room = if is_centered { card.name.width } else { card.status.right() - state.width() - 4.0 - card.name.x };
+    let mut item = Item::new(format!("consumer:{}", consumer.name)).with(body).with(title.fit(room));
     item = item.with(state);
     if card.assignment.width > 0.0 {
         item = item.with_all(assignment(model, layout, consumer, now, card.assignment));

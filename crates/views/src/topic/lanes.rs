@@ -61,13 +61,22 @@ pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
     for lane in lanes() {
         let newest = lane.log.records.last().map(|entry| entry.appended);
         let is_newest = |entry: &LogRecord| Some(entry.appended) == newest && !entry.record.producer.is_empty();
-        let from_producer = |item: Item, entry: &LogRecord| {
+        // Older records only slide along the lane.
+        let is_landing = |entry: &LogRecord| is_newest(entry) && entry.appended.time == model.input.now;
+        let card_of = |entry: &LogRecord| {
             let place = model.producers.iter().position(|producer| producer.name == &*entry.record.producer);
-            let Some(card) = place.and_then(|place| layout.producers.of(place)) else { return item };
+            layout.producers.of(place?)
+        };
+        let lit = lane.log.records.last().filter(|entry| is_landing(entry)).and_then(|entry| {
+            let (id, tone) =
+                (format!("{}@{}", lane.log.name, entry.offset), model.run.keys.of(logs::key_of(&entry.record)).tone);
+            producers::lit_wire(layout, &id, card_of(entry)?, lane.slot(entry.offset), tone)
+        });
+        lit.into_iter().for_each(|lit| picture.add(lit));
+        let from_producer = |item: Item, entry: &LogRecord| {
+            let Some(card) = card_of(entry) else { return item };
             let item = item.enters_from(producers::outlet(layout, card));
-            // Older records only slide along the lane.
-            let is_landing = is_newest(entry) && entry.appended.time == model.input.now;
-            if is_landing { item.via(producers::route(layout, lane, card, entry.offset)) } else { item }
+            if is_landing(entry) { item.via(producers::route(layout, lane, card, entry.offset)) } else { item }
         };
         lane.draw(picture, &model.input, ids, is_newest, from_producer);
     }

@@ -74,8 +74,8 @@ pub fn fits_together(size: Size, topics: &[Topic<'_>]) -> bool {
 }
 
 impl Cards {
-    fn new(area: Area, count: usize, is_column: bool, preferred: Option<usize>) -> Cards {
-        let (length, least, most) = if is_column { (area.height, 26.0, 72.0) } else { (area.width, 64.0, 320.0) };
+    fn new(area: Area, count: usize, is_column: bool, widest: f32, preferred: Option<usize>) -> Cards {
+        let (length, least, most) = if is_column { (area.height, 26.0, 72.0) } else { (area.width, 64.0, widest) };
         let gap = if length / count.max(1) as f32 > least * 2.2 { 10.0 } else { 5.0 };
         let slots = (((length + gap) / (least + gap)) as usize).clamp(2, CARDS_MAX).min(count);
         let used = length.min((most + gap) * slots as f32 - gap);
@@ -190,7 +190,11 @@ impl<'a> Layout<'a> {
         let (add, consumers) = if button > 0.0 { consumers.split_bottom(30.0, 8.0) } else { (consumers, consumers) };
         self.add_consumer = (button > 0.0).then_some(add);
         self.place_cards(model, producers, consumers);
-        let row = if model.run.snapshot.brokers.len() <= 3 && middle.width >= 600.0 { middle } else { area };
+        let row = if model.run.snapshot.brokers.len() <= 3 && middle.width >= 600.0 {
+            Area { x: middle.x, width: middle.width, ..area }
+        } else {
+            area
+        };
         self.brokers = (brokers > 0.0).then(|| row.split_bottom(40.0, 0.0).0);
         rows
     }
@@ -223,8 +227,8 @@ impl<'a> Layout<'a> {
         let consumer = model.consumers.iter().position(|consumer| {
             model.is_focused(consumer.name) || consumer.group.is_some_and(|group| model.is_focused(group))
         });
-        self.producers = Cards::new(producers, model.producers.len(), self.is_beside, producer);
-        self.consumers = Cards::new(consumers, model.consumers.len(), self.is_beside, consumer);
+        self.producers = Cards::new(producers, model.producers.len(), self.is_beside, 240.0, producer);
+        self.consumers = Cards::new(consumers, model.consumers.len(), self.is_beside, 320.0, consumer);
     }
 
     fn place_lanes(&mut self, model: &Model<'a>, rows: Rows) {
@@ -258,7 +262,8 @@ impl<'a> Layout<'a> {
             head.split_left(tile, 0.0).1
         };
         let first = row(areas.first().copied().unwrap_or_default());
-        let cells = Cells::new(first, logs::key_width(model.run, &logs), &logs, 1);
+        let needed = logs.iter().map(|log| log.final_end).max().unwrap_or(0) + 1;
+        let cells = Cells::new(first, logs::key_width(model.run, &logs), needed, logs.len());
         self.lanes = logs
             .into_iter()
             .zip(areas)

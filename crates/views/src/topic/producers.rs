@@ -44,6 +44,12 @@ fn wire(layout: &Layout<'_>, card: Area, row: Area) -> Vec<Point> {
     curve([from, from.offset(bend, 0.0), to.offset(-bend * 1.4, 0.0), to])
 }
 
+/// The wire from a card to a row in the color of the record `id` that travels on it.
+pub fn lit_wire(layout: &Layout<'_>, id: &str, card: Area, row: Area, tone: Tone) -> Option<Item> {
+    let line = layout.is_beside.then(|| Part::line(wire(layout, card, row), tone.shade(Shade::Vivid), 2.0))?;
+    Some(Item::new(format!("lit:{id}")).with(line).cause())
+}
+
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     for (place, area) in &layout.producers.shown {
         let producer = &model.producers[*place];
@@ -85,7 +91,7 @@ fn wires(layout: &Layout<'_>, producer: &Producer<'_>, card: Area) -> Item {
     let mut lanes = layout.lanes.iter().filter(is_written);
     if layout.is_beside {
         let rows = lanes.map(|lane| lane.slot(0)).chain(layout.overflow.as_ref().map(|overflow| overflow.area));
-        return item.with_all(rows.map(|row| Part::line(wire(layout, card, row), Tone::Line, 1.5)));
+        return item.with_all(rows.map(|row| Part::line(wire(layout, card, row), Tone::Wire, 1.25)));
     }
     let down = [card.at(0.5, 1.0), point(card.center().x, layout.logs.y - 2.0)];
     item.with_all(lanes.next().map(|lane| match layout.is_single {
@@ -165,10 +171,7 @@ pub fn draw_bundles(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
             Some(key) => (logs::key_label(key).to_owned(), model.run.keys.of(key)),
             None => (format!("× {count}"), KeyStyle::KEYLESS),
         };
-        if layout.is_beside {
-            let lit = Part::line(wire(layout, *card, *place), style.tone.shade(Shade::Vivid), 2.0);
-            picture.add(Item::new(format!("lit:{id}")).with(lit).cause());
-        }
+        lit_wire(layout, &id, *card, *place, style.tone).into_iter().for_each(|lit| picture.add(lit));
         let chip = Item::new(id).with_all(logs::record_chip(*place, &label, style, 12.0, Emphasis::Solid));
         let label = format!("{} on the way", words::count(count, "record"));
         picture.add(chip.enters_from(outlet(layout, *card)).floating().label(label));

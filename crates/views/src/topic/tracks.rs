@@ -2,7 +2,7 @@
 
 use engine::EventKind;
 use engine::share::RecordState;
-use engine::snapshot::SharePartitionSnapshot;
+use engine::snapshot::{InFlightRecord, SharePartitionSnapshot};
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
 
 use super::layout::{Layout, TRACK_LABELLED};
@@ -59,7 +59,7 @@ impl<'a, 'b> Track<'a, 'b> {
         let (tone, position) = match (share, owner) {
             (Some(share), _) => {
                 let start = share.start_offset.or(share.persisted.map(|state| state.start_offset));
-                (reader.tone, start.map(|start| (reader.name, reader.name, start)))
+                (Tone::Dim, start.map(|start| (reader.name, reader.name, start)))
             }
             (None, Some((owner, offset))) => {
                 let offset = committed.filter(|_| offset == 0 && is_assigning).unwrap_or(offset);
@@ -102,7 +102,7 @@ impl<'a, 'b> Track<'a, 'b> {
     fn acquired(&self, model: &Model<'_>) -> Vec<Part> {
         let records = self.share.into_iter().flat_map(|share| &share.in_flight);
         let visible = records.filter(|record| (self.lane.first()..self.lane.log.end).contains(&record.offset));
-        let bar = |record: &engine::snapshot::InFlightRecord| {
+        let bar = |record: &InFlightRecord| {
             let mut members = model.run.snapshot.share_consumers.iter();
             let holder = members.find(|member| Some(&member.member) == record.member.as_ref());
             let holder = holder.and_then(|holder| model.consumers.iter().find(|each| each.name == &*holder.name));
