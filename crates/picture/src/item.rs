@@ -48,6 +48,8 @@ pub struct Motion {
     pub exit: Vec<Point>,
     /// It appears or changes as the motion starts. Other items do when the motion ends, as its effect.
     pub is_cause: bool,
+    /// Numbers with one decimal in its text, such as "1.6 s", count from one picture to the next.
+    pub counts: bool,
 }
 
 impl Item {
@@ -165,6 +167,13 @@ impl Item {
     #[must_use]
     pub fn cause(mut self) -> Item {
         self.motion.is_cause = true;
+        self
+    }
+
+    /// See [`Motion::counts`].
+    #[must_use]
+    pub fn counting(mut self) -> Item {
+        self.motion.counts = true;
         self
     }
 

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::geometry::{Area, Point, along, mix, point};
 use crate::item::Item;
-use crate::part::{Part, Shape};
+use crate::part::{Part, Shape, Span};
 use crate::picture::Picture;
 
 /// Effects show from this share of the motion on, when what causes them has almost arrived.
@@ -114,6 +114,9 @@ fn travel(old: &Rc<Item>, new: &Rc<Item>, share: f32) -> Rc<Item> {
         let (here, there) = if is_new { (end, start) } else { (start, end) };
         for (part, target) in item.parts.iter_mut().zip(&other.parts) {
             morph(part, target, point(here.x - there.x, here.y - there.y), weight);
+            if let (true, Shape::Text(text), Shape::Text(goal)) = (new.motion.counts, &mut part.shape, &target.shape) {
+                text.spans.iter_mut().zip(&goal.spans).for_each(|(span, goal)| count(span, goal, weight));
+            }
         }
     }
     if start.distance(end) < 0.25 {
@@ -121,6 +124,24 @@ fn travel(old: &Rc<Item>, new: &Rc<Item>, share: f32) -> Rc<Item> {
         return Rc::new(item);
     }
     placed(item, along(&route(start, &new.motion.via, end), eased))
+}
+
+/// Moves the number in a span `weight` of the way to that of `goal`, if they differ in nothing else.
+fn count(span: &mut Span, goal: &Span, weight: f32) {
+    if let (Some((before, from, after)), Some(goal)) = (split_number(&span.content), split_number(&goal.content))
+        && (before, after) == (goal.0, goal.2)
+    {
+        let tenths = mix(from as f32, goal.1 as f32, weight).round() as u32;
+        span.content = format!("{before}{}.{}{after}", tenths / 10, tenths % 10);
+    }
+}
+
+/// The text before a number with one decimal, the number in tenths, and the text after it.
+fn split_number(content: &str) -> Option<(&str, u32, &str)> {
+    let (head, tail) = content.split_once('.')?;
+    let before = head.trim_end_matches(|sign: char| sign.is_ascii_digit());
+    let (whole, tenth): (u32, u32) = (head[before.len()..].parse().ok()?, tail.get(..1)?.parse().ok()?);
+    Some((before, whole.checked_mul(10)?.checked_add(tenth)?, &tail[1..]))
 }
 
 fn is_same_kind(one: &Shape, other: &Shape) -> bool {
