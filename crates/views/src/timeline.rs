@@ -21,9 +21,10 @@ use crate::ownership::{self, Axis, Bars, Kind, Pace, Roster};
 use crate::{Definition, Input, words};
 use side::Side;
 
-const PACE: Pace = Pace { handover: 160, other: 80, is_key: is_pinned };
+const PACE: Pace = Pace { handover: 120, other: 40, is_key: is_pinned };
 
-pub const DEFINITION: Definition = Definition { keeps: ownership::keeps, beats, has_clock: true, draw };
+pub const DEFINITION: Definition =
+    Definition { keeps: ownership::keeps, beats: |trace| ownership::beats(trace, PACE), has_clock: true, draw };
 
 /// The height of the pins and ticks above the runs.
 const RULER: f32 = 32.0;
@@ -31,12 +32,6 @@ const RULER: f32 = 32.0;
 /// Whether it gets a pin on the axis.
 fn is_pinned(kind: Kind) -> bool {
     !matches!(kind, Kind::GivesUp | Kind::Loses | Kind::Gets | Kind::Other)
-}
-
-/// Bars grow with the clock, so only what gets a pin needs a beat of its own.
-fn beats(trace: &crate::Trace<'_>) -> Vec<crate::Beat> {
-    let pinned = ownership::beats(trace, PACE).into_iter().filter(|beat| beat.key_moment.is_some());
-    pinned.map(|beat| beat.joined(false)).collect()
 }
 
 /// Where the parts of the picture go.

@@ -117,6 +117,22 @@ fn one_partition_is_in_the_air_while_another_member_has_not_heard() {
 }
 
 #[test]
+fn the_playhead_counts_the_time_that_it_passes() {
+    let (mut runner, mut player) = at_step("consumer-protocol-rebalance", "epoch");
+    runner.advance(&mut player);
+    while player.is_animating() {
+        player.tick(40_000, 20_000);
+        let picture = look(&mut player, LAPTOP);
+        let Some(Shape::Text(clock)) = item(&picture, "playhead").parts.last().map(|part| &part.shape) else {
+            panic!("a clock")
+        };
+        let seconds: f64 = clock.content().trim_end_matches(" s").parse().expect("a number");
+        assert!((seconds - player.shown_time().0 as f64 / 1e6).abs() < 0.11, "{seconds} at {}", player.shown_time());
+    }
+    assert_eq!(player.now(), Time::from_millis(20_000));
+}
+
+#[test]
 fn an_eager_rebalance_holds_every_tile_behind_the_barrier() {
     let (_, mut player) = at_step("eager-rebalance", "revoke");
     for size in [LAPTOP, PHONE] {

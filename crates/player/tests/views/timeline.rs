@@ -85,7 +85,9 @@ fn red_grows_steadily_and_shows_nothing_in_advance() {
     let (mut runner, mut player) = at_step("protocol-race", "lineup");
     let before = player.picture(LAPTOP).expect("the view draws");
     assert_eq!(red_width(&before, "bars2:orders-2"), 0.0);
-    assert!(words(&before).iter().all(|line| !line.contains("joins")) && words(&before).contains(&"B".to_owned()));
+    assert!(
+        words(&before).iter().all(|line| !line.contains("joins")) && words(&before).contains(&"Consumer B".to_owned())
+    );
     assert!(before.legend.iter().any(|entry| entry.tone == Tone::Bad));
     runner.answer(&mut player, "least", None);
     runner.advance(&mut player);

@@ -19,7 +19,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let item = Item::new("barrier").named("barrier", Tone::Warn).inside("coordinator");
     if !is_closed {
         let line = Part::line(ends, Tone::Wire, 1.5).dash(Dash::Dotted);
-        return picture.add(item.with(line).label("The barrier is open"));
+        return picture.add(item.with(line).label("The barrier is open").cause());
     }
     let (awaited, count) = (model.awaited(), model.group.map_or(0, |group| group.members.len()));
     let reasons = match model.state() {

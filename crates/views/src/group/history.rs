@@ -48,7 +48,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         picture.add(Item::new(format!("tick:{}", time.0)).with(label));
     }
     let line = Part::line([point(x, rows.y - 1.0), point(x, pill.y + 2.0)], Tone::Ink, 2.0);
-    picture.add(Item::new("playhead").with(line).with_all(marks::pill(pill, &clock, 12.0, Tone::Ink, true)));
+    picture.add(Item::new("playhead").with(line).with_all(marks::pill(pill, &clock, 12.0, Tone::Ink, true)).counting());
 }
 
 /// Puts the controls at the right end of the title's line, and returns what is left of it.
@@ -73,8 +73,10 @@ fn heading(model: &Model<'_>, line: Area) -> Item {
     let sum = words::duration(total);
     let sums = [format!("{sum} without an owner in total"), format!("{sum} unowned")];
     let sums = sums.into_iter().map(|sum| text(line.at(1.0, 0.5), sum).size(size - 1.0).bold().end().tone(Tone::Bad));
-    let sum =
-        sums.into_iter().find(|sum| total > 0 && sum.width() <= (line.width * 0.4).max(line.width - 185.0).min(260.0));
+    let is_counting = total > 0 || model.partitions.iter().any(|place| place.unowned_since.is_some());
+    let sum = sums
+        .into_iter()
+        .find(|sum| is_counting && sum.width() <= (line.width * 0.4).max(line.width - 185.0).min(260.0));
     let room = line.width - sum.as_ref().map_or(0.0, |sum| sum.width() + 4.0);
     let title = match model.hidden_count {
         0 => font::first_that_fits(&["Who owns each partition", "Ownership"], size, Face::Bold, room),
@@ -85,7 +87,7 @@ fn heading(model: &Model<'_>, line: Area) -> Item {
     let topics = font::first_that_fits(&topics, 13.0, Face::Sans, room - title.width() - 6.0);
     let topics = text(title.at.offset(title.width(), 0.0), topics).dim();
     let label = format!("Ownership over time: {} without an owner in total", words::duration(total));
-    Item::new("history").with(title).with(topics).with_all(sum).named("history", Tone::Bad).label(label)
+    Item::new("history").with(title).with(topics).with_all(sum).named("history", Tone::Bad).counting().label(label)
 }
 
 /// "C joins", "B gives up P5".

@@ -44,8 +44,7 @@ fn wording(model: &Model<'_>) -> Wording {
         };
         return Wording { tone, heading: strings(&[&heading, short]), detail: Vec::new(), short };
     };
-    let waited = model.input.now.since(since).0;
-    let heading = if waited == 0 { "No owner".to_owned() } else { format!("No owner for {}", words::duration(waited)) };
+    let heading = format!("No owner for {}", words::duration(model.input.now.since(since).0));
     let detail = match rows.len() {
         1 => strings(&["Nobody is consuming this partition", &format!("1 of {total} stopped")]),
         count if count == total => {
@@ -62,7 +61,7 @@ pub fn item(model: &Model<'_>, layout: &Layout, taken: &[Area]) -> Item {
     let label = heading.iter().take(1).chain(detail.first()).cloned().collect::<Vec<_>>().join(". ");
     // The first part never moves, so the note changes in place and does not travel across the tiles.
     let anchor = Part::rect(Area::around(layout.air.center(), 0.0, 0.0), 0.0);
-    let item = Item::new("unowned").named("unowned", Tone::Bad).label(label).inside("coordinator");
+    let item = Item::new("unowned").named("unowned", Tone::Bad).counting().label(label).inside("coordinator");
     // It turns red together with the first tile that lifts.
     let is_fresh = |place: &Whereabouts| place.unowned_since.is_none_or(|since| since == model.input.now);
     let item = if tone == Tone::Bad && model.partitions.iter().all(is_fresh) { item.cause() } else { item };

@@ -64,7 +64,7 @@ impl Bars<'_> {
             let item = Item::new(format!("{}:{}", self.id, row.partition))
                 .with(Part::rect(self.area.row(index, self.ledger.rows.len(), 0.0), 3.0));
             let item = item.with_all(self.parts(index, row, self.now)).with_all(self.durations(index, row));
-            let item = item.named(format!("bar:{}", row.partition), Tone::Ink);
+            let item = item.named(format!("bar:{}", row.partition), Tone::Ink).counting();
             picture.add(if row.exists { item.label(self.describe(row)).inside(parent) } else { item });
         }
         let owners = Item::new(format!("{}:owners", self.id)).with(Part::rect(self.area, 0.0));
@@ -155,7 +155,9 @@ impl Bars<'_> {
                 if named.is_some_and(|named| named.owners().eq(span.owners())) {
                     continue;
                 }
-                let label = self.block(index, span, until).and_then(|block| self.owner_label(block, span));
+                let label = self
+                    .block(index, span, until)
+                    .and_then(|block| self.owner_label(block, span, self.introduces(index, span)));
                 named = label.is_some().then_some(span);
                 labels.extend(label);
             }
@@ -183,11 +185,20 @@ impl Bars<'_> {
         (height >= LINE).then(|| Area::new(own.x, own.y, widths.into_iter().fold(own.width, f32::min), height))
     }
 
-    fn owner_label(&self, block: Area, span: &Span) -> Option<Text> {
+    /// Whether a span opens its row, below a row that another member opens. It then says "Consumer A" and not just "A".
+    fn introduces(&self, index: usize, span: &Span) -> bool {
+        let above = index.checked_sub(1).and_then(|above| self.spans(&self.ledger.rows[above]).first());
+        span.from <= self.axis.from && span.sharers.is_empty() && above.is_none_or(|above| above.owner != span.owner)
+    }
+
+    fn owner_label(&self, block: Area, span: &Span, is_spelled_out: bool) -> Option<Text> {
         let names = |name: &dyn Fn(usize) -> String| span.owners().map(name).collect::<Vec<_>>().join(", ");
-        let wordings =
-            [names(&|member| self.roster.label(member).to_owned()), names(&|member| self.roster.initial(member))];
-        let labels = wordings.into_iter().map(|wording| {
+        let wordings = [
+            names(&|member| self.roster.title(member)),
+            names(&|member| self.roster.label(member).to_owned()),
+            names(&|member| self.roster.initial(member)),
+        ];
+        let labels = wordings.into_iter().skip(usize::from(!is_spelled_out)).map(|wording| {
             let label = text(point(block.x + 7.0, block.center().y), wording).size(12.0);
             if span.from <= self.now { label.bold() } else { label.dim() }
         });

@@ -16,6 +16,8 @@ const PERIODS_MAX: usize = 8;
 pub struct Period {
     pub change: Change,
     pub cost: Cost,
+    /// The microseconds that its cost will reach, as far as the picture may know.
+    pub peak: u64,
 }
 
 pub struct Side {
@@ -28,23 +30,27 @@ pub struct Side {
     /// They cover the whole axis, so their costs add up to `total`.
     pub periods: Vec<Period>,
     pub total: Cost,
+    /// As [`Period::peak`], for the total.
+    pub peak: u64,
 }
 
 impl Side {
     pub fn all(input: &Input<'_>, roster: &Roster<'_>, axis: Axis) -> Vec<Side> {
+        let horizon = if input.shows_future { axis.to } else { input.now };
         let side = |(index, (run, title))| {
             let ledger = Ledger::new(run, roster);
             let mut pins = ownership::changes(&ownership::happenings(run.events(), roster), is_pinned);
             pins.retain(|pin| axis.holds(pin.time));
-            let periods = periods(&ledger, &pins, axis, input.now);
+            let periods = periods(&ledger, &pins, axis, input.now, horizon);
             let total = ledger.cost(axis.from, Time::MAX, input.now);
-            Side { number: index + 1, title, ledger, pins, periods, total }
+            let peak = ledger.cost(axis.from, Time::MAX, horizon).unowned;
+            Side { number: index + 1, title, ledger, pins, periods, total, peak }
         };
         input.runs.iter().zip(titles::of(input.runs, roster.group)).enumerate().map(side).collect()
     }
 }
 
-fn periods(ledger: &Ledger, pins: &[Change], axis: Axis, now: Time) -> Vec<Period> {
+fn periods(ledger: &Ledger, pins: &[Change], axis: Axis, now: Time, horizon: Time) -> Vec<Period> {
     // The removal of a member that has crashed or left is the end of that story, not a new one.
     let mut gone = BTreeSet::new();
     let is_new = |pin: &&Change| match pin.kind {
@@ -59,7 +65,11 @@ fn periods(ledger: &Ledger, pins: &[Change], axis: Axis, now: Time) -> Vec<Perio
     let period = |(index, change): (usize, &&Change)| {
         let from = if index == 0 { axis.from } else { change.time };
         let to = starts.get(index + 1).map_or(Time::MAX, |next| next.time);
-        Period { change: (*change).clone(), cost: ledger.cost(from, to, now) }
+        Period {
+            change: (*change).clone(),
+            cost: ledger.cost(from, to, now),
+            peak: ledger.cost(from, to, horizon).unowned,
+        }
     };
     starts.iter().enumerate().map(period).collect()
 }

@@ -21,22 +21,34 @@ struct Sum {
     tone: Tone,
     /// `None` before its change has happened.
     cost: Option<Cost>,
+    /// Meters are scaled to the largest of these, so that they only grow.
+    peak: u64,
 }
 
 /// A sum for each change if all runs have the same few changes, and otherwise one sum in all.
 fn sums(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side], side: &Side, most: usize) -> Vec<Sum> {
     let story = |side: &Side| side.periods.iter().map(|period| period.change.sentence(roster)).collect::<Vec<_>>();
     if !(1..=most).contains(&side.periods.len()) || sides.iter().any(|other| story(other) != story(side)) {
-        return vec![Sum { heading: "Total".to_owned(), tone: Tone::Ink, cost: Some(side.total) }];
+        return vec![Sum { heading: "Total".to_owned(), tone: Tone::Ink, cost: Some(side.total), peak: side.peak }];
     }
     let sums = side.periods.iter().enumerate().map(|(index, period)| {
         let is_past = period.change.time <= input.now;
         if !is_past && (!input.shows_future || period.cost.unowned > 0) {
             let heading = if index == 0 { "So far" } else { "" };
-            return Sum { heading: heading.to_owned(), tone: Tone::Ink, cost: (index == 0).then_some(period.cost) };
+            return Sum {
+                heading: heading.to_owned(),
+                tone: Tone::Ink,
+                cost: (index == 0).then_some(period.cost),
+                peak: period.peak,
+            };
         }
         let heading = period.change.sentence(roster);
-        Sum { heading, tone: ruler::tone(roster, &period.change), cost: (is_past || index == 0).then_some(period.cost) }
+        Sum {
+            heading,
+            tone: ruler::tone(roster, &period.change),
+            cost: (is_past || index == 0).then_some(period.cost),
+            peak: period.peak,
+        }
     });
     sums.collect()
 }
@@ -48,7 +60,7 @@ fn item(side: &Side, sums: &[Sum]) -> Item {
         Some(format!("{heading}: {} without an owner, {stopped} stopped, {moved} moved", words::duration(unowned)))
     };
     let id = format!("total:{}", side.number);
-    let item = Item::new(&id).named(id, Tone::Bad).named("unowned", Tone::Bad);
+    let item = Item::new(&id).named(id, Tone::Bad).named("unowned", Tone::Bad).counting();
     item.label(sums.iter().filter_map(phrase).collect::<Vec<_>>().join(". ")).inside(format!("run:{}", side.number))
 }
 
@@ -73,7 +85,7 @@ pub fn panel(picture: &mut Picture, input: &Input<'_>, roster: &Roster<'_>, side
     let columns = (((inner.width + 20.0) / (headings.fold(COLUMN_MIN, f32::max) + 12.0)) as usize).max(1);
     let rows = ((blocks.height / sides.len() as f32 / BLOCK_MIN) as usize).max(1);
     let sums: Vec<Vec<Sum>> = sides.iter().map(|side| sums(input, roster, sides, side, columns * rows)).collect();
-    let largest = sums.iter().flatten().filter_map(|sum| sum.cost).map(|cost| cost.unowned).max().unwrap_or(0);
+    let largest = sums.iter().flatten().map(|sum| sum.peak).max().unwrap_or(0);
     for (side, sums) in sides.iter().zip(&sums) {
         let block = blocks.row(side.number - 1, sides.len(), 0.0);
         let rule = Part::line([block.at(0.0, 0.0), block.at(1.0, 0.0)], Tone::Line, 1.0);
