@@ -3,10 +3,11 @@
 //! The focus may be a producer or a transactional id, which leaves out other ids, or a topic or partition, which comes
 //! first.
 //!
-//! Names for captions: `producer:NAME` (with dashes for spaces), `epoch:NAME`, `call:NAME` (its latest call), `coordinator`,
-//! `state:PrepareCommit` (and the other states), `partition:fares-2`, `lso:fares-2`, `key:KEY`, `record:fares-2@40`,
-//! `marker:fares-2`, `marker:COMMIT`, `marker:ABORT`, `fence`, `rejected`, `consumer:NAME`, `consumers:read_committed`
-//! and `consumers:read_uncommitted`. Consumers give way to a rejected write unless the picture is very wide.
+//! Names for captions: `producer:NAME` (with dashes for spaces), `epoch:NAME`, `call:NAME` (its latest call),
+//! `coordinator`, `state:PrepareCommit` (and the other states), `partition:fares-2`, `lso:fares-2`, `key:KEY`,
+//! `record:fares-2@40`, `marker:fares-2`, `marker:COMMIT`, `marker:ABORT`, `fence`, `rejected`, `consumer:NAME`,
+//! `consumers:read_committed` and `consumers:read_uncommitted`. Consumers give way to a rejected write unless the
+//! picture is very wide.
 //!
 //! Facts: `state`, `epoch`, `decision` (`PrepareCommit` or `PrepareAbort`), `marker` (`COMMIT` or `ABORT`),
 //! `markers_due`, `markers_in_flight`, `markers_written`, `rejected` (partitions whose latest write was rejected),

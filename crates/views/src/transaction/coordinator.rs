@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use engine::EventKind;
 use engine::event::Api;
 use engine::transaction::{TransactionEvent, TransactionState};
+use engine::{EventKind, NodeId};
 use picture::{
     Area, Color, Control, ControlKind, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Text, Tone, font, marks,
     point, text,
@@ -283,8 +283,9 @@ fn request(picture: &mut Picture, story: &Story<'_>, layout: &Layout) {
         layout.producers.height,
     )
     .inset(5.0, 0.0);
+    let is_cast = |node: &NodeId| matches!(node, NodeId::Producer { name } if story.cast.place(name).is_some());
     let latest = story.input.run().past.iter().rev().find_map(|event| match &event.kind {
-        EventKind::MessageSent { message } if matches!(&message.from, engine::NodeId::Producer { name } if story.cast.place(name).is_some()) => Some(message),
+        EventKind::MessageSent { message } if is_cast(&message.from) => Some(message),
         _ => None,
     });
     let Some(message) = latest.filter(|message| is_for_coordinator(message) && gap.width > 0.0) else { return };

@@ -23,7 +23,7 @@ struct Route {
     is_direct: bool,
 }
 
-/// Draws the markers of one lane and the wires that lead to them. `has_header` is whether the header has room for a note.
+/// Draws the markers of one lane and their wires. `has_header` is whether the header is free for a note.
 pub fn draw(picture: &mut Picture, track: &Track<'_>, layout: &Layout, outlets: &[Outlet<'_>], has_header: bool) {
     let partition = track.partition;
     let wired = &outlets

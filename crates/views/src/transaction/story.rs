@@ -124,7 +124,7 @@ impl<'a> Story<'a> {
             ),
             TransactionState::PrepareCommit | TransactionState::PrepareAbort => match self.markers_due() {
                 0 => format!(
-                    "The coordinator has decided to {verb} the transaction of {id}, and is waiting for the partitions to acknowledge their markers."
+                    "The coordinator has decided to {verb} the transaction of {id}, and its markers are being replicated."
                 ),
                 due => format!(
                     "The coordinator has decided to {verb} the transaction of {id}, with {} still to be written.",
