@@ -253,7 +253,7 @@ fn bits(
         true => grid.split_left(11.0, 2.0).1.column(bit - 1, 31, 1.0),
         false => grid.row(bit / 8, 4, 2.5).column(bit % 8, 8, 2.5),
     };
-    let is_set = |bit: usize| value.as_ref().is_some_and(|(word, _)| word >> (31 - bit) & 1 == 1);
+    let is_set = |bit: usize| value.as_ref().is_some_and(|(word, _)| (word >> (31 - bit)) & 1 == 1);
     let paint = |bit: usize| {
         let fill = if is_set(bit) { model.tone.shade(Shade::Strong) } else { Tone::Ink.shade(Shade::Wash) };
         Part::rect(cell(bit), if is_row { 1.0 } else { 3.0 }).fill(fill)
