@@ -41,7 +41,7 @@ pub fn stage(effort: Effort, out: &Path) -> Result<PathBuf> {
     let name = out.file_name().context("the site needs a folder of its own")?.to_string_lossy();
     let staging = workspace::root().join("target").join(format!("{name}.staging"));
     tool_cache::remove(&staging)?;
-    wasm::with_module(effort, |module| copy_folder(module, &staging))?;
+    wasm::with_module(effort, |module| copy_module(module, &staging, effort))?;
     glue::stop_clock(&staging)?;
     for tag in page.tags.iter().filter(|tag| tag.is_for_trunk()) {
         copy(tag, &web, &staging)?;
@@ -73,6 +73,19 @@ fn copy(tag: &Tag, web: &Path, out: &Path) -> Result<()> {
         "copy-dir" => copy_folder(&from, &target.unwrap_or_else(|| out.join(name))),
         other => bail!("web/index.html: a data-trunk link with rel {other:?}; use rust, copy-file or copy-dir"),
     }
+}
+
+/// The development module is large and is copied after every edit, so it is linked where the file system allows.
+fn copy_module(from: &Path, to: &Path, effort: Effort) -> Result<()> {
+    fs::create_dir_all(to).with_context(|| format!("cannot make {}", to.display()))?;
+    for name in relative_files(from)? {
+        let (from, to) = (from.join(&name), to.join(&name));
+        let is_linked = effort == Effort::Develop && name.ends_with(".wasm") && fs::hard_link(&from, &to).is_ok();
+        if !is_linked {
+            copy_file(&from, &to)?;
+        }
+    }
+    Ok(())
 }
 
 fn copy_folder(from: &Path, to: &Path) -> Result<()> {
