@@ -5,6 +5,7 @@
 mod changes;
 mod native;
 mod options;
+mod packages;
 mod quick;
 mod report;
 mod scripts;

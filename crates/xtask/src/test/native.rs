@@ -22,12 +22,15 @@ pub struct Program {
 pub fn run(options: &Options) -> Result<Count> {
     let programs = compile()?;
     let Some(packages) = &options.packages else {
-        return count(cargo_test().args(["--no-fail-fast", "--"]).args(options.runner_arguments()));
+        let total = count(cargo_test().args(["--no-fail-fast", "--"]).args(options.runner_arguments()))?;
+        ensure!(total != Count::default(), "no test matches {:?}", options.filters);
+        return Ok(total);
     };
     // `cargo test --package` would select other features and compile the engine again, so the programs run directly.
     let mut total = Count::default();
     for program in programs.iter().filter(|program| packages.contains(&program.package)) {
         let mut test = command::new(&program.executable);
+        test.envs(options.lesson.iter().map(|slug| ("LESSON", slug)));
         if program.package == "tests" {
             test.args(options.skipped.iter().flat_map(|name| ["--skip", name]));
         }

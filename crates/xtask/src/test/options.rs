@@ -26,6 +26,8 @@ pub struct Options {
     pub packages: Option<Vec<String>>,
     /// Set by `--quick`: parts of the names of tests in the `tests` package that do not run.
     pub skipped: Vec<String>,
+    /// Set by `--quick`: the only lesson that the native tests play.
+    pub lesson: Option<String>,
     /// Set by `--quick`: whether the documentation tests run as well as `packages`.
     pub doc_tests: bool,
 }

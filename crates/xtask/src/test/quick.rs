@@ -1,13 +1,13 @@
 //! `test --quick`: chooses the checks that a set of changed files can affect. It never makes the release build.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use anyhow::{Context, Result, ensure};
-use serde_json::Value;
+use anyhow::Result;
 
 use super::options::Options;
+use super::packages::{Graph, dependents, graph};
 use super::{Job, stages};
-use crate::command;
+use crate::{site, workspace};
 
 /// Packages whose tests read nothing from `static/` or `web/`.
 const SELF_CONTAINED: [&str; 8] =
@@ -18,11 +18,8 @@ const PRESENTATION: [&str; 6] = ["picture", "keymap", "scene", "views", "player"
 const VIEWS: [&str; 4] = ["picture", "keymap", "scene", "views"];
 /// The slow tests of the `tests` package, by a part of their names. They need the simulator but no view or lesson.
 const SIMULATOR_TESTS: [&str; 5] = ["conform", "crash_matrix::", "fuzz::", "group_faults::", "assignors::"];
-/// The browser tests that an edit to a view or a lesson runs, besides those that name it.
+/// The browser tests that an edit to a view or a lesson runs, besides those that name an affected lesson.
 const SMOKE_TAG: &str = "@smoke";
-
-/// Each package of the workspace with the packages that it uses. A package is named after its folder.
-type Graph = BTreeMap<String, Vec<String>>;
 
 /// How much of a stage runs.
 #[derive(Debug, Default, PartialEq)]
@@ -60,6 +57,10 @@ struct Plan {
     scripts: bool,
     simulator_tests: bool,
     packages: BTreeSet<String>,
+    /// The lesson whose file is the only change.
+    lesson: Option<String>,
+    /// The views whose modules have changed.
+    views: BTreeSet<String>,
     wasm: Selection,
     released: Selection,
     browser: Selection,
@@ -73,18 +74,33 @@ pub fn jobs(changed: &BTreeSet<String>) -> Result<Vec<Job>> {
         1..=5 => println!("untested changes: {}", shown.join(", ")),
         count => println!("untested changes: {} and {} more", shown.join(", "), count - shown.len()),
     }
-    let plan = Plan::new(changed.iter().map(String::as_str), &graph()?);
+    let mut plan = Plan::new(&changed.iter().map(String::as_str).collect::<Vec<_>>(), &graph()?);
+    for file in site::relative_files(&workspace::root().join("static"))? {
+        if let Some(slug) = lesson_slug(&format!("static/{file}")) {
+            plan.add_lesson_if_redrawn(slug, &site::read_text(&workspace::root().join("static").join(&file))?);
+        }
+    }
     Ok(stages::ALL.iter().filter_map(|stage| Some(Job { stage, options: plan.options(stage.name)? })).collect())
 }
 
 impl Plan {
-    fn new<'a>(changed: impl IntoIterator<Item = &'a str>, graph: &Graph) -> Self {
+    fn new(changed: &[&str], graph: &Graph) -> Self {
         // The `tests` package holds the tidy tests, which read every file.
         let mut plan = Self { packages: ["tests".to_owned()].into(), ..Self::default() };
         for file in changed {
             plan.add_file(file, graph);
         }
+        if let [file] = changed {
+            plan.lesson = lesson_slug(file).map(String::from);
+        }
         plan
+    }
+
+    /// Adds the browser tests of a lesson if its file, `toml`, names a view that has changed.
+    fn add_lesson_if_redrawn(&mut self, slug: &str, toml: &str) {
+        if self.views.iter().any(|view| toml.contains(&format!("view = \"{view}\""))) {
+            self.browser.add(&[slug]);
+        }
     }
 
     fn add_file(&mut self, file: &str, graph: &Graph) {
@@ -137,10 +153,15 @@ impl Plan {
         self.packages.extend(dependents(package, graph));
         self.simulator_tests |= !PRESENTATION.contains(&package) && dependents(package, graph).contains("tests");
         if VIEWS.contains(&package) {
-            // The native tests check every view's layout. The browser only confirms that pages show it.
-            let module = parts.get(3).map_or(package, |name| name.trim_end_matches(".rs"));
+            // The native tests check the layout of every view. The browser confirms that pages show the changed one.
             self.wasm.add(&["api"]);
-            self.browser.add(&[SMOKE_TAG, &format!("{module} view")]);
+            self.browser.add(&[SMOKE_TAG]);
+            match parts {
+                [_, "views", "src", module, ..] => drop(self.views.insert(module.trim_end_matches(".rs").into())),
+                [_, "keymap", ..] => drop(self.views.insert("keys".into())),
+                [_, "scene", ..] => self.browser.add(&["suites/stage."]),
+                _ => {}
+            }
         } else {
             self.add_whole_site();
         }
@@ -167,6 +188,7 @@ impl Plan {
                 Some(Options {
                     packages: Some(self.packages.iter().cloned().collect()),
                     skipped: skipped.map(|name| (*name).to_owned()).collect(),
+                    lesson: self.lesson.clone(),
                     doc_tests: self.rust,
                     ..all
                 })
@@ -181,26 +203,8 @@ impl Plan {
     }
 }
 
-/// `package` and every package that uses it, directly or not.
-fn dependents(package: &str, graph: &Graph) -> BTreeSet<String> {
-    let mut found = BTreeSet::new();
-    let mut pending = vec![package];
-    while let Some(used) = pending.pop() {
-        if found.insert(used.to_owned()) {
-            let users = graph.iter().filter(|(_, uses)| uses.iter().any(|name| name == used));
-            pending.extend(users.map(|(user, _)| user.as_str()));
-        }
-    }
-    found
-}
-
-fn graph() -> Result<Graph> {
-    let output = command::watch(command::cargo().args(["metadata", "--no-deps", "--format-version=1"]), |_| false)?;
-    ensure!(output.success, "cargo cannot read the workspace");
-    let metadata: Value = serde_json::from_str(&output.text).context("cannot read cargo's metadata")?;
-    let name = |item: &Value| item["name"].as_str().unwrap_or_default().to_owned();
-    let uses = |package: &Value| package["dependencies"].as_array().into_iter().flatten().map(name).collect();
-    Ok(metadata["packages"].as_array().into_iter().flatten().map(|package| (name(package), uses(package))).collect())
+fn lesson_slug(file: &str) -> Option<&str> {
+    file.strip_prefix("static/lessons/")?.strip_suffix(".toml")
 }
 
 #[cfg(test)]
@@ -219,7 +223,7 @@ mod tests {
         ]
         .map(|(package, uses)| (package.to_owned(), uses.iter().map(|name| (*name).to_owned()).collect()))
         .into();
-        Plan::new(changed.iter().copied(), &graph)
+        Plan::new(changed, &graph)
     }
 
     fn stage_names(plan: &Plan) -> Vec<&'static str> {
@@ -228,10 +232,12 @@ mod tests {
 
     #[test]
     fn a_view_is_checked_with_its_users_but_without_the_simulator() {
-        let plan = plan(&["crates/views/src/keys/layout.rs"]);
+        let mut plan = plan(&["crates/views/src/keys/layout.rs"]);
+        plan.add_lesson_if_redrawn("grow-the-topic", "[[act]]\nview = \"keys\"");
+        plan.add_lesson_if_redrawn("eager-rebalance", "[[act]]\nview = \"group\"");
         assert_eq!(Vec::from_iter(&plan.packages), ["player", "tests", "views", "web"]);
         assert_eq!(stage_names(&plan), ["format", "native", "lints", "docs", "site", "wasm", "browser"]);
-        assert_eq!(plan.browser.filters().unwrap(), ["@smoke", "keys view"]);
+        assert_eq!(plan.browser.filters().unwrap(), ["@smoke", "grow-the-topic"]);
         assert!(!plan.simulator_tests);
     }
 
@@ -241,11 +247,13 @@ mod tests {
         assert_eq!(Vec::from_iter(&plan.packages), ["course", "player", "tests", "views", "web"]);
         assert_eq!(stage_names(&plan), ["native", "site", "wasm", "released", "browser"]);
         assert_eq!(plan.browser.filters().unwrap(), ["@smoke", "protocol-race"]);
+        assert_eq!(plan.options("native").unwrap().lesson.as_deref(), Some("protocol-race"));
     }
 
     #[test]
     fn the_engine_affects_everything_whatever_else_has_changed() {
         let plan = plan(&["crates/engine/src/lib.rs", "static/lessons/a.toml"]);
+        assert_eq!(plan.lesson, None);
         assert!(plan.simulator_tests && plan.packages.contains("engine") && !plan.packages.contains("xtask"));
         assert_eq!([&plan.wasm, &plan.released, &plan.browser], [&Selection::All; 3]);
     }

@@ -48,6 +48,8 @@ fn lints(_: &Options) -> Result<Count> {
 fn docs(_: &Options) -> Result<Count> {
     let mut cargo = command::cargo();
     cargo.args(["doc", "--quiet", "--workspace", "--no-deps", "--document-private-items"]);
+    // With examples, cargo enables the same features as for clippy and reuses the dependencies that clippy checked.
+    cargo.args(["--lib", "--bins", "--examples"]);
     check(cargo.env("RUSTDOCFLAGS", "--deny warnings"))
 }
 
