@@ -222,6 +222,10 @@ fn links_lead_to_terms_of_the_glossary() {
     for (place, text) in &texts {
         for part in text.split("](").skip(1) {
             let target = part.split(')').next().unwrap_or_default();
+            // What a step points at is checked against its picture, in the tests of the views.
+            if target.starts_with("show:") && place.starts_with("step ") {
+                continue;
+            }
             let term =
                 target.strip_prefix("glossary:").unwrap_or_else(|| panic!("{place}: {target} is no glossary link"));
             assert!(glossary.term(term).is_some(), "{place}: no term {term}");
@@ -244,7 +248,7 @@ fn prose_is_short_and_in_sentence_case() {
             assert!(words <= 75, "{slug} {place} has {words} words");
             let first = text.chars().next();
             let begins = first.is_some_and(|first| {
-                first.is_uppercase() || first.is_ascii_digit() || first == '`' || first == '"' || first == '['
+                first.is_uppercase() || first.is_ascii_digit() || "`\"[{".contains(first)
             });
             let is_name = text.starts_with("user-")
                 || text.starts_with("cust-")
