@@ -1,15 +1,19 @@
 // `<logarium-widget>`: the element itself, before and around the wasm that fills it.
 // Stage, clock and controls are drawn by wasm; here are attributes, life cycle, messages and the crash card.
 import { LogariumError, guard, instance, loadText, onCrash } from "./instance.js";
+import { readHeight, reserve } from "./element_box.js";
+import { followScheme } from "./element_scheme.js";
 import { adoptStyles } from "./element_styles.js";
 import { nearest, watchNear } from "./element_watch.js";
 
 const base = new URL("./", import.meta.url).href;
 
-const TEXTS = ["lesson", "lesson-act", "scenario", "link", "client", "compare", "controls", "lock", "panels", "theme"];
-const NUMBERS = ["partitions", "seed", "t", "speed"];
-const FLAGS = ["autoplay"];
-const ATTRIBUTES = [...TEXTS, ...NUMBERS, ...FLAGS];
+const TEXTS = ["lesson", "lesson-act", "scenario", "link", "client", "compare", "controls", "lock", "panels", "theme", "view", "keys", "topic", "steps"];
+const NUMBERS = ["partitions", "seed", "t", "speed", "until"];
+const FLAGS = ["autoplay", "loop"];
+// These are also the names of methods.
+const METHOD_NAMES = ["focus", "step"];
+const ATTRIBUTES = [...TEXTS, ...NUMBERS, ...FLAGS, ...METHOD_NAMES, "height"];
 
 // Attributes that HTML gives every element; all others are ours or a slip of the pen.
 const GLOBAL = /^(id|class|style|title|lang|dir|slot|part|exportparts|hidden|inert|is|tabindex|role|nonce|translate|draggable|accesskey|xmlns|item.*|aria-.*|data-.*|on.*|_.*)$/;
@@ -44,7 +48,8 @@ class LogariumWidget extends Base {
     if (this.#stopWatching.length > 0) return;
     this.#build();
     this.#refuseUnknownAttributes();
-    this.#stopWatching = [watchNear(this, () => this.#mount(this.#link)), onCrash(() => this.#crashed())];
+    this.#reserveHeight();
+    this.#stopWatching = [watchNear(this, () => this.#mount(this.#link)), onCrash(() => this.#crashed()), followScheme(this, this.#parts.box)];
   }
 
   // Moving an element in the document takes it out and puts it back: what is gone for good is decided later.
@@ -67,15 +72,18 @@ class LogariumWidget extends Base {
   }
 
   play() {
+    this.#needSimulation("play");
     this.#whenReady((handle) => handle.play());
   }
 
   pause() {
+    this.#needSimulation("pause");
     this.#whenReady((handle) => handle.pause());
   }
 
   // Seconds of simulated time, as in the attribute `t`.
   seek(seconds) {
+    this.#needSimulation("seek");
     if (!(typeof seconds === "number" && seconds >= 0 && seconds < Infinity)) {
       throw new LogariumError("time.out_of_range", "A time is a number of seconds, 0 or more.", { path: "seconds" });
     }
@@ -87,20 +95,37 @@ class LogariumWidget extends Base {
   }
 
   step() {
+    this.#needSimulation("step");
     return this.#now((handle) => handle.step());
   }
 
   stepBack() {
+    this.#needSimulation("stepBack");
     return this.#now((handle) => handle.step_back());
   }
 
   act(command) {
+    this.#needSimulation("act");
     const text = JSON.stringify(command);
     return this.#now((handle) => handle.act(text ?? "null"));
   }
 
   snapshot() {
+    this.#needSimulation("snapshot");
     return this.#now((handle) => handle.snapshot());
+  }
+
+  #needSimulation(method) {
+    const has = (name) => Boolean(this.getAttribute(name)?.trim());
+    if (this.getAttribute("view")?.trim() !== "keys" || ["lesson", "scenario", "link"].some(has)) return;
+    throw new LogariumError("widget.no_simulation", `${method}() needs a simulation, and view="keys" by itself has none.`, {
+      hint: "Set one of the attributes lesson, scenario and link.",
+    });
+  }
+
+  #reserveHeight() {
+    const problem = reserve(this, this.#parts.box);
+    if (problem) this.#failed(new LogariumError("widget.attribute", problem, { path: "height" }), false);
   }
 
   // A name that a child of the host page set before the class was known must reach the setter.
@@ -114,17 +139,19 @@ class LogariumWidget extends Base {
   #build() {
     if (this.#parts) return;
     const shadow = this.shadowRoot ?? this.attachShadow({ mode: "open" });
-    const messages = shadow.appendChild(document.createElement("div"));
+    const box = shadow.appendChild(document.createElement("div"));
+    box.className = "widget-box";
+    const messages = box.appendChild(document.createElement("div"));
     messages.className = "widget-messages";
     messages.setAttribute("role", "alert");
-    const progress = shadow.appendChild(document.createElement("div"));
+    const progress = box.appendChild(document.createElement("div"));
     progress.className = "widget-progress";
     progress.hidden = true;
-    const root = shadow.appendChild(document.createElement("div"));
+    const root = box.appendChild(document.createElement("div"));
     root.className = "widget";
     root.addEventListener("click", openOutside);
-    const fallback = shadow.appendChild(document.createElement("slot"));
-    this.#parts = { shadow, messages, progress, root, fallback };
+    const fallback = box.appendChild(document.createElement("slot"));
+    this.#parts = { shadow, box, messages, progress, root, fallback };
   }
 
   async #mount(link = null) {
@@ -191,6 +218,7 @@ class LogariumWidget extends Base {
   // A problem is told in the widget, in the console and to the page; the teacher's text stays if nothing else can be shown.
   #failed(error, isFatal = true) {
     if (isFatal) this.#parts.progress.hidden = true;
+    if (isFatal) this.#parts.box.classList.add("failed");
     const { code = "logarium.failed", message, path, hint } = error;
     this.#problems.push(message);
     this.#showProblems();
@@ -231,7 +259,9 @@ class LogariumWidget extends Base {
   #applyAttributes() {
     this.#changed = false;
     this.#problems = [];
+    this.#parts.box.classList.remove("failed");
     this.#refuseUnknownAttributes();
+    this.#reserveHeight();
     this.#showProblems();
     if (this.#handle) this.#tell((handle) => handle.set_attributes(this.#attributes(null)));
     else if (this.#mounting) this.#remount();
@@ -306,6 +336,7 @@ class LogariumWidget extends Base {
 
   // The method `link()` of the contract; the attribute of the same name is `getAttribute("link")`.
   link() {
+    this.#needSimulation("link");
     if (!this.#ready.isDone || !this.#handle) return this.#link;
     return guard(() => this.#handle.link());
   }
@@ -340,6 +371,15 @@ function mirror(name, read, write) {
   });
 }
 
+// Reading the property gives the method. Frameworks assign to a property if there is one, so a string sets the attribute.
+function mirrorBesideMethod(name) {
+  const own = Object.hasOwn(LogariumWidget.prototype, name) ? LogariumWidget.prototype[name] : null;
+  mirror(name, () => own ?? Base.prototype[name], (element, _, value) => {
+    if (typeof value === "function") Object.defineProperty(element, name, { value, configurable: true, writable: true });
+    else setText(element, name, value);
+  });
+}
+
 // Links inside the prose lead into the site of Logarium, not into the page that embeds it.
 function openOutside(event) {
   const link = event.composedPath()[0]?.closest?.("a[href^='#/']");
@@ -360,5 +400,7 @@ export function defineWidget() {
   for (const name of FLAGS) {
     mirror(name, (element) => element.hasAttribute(name), (element, _, value) => element.toggleAttribute(name, Boolean(value)));
   }
+  METHOD_NAMES.forEach(mirrorBesideMethod);
+  mirror("height", readHeight, setText);
   customElements.define("logarium-widget", LogariumWidget);
 }

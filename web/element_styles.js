@@ -31,11 +31,20 @@ export async function adoptStyles(shadow, loadText) {
 }
 
 async function make(loadText) {
-  const texts = await Promise.all(FILES.map((file) => loadText(file)));
+  const [fonts, ...texts] = await Promise.all(["styles/fonts.css", ...FILES].map((file) => loadText(file)));
+  registerFonts(fonts);
   const shared = new CSSStyleSheet();
   const [tokens, ...rules] = texts.map((text) => inside(text));
   shared.replaceSync([settable(tokens), ...rules].join("\n"));
   return shared;
+}
+
+// `@font-face` has no effect inside a shadow root. Our own pages have the fonts already.
+function registerFonts(rules) {
+  if ([...document.fonts].some(({ family }) => family.includes("Logarium Inter"))) return;
+  const fonts = new CSSStyleSheet();
+  fonts.replaceSync(rules.replace(/url\(\.\.\/([^)]+)\)/g, (_, path) => `url("${new URL(`./${path}`, import.meta.url)}")`));
+  document.adoptedStyleSheets.push(fonts);
 }
 
 // Rules for the page's root hold for the widget.

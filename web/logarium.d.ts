@@ -1633,8 +1633,10 @@ export type Event = Moment & {
 } & EventKind;
 
 /**
- * `<logarium-widget>`: a stage inside any page. Each property mirrors the attribute of its name, except `link`, which is
- * the method; `setAttribute("link", ...)` sets that one.
+ * `<logarium-widget>`: a figure inside any page. Each property mirrors the attribute of its name, except `link`, `step`
+ * and `focus`, which are methods; use `setAttribute` for those three.
+ *
+ * `view="keys"` works without a lesson, scenario or link. Every method except `reset` then throws a `LogariumError`.
  */
 export interface LogariumWidget extends HTMLElement {
   /** What is shown: one of these three, or `link`. */
@@ -1659,7 +1661,22 @@ export interface LogariumWidget extends HTMLElement {
   lock: string | null;
   /** Names of panels: `strip`, `code`, `describe`, `log`, and those of lessons. */
   panels: string | null;
+  /** `auto` follows the color scheme of the page. */
   theme: "auto" | "light" | "dark" | null;
+  /** By default the view that the lesson or the link names, or else the one that suits the scenario. */
+  view: View | null;
+  /** Your own keys, separated by commas. */
+  keys: string | null;
+  /** Your own name for the first topic. */
+  topic: string | null;
+  /** `none` hides the text of a lesson. */
+  steps: "none" | null;
+  /** Pixels, from 200 to 4000, or `fill` to take the height of the container. */
+  height: number | "fill" | null;
+  /** Seconds of simulated time. The widget plays from `t` to this time as soon as it is seen. */
+  until: number | null;
+  /** Plays again and again. */
+  loop: boolean;
   /** Resolves when the stage can be used. */
   readonly ready: Promise<LogariumWidget>;
   play(): void;
@@ -1677,7 +1694,8 @@ export interface LogariumWidget extends HTMLElement {
 
 /** What the events of a widget carry. They bubble, cross shadow roots, and come after the call that caused them has returned. */
 export interface LogariumWidgetEvents {
-  "logarium-ready": CustomEvent<{ lesson: string | null; scenario: string }>;
+  /** `scenario` is null only for `view="keys"` by itself. */
+  "logarium-ready": CustomEvent<{ lesson: string | null; scenario: string | null }>;
   "logarium-event": CustomEvent<Event>;
   "logarium-step": CustomEvent<{ step: string; done: boolean }>;
   "logarium-predict": CustomEvent<{ prediction: string; answer: unknown; correct: boolean }>;

@@ -14,7 +14,7 @@ test.describe("embed builder", () => {
     const opened = await t.open(address, options);
     // On a small screen the preview lies below the form and loads when it comes near.
     await opened.page.locator("logarium-widget").scrollIntoViewIfNeeded();
-    await opened.page.locator("logarium-widget .instrument").waitFor();
+    await opened.page.locator("logarium-widget .figure").waitFor();
     return opened;
   }
 
@@ -30,8 +30,8 @@ test.describe("embed builder", () => {
     await reads(element, /lesson="one-key-two-libraries" lock="cluster">/);
     await controls.getByLabel("undo").check();
     await page.getByRole("radio", { name: "dark" }).check();
-    await reads(element, /lesson="one-key-two-libraries" controls="client partitions play step speed reset undo" lock="cluster" theme="dark"/);
-    await reads(page.locator(".snippet pre").nth(1), /embed\.html\?lesson=one-key-two-libraries&amp;controls=client\+partitions\+play\+step\+speed\+reset\+undo&amp;lock=cluster&amp;theme=dark/);
+    await reads(element, /lesson="one-key-two-libraries" controls="client partitions play step speed undo branch" lock="cluster" theme="dark"/);
+    await reads(page.locator(".snippet pre").nth(1), /embed\.html\?lesson=one-key-two-libraries&amp;controls=client\+partitions\+play\+step\+speed\+undo\+branch&amp;lock=cluster&amp;theme=dark/);
     await page.locator("logarium-widget[lock=cluster]").waitFor();
     assert.equal(opened.requestsFor(".wasm").length, 1, "page and preview share one module");
   });

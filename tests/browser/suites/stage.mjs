@@ -4,11 +4,13 @@ import { readFile } from "node:fs/promises";
 
 import { test } from "../fixtures.mjs";
 
-const LESSON = "#/learn/key-to-partition";
+const PLAYGROUND = "#/play?scenario=key-to-partition";
 const readout = (page) => page.locator(".readout");
 
 async function open(t, options) {
-  const opened = await t.open(LESSON, options);
+  const opened = await t.open(PLAYGROUND, options);
+  await opened.page.getByRole("button", { name: "Cluster", exact: true }).click();
+  await opened.page.locator("h1").click();
   await opened.page.getByRole("treeitem").first().waitFor({ state: "attached" });
   return opened;
 }
@@ -32,7 +34,7 @@ test.describe("stage", () => {
     await page.keyboard.press("Home");
     await page.locator(".readout", { hasText: "t = 0.0 s" }).waitFor();
     await page.keyboard.press("?");
-    await page.getByRole("dialog", { name: "Keys and help" }).waitFor();
+    await page.getByRole("dialog", { name: "Keyboard shortcuts" }).waitFor();
   });
 
   test("a click on the time bar goes there, and what played goes on playing", async () => {
@@ -113,13 +115,13 @@ test.describe("stage", () => {
   });
 
   test("acting in the past keeps the future that was", async () => {
-    const { page } = await t.open("#/learn/grow-the-topic");
+    const { page } = await t.open("#/learn/grow-the-topic?view=cluster");
     await t.goToEnd(page);
     const end = await readout(page).innerText();
     for (let tenth = 0; tenth < 9; tenth += 1) await page.keyboard.press("PageDown");
     await page.getByLabel("Command line").fill("kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic events --partitions 4");
     await page.getByLabel("Command line").press("Enter");
-    await page.getByRole("button", { name: /Earlier future/ }).first().waitFor();
+    await page.getByRole("button", { name: /Restore the future/ }).first().waitFor();
     await page.locator('[data-id="partition:events-3"]').waitFor();
     await t.eventually(async () => assert.notEqual(await readout(page).innerText(), end));
   });
@@ -153,7 +155,7 @@ test.describe("stage", () => {
   });
 
   test("on a screen with more pixels what moves is where what stands is", async () => {
-    const opened = await t.open("#/learn/key-to-partition", { viewport: { width: 375, height: 800 }, deviceScaleFactor: 2 });
+    const opened = await t.open("#/learn/key-to-partition?view=cluster", { viewport: { width: 375, height: 800 }, deviceScaleFactor: 2 });
     await opened.page.locator("svg.scene").waitFor();
     await t.eventually(async () => {
       const [still, moving] = await opened.page.evaluate(() =>

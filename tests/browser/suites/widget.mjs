@@ -182,30 +182,6 @@ test.describe("widget", () => {
     await t.eventually(async () => assert.deepEqual(await told(), ["librdkafka", 6, "librdkafka", 6, false]));
   });
 
-  const MISTAKES = [
-    ["a misspelled attribute", '<logarium-widget lesson="key-bytes" clinet="java"></logarium-widget>', /no attribute "clinet".*Did you mean client\?/],
-    ["a misspelled lesson", '<logarium-widget lesson="key-byte"><p>Words.</p></logarium-widget>', /no lesson "key-byte".*Did you mean "key-bytes"\?/],
-    ["a client that does not exist", '<logarium-widget lesson="key-bytes" client="jvaa"></logarium-widget>', /jvaa/],
-    ["a speed out of range", '<logarium-widget lesson="key-bytes" speed="1000"></logarium-widget>', /speed="1000" is not a number from 0\.1 to 100/],
-    ["a control that does not exist", '<logarium-widget lesson="key-bytes" controls="plya"></logarium-widget>', /controls does not know "plya".*"play"/],
-    ["a broken link", '<logarium-widget link="abc"></logarium-widget>', /link/i],
-    ["nothing to show", "<logarium-widget></logarium-widget>", /needs to know what to show/],
-  ];
-  for (const [what, html, expected] of MISTAKES) {
-    test(`${what} is told in the widget, in the console and to the page`, async () => {
-      const listen = "globalThis.told = []; addEventListener('logarium-error', ({ detail }) => told.push(detail));";
-      const opened = await t.open(page(t, html, listen));
-      const message = opened.page.locator("logarium-widget .widget-message").first();
-      await t.eventually(async () => assert.match(await message.innerText(), expected));
-      await opened.page.waitForFunction(() => told.length > 0);
-      const [detail] = await opened.page.evaluate(() => told);
-      assert.match(detail.message, expected);
-      assert.match(detail.code, /^[a-z]+\.[a-z_]+$/);
-      await opened.hear(new RegExp(`^console error: .*(?:${expected.source})`, expected.flags));
-      if (html.includes("Words.")) await opened.page.getByText("Words.").waitFor();
-    });
-  }
-
   test("a crash touches every widget, and each starts again from its link", async () => {
     const opened = await open(page(t, `${WIDGET}<logarium-widget lesson="key-bytes"></logarium-widget>`));
     await opened.page.evaluate(() => document.querySelectorAll("logarium-widget")[1].ready.then(() => null));
@@ -233,53 +209,6 @@ test.describe("widget", () => {
     });
     await cards.first().getByRole("button", { name: "Start over" }).click();
     await opened.page.evaluate(() => document.querySelectorAll("logarium-widget")[1].ready.then(() => null));
-  });
-
-  test("embed.html works in a sandboxed frame and tells its height", async () => {
-    const listen = "globalThis.heard = []; addEventListener('message', ({ data }) => heard.push(data));";
-    const host = t.host(`<!doctype html><html lang="en"><title>Course</title><script>${listen}</script><iframe title="Logarium"
-      sandbox="allow-scripts" width="640" height="700" src="${new URL("embed.html?lesson=grow-the-topic&lock=cluster", t.base)}"></iframe></html>`);
-    const opened = await t.open(host);
-    const frame = opened.page.frameLocator("iframe");
-    await frame.locator("logarium-widget .instrument").waitFor();
-    await opened.page.waitForFunction(() => heard.some(({ type, height }) => type === "logarium-resize" && height > 300));
-    await opened.page.waitForFunction(() => heard.some(({ type }) => type === "logarium-ready"));
-    await t.screenshot(opened, "sandboxed-frame");
-  });
-
-  for (const lesson of ["one-key-two-libraries", "grow-the-topic"]) {
-    test(`${lesson} is complete in a column of 640 px`, async () => {
-      const opened = await open(page(t, `<logarium-widget lesson="${lesson}"></logarium-widget>`));
-      const widget = opened.page.locator("logarium-widget");
-      await opened.page.evaluate(() => document.querySelector("logarium-widget").seek(2));
-      const log = widget.locator("[part=log]");
-      await log.getByText(/leader/i).first().waitFor();
-      await log.getByText(/metadata/i).first().waitFor();
-      await widget.locator(".readout", { hasText: "2.0" }).waitFor();
-      await t.eventually(async () => {
-        const text = await widget.evaluate((element) => element.shadowRoot.querySelector(".widget").textContent);
-        for (const part of ["orders-service", "Partition: 0", "Partition: 2", "Leader:", "events-0", "user-1"]) {
-          assert.ok(text.includes(part), part);
-        }
-        assert.match(text, /\.send\(|produce\(/, "the line of code");
-        assert.match(text, /\d records?/, "the number of records");
-      });
-      if (lesson === "one-key-two-libraries") await widget.getByText("Client library").first().waitFor();
-      await t.assertNoSidewaysScroll(opened);
-      await t.screenshot(opened, `640-${lesson}`);
-    });
-  }
-
-  test("the steps of a lesson are told to the page", async () => {
-    const listen = "globalThis.told = []; for (const kind of ['step', 'predict', 'complete']) addEventListener('logarium-' + kind, ({ detail }) => told.push([kind, detail]));";
-    const opened = await open(page(t, '<logarium-widget lesson="one-key-two-libraries" speed="100"></logarium-widget>', listen));
-    await opened.page.getByRole("button", { name: "Send with Java" }).click();
-    await opened.page.waitForFunction(() => told.some(([kind, { step, done }]) => kind === "step" && step === "java" && done));
-    await opened.page.getByRole("button", { name: "Next", exact: true }).click();
-    await opened.page.getByRole("button", { name: "That is my guess" }).click();
-    await opened.page.waitForFunction(() => told.some(([kind, { prediction, correct }]) => kind === "predict" && prediction === "change" && !correct));
-    await opened.page.getByRole("button", { name: "Switch to librdkafka" }).click();
-    await opened.page.waitForFunction(() => told.some(([kind]) => kind === "complete"));
   });
 
   test("a terminal and a partition's folder are there when the page asks for them", async () => {

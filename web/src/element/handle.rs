@@ -1,54 +1,58 @@
-//! The calls that `element.js` makes: mount, methods of the element, changed attributes, the end.
+//! The calls that `element.js` makes: mounting, the element's methods, changed attributes and the end.
 //!
-//! Loading is asynchronous; calls that come before it is done are held back by `element.js`.
+//! Loading is asynchronous; `element.js` holds back the calls that come before it is done.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use engine::{Command, Event, InputError, Time, limits};
+use engine::{Event, InputError, Time, limits};
+use player::Player;
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
-use yew::AppHandle;
+use web_sys::Element;
+use yew::{AppHandle, Renderer};
 
 use super::host::Host;
+use super::key_widget::{KeyWidget, KeyWidgetProps, Keys};
+use super::load::load;
 use super::model::Model;
-use super::options::{Options, Source};
+use super::options::Options;
 use super::view::{WidgetProps, WidgetView};
 use crate::api::simulation::Told;
 use crate::api::{error, value};
 use crate::app::data;
-use crate::app::opening::{self, Opened};
-use crate::app::part::{Part, PartProps};
+use crate::app::session::Session;
 
-/// One mounted widget. Freeing it takes everything of it away.
+/// One mounted widget. Freeing it removes the widget's content.
 #[wasm_bindgen]
 pub struct WidgetHandle {
     host: Host,
-    root: web_sys::Element,
+    root: Element,
     state: Rc<RefCell<State>>,
 }
 
 enum State {
     Loading(Box<Options>),
-    Shown { model: Model, app: AppHandle<Part> },
+    Simulation(Model, AppHandle<WidgetView>),
+    Keys(Keys, AppHandle<KeyWidget>),
     Gone,
 }
 
 #[derive(Serialize)]
-struct Ready<'a> {
+struct ReadyDetail<'a> {
     lesson: Option<&'a str>,
-    scenario: &'a str,
+    scenario: Option<&'a str>,
 }
 
 /// Mounts a widget in `root`, a `div` inside the element's shadow root. `base` is the URL of the site's folder,
-/// `attributes` a plain object of texts, `host` an object with the methods `emit(kind, detail)` and `saved(link)`.
+/// `attributes` a plain object of strings, `host` an object with the methods `emit(kind, detail)` and `saved(link)`.
 #[wasm_bindgen]
-pub fn mount_widget(root: web_sys::Element, base: &str, attributes: JsValue, host: JsValue) -> WidgetHandle {
+pub fn mount_widget(root: Element, base: &str, attributes: JsValue, host: JsValue) -> WidgetHandle {
     data::set_base(base);
     let handle = WidgetHandle { host: Host::new(host), root, state: Rc::new(RefCell::new(State::Gone)) };
-    handle.load(read(attributes));
+    handle.open(read(attributes));
     handle
 }
 
@@ -56,20 +60,12 @@ pub fn mount_widget(root: web_sys::Element, base: &str, attributes: JsValue, hos
 impl WidgetHandle {
     /// Plays, from the start if the end was reached.
     pub fn play(&self) {
-        let Some(model) = self.model() else { return };
-        model.session().apply(|player| {
-            if !player.play() {
-                player.seek(Time::ZERO);
-                player.play();
-            }
-        });
+        self.model().iter().for_each(Model::play);
     }
 
     /// Stops playing.
     pub fn pause(&self) {
-        if let Some(model) = self.model() {
-            model.session().apply(player::Player::pause);
-        }
+        self.model().iter().for_each(Model::pause);
     }
 
     /// Goes to a time in seconds.
@@ -80,42 +76,42 @@ impl WidgetHandle {
             let message = format!("A simulation runs for at most {days} days.");
             return Err(error::to_js(&InputError::new("time.out_of_range", message).at("seconds")));
         }
-        if let Some(model) = self.model() {
-            model.session().apply(|player| player.seek(time));
-        }
+        self.session().iter().for_each(|session| session.apply(|player| player.seek(time)));
         Ok(())
     }
 
-    /// One event forward, on every side; the events.
+    /// One event forward, on every side. Returns the events.
     pub fn step(&self) -> JsValue {
-        self.moved(player::Player::step)
+        self.moved(Player::step)
     }
 
-    /// One event back, on every side; the events.
+    /// One event back, on every side. Returns the events.
     pub fn step_back(&self) -> JsValue {
-        self.moved(player::Player::step_back)
+        self.moved(Player::step_back)
     }
 
-    /// Back to what was opened.
+    /// Back to the start.
     pub fn reset(&self) -> Result<(), JsValue> {
-        self.model().map_or(Ok(()), |model| model.reset()).map_err(|error| error::to_js(&error))
+        let result = match &*self.state.borrow() {
+            State::Simulation(model, _) => model.reset(),
+            State::Keys(keys, _) => keys.reset(),
+            State::Loading(_) | State::Gone => Ok(()),
+        };
+        result.map_err(|error| error::to_js(&error))
     }
 
-    /// Gives a command, written as JSON, on every side; the outcome of the first.
+    /// Gives a command, written as JSON, on every side. Returns the outcome on the first.
     pub fn act(&self, json: &str) -> Result<JsValue, JsValue> {
-        let command: Command =
-            course::read::json(json).map_err(|refused| error::to_js(&error::from_command_json(&refused)))?;
         let Some(model) = self.model() else { return Ok(JsValue::NULL) };
-        let outcomes = model.session().apply(|player| player.act(None, &command));
-        let outcomes = outcomes.map_err(|error| error::to_js(&error))?;
+        let act = |command| model.guide().session().apply(|player| player.act(None, &command));
+        let outcomes = model.read_command(json).and_then(act).map_err(|error| error::to_js(&error))?;
         Ok(outcomes.first().map_or(JsValue::NULL, value::to_js))
     }
 
     /// The state of the first side.
     pub fn snapshot(&self) -> JsValue {
-        let Some(model) = self.model() else { return JsValue::NULL };
-        let snapshot = model.session().read(|player| player.snapshot(0, limits::SNAPSHOT_RECORDS_MAX));
-        value::to_js(&snapshot)
+        let Some(session) = self.session() else { return JsValue::NULL };
+        value::to_js(&session.read(|player| player.snapshot(0, limits::SNAPSHOT_RECORDS_MAX)))
     }
 
     /// The share link of what is shown.
@@ -126,70 +122,94 @@ impl WidgetHandle {
     /// The page changed attributes.
     pub fn set_attributes(&self, attributes: JsValue) -> Result<(), JsValue> {
         let (options, problems) = read(attributes);
-        match self.model() {
-            Some(model) if model.options().source == options.source && model.options().act == options.act => {
-                problems.iter().for_each(|problem| self.host.problem(problem, false));
-                model.set_options(options).map_err(|error| error::to_js(&error))
+        let result = match &*self.state.borrow() {
+            State::Simulation(model, _) if model.options().opens_same(&options) => {
+                Some(model.set_options(options.clone()))
             }
-            _ => {
-                self.load((options, problems));
-                Ok(())
-            }
-        }
+            State::Keys(keys, _) if options.is_keys_only() => Some(keys.set_options(options.clone())),
+            _ => None,
+        };
+        let Some(result) = result else {
+            self.open((options, problems));
+            return Ok(());
+        };
+        problems.iter().for_each(|problem| self.host.problem(problem, false));
+        result.map_err(|error| error::to_js(&error))
     }
 }
 
 impl WidgetHandle {
     fn model(&self) -> Option<Model> {
         match &*self.state.borrow() {
-            State::Shown { model, .. } => Some(model.clone()),
-            State::Loading(_) | State::Gone => None,
+            State::Simulation(model, _) => Some(model.clone()),
+            _ => None,
         }
     }
 
-    fn moved(&self, step: fn(&mut player::Player) -> Vec<(usize, Event)>) -> JsValue {
-        let Some(model) = self.model() else { return JsValue::NULL };
-        let events = model.session().apply(step);
-        let told: Vec<Told> = events.iter().map(|(_, event)| Told::new(event)).collect();
-        value::to_js(&told)
+    fn session(&self) -> Option<Session> {
+        self.model().map(|model| model.guide().session().clone())
     }
 
-    /// Opens what the options name, replacing what was shown.
-    fn load(&self, (options, problems): (Options, Vec<InputError>)) {
+    fn moved(&self, step: fn(&mut Player) -> Vec<(usize, Event)>) -> JsValue {
+        let Some(session) = self.session() else { return JsValue::NULL };
+        let events = session.apply(step);
+        value::to_js(&events.iter().map(|(_, event)| Told::new(event)).collect::<Vec<_>>())
+    }
+
+    /// Opens what the options name, in place of what was shown.
+    fn open(&self, (options, problems): (Options, Vec<InputError>)) {
         end(&self.state);
-        problems.iter().for_each(|problem| self.host.problem(problem, options.source.is_none()));
-        if options.source.is_none() {
+        let is_empty = options.source.is_none() && !options.is_keys_only();
+        problems.iter().for_each(|problem| self.host.problem(problem, is_empty));
+        if is_empty {
             return;
         }
         self.state.replace(State::Loading(Box::new(options.clone())));
         let (host, root, state) = (self.host.clone(), self.root.clone(), Rc::clone(&self.state));
         wasm_bindgen_futures::spawn_local(async move {
-            let opened = open(&options).await;
-            // Meanwhile the widget may be gone, or its attributes may be others.
+            let loaded = match &options.source {
+                Some(source) => Some(load(source, &options).await),
+                None => None,
+            };
+            // Meanwhile the widget may be gone, or have other attributes.
             if !matches!(&*state.borrow(), State::Loading(wanted) if **wanted == options) {
                 return;
             }
-            match opened.and_then(|opened| Model::new(host.clone(), opened, options)) {
-                Ok(model) => show(&host, root, &state, model),
+            let shown = match loaded {
+                Some(loaded) => {
+                    loaded.and_then(|loaded| Model::new(host.clone(), loaded, options)).map(|model| show(root, model))
+                }
+                None => Keys::new(options).map(|keys| show_keys(&host, root, keys)),
+            };
+            match shown {
+                Ok(shown) => drop(state.replace(shown)),
                 Err(error) => host.problem(&error, true),
             }
         });
     }
 }
 
-fn show(host: &Host, root: web_sys::Element, state: &RefCell<State>, model: Model) {
-    let view = PartProps::of::<WidgetView>(WidgetProps { model: model.clone() });
-    let app = yew::Renderer::<Part>::with_root_and_props(root, view).render();
-    let lesson = model.opened().lesson.clone();
-    let scenario = model.opened().scenario.name.clone();
-    state.replace(State::Shown { model, app });
-    host.emit("ready", &Ready { lesson: lesson.as_ref().map(|lesson| lesson.slug.as_str()), scenario: &scenario });
+fn show(root: Element, model: Model) -> State {
+    let app = Renderer::with_root_and_props(root, WidgetProps { model: model.clone() }).render();
+    let scenario = model.guide().read(|runner, _| runner.scenario().name.clone());
+    model.host().emit("ready", &ReadyDetail { lesson: model.loaded().slug(), scenario: Some(&scenario) });
+    State::Simulation(model, app)
+}
+
+fn show_keys(host: &Host, root: Element, keys: Keys) -> State {
+    let app = Renderer::with_root_and_props(root, KeyWidgetProps { keys: keys.clone() }).render();
+    host.emit("ready", &ReadyDetail { lesson: None, scenario: None });
+    State::Keys(keys, app)
 }
 
 fn end(state: &RefCell<State>) {
-    if let State::Shown { model, app } = state.replace(State::Gone) {
-        model.close();
-        app.destroy();
+    match state.replace(State::Gone) {
+        State::Simulation(model, app) => {
+            model.close();
+            app.destroy();
+        }
+        State::Keys(_, app) => app.destroy(),
+        State::Loading(_) | State::Gone => {}
     }
 }
 
@@ -201,32 +221,6 @@ impl Drop for WidgetHandle {
 
 fn read(attributes: JsValue) -> (Options, Vec<InputError>) {
     let attributes: BTreeMap<String, String> =
-        serde_wasm_bindgen::from_value(attributes).expect("element.js gives an object of texts");
+        serde_wasm_bindgen::from_value(attributes).expect("element.js gives an object of strings");
     Options::read(&attributes)
-}
-
-async fn open(options: &Options) -> Result<Opened, InputError> {
-    let source = options.source.as_ref().expect("load asks only with a source");
-    let mut opened = match source {
-        Source::Lesson(slug) => opening::lesson(slug).await?,
-        Source::Scenario(name) => opening::scenario(name).await?,
-        Source::Link(link) => opening::shared(link).await?,
-    };
-    if let (Some(wanted), Some(lesson)) = (&options.act, opened.lesson.clone()) {
-        let place = lesson.acts.iter().position(|act| act.id == *wanted);
-        let place = place.ok_or_else(|| unknown_act(wanted, &lesson))?;
-        opened = opening::act(lesson, place).await?;
-    }
-    opened.settings = opened.settings.with(&options.settings);
-    if let Some(time) = options.time {
-        opened.moment.time = time;
-    }
-    Ok(opened)
-}
-
-fn unknown_act(wanted: &str, lesson: &course::Lesson) -> InputError {
-    let hint = course::suggest::hint(wanted, lesson.acts.iter().map(|act| act.id.as_str()));
-    InputError::new("widget.unknown_act", format!("The lesson \"{}\" has no act \"{wanted}\".", lesson.slug))
-        .at("act")
-        .hint(hint)
 }

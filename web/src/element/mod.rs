@@ -1,12 +1,16 @@
 //! The inside of `<logarium-widget>`: what `element.js` mounts in an open shadow root.
 //!
-//! Life cycle, messages and the crash card are in `element.js`; the picture is the app's. Reading order: [`options`],
-//! [`host`], [`model`], [`handle`], [`view`].
+//! The life cycle, error messages and the crash card are in `element.js`. Start reading at [`handle`].
 
+mod focus;
 pub mod handle;
-pub mod host;
-pub mod lesson;
-pub mod model;
+mod host;
+mod key_widget;
+mod load;
+mod model;
 pub mod options;
-pub mod settings;
-pub mod view;
+mod playback;
+mod reports;
+mod settings;
+mod topic;
+mod view;

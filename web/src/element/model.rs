@@ -1,24 +1,23 @@
-//! What one widget shows and where it stands, shared by its view and by the page's calls.
-//!
-//! One owner of the session, which is replaced when a setting changes. Nothing is drawn here.
+//! The state of a widget with a simulation, shared by its components and by the calls of its page.
 
 use std::cell::{Cell, RefCell};
-use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use course::{Panel, Settings};
-use engine::order;
-use engine::{Event, EventKind, InputError, Time};
+use course::{LinkWriter, Shared};
+use engine::{Command, InputError};
+use player::{Opening, Player};
+use secrets::Dropped;
 use yew::{Callback, hook, use_effect_with, use_force_update};
 
 use super::host::Host;
+use super::load::Loaded;
 use super::options::Options;
-use crate::api::simulation::Told;
-use crate::app::opening::Opened;
-use crate::app::session::{Rate, Session, Subscription};
-
-/// Events that one frame may tell the page; at high speed the oldest are left out.
-const EVENTS_TOLD: usize = 200;
+use super::playback::{self, Clip};
+use super::{focus, reports, settings};
+use crate::api::error;
+use crate::app::lesson::guide::Guide;
+use crate::app::opening::write_link;
+use crate::app::session::{Rate, Subscription};
 
 /// A shared handle; two are equal if they are of the same widget.
 #[derive(Clone)]
@@ -26,17 +25,16 @@ pub struct Model(Rc<Inner>);
 
 struct Inner {
     host: Host,
-    opened: Opened,
-    options: RefCell<Options>,
-    settings: RefCell<Settings>,
-    session: RefCell<Session>,
-    /// Panels that the lesson has open.
-    panels: RefCell<BTreeSet<Panel>>,
-    /// Raised when the session or the options are others.
-    version: Cell<u32>,
-    viewers: RefCell<BTreeMap<u32, Rc<dyn Fn()>>>,
-    next_viewer: Cell<u32>,
+    loaded: Loaded,
+    options: RefCell<Rc<Options>>,
+    guide: RefCell<Guide>,
+    /// Counts the guides so far.
+    generation: Cell<u32>,
+    clip: RefCell<Option<Rc<Clip>>>,
     subscriptions: RefCell<Vec<Subscription>>,
+    writer: RefCell<LinkWriter>,
+    dropped: RefCell<Dropped>,
+    on_change: RefCell<Callback<()>>,
 }
 
 impl PartialEq for Model {
@@ -45,33 +43,24 @@ impl PartialEq for Model {
     }
 }
 
-impl std::fmt::Debug for Model {
-    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(out, "Model(version {})", self.0.version.get())
-    }
-}
-
 impl Model {
-    /// A widget's model at its opening moment.
-    pub fn new(host: Host, opened: Opened, options: Options) -> Result<Model, InputError> {
-        let settings = opened.settings.clone();
-        let session = opened.session(&settings, None)?;
-        show_the_cluster(&session);
-        let panels = opened.act().map(|act| order::set(act.panels.iter().copied())).unwrap_or_default();
+    /// Opens what was loaded, where the attributes say. Call [`Model::close`] at the end.
+    pub fn new(host: Host, loaded: Loaded, options: Options) -> Result<Model, InputError> {
+        let guide = open(&host, loaded.opening(&options)?, &options)?;
         let model = Model(Rc::new(Inner {
             host,
-            panels: RefCell::new(panels),
-            opened,
-            settings: RefCell::new(settings),
-            session: RefCell::new(session),
-            options: RefCell::new(options),
-            version: Cell::new(0),
-            viewers: RefCell::default(),
-            next_viewer: Cell::new(0),
+            loaded,
+            options: RefCell::new(Rc::new(options)),
+            guide: RefCell::new(guide),
+            generation: Cell::new(0),
+            clip: RefCell::default(),
             subscriptions: RefCell::default(),
+            writer: RefCell::default(),
+            dropped: RefCell::default(),
+            on_change: RefCell::default(),
         }));
-        model.follow();
         model.start();
+        model.follow();
         Ok(model)
     }
 
@@ -80,230 +69,219 @@ impl Model {
         &self.0.host
     }
 
-    /// What was opened.
-    pub fn opened(&self) -> &Opened {
-        &self.0.opened
+    /// What was loaded.
+    pub fn loaded(&self) -> &Loaded {
+        &self.0.loaded
     }
 
-    /// The session that is shown.
-    pub fn session(&self) -> Session {
-        self.0.session.borrow().clone()
+    /// The running lesson or scenario. A reset replaces it.
+    pub fn guide(&self) -> Guide {
+        self.0.guide.borrow().clone()
     }
 
     /// The attributes in force.
-    pub fn options(&self) -> Options {
-        self.0.options.borrow().clone()
+    pub fn options(&self) -> Rc<Options> {
+        Rc::clone(&self.0.options.borrow())
     }
 
-    /// The settings in force.
-    pub fn settings(&self) -> Settings {
-        self.0.settings.borrow().clone()
+    /// How the run differs from what was asked for: a link that cannot replay exactly, or secrets that were dropped.
+    pub fn notices(&self) -> Vec<String> {
+        self.0.loaded.notices().iter().cloned().chain(self.0.dropped.borrow().notice()).collect()
     }
 
-    /// Panels that the lesson has open.
-    pub fn panels(&self) -> BTreeSet<Panel> {
-        self.0.panels.borrow().clone()
-    }
-
-    /// Opens panels; those that are open stay.
-    pub fn open_panels(&self, panels: &[Panel]) {
-        self.0.panels.borrow_mut().extend(panels.iter().copied());
-        self.tell();
-    }
-
-    /// Counts sessions and options.
-    pub fn version(&self) -> u32 {
-        self.0.version.get()
+    /// Reads a command from JSON, without any secrets in it.
+    pub fn read_command(&self, json: &str) -> Result<Command, InputError> {
+        let before = self.notices();
+        let command = course::read::json_without_secrets(json, &mut self.0.dropped.borrow_mut());
+        if self.notices() != before {
+            self.notify();
+        }
+        command.map_err(|refused| error::from_command_json(&refused))
     }
 
     /// The share link of what is shown.
     pub fn link(&self) -> String {
-        self.session().read(|player| self.0.opened.link(player, &self.0.settings.borrow()))
+        self.guide().read(|runner, player| {
+            let (lesson, scenario) = self.0.loaded.link_names(&runner.act().scenario);
+            let head = Shared {
+                act: lesson.as_ref().map(|_| runner.act().id.clone()),
+                step: lesson.as_ref().and(runner.step()).map(|step| step.id.clone()),
+                lesson,
+                view: Some(player.view().id().to_owned()),
+                focus: player.subject().focus.clone(),
+                settings: runner.settings().clone(),
+                ..Shared::new(scenario)
+            };
+            write_link(&mut self.0.writer.borrow_mut(), head, player)
+        })
     }
 
-    /// Lays other settings over the scenario and goes on at the same time; an error changes nothing.
-    pub fn set_settings(&self, settings: Settings) -> Result<(), InputError> {
-        let session = self.0.opened.session(&settings, Some(&self.session()))?;
-        self.replace(session, settings);
-        Ok(())
+    /// Plays the clip, or else the run.
+    pub fn play(&self) {
+        match self.clip() {
+            Some(clip) => clip.play(),
+            None => self.guide().session().apply(playback::play),
+        }
     }
 
-    /// Lays other settings over the scenario and starts anew.
-    pub fn restart(&self, settings: Settings) -> Result<(), InputError> {
-        let session = self.0.opened.session(&settings, None)?;
-        show_the_cluster(&session);
-        self.replace(session, settings);
-        Ok(())
+    /// Stops playing.
+    pub fn pause(&self) {
+        match self.clip() {
+            Some(clip) => clip.pause(),
+            None => self.guide().session().apply(Player::pause),
+        }
     }
 
-    /// Sets one by its name.
-    pub fn set(&self, name: &str, value: &str) -> Result<(), InputError> {
-        let mut settings = self.settings();
-        settings.set(name, value)?;
-        self.set_settings(settings)
+    /// What the play button does.
+    pub fn toggle_play(&self) {
+        match self.clip() {
+            Some(clip) if self.guide().session().read(Player::is_playing) => clip.pause(),
+            Some(clip) => clip.play(),
+            None => playback::toggle(&self.guide(), &self.options()),
+        }
     }
 
-    /// Back to what was opened.
+    /// Drops all that has happened, and returns to `t`, to the link's moment, to `step` or else to time 0.
     pub fn reset(&self) -> Result<(), InputError> {
-        self.restart(self.0.opened.settings.clone())?;
+        let options = self.options();
+        self.replace(open(self.host(), self.0.loaded.opening(&options)?, &options)?);
         self.start();
-        Ok(())
-    }
-
-    /// The page changed its attributes, but not what is opened.
-    pub fn set_options(&self, options: Options) -> Result<(), InputError> {
-        let before = self.0.options.replace(options.clone());
-        if before.settings != options.settings {
-            self.set_settings(self.0.opened.settings.with(&options.settings))?;
+        let session = self.guide().session().clone();
+        if self.opens_at_step() && options.step.is_none() && !session.read(Player::is_playing) {
+            session.apply(Player::to_start);
         }
-        let session = self.session();
-        if let Some(time) = options.time.filter(|_| before.time != options.time) {
-            session.apply(|player| player.seek(time));
-        }
-        if let Some(speed) = options.speed {
-            session.apply(|player| player.set_speed(speed));
-        }
-        if options.autoplay && !before.autoplay {
-            session.apply(|player| player.play());
-        }
-        self.changed();
-        Ok(())
-    }
-
-    /// Leaves the frame loop; the widget is taken out of the page.
-    pub fn close(&self) {
-        self.0.subscriptions.borrow_mut().clear();
-        self.0.viewers.borrow_mut().clear();
-        self.session().close();
-    }
-
-    /// `tell` hears of another session or other options, until what it gets is dropped.
-    pub fn watch(&self, tell: impl Fn() + 'static) -> Watch {
-        let id = self.0.next_viewer.replace(self.0.next_viewer.get() + 1);
-        self.0.viewers.borrow_mut().insert(id, Rc::new(tell));
-        Watch { model: self.clone(), id }
-    }
-
-    fn start(&self) {
-        let (session, options) = (self.session(), self.options());
-        session.apply(|player| {
-            if let Some(speed) = options.speed {
-                player.set_speed(speed);
-            }
-            if options.autoplay {
-                player.play();
-            }
-        });
-    }
-
-    fn replace(&self, session: Session, settings: Settings) {
-        let before = self.0.session.replace(session);
-        self.0.settings.replace(settings);
-        before.close();
         self.follow();
-        self.changed();
+        Ok(())
     }
 
-    fn changed(&self) {
-        self.0.version.set(self.0.version.get() + 1);
-        self.tell();
-    }
-
-    /// Lets everybody look again.
-    fn tell(&self) {
-        let viewers: Vec<_> = self.0.viewers.borrow().values().cloned().collect();
-        viewers.iter().for_each(|tell| tell());
-    }
-
-    /// Tells the page what happens, and keeps the link for the case of a crash.
-    fn follow(&self) {
-        let session = self.session();
-        let last = Cell::new(newest(&session));
-        let events = {
-            let (host, session) = (self.0.host.clone(), session.clone());
-            session.clone().listen(Rate::Frame, move |_| tell_events(&host, &session, &last))
-        };
-        let link = {
-            let model = Rc::downgrade(&self.0);
-            session.listen(Rate::Speech, move |_| {
-                if let Some(inner) = model.upgrade() {
-                    let model = Model(inner);
-                    model.host().saved(&model.link());
-                }
-            })
-        };
-        self.0.subscriptions.replace(vec![events, link]);
-        self.0.host.saved(&self.link());
-    }
-}
-
-/// At the very start there is nothing to see: the first entry of a run brings brokers, topics and leaders, at 0.
-fn show_the_cluster(session: &Session) {
-    session.apply(|player| {
-        let is_empty = player.now() == Time::ZERO && player.snapshot(0, 0).brokers.is_empty();
-        let is_timed = player.timeline(0).peek().is_some_and(|next| next.time == Time::ZERO);
-        if is_empty && is_timed {
-            player.step();
+    /// Takes over changed attributes that need nothing loaded again.
+    pub fn set_options(&self, options: Options) -> Result<(), InputError> {
+        let before = self.0.options.replace(Rc::new(options));
+        let now = self.options();
+        self.notify();
+        if (before.view, &before.focus, &before.controls, &before.lock)
+            != (now.view, &now.focus, &now.controls, &now.lock)
+        {
+            self.reframe(&before)?;
         }
-    });
-}
-
-/// The index of the last event so far.
-fn newest(session: &Session) -> Option<u64> {
-    session.recent_where(0, 1, &is_told).last().map(|event| event.index)
-}
-
-fn tell_events(host: &Host, session: &Session, last: &Cell<Option<u64>>) {
-    let before = last.replace(newest(session));
-    if last.get() <= before {
-        return;
+        let guide = self.guide();
+        if let Some(speed) = now.speed.filter(|_| before.speed != now.speed) {
+            guide.session().apply(|player| player.set_speed(speed));
+        }
+        let result = now
+            .changed_settings(&before)
+            .try_for_each(|(name, value)| guide.apply(|runner, player| runner.set(player, name, value)));
+        if let Some(time) = now.time.filter(|_| before.time != now.time) {
+            guide.session().apply(|player| player.seek(time));
+        }
+        if (before.time, before.until, before.loops) != (now.time, now.until, now.loops) {
+            self.0.clip.replace(Clip::new(guide.session(), &now));
+            self.clip().iter().for_each(|clip| clip.restart());
+        }
+        if now.autoplay && !before.autoplay {
+            self.play();
+        }
+        result
     }
-    let events = session.recent_where(0, EVENTS_TOLD, &is_told);
-    for event in events.iter().filter(|event| Some(event.index) > before) {
-        host.emit("event", &Told::new(event));
+
+    /// Leaves the frame loop, because the widget is taken out of the page.
+    pub fn close(&self) {
+        drop((self.0.subscriptions.take(), self.0.clip.take(), self.0.on_change.take()));
+        self.guide().close();
+    }
+
+    fn clip(&self) -> Option<Rc<Clip>> {
+        self.0.clip.borrow().clone()
+    }
+
+    /// Whether the lesson, rather than `t` or a link, decides where the playhead starts.
+    fn opens_at_step(&self) -> bool {
+        !self.0.loaded.is_link() && self.options().time.is_none()
+    }
+
+    /// Applies the attributes about time to a guide that has just been opened.
+    fn start(&self) {
+        let (guide, options) = (self.guide(), self.options());
+        // A loop without `until` ends where the lesson has opened, so this comes before the seek.
+        self.0.clip.replace(Clip::new(guide.session(), &options));
+        guide.session().apply(|player| {
+            options.speed.into_iter().for_each(|speed| player.set_speed(speed));
+            options.time.filter(|_| !options.is_resumed).into_iter().for_each(|time| player.seek(time));
+        });
+        match self.clip() {
+            Some(clip) => clip.restart(),
+            None if options.autoplay => {
+                guide.apply(|runner, player| playback::autoplay(runner, player, self.opens_at_step()))
+            }
+            None => guide.apply(|_, _| ()),
+        }
+    }
+
+    /// Goes on with the same run in a guide that has the view, the focus and the controls of the current attributes.
+    fn reframe(&self, before: &Options) -> Result<(), InputError> {
+        let options = self.options();
+        let mut opening =
+            self.0.loaded.opening(&Options { view: options.view, focus: options.focus.clone(), ..before.clone() })?;
+        let (speed, was_playing) = self.guide().read(|runner, player| {
+            let timeline = player.timeline(0);
+            (opening.act, opening.step) = (Some(runner.act().id.clone()), runner.step().map(|step| step.id.clone()));
+            (opening.progress, opening.verdicts) = (runner.progress().clone(), runner.verdicts().clone());
+            opening.settings = runner.settings().clone();
+            opening.saved = Some((timeline.commands().to_vec(), timeline.moment()));
+            (player.speed(), player.is_playing())
+        });
+        self.replace(open(self.host(), opening, &options)?);
+        // What the new guide reports about its opening step is no news to the page.
+        self.guide().apply(|_, player| player.set_speed(speed));
+        let end = self.clip().map(|clip| clip.end());
+        self.0.clip.replace(Clip::new(self.guide().session(), &Options { until: end, ..Options::clone(&options) }));
+        if was_playing {
+            self.play();
+        }
+        self.follow();
+        Ok(())
+    }
+
+    fn replace(&self, guide: Guide) {
+        self.0.subscriptions.take();
+        self.0.guide.replace(guide).close();
+        self.0.writer.take();
+        self.0.generation.set(self.0.generation.get() + 1);
+        self.notify();
+    }
+
+    fn notify(&self) {
+        let on_change = self.0.on_change.borrow().clone();
+        on_change.emit(());
+    }
+
+    /// Reports to the page what happens, and keeps the link current in case of a crash.
+    fn follow(&self) {
+        let (guide, model) = (self.guide(), Rc::downgrade(&self.0));
+        let keep_link = move |_| model.upgrade().map(Model).iter().for_each(|model| model.host().saved(&model.link()));
+        self.0
+            .subscriptions
+            .replace(vec![reports::follow(self.host(), &guide), guide.session().listen(Rate::Speech, keep_link)]);
+        self.host().saved(&self.link());
     }
 }
 
-/// Fetches that bring nothing are the noise of every cluster.
-fn is_told(event: &Event) -> bool {
-    match &event.kind {
-        EventKind::MessageSent { message } | EventKind::MessageArrived { message } => message.is_notable,
-        _ => true,
+fn open(host: &Host, mut opening: Opening, options: &Options) -> Result<Guide, InputError> {
+    if let Some(Err(error)) = options.focus.as_ref().map(|name| focus::check(name, &opening)) {
+        host.problem(&error, false);
     }
+    opening.adjustable = settings::adjustable(&opening, options);
+    Guide::open(opening)
 }
 
-/// Ends watching when it is dropped.
-pub struct Watch {
-    model: Model,
-    id: u32,
-}
-
-impl Drop for Watch {
-    fn drop(&mut self) {
-        self.model.0.viewers.borrow_mut().remove(&self.id);
-    }
-}
-
-/// Renders the component again when the model has another session or other options; its version.
+/// Renders the component again when the model has another guide or other options. Returns a key for the guide.
 #[hook]
 pub fn use_model(model: &Model) -> u32 {
     let update = use_force_update();
     use_effect_with(model.clone(), move |model| {
-        let watch = model.watch(move || update.force_update());
-        move || drop(watch)
+        // The model may have changed between the render and this effect.
+        update.force_update();
+        model.0.on_change.replace(Callback::from(move |()| update.force_update()));
     });
-    model.version()
-}
-
-/// A callback that reports its error to the page.
-pub fn reporting<T: 'static>(
-    model: &Model,
-    job: impl Fn(&Model, T) -> Result<(), InputError> + 'static,
-) -> Callback<T> {
-    let model = model.clone();
-    Callback::from(move |value| {
-        if let Err(error) = job(&model, value) {
-            model.host().problem(&error, false);
-        }
-    })
+    model.0.generation.get()
 }

@@ -1,18 +1,21 @@
-//! The attributes of a widget, read once at the edge: what is shown, what readers may touch, what is wrong.
-//!
-//! Names of attributes are checked in `element.js`, before any wasm is loaded. Nothing is drawn here.
+//! The attributes of a widget, read and checked once. Their names are checked in `element.js`, before wasm loads.
+
+mod reader;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use course::{Panel, Settings};
-use engine::{InputError, Time, limits};
+use engine::{InputError, Time};
+use views::View;
 
-use crate::decimal::decimal;
+use self::reader::Reader;
 
 /// Controls of the time bar and around it. All other names of controls are settings.
 const TRANSPORT: [&str; 9] = ["play", "step", "back", "time", "speed", "reset", "undo", "branch", "link"];
-/// What a widget shows for a reader if the page says nothing: a few controls that cannot lose anything.
-const TRANSPORT_DEFAULT: [&str; 6] = ["play", "step", "back", "time", "speed", "reset"];
+/// The controls of a widget whose page names none: the time bar.
+const TRANSPORT_DEFAULT: [&str; 6] = ["play", "step", "back", "time", "speed", "branch"];
+/// Attributes that are settings of the same name.
+const SETTINGS: [&str; 5] = ["client", "compare", "partitions", "seed", "keys"];
 /// Panels that every widget has.
 const PANELS: [&str; 5] = ["strip", "code", "describe", "log", "steps"];
 /// Panels that lessons open, in the order in which a widget shows them.
@@ -40,9 +43,7 @@ pub const LESSON_PANELS: [Panel; 19] = [
 /// Words for several locks at once.
 const LOCK_WORDS: [&str; 2] = ["all", "cluster"];
 /// Settings that change the cluster rather than its clients.
-const CLUSTER: [&str; 4] = ["partitions", "grow", "replication_factor", "topic"];
-/// Bounds of the attribute `speed`, in thousandths.
-const SPEED: std::ops::RangeInclusive<f64> = 100.0..=100_000.0;
+const CLUSTER: [&str; 5] = ["partitions", "grow", "replication_factor", "topic", "commands"];
 
 /// What a widget opens.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,6 +56,17 @@ pub enum Source {
     Link(String),
 }
 
+/// Whether a lesson's text and button are shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Steps {
+    /// They are.
+    Shown,
+    /// `steps="none"`: the play button leads through the steps instead.
+    Hidden,
+    /// `panels` does not list them: the widget plays the act's scenario.
+    Omitted,
+}
+
 /// The attributes of a widget.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Options {
@@ -62,8 +74,26 @@ pub struct Options {
     pub source: Option<Source>,
     /// Id of the lesson's act; the first one by default.
     pub act: Option<String>,
+    /// Id of the step to open at.
+    pub step: Option<String>,
+    /// Whether the lesson's steps are shown.
+    pub steps: Steps,
+    /// The source is the link at which the element was before a crash, or before it left the document.
+    pub is_resumed: bool,
+    /// Another view than the lesson's, or than the one that suits the scenario.
+    pub view: Option<View>,
+    /// What the view is about.
+    pub focus: Option<String>,
+    /// Another name for the first topic.
+    pub topic: Option<String>,
     /// Laid over its scenario.
     pub settings: Settings,
+    /// The same settings as they were written.
+    pub setting_texts: BTreeMap<&'static str, String>,
+    /// Where playing stops.
+    pub until: Option<Time>,
+    /// Whether playing starts again at its end.
+    pub loops: bool,
     /// Where the playhead starts; a link brings its own.
     pub time: Option<Time>,
     /// Speed in thousandths.
@@ -84,21 +114,56 @@ impl Options {
     /// Reads attributes. What cannot be used is left out and told.
     pub fn read(attributes: &BTreeMap<String, String>) -> (Options, Vec<InputError>) {
         let mut reader = Reader { attributes, problems: Vec::new() };
+        let (view, topic) = (reader.view(), reader.topic());
+        // A link cannot carry a lesson with a renamed topic, so such a widget starts again instead.
+        let resume = reader.text("resume").filter(|_| topic.is_none());
+        let (settings, setting_texts) = reader.settings();
+        let time = reader.time("t");
+        let panels = reader.words("panels", &[&PANELS[..], &lesson_panels()[..]].concat());
         let options = Options {
-            source: reader.source(),
+            is_resumed: resume.is_some(),
+            source: resume.map(Source::Link).or_else(|| reader.source(view)),
             act: reader.text("lesson-act"),
-            settings: reader.settings(),
-            time: reader.time(),
+            step: reader.text("step"),
+            steps: reader.steps(panels.as_ref()),
+            view,
+            focus: reader.text("focus"),
+            topic,
+            settings,
+            setting_texts,
+            time,
+            until: reader.until(time),
+            loops: attributes.contains_key("loop"),
             speed: reader.speed(),
             autoplay: attributes.contains_key("autoplay"),
             controls: reader.words("controls", &[&TRANSPORT[..], &setting_names()[..]].concat()),
             lock: reader
                 .words("lock", &[&LOCK_WORDS[..], &TRANSPORT[..], &setting_names()[..]].concat())
                 .unwrap_or_default(),
-            panels: reader.words("panels", &[&PANELS[..], &lesson_panels()[..]].concat()),
+            panels,
             theme: reader.theme(),
         };
+        if options.is_keys_only() {
+            reader.refuse_without_simulation();
+        }
         (options, reader.problems)
+    }
+
+    /// Whether it is the keys view by itself, without a simulation.
+    pub fn is_keys_only(&self) -> bool {
+        self.source.is_none() && self.view == Some(View::Keys)
+    }
+
+    /// Whether both open the same place of the same files.
+    pub fn opens_same(&self, other: &Options) -> bool {
+        (&self.source, &self.act, &self.step, &self.topic) == (&other.source, &other.act, &other.step, &other.topic)
+    }
+
+    /// The settings that differ from those before, by name. One that was removed has an empty value.
+    pub fn changed_settings<'a>(&'a self, before: &'a Options) -> impl Iterator<Item = (&'static str, &'a str)> {
+        let changed =
+            SETTINGS.into_iter().filter(|name| self.setting_texts.get(name) != before.setting_texts.get(name));
+        changed.map(|name| (name, self.setting_texts.get(name).map_or("", String::as_str)))
     }
 
     /// Whether a control of the time bar is shown.
@@ -166,117 +231,6 @@ fn lesson_panels() -> Vec<&'static str> {
     LESSON_PANELS.into_iter().map(panel_name).collect()
 }
 
-struct Reader<'a> {
-    attributes: &'a BTreeMap<String, String>,
-    problems: Vec<InputError>,
-}
-
-impl Reader<'_> {
-    /// The value of an attribute without space around it; an empty one counts as absent.
-    fn text(&self, name: &str) -> Option<String> {
-        let text = self.attributes.get(name)?.trim();
-        (!text.is_empty()).then(|| text.to_string())
-    }
-
-    fn refuse(&mut self, attribute: &'static str, message: String, hint: String) {
-        let error = InputError::new("widget.attribute", message).at(attribute).hint(hint);
-        self.problems.push(error);
-    }
-
-    fn source(&mut self) -> Option<Source> {
-        // Where the element was before a crash, or before it was taken out, counts more than where it began.
-        if let Some(link) = self.text("resume") {
-            return Some(Source::Link(link));
-        }
-        let found: Vec<Source> = [
-            self.text("link").map(|link| Source::Link(link_text(&link))),
-            self.text("lesson").map(Source::Lesson),
-            self.text("scenario").map(Source::Scenario),
-        ]
-        .into_iter()
-        .flatten()
-        .collect();
-        match found.len() {
-            0 => self.refuse(
-                "lesson",
-                "A widget needs to know what to show.".to_string(),
-                "Set one of the attributes lesson, scenario and link.".to_string(),
-            ),
-            1 => {}
-            _ => self.refuse(
-                "lesson",
-                "This widget names more than one thing to show.".to_string(),
-                "Keep one of the attributes lesson, scenario and link.".to_string(),
-            ),
-        }
-        found.into_iter().next()
-    }
-
-    fn settings(&mut self) -> Settings {
-        let mut settings = Settings::default();
-        for name in ["client", "compare", "partitions", "seed"] {
-            if let Some(text) = self.text(name)
-                && let Err(error) = settings.set(name, &text)
-            {
-                self.problems.push(error);
-            }
-        }
-        settings
-    }
-
-    fn number(&mut self, name: &'static str, range: std::ops::RangeInclusive<f64>, expected: &str) -> Option<f64> {
-        let text = self.text(name)?;
-        let number = decimal(&text).filter(|number| range.contains(number));
-        if number.is_none() {
-            let message = format!("{name}=\"{text}\" is not {expected}.");
-            self.refuse(name, message, String::new());
-        }
-        number
-    }
-
-    fn time(&mut self) -> Option<Time> {
-        let last = limits::TIME_MAX.0 as f64 / 1e6;
-        let seconds = self.number("t", 0.0..=last, "a time in seconds, such as \"12.4\"")?;
-        Some(Time((seconds * 1e6).round() as u64))
-    }
-
-    fn speed(&mut self) -> Option<u32> {
-        let (slowest, fastest) = (SPEED.start() / 1e3, SPEED.end() / 1e3);
-        let factor = self.number("speed", slowest..=fastest, "a number from 0.1 to 100")?;
-        Some((factor * 1e3).round() as u32)
-    }
-
-    fn theme(&mut self) -> Option<String> {
-        let text = self.text("theme")?;
-        if ["auto", "light", "dark"].contains(&text.as_str()) {
-            return Some(text);
-        }
-        let hint = course::suggest::hint(&text, ["auto", "light", "dark"]);
-        self.refuse("theme", format!("There is no theme \"{text}\"."), hint);
-        None
-    }
-
-    /// A list of names separated by spaces or commas; an absent attribute is no list, an empty one an empty list.
-    fn words(&mut self, attribute: &'static str, known: &[&str]) -> Option<BTreeSet<String>> {
-        let text = self.attributes.get(attribute)?.clone();
-        let mut words = BTreeSet::new();
-        for word in text.split([' ', ',', '\n', '\t']).filter(|word| !word.is_empty()) {
-            if known.contains(&word) {
-                words.insert(word.to_string());
-                continue;
-            }
-            let hint = course::suggest::hint(word, known.iter().copied());
-            self.refuse(attribute, format!("{attribute} does not know \"{word}\"."), hint);
-        }
-        Some(words)
-    }
-}
-
-/// The link itself, also if a whole address was pasted.
-fn link_text(given: &str) -> String {
-    given.rsplit("#/s/").next().unwrap_or(given).to_string()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -323,9 +277,24 @@ mod tests {
     }
 
     #[test]
-    fn without_a_list_a_widget_shows_what_cannot_lose_anything() {
+    fn the_keys_view_needs_no_source() {
+        assert!(check("view=keys\nkeys=a,b\ntopic=orders", &[]).is_keys_only());
+        assert!(!check("view=keys\nlesson=a", &[]).is_keys_only());
+        check("view=group", &["lesson"]);
+        check("view=keys\nuntil=3", &["until"]);
+    }
+
+    #[test]
+    fn mistakes_in_the_attributes_of_a_figure_are_named() {
+        check("lesson=a\nview=kyes\ntopic=my topic\nsteps=3\nt=5\nuntil=4", &["view", "topic", "steps", "until"]);
+        assert_eq!(check("lesson=a\nsteps=none", &[]).steps, Steps::Hidden);
+        assert_eq!(check("lesson=a\npanels=hash-steps", &[]).steps, Steps::Omitted);
+    }
+
+    #[test]
+    fn without_a_list_a_widget_shows_only_its_time_bar() {
         let options = check("lesson=a", &[]);
-        assert!(options.shows("play") && options.shows("reset") && !options.shows("branch"));
+        assert!(options.shows("play") && options.shows("branch") && !options.shows("reset"));
         assert!(options.shows_setting("client", true) && !options.shows_setting("client", false));
     }
 }

@@ -1,69 +1,66 @@
-//! The controls of a widget's settings: what a lesson offers in a widget, or what the page asked for.
-//!
-//! How a control looks and what a setting does is decided elsewhere; here it is chosen which of them are there.
+//! Which settings a widget offers: inside its picture, or in a row above it.
 
-use course::{Choice, Control};
-use yew::{Callback, Html, Properties, component, html};
+use std::rc::Rc;
 
-use super::model::{Model, use_model};
+use course::{Choice, Control, Settings};
+use player::Opening;
+use views::View;
+
 use super::options::Options;
-use crate::app::lesson::controls::{control, effective};
 
 /// What a widget without a lesson offers for a partition count.
 const COUNTS: [&str; 5] = ["3", "4", "6", "8", "12"];
+/// Settings in the row unless `controls` names more.
+const ROW_MAX: usize = 2;
 
-/// Of which widget.
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub struct SettingsProps {
-    /// The model.
-    pub model: Model,
-}
-
-/// One control for each setting that is shown.
-#[component]
-pub fn SettingsControls(props: &SettingsProps) -> Html {
-    let model = &props.model;
-    use_model(model);
-    let (options, settings, scenario) = (model.options(), model.settings(), &model.opened().scenario);
-    let accept = {
-        let model = model.clone();
-        Callback::from(move |(name, value): (String, String)| {
-            model.set(&name, &value).map_err(|error| error.to_string())
-        })
-    };
-    let lesson = model.opened().lesson.as_ref().map_or(&[][..], |lesson| &lesson.controls[..]);
-    let shown = shown(lesson, &options);
-    html! {
-        <>
-            { for shown.iter().map(|shown| {
-                if options.locks(&shown.setting) {
-                    locked(shown, &effective(&shown.setting, &settings, scenario))
-                } else {
-                    control(shown, &settings, scenario, &accept)
-                }
-            }) }
-        </>
+/// The settings that the picture may offer controls for; `None` leaves that to the lesson.
+pub fn adjustable(opening: &Opening, options: &Options) -> Option<Vec<String>> {
+    // Settings that the page names are in the row.
+    if options.controls.is_some() {
+        return Some(Vec::new());
     }
+    let lesson = &opening.lesson;
+    if options.lock.is_empty() && lesson.controls.iter().all(is_offered) {
+        return None;
+    }
+    let mut names: Vec<String> =
+        lesson.controls.iter().filter(|control| is_offered(control)).map(|control| control.setting.clone()).collect();
+    if lesson.acts.iter().all(|act| act.steps.is_empty()) {
+        let producers = opening.scenarios.values().flat_map(|scenario| &scenario.producers);
+        names.extend(producers.map(|producer| format!("client.{}", producer.name)));
+        names.extend(Settings::NAMES.into_iter().chain(["commands"]).map(str::to_owned));
+    }
+    names.retain(|name| !options.locks(name));
+    Some(names)
 }
 
-fn locked(control: &Control, value: &str) -> Html {
-    let choice = control.choices.iter().find(|choice| choice.value == value);
-    let client = partitioner::client(value).map(|client| client.name);
-    let label = choice.map(Choice::label).or(client).unwrap_or(value).to_string();
-    html! { <span key={control.setting.clone()} class="widget-locked">{ &control.label }{ " " }<b>{ label }</b></span> }
+/// The settings in the row above the picture: those that can be changed, and those that are locked.
+pub fn rows(lesson: &[&Control], options: &Options, view: View) -> (Rc<[Control]>, Rc<[Control]>) {
+    let mut shown = shown(lesson, options);
+    if options.controls.is_none() {
+        // The other views have controls of their own.
+        shown.retain(|control| view == View::Cluster || options.locks(&control.setting));
+        shown.truncate(ROW_MAX);
+    }
+    let (locked, editable): (Vec<_>, Vec<_>) = shown.into_iter().partition(|control| options.locks(&control.setting));
+    (editable.into(), locked.into())
 }
 
-/// The controls that a widget shows, in the order of the lesson.
-fn shown(lesson: &[Control], options: &Options) -> Vec<Control> {
-    let offered = |control: &Control| control.embedded.as_ref().is_none_or(|left| !left.is_empty());
-    let mut shown: Vec<Control> = lesson
-        .iter()
-        .filter(|control| options.shows_setting(&control.setting, offered(control)))
-        .map(in_a_widget)
-        .collect();
-    for (setting, label) in
-        [("client", "Client library"), ("compare", "Compare with"), ("partitions", "Partitions"), ("seed", "Seed")]
-    {
+fn is_offered(control: &Control) -> bool {
+    control.embedded.as_ref().is_none_or(|left| !left.is_empty())
+}
+
+/// What the page names, or else what the lesson offers in a widget, in the order of the lesson.
+fn shown(lesson: &[&Control], options: &Options) -> Vec<Control> {
+    let offered = lesson.iter().filter(|control| options.shows_setting(&control.setting, is_offered(control)));
+    let mut shown: Vec<Control> = offered.copied().map(in_a_widget).collect();
+    for (setting, label) in [
+        ("client", "Client library"),
+        ("compare", "Compare with"),
+        ("partitions", "Partitions"),
+        ("seed", "Seed"),
+        ("keys", "Keys"),
+    ] {
         let is_named = options.controls.as_ref().is_some_and(|named| named.contains(setting));
         if is_named && shown.iter().all(|control| control.setting != setting) {
             shown.push(usual(setting, label));
@@ -122,7 +119,7 @@ mod tests {
         let attributes: BTreeMap<String, String> =
             attributes.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect();
         let (options, _) = Options::read(&attributes);
-        let found = shown(&lesson, &options);
+        let found = shown(&lesson.each_ref(), &options);
         let found: Vec<(&str, usize)> =
             found.iter().map(|control| (control.setting.as_str(), control.choices.len())).collect();
         assert_eq!(found, expected);

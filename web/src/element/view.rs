@@ -1,97 +1,82 @@
-//! A widget's picture: the steps of its lesson, the framed stage with its controls, and what Kafka and the log say.
-//!
-//! It arranges parts of the app and computes nothing. Each block has the part name that a page styles it by.
+//! A widget with a simulation: the figure, its time bar and the lesson's step. Anything more has to be asked for.
 
 use std::rc::Rc;
 
 use course::Panel;
-use yew::{AttrValue, Callback, Html, Properties, component, html, use_state_eq};
+use views::View;
+use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, use_state_eq};
 
-use super::lesson::GuidedSteps;
-use super::model::{Model, reporting, use_model};
-use super::options::{LESSON_PANELS, Options, panel_name};
-use super::settings::SettingsControls;
+use super::model::{Model, use_model};
+use super::options::{LESSON_PANELS, Options, Steps, panel_name};
+use super::settings;
 use crate::app::controls;
-use crate::app::figure::BarParts;
+use crate::app::figure::{BarParts, Figure, TimeBar};
+use crate::app::lesson::drawer::{Drawer, Tab};
+use crate::app::lesson::guide::{Guide, GuideState, use_guide};
+use crate::app::lesson::settings::SettingFields;
+use crate::app::lesson::step::StepCard;
+use crate::app::notices::Notices;
 use crate::app::panels::code::Code;
 use crate::app::panels::describe::Describe;
 use crate::app::panels::lesson_panel::lesson_panel;
 use crate::app::panels::log::Log;
-use crate::app::part::part;
-use crate::app::session::Session;
-use crate::app::stage::instrument::Instrument;
+use crate::app::stage::strip::HashStrip;
 use crate::app::stage::titles::titles;
+use crate::app::statistics;
 
 /// Which widget.
-#[derive(Clone, Debug, PartialEq, Properties)]
+#[derive(Clone, PartialEq, Properties)]
 pub struct WidgetProps {
-    /// The model.
+    /// Its state.
     pub model: Model,
 }
 
-/// The whole widget.
+/// The whole widget. A click anywhere in it gives it the focus, and with that the keys of the time bar.
 #[component]
 pub fn WidgetView(props: &WidgetProps) -> Html {
+    statistics::rendered();
     let model = &props.model;
-    let version = use_model(model);
-    let (session, options) = (model.session(), model.options());
-    let sides = session.read(player::Player::sides);
-    let titles = if sides > 1 { titles(&session) } else { Rc::default() };
-    let shows = |panel: &str, usually: bool| options.panels.as_ref().map_or(usually, |named| named.contains(panel));
-    let controls = html! {
-        <>
-            { part!(SettingsControls { model: model.clone() }) }
-            { part!(Actions { model: model.clone() }) }
-        </>
-    };
-    let children = html! {
-        <>
-            { lesson_panels(model, &options, &session, &titles) }
-            if shows("code", false) { { part!(Code { session: session.clone() }) } }
-            if shows("describe", true) { { part!(Describe { session: session.clone() }) } }
-            if shows("log", true) { { part!(Log { session: session.clone(), filters: false }) } }
-        </>
-    };
-    let frame = part!(Instrument {
-        session,
-        titles,
-        controls,
-        bar: bar_parts(&options),
-        strip: shows("strip", true),
-        label: label(model),
-        children
-    });
+    let generation = use_model(model);
+    let (guide, options) = (model.guide(), model.options());
+    let state = use_guide(&guide);
+    let highlight = use_state_eq(|| None::<AttrValue>);
+    let onhighlight = use_callback(highlight.setter(), |name, highlight| highlight.set(name));
+    let on_action =
+        use_callback(model.clone(), |action, model| model.guide().perform(&action).map_err(|error| error.to_string()));
+    let on_toggle_play = use_callback(model.clone(), |(), model| model.toggle_play());
+    let (session, label) = (guide.session(), label(&guide));
+    let has_steps = model.loaded().slug().is_some() && options.steps == Steps::Shown;
+    let (editable, locked) = guide.read(|runner, _| settings::rows(&runner.controls(), &options, state.view));
+    // The steps in the cluster view refer to their panels.
+    let has_drawer = has_steps && options.panels.is_none() && state.view == View::Cluster && !state.panels.is_empty();
+    let tabs: Rc<[Tab]> = state.panels.iter().copied().map(Tab::Panel).collect();
     html! {
-        <div class="widget-body">
-            if model.opened().lesson.is_some() && shows("steps", true) { <GuidedSteps model={model.clone()} /> }
-            // Everything in the frame belongs to one session: another one starts anew.
-            <div key={version.to_string()}>{ frame }</div>
-        </div>
+        <>
+            <Notices notices={model.notices()} />
+            <div class="figure-card widget-body" tabindex="-1">
+                <div class="widget-stage" part="stage" role="group" aria-label={label.clone()}>
+                    <div class="widget-controls" part="controls">
+                        if !editable.is_empty() { <SettingFields guide={guide.clone()} controls={editable} /> }
+                        if !locked.is_empty() { <SettingFields guide={guide.clone()} controls={locked} locked=true /> }
+                        { buttons(model, &options) }
+                    </div>
+                    <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()} point_at={Rc::clone(&state.point_at)}
+                        strip={options.panels.is_none()} {label} />
+                    <TimeBar session={session.clone()} parts={bar_parts(&options)} {on_toggle_play} />
+                    if has_drawer { <Drawer key={generation} guide={guide.clone()} {tabs} /> }
+                </div>
+                if has_steps { <StepCard key={generation} guide={guide.clone()} {onhighlight} /> }
+            </div>
+            <div class="widget-panels">{ for panels(&guide, &state, &options, generation) }</div>
+        </>
     }
 }
 
-/// The panels that the page names, else those that the lesson has open; the comparison wherever there are two sides.
-fn lesson_panels(model: &Model, options: &Options, session: &Session, titles: &Rc<[AttrValue]>) -> Html {
-    let (opened, settings) = (model.panels(), model.settings());
-    let sides = session.read(player::Player::sides);
-    let shown: Vec<Panel> = LESSON_PANELS
-        .into_iter()
-        .filter(|panel| match (&options.panels, panel) {
-            (_, Panel::Compare) if sides == 1 => false,
-            (Some(named), panel) => named.contains(panel_name(*panel)),
-            (None, Panel::Compare) => true,
-            (None, panel) => opened.contains(panel),
-        })
-        .collect();
-    let panel = |panel: &Panel| html! { <div key={panel_name(*panel)} class="widget-panel">{ lesson_panel(*panel, session, titles, &settings) }</div> };
-    html! { <>{ for shown.iter().map(panel) }</> }
-}
-
-fn label(model: &Model) -> AttrValue {
-    match &model.opened().lesson {
-        Some(lesson) => lesson.title.clone().into(),
-        None => model.opened().scenario.name.clone().into(),
-    }
+fn label(guide: &Guide) -> AttrValue {
+    guide.read(|runner, _| match runner.lesson().title.as_str() {
+        "" => runner.scenario().name.clone().into(),
+        title => title.to_owned().into(),
+    })
 }
 
 fn bar_parts(options: &Options) -> BarParts {
@@ -104,35 +89,60 @@ fn bar_parts(options: &Options) -> BarParts {
     }
 }
 
-/// Buttons beside the settings: reset, undo, link.
-#[component]
-fn Actions(props: &WidgetProps) -> Html {
-    let model = &props.model;
-    let options = model.options();
-    let copied = use_state_eq(|| None::<AttrValue>);
-    let onreset = reporting(model, |model, _: yew::MouseEvent| model.reset());
-    let onundo = {
-        let session = model.session();
-        Callback::from(move |_| session.queue(|player| _ = player.undo(None)))
-    };
-    let onlink = {
-        let (model, copied) = (model.clone(), copied.clone());
-        Callback::from(move |_| {
-            let (link, copied) = (model.link(), copied.clone());
-            // A frame without the right to copy still shows what it would have copied.
-            controls::copy(&link.clone(), move |worked| {
-                copied.set(Some(if worked { "Copied".into() } else { link.into() }))
-            });
-        })
-    };
+/// The panels that the `panels` attribute names, one below the other.
+fn panels(guide: &Guide, state: &GuideState, options: &Options, generation: u32) -> Vec<Html> {
+    let Some(named) = &options.panels else { return Vec::new() };
+    let (session, titles) = (guide.session(), titles(guide.session()));
+    let of_lessons = LESSON_PANELS
+        .into_iter()
+        .filter(|panel| named.contains(panel_name(*panel)) && (*panel != Panel::Compare || state.sides > 1))
+        .map(|panel| (panel_name(panel), lesson_panel(panel, session, &titles, &state.settings)));
+    let strip = [("strip", html! { <HashStrip session={session.clone()} is_pointed_at=false /> })];
+    let last = [
+        ("code", html! { <Code session={session.clone()} /> }),
+        ("describe", html! { <Describe session={session.clone()} /> }),
+        ("log", html! { <Log session={session.clone()} filters=false /> }),
+    ];
+    let shown = strip.into_iter().chain(of_lessons).chain(last).filter(|(name, _)| named.contains(*name));
+    shown
+        .map(|(name, panel)| html! { <div key={format!("{name}-{generation}")} class="widget-panel">{ panel }</div> })
+        .collect()
+}
+
+/// The buttons that the `controls` attribute can ask for.
+fn buttons(model: &Model, options: &Options) -> Html {
+    let offers = |name| options.shows(name) && !options.locks(name);
+    let (reset, undo) = (model.clone(), model.clone());
+    let onreset = move |_| reset.reset().unwrap_or_else(|error| reset.host().problem(&error, false));
+    let onundo = move |_| undo.guide().session().queue(|player| player.undo(None));
     html! {
-        <span class="widget-actions">
-            if options.shows("reset") && !options.locks("reset") { <button class="button" onclick={onreset}>{ "Reset" }</button> }
-            if options.shows("undo") && !options.locks("undo") { <button class="button" onclick={onundo}>{ "Undo" }</button> }
-            if options.shows("link") {
-                <button class="button" onclick={onlink}>{ "Copy link" }</button>
-                <output class="widget-copied" aria-live="polite">{ copied.as_ref().cloned().unwrap_or_default() }</output>
-            }
-        </span>
+        <>
+            if offers("reset") { <button type="button" class="button" onclick={onreset}>{ "Reset" }</button> }
+            if offers("undo") { <button type="button" class="button" onclick={onundo}>{ "Undo" }</button> }
+            if options.shows("link") { <CopyLink model={model.clone()} /> }
+        </>
+    }
+}
+
+/// A frame may not be allowed to copy; the link is then shown for copying by hand.
+#[component]
+fn CopyLink(props: &WidgetProps) -> Html {
+    let result = use_state_eq(|| None::<Result<(), AttrValue>>);
+    let (model, setter) = (props.model.clone(), result.setter());
+    let onclick = Callback::from(move |_| {
+        let (link, setter) = (AttrValue::from(model.link()), setter.clone());
+        controls::copy(&link.clone(), move |worked| setter.set(Some(if worked { Ok(()) } else { Err(link) })));
+    });
+    html! {
+        <>
+            <button type="button" class="button" {onclick}>{ "Copy link" }</button>
+            <span class="field" role="status">
+                { match (*result).clone() {
+                    None => Html::default(),
+                    Some(Ok(())) => "Copied".into(),
+                    Some(Err(link)) => html! { <input type="text" readonly=true aria-label="The link to copy" value={link} /> },
+                } }
+            </span>
+        </>
     }
 }

@@ -34,7 +34,7 @@ pub const PANELS: [(&str, &str); 5] = [
 ];
 
 /// Panels of a widget whose page names none.
-const PANELS_USUAL: [&str; 4] = ["steps", "strip", "describe", "log"];
+const PANELS_USUAL: [&str; 1] = ["steps"];
 
 /// A control that can be picked.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -254,18 +254,18 @@ mod tests {
     #[test]
     fn a_click_on_a_control_keeps_the_others_as_the_widget_shows_them() {
         check_controls(&[], None);
-        check_controls(&[("undo", true)], Some("play step speed reset undo keys"));
-        check_controls(&[("client", true), ("play", false)], Some("client step speed reset keys"));
-        check_controls(&[("keys", false)], Some("play step speed reset"));
+        check_controls(&[("undo", true)], Some("play step speed undo branch keys"));
+        check_controls(&[("client", true), ("play", false)], Some("client step speed branch keys"));
+        check_controls(&[("keys", false)], Some("play step speed branch"));
         check_controls(&[("keys", false), ("keys", true)], None);
-        let all = ["play", "step", "speed", "reset", "keys"].map(|name| (name, false));
+        let all = ["play", "step", "speed", "branch", "keys"].map(|name| (name, false));
         check_controls(&all, Some(""));
     }
 
     #[test]
     fn another_lesson_keeps_only_controls_that_it_offers() {
         let mut choices = Choices::new("key-bytes");
-        choices.controls = Some(["play", "step", "speed", "reset", "keys"].map(str::to_owned).into());
+        choices.controls = Some(["play", "step", "speed", "branch", "keys"].map(str::to_owned).into());
         choices.fit(&offered(&[]));
         assert_eq!(choices.controls, None);
     }

@@ -4,22 +4,17 @@
 
 mod caption;
 mod closing;
-pub mod controls;
 pub mod drawer;
 mod guess;
 pub mod guide;
 mod load;
-pub mod offer;
 mod page;
-pub mod prediction;
 pub mod progress;
 mod question;
 pub mod settings;
 mod sharing;
 mod sidebar;
 pub mod step;
-pub mod steps;
-pub mod verdict;
 
 use std::cell::Cell;
 use std::rc::Rc;

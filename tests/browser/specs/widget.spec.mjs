@@ -1,0 +1,191 @@
+// The widget as a compact figure: its size, and the attributes that say what it shows.
+import { expect, heard, test, timeOf } from "../course_page.mjs";
+
+const tag = (attributes) => `<logarium-widget ${attributes}></logarium-widget>`;
+const heightOf = async (locator) => (await locator.boundingBox()).height;
+
+test.describe("widget", () => {
+  for (const width of [640, 343]) {
+    test(`zombie-fencing fits a column of ${width} px at every step`, { tag: width === 640 ? "@smoke" : [] }, async ({ course, axe }) => {
+      const widget = await course(tag('lesson="zombie-fencing" speed="100"'), { width });
+      const frame = await widget.boundingBox();
+      expect(frame.height).toBeLessThanOrEqual(680);
+      await widget.locator(".picture-svg text").first().waitFor();
+      await axe();
+      const next = widget.locator(".step-next");
+      for (let isLast = false; !isLast; ) {
+        isLast = (await next.innerText()) === "Start again";
+        const picture = await widget.locator(".picture-svg").boundingBox();
+        expect([picture.width, picture.height]).toEqual([width - 2, 400]);
+        const outside = await widget.locator(".time > :visible, .step-buttons, .picture-control").evaluateAll((all, frame) => all.filter((node) => {
+          const { left, right, bottom } = node.getBoundingClientRect();
+          return left < frame.x || right > frame.x + frame.width || bottom > frame.y + frame.height;
+        }).map((node) => node.className), frame);
+        expect(outside).toEqual([]);
+        expect(await heightOf(widget)).toBe(frame.height);
+        await next.click();
+      }
+      await expect(widget.locator("[part=log], [part=strip], .drawer, .setting")).toHaveCount(0);
+    });
+  }
+
+  test("the height is reserved before anything loads", async ({ page, log, course }) => {
+    const cases = [['lesson="zombie-fencing"', 680], ['lesson="zombie-fencing" steps="none"', 452], ['view="keys"', 402], ['scenario="grow-the-topic" height="360"', 360], ['lesson="zombie-fencing" height="fill"', 600]];
+    const widgets = cases.map(([attributes]) => `<div style="height: ${attributes.includes("fill") ? "600px" : "auto"}">${tag(attributes)}</div>`);
+    await course(`<div style="height: 4000px"></div>${widgets.join("")}`, { waits: false });
+    const heights = () => page.locator("logarium-widget").evaluateAll((all) => all.map((one) => one.offsetHeight));
+    expect(await heights()).toEqual(cases.map(([, height]) => height));
+    expect(log.requestsFor(".wasm")).toEqual([]);
+    for (const widget of await page.locator("logarium-widget").all()) {
+      await widget.scrollIntoViewIfNeeded();
+      await widget.locator(".picture-svg text").first().waitFor();
+      expect(await heightOf(widget.locator(".widget-body"))).toBe(await heightOf(widget));
+    }
+    expect(await heights()).toEqual(cases.map(([, height]) => height));
+    await expect(page.locator("logarium-widget[steps=none] [part=steps]")).toHaveCount(0);
+  });
+
+  test("view=keys works by itself, and has no simulation", async ({ log, course }) => {
+    const widget = await course(tag('view="keys" keys="alice,bob,carol" topic="orders" client="java" partitions="3"'));
+    await expect(widget.locator('[data-id^="key:"]')).toHaveCount(3);
+    await widget.evaluate((element) => (element.partitions = 5));
+    await expect(widget.locator('[data-id="partition:orders-4"]')).toBeVisible();
+    const thrown = await widget.evaluate((element) => ["play", "pause", "seek", "step", "stepBack", "act", "snapshot", "link"].map((method) => {
+      try {
+        return element[method](1);
+      } catch (error) {
+        return `${error.name} ${error.code}`;
+      }
+    }));
+    expect(new Set(thrown)).toEqual(new Set(["LogariumError widget.no_simulation"]));
+    expect(log.requestsFor(".toml")).toEqual([]);
+  });
+
+  test("a scenario opens in the view that suits it, and view and focus can change", async ({ page, course }) => {
+    await course(["zombie-fencing", "eager-rebalance", "one-key-two-libraries-both"].map((name) => tag(`scenario="${name}" t="3" height="280"`)).join(""));
+    const views = () => page.locator(".figure").evaluateAll((all) => all.map((figure) => figure.dataset.view));
+    await expect.poll(views).toEqual(["transaction", "group", "topic"]);
+    const widget = page.locator("logarium-widget").last();
+    await widget.evaluate((element) => Object.assign(element, { view: "keys", focus: "billing-job", height: 452 }));
+    await expect(widget.locator('[data-view=keys] [data-names~="producer:billing-job"]').first()).toBeVisible();
+    expect(await widget.evaluate((element) => [typeof element.focus, typeof element.step, element.getAttribute("focus")])).toEqual(["function", "function", "billing-job"]);
+    expect(await timeOf(widget)).toBe(3000);
+  });
+
+  test("keys and topic replace those of one-key-two-libraries", async ({ course }) => {
+    const widget = await course(tag('lesson="one-key-two-libraries" keys="ann,ben" topic="clicks"'));
+    await expect(widget.locator('[data-id^="key:"]')).toHaveCount(2);
+    await expect(widget.locator('[data-id="partition:clicks-0"]')).toBeVisible();
+    expect(await widget.evaluate((element) => element.snapshot().topics[0].name)).toBe("clicks");
+  });
+
+  test("step opens zombie-fencing at the end of that step", async ({ course }) => {
+    const widget = await course(tag('lesson="zombie-fencing" step="fence"'));
+    await expect(widget.locator("[part=steps]")).toHaveAttribute("data-step", "fence");
+    expect(await timeOf(widget)).toBe(31_500);
+  });
+
+  test("without its text, the play button leads through zombie-fencing", async ({ page, course }) => {
+    const widget = await course(tag('lesson="zombie-fencing" steps="none" speed="100"'));
+    await widget.getByRole("button", { name: "Play" }).click();
+    await expect.poll(() => heard(page)).toContainEqual({ kind: "step", step: "fence", done: true });
+  });
+
+  test("t is the same as seek(t)", async ({ page, course }) => {
+    await course(tag('scenario="grow-the-topic" t="1.25"') + tag('scenario="grow-the-topic"'));
+    const [opened, sought] = await page.locator("logarium-widget").evaluateAll(async (widgets) => {
+      widgets[1].seek(1.25);
+      await widgets[1].ready;
+      return widgets.map((widget) => widget.snapshot());
+    });
+    expect(opened.brokers).not.toEqual([]);
+    expect(opened).toEqual(sought);
+  });
+
+  test("until plays from t and stops, and loop starts again", async ({ course }) => {
+    const widget = await course(tag('scenario="grow-the-topic" t="0.5" until="2" speed="10"'));
+    await expect.poll(() => timeOf(widget)).toBe(2000);
+    await widget.getByRole("button", { name: "Play" }).waitFor();
+    const earliest = await widget.evaluate(async (element) => {
+      element.loop = true;
+      const times = [];
+      const wraps = () => times.filter((time, index) => time < times[index - 1]).length;
+      for (await globalThis.nextFrame(); wraps() === 0; await globalThis.nextFrame()) times.push(element.snapshot().time);
+      return [Math.min(...times), Math.max(...times)];
+    });
+    expect(earliest[0]).toBeGreaterThanOrEqual(500);
+    expect(earliest[1]).toBe(2000);
+  });
+
+  test("theme=auto follows the page's own switch, not the system", async ({ page, course }) => {
+    await page.emulateMedia({ colorScheme: "dark" });
+    const head = "<style>html { background: white } html.night { background: #111 } html.declared { color-scheme: dark }</style>";
+    const widget = await course(tag('view="keys" theme="auto"'), { head });
+    for (const [name, color] of [["", "rgb(255, 255, 255)"], ["night", "rgb(23, 27, 30)"], ["", "rgb(255, 255, 255)"], ["declared", "rgb(23, 27, 30)"]]) {
+      await page.evaluate((name) => (document.documentElement.className = name), name);
+      await expect(widget.locator(".widget-body")).toHaveCSS("background-color", color);
+    }
+  });
+
+  test("it prints as a still", async ({ page, course }) => {
+    const widget = await course(tag('lesson="zombie-fencing"'));
+    await page.emulateMedia({ media: "print" });
+    await expect(widget.locator(".picture-svg text").first()).toBeVisible();
+    await expect(widget.locator("button:visible")).toHaveCount(0);
+  });
+
+  test("the cluster view takes the wheel only while it has the focus", async ({ page, course }) => {
+    const widget = await course(`${tag('scenario="key-to-partition" view="cluster" height="300"')}<div style="height: 3000px"></div>`);
+    const frame = widget.locator(".cluster-frame");
+    const scrolled = () => frame.evaluate((node) => [node.scrollTop > 0, scrollY > 0]);
+    await widget.locator("svg.scene").waitFor();
+    await frame.hover();
+    await page.mouse.wheel(0, 20);
+    await expect.poll(scrolled).toEqual([false, true]);
+    await frame.click();
+    await expect(async () => {
+      await page.mouse.wheel(0, 20);
+      expect((await scrolled())[0]).toBe(true);
+    }).toPass();
+  });
+
+  test("a prediction of one-key-two-libraries is answered in a sandboxed frame", async ({ page, host, baseURL }) => {
+    await page.goto(host(`<!doctype html><html lang="en"><title>Course</title>
+      <script>heard = []; addEventListener("message", ({ data }) => heard.push({ type: data.type, height: data.height, ...data.detail }))</script>
+      <iframe title="Logarium" sandbox="allow-scripts" width="640" height="700" src="${baseURL}embed.html?lesson=one-key-two-libraries&lesson-act=one-service"></iframe>`));
+    const frame = page.frameLocator("iframe");
+    await frame.getByRole("button", { name: "Make a prediction" }).click();
+    await frame.getByRole("group", { name: "Your answer" }).getByRole("button").first().click();
+    await frame.getByRole("button", { name: "Check my answer" }).click();
+    await frame.getByRole("button", { name: "Use murmur2_random" }).click();
+    for (const message of [{ type: "logarium-resize", height: 680 }, { type: "logarium-predict", prediction: "change" }, { type: "logarium-step", step: "librdkafka", done: true }, { type: "logarium-complete" }]) {
+      await expect.poll(() => heard(page)).toContainEqual(expect.objectContaining(message));
+    }
+  });
+
+  test("each mistake is reported in the widget, in the console and to the page", async ({ page, log, course }) => {
+    const mistakes = [
+      ['lesson="key-bytes" clinet="java"', /no attribute "clinet".*Did you mean client\?/],
+      ['lesson="key-byte"', /no lesson "key-byte".*Did you mean "key-bytes"\?/],
+      ['lesson="key-bytes" client="jvaa"', /jvaa/],
+      ['lesson="key-bytes" speed="1000"', /speed="1000" is not a number from 0\.1 to 100/],
+      ['lesson="key-bytes" controls="plya"', /controls does not know "plya".*"play"/],
+      ['link="abc"', /link/i],
+      ["", /needs to know what to show/],
+      ['scenario="key-bytes" view="kyes"', /no view "kyes".*"keys"/],
+      ['scenario="grow-the-topic" focus="evnets"', /no topic, partition, group or producer "evnets".*"events"/],
+      ['lesson="zombie-fencing" step="fense"', /no step "fense".*"fence"/],
+      ['scenario="key-bytes" step="one"', /shows no lesson/],
+      ['scenario="key-bytes" t="5" until="2"', /until .* must be later than t/],
+      ['view="keys" height="tall"', /height="tall"/],
+      ['view="keys" topic="my topic"', /"my topic" is not a topic name/],
+    ];
+    await course("", { waits: false });
+    for (const [attributes, message] of mistakes) {
+      await page.locator("main").evaluate((main, html) => (main.innerHTML = html), tag(attributes));
+      await expect(page.locator(".widget-message").first()).toHaveText(message);
+      await log.hear(new RegExp(`^console error: .*(?:${message.source})`, message.flags));
+      expect((await heard(page)).at(-1)).toMatchObject({ kind: "error", message: expect.stringMatching(message), code: expect.stringMatching(/^[a-z]+\.[a-z_]+$/) });
+    }
+  });
+});

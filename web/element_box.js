@@ -1,0 +1,61 @@
+// The height of a widget, which is known from its attributes and reserved before anything loads.
+// @ts-check
+
+// A picture of 400 px and the border; with the time bar; with a row of controls; with a lesson's step.
+const HEIGHTS = { picture: 402, timeBar: 452, controls: 520, step: 680 };
+const HEIGHT_MIN = 200;
+const HEIGHT_MAX = 4000;
+
+// With `fill`, a container that has no height of its own gets the default one.
+const RULES = `
+  :host { display: block; }
+  :host([hidden]) { display: none; }
+  :host([height="fill"]) { block-size: 100%; }
+  .widget-box { display: flex; flex-direction: column; min-block-size: var(--widget-height); }
+  .widget-box > slot:not([hidden]) { display: block; }
+  :host([height]:not([height="fill"])) .widget-box:has(> slot[hidden]) { block-size: var(--widget-height); }
+  :host([height="fill"]) .widget-box { block-size: 100%; min-block-size: 0; contain: size; contain-intrinsic-block-size: var(--widget-height); }
+  .widget-box.failed { min-block-size: 0; }
+`;
+
+/** @type {CSSStyleSheet | undefined} */
+let sheet;
+
+/**
+ * The `height` property.
+ * @param {HTMLElement} element
+ */
+export function readHeight(element) {
+  const text = element.getAttribute("height");
+  return text === null || text === "fill" ? text : Number(text.replace(/px$/, ""));
+}
+
+/**
+ * Gives the box inside a widget its height. Returns a message if the `height` attribute is invalid.
+ * @param {HTMLElement} element
+ * @param {HTMLElement} box
+ */
+export function reserve(element, box) {
+  if (!sheet) {
+    sheet = new CSSStyleSheet();
+    sheet.replaceSync(RULES);
+  }
+  const sheets = element.shadowRoot?.adoptedStyleSheets;
+  if (sheets && !sheets.includes(sheet)) sheets.push(sheet);
+  const height = readHeight(element);
+  const isPixels = typeof height === "number" && height >= HEIGHT_MIN && height <= HEIGHT_MAX;
+  box.style.setProperty("--widget-height", `${isPixels ? height : defaultHeight(element)}px`);
+  if (isPixels || height === "fill" || !element.getAttribute("height")) return null;
+  return `height="${element.getAttribute("height")}" is neither "fill" nor a number of pixels from ${HEIGHT_MIN} to ${HEIGHT_MAX}.`;
+}
+
+/** @param {HTMLElement} element */
+function defaultHeight(element) {
+  /** @param {string} name */
+  const text = (name) => element.getAttribute(name)?.trim();
+  const listsSteps = text("panels")?.split(/[\s,]+/).includes("steps") ?? true;
+  // Whether a link holds a lesson is not known before it is read.
+  if ((text("lesson") || text("link")) && text("steps") !== "none" && listsSteps) return HEIGHTS.step;
+  if (!text("lesson") && !text("link") && !text("scenario")) return HEIGHTS.picture;
+  return text("controls") || text("lock") ? HEIGHTS.controls : HEIGHTS.timeBar;
+}

@@ -1,0 +1,53 @@
+// `theme="auto"` on a page that declares no color scheme. On any other page the widget simply inherits it.
+// @ts-check
+
+/**
+ * Keeps the color scheme of `box` in line with the background around `element`. Returns a function that stops that.
+ * @param {HTMLElement} element
+ * @param {HTMLElement} box
+ */
+export function followScheme(element, box) {
+  const update = () => {
+    const isDeclared = getComputedStyle(element).colorScheme !== "normal" || document.querySelector("meta[name=color-scheme]");
+    // Without a background of its own, a page follows nothing, so the widget follows the system.
+    box.style.colorScheme = isDeclared ? "" : (backgroundScheme(element) ?? "light dark");
+  };
+  // A page's dark-mode switch sets a class or an attribute on one of the ancestors.
+  const observer = new MutationObserver(update);
+  for (const ancestor of ancestors(element)) observer.observe(ancestor, { attributes: true });
+  observer.observe(element, { attributeFilter: ["theme"] });
+  const listening = new AbortController();
+  const options = { signal: listening.signal };
+  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", update, options);
+  element.addEventListener("logarium-ready", update, options);
+  document.addEventListener("transitionend", ({ target }) => target instanceof Node && target.contains(element) && update(), options);
+  update();
+  return () => {
+    observer.disconnect();
+    listening.abort();
+  };
+}
+
+/** @param {Element} element */
+function* ancestors(element) {
+  for (let node = element.parentNode; node; node = node instanceof ShadowRoot ? node.host : node.parentNode) {
+    if (node instanceof Element) yield node;
+  }
+}
+
+/**
+ * By the nearest opaque background. A canvas reads any CSS color.
+ * @param {Element} element
+ */
+function backgroundScheme(element) {
+  const canvas = new OffscreenCanvas(1, 1).getContext("2d", { willReadFrequently: true });
+  if (!canvas) return null;
+  for (const ancestor of ancestors(element)) {
+    canvas.clearRect(0, 0, 1, 1);
+    canvas.fillStyle = getComputedStyle(ancestor).backgroundColor;
+    canvas.fillRect(0, 0, 1, 1);
+    const [red, green, blue, alpha] = canvas.getImageData(0, 0, 1, 1).data;
+    if (alpha > 127) return 0.3 * red + 0.6 * green + 0.1 * blue < 128 ? "dark" : "light";
+  }
+  return null;
+}

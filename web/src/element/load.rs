@@ -1,0 +1,139 @@
+//! Loads what the attributes name, and turns it into the opening of a lesson runner.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use course::{Lesson, LinkScenario, Settings};
+use engine::{InputError, Moment, Scenario};
+use player::Opening;
+use views::View;
+
+use super::options::{Options, Source};
+use super::topic;
+use crate::app::data;
+use crate::app::opening::{self, Opened};
+
+/// All that a widget needs to start, and to start again.
+#[derive(Clone, Debug)]
+pub struct Loaded {
+    opened: Opened,
+    /// The lesson, or one without steps around the scenario.
+    lesson: Rc<Lesson>,
+    scenarios: BTreeMap<String, Scenario>,
+    is_link: bool,
+    is_renamed: bool,
+}
+
+/// Fetches the lesson with all its scenarios, the scenario, or what the link names.
+pub async fn load(source: &Source, options: &Options) -> Result<Loaded, InputError> {
+    let opened = match source {
+        Source::Lesson(slug) => opening::lesson(slug).await?,
+        Source::Scenario(name) => opening::scenario(name).await?,
+        Source::Link(link) => opening::shared(link).await?,
+    };
+    let lesson = opened.lesson.clone().unwrap_or_else(|| Rc::new(Lesson::around(&opened.scenario.name)));
+    let mut scenarios = BTreeMap::new();
+    for name in lesson.scenarios() {
+        let scenario =
+            if opened.lesson.is_some() { opening::scenario(name).await?.scenario } else { opened.scenario.clone() };
+        scenarios.insert(name.to_owned(), scenario);
+    }
+    let mut loaded =
+        Loaded { opened, lesson, scenarios, is_link: matches!(source, Source::Link(_)), is_renamed: false };
+    loaded.check_place(options)?;
+    if let Some(name) = options.topic.as_deref().filter(|_| !loaded.is_link) {
+        loaded.rename_topic(name, options).await?;
+    }
+    Ok(loaded)
+}
+
+impl Loaded {
+    /// The slug of the lesson; `None` for a bare scenario.
+    pub fn slug(&self) -> Option<&str> {
+        self.opened.lesson.as_ref().map(|lesson| lesson.slug.as_str())
+    }
+
+    /// Whether it opens at the moment of a share link.
+    pub fn is_link(&self) -> bool {
+        self.is_link
+    }
+
+    /// How the run may differ from the one that the link saved.
+    pub fn notices(&self) -> &[String] {
+        &self.opened.notices
+    }
+
+    /// The lesson and the scenario as a share link names them. With a renamed topic they are no longer the site's.
+    pub fn link_names(&self, scenario: &str) -> (Option<String>, LinkScenario) {
+        match self.scenarios.get(scenario).filter(|_| self.is_renamed) {
+            Some(renamed) => (None, LinkScenario::Full(Box::new(renamed.clone()))),
+            None if self.slug().is_some() => (self.slug().map(str::to_owned), LinkScenario::Name(scenario.to_owned())),
+            None => (None, self.opened.named.clone()),
+        }
+    }
+
+    /// Where the attributes say to start. They win over a link.
+    pub fn opening(&self, options: &Options) -> Result<Opening, InputError> {
+        let mut start = Opening::new(Rc::clone(&self.lesson), self.scenarios.clone());
+        (start.act, start.step) = (options.act.clone(), options.step.clone());
+        (start.view, start.focus) = (options.view, options.focus.clone());
+        start.settings = options.settings.clone();
+        start.only_act = options.act.is_some();
+        let names_place = options.act.is_some() || options.step.is_some();
+        if self.is_link && (options.is_resumed || !names_place) {
+            self.resume(&mut start, options)?;
+        }
+        Ok(start)
+    }
+
+    fn resume(&self, start: &mut Opening, options: &Options) -> Result<(), InputError> {
+        let link = &self.opened;
+        let over = if options.is_resumed { Settings::default() } else { options.settings.clone() };
+        start.settings = link.settings.with(&over);
+        start.act = link.act().map(|act| act.id.clone());
+        start.step =
+            link.step.clone().filter(|id| link.act().is_some_and(|act| act.steps.iter().any(|step| step.id == *id)));
+        start.view = start.view.or(link.view.as_deref().and_then(View::from_id));
+        start.focus = start.focus.take().or(link.focus.clone());
+        // Under other settings the entries are numbered differently, so only the time still holds.
+        let is_same_run = start.settings == link.settings || link.moment == Moment::default();
+        let moment = if is_same_run { link.moment } else { Moment { sequence: u64::MAX, ..link.moment } };
+        start.saved = link.sides(&start.settings)?.into_iter().next().map(|(_, commands)| (commands, moment));
+        Ok(())
+    }
+
+    fn check_place(&self, options: &Options) -> Result<(), InputError> {
+        let Some(slug) = self.slug() else {
+            let Some(step) = &options.step else { return Ok(()) };
+            let message = format!("step=\"{step}\" names a step of a lesson, but this widget shows no lesson.");
+            return Err(InputError::new("widget.attribute", message).at("step"));
+        };
+        let Some(act) = options.act.as_deref().filter(|act| self.lesson.act(act).is_none()) else { return Ok(()) };
+        let hint = course::suggest::hint(act, self.lesson.acts.iter().map(|act| act.id.as_str()));
+        Err(InputError::new("widget.unknown_act", format!("The lesson \"{slug}\" has no act \"{act}\"."))
+            .at("act")
+            .hint(hint))
+    }
+
+    /// Renames the first topic of the act that is opened, in every scenario and in the lesson's text.
+    async fn rename_topic(&mut self, new: &str, options: &Options) -> Result<(), InputError> {
+        let refused = |reason: String| {
+            InputError::new("widget.attribute", format!("The topic cannot be renamed to \"{new}\". {reason}"))
+                .at("topic")
+        };
+        let act = options.act.as_deref().and_then(|id| self.lesson.act(id)).or(self.lesson.acts.first());
+        let first = act.and_then(|act| self.scenarios.get(&act.scenario)?.topics.first());
+        let old = first.ok_or_else(|| refused("The scenario has no topic.".to_owned()))?.name.clone();
+        for scenario in self.scenarios.values_mut() {
+            let renamed =
+                serde_json::to_string(scenario).and_then(|json| serde_json::from_str(&topic::rename(&json, &old, new)));
+            *scenario = renamed.map_err(|error| refused(error.to_string()))?;
+        }
+        if let Some(slug) = self.slug() {
+            let text = data::load(&format!("lessons/{slug}.toml")).await.map_err(|error| refused(error.to_string()))?;
+            self.lesson = Rc::new(Lesson::from_toml(&topic::rename(&text, &old, new))?);
+        }
+        self.is_renamed = true;
+        Ok(())
+    }
+}

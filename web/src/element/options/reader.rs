@@ -1,0 +1,171 @@
+//! Parses the values of a widget's attributes, with a message for each mistake.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use course::Settings;
+use engine::{InputError, Time, limits};
+use views::View;
+
+use super::{SETTINGS, Source, Steps};
+use crate::decimal::decimal;
+
+/// Bounds of the attribute `speed`, in thousandths.
+const SPEED: std::ops::RangeInclusive<f64> = 100.0..=100_000.0;
+
+/// Reads one attribute at a time, and collects what is wrong.
+pub struct Reader<'a> {
+    pub attributes: &'a BTreeMap<String, String>,
+    pub problems: Vec<InputError>,
+}
+
+impl Reader<'_> {
+    /// The value of an attribute without space around it; an empty one counts as absent.
+    pub fn text(&self, name: &str) -> Option<String> {
+        let text = self.attributes.get(name)?.trim();
+        (!text.is_empty()).then(|| text.to_string())
+    }
+
+    fn refuse(&mut self, attribute: &'static str, message: String, hint: String) {
+        let error = InputError::new("widget.attribute", message).at(attribute).hint(hint);
+        self.problems.push(error);
+    }
+
+    pub fn source(&mut self, view: Option<View>) -> Option<Source> {
+        let found: Vec<Source> = [
+            self.text("link").map(|link| Source::Link(link_text(&link))),
+            self.text("lesson").map(Source::Lesson),
+            self.text("scenario").map(Source::Scenario),
+        ]
+        .into_iter()
+        .flatten()
+        .collect();
+        match found.len() {
+            0 if view == Some(View::Keys) => {}
+            0 => self.refuse(
+                "lesson",
+                "A widget needs to know what to show.".to_string(),
+                "Set one of the attributes lesson, scenario and link, or view=\"keys\".".to_string(),
+            ),
+            1 => {}
+            _ => self.refuse(
+                "lesson",
+                "This widget names more than one thing to show.".to_string(),
+                "Keep one of the attributes lesson, scenario and link.".to_string(),
+            ),
+        }
+        found.into_iter().next()
+    }
+
+    pub fn settings(&mut self) -> (Settings, BTreeMap<&'static str, String>) {
+        let (mut settings, mut texts) = (Settings::default(), BTreeMap::new());
+        for name in SETTINGS {
+            let Some(text) = self.text(name) else { continue };
+            match settings.set(name, &text) {
+                Ok(()) => _ = texts.insert(name, text),
+                Err(error) => self.problems.push(error),
+            }
+        }
+        (settings, texts)
+    }
+
+    pub fn view(&mut self) -> Option<View> {
+        let id = self.text("view")?;
+        if View::from_id(&id).is_none() {
+            let hint = course::suggest::hint(&id, View::ALL.map(View::id));
+            self.refuse("view", format!("There is no view \"{id}\"."), hint);
+        }
+        View::from_id(&id)
+    }
+
+    pub fn topic(&mut self) -> Option<String> {
+        let name = self.text("topic")?;
+        let message = match keymap::KeyMap::default().set("topic", &name) {
+            Err(error) => error.message,
+            Ok(()) if self.text("link").is_some() => "The topic of a share link cannot be renamed.".to_owned(),
+            Ok(()) => return Some(name),
+        };
+        self.refuse("topic", message, String::new());
+        None
+    }
+
+    pub fn steps(&mut self, panels: Option<&BTreeSet<String>>) -> Steps {
+        match self.text("steps").as_deref() {
+            Some("none") => return Steps::Hidden,
+            Some(other) => {
+                let hint = "Write steps=\"none\" to hide the lesson's text, or step=\"ID\" to open at a step.";
+                self.refuse("steps", format!("steps=\"{other}\" is not a known value."), hint.to_owned());
+            }
+            None => {}
+        }
+        if panels.is_none_or(|named| named.contains("steps")) { Steps::Shown } else { Steps::Omitted }
+    }
+
+    pub fn until(&mut self, start: Option<Time>) -> Option<Time> {
+        let (until, start) = (self.time("until")?, start.unwrap_or(Time::ZERO));
+        if until <= start {
+            self.refuse("until", format!("until ({until}) must be later than t ({start})."), String::new());
+        }
+        (until > start).then_some(until)
+    }
+
+    pub fn refuse_without_simulation(&mut self) {
+        for name in ["lesson-act", "step", "t", "until"] {
+            if self.text(name).is_some() {
+                let message = format!("The attribute {name} has no effect on view=\"keys\" by itself.");
+                self.refuse(name, message, "Add a lesson or a scenario, or remove the attribute.".to_owned());
+            }
+        }
+    }
+
+    fn number(&mut self, name: &'static str, range: std::ops::RangeInclusive<f64>, expected: &str) -> Option<f64> {
+        let text = self.text(name)?;
+        let number = decimal(&text).filter(|number| range.contains(number));
+        if number.is_none() {
+            let message = format!("{name}=\"{text}\" is not {expected}.");
+            self.refuse(name, message, String::new());
+        }
+        number
+    }
+
+    pub fn time(&mut self, name: &'static str) -> Option<Time> {
+        let last = limits::TIME_MAX.0 as f64 / 1e6;
+        let seconds = self.number(name, 0.0..=last, "a time in seconds, such as \"12.4\"")?;
+        Some(Time((seconds * 1e6).round() as u64))
+    }
+
+    pub fn speed(&mut self) -> Option<u32> {
+        let (slowest, fastest) = (SPEED.start() / 1e3, SPEED.end() / 1e3);
+        let factor = self.number("speed", slowest..=fastest, "a number from 0.1 to 100")?;
+        Some((factor * 1e3).round() as u32)
+    }
+
+    pub fn theme(&mut self) -> Option<String> {
+        let text = self.text("theme")?;
+        if ["auto", "light", "dark"].contains(&text.as_str()) {
+            return Some(text);
+        }
+        let hint = course::suggest::hint(&text, ["auto", "light", "dark"]);
+        self.refuse("theme", format!("There is no theme \"{text}\"."), hint);
+        None
+    }
+
+    /// A list of names separated by spaces or commas; an absent attribute is no list, an empty one an empty list.
+    pub fn words(&mut self, attribute: &'static str, known: &[&str]) -> Option<BTreeSet<String>> {
+        let text = self.attributes.get(attribute)?.clone();
+        let mut words = BTreeSet::new();
+        for word in text.split([' ', ',', '\n', '\t']).filter(|word| !word.is_empty()) {
+            if known.contains(&word) {
+                words.insert(word.to_string());
+                continue;
+            }
+            let hint = course::suggest::hint(word, known.iter().copied());
+            self.refuse(attribute, format!("{attribute} does not know \"{word}\"."), hint);
+        }
+        Some(words)
+    }
+}
+
+/// The link itself, also if a whole address was pasted.
+fn link_text(given: &str) -> String {
+    given.rsplit("#/s/").next().unwrap_or(given).to_string()
+}

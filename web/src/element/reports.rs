@@ -1,0 +1,83 @@
+//! The events that a widget sends to its page: those of the simulation, of steps and of predictions.
+
+use std::cell::{Cell, RefCell};
+
+use course::Answer;
+use engine::{Event, EventKind};
+use player::News;
+use serde::Serialize;
+
+use super::host::Host;
+use crate::api::simulation::Told;
+use crate::app::lesson::guide::Guide;
+use crate::app::session::{Rate, Session, Subscription};
+
+/// Events of the simulation that one frame reports; at high speed the oldest are left out.
+const EVENTS_MAX: usize = 200;
+
+#[derive(Serialize)]
+struct StepDetail<'a> {
+    step: &'a str,
+    done: bool,
+}
+
+#[derive(Serialize)]
+struct PredictDetail<'a> {
+    prediction: &'a str,
+    answer: &'a Answer,
+    correct: bool,
+}
+
+#[derive(Serialize)]
+struct CompleteDetail<'a> {
+    lesson: &'a str,
+}
+
+/// Reports until the subscription is dropped and the guide is closed.
+pub fn follow(host: &Host, guide: &Guide) -> Subscription {
+    let listener = host.clone();
+    guide.on_news(move |guide, news| report_news(&listener, guide, news));
+    let (host, watched) = (host.clone(), guide.clone());
+    let (reported, open_step) = (Cell::new(guide.session().event_count(0)), RefCell::new(guide.page().step.clone()));
+    guide.session().listen(Rate::Frame, move |_| {
+        report_events(&host, watched.session(), &reported);
+        let state = watched.state();
+        if *open_step.borrow() != state.page.step {
+            open_step.replace(state.page.step.clone());
+            if let Some(step) = &state.page.step {
+                host.emit("step", &StepDetail { step, done: state.completed.contains(step) });
+            }
+        }
+    })
+}
+
+fn report_news(host: &Host, guide: &Guide, news: &News) {
+    match news {
+        News::StepCompleted { step, .. } => host.emit("step", &StepDetail { step, done: true }),
+        News::ActCompleted { .. } if guide.page().is_finished => {
+            host.emit("complete", &CompleteDetail { lesson: &guide.read(|runner, _| runner.lesson().slug.clone()) });
+        }
+        News::Predicted { id, answer: Some(answer), verdict } => {
+            host.emit("predict", &PredictDetail { prediction: id, answer, correct: verdict.as_ref() == Ok(answer) });
+        }
+        News::ActCompleted { .. } | News::Predicted { answer: None, .. } => {}
+    }
+}
+
+fn report_events(host: &Host, session: &Session, reported: &Cell<u64>) {
+    let first = reported.replace(session.event_count(0));
+    if reported.get() > first {
+        session
+            .recent_from(0, first, EVENTS_MAX, &is_reported)
+            .iter()
+            .for_each(|event| host.emit("event", &Told::new(event)));
+    }
+}
+
+/// Fetches that return nothing are the background noise of every cluster.
+fn is_reported(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::MessageSent { message } | EventKind::MessageArrived { message } => message.is_notable,
+        _ => true,
+    }
+}
