@@ -172,8 +172,8 @@ fn every_script_and_style_is_part_of_the_site() {
             let is_script = !file.contains('/') && (file.ends_with(".js") || file.ends_with(".ts"));
             let is_copied = page.contains(&format!("rel=\"copy-file\" href=\"{file}\""));
             let is_style = file.ends_with(".css");
-            let is_named = all.iter().any(|other| other.path != source.path && other.text.contains(file));
-            ((is_script && !is_copied) || (is_style && !is_named)).then(|| source.path.clone())
+            let is_named = || all.iter().any(|other| other.path != source.path && other.text.contains(file));
+            ((is_script && !is_copied) || (is_style && !is_named())).then(|| source.path.clone())
         })
         .collect();
     assert_none(&broken, "web/index.html copies every script with a copy-file link, and every style is loaded");
