@@ -291,6 +291,37 @@ fn every_beat_of_the_shipped_scenarios_is_legible() {
 }
 
 #[test]
+fn the_busiest_moments_are_legible_at_every_size() {
+    let moments = [
+        (scenario("commit-in-two-phases-markers"), 2_645),
+        (scenario("commit-in-two-phases-markers"), 2_850),
+        (scenario("zombie-fencing"), 41_200),
+        (choosing("zombie-fencing", &[("reopen", "yes")]), 47_050),
+        (choosing("crash-anywhere", &[("tick", "5"), ("restart", "5 s")]), 5_700),
+        (scenario("id-names-a-shard"), 20_000),
+        (one_transaction(3, 200), 1_500),
+    ];
+    let mut flaws = Vec::new();
+    for (scenario, millis) in moments {
+        let mut player = player_at(&scenario, View::Transaction, millis);
+        player.set_reduced_motion(true);
+        // Most sizes are small, where the layout changes most often.
+        let sizes = (0..240_u16).map(|turn| {
+            (
+                300 + turn * 37 % [300, 700, 1_600][usize::from(turn % 3)],
+                280 + turn * 53 % if turn % 4 == 0 { 720 } else { 241 },
+            )
+        });
+        for (width, height) in sizes {
+            let picture = player.picture(Size::new(width.into(), height.into())).expect("the view draws");
+            let found = check::flaws(&picture, &[]);
+            flaws.extend(found.first().map(|flaw| format!("{} at {width}x{height}: {flaw}", scenario.name)));
+        }
+    }
+    assert!(flaws.is_empty(), "{}", flaws.join("\n"));
+}
+
+#[test]
 fn in_the_cluster_view_a_fetched_marker_travels_as_a_marker() {
     let mut player = player_at(&scenario("commit-in-two-phases"), View::Cluster, 2_280);
     let snapshot = player.snapshot(0, 8);

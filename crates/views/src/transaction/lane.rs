@@ -165,11 +165,12 @@ impl<'a> Track<'a> {
         let partition = self.partition;
         let count = self.slots.first - partition.first_offset;
         let is_open = partition.open_from().is_some_and(|start| start < self.slots.first);
-        let line = |share: f32, word: &str| text(area.at(0.5, share), word).size(12.0).middle().fit(area.width - 4.0);
+        let line =
+            |y: f32, word: &str| text(area.center().offset(0.0, y), word).size(12.0).middle().fit(area.width - 4.0);
         let lines = if area.height >= 34.0 {
-            vec![line(0.31, &count.to_string()), line(0.7, "earlier").dim()]
+            vec![line(-8.0, &count.to_string()), line(8.0, "earlier").dim()]
         } else {
-            vec![line(0.5, &format!("{count} …"))]
+            vec![line(0.0, &format!("{count} …"))]
         };
         Item::new(format!("earlier:{}", partition.name))
             .with(Part::rect(area, 8.0).fill(if is_open {
