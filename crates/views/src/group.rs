@@ -1,4 +1,4 @@
-//! The `group` view: who owns which partition? A tile lifts off one member, waits without an owner, and lands on another.
+//! The `group` view: who owns which partition? A tile lifts off one member, waits unowned, and lands on another.
 //!
 //! Names: `consumer:NAME`, `partition:TOPIC-N` (its tile), `bar:TOPIC-N`, `coordinator`, `state`, `barrier` (classic
 //! groups), `unowned` (the partitions in the air) and `history` (the bars and their total).

@@ -49,7 +49,7 @@ pub fn crowd(members: usize, partitions: usize) -> Scenario {
     );
     for member in 0..members {
         let _ = writeln!(text, "[[consumer]]\nname = \"worker-{member}\"\nsubscribe = [\"orders\"]");
-        text += "configs = { \"group.id\" = \"g\", \"group.protocol\" = \"consumer\", \"enable.auto.commit\" = \"false\" }\n";
+        text += "configs = { \"group.id\" = \"g\", \"group.protocol\" = \"consumer\" }\n";
     }
     if members > 1 {
         text += "[[script]]\nat = \"20 s\"\ncommand = { do = \"crash\", client = \"worker-1\" }\n";

@@ -106,7 +106,7 @@ fn add_pins(model: &Model<'_>, axis: Axis, line: Area) -> Item {
     let input = model.input;
     let mut changes = ownership::changes(&model.happenings, |kind| kind != Kind::Other);
     changes.retain(|change| axis.holds(change.time) && (input.shows_future || change.time <= input.now));
-    changes.sort_by_key(|change| (!change.kind.is_change(), change.kind == Kind::Gets));
+    changes.sort_by_key(|change| (!change.kind.is_change(), axis.opens_with(change.time), change.kind == Kind::Gets));
     let mut taken: Vec<Area> = Vec::new();
     let mut item = Item::new("pins").with(Part::rect(line, 0.0));
     for change in changes.iter().take(PINS_MAX) {

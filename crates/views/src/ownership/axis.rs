@@ -45,6 +45,11 @@ impl Axis {
         (self.from..=self.to).contains(&time)
     }
 
+    /// Whether a time is at the very start, where members join only to set the scene.
+    pub fn opens_with(&self, time: Time) -> bool {
+        time.since(self.from).0 < self.to.since(self.from).0 / 50
+    }
+
     /// Where a time is. Times outside the axis are at its ends.
     pub fn x(&self, time: Time) -> f32 {
         let share = time.min(self.to).since(self.from).0 as f64 / self.to.since(self.from).0.max(1) as f64;

@@ -40,7 +40,7 @@ pub fn tone(roster: &Roster<'_>, change: &Change) -> Tone {
 fn pins(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side], axis: Axis, line: Area, foot: f32) -> Vec<Item> {
     let mut changes: Vec<&Change> = sides.iter().flat_map(|side| side.pins.iter().take(PINS_MAX)).collect();
     changes.retain(|change| input.shows_future || change.time <= input.now);
-    changes.sort_by_key(|change| !change.kind.is_change());
+    changes.sort_by_key(|change| (axis.opens_with(change.time), !change.kind.is_change()));
     let mut pins: Vec<Item> = Vec::new();
     for &change in &changes {
         let (sentence, x, tone) = (change.sentence(roster), axis.x(change.time), tone(roster, change));
