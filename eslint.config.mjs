@@ -16,7 +16,6 @@ const EXEMPT = [
   "tests/browser/suites/embed_builder.mjs",
   "tests/browser/suites/first_page.mjs",
   "tests/browser/suites/groups.mjs",
-  "tests/browser/suites/home.mjs",
   "tests/browser/suites/keys.mjs",
   "tests/browser/suites/play.mjs",
   "tests/browser/suites/runner.mjs",

@@ -1,0 +1,97 @@
+// The home page: three live tabs on the first screen, and the course below them.
+import { expect, test } from "../fixtures.mjs";
+
+const item = (page, id) => page.locator(`.showcase [data-id="${id}"]`);
+const tab = (page, name) => page.getByRole("tab", { name });
+const TABS = [
+  ["Keys", "key:alice"],
+  ["Transactions", "marker:driver-payouts-7@119"],
+  ["Rebalances", "partition:orders-5"],
+];
+
+// Clicks, then lists the distinct places of an item, frame by frame, until the item `until` has that text.
+const travel = (button, id, until) =>
+  button.evaluate(
+    (button, [id, until]) =>
+      new Promise((resolve) => {
+        const places = new Set();
+        const look = () => {
+          const box = document.querySelector(`.showcase [data-id="${id}"]`)?.getBoundingClientRect();
+          if (box) places.add(`${Math.round(box.x)},${Math.round(box.y)}`);
+          if (places.size > 3 || (places.size > 1 && button.textContent === until)) resolve(places.size);
+          else requestAnimationFrame(look);
+        };
+        button.click();
+        look();
+      }),
+    [id, until],
+  );
+
+for (const [name, viewport, colorScheme] of [
+  ["a laptop", { width: 1366, height: 680 }, "light"],
+  ["a phone", { width: 375, height: 700 }, "dark"],
+]) {
+  test.describe(`on ${name}`, () => {
+    test.use({ viewport, colorScheme, contextOptions: { reducedMotion: "reduce" } });
+
+    test("each home tab makes its point on the first screen", { tag: "@smoke" }, async ({ page, axe }) => {
+      await page.goto("#/");
+      await expect(item(page, "headline")).toHaveText("14 of 16 keys moved");
+      for (const [title, id] of TABS) {
+        await tab(page, title).click();
+        await expect(item(page, id)).toBeInViewport({ ratio: 0.99 });
+        await expect(page.getByRole("tabpanel")).toBeInViewport({ ratio: 1 });
+        expect(await page.evaluate(() => [scrollY, document.documentElement.scrollWidth])).toEqual([0, viewport.width]);
+        await axe();
+      }
+    });
+  });
+}
+
+test("on the home page a key, a marker and a partition travel", async ({ page }) => {
+  await page.goto("#/");
+  await expect(item(page, "key:alice")).not.toHaveAttribute("transform", /translate/);
+  expect(await travel(page.getByRole("button", { name: "Java", exact: true }), "key:alice")).toBeGreaterThan(2);
+  for (const [[title, id], noun] of [[TABS[1], "commit"], [TABS[2], "rebalance"]]) {
+    await tab(page, title).click();
+    await expect(item(page, id)).toBeVisible();
+    expect(await travel(page.getByRole("button", { name: `Finish the ${noun}` }), id, `Replay the ${noun}`)).toBeGreaterThan(2);
+    await page.getByRole("button", { name: `Replay the ${noun}` }).press("Enter");
+    await expect(page.getByRole("button", { name: "Pause" })).toBeFocused();
+  }
+});
+
+test("the home tabs and the keys figure work by keyboard", async ({ page }) => {
+  await page.goto("#/");
+  const field = page.getByRole("textbox", { name: "Try your own key" });
+  await field.fill('"order-7');
+  await field.press("Enter");
+  await expect(page.getByRole("alert")).toContainText("unmatched double quote");
+  await expect(field).toHaveValue('"order-7');
+  await field.fill("<b>7");
+  await field.press("Enter");
+  await expect(item(page, "key:<b>7")).toHaveText("<b>7");
+  await expect(item(page, "headline")).toContainText("of 17 keys moved");
+  await tab(page, "Keys").press("ArrowLeft");
+  await expect(tab(page, "Rebalances")).toBeFocused();
+  await expect(page.getByRole("tabpanel", { name: "Rebalances" })).toContainText("A rebalance hands partitions over");
+});
+
+test("the home page lists every lesson with its duration, its progress and a search", async ({ page, request }) => {
+  const { groups } = await (await request.get("lessons/index.json")).json();
+  const progress = { lessons: { "grow-the-topic": { steps: ["before", "alter", "shrink"] } } };
+  await page.addInitScript((text) => localStorage.setItem("logarium.progress", text), JSON.stringify(progress));
+  await page.goto("#/");
+  const course = page.getByRole("region", { name: "The course" });
+  const cards = course.getByRole("link");
+  await expect(course.getByRole("heading", { level: 3 })).toHaveText(groups.map(({ title }) => title));
+  await expect(cards.filter({ hasText: /\d min/ })).toHaveCount(groups.flatMap(({ lessons }) => lessons).length);
+  await expect(cards.filter({ hasText: "Adding partitions moves keys" })).toContainText("2 of 8 steps");
+  const search = page.getByRole("searchbox", { name: "Search lessons" });
+  await search.fill("no such words");
+  await expect(course.getByRole("status")).toContainText("No lesson matches");
+  await search.fill("org.apache.kafka.common.errors.ProducerFencedException: zombie");
+  await expect(cards).toHaveCount(1);
+  await cards.click();
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Fencing a zombie producer");
+});
