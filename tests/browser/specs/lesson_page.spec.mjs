@@ -97,7 +97,7 @@ test.describe("text and picture", () => {
     const words = caption(page).locator("[data-show]").first();
     const color = (locator) => locator.evaluate((element) => getComputedStyle(element).color);
     expect(await color(words)).not.toBe(await color(caption(page)));
-    const ring = page.locator('.picture-svg [data-id^="highlight"]');
+    const ring = page.locator('.picture-svg [data-id^="ring:"]');
     await words.hover();
     await expect(ring.first()).toBeAttached();
     await page.mouse.move(0, 0);
@@ -111,10 +111,10 @@ test.describe("text and picture", () => {
     expect(await page.locator(".setting:visible").count()).toBeLessThanOrEqual(2);
     await button(page, "More settings").click();
     const field = settings(page).getByRole("textbox").first();
-    await field.fill("user-9..1");
+    await field.fill("user-1..99999999");
     await field.press("Enter");
     await expect(settings(page).getByRole("alert")).toBeVisible();
-    await expect(field).toHaveValue("user-9..1");
+    await expect(field).toHaveValue("user-1..99999999");
     await field.press("Escape");
     await expect(button(page, "More settings")).toBeFocused();
   });
@@ -159,7 +159,7 @@ test.describe("drawer", () => {
     await openLesson(page, "settlement-capstone");
     await expect(page.locator(".act-counter")).toHaveText(/^0 of \d+ checks passed$/);
     await speedUp(page);
-    while ((await step(page).getAttribute("data-act")) === "balances") await nextButton(page).click();
+    while ((await step(page).getAttribute("data-act")) === "crash") await nextButton(page).click();
     await expect(page.locator(".act-counter")).toHaveText(/^1 of \d+ checks passed$/);
   });
 

@@ -175,6 +175,7 @@ test.describe("playground", () => {
     await page.getByRole("button", { name: "Go on where you left off" }).click();
     await item(page, "orders-service").waitFor();
     const lesson = await t.open("#/learn/one-key-two-libraries");
+    await lesson.page.getByRole("button", { name: "More settings" }).click();
     await lesson.page.getByRole("link", { name: "Open in the playground" }).click();
     await item(lesson.page, "orders-service").waitFor();
   });

@@ -28,7 +28,7 @@ test.describe("slow machine", () => {
         const bar = document.querySelector(".track");
         if (bar) seen(bar.ariaValueNow);
       }).observe(document.body, { childList: true, subtree: true });
-      location.hash = "#/learn/key-to-partition";
+      location.hash = "#/learn/min-isr";
     }));
     assert.equal(first, "0");
   });

@@ -1,6 +1,7 @@
 //! Lays out an open lesson: title, step and settings beside the picture, or around it on a phone.
 
 use course::Index;
+use engine::Scenario;
 use picture::Action;
 use yew::{
     AttrValue, Html, Properties, classes, component, hook, html, use_callback, use_effect_with, use_node_ref,
@@ -64,7 +65,7 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
                 <Closing guide={guide.clone()} index={index.clone()} {onfineprint} />
             </StepCard>
             <Sidebar guide={guide.clone()} expansion={sidebar} opener={settings_button} />
-            <section class="lesson-stage figure-card" aria-label="Simulation" data-view={state.view.id()}>
+            <section class="lesson-stage figure-card" aria-label={guide.read(|runner, _| stage_label(runner.scenario()))} data-view={state.view.id()}>
                 <div class="figure-bar"><ViewTabs session={session.clone()} /><Legend session={session.clone()} /></div>
                 <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()}
                     point_at={state.point_at.clone()} label={title.clone()} />
@@ -91,10 +92,20 @@ fn use_page_effects(guide: &Guide) {
     });
 }
 
+/// Tells a screen reader who is writing, because not every view draws the producers.
+fn stage_label(scenario: &Scenario) -> String {
+    let producers: Vec<_> = scenario.producers.iter().map(|producer| producer.name.clone()).collect();
+    match producers.len() {
+        0 => "Simulation".to_owned(),
+        1 => format!("Simulation with the producer {}", producers[0]),
+        _ => format!("Simulation with the producers {}", producers.join(", ")),
+    }
+}
+
 /// Such as "Transactions · Lesson 2 of 8".
 fn crumb(index: &Index, slug: &str) -> String {
     let Some((group, _)) = index.built().find(|(_, entry)| entry.slug == slug) else { return "Course".to_owned() };
     let built: Vec<_> = group.lessons.iter().filter(|entry| !entry.later).collect();
     let number = built.iter().take_while(|entry| entry.slug != slug).count() + 1;
-    format!("{} · Lesson {number} of {}", group.title, built.len())
+    format!("{} · Lesson\u{a0}{number}\u{a0}of\u{a0}{}", group.title, built.len())
 }

@@ -4,7 +4,6 @@
 
 use std::rc::Rc;
 
-use scene::code::Language;
 use yew::{AttrValue, Callback, Html, KeyboardEvent, Properties, component, html, use_effect_with, use_state_eq};
 
 use super::code::Code;
@@ -66,9 +65,6 @@ pub struct DeckProps {
     /// What the sides are called.
     #[prop_or_default]
     pub titles: Rc<[AttrValue]>,
-    /// Languages of the code panel, the first shown first.
-    #[prop_or_default]
-    pub languages: Rc<[Language]>,
     /// The page's terminal, if it has one.
     #[prop_or_default]
     pub terminal: Option<Html>,
@@ -77,7 +73,7 @@ pub struct DeckProps {
 /// The deck.
 #[component]
 pub fn Deck(props: &DeckProps) -> Html {
-    let DeckProps { session, titles, languages, terminal } = props;
+    let DeckProps { session, titles, terminal } = props;
     let left = use_state_eq(|| Tab::Describe);
     let right = use_state_eq(|| Tab::Events);
     let side = use_state_eq(|| 0_usize);
@@ -86,7 +82,7 @@ pub fn Deck(props: &DeckProps) -> Html {
     use_selection_opens(session, &right);
     let panel = |tab: Tab| match tab {
         Tab::Describe => part!(Describe { session: session.clone(), side: shown_side }),
-        Tab::Code => part!(Code { session: session.clone(), side: shown_side, preferred: Rc::clone(languages) }),
+        Tab::Code => part!(Code { session: session.clone(), side: shown_side }),
         Tab::Configs => part!(Configs { session: session.clone(), side: shown_side }),
         Tab::Events => part!(Log { session: session.clone(), side: shown_side }),
         Tab::Inspector => part!(Inspector { session: session.clone() }),
