@@ -150,6 +150,7 @@ class LogariumWidget extends Base {
     const root = box.appendChild(document.createElement("div"));
     root.className = "widget";
     root.addEventListener("click", openOutside);
+    root.addEventListener("keydown", keepOwnKeys);
     const fallback = box.appendChild(document.createElement("slot"));
     this.#parts = { shadow, box, messages, progress, root, fallback };
   }
@@ -378,6 +379,12 @@ function mirrorBesideMethod(name) {
     if (typeof value === "function") Object.defineProperty(element, name, { value, configurable: true, writable: true });
     else setText(element, name, value);
   });
+}
+
+// The page cannot see that a key was typed into a field in here, so a deck of slides would turn its pages.
+function keepOwnKeys(event) {
+  const isTyping = event.target.matches("input, select, textarea") && !["Tab", "Escape"].includes(event.key);
+  if (event.defaultPrevented || isTyping) event.stopPropagation();
 }
 
 // Links inside the prose lead into the site of Logarium, not into the page that embeds it.

@@ -1,4 +1,6 @@
 // The figure that pages and widgets share: painting, controls, the accessibility tree and the time bar.
+import { readFile } from "node:fs/promises";
+
 import { expect, test, timeOf } from "../course_page.mjs";
 
 const KEYS = '<logarium-widget view="keys" keys="user-1..4"></logarium-widget>';
@@ -39,6 +41,22 @@ test.describe("figure", () => {
     expect(between(await trace(widget, "key:user-3", "librdkafka"))).toEqual([]);
   });
 
+  test("the fonts on a host page have the widths that picture::font measures with", async ({ page, course }) => {
+    const source = await readFile(new URL("../../../crates/picture/src/font/widths.rs", import.meta.url), "utf8");
+    const [regular, semibold] = [...source.matchAll(/= \[([^\]]+)\]/g)].map(([, list]) => list.match(/\d+/g).map(Number));
+    const mono = regular.map(() => 605);
+    await course(KEYS);
+    for (const [family, weight, widths] of [["Inter", 400, regular], ["Inter", 600, semibold], ["Mono", 400, mono], ["Mono", 600, mono]]) {
+      const wider = await page.evaluate(async ([font, widths]) => {
+        if ((await document.fonts.load(font)).length === 0) return ["the font is not registered"];
+        const canvas = Object.assign(new OffscreenCanvas(1, 1).getContext("2d"), { font });
+        const characters = widths.map((width, index) => [String.fromCodePoint(0x20 + index), width]).filter(([character]) => !/\p{C}/u.test(character));
+        return characters.filter(([character, width]) => canvas.measureText(character).width > width + 1).map(([character]) => character);
+      }, [`${weight} 1000px "Logarium ${family}"`, widths]);
+      expect(wider, `${family} ${weight}`).toEqual([]);
+    }
+  });
+
   test("text is no wider than the layout reserves, whatever the page's own type", async ({ page, course }) => {
     const head = "<style>main { letter-spacing: 3px; text-transform: uppercase }</style>";
     const widget = await course('<logarium-widget view="keys" keys="WWWWWWWWWWWWWWWWWWWWWWWW,illili,Ünïcödé-0123456789,m@m.example"></logarium-widget>', { head });
@@ -52,7 +70,7 @@ test.describe("figure", () => {
     }).map((chip) => chip.dataset.id));
     expect(await spills()).toEqual([]);
     await widget.evaluate((element) => element.style.setProperty("--logarium-sans", "monospace"));
-    expect(await widget.locator('[data-id="key:illili"] text').evaluate((text) => getComputedStyle(text).fontFamily)).toBe("monospace");
+    expect(await widget.getByText("illili", { exact: true }).first().evaluate((text) => getComputedStyle(text).fontFamily)).toBe("monospace");
     await widget.locator(".picture-svg").evaluate((svg) => (svg.style.letterSpacing = "8px"));
     expect(await spills(), "the check can fail").not.toEqual([]);
   });
@@ -131,6 +149,21 @@ test.describe("figure", () => {
     const [time, words] = (await widget.locator(".track-label").innerText()).split(" · ");
     expect(words).not.toBe("");
     await expect(widget.locator(".readout")).toHaveText(`t = ${time}`);
+  });
+
+  test("after acting in the past, the old future is one click away", async ({ course }) => {
+    const widget = await course('<logarium-widget scenario="grow-the-topic" view="topic"></logarium-widget>');
+    await widget.evaluate((element) => {
+      for (const [seconds, partitions] of [[2, 6], [1, 4]]) {
+        element.seek(seconds);
+        element.act({ do: "create_partitions", topic: "events", partitions });
+        element.seek(3);
+      }
+    });
+    const partitions = () => widget.evaluate((element) => (element.seek(3), element.snapshot().topics[0].partitions.length));
+    expect(await partitions()).toBe(4);
+    await widget.getByRole("button", { name: /^Restore the future/ }).click();
+    await expect.poll(partitions).toBe(6);
   });
 
   test("at rest nothing is painted and no frame is requested in zombie-fencing", async ({ course }) => {

@@ -22,7 +22,7 @@ test.describe("stage", () => {
   test("time is moved by keys alone", async () => {
     const { page } = await open(t);
     await page.keyboard.press("ArrowRight");
-    await page.locator(".log li.now", { hasText: "InitProducerId request" }).waitFor();
+    await page.locator(".log li.now", { hasText: "Produce request" }).waitFor();
     await page.keyboard.press("]");
     // The key is applied with the next frame.
     await page.waitForFunction(() => [...document.querySelectorAll("select")].some((select) => select.value === "2000"));
@@ -114,20 +114,9 @@ test.describe("stage", () => {
     await t.assertAccessible(opened);
   });
 
-  test("acting in the past keeps the future that was", async () => {
-    const { page } = await t.open("#/learn/grow-the-topic?view=cluster");
-    await t.goToEnd(page);
-    const end = await readout(page).innerText();
-    for (let tenth = 0; tenth < 9; tenth += 1) await page.keyboard.press("PageDown");
-    await page.getByLabel("Command line").fill("kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic events --partitions 4");
-    await page.getByLabel("Command line").press("Enter");
-    await page.getByRole("button", { name: /Restore the future/ }).first().waitFor();
-    await page.locator('[data-id="partition:events-3"]').waitFor();
-    await t.eventually(async () => assert.notEqual(await readout(page).innerText(), end));
-  });
-
   test("a picture is saved as a file that stands alone", async () => {
     const { page } = await open(t);
+    await page.getByRole("button", { name: "File", exact: true }).click();
     const download = page.waitForEvent("download");
     await page.getByRole("button", { name: "Save picture" }).click();
     const text = await readFile(await (await download).path(), "utf8");

@@ -65,7 +65,7 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
                     <TimeBar session={session.clone()} parts={bar_parts(&options)} {on_toggle_play} />
                     if has_drawer { <Drawer key={generation} guide={guide.clone()} {tabs} /> }
                 </div>
-                if has_steps { <StepCard key={generation} guide={guide.clone()} {onhighlight} /> }
+                if has_steps { <StepCard key={generation} guide={guide.clone()} {onhighlight} is_embedded=true /> }
             </div>
             <div class="widget-panels">{ for panels(&guide, &state, &options, generation) }</div>
         </>

@@ -36,6 +36,9 @@ pub struct StepCardProps {
     /// The button at the end; without one it starts the lesson again.
     #[prop_or_default]
     pub onward: Option<Onward>,
+    /// In a widget the card is no landmark, because a page may have several widgets.
+    #[prop_or_default]
+    pub is_embedded: bool,
     /// Shown above the text.
     #[prop_or_default]
     pub preface: Html,
@@ -123,7 +126,8 @@ impl Component for StepCard {
         let can_go_back = page.can_go_back || self.shows_closing;
         html! {
             <section class="step" part="steps" aria-label="Lesson step" ref={self.root.clone()}
-                data-act={page.act.clone()} data-step={page.step.clone()} data-state={self.state_name()}>
+                data-act={page.act.clone()} data-step={page.step.clone()} data-state={self.state_name()}
+                role={ctx.props().is_embedded.then_some("group")}>
                 { meter(page, self.shows_closing) }
                 <div class="step-text" role="group" aria-label="Step text" tabindex="0" ref={self.text.clone()}>
                     { ctx.props().preface.clone() }
