@@ -71,6 +71,7 @@ const RULES: [Rule; 17] = [
         ],
         third_party: Some(&[
             "console_error_panic_hook",
+            "gloo-events",
             "gloo-timers",
             "js-sys",
             "serde",
