@@ -38,7 +38,7 @@ test.describe("embed builder", () => {
 
   test("a partition count that cannot be is said beside the field", async () => {
     const { page } = await open();
-    await page.getByLabel("Partitions", { exact: true }).fill("0");
+    await page.getByRole("textbox", { name: "Partitions", exact: true }).fill("0");
     await page.keyboard.press("Enter");
     await page.locator(".embed-form .field-error").waitFor();
     await page.locator("logarium-widget:not([partitions])").waitFor();
