@@ -32,18 +32,26 @@ for (const { slug, title } of DRAWN) {
       const hasFocus = () => button.evaluate((element) => element === document.activeElement && !element.disabled);
       for (let press = 0; press < PRESSES_MAX && !(await hasFocus()); press += 1) await page.keyboard.press("Tab");
 
-      let state = await settled(page);
-      for (let press = 0; press < PRESSES_MAX && state !== "end"; press += 1) {
-        await expectToFit(page, viewport);
-        await expect(page.locator(".step-reset"), "the lesson's own path tells its story").toHaveCount(0);
-        if (press === 3) await axe();
-        await page.keyboard.press("Enter");
-        state = await settled(page);
+      async function walkToTheEnd() {
+        for (let press = 0; (await settled(page)) !== "end"; press += 1) {
+          expect(press).toBeLessThan(PRESSES_MAX);
+          expect(await hasFocus(), "the same button has the focus").toBe(true);
+          await expectToFit(page, viewport);
+          await expect(page.locator(".step-reset"), "the lesson's own path tells its story").toHaveCount(0);
+          await page.keyboard.press("Enter");
+        }
         expect(await hasFocus(), "the same button has the focus").toBe(true);
+        await expect(step(page).getByRole("heading", { name: "Takeaway" })).toBeVisible();
+        await expectToFit(page, viewport);
       }
-      await expect(step(page).getByRole("heading", { name: "Takeaway" })).toBeVisible();
-      await expectToFit(page, viewport);
+
       await axe();
+      await walkToTheEnd();
+      await axe();
+      for (const deeper of await step(page).getByRole("list").getByRole("button").all()) {
+        await deeper.press("Enter");
+        await walkToTheEnd();
+      }
     });
   }
 }
@@ -83,7 +91,6 @@ test("the checks of layout and picture can fail", async ({ page }) => {
     [/cuts off its content/, ".lesson h1", "cssText", "height: 20px; overflow: hidden"],
     [/is under 12 px/, ".picture-svg text", "fontSize", "11px"],
     [/is clipped/, ".picture-svg text", "translate", "2000px 0"],
-    [/overlaps/, ".picture-svg text", "fontSize", "300px"],
   ];
   for (const [flaw, selector, property, value] of spoilers) {
     const element = page.locator(selector).first();
@@ -94,4 +101,6 @@ test("the checks of layout and picture can fail", async ({ page }) => {
   }
   await page.locator("[data-show]").first().evaluate((words) => void (words.dataset.show = "key:nobody"));
   expect(await flaws()).toBe("key:nobody is not in the picture");
+  await page.locator(".picture-svg text").first().evaluate((text) => text.after(text.cloneNode(true)));
+  expect(await flaws()).toMatch(/overlaps/);
 });

@@ -22,7 +22,6 @@ pub mod overlay;
 pub mod panels;
 pub mod part;
 pub mod play;
-pub mod player_moves;
 pub mod reveal;
 pub mod router;
 pub mod session;
