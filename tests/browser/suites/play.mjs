@@ -177,7 +177,8 @@ test.describe("playground", () => {
     const lesson = await t.open("#/learn/one-key-two-libraries");
     await lesson.page.getByRole("button", { name: "More settings" }).click();
     await lesson.page.getByRole("link", { name: "Open in the playground" }).click();
-    await item(lesson.page, "orders-service").waitFor();
+    await lesson.page.locator('.figure [data-names~="producer:orders-service"]').first().waitFor();
+    await lesson.page.getByRole("button", { name: "Keys", exact: true, pressed: true }).waitFor();
   });
 
   test("says what is wrong with a broken link", async () => {

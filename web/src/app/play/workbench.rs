@@ -71,7 +71,8 @@ impl Workbench {
     /// A bench with what was opened, at its moment.
     pub fn new(opened: &Opened) -> Result<Workbench, InputError> {
         let (scenario, compare) = set_up_of(opened)?;
-        let player = player(&scenario, opened.commands.clone(), opened.moment, compare.as_ref())?;
+        let mut player = player(&scenario, opened.commands.clone(), opened.moment, compare.as_ref())?;
+        opened.frame(&mut player);
         Ok(Workbench(Rc::new(Inner {
             session: RefCell::new(Session::new(player)),
             origin: RefCell::new(origin(opened)),
@@ -201,7 +202,8 @@ impl Workbench {
         let before = self.scenario();
         let commands = self.session().read(|player| player.timeline(0).commands().to_vec());
         let (scenario, compare) = set_up_of(opened)?;
-        let player = player(&scenario, opened.commands.clone(), opened.moment, compare.as_ref())?;
+        let mut player = player(&scenario, opened.commands.clone(), opened.moment, compare.as_ref())?;
+        opened.frame(&mut player);
         self.0.origin.replace(origin(opened));
         self.0.notices.replace(opened.notices.clone());
         self.0.compare.replace(compare);
@@ -303,8 +305,11 @@ impl Workbench {
             _ => LinkScenario::Full(Box::new(scenario)),
         };
         let settings = Settings { compare: self.compare(), ..Settings::default() };
-        let head = Shared { settings, ..Shared::new(named) };
-        self.session().read(|player| write_link(&mut self.0.link_writer.borrow_mut(), head, player))
+        self.session().read(|player| {
+            let (view, focus) = (Some(player.view().id().to_owned()), player.subject().focus.clone());
+            let head = Shared { settings, view, focus, ..Shared::new(named) };
+            write_link(&mut self.0.link_writer.borrow_mut(), head, player)
+        })
     }
 
     fn command_count(&self) -> usize {
@@ -372,6 +377,8 @@ fn player(
     compare: Option<&Side>,
 ) -> Result<Player, InputError> {
     let mut player = Player::new(vec![(scenario.clone(), commands)])?;
+    // The playground changes its scenario through forms, so views offer only their commands here.
+    player.set_subject(views::Subject { adjustable: Some(vec!["commands".to_owned()]), ..Default::default() });
     if moment.sequence > 0 {
         player.seek_moment(0, moment);
     } else {
