@@ -185,6 +185,9 @@ impl Arguments {
     }
 
     fn write(&self, name: &str, rows: &[Row]) -> Result<()> {
+        if rows.is_empty() {
+            return Err(format!("{name} has no step {}", self.get("step").unwrap_or_default()).into());
+        }
         let folder = root().join("target/shots");
         let caption_height = if self.get("no-text").is_some() { 0.0 } else { CAPTION_HEIGHT };
         let mut html = format!(

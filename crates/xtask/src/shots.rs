@@ -4,11 +4,13 @@ use std::process::ExitCode;
 
 use anyhow::Result;
 
-use crate::command;
+use crate::{command, workspace};
 
 /// Runs the example with `arguments`.
 pub fn run(arguments: &[String]) -> Result<ExitCode> {
     let mut cargo = command::cargo();
-    cargo.args(["run", "--quiet", "--package", "player", "--example", "shots", "--"]).args(arguments);
-    Ok(if command::status(&mut cargo)?.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    // The same selection of packages as in the tests, so that they share one build of the engine.
+    command::run(cargo.args(["build", "--quiet", "--workspace", "--exclude", "bindgen", "--example", "shots"]))?;
+    let mut shots = command::new(workspace::program("examples/shots")?);
+    Ok(if command::status(shots.args(arguments))?.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

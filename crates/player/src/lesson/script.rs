@@ -202,8 +202,8 @@ impl Script<'_> {
         let first = (0..steps.len()).rev().filter(starts).nth(1).unwrap_or(0);
         let mut player = fresh(first.checked_sub(1)).or_else(|_| fresh(None))?;
         let mut taken = Taken::nothing(&player);
-        for index in first..steps.len() {
-            let is_first = index == first || begins_bar(&steps[index], player.now());
+        for (index, step) in steps.iter().enumerate().skip(first) {
+            let is_first = index == first || begins_bar(step, player.now());
             let before = if is_first { Vec::new() } else { self.bar(Some(index - 1), &taken) };
             taken = Taken { before, ..self.take(index, &mut player) };
             taken.finish(&mut player);
