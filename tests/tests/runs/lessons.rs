@@ -223,7 +223,7 @@ fn links_lead_to_terms_of_the_glossary() {
         for part in text.split("](").skip(1) {
             let target = part.split(')').next().unwrap_or_default();
             // What a step points at is checked against its picture, in the tests of the views.
-            if target.starts_with("show:") && place.starts_with("step ") {
+            if target.starts_with("show:") && place.contains(" step ") {
                 continue;
             }
             let term =
@@ -244,12 +244,13 @@ fn links_lead_to_terms_of_the_glossary() {
 fn prose_is_short_and_in_sentence_case() {
     for (slug, (lesson, _)) in lessons() {
         for (place, text) in prose(&lesson) {
-            let words = text.split_whitespace().count();
+            // The fine print takes the detail that steps leave out, so it may have several short paragraphs.
+            let paragraphs: Vec<&str> = if place == "fine_print" { text.split("\n\n").collect() } else { vec![&text] };
+            let words = paragraphs.iter().map(|paragraph| paragraph.split_whitespace().count()).max().unwrap_or(0);
             assert!(words <= 75, "{slug} {place} has {words} words");
             let first = text.chars().next();
-            let begins = first.is_some_and(|first| {
-                first.is_uppercase() || first.is_ascii_digit() || "`\"[{".contains(first)
-            });
+            let begins =
+                first.is_some_and(|first| first.is_uppercase() || first.is_ascii_digit() || "`\"[{".contains(first));
             let is_name = text.starts_with("user-")
                 || text.starts_with("cust-")
                 || text.starts_with("librdkafka")

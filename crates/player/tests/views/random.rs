@@ -85,6 +85,11 @@ fn scenario(seed: u64, dice: &mut Dice) -> Scenario {
     let first = dice.below(3) as usize;
     let topics = &NAMES[first..first + if seed % SEEDS == 0 { 0 } else { dice.pick(&[1, 1, 2, 4]) }];
     let mut text = format!("name = \"random\"\nseed = {seed}\nduration = \"14 s\"\n[cluster]\nbrokers = {brokers}\n");
+    // With the default replication factors, a single broker cannot host any coordinator.
+    if brokers == 1 && !seed.is_multiple_of(4) {
+        text += "[cluster.configs]\n\"offsets.topic.replication.factor\" = \"1\"\n";
+        text += "\"transaction.state.log.replication.factor\" = \"1\"\n\"transaction.state.log.min.isr\" = \"1\"\n";
+    }
     let mut script = String::new();
     for (index, topic) in topics.iter().enumerate() {
         let partitions = if is_large && index == 0 { 200 } else { dice.pick(&[1, 2, 3, 4, 6, 6, 12, 17, 50]) };
