@@ -83,7 +83,7 @@ fn scenario(seed: u64, dice: &mut Dice) -> Scenario {
     let is_large = seed % SEEDS == 1;
     let brokers = dice.pick(&[1, 3, 3, 8]);
     let first = dice.below(3) as usize;
-    let topics = &NAMES[first..first + if seed % SEEDS == 0 { 0 } else { dice.pick(&[1, 1, 2, 4]) }];
+    let topics = &NAMES[first..first + if seed.is_multiple_of(SEEDS) { 0 } else { dice.pick(&[1, 1, 2, 4]) }];
     let mut text = format!("name = \"random\"\nseed = {seed}\nduration = \"14 s\"\n[cluster]\nbrokers = {brokers}\n");
     // With the default replication factors, a single broker cannot host any coordinator.
     if brokers == 1 && !seed.is_multiple_of(4) {

@@ -59,11 +59,14 @@ after = ""
 
 fn opening() -> Opening {
     let name = "one-key-two-libraries";
-    Opening::new(Rc::new(Lesson::from_toml(LESSON).unwrap()), [(name.to_owned(), scenario(name))].into())
+    Opening::new(
+        Rc::new(Lesson::from_toml(LESSON).expect("the lesson is valid")),
+        [(name.to_owned(), scenario(name))].into(),
+    )
 }
 
 fn open(step: &str) -> (LessonRunner, Player) {
-    LessonRunner::open(Opening { step: Some(step.to_owned()), ..opening() }).unwrap()
+    LessonRunner::open(Opening { step: Some(step.to_owned()), ..opening() }).expect("the step exists")
 }
 
 #[test]
