@@ -1,6 +1,6 @@
 //! Pictures as data: what a view returns, how one picture turns into the next, and whether it can be read.
 //!
-//! A view lays out a resting [`Picture`]. Motion is not its job: [`tween`] moves every [`Item`] from its place in one
+//! A view lays out a resting [`Picture`]. Motion is not its job: [`tween()`] moves every [`Item`] from its place in one
 //! picture to its place in the next, by id. This crate knows neither the simulator nor a browser.
 
 pub mod check;
