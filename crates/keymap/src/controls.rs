@@ -1,9 +1,9 @@
 //! Builds the client toggle, the partition stepper and the key field, and fits them into a row.
 
+use partitioner::key_list;
 use picture::font::{self, Face};
 use picture::{Action, Area, Control, ControlKind, Item, Picture, Segment, point, text};
 
-use crate::list;
 use crate::map::KeyMap;
 use crate::settings::PARTITIONS_MAX;
 
@@ -95,9 +95,9 @@ fn stepper(map: &KeyMap) -> Option<Control> {
 /// The field that appends a key, unless the keys so far cannot be written as a list on one line.
 pub fn key_field(map: &KeyMap, label: &str) -> Option<Control> {
     let keys = || map.keys.iter().map(|key| key.text.as_str());
-    let is_listable = map.keys.len() < list::KEYS_MAX && keys().all(|key| !key.contains('\n'));
+    let is_listable = map.keys.len() < key_list::KEYS_MAX && keys().all(|key| !key.contains('\n'));
     (map.controls.keys && is_listable).then(|| {
-        let prefix = format!("{},", list::write(keys()));
+        let prefix = format!("{},", key_list::write(keys()));
         control("keys", label, ControlKind::Field { setting: "keys".to_owned(), prefix })
     })
 }

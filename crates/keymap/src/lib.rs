@@ -24,7 +24,6 @@ mod draw;
 mod grid;
 mod header;
 mod lanes;
-pub mod list;
 mod map;
 mod outcome;
 mod settings;

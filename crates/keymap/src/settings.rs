@@ -3,11 +3,10 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use partitioner::Client;
 use partitioner::encoding::Encoding;
+use partitioner::{Client, key_list};
 use picture::Action;
 
-use crate::list;
 use crate::map::{Baseline, Key, KeyMap, Mapping, SAMPLE_KEYS};
 
 /// The same limit as in a simulation.
@@ -56,7 +55,7 @@ impl KeyMap {
             ("keys", true) => self.keys = Key::styled(SAMPLE_KEYS.map(str::to_owned)),
             ("keys", false) => {
                 let mut seen = BTreeSet::new();
-                self.keys = Key::styled(list::read(value)?.into_iter().filter(|key| seen.insert(key.clone())));
+                self.keys = Key::styled(keys(value)?.into_iter().filter(|key| seen.insert(key.clone())));
             }
             ("topic", true) => self.topic = None,
             ("topic", false) => self.topic = Some(topic(trimmed).map_err(refused)?),
@@ -79,7 +78,7 @@ impl KeyMap {
                     self.baseline = Some(Baseline::Earlier(previous));
                 }
                 if name == "keys" {
-                    self.selected = list::read(value)?.pop();
+                    self.selected = keys(value)?.pop();
                 }
             }
             Action::Select(id) => {
@@ -124,4 +123,8 @@ fn topic(name: &str) -> Result<String, String> {
     Err(format!(
         "\"{name}\" is not a topic name. Use up to {TOPIC_LENGTH_MAX} ASCII letters, digits, '.', '_' and '-'."
     ))
+}
+
+fn keys(value: &str) -> Result<Vec<String>, SettingError> {
+    key_list::read(value).map_err(|error| SettingError::new("keys", error.to_string()))
 }

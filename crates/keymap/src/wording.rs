@@ -1,6 +1,6 @@
 //! The headline, the summary and the facts. Lists of wordings run from the longest to the shortest.
 
-use partitioner::{HashFunction, KeyRule};
+use partitioner::KeyRule;
 use picture::Picture;
 
 use crate::map::{Baseline, Mapping};
@@ -40,9 +40,7 @@ pub fn client(mapping: &Mapping) -> String {
 /// The name of the client's hash function, if it has one that can be computed here.
 pub fn hash(mapping: &Mapping) -> Option<&'static str> {
     match mapping.client.key_rule {
-        KeyRule::Hash { function: HashFunction::Crc32, .. } => Some("CRC32"),
-        KeyRule::Hash { function: HashFunction::Fnv1a, .. } => Some("FNV-1a"),
-        KeyRule::Hash { function, .. } => Some(function.name()),
+        KeyRule::Hash { function, .. } => Some(function.label()),
         KeyRule::Ignored(_) | KeyRule::NotReproducible(_) => None,
     }
 }

@@ -1,6 +1,6 @@
 //! The keys view by itself, as a widget or the home page uses it.
 
-use keymap::{KeyMap, list};
+use keymap::KeyMap;
 use picture::check::flaws;
 use picture::{Action, ControlKind, Picture, Size, tween};
 
@@ -140,10 +140,4 @@ fn bad_settings_name_the_cause_and_change_nothing() {
         assert!(error.to_string().contains(cause), "{error}");
         assert_eq!(map, KeyMap::default());
     }
-}
-
-#[test]
-fn a_written_list_reads_back() {
-    let keys = ["a", "", " b", "x,y", "\"5", "k1..3"];
-    assert_eq!(list::read(&list::write(keys)).expect("it was written"), keys);
 }

@@ -32,6 +32,7 @@ mod catalogue;
 pub mod encoding;
 mod explain;
 pub mod hash;
+pub mod key_list;
 mod keyless;
 mod placement;
 mod rule;

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use engine::limits::{BROKERS_MAX, BURST_MAX, PARTITIONS_MAX};
 use engine::{Duration, InputError};
 use partitioner::encoding::Encoding;
+use partitioner::key_list;
 use secrets::Dropped;
 use serde::de::{Deserializer, Error as _};
 use serde::ser::SerializeMap;
@@ -49,8 +50,6 @@ pub const NAMES: [&str; 29] = [
     "processing",
 ];
 
-/// Keys in a setting; more belong into a scenario's pattern or the key lab.
-const KEYS_MAX: usize = 10_000;
 /// Bursts a second: one in each microsecond.
 const RATE_MAX: u64 = 1_000_000;
 /// Bytes of a value: those of Kafka's largest array.
@@ -203,7 +202,7 @@ impl Settings {
         add("partitions", self.partitions.map(|count| count.to_string()));
         add("grow", self.grow.map(|count| count.to_string()));
         add("seed", self.seed.map(|seed| seed.to_string()));
-        add("keys", self.keys.as_deref().map(keys_text));
+        add("keys", self.keys.as_ref().map(|keys| key_list::write(keys.iter().map(String::as_str))));
         add("key", self.key.map(|kind| kind.text().to_string()));
         add("key_encoding", self.key_encoding.clone());
         add("partition", self.partition.map(|partition| partition.to_string()));
@@ -325,86 +324,7 @@ fn encoding(value: &str) -> Result<String, InputError> {
 }
 
 fn keys(value: &str) -> Result<Vec<String>, InputError> {
-    let keys: Vec<String> = if value.contains('\n') {
-        let lines = value.strip_suffix('\n').unwrap_or(value).split('\n');
-        lines.map(|line| line.strip_suffix('\r').unwrap_or(line).to_string()).collect()
-    } else {
-        listed(value)?
-    };
-    if keys.len() > KEYS_MAX { Err(too_many_keys()) } else { Ok(keys) }
-}
-
-/// Keys of one line, separated by commas.
-fn listed(value: &str) -> Result<Vec<String>, InputError> {
-    let mut keys = Vec::new();
-    let mut rest = Some(value);
-    while let Some(text) = rest {
-        if let Some(quoted) = text.trim_start().strip_prefix('"') {
-            let (key, after) = unquoted(quoted).ok_or_else(|| unclosed(text))?;
-            keys.push(key);
-            rest = after;
-            continue;
-        }
-        let (part, after) = text.split_once(',').map_or((text, None), |(part, after)| (part, Some(after)));
-        match range(part.trim()) {
-            Some((prefix, first, last)) if last - first < KEYS_MAX as u64 => {
-                keys.extend((first..=last).map(|number| format!("{prefix}{number}")));
-            }
-            Some(_) => return Err(too_many_keys()),
-            None => keys.push(part.trim().to_string()),
-        }
-        rest = after;
-    }
-    Ok(keys)
-}
-
-/// The key that begins after an opening quote, and what follows the comma after it; none if it does not end there.
-fn unquoted(text: &str) -> Option<(String, Option<&str>)> {
-    let mut key = String::new();
-    let mut text = text;
-    loop {
-        let (part, after) = text.split_once('"')?;
-        key.push_str(part);
-        match after.strip_prefix('"') {
-            Some(after) => {
-                key.push('"');
-                text = after;
-            }
-            None if after.trim().is_empty() => return Some((key, None)),
-            None => return after.trim_start().strip_prefix(',').map(|after| (key, Some(after))),
-        }
-    }
-}
-
-fn unclosed(text: &str) -> InputError {
-    wrong("keys", text.trim(), "a list of keys").hint(
-        "A key that begins with a double quote ends with one before the next comma; a quote inside it is written twice.",
-    )
-}
-
-fn too_many_keys() -> InputError {
-    InputError::new("settings.value", format!("At most {KEYS_MAX} keys fit into this setting."))
-        .hint("The key lab takes up to a million.")
-        .at("keys")
-}
-
-/// `user-1..30` and `user-1..user-30` as prefix, first and last number.
-fn range(text: &str) -> Option<(&str, u64, u64)> {
-    let (from, to) = text.split_once("..")?;
-    let digits = from.len() - from.bytes().rev().take_while(u8::is_ascii_digit).count();
-    let (prefix, first) = from.split_at(digits);
-    let last = to.strip_prefix(prefix).unwrap_or(to);
-    let (first, last) = (first.parse::<u64>().ok()?, last.parse::<u64>().ok()?);
-    (first <= last).then_some((prefix, first, last))
-}
-
-/// Keys as text of one line: a text field has no more.
-fn keys_text(keys: &[String]) -> String {
-    let is_plain = |key: &str| {
-        !key.is_empty() && key.trim() == key && !key.contains(',') && !key.starts_with('"') && range(key).is_none()
-    };
-    let written = |key: &String| if is_plain(key) { key.clone() } else { format!("\"{}\"", key.replace('"', "\"\"")) };
-    keys.iter().map(written).collect::<Vec<_>>().join(",")
+    key_list::read(value).map_err(|error| InputError::new("settings.value", error.to_string()).at("keys"))
 }
 
 impl Serialize for Settings {
@@ -499,33 +419,11 @@ mod tests {
         }
     }
 
-    #[track_caller]
-    fn check_keys(text: &str, expected: &[&str], again: &str) {
-        let read = keys(text).expect(text);
-        assert_eq!(read, expected, "{text:?}");
-        let written = keys_text(&read);
-        assert_eq!(written, again, "{text:?}");
-        assert_eq!(keys(&written).expect(again), read, "{written:?}");
-    }
-
-    #[test]
-    fn keys_are_written_in_one_line_that_reads_back() {
-        check_keys("a, b ,c", &["a", "b", "c"], "a,b,c");
-        check_keys("a,,c", &["a", "", "c"], "a,\"\",c");
-        check_keys("a,", &["a", ""], "a,\"\"");
-        check_keys("\"x,y\" , z", &["x,y", "z"], "\"x,y\",z");
-        check_keys("\"\"\" \"", &["\" "], "\"\"\" \"");
-        check_keys("5\",\"\"\"5\"", &["5\"", "\"5"], "5\",\"\"\"5\"");
-        check_keys("\"k1..3\",k1..2", &["k1..3", "k1", "k2"], "\"k1..3\",k1,k2");
-        check_keys("a,b\n", &["a,b"], "\"a,b\"");
-        check_keys(" a\r\n\n\"b\"\n", &[" a", "", "\"b\""], "\" a\",\"\",\"\"\"b\"\"\"");
-    }
-
     #[test]
     fn a_quoted_key_ends_before_the_next_comma() {
-        let hint = "A key that begins with a double quote ends with one before the next comma; a quote inside it is written twice.";
-        check("keys", "a,\"b,c", Err(&format!("\"\"b,c\" is not a list of keys. {hint} (keys)")));
-        check("keys", "\"b\":2", Err(&format!("\"\"b\":2\" is not a list of keys. {hint} (keys)")));
+        let hint = "has an unmatched double quote. Close the quote before the next comma, and write a quote inside a key twice.";
+        check("keys", "a,\"b,c", Err(&format!("The key \"b,c {hint} (keys)")));
+        check("keys", "\"b\":2", Err(&format!("The key \"b\":2 {hint} (keys)")));
     }
 
     #[test]
@@ -540,7 +438,7 @@ mod tests {
         check("keys", "user-2..4", Ok("user-2,user-3,user-4"));
         check("keys", "user-2..user-3, x", Ok("user-2,user-3,x"));
         check("keys", "a..b", Ok("a..b"));
-        let message = "At most 10000 keys fit into this setting. The key lab takes up to a million. (keys)";
+        let message = "A list takes at most 10000 keys. The key lab takes up to a million. (keys)";
         check("keys", "k0..18446744073709551615", Err(message));
     }
 

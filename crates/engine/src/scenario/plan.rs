@@ -148,7 +148,7 @@ impl ProducerPlan {
         Ok(ProducerPlan {
             name: spec.name.as_str().into(),
             client,
-            rules: effective_client(client, &configs),
+            rules: client.with_configs(|name| configs.get(name).map(String::as_str)),
             dialect,
             settings,
             configs: shared_configs(&spec.configs),
@@ -157,22 +157,6 @@ impl ProducerPlan {
             metadata_age,
             random_start: spec.random_start,
         })
-    }
-}
-
-/// The catalogue entry for the partitioner that the configs name.
-fn effective_client(client: &'static Client, configs: &BTreeMap<String, String>) -> &'static Client {
-    let named = match configs.get("partitioner").or_else(|| configs.get("partitioner.class")) {
-        Some(value) if value.ends_with("RoundRobinPartitioner") => partitioner::client("java-round-robin"),
-        Some(value) if value == "consistent_random" => partitioner::client("librdkafka"),
-        Some(value) => partitioner::client(&format!("librdkafka-{value}")),
-        None => None,
-    };
-    let ignores = configs.get("partitioner.ignore.keys").is_some_and(|value| value.trim().eq_ignore_ascii_case("true"));
-    match named {
-        Some(named) => named,
-        None if ignores => partitioner::client("java-ignore-keys").unwrap_or(client),
-        None => client,
     }
 }
 

@@ -87,6 +87,20 @@ pub fn client(id: &str) -> Option<&'static Client> {
     CATALOGUE.iter().find(|client| client.id == id)
 }
 
+impl Client {
+    /// The entry whose rules apply when this client runs with configs that may name another partitioner.
+    pub fn with_configs<'c>(&'static self, config: impl Fn(&str) -> Option<&'c str>) -> &'static Client {
+        let named = config("partitioner").or_else(|| config("partitioner.class")).and_then(|value| match value {
+            _ if value.ends_with("RoundRobinPartitioner") => client("java-round-robin"),
+            "consistent_random" => client("librdkafka"),
+            _ => client(&alloc::format!("librdkafka-{value}")),
+        });
+        let ignores_keys =
+            config("partitioner.ignore.keys").is_some_and(|value| value.trim().eq_ignore_ascii_case("true"));
+        named.or_else(|| client("java-ignore-keys").filter(|_| ignores_keys)).unwrap_or(self)
+    }
+}
+
 const fn count() -> usize {
     let (mut total, mut group) = (0, 0);
     while group < GROUPS.len() {

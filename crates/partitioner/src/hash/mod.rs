@@ -69,6 +69,16 @@ impl HashFunction {
         })
     }
 
+    /// The name as it is written in a sentence, for example `CRC32`.
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Crc32 => "CRC32",
+            Self::Fnv1a => "FNV-1a",
+            Self::Sha1 => "SHA-1",
+            _ => self.name(),
+        }
+    }
+
     /// The name a reader would search for, for example `murmur2` or `erlang:phash2`.
     pub fn name(self) -> &'static str {
         match self {

@@ -134,6 +134,6 @@ fn controls_change_the_client_the_count_the_serializer_and_the_key() {
     let facts = draw(&mut player, LAPTOP).facts;
     let expected = partitioner::client("librdkafka").and_then(|client| client.partition(Some(b"\"heidi\""), 7));
     assert_eq!(facts["partition"].parse().ok(), expected);
-    assert_eq!([&facts["function"], &facts["partitions"], &facts["bytes"]], ["crc32", "7", "7"]);
+    assert_eq!([&facts["function"], &facts["partitions"], &facts["bytes"]], ["CRC32", "7", "7"]);
     assert!(!runner.page(&player).is_off_story);
 }

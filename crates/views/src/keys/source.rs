@@ -179,14 +179,6 @@ pub fn client(spec: &ProducerSpec) -> &'static Client {
     effective(&spec.client, |name| spec.configs.get(name).map(String::as_str))
 }
 
-/// A config that names a partitioner overrides the client's own, as it does in the engine.
 fn effective<'c>(id: &str, config: impl Fn(&str) -> Option<&'c str>) -> &'static Client {
-    let named = config("partitioner").or_else(|| config("partitioner.class")).and_then(|value| match value {
-        _ if value.ends_with("RoundRobinPartitioner") => partitioner::client("java-round-robin"),
-        "consistent_random" => partitioner::client("librdkafka"),
-        _ => partitioner::client(&format!("librdkafka-{value}")),
-    });
-    let ignores_keys = config("partitioner.ignore.keys").is_some_and(|value| value.trim().eq_ignore_ascii_case("true"));
-    let own = || partitioner::client(if ignores_keys { "java-ignore-keys" } else { id });
-    named.or_else(own).unwrap_or(Mapping::default().client)
+    partitioner::client(id).unwrap_or(Mapping::default().client).with_configs(config)
 }

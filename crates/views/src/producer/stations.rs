@@ -206,7 +206,7 @@ fn draw_arithmetic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
         KeyRule::Ignored(_) | KeyRule::NotReproducible(_) => None,
     });
     let Some((function, sign)) = hashed.map(|hashed| (hashed.function, hashed.sign)).or(planned) else { return };
-    let (name, is_digest) = (function.name(), function == HashFunction::Sha1);
+    let (name, is_digest) = (function.label(), function == HashFunction::Sha1);
     let short = if name.len() <= 7 { name } else { "Hash" };
     let hash_titles = [format!("Hash with {name}"), name.to_owned(), short.to_owned()];
     let sign_titles: Vec<String> = sign_titles(sign, is_digest).iter().map(|title| (*title).to_owned()).collect();

@@ -32,7 +32,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
         landed.into_iter().for_each(|entry| picture.fact("offset", entry.offset));
     }
     if let Some(hashed) = model.hashed() {
-        picture.fact("function", hashed.function.name());
+        picture.fact("function", hashed.function.label());
         picture.fact("hash", &hashed.raw);
         picture.fact("sign_bit", u8::from(hashed.value.signed().is_some_and(|hash| hash < 0)));
         picture.fact("sign_rule", if hashed.sign == SignRule::Mask { "mask" } else { "other" });
