@@ -47,7 +47,8 @@ Usage: cargo xtask COMMAND
                       Run some stages: format, scripts, lints, docs, native, site, \"web lints\",
                       trunk, wasm, released, browser. --dev tests the development build instead of
                       dist/. A FILTER selects tests by name. ARGUMENTs go to the stage's test runner.
-  bench               Measure speed against the project's targets (about 8 minutes after building).
+  bench [--frames]    Measure speed against the project's targets (about 8 minutes after building).
+                      --frames measures only frame times in the browser.
   fuzz [--seeds N]    Run random scenarios and faults (2000 seeds by default, about 4 minutes per 1000).
   conform PATH...     Replay recordings of real brokers and clients and count the matches.
   setup               Install every tool now, so that later commands need no network.
