@@ -61,6 +61,7 @@ pub mod version;
 pub use command::{Command, Outcome, RecordMetadata, Status};
 pub use error::{InputError, KafkaError};
 pub use event::{Event, EventKind, Moment, NodeId};
+pub use message::MessageDetails;
 pub use scenario::Scenario;
 pub use simulation::Simulation;
 pub use snapshot::Snapshot;

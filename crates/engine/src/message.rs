@@ -3,6 +3,7 @@
 //! Simplified: bytes on the wire, request headers and API versions are not built; Kafka encodes each
 //! of these as a versioned binary message.
 
+mod details;
 pub(crate) mod group;
 pub(crate) mod share;
 mod transaction;
@@ -20,6 +21,7 @@ use crate::storage::batch::{Batch, ProducerStamp};
 use crate::time::Duration;
 use crate::transaction::MarkerKind;
 
+pub use details::MessageDetails;
 pub(crate) use group::{
     ConsumerGroupHeartbeat, DeleteGroup, FetchedOffsets, Heartbeat, JoinGroup, JoinGroupAnswer, LeaveGroup,
     MemberHeartbeat, OffsetCommit, OffsetDelete, OffsetFetch, SyncGroup,

@@ -20,6 +20,8 @@ pub(crate) struct Post {
     pub digest: Digest,
     pub events: u64,
     pub messages: u64,
+    /// The index of the event that led to the entry or command being handled.
+    pub cause: Option<u64>,
     pub delay: Duration,
     pub links: Links,
     /// Broker ids in the order of the plan.
@@ -65,7 +67,12 @@ pub(crate) struct Parcel {
 impl Post {
     /// An outbox for an entry.
     pub fn open<'a>(&'a mut self, moment: Moment, trace: &'a mut Vec<Event>) -> Outbox<'a> {
-        Outbox { moment, cause: None, post: self, trace }
+        Outbox { moment, cause: self.cause, post: self, trace }
+    }
+
+    /// Starts a client at a time.
+    pub fn start(&mut self, time: Time, client: Target) {
+        self.queue.push_caused(time, client, Body::Timer(Timer::Start), self.cause);
     }
 }
 
@@ -152,10 +159,9 @@ impl Outbox<'_> {
             end: parcel.payload.end(),
             markers: parcel.payload.markers(),
         });
-        if view.is_notable {
-            self.emit(EventKind::MessageSent { message: Rc::clone(&view) });
-        }
-        self.post.queue.push(arrives, parcel.target, Body::Message(view, Rc::new(parcel.payload)));
+        let sent = view.is_notable.then(|| self.emit(EventKind::MessageSent { message: Rc::clone(&view) }));
+        let body = Body::Message(view, Rc::new(parcel.payload));
+        self.post.queue.push_caused(arrives, parcel.target, body, sent.or(self.cause));
         id
     }
 
@@ -168,7 +174,7 @@ impl Outbox<'_> {
 
     /// Sets a timer for a node.
     pub fn wake(&mut self, target: Target, time: Time, timer: Timer) {
-        self.post.queue.push(time.max(self.now()), target, Body::Timer(timer));
+        self.post.queue.push_caused(time.max(self.now()), target, Body::Timer(timer), self.cause);
     }
 
     /// A call of a client threw.

@@ -186,6 +186,8 @@ pub(crate) struct Entry {
     pub target: Target,
     /// Of a broker's process, when the entry was made: it dies with the process.
     pub incarnation: u32,
+    /// The index of the event that led to it.
+    pub cause: Option<u64>,
     pub body: Body,
 }
 
@@ -235,13 +237,23 @@ pub(crate) struct Queue {
 }
 
 impl Queue {
-    /// Adds an entry.
+    /// Adds an entry that no event led to.
     pub fn push(&mut self, time: Time, target: Target, body: Body) {
+        self.push_caused(time, target, body, None);
+    }
+
+    /// Adds an entry that was held back.
+    pub fn push_again(&mut self, time: Time, entry: Entry) {
+        self.push_caused(time, entry.target, entry.body, entry.cause);
+    }
+
+    /// Adds an entry that the event with the index `cause` led to.
+    pub fn push_caused(&mut self, time: Time, target: Target, body: Body, cause: Option<u64>) {
         assert!(self.len() < QUEUE_MAX, "the event queue holds {QUEUE_MAX} entries at most");
         let order = self.next_order;
         self.next_order += 1;
         let incarnation = self.incarnation(target);
-        let entry = Entry { time, order, target, incarnation, body };
+        let entry = Entry { time, order, target, incarnation, cause, body };
         let later = match self.peek() {
             Some(first) if *first < entry => Some(entry),
             _ => self.front.replace(entry),
@@ -281,10 +293,15 @@ impl Queue {
         self.heap.len() + usize::from(self.front.is_some())
     }
 
+    /// Every entry, the next one first and the rest in no order.
+    pub fn entries(&self) -> impl Iterator<Item = &Entry> {
+        self.front.iter().chain(self.heap.iter().map(|entry| &entry.0))
+    }
+
     /// Messages on their way, oldest first.
     pub fn messages(&self) -> Vec<Rc<MessageView>> {
-        let entries = self.front.iter().chain(self.heap.iter().map(|entry| &entry.0));
-        let mut messages: Vec<_> = entries
+        let mut messages: Vec<_> = self
+            .entries()
             .filter_map(|entry| match &entry.body {
                 Body::Message(view, _) => Some(Rc::clone(view)),
                 Body::Timer(_) => None,

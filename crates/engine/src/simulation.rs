@@ -27,7 +27,7 @@ use crate::event::{Event, EventKind, MessageView, Moment, Name, TopicPartition};
 use crate::limits;
 use crate::message::Payload;
 use crate::order;
-use crate::outbox::{Outbox, Post};
+use crate::outbox::Post;
 use crate::queue::{Body, Entry, Target, Timer};
 use crate::scenario::{Plan, Preload, Scenario};
 use crate::storage::preload::batches;
@@ -218,7 +218,8 @@ impl Simulation {
     }
 
     fn handle(&mut self, entry: Entry, trace: &mut Vec<Event>) {
-        let Some(entry) = self.intercept(entry, trace) else { return };
+        self.post.cause = entry.cause;
+        let Some(mut entry) = self.intercept(entry, trace) else { return };
         match &entry.body {
             Body::Timer(Timer::Scripted { index }) => self.act_scripted(*index, trace),
             Body::Timer(timer) => self.wake(entry.target, *timer, trace),
@@ -232,10 +233,10 @@ impl Simulation {
                 if view.is_notable {
                     outbox.emit_cause(EventKind::MessageArrived { message: Rc::clone(view) });
                 }
-                let Some(Entry { target, body: Body::Message(view, payload), .. }) = self.queue_up(entry, trace) else {
-                    return;
-                };
-                self.deliver(target, &view, &payload, trace);
+                entry.cause = outbox.cause;
+                if let Some(entry) = self.queue_up(entry, trace) {
+                    self.deliver(&entry, trace);
+                }
             }
         }
     }
@@ -275,10 +276,11 @@ impl Simulation {
         }
     }
 
-    fn deliver(&mut self, target: Target, view: &Rc<MessageView>, payload: &Rc<Payload>, trace: &mut Vec<Event>) {
-        let cause = trace.last().map(|event| event.index).filter(|_| view.is_notable);
-        let mut outbox = Outbox { cause, ..self.post.open(self.moment, trace) };
-        match (target, &**payload) {
+    fn deliver(&mut self, entry: &Entry, trace: &mut Vec<Event>) {
+        let Body::Message(view, payload) = &entry.body else { return };
+        self.post.cause = entry.cause;
+        let mut outbox = self.post.open(self.moment, trace);
+        match (entry.target, &**payload) {
             (Target::Producer(number), payload)
                 if self.producers[number as usize].answer_librdkafka(payload, &mut outbox) => {}
             (Target::Controller, payload) => self.controller.handle(view, payload, &mut outbox),
@@ -318,13 +320,13 @@ impl Simulation {
             }
             (Target::Consumer(number), _) => self.readers[number as usize].group_answer(payload, &mut outbox),
             (Target::Share(number), payload) => self.shares[number as usize].receive(payload, &mut outbox),
-            (Target::Admin, payload) => self.deliver_to_admin(payload, cause, trace),
+            (Target::Admin, payload) => self.deliver_to_admin(payload, trace),
             (target, payload) => panic!("{target:?} does not handle {payload:?}"),
         }
     }
 
-    fn deliver_to_admin(&mut self, payload: &Payload, cause: Option<u64>, trace: &mut Vec<Event>) {
-        let mut outbox = Outbox { cause, ..self.post.open(self.moment, trace) };
+    fn deliver_to_admin(&mut self, payload: &Payload, trace: &mut Vec<Event>) {
+        let mut outbox = self.post.open(self.moment, trace);
         match payload {
             Payload::OffsetCommitAnswer { .. }
             | Payload::LeaveGroupAnswer { .. }

@@ -20,6 +20,7 @@ use crate::config_view::{ConfigEntry, ConfigsOf};
 use crate::error::InputError;
 use crate::event::{Event, Moment, Name};
 use crate::limits::COMMANDS_MAX;
+use crate::message::MessageDetails;
 use crate::scenario::Scenario;
 use crate::simulation::{NextEntry, Simulation};
 use crate::snapshot::Snapshot;
@@ -163,6 +164,11 @@ impl<O: Observer> Timeline<O> {
     /// The state, with at most `records_max` last records of each partition.
     pub fn snapshot(&self, records_max: usize) -> Snapshot {
         self.simulation.snapshot(records_max)
+    }
+
+    /// What a message says, while it is on its way.
+    pub fn message_details(&self, id: u64) -> Option<MessageDetails> {
+        self.simulation.message_details(id)
     }
 
     /// Partitions of all topics, without making a snapshot.

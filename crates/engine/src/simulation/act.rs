@@ -14,7 +14,7 @@ use crate::command::{Command, SCRIPT_FROM};
 use crate::error::{InputError, KafkaError};
 use crate::event::{Event, EventKind, LinkState, Moment, NodeId, TopicPartition};
 use crate::outbox::Outbox;
-use crate::queue::{Body, Target, Timer};
+use crate::queue::Target;
 use crate::scenario::{ConsumerPlan, ProducerPlan};
 use crate::snapshot::ClientProcess;
 
@@ -49,8 +49,10 @@ impl Simulation {
     }
 
     fn apply(&mut self, number: u64, command: &Command, act: Act, trace: &mut Vec<Event>) {
+        self.post.cause = None;
         let mut outbox = self.post.open(self.moment, trace);
         outbox.emit_cause(EventKind::CommandApplied { number, command: Rc::new(command.clone()) });
+        outbox.post.cause = outbox.cause;
         match act {
             Act::Admin(request) => self.admin.request(request, number, &mut outbox),
             Act::Raw(request) => self.admin.raw_request(request, number, &mut outbox),
@@ -75,16 +77,15 @@ impl Simulation {
             Act::Share(share, call) => self.shares[share as usize].call(call, number, &mut outbox),
             Act::RefuseConsumer(error) => outbox.finish(number, Err(error)),
             at_once => {
-                let cause = outbox.cause;
-                self.act_at_once(at_once, cause, trace);
+                self.act_at_once(at_once, trace);
                 self.post.open(self.moment, trace).finish(number, Ok(None));
             }
         }
     }
 
     /// What is done as soon as it is said.
-    fn act_at_once(&mut self, act: Act, cause: Option<u64>, trace: &mut Vec<Event>) {
-        let mut outbox = Outbox { cause, ..self.post.open(self.moment, trace) };
+    fn act_at_once(&mut self, act: Act, trace: &mut Vec<Event>) {
+        let mut outbox = self.post.open(self.moment, trace);
         match act {
             Act::SetWorkload(producer, workload) => {
                 self.producers[producer as usize].set_workload(workload, &mut outbox);
@@ -94,7 +95,7 @@ impl Simulation {
             Act::Poll(producer) => self.producers[producer as usize].poll(&mut outbox),
             Act::SetPolling(producer, polls) => self.producers[producer as usize].set_polling(polls, &mut outbox),
             Act::Start(plan) => self.replace_producer(plan, trace),
-            Act::Client(target, fault) => self.strike_client(target, fault, cause, trace),
+            Act::Client(target, fault) => self.strike_client(target, fault, trace),
             Act::StartBroker(number) => self.start_process(number, trace),
             Act::StopBroker(number) => self.shut_down_process(number, trace),
             Act::KillBroker(number) => self.stop_process(number, false, trace),
@@ -155,7 +156,7 @@ impl Simulation {
     pub(super) fn add_producer(&mut self, plan: Rc<ProducerPlan>) -> u32 {
         let number = self.producers.len() as u32;
         self.producers.push(Producer::new(number, plan, self.plan.seed));
-        self.post.queue.push(self.moment.time, Target::Producer(number), Body::Timer(Timer::Start));
+        self.post.start(self.moment.time, Target::Producer(number));
         number
     }
 
@@ -164,7 +165,7 @@ impl Simulation {
         let number = self.readers.len() as u32;
         self.readers.push(Reader::new(number, (*plan).clone()));
         let start = self.moment.time + plan.start;
-        self.post.queue.push(start, Target::Consumer(number), Body::Timer(Timer::Start));
+        self.post.start(start, Target::Consumer(number));
     }
 
     /// A service is deployed again: its old instance closes, the new one remembers where keys went.
@@ -179,7 +180,7 @@ impl Simulation {
                 ClientProcess::Crashed => return,
                 // A process that stands still cannot shut down: it is killed.
                 ClientProcess::Frozen => {
-                    return self.strike_client(Target::Producer(before), ProcessFault::Crash, None, trace);
+                    return self.strike_client(Target::Producer(before), ProcessFault::Crash, trace);
                 }
             }
             let mut outbox = self.post.open(self.moment, trace);

@@ -125,20 +125,14 @@ impl Simulation {
     }
 
     /// SIGSTOP, SIGCONT or SIGKILL.
-    pub(super) fn strike_client(
-        &mut self,
-        target: Target,
-        fault: ProcessFault,
-        cause: Option<u64>,
-        trace: &mut Vec<Event>,
-    ) {
+    pub(super) fn strike_client(&mut self, target: Target, fault: ProcessFault, trace: &mut Vec<Event>) {
         let client = self.client_node(target);
         let (process, event) = match fault {
             ProcessFault::Freeze => (ClientProcess::Frozen, TransactionEvent::ClientFrozen { client }),
             ProcessFault::Thaw => (ClientProcess::Running, TransactionEvent::ClientThawed { client }),
             ProcessFault::Crash => (ClientProcess::Crashed, TransactionEvent::ClientCrashed { client }),
         };
-        let mut outbox = Outbox { cause, ..self.post.open(self.moment, trace) };
+        let mut outbox = self.post.open(self.moment, trace);
         outbox.emit_cause(EventKind::Transaction(event));
         match target {
             Target::Consumer(number) => self.readers[number as usize].set_process(process, &mut outbox),
@@ -157,11 +151,11 @@ impl Simulation {
         let now = self.moment.time;
         for entry in self.frozen.extract_if(.., |entry| entry.target == target).collect::<Vec<_>>() {
             if fault == ProcessFault::Thaw {
-                self.post.queue.push(now, entry.target, entry.body);
+                self.post.queue.push_again(now, entry);
             }
         }
         if fault == ProcessFault::Thaw {
-            self.post.queue.push(now, target, Body::Timer(Timer::Wake));
+            self.post.queue.push_caused(now, target, Body::Timer(Timer::Wake), self.post.cause);
         }
     }
 }

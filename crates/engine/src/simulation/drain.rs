@@ -4,7 +4,6 @@
 //! slow brokers are `produce_time`, in `broker`. Kafka has no such queue.
 
 use std::collections::VecDeque;
-use std::rc::Rc;
 
 use super::Simulation;
 use crate::event::Event;
@@ -109,11 +108,9 @@ impl Simulation {
             }
             let Some(done) = self.drain.queue.pop_front() else { break };
             // Its broker may have stopped since it came.
-            let Some(Entry { target, body: Body::Message(view, payload), .. }) = self.withhold(done.entry, trace)
-            else {
-                continue;
-            };
-            self.deliver(target, &view, &Rc::clone(&payload), trace);
+            if let Some(entry) = self.withhold(done.entry, trace) {
+                self.deliver(&entry, trace);
+            }
         }
         if let Some(next) = self.drain.next() {
             let timer = Timer::BatchDue { generation: self.drain.generation };

@@ -193,7 +193,7 @@ impl Simulation {
         let id = self.brokers[number as usize].id;
         self.post.open(self.moment, trace).emit_cause(EventKind::BrokerResumed { broker: id });
         for entry in kept {
-            self.post.queue.push(now, entry.target, entry.body);
+            self.post.queue.push_again(now, entry);
         }
         self.post.queue.push(now, Target::Broker(number), Body::Timer(Timer::Resumed));
         self.silence(&NodeId::Broker { id }, None, false, trace);
@@ -377,7 +377,7 @@ impl Simulation {
         self.controller.activate(host, &mut outbox);
         if host.is_some() {
             for entry in std::mem::take(&mut self.hosting.kept) {
-                self.post.queue.push(self.moment.time, entry.target, entry.body);
+                self.post.queue.push_again(self.moment.time, entry);
             }
         }
     }

@@ -16,9 +16,9 @@ use crate::controller::topic_names::INTERNAL_TOPICS;
 use crate::coordinator;
 use crate::event::{Name, TopicPartition};
 use crate::limits::{FOLLOWER_RECORDS_MAX, SNAPSHOT_RECORDS_MAX};
-use crate::message::{PartitionImage, TopicImage};
+use crate::message::{MessageDetails, PartitionImage, TopicImage};
 use crate::order::{self, Order};
-use crate::queue::Target;
+use crate::queue::{Body, Target};
 use crate::snapshot::{
     BatchSnapshot, BrokerSnapshot, LinkSnapshot, PartitionSnapshot, ProducerSnapshot, ReplicaSnapshot, Snapshot,
     StickySnapshot, TopicSnapshot,
@@ -27,6 +27,14 @@ use crate::storage::Log;
 use crate::time::Time;
 
 impl Simulation {
+    /// What a message says, while it is on its way: from the moment it is sent until it arrives.
+    pub fn message_details(&self, id: u64) -> Option<MessageDetails> {
+        self.post.queue.entries().find_map(|entry| match &entry.body {
+            Body::Message(view, payload) if view.id == id => Some(MessageDetails::of(payload)),
+            _ => None,
+        })
+    }
+
     /// The state, with at most `records_max` last records of each partition.
     pub fn snapshot(&self, records_max: usize) -> Snapshot {
         let records_max = records_max.min(SNAPSHOT_RECORDS_MAX);

@@ -11,7 +11,7 @@ use crate::command::Command;
 use crate::error::InputError;
 use crate::event::{Name, TopicPartition};
 use crate::limits::CONSUMERS_MAX;
-use crate::queue::{Body, Target, Timer};
+use crate::queue::Target;
 use crate::scenario::{Refusal, ShareConsumerPlan, ShareConsumerSpec, check_rules};
 use crate::time::Duration;
 
@@ -24,7 +24,7 @@ impl Simulation {
         let number = self.shares.len() as u32;
         let start = self.moment.time + plan.start;
         self.shares.push(ShareConsumer::new(number, plan));
-        self.post.queue.push(start, Target::Share(number), Body::Timer(Timer::Start));
+        self.post.start(start, Target::Share(number));
     }
 
     /// The newest share consumer of that name.

@@ -5,6 +5,7 @@
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on says so by a panic")]
 
 mod buffers;
+mod causes;
 mod consumer_protocol;
 mod consumers;
 mod partitions_and_time;
