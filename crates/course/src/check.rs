@@ -559,12 +559,12 @@ impl Finding {
 /// lesson's acts by name. Checks that look at the same run at several instants share it.
 pub fn run(lesson: &Lesson, scenarios: &BTreeMap<String, Scenario>) -> Vec<Result<Finding, InputError>> {
     let ctx = compute::Context::new(lesson, scenarios);
-    let stages: Vec<Option<&Stage>> = lesson.checks.iter().map(Check::stage).collect();
+    let stages: Vec<Option<&Stage>> = lesson.checks.iter().map(|named| named.check.stage()).collect();
     let group = |stage: &Stage| stages.iter().position(|other| other.is_some_and(|other| other.is_same_run(stage)));
     let mut order: Vec<usize> = (0..lesson.checks.len()).collect();
     order.sort_by_key(|place| stages[*place].map(|stage| (group(stage), stage.until)));
     let mut findings: Vec<_> =
-        order.iter().map(|place| (*place, compute::finding(&lesson.checks[*place], &ctx))).collect();
+        order.iter().map(|place| (*place, compute::finding(&lesson.checks[*place].check, &ctx))).collect();
     findings.sort_by_key(|(place, _)| *place);
     findings.into_iter().map(|(_, finding)| finding).collect()
 }

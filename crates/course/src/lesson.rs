@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 #[cfg(feature = "check")]
 use crate::check::Check;
+use crate::claim::{self, Claim};
 use crate::condition::Condition;
 use crate::predict::Prediction;
 use crate::settings::Settings;
@@ -51,8 +52,8 @@ pub struct Lesson {
     /// Acceptance values: recomputed by [`crate::check::run`], never looked up.
     #[cfg(feature = "check")]
     #[serde(default, rename = "check")]
-    pub checks: Vec<Check>,
-    /// Numbers in the prose that no check computes, each with the reason why it stands there.
+    pub checks: Vec<NamedCheck>,
+    /// Numbers in the text that nothing computes, each with its reason.
     #[cfg(feature = "check")]
     #[serde(default, rename = "constant")]
     pub constants: Vec<Constant>,
@@ -131,6 +132,9 @@ pub struct Step {
     /// What the text claims without binding it: names as in `{name}`, and their values. `!0` means any value but 0.
     #[serde(default)]
     pub requires: BTreeMap<String, String>,
+    /// The numbers in its heading and caption that are read from the simulation.
+    #[serde(skip)]
+    pub claims: Vec<Claim>,
     /// The button that does it.
     #[serde(default)]
     pub action: Option<Offer>,
@@ -265,11 +269,26 @@ pub enum CodeLanguage {
     Rust,
 }
 
-/// A number in the prose that is no result of the stage.
+/// A check, and what the text calls it.
+#[cfg(feature = "check")]
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+pub struct NamedCheck {
+    /// For `{3 @check:NAME}`.
+    #[serde(default, rename = "as")]
+    pub name: Option<String>,
+    /// What to compute.
+    #[serde(flatten)]
+    pub check: Check,
+}
+
+/// A number in the text that is no result of the simulation.
 #[cfg(feature = "check")]
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Constant {
+    /// For `{3 @constant:NAME}`.
+    #[serde(default, rename = "as")]
+    pub name: Option<String>,
     /// The number as it is written.
     pub value: String,
     /// Why it is right.
@@ -294,9 +313,27 @@ impl Choice {
 impl Lesson {
     /// Reads the text of `lessons/<slug>.toml`. Errors name the line or the field.
     pub fn from_toml(text: &str) -> Result<Lesson, InputError> {
-        let lesson: Lesson = crate::scenario_file::toml_text(text, "lesson.invalid")?;
+        let mut lesson: Lesson = crate::scenario_file::toml_text(text, "lesson.invalid")?;
         lesson.validate()?;
+        lesson.take_claims();
         Ok(lesson)
+    }
+
+    /// Leaves only the words of each claim in the text.
+    fn take_claims(&mut self) {
+        let mut texts = vec![&mut self.question, &mut self.intro, &mut self.takeaway, &mut self.fine_print];
+        texts.extend(self.predictions.iter_mut().flat_map(|asked| [&mut asked.question, &mut asked.after]));
+        for act in &mut self.acts {
+            texts.push(&mut act.title);
+            for step in &mut act.steps {
+                let claims = step.heading.iter_mut().chain([&mut step.caption]).flat_map(claim::take);
+                step.claims = claims.filter(Claim::is_live).collect();
+                texts.extend(step.action.iter_mut().map(|action| &mut action.label));
+            }
+        }
+        for text in texts {
+            claim::take(text);
+        }
     }
 
     /// A lesson without text or steps, to show a bare scenario the way lessons are shown.

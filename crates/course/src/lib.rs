@@ -6,6 +6,7 @@
 
 #[cfg(feature = "check")]
 pub mod check;
+pub mod claim;
 pub mod condition;
 pub mod glossary;
 pub mod index;

@@ -12,6 +12,7 @@ use course::lesson::Control;
 use course::{Condition, Glossary, Index, Lesson, Settings};
 use engine::Scenario;
 
+mod claims;
 mod numbers;
 mod walk;
 
@@ -19,7 +20,7 @@ mod walk;
 const GROUP: &str = "topics-and-cli";
 
 fn folder(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../static").join(name)
+    Path::new("../static").join(name)
 }
 
 fn text(path: &Path) -> String {
@@ -100,7 +101,7 @@ fn acceptance_values_hold_when_they_are_recomputed() {
     for (slug, (lesson, _)) in lessons().into_iter().filter(|(slug, _)| chosen.as_ref().is_none_or(|only| only == slug))
     {
         let found = course::check::run(&lesson, &scenarios);
-        for (number, (check, found)) in lesson.checks.iter().zip(found).enumerate() {
+        for (number, (check, found)) in lesson.checks.iter().map(|named| &named.check).zip(found).enumerate() {
             count += 1;
             match printed(check, &lesson, &scenarios).unwrap_or(found) {
                 Ok(finding) if finding.holds() => {}

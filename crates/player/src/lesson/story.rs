@@ -94,6 +94,12 @@ impl Sources<'_> {
                 objections.push(format!("{name} is {found:?}, not {wanted:?}"));
             }
         }
+        for claim in &step.claims {
+            let found = self.read(&claim.source);
+            if !found.as_ref().is_some_and(|found| claim.states(found)) {
+                objections.push(format!("{} is {found:?}, not {:?}", claim.source, claim.text));
+            }
+        }
         let tone = |name: &str| Some((name.to_owned(), self.picture?.tone_of(name)?));
         let tones = shown_names(&text).into_iter().filter_map(tone).collect();
         Story { heading, text, tones, objections }

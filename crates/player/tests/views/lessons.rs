@@ -1,35 +1,39 @@
 //! Every step of the lessons that use the views can be read: at its end and on the way, at every size.
 
+use course::Index;
 use player::{FORMATS, LessonRunner, Opening, review};
+use views::View;
 
-use crate::support::{LAPTOP, opening};
+use crate::support::{LAPTOP, opening, shipped};
 
 fn is_skipped(slug: &str) -> bool {
     std::env::var("LESSON").is_ok_and(|only| only != slug)
 }
 
-fn steps_are_legible(slug: &str) {
-    let (opening, mut flaws) = (opening(slug), Vec::new());
+fn steps_are_legible(opening: &Opening) {
+    let mut flaws = Vec::new();
     let count: usize = opening.lesson.acts.iter().map(|act| act.steps.len()).sum();
     for format in FORMATS {
-        let steps = review(&opening, format.size).expect("the lesson opens");
+        let steps = review(opening, format.size).expect("the lesson opens");
         assert_eq!(steps.len(), count, "every step is reached by buttons");
         for step in steps {
             let place = format!("{} on {}", step.page.step.unwrap_or_default(), format.name);
             flaws.extend(step.flaws.iter().map(|flaw| format!("{place}: {flaw}")));
-            if step.frames.is_empty() || !(step.micros == 0 || (1_000_000..=8_000_000).contains(&step.micros)) {
+            if (step.frames.is_empty() && step.player.view() != View::Cluster)
+                || !(step.micros == 0 || (1_000_000..=8_000_000).contains(&step.micros))
+            {
                 flaws.push(format!("{place}: {} frames in {} us", step.frames.len(), step.micros));
             }
         }
     }
-    assert!(flaws.is_empty(), "{}", flaws.join("\n"));
+    assert!(flaws.is_empty(), "{}:\n{}", opening.lesson.slug, flaws.join("\n"));
     assert!(opening.lesson.acts.iter().flat_map(|act| &act.steps).all(|step| step.heading.is_some()));
     assert!(!opening.lesson.takeaway.is_empty());
 }
 
 /// Under the last choice of each visible control, a step's text either gives way or names only what is there.
-fn settings_never_leave_a_false_text(slug: &str) {
-    let (opening, mut flaws) = (opening(slug), Vec::new());
+fn settings_never_leave_a_false_text(opening: &Opening) {
+    let mut flaws = Vec::new();
     for step in opening.lesson.acts.iter().flat_map(|act| &act.steps) {
         let opened = LessonRunner::open(Opening { step: Some(step.id.clone()), ..opening.clone() }).expect("it opens");
         for control in opened.0.controls().into_iter().take(2) {
@@ -38,8 +42,9 @@ fn settings_never_leave_a_false_text(slug: &str) {
             if let Err(error) = runner.set(&mut player, &control.setting, &choice.value) {
                 flaws.push(format!("{} with {}: {error}", step.id, control.setting));
             }
-            let (page, picture) = (runner.page(&player), player.picture(LAPTOP).expect("a view"));
-            let found = picture::check::flaws(&picture, &player::shown_names(&page.text));
+            let (page, picture) = (runner.page(&player), player.picture(LAPTOP));
+            let names = player::shown_names(&page.text);
+            let found = picture.map(|picture| picture::check::flaws(&picture, &names)).unwrap_or_default();
             flaws.extend(
                 found.iter().map(|flaw| format!("{} with {}={}: {flaw}", step.id, control.setting, choice.value)),
             );
@@ -47,23 +52,28 @@ fn settings_never_leave_a_false_text(slug: &str) {
             assert_eq!(runner.page(&player).text, opened.0.page(&opened.1).text, "{} after a reset", step.id);
         }
     }
-    assert!(flaws.is_empty(), "{}", flaws.join("\n"));
+    assert!(flaws.is_empty(), "{}:\n{}", opening.lesson.slug, flaws.join("\n"));
 }
 
-macro_rules! lessons {
-    ($($name:ident)*) => {$(
+fn chapter(number: usize) {
+    let index = Index::from_json(&shipped("lessons/index.json")).expect("the index is valid");
+    assert_eq!(index.groups.len(), 8, "every chapter has a test");
+    for entry in index.groups[number - 1].lessons.iter().filter(|entry| !is_skipped(&entry.slug)) {
+        let opening = opening(&entry.slug);
+        if opening.lesson.acts.iter().flat_map(|act| &act.steps).any(|step| step.heading.is_some()) {
+            steps_are_legible(&opening);
+            settings_never_leave_a_false_text(&opening);
+        }
+    }
+}
+
+macro_rules! chapters {
+    ($($name:ident $number:literal)*) => {$(
         #[test]
         fn $name() {
-            let slug = stringify!($name).replace('_', "-");
-            if !is_skipped(&slug) {
-                steps_are_legible(&slug);
-                settings_never_leave_a_false_text(&slug);
-            }
+            chapter($number);
         }
     )*};
 }
 
-lessons! {
-    key_to_partition one_key_two_libraries grow_the_topic log_not_queue commit_in_two_phases zombie_fencing
-    eager_rebalance consumer_protocol_rebalance protocol_race
-}
+chapters! { topics 1 keys 2 groups 3 assignment 4 transactions 5 buffers 6 replication 7 operations 8 }

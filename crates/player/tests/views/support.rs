@@ -13,7 +13,7 @@ pub const LAPTOP: Size = FORMATS[0].size;
 
 /// The text of a file under `static/`.
 pub fn shipped(path: &str) -> String {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static").join(path);
+    let path = Path::new("../../static").join(path);
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 

@@ -1,0 +1,142 @@
+//! Numbers in lesson text that name their source: `{10.1 s @check:stall}` reads "10.1 s".
+
+/// A number as it is written, and where its value comes from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Claim {
+    /// A number or number word, with its unit if it has one.
+    pub text: String,
+    /// Such as `check:stall`, or a name that a step could bind.
+    pub source: String,
+}
+
+/// Number words. "One" may go without a source, because it is often no count.
+pub const WORDS: [&str; 21] = [
+    "zero",
+    "one",
+    "two",
+    "three",
+    "four",
+    "five",
+    "six",
+    "seven",
+    "eight",
+    "nine",
+    "ten",
+    "eleven",
+    "twelve",
+    "thirteen",
+    "fourteen",
+    "fifteen",
+    "sixteen",
+    "seventeen",
+    "eighteen",
+    "nineteen",
+    "twenty",
+];
+
+/// Units as multiples of a millisecond, a byte or one, which is how Kafka's configs count.
+const UNITS: [(&[&str], f64); 14] = [
+    (&["us", "µs"], 0.001),
+    (&["ms", "millisecond", "milliseconds"], 1.0),
+    (&["s", "second", "seconds"], 1e3),
+    (&["min", "minute", "minutes"], 6e4),
+    (&["h", "hour", "hours"], 3.6e6),
+    (&["day", "days"], 8.64e7),
+    (&["KB", "KB/s"], 1e3),
+    (&["MB", "MB/s"], 1e6),
+    (&["GB"], 1e9),
+    (&["TB"], 1e12),
+    (&["KiB"], 1_024.0),
+    (&["MiB", "MiB/s"], 1_048_576.0),
+    (&["GiB"], 1_073_741_824.0),
+    (&["million"], 1e6),
+];
+
+/// Replaces each claim in `text` by its words, and returns the claims.
+pub fn take(text: &mut String) -> Vec<Claim> {
+    let (mut plain, mut claims, mut rest) = (String::new(), Vec::new(), text.as_str());
+    while let Some((before, (inside, after))) = rest.split_once('{').and_then(|(a, b)| Some((a, b.split_once('}')?))) {
+        plain.push_str(before);
+        match inside.rsplit_once(" @") {
+            Some((words, source)) => {
+                plain.push_str(words);
+                claims.push(Claim { text: words.to_owned(), source: source.to_owned() });
+            }
+            None => plain.extend(["{", inside, "}"]),
+        }
+        rest = after;
+    }
+    *text = plain + rest;
+    claims
+}
+
+impl Claim {
+    /// Whether its source is read from the running simulation, as opposed to being checked by the tests.
+    pub fn is_live(&self) -> bool {
+        !["check:", "constant:", "config:", "scenario:"].iter().any(|prefix| self.source.starts_with(prefix))
+    }
+
+    /// Whether the text is `value`, rounded to the digits that the text has.
+    ///
+    /// A value without a unit may count in the text's unit, or in milliseconds or bytes.
+    pub fn states(&self, value: &str) -> bool {
+        let (Some(text), Some(value)) = (Quantity::read(&self.text), Quantity::read(value)) else {
+            return self.text == value;
+        };
+        let is_near = |number: f64| (number - text.number).abs() <= text.last_digit / 2.0 + 1e-9;
+        match (text.unit, value.unit) {
+            (Some(unit), Some(other)) => is_near(value.number * other / unit),
+            (Some(unit), None) => is_near(value.number) || is_near(value.number / unit),
+            (None, _) => is_near(value.number),
+        }
+    }
+}
+
+struct Quantity {
+    number: f64,
+    /// What the last written digit is worth.
+    last_digit: f64,
+    unit: Option<f64>,
+}
+
+impl Quantity {
+    fn read(text: &str) -> Option<Quantity> {
+        let text = text.trim_end_matches('%').trim_end();
+        let (written, unit) = text.split_once([' ', '\u{a0}']).unwrap_or((text, ""));
+        let digits = written.replace(',', "").replace('−', "-");
+        let word = WORDS.iter().position(|word| word.eq_ignore_ascii_case(written));
+        let (whole, decimals) = digits.split_once('.').unwrap_or((&digits, ""));
+        let scaled = word.map(|number| number as i64).or_else(|| format!("{whole}{decimals}").parse().ok())?;
+        let last_digit = 0.1_f64.powi(decimals.len() as i32);
+        let factor = UNITS.iter().find(|(names, _)| names.contains(&unit)).map(|(_, factor)| *factor);
+        let is_one_number = unit.is_empty() || unit.starts_with(char::is_alphabetic);
+        let quantity = Quantity { number: scaled as f64 * last_digit, last_digit, unit: factor };
+        (is_one_number && !unit.contains(|sign: char| sign.is_ascii_digit())).then_some(quantity)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Claim, take};
+
+    #[test]
+    fn a_claim_leaves_its_words_and_a_binding_stays() {
+        let mut text = "{Two @members} own {owned} for {10.1 s @check:stall}.".to_owned();
+        let claims = take(&mut text);
+        assert_eq!(text, "Two own {owned} for 10.1 s.");
+        let found: Vec<_> = claims.iter().map(|claim| (&*claim.text, &*claim.source, claim.is_live())).collect();
+        assert_eq!(found, [("Two", "members", true), ("10.1 s", "check:stall", false)]);
+    }
+
+    #[test]
+    fn a_text_states_a_value_in_its_own_unit_and_precision() {
+        let states = |text: &str, value| Claim { text: text.to_owned(), source: String::new() }.states(value);
+        let same = [("Six", "6"), ("17.6 s", "17600"), ("32 MiB", "33554432"), ("5 min", "300 s"), ("49.7%", "49.66")];
+        for (text, value) in same.into_iter().chain([("1,000", "1000"), ("4.3.1", "4.3.1"), ("−5", "-5")]) {
+            assert!(states(text, value), "{text} is {value}");
+        }
+        for (text, value) in [("six", "5"), ("17.6 s", "17700"), ("5 min", "5 s"), ("3", "3000"), ("3", "3 and 4")] {
+            assert!(!states(text, value), "{text} is not {value}");
+        }
+    }
+}
