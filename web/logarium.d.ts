@@ -41,7 +41,8 @@ export function assign(assignor: string, input: AssignInput): AssignResult;
 export function scenarios(): { name: string; title: string }[];
 
 /** A way to draw a simulation. Each answers one question. */
-export type View = "keys" | "producer" | "topic" | "transaction" | "group" | "timeline" | "cluster";
+export type View = "keys" | "producer" | "topic" | "transaction" | "group" | "timeline"
+  | "sequence" | "replication" | "storage" | "buffer" | "cluster";
 
 /** The views that `Simulation.svg` and the widget take. */
 export function views(): { id: View; title: string }[];

@@ -4,6 +4,7 @@
 //! moves the items between them. To add a view, write a module with a `DEFINITION` and list it in `registry.rs`.
 
 mod beat;
+mod buffer;
 mod group;
 mod input;
 mod key_styles;
@@ -12,6 +13,9 @@ mod logs;
 mod ownership;
 mod producer;
 mod registry;
+mod replication;
+mod sequence;
+mod storage;
 mod timeline;
 mod topic;
 mod transaction;

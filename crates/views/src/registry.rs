@@ -5,7 +5,7 @@ use picture::{Picture, Size, marks};
 
 use crate::beat::{Beat, Trace};
 use crate::input::Input;
-use crate::{group, keys, producer, timeline, topic, transaction};
+use crate::{buffer, group, keys, producer, replication, sequence, storage, timeline, topic, transaction};
 
 /// The smallest size that views lay themselves out for. Below it, a picture is its summary in words.
 pub const SIZE_MIN: Size = Size::new(300.0, 280.0);
@@ -38,6 +38,14 @@ pub enum View {
     Group,
     /// What did that rebalance cost?
     Timeline,
+    /// Which requests, in which order?
+    Sequence,
+    /// When is a record safe and visible?
+    Replication,
+    /// Where are the bytes?
+    Storage,
+    /// Why does `send()` block?
+    Buffer,
     /// What is on every broker? The `scene` crate draws it, at its own height and pace.
     #[default]
     Cluster,
@@ -45,8 +53,19 @@ pub enum View {
 
 impl View {
     /// In the order of their tabs.
-    pub const ALL: [View; 7] =
-        [View::Keys, View::Producer, View::Topic, View::Transaction, View::Group, View::Timeline, View::Cluster];
+    pub const ALL: [View; 11] = [
+        View::Keys,
+        View::Producer,
+        View::Topic,
+        View::Transaction,
+        View::Group,
+        View::Timeline,
+        View::Sequence,
+        View::Replication,
+        View::Storage,
+        View::Buffer,
+        View::Cluster,
+    ];
 
     fn entry(self) -> (&'static str, &'static str, Option<&'static Definition>) {
         match self {
@@ -56,6 +75,10 @@ impl View {
             View::Transaction => ("transaction", "Transaction", Some(&transaction::DEFINITION)),
             View::Group => ("group", "Group", Some(&group::DEFINITION)),
             View::Timeline => ("timeline", "Timeline", Some(&timeline::DEFINITION)),
+            View::Sequence => ("sequence", "Sequence", Some(&sequence::DEFINITION)),
+            View::Replication => ("replication", "Replication", Some(&replication::DEFINITION)),
+            View::Storage => ("storage", "Storage", Some(&storage::DEFINITION)),
+            View::Buffer => ("buffer", "Buffer", Some(&buffer::DEFINITION)),
             View::Cluster => ("cluster", "Cluster", None),
         }
     }
@@ -112,6 +135,10 @@ impl View {
             (View::Topic, true),
             (View::Keys, !producers.is_empty()),
             (View::Producer, !producers.is_empty()),
+            (View::Sequence, true),
+            (View::Replication, true),
+            (View::Storage, true),
+            (View::Buffer, !producers.is_empty()),
             (View::Cluster, true),
         ];
         views.into_iter().filter(|(_, suits)| *suits).map(|(view, _)| view).collect()

@@ -1,11 +1,15 @@
 //! The views as a user gets them: through a player, on shipped lessons and on random scenarios.
 
+mod buffer;
 mod group;
 mod keys;
 mod lessons;
 mod producer;
 mod random;
+mod replication;
 mod runner;
+mod sequence;
+mod storage;
 mod support;
 mod timeline;
 mod topic;

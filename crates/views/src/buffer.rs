@@ -1,0 +1,5 @@
+//! Why does `send()` block?
+
+use crate::registry::Definition;
+
+pub const DEFINITION: Definition = crate::topic::DEFINITION;
