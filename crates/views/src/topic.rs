@@ -28,7 +28,7 @@ use picture::Picture;
 
 use crate::logs::{self, RecordIds};
 use crate::{Definition, Input};
-pub use actions::add_producer;
+pub use actions::{add_producer, of_broker, of_producer};
 use layout::Layout;
 use model::Model;
 

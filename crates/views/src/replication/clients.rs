@@ -1,0 +1,283 @@
+//! What the cards above the replicas say: the consumer's, the producers', and that of a reassignment.
+
+use engine::snapshot::{ClientProcess, ConsumerSnapshot, PositionSnapshot, ProducerSnapshot, ProducerState};
+use engine::{EventKind, KafkaError, Snapshot, Time};
+use picture::{Icon, Tone};
+
+use super::actions::{self, Menu};
+use super::model::Model;
+use super::status::PENDING;
+use super::wording::{self, number, records, seconds};
+
+/// How the error codes begin that mean too few in-sync replicas.
+pub const TOO_FEW: &str = "NOT_ENOUGH_REPLICAS";
+const CARDS_MAX: usize = 3;
+/// In a steady stream, a wait shorter than this many microseconds is not worth a mention.
+const WAIT_MIN: u64 = 500_000;
+
+/// How a client is connected to the leader's log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Link {
+    None,
+    /// It has read up to this offset.
+    Reads(u64),
+    /// It has a rack, and fetches from this broker.
+    FetchesFrom(u32),
+    /// Its last record has this offset.
+    Wrote {
+        offset: u64,
+        is_acknowledged: bool,
+    },
+    /// Its write ended in this error.
+    Failed(String),
+}
+
+pub struct Card {
+    pub id: String,
+    /// Bold and plain parts of the title, and then the headline and the detail. Each has its longest wording first.
+    pub titles: Vec<(String, String)>,
+    pub headlines: Vec<String>,
+    pub details: Vec<String>,
+    pub tone: Tone,
+    /// Whom an `acks=all` write waits for.
+    pub checklist: Vec<(Icon, String, Tone)>,
+    pub link: Link,
+    pub menu: Menu,
+}
+
+impl Card {
+    fn new(id: String, titles: Vec<(String, String)>) -> Card {
+        let (headlines, details, checklist, menu) = Default::default();
+        Card { id, titles, headlines, details, tone: Tone::Dim, checklist, link: Link::None, menu }
+    }
+
+    fn says(self, tone: Tone, headlines: &[&str], details: &[&str]) -> Card {
+        let owned = |lines: &[&str]| lines.iter().map(|line| (*line).to_owned()).collect();
+        Card { tone, headlines: owned(headlines), details: owned(details), ..self }
+    }
+}
+
+/// The exception's name, or the error code for clients that have no exceptions.
+pub fn name_of(error: &KafkaError) -> &str {
+    if error.exception.is_empty() { &error.error } else { &error.exception }
+}
+
+/// The same clients throughout a run, as far as the look-ahead knows them.
+pub fn cards(model: &Model<'_>) -> Vec<Card> {
+    let last = model.input.run().last;
+    let consumers: Vec<_> = [model.snapshot, last].into_iter().flat_map(|at| readers(model, at)).collect();
+    let mut cards = Vec::from_iter(model.survey.has_reassignment.then(|| assignment(model)));
+    cards.extend(consumers.first().map(|first| consumer(model, &first.name, readers(model, model.snapshot).count())));
+    let mut names: Vec<&str> = model.survey.producers.iter().copied().collect();
+    if names.is_empty() {
+        let unused = last.producers.iter().find(|producer| producer.acknowledged_count == 0);
+        names.extend(unused.map(|producer| &*producer.name));
+    }
+    let shown = names.len().min(CARDS_MAX - cards.len());
+    for (index, name) in names[..shown].iter().enumerate() {
+        cards.push(producer(model, name, if index + 1 == shown { names.len() - shown } else { 0 }));
+    }
+    cards.extend(cards.is_empty().then(|| assignment(model)));
+    cards
+}
+
+fn position<'a>(model: &Model<'_>, consumer: &'a ConsumerSnapshot) -> Option<&'a PositionSnapshot> {
+    let partition = &model.survey.partition;
+    consumer.positions.iter().find(|it| it.topic == partition.topic && it.partition == partition.partition)
+}
+
+fn readers<'a>(model: &Model<'_>, snapshot: &'a Snapshot) -> impl Iterator<Item = &'a ConsumerSnapshot> {
+    snapshot.consumers.iter().filter(move |consumer| position(model, consumer).is_some())
+}
+
+fn titles(model: &Model<'_>, (kind, name): (&str, &str), tag: &str, more: usize) -> Vec<(String, String)> {
+    let label = model.input.subject.label(name);
+    let more = if more > 0 { format!("  +{more} more") } else { String::new() };
+    let (title, name) = if label == name { (kind, format!("  {name}")) } else { (label, String::new()) };
+    let tagged = if tag.is_empty() { String::new() } else { format!("  {tag}") };
+    vec![
+        (title.to_owned(), format!("{name}{tagged}{more}")),
+        (title.to_owned(), format!("{tagged}{more}")),
+        (if tag.is_empty() { title } else { tag }.to_owned(), more),
+    ]
+}
+
+fn assignment(model: &Model<'_>) -> Card {
+    let partition = model.survey.partition.to_string();
+    let titles = vec![("Partition".to_owned(), format!("  {partition}")), (partition, String::new())];
+    let card = Card::new("assignment".to_owned(), titles);
+    let Some(state) = model.state else { return card.says(Tone::Bad, &["Deleted"], &[]) };
+    let replicas = format!("Replicas: {}", wording::ids(&state.replicas));
+    if let Some(percent) = model.copied_percent() {
+        let (adding, removing) = (wording::ids(&state.adding), wording::ids(&state.removing));
+        let details = [
+            &*format!("{replicas}. Adding {adding}, removing {removing}"),
+            &format!("Adding {adding}, removing {removing}"),
+            &format!("Adding {adding}"),
+        ];
+        return card.says(PENDING, &[&format!("Moving: {percent}% copied"), &format!("{percent}% copied")], &details);
+    }
+    let is_moved = model.past.iter().any(|event| matches!(event.kind, EventKind::ReassignmentCompleted { .. }));
+    match state.leader {
+        None => card.says(Tone::Bad, &["No leader"], &[&replicas]),
+        Some(_) if is_moved => card.says(Tone::Good, &["Reassignment completed", "Moved"], &[&replicas]),
+        Some(id) => card.says(Tone::Ink, &[&format!("Led by broker {id}"), &format!("Leader {id}")], &[&replicas]),
+    }
+}
+
+fn consumer(model: &Model<'_>, name: &str, count: usize) -> Card {
+    let now = model.snapshot.consumers.iter().rfind(|consumer| &*consumer.name == name);
+    let rack = now.and_then(|consumer| consumer.rack.as_ref());
+    let tag = rack.map(|rack| format!("client.rack={rack}")).unwrap_or_default();
+    let card = Card::new(format!("consumer:{name}"), titles(model, ("Consumer", name), &tag, count.saturating_sub(1)));
+    let Some(&PositionSnapshot { position, read_from, .. }) = now.and_then(|consumer| position(model, consumer)) else {
+        return card.says(Tone::Dim, &["Not reading yet", "Idle"], &[]);
+    };
+    let at = number(position);
+    let read = [&*format!("It has read up to offset {at}"), &format!("Next offset {at}"), &format!("At {at}")];
+    if !model.is_served() {
+        return card.says(Tone::Bad, &["Cannot read", "Stalled"], &read);
+    }
+    let source = model.replicas.iter().find(|replica| read_from == Some(replica.id)).or(model.leader());
+    if let Some((source, theirs)) =
+        source.and_then(|it| Some((it.id, it.broker.rack.as_ref()?))).filter(|_| rack.is_some())
+    {
+        let details = [&*format!("From broker {source} in rack {theirs}"), &format!("From rack {theirs}")];
+        let card = Card { link: Link::FetchesFrom(source), ..card };
+        return match rack == Some(theirs) {
+            true => card.says(Tone::Accent, &["Fetches in its own rack", "In its own rack", "Local"], &details),
+            false => card.says(PENDING, &["Fetches across racks", "Across racks", "Remote"], &details),
+        };
+    }
+    let hidden = model.end.saturating_sub(position);
+    let card = Card { link: Link::Reads(position), ..card };
+    if position < model.high_watermark {
+        card.says(Tone::Accent, &["Reading"], &read[1..])
+    } else if hidden > 0 {
+        let details = [&*format!("It cannot see {} yet", records(hidden)), &format!("{} hidden", number(hidden))];
+        card.says(Tone::Accent, &[&format!("Held at offset {at}"), &format!("Held at {at}"), "Held"], &details)
+    } else {
+        card.says(Tone::Accent, &["Up to date"], &read[1..])
+    }
+}
+
+/// What became of a producer's latest writes to the partition.
+#[derive(Default)]
+struct Writes<'a> {
+    /// The offset of its last record in the log.
+    offset: Option<u64>,
+    /// When it sent the oldest record after its last acknowledgment.
+    since: Option<Time>,
+    /// The latest errors after that acknowledgment.
+    retried: Option<&'a KafkaError>,
+    failed: Option<&'a KafkaError>,
+}
+
+fn writes<'a>(model: &Model<'a>, name: &str) -> Writes<'a> {
+    let (mut writes, mut is_settled) = (Writes::default(), false);
+    for event in model.past.iter().rev() {
+        match &event.kind {
+            EventKind::BatchAppended { batch, base_offset, .. } => {
+                let Some(first) = batch.records.first().filter(|first| &*first.producer == name) else { continue };
+                writes.offset.get_or_insert(base_offset + batch.records.len() as u64 - 1);
+                if is_settled {
+                    break;
+                }
+                writes.since = Some(first.timestamp);
+            }
+            EventKind::BatchAcknowledged { producer, .. } if &**producer == name => is_settled = true,
+            // An error counts until a later write is appended.
+            _ if is_settled || writes.offset.is_some() => {}
+            EventKind::BatchRetried { producer, error, .. } if &**producer == name => {
+                writes.retried.get_or_insert(error);
+            }
+            EventKind::SendFailed { producer, error, .. } if &**producer == name => {
+                writes.failed.get_or_insert(error);
+            }
+            _ => {}
+        }
+    }
+    writes
+}
+
+/// The value of `acks`, with `all` for -1.
+pub fn acks_of(producer: &ProducerSnapshot) -> &str {
+    let given = producer.configs.get("acks").or(producer.configs.get("request.required.acks"));
+    given.map(|acks| &**acks).filter(|acks| *acks != "-1").unwrap_or("all")
+}
+
+fn producer(model: &Model<'_>, name: &str, more: usize) -> Card {
+    let find = |snapshot: &'_ Snapshot| snapshot.producers.iter().rposition(|producer| &*producer.name == name);
+    let now = find(model.snapshot).map(|place| &model.snapshot.producers[place]);
+    let tag = now.map(|producer| format!("acks={}", acks_of(producer))).unwrap_or_default();
+    let card = Card::new(format!("producer:{name}"), titles(model, ("Producer", name), &tag, more));
+    let Some(producer) = now else { return card.says(Tone::Dim, &["Not started"], &[]) };
+    let card = Card { menu: actions::of_producer(model, producer), ..card };
+    let acknowledged = number(producer.acknowledged_count);
+    let totals = [
+        &*format!("{} acknowledged in all", records(producer.acknowledged_count)),
+        &format!("{acknowledged} acknowledged"),
+        &format!("{acknowledged} acked"),
+    ];
+    if producer.state == ProducerState::Closed || producer.process == ClientProcess::Crashed {
+        return card.says(Tone::Dim, &["Stopped"], &totals);
+    }
+    let (partition, writes) = (&model.survey.partition, writes(model, name));
+    let batches =
+        producer.batches.iter().filter(|it| it.topic == partition.topic && it.partition == partition.partition);
+    let pending: u64 = batches.map(|batch| u64::from(batch.record_count)).sum();
+    let waiting =
+        [&*format!("No ack yet for {}", records(pending)), &format!("{} without ack", number(pending)), "No ack yet"];
+    if let Some(error) = writes.failed {
+        let failed = [
+            &*format!("It gave up on {}", records(producer.failed_count)),
+            &format!("{} failed", number(producer.failed_count)),
+        ];
+        return Card { link: Link::Failed(name_of(error).to_owned()), ..card }.says(
+            Tone::Bad,
+            &["Send failed", "Failed"],
+            &failed,
+        );
+    }
+    if let Some(error) = writes.retried.filter(|error| error.error.starts_with(TOO_FEW)) {
+        let retries = [&*format!("It keeps retrying {}", records(pending)), "Retrying"];
+        return Card { link: Link::Failed(name_of(error).to_owned()), ..card }.says(
+            Tone::Bad,
+            &["Write refused", "Refused"],
+            &retries,
+        );
+    }
+    if pending > 0 && !model.is_served() {
+        return card.says(PENDING, &["Waiting for a leader", "No leader"], &waiting);
+    }
+    let waited = writes.since.filter(|_| pending > 0).map(|since| model.input.now.since(since).0);
+    let waited = waited.filter(|waited| !model.survey.is_bulk || *waited >= WAIT_MIN);
+    if pending > 0 && waited.is_none() && !model.survey.is_bulk {
+        return card.says(Tone::Ink, &["Sending"], &[&records(pending)]);
+    }
+    let Some(offset) = writes.offset else { return card.says(Tone::Dim, &["Nothing written yet", "Idle"], &[]) };
+    let link = if model.is_served() { Link::Wrote { offset, is_acknowledged: waited.is_none() } } else { Link::None };
+    match waited.map(seconds) {
+        Some(waited) => {
+            let checklist = if acks_of(producer) == "all" { checklist(model, offset) } else { Vec::new() };
+            let retry = writes.retried.map(|error| format!("Retrying: {}", name_of(error)));
+            let details: Vec<&str> = retry.as_deref().into_iter().chain(waiting).collect();
+            Card { link, checklist, ..card }.says(PENDING, &[&format!("Waiting for {waited}"), "Waiting"], &details)
+        }
+        None if acks_of(producer) == "0" => {
+            Card { link, ..card }.says(Tone::Dim, &["Sent"], &["It asks for no ack", "No acks"])
+        }
+        None => Card { link, ..card }.says(Tone::Good, &["Acknowledged", "Acked"], &totals),
+    }
+}
+
+fn checklist(model: &Model<'_>, offset: u64) -> Vec<(Icon, String, Tone)> {
+    let members = model.replicas.iter().filter(|replica| replica.is_in_sync);
+    let lines = members.map(|replica| match replica.id {
+        id if replica.end() <= offset => (Icon::Clock, format!("Broker {id} doesn't have it"), PENDING),
+        id if model.is_unconfirmed(replica) => (Icon::Clock, format!("Broker {id} hasn't confirmed"), PENDING),
+        id => (Icon::Check, format!("Broker {id} has the batch"), Tone::Good),
+    });
+    let too_few = (!model.has_enough()).then(|| (Icon::Cross, "Too few are in sync".to_owned(), Tone::Bad));
+    lines.chain(too_few).collect()
+}

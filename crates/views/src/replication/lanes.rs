@@ -1,0 +1,87 @@
+//! The lane of each replica: its background, its log end, what it lacks, and its leader epochs.
+
+use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, font, point, text};
+
+use super::layout::{EPOCH_STRIP, Form, Layout, Row};
+use super::model::{Model, Replica};
+use super::status::PENDING;
+use super::wording::{fitting, number, records};
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    for (replica, row) in model.replicas.iter().zip(&layout.rows) {
+        picture.add(background(model, layout, replica, row));
+        if replica.log.is_some() {
+            draw_end(picture, model, layout, replica, row);
+        }
+        if row.has_epochs {
+            draw_epochs(picture, layout, replica, row);
+        }
+    }
+}
+
+fn background(model: &Model<'_>, layout: &Layout, replica: &Replica<'_>, row: &Row) -> Item {
+    let id = format!("log:{}", replica.id);
+    let lane = Part::rect(row.lane, 10.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0);
+    let lane = if replica.log.is_some() { lane } else { lane.dash(Dash::Dashed) };
+    let visible = if replica.is_in_sync { layout.axis.x(model.high_watermark) - row.lane.x } else { 0.0 };
+    let wash =
+        Part::rect(Area { width: visible, ..row.lane }.inset(0.5, 0.5), 9.0).fill(Tone::Accent.shade(Shade::Trace));
+    let label = match replica.log {
+        Some(log) => format!(
+            "Log end offset {}, high watermark {}, {} behind",
+            log.log_end_offset,
+            log.high_watermark,
+            records(model.behind(replica))
+        ),
+        None => "No log".to_owned(),
+    };
+    Item::new(&id).with(lane).with(wash).named(id, Tone::Accent).label(label).inside(format!("broker:{}", replica.id))
+}
+
+/// The log end offset, and an outline of the records that have not been fetched.
+fn draw_end(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: &Replica<'_>, row: &Row) {
+    let (track, x) = (row.track, layout.axis.x(replica.end()));
+    let is_titled = layout.form != Form::Narrow && track.height >= 36.0;
+    let size = if is_titled { 18.0 } else { 14.0 };
+    let at = point(x + if layout.form == Form::Narrow { 8.0 } else { 10.0 }, track.center().y);
+    let value = text(at.offset(0.0, if is_titled { 8.0 } else { 0.0 }), number(replica.end())).size(size).bold();
+    let title = is_titled.then(|| text(at.offset(0.0, -11.0), "Log end").size(12.0).dim());
+    let taken = title.iter().fold(value.bounds().right(), |right, title| right.max(title.bounds().right()));
+    let missing = layout.axis.span(track, replica.end(), model.end.max(replica.end()));
+    let missing = Area::new(missing.x + 4.0, track.y, missing.width - 6.0, track.height);
+    // In a long log, a gap narrower than the label would only cross it out.
+    let is_outlined = model.behind(replica) > 0 && (missing.right() + 6.0 >= taken || !model.survey.is_bulk);
+    let outline = Part::rect(missing, 8.0).stroke(PENDING.shade(Shade::Vivid), 1.0).dash(Dash::Dashed);
+    let behind = model.behind(replica);
+    let wordings = [format!("{} behind", records(behind)), format!("{} behind", number(behind)), String::new()];
+    let room = if is_outlined { missing.right() - taken - 14.0 } else { 0.0 };
+    let words = fitting(missing.at(1.0, 0.5).offset(-7.0, 0.0), &wordings, 12.0, Face::Bold, room.max(0.0));
+    let gap = Item::new(format!("missing:{}", replica.id)).with(outline).with(words.end().tone(PENDING));
+    picture.add(gap.opacity(if is_outlined && missing.width > 0.0 { 1.0 } else { 0.0 }));
+    let (tone, width, dash) =
+        if model.fresh_cut(replica).is_some() { (Tone::Bad, 3.0, Dash::Dashed) } else { (Tone::Ink, 2.0, Dash::Solid) };
+    let mark = Part::line([point(x + 1.0, track.y), point(x + 1.0, track.bottom())], tone, width).dash(dash);
+    let id = format!("log-end:{}", replica.id);
+    picture.add(Item::new(&id).with(mark).with(value).with_all(title).named(id, Tone::Ink));
+}
+
+/// A bracket under the records of each leader epoch.
+fn draw_epochs(picture: &mut Picture, layout: &Layout, replica: &Replica<'_>, row: &Row) {
+    let epochs = replica.log.map_or(&[][..], |log| &log.epochs);
+    let strip = Area::new(row.track.x, row.track.bottom() + 2.0, row.track.width, EPOCH_STRIP - 2.0);
+    for (index, (epoch, start)) in epochs.iter().enumerate() {
+        let next = epochs.get(index + 1).map(|(_, start)| *start);
+        let span = layout.axis.span(strip, *start, next.unwrap_or(replica.end()).max(*start));
+        let wordings = [format!("epoch {epoch}"), format!("e{epoch}"), String::new()];
+        // An epoch without records is still a line in the checkpoint file.
+        let least = if next.is_none() { font::width(&wordings[0], 12.0, Face::Bold) + 10.0 } else { 0.0 };
+        let span = Area { width: span.width.max(least).min(strip.right() - span.x), ..span }.inset(2.0, 0.0);
+        if span.width > 0.0 {
+            let tone = [Tone::Series(11), Tone::Series(8), Tone::Series(6)][*epoch as usize % 3];
+            let name = fitting(span.center(), &wordings, 12.0, Face::Bold, span.width - 2.0).middle().tone(tone);
+            let bracket = Part::rect(span, 5.0).fill(tone.shade(if *epoch == 0 { Shade::Wash } else { Shade::Tint }));
+            let item = Item::new(format!("epoch:{}:{epoch}", replica.id)).with(bracket).with(name);
+            picture.add(item.named("epochs", Tone::Series(8)));
+        }
+    }
+}

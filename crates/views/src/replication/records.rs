@@ -1,0 +1,139 @@
+//! What each replica stores: single records, or bars in a long log.
+
+use engine::EventKind;
+use engine::event::Record;
+use picture::{Area, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, text};
+
+use super::clients::Card;
+use super::layout::{Layout, Row};
+use super::model::{Model, Replica};
+use super::status::PENDING;
+use super::wording::{bytes, fitting, number, records};
+
+/// A snapshot with this many records may have left older ones out. With fewer, missing offsets are compacted.
+const RECORDS_LISTED_MIN: usize = 8;
+
+/// How safe a record is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Grade {
+    Replicated,
+    Unreplicated,
+    Divergent,
+}
+
+fn paint(area: Area, grade: Grade, is_down: bool) -> (Vec<Part>, Tone) {
+    let tone = match grade {
+        Grade::Divergent => Tone::Bad,
+        _ if is_down => Tone::Dim,
+        Grade::Replicated => Tone::Accent,
+        Grade::Unreplicated => PENDING,
+    };
+    let radius = (area.width.min(area.height) * 0.2).min(9.0);
+    let edge = if tone == Tone::Dim { tone.shade(Shade::Soft) } else { tone.shade(Shade::Vivid) };
+    let body = Part::rect(area, radius).stroke(edge, if grade == Grade::Divergent { 2.0 } else { 1.25 });
+    let parts = match grade {
+        Grade::Replicated => vec![body.fill(tone.shade(if is_down { Shade::Wash } else { Shade::Tint }))],
+        _ => vec![body.fill(Tone::Panel), Part::hatch(area.inset(1.0, 1.0), radius, tone.shade(Shade::Tint))],
+    };
+    (parts, tone)
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Card]) {
+    for (replica, row) in model.replicas.iter().zip(&layout.rows) {
+        let Some(log) = replica.log else { continue };
+        if model.survey.is_bulk {
+            draw_bars(picture, model, layout, replica, row);
+            continue;
+        }
+        let unlisted = replica.records.first().filter(|_| replica.records.len() >= RECORDS_LISTED_MIN);
+        for offset in log.log_start_offset.max(layout.axis.first)..replica.end().min(layout.axis.last) {
+            let record = replica.records.iter().find(|entry| entry.offset == offset).map(|entry| &*entry.record);
+            if record.is_none() && unlisted.is_none_or(|first| offset > first.offset) {
+                continue;
+            }
+            let grade = match offset {
+                _ if offset >= replica.shared_end() => Grade::Divergent,
+                _ if offset >= model.high_watermark => Grade::Unreplicated,
+                _ => Grade::Replicated,
+            };
+            let item = cell(replica, layout.axis.cell(row.track, offset), offset, record, grade);
+            let origin = record.and_then(|record| origin(layout, cards, replica, offset, record));
+            picture.add(origin.into_iter().fold(item, Item::enters_from));
+        }
+        draw_scrap(picture, model, layout, replica, row);
+    }
+}
+
+/// The leader gets a record from its producer, and a follower gets it from the leader.
+fn origin(layout: &Layout, cards: &[Card], replica: &Replica<'_>, offset: u64, record: &Record) -> Option<Point> {
+    if !replica.is_leader {
+        return Some(layout.axis.cell(layout.rows[0].track, offset).center());
+    }
+    let id = format!("producer:{}", record.producer);
+    cards.iter().zip(&layout.cards).find(|(card, _)| card.id == id).map(|(_, area)| area.at(0.25, 0.8))
+}
+
+fn cell(replica: &Replica<'_>, area: Area, offset: u64, record: Option<&Record>, grade: Grade) -> Item {
+    let (parts, tone) = paint(area, grade, replica.is_down());
+    // Two records can have one offset, one before and one after a truncation.
+    let identity = record.map(|record| format!(":{}.{}", record.id.producer, record.id.number)).unwrap_or_default();
+    let key = record.and_then(|record| record.key_text.as_deref());
+    let fits = |key: &&str| area.height >= 34.0 && font::width(key, 12.0, Face::Sans) <= area.width - 3.0;
+    let shown = key.filter(fits);
+    let is_large = area.height >= 42.0 && font::width(&number(offset), 18.0, Face::Bold) + 8.0 <= area.width;
+    let at = area.center().offset(0.0, if shown.is_some() { -8.0 } else { 0.0 });
+    let digits = text(at, number(offset)).size(if is_large { 18.0 } else { 12.0 }).bold().middle().tone(tone);
+    let item =
+        Item::new(format!("record:{}:{offset}{identity}", replica.id)).with_all(parts).with(digits.fit(area.width));
+    let below = at.offset(0.0, if is_large { 19.0 } else { 15.0 });
+    let item = item.with_all(shown.map(|key| text(below, key).size(12.0).middle().tone(tone)));
+    let item = key.into_iter().fold(item, |item, key| item.named(format!("key:{key}"), tone));
+    if grade == Grade::Divergent { item.named("divergent", Tone::Bad) } else { item }
+}
+
+/// The first record that a truncation removed lies at the end of the lane until the replica fetches again.
+fn draw_scrap(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: &Replica<'_>, row: &Row) {
+    let Some((_, offset)) = model.fresh_cut(replica) else { return };
+    let appended = model.past.iter().filter_map(|event| match &event.kind {
+        EventKind::BatchAppended { batch, base_offset, .. } => {
+            batch.records.get(usize::try_from(offset.checked_sub(*base_offset)?).ok()?)
+        }
+        _ => None,
+    });
+    // The last record appended at this offset is the leader's.
+    let record = appended.rev().nth(1).map(|record| &**record);
+    let size = layout.axis.cell(row.track, offset);
+    let area = Area { x: row.track.right() - size.width - 2.0, ..size };
+    if area.x >= layout.axis.x(model.end) - 14.0 && area.x >= layout.axis.x(offset + 2) - 14.0 && area.width > 0.0 {
+        let cross =
+            Part::icon(Icon::Cross, area.at(1.0, 0.0).offset(-2.0, 1.0), 12.0, Tone::Bad).stroke(Tone::Bad, 2.5);
+        let scrap = cell(replica, area, offset, record, Grade::Divergent).with(cross).tilted(14.0).floating();
+        let label = format!("Offset {offset} was cut from the log of broker {}", replica.id);
+        picture.add(scrap.exits_along([area.center().offset(0.0, 40.0)]).label(label));
+    }
+}
+
+/// All three bars are always there, so that they grow from nothing.
+fn draw_bars(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: &Replica<'_>, row: &Row) {
+    let Some(log) = replica.log else { return };
+    let start = log.log_start_offset.min(replica.shared_end());
+    let safe = model.high_watermark.clamp(start, replica.shared_end());
+    let bars = [
+        ("replicated", Grade::Replicated, start, safe),
+        ("unreplicated", Grade::Unreplicated, safe, replica.shared_end()),
+        ("divergent", Grade::Divergent, replica.shared_end(), replica.end()),
+    ];
+    for (name, grade, from, to) in bars {
+        let area = layout.axis.span(row.track, from, to);
+        let (parts, tone) = paint(area, grade, replica.is_down());
+        let is_sized = log.size_bytes >= 1_000_000 && (to - from) * 100 >= (replica.end() - start) * 99;
+        let wordings = match is_sized {
+            true => [bytes(log.size_bytes), String::new(), String::new()],
+            false => [records(to - from), number(to - from), String::new()],
+        };
+        let size = if area.height >= 36.0 { 14.0 } else { 12.0 };
+        let words = fitting(area.center(), &wordings, size, Face::Bold, (area.width - 12.0).max(0.0));
+        let bar = Item::new(format!("{name}:{}", replica.id)).with_all(parts).with(words.middle().tone(tone));
+        picture.add(if grade == Grade::Divergent && from < to { bar.named(name, tone) } else { bar });
+    }
+}

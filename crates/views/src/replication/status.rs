@@ -1,0 +1,153 @@
+//! What is said about each replica, and how its wire from the leader looks.
+
+use engine::snapshot::BrokerState;
+use picture::{Icon, Tone};
+
+use super::model::{Model, Replica};
+use super::wording::{bytes, number, records, seconds};
+
+/// The color of what is stored but not replicated, and of whoever holds it up.
+pub const PENDING: Tone = Tone::Series(1);
+
+pub struct Status {
+    pub title: String,
+    /// The title where there is little room.
+    pub short: String,
+    pub detail: String,
+    pub tone: Tone,
+    /// What stops or slows its fetches.
+    pub obstacle: Option<Icon>,
+    /// The share of its time in the ISR that is left.
+    pub countdown: Option<f32>,
+}
+
+impl Status {
+    fn new(title: &str, short: &str, detail: impl Into<String>, tone: Tone) -> Status {
+        let (title, short, detail) = (title.to_owned(), short.to_owned(), detail.into());
+        Status { title, short, detail, tone, obstacle: None, countdown: None }
+    }
+
+    fn behind(self, obstacle: Icon) -> Status {
+        Status { obstacle: Some(obstacle), ..self }
+    }
+}
+
+/// One or two words under a broker's name.
+pub fn role(model: &Model<'_>, replica: &Replica<'_>) -> &'static str {
+    let Some(state) = model.state.filter(|state| state.replicas.contains(&replica.id)) else { return "No replica" };
+    match replica.is_leader {
+        true if replica.is_down() => "Dead leader",
+        true => "Leader",
+        false if replica.is_down() && state.elr.contains(&replica.id) => "Down, in ELR",
+        false if replica.is_down() => "Down",
+        false if state.adding.contains(&replica.id) => "New replica",
+        false if state.leader.is_none() => "Replica",
+        false => "Follower",
+    }
+}
+
+pub fn status(model: &Model<'_>, replica: &Replica<'_>) -> Status {
+    let Some(state) = model.state else { return Status::new("Deleted", "Deleted", "with the topic", Tone::Bad) };
+    if !state.replicas.contains(&replica.id) {
+        return Status::new("", "", "", Tone::Dim);
+    }
+    let status = match fault(model, replica) {
+        Some(status) => status,
+        None if replica.is_leader => return leading(model, replica),
+        None => following(model, replica),
+    };
+    let is_at_risk = status.obstacle.is_some() || model.behind(replica) > 0;
+    let is_idle = replica.is_held() && model.behind(replica) == 0;
+    match model.leaves_at(replica).filter(|_| is_at_risk && !is_idle) {
+        Some(at) => {
+            let (left, whole) = (at.since(model.input.now).0, at.since(model.last_sign(replica)).0);
+            Status {
+                title: format!("Leaves the ISR in {}", seconds(left)),
+                short: format!("Out in {}", seconds(left)),
+                detail: status.title,
+                countdown: Some((left as f32 / whole.max(1) as f32).min(1.0)),
+                tone: if status.tone == Tone::Bad { Tone::Bad } else { PENDING },
+                ..status
+            }
+        }
+        None if state.elr.contains(&replica.id) => Status { detail: "Eligible leader".to_owned(), ..status },
+        None => status,
+    }
+}
+
+fn fault(model: &Model<'_>, replica: &Replica<'_>) -> Option<Status> {
+    let place = match replica.diverges {
+        Some(offset) => format!("Diverges at {}", number(offset)),
+        None if replica.is_in_sync => "Still in the ISR".to_owned(),
+        None => "Out of the ISR".to_owned(),
+    };
+    Some(match replica.broker.state {
+        BrokerState::Stopped if replica.is_in_sync => {
+            let title = format!("No heartbeat for {}", seconds(model.input.now.since(model.last_sign(replica)).0));
+            Status::new(&title, "No heartbeat", place, Tone::Bad).behind(Icon::Cross)
+        }
+        BrokerState::Stopped => Status::new("Offline", "Offline", place, Tone::Bad).behind(Icon::Cross),
+        BrokerState::Paused => Status::new("Frozen", "Frozen", place, PENDING).behind(Icon::Pause),
+        _ if model.is_cut_off(replica) => {
+            Status::new("Cut off from the leader", "Cut off", place, Tone::Bad).behind(Icon::Cross)
+        }
+        _ => return None,
+    })
+}
+
+fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
+    let Some(state) = model.state else { return Status::new("", "", "", Tone::Dim) };
+    if !model.has_enough() {
+        Status::new("Too few followers", "Too few", "Below the minimum", Tone::Bad)
+    } else if model.shows_epochs() {
+        let epoch = state.leader_epoch;
+        Status::new(&format!("Leader epoch {epoch}"), &format!("Epoch {epoch}"), "Takes the writes", Tone::Ink)
+    } else if state.removing.contains(&replica.id) {
+        Status::new("Being replaced", "Leaving", "Leads until then", Tone::Ink)
+    } else {
+        let detail = if state.replicas.len() > 1 { "Serves followers" } else { "No other replica" };
+        Status::new("Takes the writes", "Takes writes", detail, Tone::Ink)
+    }
+}
+
+fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
+    let (behind, fetching) = (model.behind(replica), format!("Next offset {}", number(replica.end())));
+    if model.leader().is_none() {
+        return Status::new("May not lead", "May not lead", "Not in ISR or ELR", Tone::Bad);
+    }
+    if let Some(offset) = replica.diverges {
+        return Status::new(
+            "Differs from the leader",
+            "Diverged",
+            format!("From offset {}", number(offset)),
+            Tone::Bad,
+        );
+    }
+    if let Some((before, after)) = model.fresh_cut(replica) {
+        let title = format!("Truncated to offset {}", number(after));
+        return Status::new(&title, "Truncated", format!("{} lost", records(before - after)), Tone::Bad);
+    }
+    if replica.is_held() {
+        let own = number(replica.log.map_or(0, |log| log.high_watermark));
+        let waited = seconds(model.input.now.since(model.last_sign(replica)).0);
+        let place = if replica.is_in_sync { "Still in the ISR" } else { "Out of the ISR" };
+        let status = match behind {
+            1.. => Status::new(&format!("No fetch for {waited}"), "Not fetching", place, PENDING),
+            0 if model.is_unconfirmed(replica) => Status::new("Not confirmed yet", "Unconfirmed", fetching, PENDING),
+            0 => Status::new("Confirmed", "Confirmed", format!("Own watermark {own}"), Tone::Good),
+        };
+        return if model.is_fetching(replica) { status } else { status.behind(Icon::Pause) };
+    }
+    let is_leaving = model.state.is_some_and(|state| state.removing.contains(&replica.id));
+    match model.throttle(replica) {
+        Some(rate) => {
+            let rate = format!("{}/s", bytes(rate));
+            Status::new(&format!("Throttled to {rate}"), &rate, "Not in the ISR", PENDING).behind(Icon::Clock)
+        }
+        None if !replica.is_in_sync => Status::new("Catching up", "Catching up", "Not in the ISR", PENDING),
+        None if !model.is_served() => Status::new("Waiting for a leader", "Waiting", fetching, Tone::Dim),
+        None if behind > 0 => Status::new("Fetching", "Fetching", fetching, Tone::Good),
+        None if is_leaving => Status::new("Being replaced", "Leaving", "In sync until then", Tone::Good),
+        None => Status::new("Caught up", "Caught up", fetching, Tone::Good),
+    }
+}

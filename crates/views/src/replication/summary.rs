@@ -1,0 +1,74 @@
+//! The summary, the legend and the facts of the replication view.
+
+use picture::{Picture, Swatch, Tone};
+
+use super::clients::{Card, Link};
+use super::model::Model;
+use super::status::PENDING;
+use super::wording::{self, bytes, ids, number, records};
+
+pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
+    picture.explain(Swatch::Filled, Tone::Accent, "Replicated");
+    picture.explain(Swatch::Hatched, PENDING, "Above the high watermark");
+    picture.explain(Swatch::Outline, PENDING, "Not fetched");
+    if model.shows_epochs() {
+        picture.explain(Swatch::Hatched, Tone::Bad, "Divergent");
+    }
+    if model.survey.has_single_fetches {
+        picture.explain(Swatch::Dot, Tone::Accent, "A follower's own high watermark");
+    }
+    let partition = &model.survey.partition;
+    picture.fact("partition", partition);
+    for replica in &model.replicas {
+        let id = replica.id;
+        picture.fact(format!("broker.{id}"), id);
+        picture.fact(format!("log_end.{id}"), number(replica.end()));
+        picture.fact(format!("behind.{id}"), number(model.behind(replica)));
+        picture.fact(format!("size.{id}"), bytes(replica.log.map_or(0, |log| log.size_bytes)));
+        picture.fact(format!("diverges.{id}"), replica.diverges.map_or("none".to_owned(), number));
+    }
+    for card in cards {
+        if let Some(name) = card.id.strip_prefix("producer:") {
+            picture.fact(format!("error.{name}"), if let Link::Failed(error) = &card.link { error } else { "none" });
+        }
+    }
+    let Some(state) = model.state else {
+        picture.summary = format!("{} was deleted, and every replica with it.", partition.topic);
+        return;
+    };
+    let down: Vec<u32> = model.replicas.iter().filter(|replica| replica.is_down()).map(|replica| replica.id).collect();
+    let mut isr = state.isr.clone();
+    isr.sort_unstable();
+    let unreplicated = model.end.saturating_sub(model.high_watermark);
+    let throttle = model.replicas.iter().find_map(|replica| model.throttle(replica));
+    picture.fact("leader", ids(state.leader.as_slice()));
+    picture.fact("leader_epoch", state.leader_epoch);
+    picture.fact("replicas", state.replicas.len());
+    picture.fact("in_sync", isr.len());
+    picture.fact("min_isr", state.min_isr);
+    for (name, brokers) in [("isr", &isr), ("down", &down), ("adding", &state.adding), ("removing", &state.removing)] {
+        picture.fact(name, ids(brokers));
+    }
+    for (name, value) in
+        [("high_watermark", model.high_watermark), ("log_end", model.end), ("unreplicated", unreplicated)]
+    {
+        picture.fact(name, number(value));
+    }
+    picture.fact("throttle", throttle.map_or("none".to_owned(), |rate| format!("{}/s", bytes(rate))));
+    picture.fact("copied", model.copied_percent().map_or("none".to_owned(), |percent| format!("{percent}%")));
+    let Some(leader) = state.leader else {
+        picture.summary = format!("{partition} has no leader, so nobody can write to it or read from it.");
+        return;
+    };
+    let leads = if model.is_served() { "leads" } else { "is down, but still the leader of" };
+    let enough = if model.has_enough() { String::new() } else { format!(", fewer than the {} needed", state.min_isr) };
+    let hidden = match unreplicated {
+        0 => "every record is visible".to_owned(),
+        count => format!("consumers cannot see {} yet", records(count)),
+    };
+    picture.summary = format!(
+        "Broker {leader} {leads} {partition}, with {} in sync{enough}. The high watermark is {}, so {hidden}.",
+        wording::brokers(&isr),
+        number(model.high_watermark)
+    );
+}

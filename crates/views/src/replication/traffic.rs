@@ -1,0 +1,119 @@
+//! What passes between the clients, the followers and the leader: writes, reads, acks, errors and fetch requests.
+
+use picture::{Area, Face, Icon, Item, Part, Picture, Point, Shade, Text, Tone, font, marks, point, text};
+
+use super::clients::{Card, Link};
+use super::layout::Layout;
+use super::model::Model;
+use super::wording::number;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Card]) {
+    let (mut band, mut notes) = (layout.band, Vec::new());
+    for (index, (card, area)) in cards.iter().zip(&layout.cards).enumerate() {
+        // Each client has its own level, so that wires never run on top of each other.
+        let level = area.bottom() + (layout.frame.y - area.bottom()) * (0.72 - 0.16 * index as f32);
+        let route = |end: Point| {
+            let x = end.x.clamp(area.x + 18.0, area.right() - 40.0);
+            // A short detour looks like a glitch.
+            let x = if (x - end.x).abs() < 12.0 { end.x } else { x };
+            vec![point(x, area.bottom() + 1.0), point(x, level), point(end.x, level), end]
+        };
+        let wire = |route: Vec<Point>| Item::new(format!("wire:{}", card.id)).with(Part::arrow(route, card.tone, 1.5));
+        let aside = (layout.axis.pitch * 0.16).clamp(4.0, 10.0);
+        match &card.link {
+            Link::Reads(position) if *position > layout.axis.first => {
+                let start = layout.above(position - 1).offset(-aside, 0.0);
+                let route: Vec<Point> = route(start).into_iter().rev().collect();
+                let copy = Part::rect(Area::around(route[3].offset(20.0, -1.0), 14.0, 14.0), 4.0);
+                let copy = copy.fill(Tone::Accent.shade(Shade::Tint)).stroke(Tone::Accent.shade(Shade::Vivid), 1.25);
+                picture.add(wire(route));
+                notes.push((card, text(point(start.x - 7.0, band.center().y), "Read").end()));
+                if !model.survey.is_bulk {
+                    picture.add(Item::new(format!("read:{position}")).with(copy).enters_from(start).floating());
+                }
+            }
+            Link::Wrote { offset, is_acknowledged } => {
+                let end = layout.above(*offset).offset(aside, -1.0);
+                let route = route(end);
+                let at = route[0].offset(20.0, -1.0);
+                // A record that a new leader lacks, or has replaced, is not where the arrow would point.
+                if is_in_leader_log(model, card, *offset) {
+                    picture.add(wire(route));
+                    notes.push((card, text(point(end.x + 8.0, band.center().y), "Written to the leader")));
+                }
+                if *is_acknowledged && card.tone == Tone::Good && !model.survey.is_bulk {
+                    let ack =
+                        Item::new(format!("ack:{}:{offset}", card.id)).with(Part::circle(at, 8.0).fill(Tone::Good));
+                    picture.add(ack.with(Part::icon(Icon::Check, at, 10.0, Tone::Panel)).enters_from(end).floating());
+                }
+            }
+            Link::FetchesFrom(broker) => draw_source(picture, model, layout, (card, *area), *broker),
+            Link::Failed(error) => {
+                let target = layout.above(model.end);
+                let Some(pill) = take(&mut band, target.x, error) else { continue };
+                picture.add(wire(route(pill.at(0.5, 0.0))));
+                let bounce =
+                    Item::new(format!("error:{}", card.id)).with_all(marks::pill(pill, error, 12.0, Tone::Bad, true));
+                let bounce = bounce.enters_from(area.at(0.5, 0.8)).via([target.offset(0.0, 12.0)]).floating();
+                picture.add(bounce.label(format!("The write ended in {error}")).inside(&card.id));
+            }
+            Link::Reads(_) | Link::None => {}
+        }
+    }
+    draw_fetches(picture, model, layout, &mut band);
+    if band == layout.band {
+        draw_notes(picture, notes, band);
+    }
+}
+
+/// Rings the broker that serves a consumer, with an arrow that runs up between the brokers and their logs.
+fn draw_source(picture: &mut Picture, model: &Model<'_>, layout: &Layout, (card, area): (&Card, Area), broker: u32) {
+    let Some((_, row)) = model.replicas.iter().zip(&layout.rows).find(|(replica, _)| replica.id == broker) else {
+        return;
+    };
+    let (start, gutter) = (row.card.at(1.0, 0.5), (row.card.right() + row.lane.x) / 2.0);
+    let (x, level) = (gutter.clamp(area.x + 18.0, area.right() - 18.0), layout.frame.y - 4.0);
+    let route = [start, point(gutter, start.y), point(gutter, level), point(x, level), point(x, area.bottom() + 1.0)];
+    let ring = Part::rect(row.card, 12.0).stroke(card.tone, 2.5);
+    picture.add(Item::new("source").with(ring).with(Part::arrow(route, card.tone, 2.5)).named("source", card.tone));
+}
+
+/// Names the arrows, as far as the words stay clear of each other and of the other arrows.
+fn draw_notes(picture: &mut Picture, notes: Vec<(&Card, Text)>, band: Area) {
+    let notes: Vec<_> = notes.into_iter().map(|(card, note)| (card, note.size(12.0).bold().tone(card.tone))).collect();
+    for (card, note) in &notes {
+        let crosses = |other: &Text| other.bounds().inset(-4.0, 0.0).overlaps(note.bounds());
+        if band.holds(note.bounds()) && !notes.iter().any(|(other, words)| other.id != card.id && crosses(words)) {
+            picture.add(Item::new(format!("note:{}", card.id)).with(note.clone()));
+        }
+    }
+}
+
+/// A fetch that a command asked for rises from its follower, and then sinks into the leader's log.
+fn draw_fetches(picture: &mut Picture, model: &Model<'_>, layout: &Layout, band: &mut Area) {
+    for (replica, row) in model.replicas.iter().zip(&layout.rows).filter(|(replica, _)| model.is_fetching(replica)) {
+        let wordings =
+            [format!("Fetch from offset {}", number(replica.end())), format!("Fetch {}", number(replica.end()))];
+        let words = font::first_that_fits(&wordings, 12.0, Face::Bold, layout.band.width / 2.0 - 24.0);
+        let Some(pill) = take(band, layout.axis.x(model.end) + 30.0, &words) else { continue };
+        let request =
+            Item::new(format!("fetch:{}", replica.id)).with_all(marks::pill(pill, &words, 12.0, Tone::Good, true));
+        let request = request.enters_from(point(pill.center().x, row.lane.center().y));
+        picture.add(request.exits_along([point(pill.center().x, layout.rows[0].lane.center().y)]).floating());
+    }
+}
+
+fn is_in_leader_log(model: &Model<'_>, card: &Card, offset: u64) -> bool {
+    let entry = model.leader().and_then(|leader| leader.records.iter().find(|entry| entry.offset == offset));
+    offset < model.end && entry.is_none_or(|entry| card.id.strip_prefix("producer:") == Some(&*entry.record.producer))
+}
+
+/// Room for a pill as near to `x` as possible. The wider of the two sides stays free for the next one.
+fn take(band: &mut Area, x: f32, label: &str) -> Option<Area> {
+    let width = marks::pill_width(label, 12.0).min(band.width);
+    let left = (x - width / 2.0).min(band.right() - width).max(band.x);
+    let pill = Area::new(left, band.center().y - 10.0, width, 20.0);
+    let (before, after) = (pill.x - band.x - 4.0, band.right() - pill.right() - 4.0);
+    *band = if before > after { band.split_left(before, 0.0).0 } else { band.split_right(after, 0.0).0 };
+    (width >= 50.0).then_some(pill)
+}

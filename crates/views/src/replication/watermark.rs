@@ -1,0 +1,70 @@
+//! The high watermark: a line through the in-sync replicas, and what it means for either side.
+
+use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, font, marks, point};
+
+use super::layout::Layout;
+use super::model::Model;
+use super::status::PENDING;
+use super::wording::{fitting, number, records};
+
+/// The line from the ISR down to its label. It passes behind the replicas that do not count.
+pub fn draw_stem(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    if model.state.is_some() {
+        let x = layout.axis.x(model.high_watermark);
+        let route = [point(x, layout.rows[0].lane.y), point(x, layout.footer.center().y)];
+        picture.add(Item::new("watermark-stem").with(Part::line(route, Tone::Accent.shade(Shade::Soft), 2.0)));
+    }
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    if model.state.is_none() {
+        return;
+    }
+    let (axis, offset, track) = (&layout.axis, model.high_watermark, layout.rows[0].track);
+    for (name, from, to, tone) in
+        [("replicated", 0, offset, Tone::Accent), ("unreplicated", offset, model.end, PENDING)]
+    {
+        picture.add(Item::new(name).with(Part::rect(axis.span(track, from, to.max(from)), 0.0)).named(name, tone));
+    }
+    let rows = model.replicas.iter().zip(&layout.rows);
+    for (replica, row) in rows.filter(|(replica, _)| replica.is_held() && model.survey.has_single_fetches) {
+        let own = replica.log.map_or(0, |log| log.high_watermark);
+        let (at, id) = (point(axis.x(own), row.lane.bottom() - 4.0), format!("watermark:{}", replica.id));
+        let pin = Part::circle(at, 5.5).fill(Tone::Panel).stroke(Tone::Accent, 2.5);
+        let label = format!("Broker {} takes {own} for the high watermark", replica.id);
+        picture.add(Item::new(&id).with(pin).named(id, Tone::Accent).label(label).floating());
+    }
+    let x = axis.x(offset);
+    let line = Part::line([point(x, layout.band.bottom() - 3.0), point(x, layout.frame.bottom())], Tone::Accent, 3.5);
+    let line = if model.is_served() { line } else { line.dash(Dash::Dashed) };
+    if model.in_sync_count() > 0 {
+        picture.add(Item::new("watermark-line").with(line).named("high-watermark", Tone::Accent).floating());
+    }
+    draw_labels(picture, model, layout, x);
+}
+
+fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout, x: f32) {
+    let (footer, offset) = (layout.footer, number(model.high_watermark));
+    let label =
+        font::first_that_fits(&[format!("High watermark {offset}"), offset], 13.0, Face::Bold, footer.width - 16.0);
+    let width = marks::pill_width(&label, 13.0).min(footer.width);
+    let left = (x - width / 2.0).min(footer.right() - width).max(footer.x - 4.0);
+    let pill = Area::new(left, footer.y + 2.0, width, footer.height - 4.0);
+    let pill_item = Item::new("high-watermark").with_all(marks::pill(pill, &label, 13.0, Tone::Accent, true));
+    picture
+        .add(pill_item.named("high-watermark", Tone::Accent).label(format!("High watermark {}", model.high_watermark)));
+    let visible = ["On every in-sync replica, so visible to consumers", "Visible to consumers", "Visible", ""];
+    let room = (pill.x - footer.x - 10.0).max(0.0);
+    let visible = fitting(pill.at(0.0, 0.5).offset(-10.0, 0.0), &visible, 12.0, Face::Sans, room);
+    if model.is_served() && model.high_watermark > layout.axis.first {
+        picture.add(Item::new("visible-note").with(visible.end().tone(Tone::Accent)));
+    }
+    let count = model.end.saturating_sub(model.high_watermark);
+    let hidden =
+        [format!("{} stored, but not visible yet", records(count)), "Not visible yet".to_owned(), String::new()];
+    let room = (footer.right() - pill.right() - 10.0).max(0.0);
+    if count > 0 && room > 0.0 {
+        let hidden = fitting(pill.at(1.0, 0.5).offset(10.0, 0.0), &hidden, 12.0, Face::Sans, room);
+        picture.add(Item::new("hidden-note").with(hidden.tone(PENDING)));
+    }
+}
