@@ -1,1 +1,171 @@
-//! The replication view.
+//! The replication view: records travel to the followers, the high watermark and the ISR follow, and a tail is cut.
+
+use std::rc::Rc;
+
+use engine::Time;
+use picture::{Action, ControlKind, Item, Picture, Point, Size, check};
+use player::{FORMATS, Player};
+use views::{Subject, View};
+
+use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
+
+/// The frames of the step after `before`.
+fn frames_after(slug: &str, before: &str) -> Vec<Rc<Picture>> {
+    let (mut runner, mut player) = at_step(slug, before);
+    runner.advance(&mut player);
+    if runner.page(&player).question.is_some() {
+        runner.advance(&mut player);
+    }
+    frames(&mut player, LAPTOP)
+}
+
+fn find<'a>(picture: &'a Picture, prefix: &str) -> Option<&'a Item> {
+    picture.items.iter().find(|item| item.id.starts_with(prefix)).map(Rc::as_ref)
+}
+
+fn places(frames: &[Rc<Picture>], prefix: &str) -> Vec<Point> {
+    frames.iter().filter_map(|frame| find(frame, prefix)).map(Item::position).collect()
+}
+
+/// Whether one of the values lies well between the first and the last.
+fn passes_between(values: impl IntoIterator<Item = f32>) -> bool {
+    let values: Vec<f32> = values.into_iter().collect();
+    let (first, last) = (values[0], values[values.len() - 1]);
+    (last - first).abs() > 20.0 && values.iter().any(|value| (0.25..0.75).contains(&((value - first) / (last - first))))
+}
+
+fn is_in_frame(picture: &Picture, broker: u32) -> bool {
+    let bounds = |id: &str| picture.item(id).expect("it is drawn").bounds();
+    bounds("isr").holds(bounds(&format!("broker:{broker}")))
+}
+
+#[test]
+fn a_record_reaches_the_followers_before_the_high_watermark_passes_it() {
+    let frames = frames_after("high-watermark", "the-line");
+    assert!(passes_between(places(&frames, "record:3:3:").iter().map(|at| at.y)));
+    let line = places(&frames, "watermark-line");
+    assert!(passes_between(line.iter().map(|at| at.x)));
+    let moves = line.iter().position(|at| at.x > line[0].x).expect("it moves");
+    let arrived = places(&frames, "record:3:3:").last().copied();
+    assert_eq!(find(&frames[moves], "record:3:3:").map(Item::position), arrived);
+}
+
+#[test]
+fn a_stored_record_stays_beyond_the_line_while_a_follower_lacks_it() {
+    let (_, mut player) = at_step("high-watermark", "held-up");
+    for format in FORMATS {
+        let picture = player.picture(format.size).expect("the view draws");
+        let x = |prefix: &str| find(&picture, prefix).map(|item| item.position().x);
+        assert!(x("record:1:3:") < x("watermark-line") && x("watermark-line") < x("record:1:4:"), "{}", format.name);
+        assert_eq!((x("record:2:6:"), x("record:3:4:")), (x("record:1:6:"), None));
+        let facts = ["high_watermark", "log_end", "unreplicated", "behind.3", "isr"].map(|name| &*picture.facts[name]);
+        assert_eq!(facts, ["4", "7", "3", "3", "1, 2 and 3"]);
+    }
+}
+
+#[test]
+fn a_dead_leader_slides_out_of_the_isr_and_a_follower_takes_its_place() {
+    let frames = frames_after("replication-factor", "leader-crashes");
+    let (dead, heir) = (places(&frames, "broker:2"), places(&frames, "broker:3"));
+    assert!(passes_between(dead.iter().map(|at| at.y)));
+    assert_eq!(heir.last(), dead.first());
+    let last = &frames[frames.len() - 1];
+    assert!(frames.iter().all(|frame| frame.facts["high_watermark"] == "4"), "not the dead leader's checkpoint");
+    assert!(is_in_frame(&frames[0], 2) && !is_in_frame(last, 2));
+    assert_eq!(["leader", "down", "log_end.3"].map(|name| &*last.facts[name]), ["3", "2", "4"]);
+}
+
+#[test]
+fn an_open_prediction_hides_the_countdown() {
+    let status = |player: &mut Player| {
+        let picture = frames(player, LAPTOP).pop().expect("the view draws");
+        picture.item("broker:3").and_then(|card| card.label.clone()).expect("the card has a label")
+    };
+    let (mut runner, mut player) = at_step("high-watermark", "freeze");
+    assert!(status(&mut player).contains("No fetch for 20.0 s"), "{}", status(&mut player));
+    runner.answer(&mut player, "leaves", None);
+    assert!(status(&mut player).contains("Leaves the ISR in 25.0 s"), "{}", status(&mut player));
+}
+
+#[test]
+fn a_refused_write_bounces_off_the_leader() {
+    let frames = frames_after("min-isr", "leader-alone");
+    let (route, last) = (places(&frames, "error:producer:shop"), &frames[frames.len() - 1]);
+    let lane = last.item("log:1").expect("the leader has a lane").bounds();
+    assert!(route.iter().any(|at| lane.contains(*at)) && route[route.len() - 1].y < lane.y);
+    assert_eq!(
+        ["error.shop", "in_sync", "min_isr"].map(|name| &*last.facts[name]),
+        ["NotEnoughReplicasException", "1", "2"]
+    );
+}
+
+#[test]
+fn a_divergent_record_is_cut_off_and_replaced() {
+    let frames = frames_after("leader-epochs", "wait");
+    assert_eq!(frames[0].facts["diverges.1"], "5");
+    assert!(passes_between(places(&frames, "record:1:5:").iter().map(|at| at.x)));
+    let (_, mut player) = at_step("leader-epochs", "refetch");
+    let picture = player.picture(LAPTOP).expect("the view draws");
+    assert!(picture.tone_of("key:f").is_none() && picture.tone_of("divergent").is_none());
+    assert!(find(&picture, "record:1:5:").is_some_and(|record| record.tone_as("key:g").is_some()));
+}
+
+#[test]
+fn a_new_replica_grows_under_a_throttle_and_replaces_the_old_one() {
+    let frames = frames_after("move-replicas", "two-hours-in");
+    let (first, last) = (&frames[0], &frames[frames.len() - 1]);
+    assert_eq!(["throttle", "adding", "removing"].map(|name| &*first.facts[name]), ["50 MB/s", "4", "3"]);
+    assert!(passes_between(places(&frames, "log-end:4").iter().map(|at| at.x)));
+    assert_eq!(
+        [3, 4].map(|broker| [is_in_frame(first, broker), is_in_frame(last, broker)]),
+        [[true, false], [false, true]]
+    );
+}
+
+#[test]
+fn a_consumer_with_a_rack_is_wired_to_the_replica_that_serves_it() {
+    for (step, broker) in [("far-close-up", "broker:4"), ("near-close-up", "broker:2")] {
+        let picture = at_step("placement-and-locality", step).1.picture(LAPTOP).expect("the view draws");
+        let place = |id: &str| picture.item(id).map(Item::position);
+        assert_eq!(place("source").expect("there is a ring"), place(broker).expect("it has a card"), "{step}");
+    }
+}
+
+/// Presses a button, or chooses from an item's menu, and lets time pass. The picture must be legible at every size.
+fn choose(player: &mut Player, id: &str, label: &str, seconds: u64) -> Rc<Picture> {
+    let picture = player.picture(LAPTOP).expect("the view draws");
+    let buttons = picture.controls.iter().filter_map(|control| match &control.kind {
+        ControlKind::Button(action) if control.id.starts_with(id) => Some((&control.label, action)),
+        _ => None,
+    });
+    let menu = picture.item(id).into_iter().flat_map(|item| &item.menu).map(|(label, action)| (label, action));
+    let (_, action): (_, &Action) = buttons.chain(menu).find(|(own, _)| *own == label).expect("it is offered");
+    player.perform(action).expect("the command is valid");
+    player.seek(Time(player.now().0 + seconds * 1_000_000));
+    frames(player, LAPTOP);
+    for size in FORMATS.map(|format| format.size).into_iter().chain([
+        views::SIZE_MIN,
+        Size::new(560.0, 280.0),
+        Size::new(860.0, 300.0),
+    ]) {
+        let flaws = check::flaws(&player.picture(size).expect("the view draws"), &[]);
+        assert_eq!(flaws, [], "after {label} at {size:?}");
+    }
+    player.picture(LAPTOP).expect("the view draws")
+}
+
+#[test]
+fn replicas_and_configs_can_be_changed_in_the_picture() {
+    let mut player = player_at(&scenario("high-watermark-slow-follower"), View::Replication, 1_000);
+    player.set_subject(Subject { adjustable: Some(vec!["commands".to_owned()]), ..Subject::default() });
+    choose(&mut player, "broker:3", "Pause", 1);
+    assert_eq!(choose(&mut player, "producer:shop", "Send a record", 1).facts["unreplicated"], "1");
+    assert_eq!(choose(&mut player, "broker:3", "Resume", 1).facts["unreplicated"], "0");
+    assert_eq!(choose(&mut player, "broker:2", "Kill", 10).facts["isr"], "1 and 3");
+    assert_eq!(choose(&mut player, "min-isr", "Set min.insync.replicas=3", 1).facts["min_isr"], "3");
+    let refused = choose(&mut player, "producer:shop", "Send a record", 1);
+    assert_eq!(refused.facts["error.shop"], "NotEnoughReplicasException");
+    choose(&mut player, "producer:shop", "Restart with acks=1", 1);
+    assert_eq!(choose(&mut player, "producer:shop", "Send a record", 1).facts["unreplicated"], "1");
+    assert_eq!(choose(&mut player, "broker:2", "Start", 3).facts["unreplicated"], "0");
+}
