@@ -192,6 +192,19 @@ impl Item {
         Area { x: area.x + self.shift.x, y: area.y + self.shift.y, ..area }
     }
 
+    /// Whether a pointer is on it. An item whose body is a straight line is hit near that line, not in its bounds.
+    pub fn is_at(&self, at: Point) -> bool {
+        const REACH: f32 = 7.0;
+        let Some(Shape::Line(points, _)) = self.parts.first().map(|body| &body.shape) else {
+            return self.bounds().contains(at);
+        };
+        let &[from, to] = &points[..] else { return self.bounds().contains(at) };
+        let at = at.offset(-self.shift.x, -self.shift.y);
+        let (x, y) = (to.x - from.x, to.y - from.y);
+        let share = ((at.x - from.x) * x + (at.y - from.y) * y) / (x * x + y * y).max(1.0);
+        from.toward(to, share.clamp(0.0, 1.0)).distance(at) <= REACH
+    }
+
     /// The color of the words that point at it by this name, if it has the name.
     pub fn tone_as(&self, name: &str) -> Option<Tone> {
         self.names.iter().find(|(own, _)| own == name).map(|(_, tone)| *tone)

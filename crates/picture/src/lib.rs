@@ -18,7 +18,7 @@ mod svg;
 mod tween;
 
 pub use color::{Color, Shade, Theme, Tone};
-pub use control::{Action, Control, ControlKind, Segment};
+pub use control::{Action, Control, ControlKind, Handle, Segment};
 pub use font::Face;
 pub use geometry::{Area, Point, Size, along, curve, point};
 pub use icon::Icon;

@@ -7,7 +7,7 @@ use crate::color::Tone;
 use crate::control::Control;
 use crate::geometry::{Point, Size};
 use crate::item::Item;
-use crate::part::Part;
+use crate::part::{Dash, Part};
 
 /// One frame of a view.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -51,6 +51,8 @@ pub enum Swatch {
     Marker,
     /// A dot.
     Dot,
+    /// An arrow with this pattern.
+    Arrow(Dash),
 }
 
 impl Picture {
@@ -87,7 +89,7 @@ impl Picture {
 
     /// The topmost item at a point that does something when clicked.
     pub fn hit(&self, at: Point) -> Option<&Item> {
-        self.items.iter().rev().find(|item| item.click.is_some() && item.bounds().contains(at)).map(Rc::as_ref)
+        self.items.iter().rev().find(|item| item.click.is_some() && item.is_at(at)).map(Rc::as_ref)
     }
 
     /// Draws a ring around every item with this name or id.

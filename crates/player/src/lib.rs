@@ -3,6 +3,7 @@
 //! A [`Player`] owns one to three timelines and turns elapsed real time into pictures. A [`LessonRunner`] drives a
 //! player through the steps of a lesson, for the app, the widget and the tests alike.
 
+mod archive;
 mod export;
 mod lesson;
 mod look_ahead;
@@ -15,6 +16,6 @@ mod reel;
 pub use lesson::{
     FORMATS, Format, LessonRunner, News, Opening, Page, ReviewedStep, Verdict, Verdicts, review, shown_names,
 };
-pub use player::{Changed, ConsoleEntry, Hurry, Player, SPEED_MAX, SPEED_MIN, seek_start};
+pub use player::{Changed, ConsoleEntry, Drag, Hurry, Player, SPEED_MAX, SPEED_MIN, seek_start};
 pub use position::Position;
 pub use projector::KeyMoment;

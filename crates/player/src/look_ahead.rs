@@ -1,10 +1,14 @@
 //! Look-ahead: a private copy of a run that has been played beyond the playhead.
 
+use std::rc::Rc;
+
+use engine::event::MessageView;
 use engine::standstill::Standstill;
-use engine::{Event, Moment, Snapshot, Time, Timeline};
+use engine::{Event, MessageDetails, Moment, Snapshot, Time, Timeline};
 use scene::{Pace, with_share_members};
 use views::{KeyStyles, Run, Subject, Trace};
 
+use crate::archive::Archive;
 use crate::position::Position;
 
 /// Queue entries that are processed ahead of the playhead.
@@ -23,6 +27,7 @@ const PARTITIONS_FEW: u64 = 256;
 #[derive(Clone, Debug)]
 pub struct LookAhead {
     timeline: Timeline<Pace>,
+    archive: Archive,
     events: Vec<Event>,
     last: Snapshot,
     ownership: Standstill,
@@ -45,6 +50,16 @@ fn play(timeline: &mut Timeline<Pace>, end: Moment, entries: usize) -> bool {
             timeline.moment().sequence < end.sequence && timeline.peek().is_some_and(|next| next.time <= end.time);
         !is_due || !timeline.step_entry()
     })
+}
+
+impl views::Archive for LookAhead {
+    fn details(&self, message: &MessageView) -> Rc<MessageDetails> {
+        self.archive.details(&self.timeline, message)
+    }
+
+    fn causes(&self, event: &Event) -> Vec<Event> {
+        self.archive.causes(&self.timeline, event)
+    }
 }
 
 impl LookAhead {
@@ -72,6 +87,7 @@ impl LookAhead {
             }
         }
         LookAhead {
+            archive: Archive::default(),
             events,
             first,
             cut: is_cut.then(|| timeline.moment()),
@@ -106,6 +122,6 @@ impl LookAhead {
     pub fn run<'a>(&'a self, snapshot: &'a Snapshot) -> Run<'a> {
         let (past, future) = self.events.split_at(self.count_until(snapshot.moment));
         let (scenario, last) = (self.timeline.scenario(), &self.last);
-        Run { scenario, snapshot, past, future, last, ownership: &self.ownership, keys: &self.keys }
+        Run { archive: self, scenario, snapshot, past, future, last, ownership: &self.ownership, keys: &self.keys }
     }
 }

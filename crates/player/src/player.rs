@@ -4,6 +4,7 @@
 
 mod clock;
 mod compare;
+mod drag;
 mod hurry;
 mod operate;
 mod screen;
@@ -12,6 +13,7 @@ mod terminal;
 mod transport;
 mod viewing;
 
+pub use drag::Drag;
 pub use hurry::Hurry;
 pub use start::seek_start;
 pub use terminal::ConsoleEntry;

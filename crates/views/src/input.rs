@@ -1,9 +1,12 @@
 //! Everything that a view may look at.
 
 use std::collections::BTreeMap;
+use std::fmt::Debug;
+use std::rc::Rc;
 
+use engine::event::MessageView;
 use engine::standstill::Standstill;
-use engine::{Event, Scenario, Snapshot, Time};
+use engine::{Event, MessageDetails, Scenario, Snapshot, Time};
 use picture::Size;
 
 use crate::beat::Cue;
@@ -39,6 +42,8 @@ pub struct Run<'a> {
     pub snapshot: &'a Snapshot,
     /// The events that the view keeps, up to now, oldest first. The start of a long run is missing.
     pub past: &'a [Event],
+    /// Looks up what the events do not hold.
+    pub archive: &'a dyn Archive,
     /// The same for the look-ahead, which includes what the next steps of a lesson will do.
     pub future: &'a [Event],
     /// The state at the end of the look-ahead: reserve room for it.
@@ -58,6 +63,14 @@ pub struct Baseline {
     pub snapshot: Snapshot,
 }
 
+/// Facts about a run that are found by replaying it. Ask only for what is on screen.
+pub trait Archive: Debug {
+    /// The fields of a request or response.
+    fn details(&self, message: &MessageView) -> Rc<MessageDetails>;
+    /// What led to an event, the nearest cause first. It includes events that the view does not keep.
+    fn causes(&self, event: &Event) -> Vec<Event>;
+}
+
 /// What a view is about, and what it calls things.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Subject {
@@ -65,6 +78,9 @@ pub struct Subject {
     pub focus: Option<String>,
     /// The id of the selected item.
     pub selection: Option<String>,
+    /// For a view that follows the playhead: the sequence number of the queue entry that stays at the top, for as long
+    /// as the playhead is in sight.
+    pub top: Option<u64>,
     /// Display labels by client name, such as "Zombie" for `writer-1`.
     pub labels: BTreeMap<String, String>,
     /// Settings that the view may offer controls for. `None` allows all.

@@ -22,6 +22,6 @@ mod transaction;
 pub mod words;
 
 pub use beat::{Beat, Cue, Trace};
-pub use input::{Baseline, Input, Run, Subject};
+pub use input::{Archive, Baseline, Input, Run, Subject};
 pub use key_styles::KeyStyles;
 pub use registry::{Definition, SIZE_MIN, View};

@@ -33,5 +33,14 @@ pub fn duration(micros: u64) -> String {
 
 /// The action that gives these commands.
 pub fn run(commands: &[Command]) -> Action {
-    Action::Run(serde_json::to_string(commands).expect("commands are made of text, numbers and lists"))
+    Action::Run(json(commands))
+}
+
+/// The action that gives these commands and pauses.
+pub fn insert(commands: &[Command]) -> Action {
+    Action::Insert(json(commands))
+}
+
+fn json(commands: &[Command]) -> String {
+    serde_json::to_string(commands).expect("commands are made of text, numbers and lists")
 }

@@ -52,8 +52,8 @@ pub struct LessonRunner {
     pub(super) settings: Settings,
     pub(super) panels: BTreeSet<Panel>,
     pub(super) taken: Taken,
-    /// How many commands the steps so far have given; `None` for a run that came from a link.
-    pub(super) scripted: Option<usize>,
+    /// What the steps so far have given, as [`given`] describes it; `None` for a run that came from a link.
+    pub(super) scripted: Option<(usize, Option<engine::Time>)>,
     pub(super) story: Story,
     /// The label of the next step's button, bound like the story.
     pub(super) next_label: String,
@@ -342,7 +342,7 @@ impl LessonRunner {
             player.set_rehearsal(script.rehearse(self.place.1, &taken, player));
         }
         (self.settings, self.panels) = (script.settings(self.place.1), script.panels(self.place.1));
-        (self.taken, self.scripted) = (taken, Some(player.timeline(0).commands().len()));
+        (self.taken, self.scripted) = (taken, Some(given(player)));
         (self.is_asking, self.is_reported) = (false, false);
         let (act, step) = (self.act(), self.step());
         let written =
@@ -350,6 +350,7 @@ impl LessonRunner {
         player.set_subject(Subject {
             focus: self.opening.focus.clone().or_else(|| step?.focus.clone()).or_else(|| act.focus.clone()),
             selection: step.and_then(|step| step.select.clone()),
+            top: None,
             labels: act.labels.clone(),
             adjustable: self.opening.adjustable.clone().or(written),
         });
@@ -394,7 +395,7 @@ impl LessonRunner {
 
     /// Whether the run has commands that are not the lesson's.
     pub(super) fn is_forked(&self, player: &Player) -> bool {
-        self.scripted != Some(player.timeline(0).commands().len())
+        self.scripted != Some(given(player))
     }
 
     /// The open lesson.
@@ -452,6 +453,12 @@ impl LessonRunner {
     pub fn verdicts(&self) -> &Verdicts {
         &self.opening.verdicts
     }
+}
+
+/// The number of commands and the time of the last, which the user may have dragged.
+fn given(player: &Player) -> (usize, Option<engine::Time>) {
+    let commands = player.timeline(0).commands();
+    (commands.len(), commands.last().map(|last| last.moment.time))
 }
 
 fn suiting(player: &Player) -> View {

@@ -3,7 +3,7 @@
 use std::cell::RefMut;
 use std::rc::Rc;
 
-use engine::{Command, InputError, Time};
+use engine::{Command, Event, InputError, Moment, Time};
 use picture::{Action, Picture, Size};
 use views::{Baseline, Subject, View};
 
@@ -48,6 +48,11 @@ impl Player {
         screen.framing.subject = subject.clone();
         self.subject = subject;
         self.revision += 1;
+    }
+
+    /// Why an event of a side happened: what led to it, the nearest cause first. The playhead stays where it is.
+    pub fn causes(&self, side: usize, event: &Event) -> Vec<Event> {
+        crate::archive::causes(&mut self.timeline(side).clone(), event)
     }
 
     /// What a focus can name: the topics, partitions, groups, producers and transactional ids of the first run, and
@@ -117,16 +122,30 @@ impl Player {
                 self.set_subject(Subject { selection, ..self.subject.clone() });
             }
             Action::Focus(name) => self.set_subject(Subject { focus: Some(name.clone()), ..self.subject.clone() }),
-            Action::Run(json) => {
-                self.is_playing = true;
+            Action::Run(json) | Action::Insert(json) => {
+                let plays = matches!(action, Action::Run(_));
+                if plays {
+                    self.is_playing = true;
+                } else {
+                    self.pause();
+                    self.set_subject(Subject { top: None, ..self.subject.clone() });
+                }
                 let commands: Result<Vec<Command>, _> = course::read::json(json);
                 let given = commands
                     .map_err(|refused| refused.input_error("command.invalid"))
                     .and_then(|commands| commands.iter().try_for_each(|command| self.act(None, command).map(drop)));
-                self.is_playing = given.is_ok();
+                self.is_playing = plays && given.is_ok();
                 given?;
             }
             Action::SeekAlong(from, _) => self.seek(Time(*from)),
+            Action::Seek(time, sequence) => {
+                self.pause();
+                self.set_subject(Subject { top: None, ..self.subject.clone() });
+                self.screen.get_mut().blend();
+                self.go(Position::at(Moment { time: Time(*time), sequence: *sequence }));
+            }
+            // A click that does not move the handle asks for nothing.
+            Action::Drag(_) => {}
             Action::Set(name, _) => {
                 return Err(InputError::new("player.setting", format!("\"{name}\" cannot be changed here.")));
             }

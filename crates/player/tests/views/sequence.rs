@@ -1,1 +1,142 @@
-//! The sequence view.
+//! The `sequence` view: messages in flight, their fields and causes, and crashes that change the future.
+
+use std::rc::Rc;
+
+use picture::{Action, ControlKind, Handle, Item, Picture, Size, check};
+use player::{FORMATS, Player};
+use views::{SIZE_MIN, Subject, View};
+
+use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
+
+fn commit_at(millis: u64) -> Player {
+    let mut player = player_at(&scenario("crash-anywhere"), View::Sequence, millis);
+    player.set_subject(Subject { focus: Some("fare-writer-7".to_owned()), ..Subject::default() });
+    player
+}
+
+fn resting(player: &mut Player) -> Rc<Picture> {
+    frames(player, LAPTOP).pop().expect("the view draws")
+}
+
+fn labelled<'a>(picture: &'a Picture, words: &str) -> &'a Item {
+    let found = picture.items.iter().find(|item| item.label.as_ref().is_some_and(|label| label.contains(words)));
+    found.unwrap_or_else(|| panic!("no {words:?} in {:#?}", labels(picture)))
+}
+
+fn labels(picture: &Picture) -> Vec<&str> {
+    picture.items.iter().filter_map(|item| item.label.as_deref()).collect()
+}
+
+/// Clicks where an item is, as a pointer would.
+fn click(player: &mut Player, words: &str) -> Rc<Picture> {
+    let picture = resting(player);
+    let hit = picture.hit(labelled(&picture, words).position()).and_then(|item| item.click.clone());
+    player.perform(&hit.expect("it can be clicked")).expect("the action is possible");
+    resting(player)
+}
+
+#[test]
+fn a_request_travels_from_its_sender_to_its_receiver() {
+    let mut player = commit_at(2_950);
+    let before = resting(&mut player);
+    let (from, to) = (labelled(&before, "fare-writer-7, Producer"), labelled(&before, "Coordinator"));
+    let request = labelled(&before, "EndTxn request");
+    assert!(request.label.as_ref().unwrap().ends_with("still to come"));
+    player.play_until(engine::Time::from_millis(3_030));
+    let frames = frames(&mut player, LAPTOP);
+    let dots = frames.iter().filter_map(|frame| frame.item(&format!("dot:{}", request.id)));
+    let places: Vec<f32> = dots.map(|dot| dot.position().x).collect();
+    assert!(places.is_sorted(), "{places:?}");
+    assert!(places.iter().filter(|x| from.position().x + 20.0 < **x && **x < to.position().x - 20.0).count() > 5);
+    assert_eq!(frames.last().unwrap().facts["requests.EndTxn"], "1");
+}
+
+#[test]
+fn an_arrow_shows_its_fields_and_leads_back_to_the_call_that_caused_it() {
+    let mut player = commit_at(3_700);
+    let picture = click(&mut player, "WriteTxnMarkers request");
+    labelled(&picture, "transaction_result: COMMIT");
+    labelled(&picture, "producer_id: 4001");
+    let why = picture.controls.iter().find(|control| control.id == "why").expect("it offers the causes");
+    let ControlKind::Button(action) = &why.kind else { panic!("{why:?}") };
+    player.perform(action).unwrap();
+    let picture = frames(&mut player, Size::new(1_012.0, 900.0)).pop().unwrap();
+    let causes: Vec<&str> = labels(&picture).into_iter().filter(|label| label.starts_with("Because")).collect();
+    assert!(causes.iter().any(|cause| cause.contains("EndTxn request")), "{causes:#?}");
+    assert!(causes.last().unwrap().contains("to commit"), "{causes:#?}");
+    assert_eq!(player.now().millis(), 3_700);
+}
+
+#[test]
+fn a_crash_redraws_the_future_and_dragging_it_flips_the_outcome() {
+    let mut player = commit_at(2_950);
+    assert_eq!(resting(&mut player).facts["outcome"], "commit");
+    let picture = click(&mut player, "Crash fare-writer-7 here");
+    assert_eq!((picture.facts["outcome"].as_str(), player.now().millis()), ("abort", 2_950));
+    labelled(&picture, "PrepareAbort, still to come");
+
+    let line = labelled(&picture, "fare-writer-7, Crash");
+    assert_eq!(line.click, Some(Action::Drag(Handle::LastCommand)));
+    let mut drag = player.grab(Handle::LastCommand, LAPTOP).expect("there are rows");
+    for (by, outcome) in [(90.0, "commit"), (-10.0, "abort")] {
+        player.drag(&mut drag, line.position().y + by);
+        let moved = resting(&mut player);
+        assert_eq!(moved.facts["outcome"], outcome);
+        let distance = moved.item(&line.id).expect("the line stays").position().y - line.position().y - by;
+        assert!(distance.abs() < 45.0, "the line is {distance} px from the pointer");
+        assert_eq!((player.timeline(0).commands().len(), player.is_playing()), (1, false));
+    }
+}
+
+#[test]
+fn dragging_the_playhead_moves_time_and_leaves_the_rows_in_place() {
+    let mut player = commit_at(3_010);
+    let before = resting(&mut player);
+    let mut drag = player.grab(Handle::Playhead, LAPTOP).expect("there are rows");
+    player.drag(&mut drag, labelled(&before, "COMMIT at 41").position().y + 1.0);
+    let after = resting(&mut player);
+    assert!(labelled(&after, "COMMIT at 41").position().y < labelled(&after, "Playhead").position().y);
+    assert_eq!(labelled(&after, "driver-512 at 118").position(), labelled(&before, "driver-512 at 118").position());
+    assert_eq!(after.facts["requests.WriteTxnMarkers"], "2");
+}
+
+#[test]
+fn an_open_prediction_hides_the_future() {
+    let (_, mut player) = at_step("crash-anywhere", "before-prepare");
+    let picture = resting(&mut player);
+    assert_eq!(picture.facts["outcome"], "open");
+    assert!(labels(&picture).iter().all(|label| !label.contains("still to come")), "{:#?}", labels(&picture));
+}
+
+#[test]
+fn a_rebalance_reads_as_heartbeat_join_and_sync() {
+    let mut player = player_at(&scenario("eager-rebalance"), View::Sequence, 17_800);
+    let picture = player.picture(Size::new(1_012.0, 1_400.0)).unwrap();
+    let y = |words: &str| {
+        let is_it = |label: &String| label.contains(words) && !label.ends_with("still to come");
+        let all = picture.items.iter().filter(|item| item.label.as_ref().is_some_and(is_it));
+        all.map(|item| item.position().y).reduce(f32::max).unwrap_or_else(|| panic!("{words}: {:#?}", labels(&picture)))
+    };
+    let order = ["Heartbeat response, REBALANCE_IN_PROGRESS", "JoinGroup request", "SyncGroup request", "Stable"];
+    assert!(order.map(y).is_sorted(), "{:?}", order.map(y));
+    assert!(labels(&picture).iter().all(|label| !label.contains("Produce")));
+}
+
+#[test]
+fn every_beat_of_a_commit_is_legible_with_and_without_a_card() {
+    let mut flaws = Vec::new();
+    for size in [FORMATS[1].size, SIZE_MIN] {
+        let mut player = commit_at(0);
+        player.set_reduced_motion(true);
+        while player.step_beat(true) {
+            let picture = player.picture(size).unwrap();
+            flaws.extend(check::flaws(&picture, &["playhead"]));
+            let mut actions = picture.items.iter().rev().filter_map(|item| item.click.as_ref());
+            let Some(select) = actions.find(|action| matches!(action, Action::Select(_))) else { continue };
+            player.perform(select).unwrap();
+            flaws.extend(check::flaws(&player.picture(size).unwrap(), &[]));
+            player.perform(select).unwrap();
+        }
+    }
+    assert_eq!(flaws, []);
+}

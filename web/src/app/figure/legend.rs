@@ -60,6 +60,7 @@ fn swatch(entry: &LegendEntry) -> Vec<Part> {
         Swatch::Hatched => vec![Part::hatch(area, 4.0, tone.shade(Shade::Soft)), outline],
         Swatch::Outline => vec![outline.dash(picture::Dash::Dashed)],
         Swatch::Marker => vec![Part::diamond(center, 8.0).fill(tone)],
+        Swatch::Arrow(dash) => vec![Part::arrow([area.at(0.0, 0.5), area.at(1.0, 0.5)], tone, 1.5).dash(dash)],
         Swatch::Dot => vec![Part::circle(center, 5.0).fill(tone)],
     }
 }

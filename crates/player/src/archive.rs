@@ -1,0 +1,66 @@
+//! Looks up the fields of messages and the causes of events by replaying a run.
+
+use std::cell::{RefCell, RefMut};
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use engine::event::MessageView;
+use engine::{Event, EventKind, MessageDetails, Timeline};
+use scene::Pace;
+
+/// Messages whose fields are remembered.
+const REMEMBERED_MAX: usize = 2_000;
+/// Causes that are followed, and how many events back they may lie.
+const CAUSES_MAX: usize = 60;
+const SEARCHED_MAX: u64 = 50_000;
+
+/// A copy of a run that is made at the first question, and the answers so far.
+#[derive(Clone, Debug, Default)]
+pub struct Archive {
+    copy: RefCell<Option<Timeline<Pace>>>,
+    details: RefCell<BTreeMap<u64, Rc<MessageDetails>>>,
+    /// The index of the event that was last asked about, and its causes.
+    causes: RefCell<Option<(u64, Vec<Event>)>>,
+}
+
+impl Archive {
+    fn copy(&self, run: &Timeline<Pace>) -> RefMut<'_, Timeline<Pace>> {
+        RefMut::map(self.copy.borrow_mut(), |copy| copy.get_or_insert_with(|| run.clone()))
+    }
+
+    /// The engine knows the fields of a message only while it is in flight, so this goes to where it was sent.
+    pub fn details(&self, run: &Timeline<Pace>, message: &MessageView) -> Rc<MessageDetails> {
+        let mut known = self.details.borrow_mut();
+        if known.len() >= REMEMBERED_MAX {
+            known.clear();
+        }
+        let look_up = || {
+            let mut copy = self.copy(run);
+            copy.seek_moment(message.sent);
+            Rc::new(copy.message_details(message.id).unwrap_or_default())
+        };
+        Rc::clone(known.entry(message.id).or_insert_with(look_up))
+    }
+
+    pub fn causes(&self, run: &Timeline<Pace>, event: &Event) -> Vec<Event> {
+        let mut last = self.causes.borrow_mut();
+        last.take_if(|(index, _)| *index != event.index);
+        last.get_or_insert_with(|| (event.index, causes(&mut self.copy(run), event))).1.clone()
+    }
+}
+
+/// What led to an event, the nearest cause first. It moves `timeline`.
+///
+/// A message is listed once, where it was sent, and a loop such as that of heartbeats only in its last round.
+pub fn causes(timeline: &mut Timeline<Pace>, event: &Event) -> Vec<Event> {
+    timeline.seek_moment(event.moment);
+    let cause_of = |effect: &Event| {
+        let index = effect.cause.filter(|index| event.index - index <= SEARCHED_MAX)?;
+        timeline.recent_from(index, 1, &|other| other.index == index).pop()
+    };
+    let mut told = BTreeSet::from([event.to_string()]);
+    let chain = std::iter::successors(Some(event.clone()), cause_of).skip(1).take(CAUSES_MAX);
+    chain
+        .filter(|cause| !matches!(cause.kind, EventKind::MessageArrived { .. }) && told.insert(cause.to_string()))
+        .collect()
+}

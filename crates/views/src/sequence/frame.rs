@@ -1,0 +1,66 @@
+//! Divides the picture into headings, rows, the footer and the card of the selection.
+
+use picture::{Area, Size};
+
+const GUTTER: (f32, f32) = (76.0, 0.0);
+const LANE_WIDTH_MIN: (f32, f32) = (128.0, 82.0);
+const CARD_WIDTH: (f32, f32) = (250.0, 330.0);
+/// A narrower picture shows the card in place of the rows.
+const CARD_BESIDE_MIN: f32 = 600.0;
+
+#[derive(Debug)]
+pub struct Frame {
+    pub header: Area,
+    pub rows: Area,
+    pub footer: Area,
+    pub card: Option<Area>,
+    pub shows_rows: bool,
+    /// The width of the column of times. A narrow picture has none.
+    pub gutter: f32,
+}
+
+impl Frame {
+    pub fn new(size: Size, has_card: bool) -> Frame {
+        let is_beside = has_card && size.width >= CARD_BESIDE_MIN;
+        let width = (size.width * 0.3).clamp(CARD_WIDTH.0, CARD_WIDTH.1);
+        let (card, diagram) = if is_beside { size.area().split_right(width, 0.0) } else { (size.area(), size.area()) };
+        let is_narrow = diagram.width < 620.0;
+        let (header, rest) = diagram.split_top(if is_narrow { 42.0 } else { 52.0 }, 2.0);
+        let (footer, rows) = rest.split_bottom(34.0, 0.0);
+        Frame {
+            header,
+            rows,
+            footer,
+            card: has_card.then(|| card.inset(8.0, 8.0)),
+            shows_rows: is_beside || !has_card,
+            gutter: if is_narrow { GUTTER.1 } else { GUTTER.0 },
+        }
+    }
+
+    pub fn is_narrow(&self) -> bool {
+        self.gutter == GUTTER.1
+    }
+
+    /// The extra distance between rows, where there is room for it.
+    pub fn air(&self) -> f32 {
+        ((self.rows.height - 320.0) / 12.0).clamp(0.0, 7.0)
+    }
+
+    pub fn lanes_max(&self) -> usize {
+        ((self.rows.width - self.gutter) / if self.is_narrow() { LANE_WIDTH_MIN.1 } else { LANE_WIDTH_MIN.0 }) as usize
+    }
+
+    /// About as many rows as can be seen at once.
+    pub fn rows_max(&self) -> usize {
+        (self.rows.height / 20.0) as usize
+    }
+
+    pub fn pitch(&self, lanes: usize) -> f32 {
+        (self.rows.width - self.gutter) / lanes.max(2) as f32
+    }
+
+    /// Where the lifeline of a lane is.
+    pub fn x(&self, lane: usize, lanes: usize) -> f32 {
+        self.gutter + self.pitch(lanes) * (lane as f32 + 0.5)
+    }
+}

@@ -1,0 +1,114 @@
+//! What is written on the lifelines, the lines of crashes, long pauses, and the time of each row.
+
+use engine::{Event, EventKind};
+use picture::{Action, Area, Color, Dash, Handle, Icon, Item, Part, Picture, Shade, Tone, point, text};
+
+use super::notes::{Kind, Note};
+use super::placement::{PLAYHEAD_HEIGHT, Spot};
+use super::story::{clock, name};
+use super::{Diagram, lanes};
+use crate::words;
+
+/// The distance between two times in the gutter.
+const TIME_PITCH: f32 = 16.0;
+/// The opacity of what has no part in the causes that are shown.
+const UNRELATED: f32 = 0.3;
+
+impl Diagram<'_> {
+    /// Fades an item that has no part in the selected event, and lets an old one go as soon as the rows move.
+    pub fn finish(&self, mut item: Item, event: Option<&Event>) -> Item {
+        if self.card.as_ref().is_some_and(|card| card.leaves_out(event)) {
+            item.opacity = UNRELATED;
+        }
+        item.motion.is_cause = item.bounds().bottom() < self.placement.playhead() - 3.0 * PLAYHEAD_HEIGHT;
+        item
+    }
+}
+
+pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
+    let Diagram { script, placement, .. } = diagram;
+    let mut last_time = (f32::MIN, String::new());
+    for (index, spot) in (placement.first..).zip(&placement.spots) {
+        let (row, is_past) = (&script.rows[index], index < script.present);
+        if let Some((y, micros)) = spot.wait {
+            picture.add(wait(diagram, y, micros, row.moment.sequence));
+        }
+        if index == placement.first || script.rows[index - 1].moment != row.moment {
+            let (y, time) = (spot.area.center().y, clock(row.moment.time));
+            let is_clear = y - last_time.0 >= TIME_PITCH && (y - placement.playhead()).abs() > 19.0;
+            let area = Area::new(0.0, y - 8.0, diagram.frame.gutter.max(16.0), 16.0);
+            let mut stop = Item::new(format!("time:{}", row.moment.sequence)).with(Part::rect(area, 0.0));
+            if is_clear && time != last_time.1 && !diagram.frame.is_narrow() {
+                stop =
+                    stop.with(text(area.at(0.0, 0.5).offset(12.0, 0.0), &time).size(12.0).tone(Tone::Faint).fit(62.0));
+                last_time = (y, time);
+            }
+            let seek = Action::Seek(row.moment.time.0, row.moment.sequence);
+            picture.add(diagram.finish(stop.on_click(seek), None).opacity(1.0));
+        }
+        let Some((event, note)) = &row.note else { continue };
+        let who = name(diagram.input, &diagram.cast.lanes[row.lane].node);
+        let state = if is_past { "" } else { ", still to come" };
+        let label = format!("{}: {who}, {}{state}", clock(row.moment.time), note.wordings[0]);
+        if note.kind == Kind::Crash {
+            crash(picture, diagram, (event, index), spot, label);
+        } else {
+            let item = chip(event, note, spot, is_past).label(label).selectable();
+            picture.add(diagram.finish(item, Some(event)));
+        }
+    }
+}
+
+fn chip(event: &Event, note: &Note, spot: &Spot, is_past: bool) -> Item {
+    let (body, words) = (Part::rect(spot.area, 7.0), text(spot.area.center(), &spot.words).size(12.0).middle());
+    let (body, words) = match note.kind {
+        _ if !is_past => {
+            (body.fill(Tone::Panel).stroke(note.tone.shade(Shade::Vivid), 1.0).dash(Dash::Dashed), words.dim())
+        }
+        Kind::Write => (body.fill(note.tone.shade(Shade::Text)), words.bold().tone(Tone::Panel)),
+        _ => (body.fill(note.tone.shade(Shade::Tint)), words.bold().tone(note.tone)),
+    };
+    // The words are part of the id, because the same index means another event once the run has been changed.
+    let item = Item::new(format!("event:{}:{}", event.index, note.wordings[0])).with(body).with(words);
+    note.names.iter().fold(item, |item, name| item.named(name, note.tone))
+}
+
+/// A red line across the picture. It keeps its id when the crash is moved, so that it slides there.
+fn crash(picture: &mut Picture, diagram: &Diagram<'_>, (event, index): (&Event, usize), spot: &Spot, label: String) {
+    let Diagram { input, frame, script, .. } = diagram;
+    let lane = script.rows[index].lane;
+    let earlier = script.rows[..index].iter().filter(|row| row.lane == lane && row.kind() == Some(Kind::Crash));
+    let id = format!("crash:{}:{}", earlier.count(), diagram.cast.lanes[lane].node.in_commands());
+    let is_command = |other: &&Event| matches!(other.kind, EventKind::CommandApplied { .. });
+    let is_movable = input.run().events().rfind(is_command).is_some_and(|last| last.moment == event.moment);
+    let (area, y, is_past) = (spot.area, spot.area.center().y, index < script.present);
+    let ends = [point(frame.gutter.max(1.0), y), point(frame.rows.right() - 2.0, y)];
+    let line = Part::line(ends, Tone::Bad, 2.5).dash(if is_past { Dash::Solid } else { Dash::Dashed });
+    let click =
+        if is_movable { Action::Drag(Handle::LastCommand) } else { Action::Select(format!("event:{}", event.index)) };
+    picture.add(Item::new(format!("line:{id}")).with(line).on_click(click.clone()));
+    let (ground, ink) =
+        if is_past { (Tone::Bad.shade(Shade::Text), Tone::Panel) } else { (Tone::Panel.into(), Tone::Bad) };
+    let item = Item::new(id)
+        .with(Part::rect(area, 10.0).fill(ground).stroke(Tone::Bad.shade(Shade::Text), 1.0))
+        .with(Part::icon(Icon::Bolt, point(area.x + 13.0, y), 12.0, ink))
+        .with(text(area.center().offset(7.0, 0.0), &spot.words).size(12.0).bold().middle().tone(ink));
+    picture.add(item.named("crash", Tone::Bad).label(label).on_click(click));
+    if is_movable && area.right() < frame.rows.right() - 24.0 {
+        picture.add(lanes::grip("crash", point(frame.rows.right() - 13.0, y), Tone::Bad, Handle::LastCommand));
+    }
+}
+
+/// A break in the lifelines, with the length of the pause.
+fn wait(diagram: &Diagram<'_>, y: f32, micros: u64, sequence: u64) -> Item {
+    let frame = &diagram.frame;
+    let area = Area::new(frame.gutter, y - 8.0, frame.rows.width - frame.gutter, 16.0);
+    let ground = if y > diagram.placement.playhead() { Color::LANE } else { Tone::Panel.into() };
+    let words = format!("{} later", words::duration(micros));
+    let item = Item::new(format!("wait:{sequence}"))
+        .with(Part::rect(area, 0.0).fill(ground))
+        .with(Part::hatch(area, 0.0, Tone::Ink.shade(Shade::Wash)))
+        .with(Part::rect(Area::around(area.center(), 110.0, 16.0), 0.0).fill(ground))
+        .with(text(area.center(), &words).size(12.0).dim().middle().fit(110.0));
+    diagram.finish(item.label(words), None)
+}
