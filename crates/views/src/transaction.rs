@@ -1,16 +1,17 @@
 //! The `transaction` view: what is written where, and who sees it.
 //!
 //! The focus may be a producer or a transactional id, which leaves out other ids, or a topic or partition, which comes
-//! first.
+//! first. Many producers are drawn as tiles, and a run in which a transaction times out gets a gauge at the top.
 //!
 //! Names for captions: `producer:NAME` (with dashes for spaces), `epoch:NAME`, `call:NAME` (its latest call),
 //! `coordinator`, `state:PrepareCommit` (and the other states), `partition:fares-2`, `lso:fares-2`, `key:KEY`,
 //! `record:fares-2@40`, `marker:fares-2`, `marker:COMMIT`, `marker:ABORT`, `fence`, `rejected`, `consumer:NAME`,
-//! `consumers:read_committed` and `consumers:read_uncommitted`. Consumers give way to a rejected write unless the
-//! picture is very wide.
+//! `consumers:read_committed`, `consumers:read_uncommitted`, `producers` (all of them) and `timeout`. Consumers give way
+//! to a rejected write unless the picture is very wide.
 //!
 //! Facts: `state`, `epoch`, `decision` (`PrepareCommit` or `PrepareAbort`), `marker` (`COMMIT` or `ABORT`),
-//! `markers_due`, `markers_in_flight`, `markers_written`, `rejected` (partitions whose latest write was rejected),
+//! `markers_due`, `markers_in_flight`, `markers_written` (around the playhead, in a long run), `rejected` (partitions
+//! whose latest write was rejected), `producers`, `fenced` (producers whose id has a newer owner),
 //! `read_committed` and `read_uncommitted` (records received), `lso.fares-2` and `exception.NAME`.
 
 mod audience;
@@ -20,6 +21,8 @@ mod cast;
 mod chips;
 mod consumers;
 mod coordinator;
+mod excerpt;
+mod fleet;
 mod lane;
 mod layout;
 mod markers;
@@ -29,6 +32,7 @@ mod producers;
 mod slots;
 mod state_log;
 mod story;
+mod timeout;
 mod writes;
 
 use picture::{Picture, marks};
@@ -50,6 +54,9 @@ fn draw(input: &Input<'_>) -> Picture {
     }
     let layout = Layout::new(&story, input.size);
     let mut picture = Picture::new(input.size);
+    if let Some((timeout, area)) = story.timeout.as_ref().zip(layout.timeout) {
+        picture.add(timeout.draw(area));
+    }
     let cards = producers::draw(&mut picture, &story, layout.producers);
     let origin = |producer: &str| {
         let card = story.cast.place(producer).and_then(|place| cards[place]);

@@ -173,7 +173,7 @@ fn an_aborted_record_stays_in_the_log_and_only_read_committed_skips_it() {
 
 #[test]
 fn the_coordinator_says_when_it_aborts_after_a_timeout() {
-    assert!(!says(&picture_at(&scenario("transaction-limits"), 30_000), "timeout"));
+    assert!(!says(&picture_at(&scenario("transaction-limits"), 30_000), "Aborted"));
     let picture = picture_at(&scenario("transaction-limits"), 74_000);
     assert!(says(&picture, "timeout of 60.0 s") && picture.tone_of("marker:ABORT").is_some(), "{}", picture.summary);
 }
@@ -331,4 +331,64 @@ fn in_the_cluster_view_a_fetched_marker_travels_as_a_marker() {
     assert!(!svg.contains(">null<"));
     // One lies in the leader's log, one is on its way from the coordinator, and both followers are fetching one.
     assert!(svg.matches(">C<").count() >= 4, "{}", svg.matches(">C<").count());
+}
+
+#[test]
+fn instances_with_one_id_are_fenced_in_turn_and_shards_are_not() {
+    let tiles = |picture: &Picture| picture.items.iter().filter(|item| item.id.starts_with("producer:")).count();
+    for format in FORMATS {
+        let (mut runner, mut player) = at_step("id-names-a-shard", "same-config");
+        runner.answer(&mut player, "able", None);
+        runner.advance(&mut player);
+        let frames = frames(&mut player, format.size);
+        let mut fenced: Vec<_> = frames.iter().map(|frame| &*frame.facts["fenced"]).collect();
+        fenced.dedup();
+        assert_eq!(fenced, ["0", "1", "2", "3", "4", "5", "6", "7"]);
+        assert!(frames.iter().all(|frame| tiles(frame) == 8), "on {}", format.name);
+    }
+    let picture = picture_at(&choosing("id-names-a-shard", &[("scheme", "B")]), 2_900);
+    assert_eq!((&*picture.facts["producers"], &*picture.facts["fenced"]), ("12", "0"));
+    assert!(says(&picture, "3 written") && says(&picture, "fare-writer-11"));
+}
+
+#[test]
+fn the_timeout_gauge_grows_past_its_limit_before_the_abort() {
+    let (mut runner, mut player) = at_step("transaction-limits", "waiting");
+    runner.answer(&mut player, "when", None);
+    runner.advance(&mut player);
+    let frames = frames(&mut player, LAPTOP);
+    let overrun = |frame: &Picture| {
+        let parts = &item(frame, "timeout").parts;
+        parts[2].bounds().right() - parts[1].bounds().x
+    };
+    let is_running_out = |frame: &&Rc<Picture>| overrun(frame).abs() < 20.0;
+    assert!(frames.iter().find(is_running_out).is_some_and(|frame| frame.facts["state"] == "Ongoing"));
+    let last = frames.last().expect("it plays");
+    assert!(overrun(&frames[0]) < -50.0 && overrun(last) > 50.0 && says(last, "Open for 69.0 s, aborted"));
+    assert!(picture_at(&scenario("commit-in-two-phases"), 1_900).item("timeout").is_none());
+}
+
+#[test]
+fn an_ignored_retry_and_a_compacted_record_are_labelled() {
+    let retried = picture(&mut at_step("two-sends-one-crash", "lost-answer").1, LAPTOP);
+    assert!(says(&retried, "ignored as a duplicate") && retried.item("lso:fares-2").is_none());
+    let cleaned = picture(&mut at_step("abort-and-readers", "clean").1, LAPTOP);
+    assert_eq!(item(&cleaned, "slot:ledger-0@0").label.as_deref(), Some("Offset 0: removed by compaction"));
+}
+
+#[test]
+fn a_crash_marks_the_partition_that_got_nothing() {
+    let crashed = choosing("two-sends-one-crash", &[("crash", "between")]);
+    assert!(!says(&picture_at(&crashed, 1_800), "Nothing written"));
+    let picture = picture_at(&crashed, 4_000);
+    assert!(picture.item("nothing:driver-payouts-7").is_some() && picture.item("nothing:fares-2").is_none());
+}
+
+#[test]
+fn a_long_run_keeps_its_first_offset_and_its_latest_calls() {
+    let picture = picture_at(&scenario("commit-in-two-phases-cost"), 9_000);
+    let shown = picture.items.iter().filter(|item| item.id.starts_with("record:") || item.id.starts_with("marker:"));
+    let earlier = format!("{} earlier offsets", 1_000 - shown.count());
+    assert_eq!(item(&picture, "earlier:fares-0").label.as_deref(), Some(&*earlier));
+    assert!(says(&picture, "commitTransaction()") && picture.facts["read_committed"] == "500");
 }

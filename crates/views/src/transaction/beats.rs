@@ -33,6 +33,7 @@ pub fn keeps(event: &Event) -> bool {
         | EventKind::BatchAppended { .. }
         | EventKind::DuplicateIgnored { .. }
         | EventKind::BatchRetried { .. }
+        | EventKind::LogCleaned { .. }
         | EventKind::SendFailed { .. }
         | EventKind::RecordsRead { .. }
         | EventKind::BrokerStopped { .. }
@@ -103,6 +104,11 @@ impl Picker<'_> {
                 .then(|| Beat::at(event, if outcome.error.is_some() { 500 } else { 250 })),
             EventKind::MessageSent { message } => self.message_beat(event, message),
             EventKind::BatchAppended { batch, .. } => shown(&batch.partition, 550),
+            EventKind::DuplicateIgnored { batch, .. } => Some(
+                shown(&batch.partition, 900)?
+                    .key_moment(format!("{} ignored a duplicate", batch.partition), Tone::Good),
+            ),
+            EventKind::LogCleaned { partition, .. } => shown(partition, 500),
             EventKind::RecordsRead { partition, .. } => shown(partition, 650),
             EventKind::LeaderLost { partition } => shown(partition, 400),
             EventKind::BrokerStopped { broker, .. } => {
@@ -183,7 +189,7 @@ impl Picker<'_> {
                 (transactional_id, Beat::at(event, 500).key_moment(sentence, marker_tone(marker_of(*state)?)))
             }
             TransactionEvent::TransactionTimedOut { transactional_id, .. } => {
-                (transactional_id, Beat::at(event, 700).key_moment("The transaction timed out", Tone::Bad))
+                (transactional_id, Beat::at(event, 2_000).key_moment("The transaction timed out", Tone::Bad))
             }
             TransactionEvent::ProducerFenced { transactional_id: Some(id), epoch, .. } => {
                 (id, Beat::at(event, 600).key_moment(format!("The coordinator rejected epoch {epoch}"), Tone::Bad))

@@ -27,6 +27,7 @@ pub struct Cast<'a> {
 
 impl<'a> Cast<'a> {
     /// A focus on a producer leaves out other transactional ids; one on a topic or partition puts it first.
+    /// A partition in focus is shown even if nothing is written to it.
     pub fn new(last: &'a Snapshot, events: impl Iterator<Item = &'a Event>, focus: Option<&str>) -> Cast<'a> {
         let mut seen = BTreeSet::new();
         let mut producers: Vec<_> = last.producers.iter().rev().filter(|one| seen.insert(&one.name)).collect();
@@ -53,10 +54,15 @@ impl<'a> Cast<'a> {
         };
         let mut touched: BTreeSet<&TopicPartition> =
             producers.iter().filter(|one| is_main(one)).flat_map(|one| own(one)).collect();
-        let logs = last.transactions.iter().filter(|known| ids.contains(&*known.transactional_id));
-        touched.extend(logs.flat_map(|known| &known.log).flat_map(|entry| entry.partitions.iter()));
+        let known = last.transactions.iter().filter(|known| ids.contains(&*known.transactional_id));
+        touched.extend(known.clone().flat_map(|known| &known.partitions));
+        let remembered = remembering(last, &known.map(|known| known.producer_id).collect());
+        touched.extend(&remembered);
         let read = read_beside(last, &touched);
         touched.extend(&read);
+        let focused = focus.and_then(TopicPartition::split);
+        let focused = focused.map(|(topic, partition)| TopicPartition { topic: topic.into(), partition });
+        touched.extend(focused.iter().filter(|at| find(last, at).is_some()));
         // A producer without transactions matters where its records queue up behind an open one.
         producers
             .retain(|one| is_main(one) || (id_of(one).is_none() && own(one).iter().any(|at| touched.contains(at))));
@@ -114,6 +120,14 @@ fn written_by<'a>(events: impl Iterator<Item = &'a Event>) -> BTreeMap<&'a Name,
         }
     }
     written
+}
+
+/// The partitions that have state for one of these producer ids, however long ago it wrote to them.
+fn remembering(last: &Snapshot, producer_ids: &BTreeSet<u64>) -> Vec<TopicPartition> {
+    let all = last.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |one| (topic, one)));
+    all.filter(|(_, one)| one.producers.iter().any(|known| producer_ids.contains(&known.producer_id)))
+        .map(|(topic, one)| TopicPartition { topic: topic.name.clone(), partition: one.partition })
+        .collect()
 }
 
 /// What consumers read along with these partitions, if that is little. It may be where a record never arrived.

@@ -138,7 +138,7 @@ fn whereabouts(story: &Story<'_>) -> [String; 2] {
 /// A timeout or a rejected request that is the coordinator's latest news: a long wording and a short one.
 fn complaint(story: &Story<'_>) -> Option<[String; 2]> {
     let is_cast = |id: &str| story.cast.ids.contains(id);
-    for event in story.input.run().past.iter().rev() {
+    for event in story.past.iter().rev() {
         match &event.kind {
             EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, limit, .. })
                 if is_cast(transactional_id) =>
@@ -284,7 +284,7 @@ fn request(picture: &mut Picture, story: &Story<'_>, layout: &Layout) {
     )
     .inset(5.0, 0.0);
     let is_cast = |node: &NodeId| matches!(node, NodeId::Producer { name } if story.cast.place(name).is_some());
-    let latest = story.input.run().past.iter().rev().find_map(|event| match &event.kind {
+    let latest = story.past.iter().rev().find_map(|event| match &event.kind {
         EventKind::MessageSent { message } if is_cast(&message.from) => Some(message),
         _ => None,
     });

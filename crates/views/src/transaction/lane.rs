@@ -1,6 +1,6 @@
 //! A partition's lane: its title, its records and markers, and its last stable offset.
 
-use engine::snapshot::{Fate, LogRecord};
+use engine::snapshot::{ClientProcess, Fate, LogRecord, ProducerSnapshot};
 use engine::transaction::MarkerKind;
 use picture::{Action, Area, Dash, Face, Item, Part, Picture, Point, Shade, Text, Tone, font, marks, point, text};
 
@@ -62,7 +62,7 @@ impl<'a> Track<'a> {
     pub fn draw(&self, picture: &mut Picture, origin: impl Fn(&str) -> Point) {
         let (partition, band) = (self.partition, self.lane.band);
         let edge = self.slots.edge(partition.stable_offset());
-        let tag = self.stable_tag(edge);
+        let tag = if self.has_stable_offset() { self.stable_tag(edge) } else { Area::default() };
         let label = format!(
             "Partition {}, last stable offset {}, log end offset {}",
             partition.name,
@@ -93,7 +93,34 @@ impl<'a> Track<'a> {
                 picture.add(Item::new(partition.item_id("offset", offset)).with(line));
             }
         }
-        self.stable_offset(picture, edge, tag);
+        self.nothing_written().into_iter().for_each(|item| picture.add(item));
+        if self.has_stable_offset() {
+            self.stable_offset(picture, edge, tag);
+        }
+    }
+
+    /// An empty slot in a partition that gets no record in the whole run, once a producer has crashed.
+    fn nothing_written(&self) -> Option<Item> {
+        let partition = self.partition;
+        let has_crashed = |one: &&ProducerSnapshot| {
+            self.story.producer(&one.name).is_some_and(|now| now.process == ClientProcess::Crashed)
+        };
+        let is_idle = partition.first_offset == partition.final_offset && partition.arriving.is_empty();
+        if !is_idle || self.story.marker_due(partition).is_some() || !self.story.cast.producers.iter().any(has_crashed)
+        {
+            return None;
+        }
+        let (cells, x) = (self.lane.cells, self.slots.edge(partition.end_offset()) + 8.0);
+        let slot = Area::new(x, cells.y, (cells.right() - x).min(140.0), cells.height);
+        let wordings = ["Nothing written", "Empty"].map(|word| text(slot.center(), word).size(12.0).bold().middle());
+        let words = first_fitting(wordings, slot.width - 4.0).filter(|_| slot.height >= 16.0)?;
+        let outline = Part::rect(slot, (slot.height * 0.22).min(10.0)).stroke(Tone::Bad, 1.25).dash(Dash::Dashed);
+        Some(Item::new(format!("nothing:{}", partition.name)).with(outline).with(words.tone(Tone::Bad)))
+    }
+
+    /// Without transactions the last stable offset holds nothing back, so it is not drawn.
+    pub fn has_stable_offset(&self) -> bool {
+        !self.story.cast.ids.is_empty()
     }
 
     /// The lane stands in for records and markers that have no slot yet.
@@ -135,7 +162,7 @@ impl<'a> Track<'a> {
             .floating()
     }
 
-    /// A record from before the run, or the outline of what will be appended.
+    /// A record from before the run, the gap that compaction has left, or the outline of what will be appended.
     fn placeholder(&self, picture: &mut Picture, offset: u64, slot: Area) {
         let (partition, body) = (self.partition, Part::rect(slot, (slot.height.min(slot.width) * 0.22).min(10.0)));
         let item = Item::new(partition.item_id("slot", offset));
@@ -143,7 +170,12 @@ impl<'a> Track<'a> {
         let diamond = |tone: Tone| {
             Part::diamond(slot.center(), self.marker_radius(slot) - 1.0).stroke(tone, 1.0).dash(Dash::Dashed)
         };
-        if offset < partition.end_offset() {
+        if partition.is_cleaned(offset) {
+            let word = first_fitting([text(slot.center(), "removed").size(12.0).dim().middle()], slot.width - 4.0);
+            let item = item.with(body.stroke(Tone::Faint, 1.0).dash(Dash::Dotted)).with_all(word);
+            let item = item.named(partition.item_id("record", offset), Tone::Dim).inside(self.id());
+            picture.add(item.label(format!("Offset {offset}: removed by compaction")));
+        } else if offset < partition.end_offset() {
             picture.add(item.with(body.fill(Tone::Series(11).shade(Shade::Tint))));
         } else if let Some(kind) = due {
             picture.add(self.named_marker(item.with(diamond(marker_tone(kind))), kind));

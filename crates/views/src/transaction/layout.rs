@@ -18,6 +18,8 @@ const OVERFLOW: f32 = 26.0;
 
 /// The places of everything in the picture.
 pub struct Layout {
+    /// For the gauge, if the story has one and the picture has room for it.
+    pub timeout: Option<Area>,
     pub producers: Area,
     pub coordinator: Area,
     /// The strip between the coordinator and the lanes along which markers travel.
@@ -64,8 +66,14 @@ impl Layout {
         let height_max = 480.0 + PITCH.1 * story.partitions.len().saturating_sub(1) as f32;
         let area = size.area().inset(padding.x, padding.y);
         let area = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height.min(height_max));
+        let gauge = area.split_top(if area.height >= 420.0 { 42.0 } else { 30.0 }, area.height * 0.025);
+        let (timeout, area) = match story.timeout {
+            Some(_) if area.height >= 340.0 => (Some(gauge.0), gauge.1),
+            _ => (None, area),
+        };
         let empty = Area::default();
         let mut layout = Layout {
+            timeout,
             producers: empty,
             coordinator: empty,
             bus: empty,
@@ -82,8 +90,12 @@ impl Layout {
 
     /// The wide layout. Returns the room for the lanes and the gutter.
     fn spread(&mut self, story: &Story<'_>, area: Area) -> Area {
-        let is_crowded = story.partitions.len() > 2 || (self.is_coordinator_below && story.partitions.len() > 1);
-        let top_height = (area.height * if is_crowded { 0.24 } else { 0.32 }).clamp(50.0, 150.0);
+        let is_crowded =
+            story.is_fleet() || story.partitions.len() > 2 || (self.is_coordinator_below && story.partitions.len() > 1);
+        let top_height = match story.is_fleet() {
+            true => (area.height * 0.42).min(260.0),
+            false => (area.height * if is_crowded { 0.24 } else { 0.32 }).clamp(50.0, 150.0),
+        };
         let (top, rest) = area.split_top(top_height, 0.0);
         let bus_height = if area.height < 330.0 || is_crowded { 16.0 } else { (area.height * 0.075).min(38.0) };
         let middle;
@@ -136,11 +148,14 @@ impl Layout {
         }
         let is_roomy = is_one_lane && area.height >= 290.0;
         let top_height = match story.cast.producers.len() {
+            _ if story.is_fleet() => area.height * 0.41,
             1 if is_roomy => 84.0,
             2.. if is_roomy || area.height >= 360.0 => 102.0,
             _ => 46.0,
         };
-        let coordinator_height = if area.height >= 340.0 {
+        let coordinator_height = if story.is_fleet() {
+            52.0
+        } else if area.height >= 340.0 {
             76.0
         } else if area.height >= 270.0 {
             64.0

@@ -70,7 +70,9 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, layout: &Layout, outlets: 
         note = note_beside(track, halo, kind, "in flight");
     } else if partition.is_skipped {
         note = track.note(&["No leader, so no marker was sent", "No marker sent"], f32::MAX, Tone::Warn);
-    } else if note.is_none() && track.lane.footer.height == 0.0 {
+    } else if partition.has_ignored_duplicate {
+        note = track.note(&["Retry ignored as a duplicate", "Duplicate ignored"], f32::MAX, Tone::Good);
+    } else if note.is_none() && track.lane.footer.height == 0.0 && track.has_stable_offset() {
         note = track.note(&[&format!("LSO {}", partition.stable_offset())], f32::MAX, Tone::Accent);
     }
     if let Some(note) = note.filter(|_| has_header) {

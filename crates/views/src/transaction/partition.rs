@@ -43,6 +43,8 @@ pub struct Partition<'a> {
     pub marker_in_flight: Option<MarkerKind>,
     /// The coordinator sent no marker because the partition had no leader.
     pub is_skipped: bool,
+    /// The latest write was a retry of a batch that is already in the log.
+    pub has_ignored_duplicate: bool,
     /// The latest write, if the leader refused it.
     pub rejection: Option<Rejection<'a>>,
     /// Whether a write is rejected at any time of the run.
@@ -84,23 +86,31 @@ pub fn fate(record: &LogRecord) -> Option<Fate> {
     record.origin?.fate
 }
 
-/// The partitions of the cast, in its order.
-pub fn partitions<'a>(cast: &Cast<'_>, run: &Run<'a>) -> Vec<Partition<'a>> {
+/// The partitions of the cast, in its order. `start` and `end` are events from beyond those of `run`.
+pub fn partitions<'a>(cast: &Cast<'_>, run: &Run<'a>, [start, end]: [&'a [Event]; 2]) -> Vec<Partition<'a>> {
     let mut tracker = Tracker {
         places: cast.partitions.iter().enumerate().map(|(place, at)| (at, place)).collect(),
         partitions: cast.partitions.iter().map(|at| Partition::new(at, run)).collect(),
         epochs: BTreeMap::new(),
     };
+    start.iter().for_each(|event| tracker.hear(event));
+    // What became of these writes may lie in the events that are left out.
+    for one in &mut tracker.partitions {
+        (one.arriving, one.rejection, one.is_skipped, one.has_ignored_duplicate) = Default::default();
+    }
     run.past.iter().for_each(|event| tracker.hear(event));
-    let present: Vec<_> =
-        tracker.partitions.iter().map(|one| (one.arriving.clone(), one.rejection, one.is_skipped)).collect();
-    run.future.iter().for_each(|event| tracker.hear(event));
+    let present: Vec<_> = tracker
+        .partitions
+        .iter()
+        .map(|one| (one.arriving.clone(), one.rejection, one.is_skipped, one.has_ignored_duplicate))
+        .collect();
+    run.future.iter().chain(end).for_each(|event| tracker.hear(event));
     let markers = run.snapshot.in_flight.iter().filter(|message| !message.is_response);
     for (at, end) in markers.flat_map(|message| message.markers.iter().map(|at| (at, message.end))) {
         tracker.change(at, |partition| partition.marker_in_flight = partition.marker_in_flight.or(end));
     }
     for (partition, now) in tracker.partitions.iter_mut().zip(present) {
-        (partition.arriving, partition.rejection, partition.is_skipped) = now;
+        (partition.arriving, partition.rejection, partition.is_skipped, partition.has_ignored_duplicate) = now;
     }
     tracker.partitions
 }
@@ -126,6 +136,7 @@ impl<'a> Partition<'a> {
             arriving: Vec::new(),
             marker_in_flight: None,
             is_skipped: false,
+            has_ignored_duplicate: false,
             rejection: None,
             ever_rejects: false,
         }
@@ -139,6 +150,14 @@ impl<'a> Partition<'a> {
     /// The record at an offset, if it is among the newest.
     pub fn record(&self, offset: u64) -> Option<&'a LogRecord> {
         self.log().binary_search_by_key(&offset, |record| record.offset).ok().map(|place| &self.log()[place])
+    }
+
+    /// Whether compaction has removed the record at this offset.
+    pub fn is_cleaned(&self, offset: u64) -> bool {
+        let Some(state) = self.state.filter(|state| offset >= state.log_start_offset) else { return false };
+        let is_known = self.log().len() as u64 == state.record_count
+            || self.log().first().is_some_and(|oldest| oldest.offset < offset);
+        is_known && offset < state.log_end_offset && self.record(offset).is_none()
     }
 
     /// The log end offset.
@@ -206,7 +225,7 @@ impl<'a> Tracker<'a, '_> {
                     self.change(&batch.partition, |partition| {
                         partition.settle(batch);
                         partition.arriving.push(Write { record, request: message });
-                        partition.rejection = None;
+                        (partition.rejection, partition.has_ignored_duplicate) = (None, false);
                     });
                 }
             }
@@ -220,9 +239,11 @@ impl<'a> Tracker<'a, '_> {
                 partition.settle(batch);
                 partition.note_append(*base_offset, batch);
             }),
-            EventKind::DuplicateIgnored { batch, .. } | EventKind::BatchRetried { batch, .. } => {
-                self.change(&batch.partition, |partition| partition.settle(batch));
-            }
+            EventKind::DuplicateIgnored { batch, .. } => self.change(&batch.partition, |partition| {
+                partition.settle(batch);
+                partition.has_ignored_duplicate = true;
+            }),
+            EventKind::BatchRetried { batch, .. } => self.change(&batch.partition, |partition| partition.settle(batch)),
             EventKind::SendFailed { records, .. } => {
                 for partition in &mut self.partitions {
                     partition.arriving.retain(|write| records.first().is_none_or(|first| first.id != write.record.id));

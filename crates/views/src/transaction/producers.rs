@@ -7,14 +7,12 @@ use picture::{Action, Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, 
 use super::calls::{Line, Progress};
 use super::cast::id_of;
 use super::chips::first_fitting;
-use super::offers;
 use super::story::Story;
+use super::{fleet, offers};
 use crate::words;
 
 /// The smallest card: a name and one call.
 const CARD_MIN: (f32, f32) = (150.0, 42.0);
-/// Cards that are drawn, at most.
-const CARDS_MAX: usize = 12;
 /// The width between two cards that share a transactional id.
 const LINK: f32 = 200.0;
 
@@ -22,8 +20,11 @@ const LINK: f32 = 200.0;
 pub fn draw(picture: &mut Picture, story: &Story<'_>, area: Area) -> Vec<Option<Area>> {
     let producers = &story.cast.producers;
     let is_linked = story.cast.has_rivals && producers.len() == 2 && area.width >= 900.0;
-    let cells =
-        if is_linked { vec![area.column(0, 2, LINK), area.column(1, 2, LINK)] } else { grid(area, producers.len()) };
+    let cells = match () {
+        () if is_linked => vec![area.column(0, 2, LINK), area.column(1, 2, LINK)],
+        () if story.is_fleet() => fleet::grid(area, producers.len()),
+        () => grid(area, producers.len()),
+    };
     let shown = if cells.len() < producers.len() { cells.len() - 1 } else { producers.len() };
     let focus = story.input.subject.focus.as_deref().and_then(|name| story.cast.place(name));
     let first = focus.filter(|_| shown < producers.len()).unwrap_or(0);
@@ -53,7 +54,7 @@ pub fn draw(picture: &mut Picture, story: &Story<'_>, area: Area) -> Vec<Option<
 fn grid(area: Area, count: usize) -> Vec<Area> {
     let rows_max = (((area.height + 6.0) / (CARD_MIN.1 + 6.0)) as usize).max(1);
     let columns_max = (((area.width + 6.0) / (CARD_MIN.0 + 40.0)) as usize).max(2);
-    let count = count.min(rows_max * columns_max).clamp(1, CARDS_MAX);
+    let count = count.min(rows_max * columns_max).max(1);
     let rows = if area.width < 560.0 && count <= rows_max { count } else { count.div_ceil(columns_max) };
     let columns = count.div_ceil(rows);
     let gap = if area.width < 560.0 { 6.0 } else { 10.0 };
@@ -80,10 +81,13 @@ fn card(picture: &mut Picture, story: &Story<'_>, place: usize, area: Area, show
     let (id, label, tone) = (format!("producer:{name}"), story.input.subject.label(name), story.cast.tone(name));
     let is_alone = story.cast.producers.len() == 1;
     // A link in a caption cannot contain a space.
-    let item = Item::new(&id).named(id.replace(' ', "-"), if is_alone { Tone::Ink } else { tone });
+    let item = Item::new(&id).named(id.replace(' ', "-"), if is_alone || story.is_fleet() { Tone::Ink } else { tone });
+    let item = item.named("producers", Tone::Ink);
     let Some(producer) = story.producer(name) else {
         if story.input.shows_future {
-            let words = text(area.center(), label).middle().dim().then(" has not started").dim().fit(area.width - 12.0);
+            let words = text(area.center(), label).middle().dim();
+            let whole = first_fitting([words.clone().then(" has not started").dim()], area.width - 12.0);
+            let words = whole.unwrap_or_else(|| words.fit(area.width - 12.0));
             let outline = Part::rect(area, 12.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
             picture.add(
                 item.with(outline)
@@ -95,6 +99,11 @@ fn card(picture: &mut Picture, story: &Story<'_>, place: usize, area: Area, show
         }
         return;
     };
+    let item = described(item, story, place, producer).named(format!("epoch:{name}"), tone);
+    if story.is_fleet() {
+        return picture
+            .add(fleet::tile(item, story, place, producer, area).named(format!("call:{name}"), tone).cause());
+    }
     let is_tall = area.height >= 100.0;
     let inner = area.inset(if is_tall && area.width >= 240.0 { 8.0 } else { 4.0 }, if is_tall { 7.0 } else { 2.0 });
     let (header, body) = inner.split_top(if is_tall { 32.0 } else { (inner.height / 2.0).min(24.0) }, 0.0);
@@ -115,28 +124,32 @@ fn card(picture: &mut Picture, story: &Story<'_>, place: usize, area: Area, show
         ));
         room = rest;
     }
-    let condition = condition(producer);
     item = item.with_all(title(story, producer, room, if is_tall { 15.0 } else { 13.0 }, shows_id));
-    let epoch = producer.producer_epoch.map(|epoch| format!(", epoch {epoch}")).unwrap_or_default();
-    let called = if label == name { String::new() } else { format!(" ({label})") };
-    item = item.label(format!(
-        "Producer {name}{called}{epoch}{}",
-        condition.map(|(word, ..)| format!(", {word}")).unwrap_or_default()
-    ));
-    item = offers::menu(story, producer)
-        .into_iter()
-        .fold(item.selectable(), |item, (label, action)| item.offers(label, action));
-    item = item.named(format!("epoch:{name}"), tone);
     if story.calls[place].is_empty() {
-        let words = text(body.at(0.0, 0.0).offset(7.0, (body.height / 2.0).min(12.0)), "No calls yet").size(12.0).dim();
+        let words = if producer.sent_count > 0 { "No recent calls" } else { "No calls yet" };
+        let words = text(body.at(0.0, 0.0).offset(7.0, (body.height / 2.0).min(12.0)), words).size(12.0).dim();
         item = item.with(words).named(format!("call:{name}"), tone);
     }
     picture.add(item.cause());
     calls(picture, story, place, body);
 }
 
+/// With the producer's label for screen readers, and its menu.
+fn described(item: Item, story: &Story<'_>, place: usize, producer: &ProducerSnapshot) -> Item {
+    let (name, label) = (&*producer.name, story.input.subject.label(&producer.name));
+    let epoch = producer.producer_epoch.map(|epoch| format!(", epoch {epoch}")).unwrap_or_default();
+    let called = if label == name { String::new() } else { format!(" ({label})") };
+    let state = match story.is_fleet() {
+        true => fleet::status(story, place, producer).0.into_iter().next(),
+        false => condition(producer).map(|(word, ..)| word.to_owned()),
+    };
+    let state = state.map(|state| format!(", {state}")).unwrap_or_default();
+    let item = item.label(format!("Producer {name}{called}{epoch}{state}")).selectable();
+    offers::menu(story, producer).into_iter().fold(item, |item, (label, action)| item.offers(label, action))
+}
+
 /// What is wrong with a producer, if anything is.
-fn condition(producer: &ProducerSnapshot) -> Option<(&'static str, Tone, Icon)> {
+pub fn condition(producer: &ProducerSnapshot) -> Option<(&'static str, Tone, Icon)> {
     let is_fenced = producer.client_error.as_ref().is_some_and(|error| error.error.contains("FENCED"));
     match producer.process {
         ClientProcess::Crashed => Some(("crashed", Tone::Bad, Icon::Bolt)),

@@ -84,7 +84,7 @@ impl Slots {
         }
         let room = row.width - FOLD - least.gap;
         let is_long =
-            has_markers && longest_transaction(partition) as f32 * (least.record + least.gap) + least.marker > room;
+            has_markers && long_transaction(partition) as f32 * (least.record + least.gap) + least.marker > room;
         let widths = if is_long {
             Widths { record: DENSE, marker: row.height.clamp(DENSE, 36.0), gap: 3.0 }
         } else if room >= 300.0 {
@@ -171,13 +171,15 @@ fn widths(story: &Story<'_>, lane: &Lane) -> (Widths, Widths) {
     (least, most)
 }
 
-/// The most offsets between two markers.
-fn longest_transaction(partition: &Partition<'_>) -> u64 {
+/// The offsets between two markers: the upper quartile, because markers far from the playhead are not known.
+fn long_transaction(partition: &Partition<'_>) -> u64 {
     let mut start = partition.first_offset;
     let lengths = partition
         .markers
         .keys()
         .chain([&partition.final_offset])
         .map(|end| end.saturating_sub(std::mem::replace(&mut start, end + 1)));
-    lengths.max().unwrap_or(0)
+    let mut lengths: Vec<u64> = lengths.collect();
+    lengths.sort_unstable();
+    lengths[lengths.len() - 1 - lengths.len() / 4]
 }

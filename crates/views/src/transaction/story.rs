@@ -1,5 +1,6 @@
 //! Everything that the picture shows, whatever its size, and the same in words.
 
+use engine::Event;
 use engine::snapshot::ProducerSnapshot;
 use engine::transaction::{MarkerKind, TransactionState};
 use picture::{Picture, Swatch, Tone};
@@ -10,27 +11,41 @@ use super::cast::Cast;
 use super::chips::{marker_tone, marker_word};
 use super::partition::{self, Partition, Rejection};
 use super::state_log::{self, StateLog};
+use super::timeout::Timeout;
+use super::{excerpt, fleet};
 use crate::{Input, words};
 
 /// The state of the transactions at one moment.
 pub struct Story<'a> {
     pub input: &'a Input<'a>,
+    /// The latest events, oldest first.
+    pub past: &'a [Event],
     pub cast: Cast<'a>,
+    /// For each producer of the cast, whether another one holds a newer epoch of its id.
+    pub is_superseded: Vec<bool>,
     /// The calls of each producer of the cast.
     pub calls: Vec<Vec<Line<'a>>>,
     pub log: StateLog<'a>,
     pub partitions: Vec<Partition<'a>>,
     pub audiences: Vec<Audience<'a>>,
+    pub timeout: Option<Timeout>,
 }
 
 impl<'a> Story<'a> {
     /// Reads the first run.
     pub fn new(input: &'a Input<'a>) -> Story<'a> {
-        let run = input.run();
-        let cast = Cast::new(run.last, run.events(), input.subject.focus.as_deref());
-        let partitions = partition::partitions(&cast, run);
+        let run = &excerpt::near(input.run());
+        let cast = Cast::new(run.last, excerpt::events(input.run()), input.subject.focus.as_deref());
+        let partitions = partition::partitions(&cast, run, excerpt::ends(input.run()));
+        let mut running = vec![None; cast.producers.len()];
+        for producer in &run.snapshot.producers {
+            cast.place(&producer.name).into_iter().for_each(|place| running[place] = Some(producer));
+        }
         Story {
             input,
+            past: run.past,
+            is_superseded: fleet::superseded(&running),
+            timeout: Timeout::new(&cast, input),
             calls: calls::lines(&cast, run.past),
             log: StateLog::new(&cast, run),
             audiences: audience::audiences(&partitions, run),
@@ -42,6 +57,19 @@ impl<'a> Story<'a> {
     /// A producer as it is now; `None` before it starts.
     pub fn producer(&self, name: &str) -> Option<&'a ProducerSnapshot> {
         self.input.run().snapshot.producers.iter().rfind(|producer| &*producer.name == name)
+    }
+
+    /// Whether there are so many producers that each is drawn as a tile.
+    pub fn is_fleet(&self) -> bool {
+        self.cast.producers.len() > fleet::CARDS_MAX
+    }
+
+    fn started(&self) -> usize {
+        self.cast.producers.iter().filter(|one| self.producer(&one.name).is_some()).count()
+    }
+
+    fn fenced(&self) -> usize {
+        self.is_superseded.iter().filter(|is_superseded| **is_superseded).count()
     }
 
     /// Whether a partition rejects a write at any time of the run.
@@ -81,7 +109,10 @@ impl<'a> Story<'a> {
         let received = self.audiences.iter().map(|audience| format!("{} has {}", audience.level(), audience.tally()));
         let received = words::list(&received.collect::<Vec<_>>());
         picture.summary = self.state_sentence();
-        if let Some((partition, rejection)) = self.rejection() {
+        if self.is_fleet() && self.fenced() > 0 {
+            let (fenced, all) = (self.fenced(), self.started());
+            picture.summary += &format!(" A newer epoch has fenced {fenced} of the {all} producers.");
+        } else if let Some((partition, rejection)) = self.rejection() {
             let writer = self.input.subject.label(&rejection.record.producer);
             picture.summary +=
                 &format!(" {} rejected a write from {writer} with {}.", partition.name, rejection.error.error);
@@ -89,8 +120,11 @@ impl<'a> Story<'a> {
             picture.summary += &format!(" Of the records written, {received}.");
         }
         self.add_facts(picture);
+        if self.cast.ids.is_empty() {
+            return picture.explain(Swatch::Filled, Tone::Dim, "Written");
+        }
         picture.explain(Swatch::Hatched, Tone::Dim, "In an open transaction");
-        picture.explain(Swatch::Filled, Tone::Dim, if self.cast.ids.is_empty() { "Written" } else { "Committed" });
+        picture.explain(Swatch::Filled, Tone::Dim, "Committed");
         for kind in [MarkerKind::Commit, MarkerKind::Abort] {
             let is_written = |partition: &Partition<'_>| {
                 partition.markers.range(..partition.end_offset()).any(|(_, other)| *other == kind)
@@ -142,6 +176,8 @@ impl<'a> Story<'a> {
     }
 
     fn add_facts(&self, picture: &mut Picture) {
+        picture.fact("producers", self.started());
+        picture.fact("fenced", self.fenced());
         picture.fact("markers_due", self.markers_due());
         let in_flight = self.partitions.iter().filter(|partition| partition.marker_in_flight.is_some());
         picture.fact("markers_in_flight", in_flight.count());

@@ -1,0 +1,90 @@
+//! Many producers as tiles: instead of its calls, each shows whether it is working or fenced.
+
+use std::collections::BTreeMap;
+
+use engine::snapshot::ProducerSnapshot;
+use picture::{Area, Icon, Item, Part, Shade, Tone, point, text};
+
+use super::calls::Line;
+use super::cast::id_of;
+use super::chips::first_fitting;
+use super::producers::condition;
+use super::story::Story;
+
+/// Up to this many producers have cards with their calls.
+pub const CARDS_MAX: usize = 4;
+/// Tiles that are drawn, at most.
+const TILES_MAX: usize = 24;
+/// The smallest tile, and a comfortable one.
+const TILE_MIN: (f32, f32) = (76.0, 34.0);
+const TILE: (f32, f32) = (170.0, 56.0);
+const GAP: f32 = 4.0;
+
+/// Up to `count` tiles, in the arrangement that comes closest to the comfortable size.
+pub fn grid(area: Area, count: usize) -> Vec<Area> {
+    let fitting = |room: f32, least: f32| (((room + GAP) / (least + GAP)) as usize).max(1);
+    let (columns_max, rows_max) = (fitting(area.width, TILE_MIN.0), fitting(area.height, TILE_MIN.1));
+    let count = count.min(columns_max * rows_max).min(TILES_MAX);
+    let comfort = |columns: &usize| {
+        (area.width / *columns as f32 / TILE.0).min(area.height / count.div_ceil(*columns) as f32 / TILE.1)
+    };
+    let choices = count.div_ceil(rows_max)..=columns_max;
+    let columns = choices.max_by(|one, other| comfort(one).total_cmp(&comfort(other))).unwrap_or(columns_max);
+    let (rows, gap) = (count.div_ceil(columns), if comfort(&columns) > 1.1 { 2.0 * GAP } else { GAP });
+    (0..count).map(|place| area.row(place / columns, rows, gap).column(place % columns, columns, gap)).collect()
+}
+
+/// For each of these producers, whether another one holds a newer epoch of its transactional id.
+pub fn superseded(producers: &[Option<&ProducerSnapshot>]) -> Vec<bool> {
+    let mut newest = BTreeMap::new();
+    for producer in producers.iter().flatten() {
+        let epoch = newest.entry(id_of(producer)).or_insert(None);
+        *epoch = producer.producer_epoch.max(*epoch);
+    }
+    let is_behind = |one: &ProducerSnapshot| {
+        id_of(one).is_some() && one.producer_epoch.is_some() && one.producer_epoch < newest[&id_of(one)]
+    };
+    producers.iter().map(|producer| producer.is_some_and(is_behind)).collect()
+}
+
+/// How a producer is doing, in wordings from long to short.
+pub fn status(story: &Story<'_>, place: usize, producer: &ProducerSnapshot) -> (Vec<String>, Tone, Icon) {
+    let condition = condition(producer).or(story.is_superseded[place].then_some(("fenced", Tone::Bad, Icon::Lock)));
+    if let Some((word, tone, icon)) = condition {
+        let exception = story.calls[place].last().and_then(Line::exception).filter(|_| tone == Tone::Bad);
+        let names = exception.into_iter().flat_map(|name| [name, name.trim_end_matches("Exception")]);
+        return (names.map(str::to_owned).chain([word[..1].to_uppercase() + &word[1..]]).collect(), tone, icon);
+    }
+    match producer.acknowledged_count {
+        0 if id_of(producer).is_some() && producer.producer_epoch.is_none() => {
+            (vec!["Not initialized".to_owned(), "Idle".to_owned()], Tone::Dim, Icon::Clock)
+        }
+        0 => (vec!["Ready".to_owned()], Tone::Good, Icon::Check),
+        count => (vec![format!("{count} written"), count.to_string()], Tone::Good, Icon::Check),
+    }
+}
+
+/// The name and the epoch, the transactional id where there is room, and the status.
+pub fn tile(item: Item, story: &Story<'_>, place: usize, producer: &ProducerSnapshot, area: Area) -> Item {
+    let (wordings, tone, icon) = status(story, place, producer);
+    let is_large = area.height >= 56.0 && area.width >= 130.0;
+    let inner = if is_large { area.inset(9.0, (area.height - 44.0) / 4.0) } else { area.inset(4.0, 1.0) };
+    let rows = if inner.height >= 49.0 { 3 } else { 2 };
+    let row = |index: usize| inner.row(index, rows, 0.0);
+    let label = story.input.subject.label(&producer.name);
+    let name = text(row(0).at(0.0, 0.5), label).size(if is_large { 14.0 } else { 12.0 }).bold().fit(inner.width);
+    let epoch = producer.producer_epoch.filter(|_| id_of(producer).is_some());
+    let epoch = epoch.map(|epoch| text(row(0).at(1.0, 0.5), format!("Epoch {epoch}")).size(12.0).end().tone(tone));
+    let epoch = first_fitting(epoch, inner.width - name.width() - 4.0);
+    let id = id_of(producer).unwrap_or("no transactions");
+    let id = (rows == 3).then(|| text(row(1).at(0.0, 0.5), id).size(12.0).mono().dim().fit(inner.width));
+    let at = point(inner.x + 16.0, row(rows - 1).center().y);
+    let lines = wordings.iter().map(|wording| text(at, wording).size(12.0).bold().tone(tone));
+    let shade = if tone == Tone::Dim { Shade::Trace } else { Shade::Wash };
+    item.with(Part::rect(area, 9.0).fill(tone.shade(shade)).stroke(tone.shade(Shade::Strong), 1.25))
+        .with(Part::icon(icon, at.offset(-10.0, 0.0), 12.0, tone))
+        .with(name)
+        .with_all(first_fitting(lines, inner.width - 16.0))
+        .with_all(id)
+        .with_all(epoch)
+}
