@@ -1,9 +1,14 @@
 //! The `group` view: who owns which partition? A tile lifts off one member, waits unowned, and lands on another.
 //!
+//! Compared runs get a lane each, and so do the groups that read a topic in focus. The focus `load:GROUP` or
+//! `protocols:GROUP` replaces the bars, and `coordinator:GROUP` the whole picture. The modules `lanes`, `load`,
+//! `protocols` and `lookup` list the names and facts that they add.
+//!
 //! Names: `consumer:NAME`, `partition:TOPIC-N` (its tile), `bar:TOPIC-N`, `coordinator`, `state`, `barrier` (classic
 //! groups), `unowned` (the partitions in the air) and `history` (the bars and their total).
 //!
-//! Facts: `group`, `state`, `epoch`, `members`, `partitions`, `owned`, `unowned` (counts), `unowned.list`, `waits_for`
+//! Facts: `group`, `state`, `epoch`, `assignor`, `count.NAME`, `split` (all counts, as "4 and 2"),
+//! `members`, `partitions`, `owned`, `unowned` (counts), `unowned.list`, `waits_for`
 //! (members that the barrier waits for), `owns.NAME` and `target.NAME` (lists such as "P2 and P5", or "nothing"),
 //! `epoch.NAME`, and for the whole axis `total`, `stopped` and `moved`. The last three also exist as `last.total`,
 //! `last.stopped` and `last.moved`, counted from the latest change of membership.
@@ -13,39 +18,59 @@ mod barrier;
 mod cards;
 mod header;
 mod history;
+mod lanes;
 mod layout;
+mod load;
+mod lookup;
 mod member;
 mod menu;
 mod model;
 mod note;
+mod protocols;
+mod rows;
 mod status;
 mod tiles;
 
 use engine::Time;
 use picture::Picture;
 
-use crate::ownership::{self, Kind, Pace, Roster};
-use crate::{Definition, Input, words};
+use crate::ownership::{self, Aspect, Kind, Pace, Roster};
+use crate::{Beat, Definition, Input, Trace, words};
 use layout::Layout;
 use model::Model;
 
 const PACE: Pace = Pace { handover: 1_000, other: 450, is_key: |kind| kind != Kind::Other };
 
 pub const DEFINITION: Definition =
-    Definition { keeps: ownership::keeps, beats: |trace| ownership::beats(trace, PACE), has_clock: true, draw };
+    Definition { keeps: |event| ownership::keeps(event) || lookup::keeps(event), beats, has_clock: true, draw };
+
+fn beats(trace: &Trace<'_>) -> Vec<Beat> {
+    if Aspect::of(trace.subject) == Aspect::Coordinator { lookup::beats(trace) } else { ownership::beats(trace, PACE) }
+}
 
 fn draw(input: &Input<'_>) -> Picture {
     let run = input.run();
     let Some(group) = ownership::group_of(run.scenario, run.last, input.subject) else {
         return ownership::no_group(input);
     };
+    let aspect = Aspect::of(input.subject);
+    if aspect == Aspect::Coordinator {
+        return lookup::draw(input, group);
+    }
+    if let Some(picture) = (aspect == Aspect::Ownership).then(|| lanes::draw(input, group)).flatten() {
+        return picture;
+    }
     let roster = Roster::new(group, [(run.scenario, run.last)], input.subject);
     let model = Model::new(input, &roster);
     let layout = Layout::new(input.size, &model);
     let mut picture = Picture::new(input.size);
     header::draw(&mut picture, &model, &layout);
     cards::draw(&mut picture, &model, &layout);
-    history::draw(&mut picture, &model, layout.history);
+    match aspect {
+        Aspect::Load => load::draw(&mut picture, &model, layout.history),
+        Aspect::Protocols => protocols::draw(&mut picture, &model, layout.history),
+        Aspect::Ownership | Aspect::Coordinator => history::draw(&mut picture, &model, layout.history),
+    }
     let slots = tiles::Slots::new(&model, &layout);
     tiles::draw(&mut picture, &model, &layout, &slots);
     air::draw(&mut picture, &model, &layout, &slots);
@@ -76,12 +101,20 @@ fn summary(model: &Model<'_>) -> String {
     sentences.join(" ")
 }
 
+/// How many partitions each member has: "4 and 2".
+fn split(model: &Model<'_>) -> String {
+    let present = model.members.iter().filter(|member| member.record.is_some());
+    words::list(&present.map(|member| member.held.len().to_string()).collect::<Vec<_>>())
+}
+
 fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     let list = |rows: &[usize]| if rows.is_empty() { "nothing".to_owned() } else { model.ledger.list(rows) };
     let (unowned, now) = (model.unowned(), model.input.now);
     picture.fact("group", model.roster.group);
     picture.fact("state", model.state().name());
     picture.fact("epoch", model.group.map_or(0, |group| group.epoch));
+    picture.fact("assignor", model.group.map_or("", |group| &group.assignor));
+    picture.fact("split", split(model));
     picture.fact("members", model.group.map_or(0, |group| group.members.len()));
     picture.fact("partitions", model.ledger.count());
     picture.fact("owned", model.owned_count());
@@ -92,12 +125,11 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     for member in &model.members {
         let name = model.roster.names[member.place];
         picture.fact(format!("owns.{name}"), list(&member.held));
+        picture.fact(format!("count.{name}"), member.held.len());
         picture.fact(format!("target.{name}"), list(&member.target));
         picture.fact(format!("epoch.{name}"), member.epoch().unwrap_or(0));
     }
-    let mut changes = model.happenings.iter().filter(|happening| happening.kind.is_change() && happening.time() <= now);
-    let latest = changes.next_back().map_or(Time::ZERO, ownership::Happening::time);
-    for (prefix, from) in [("", model.axis.from), ("last.", latest)] {
+    for (prefix, from) in [("", model.axis.from), ("last.", model.latest_change())] {
         let cost = model.ledger.cost(from, Time::MAX, now);
         picture.fact(format!("{prefix}total"), words::duration(cost.unowned));
         picture.fact(format!("{prefix}stopped"), cost.stopped);

@@ -8,13 +8,14 @@ mod choice;
 mod happenings;
 mod ledger;
 mod roster;
+pub mod titles;
 
 use picture::{Area, Part, Picture, Swatch, Tone};
 
 pub use axis::Axis;
 pub use bars::Bars;
 pub use beats::{Pace, beats};
-pub use choice::{group_of, group_switch, no_group};
+pub use choice::{Aspect, OFFSETS, group_of, group_switch, groups_reading, no_group};
 pub use happenings::{Change, Happening, Kind, TOGETHER, changes, happenings, keeps};
 pub use ledger::{Cost, Ledger, Row, Span};
 pub use roster::Roster;

@@ -12,7 +12,6 @@
 mod callout;
 mod ruler;
 mod side;
-mod titles;
 mod totals;
 
 use picture::{Action, Area, Dash, Face, Item, Part, Picture, Tone, font, point, text};

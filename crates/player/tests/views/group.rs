@@ -15,11 +15,11 @@ use crate::support::{LAPTOP, at_step, frames, player_at, scenario, shipped};
 const PHONE: Size = Size::new(375.0, 392.0);
 const P5: &str = "partition:orders-5";
 
-fn look(player: &mut Player, size: Size) -> Rc<Picture> {
+pub fn look(player: &mut Player, size: Size) -> Rc<Picture> {
     player.picture(size).expect("the view draws")
 }
 
-fn item<'a>(picture: &'a Picture, id: &str) -> &'a Item {
+pub fn item<'a>(picture: &'a Picture, id: &str) -> &'a Item {
     picture.item(id).unwrap_or_else(|| panic!("there is no {id} in: {}", picture.summary))
 }
 

@@ -2,6 +2,7 @@
 
 mod buffer;
 mod group;
+mod group_aspects;
 mod keys;
 mod lessons;
 mod producer;

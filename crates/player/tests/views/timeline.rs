@@ -70,7 +70,7 @@ fn totals_are_those_of_the_engine_at_any_time() {
 fn runs_are_titled_by_what_differs() {
     for (name, sides, titles) in [
         ("static-membership", "choice.member=dynamic", ["Static members", "Dynamic members"]),
-        ("static-membership", "choice.stop=kill", ["stop: close", "stop: kill"]),
+        ("static-membership", "choice.stop=kill", ["Stop: close", "Stop: kill"]),
         ("consumer-protocol-rebalance", "9", ["6 partitions", "9 partitions"]),
         ("consumer-protocol-rebalance", "seed=7", ["Seed 63", "Seed 7"]),
     ] {

@@ -4,6 +4,7 @@ use engine::group::GroupType;
 use picture::{Area, Size};
 
 use super::model::Model;
+use crate::ownership::Aspect;
 
 /// Past this many tiles and cards together, a card shows a count instead of tiles.
 const ITEMS_MAX: usize = 260;
@@ -15,7 +16,7 @@ const AIR_WIDTH: f32 = 72.0;
 const HISTORY_CHROME: f32 = 70.0;
 
 /// How much a card shows.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub enum Style {
     /// Tiles above an avatar, the name, the epoch and the status.
     Full,
@@ -24,6 +25,7 @@ pub enum Style {
     /// The name above the tiles.
     Named,
     /// Only the tiles.
+    #[default]
     Bare,
 }
 
@@ -37,6 +39,7 @@ pub struct Grid {
 }
 
 /// The places of everything.
+#[derive(Default)]
 pub struct Layout {
     pub is_narrow: bool,
     pub header: Area,
@@ -53,6 +56,8 @@ pub struct Layout {
     pub borders_air: bool,
     /// The largest that a tile gets.
     pub tile_max: Size,
+    /// One of several groups in the picture. It has only cards: a tile without an owner waits in the slot it had.
+    pub is_lane: bool,
 }
 
 impl Grid {
@@ -201,28 +206,30 @@ impl Layout {
             0.45
         };
         let wanted = HISTORY_CHROME + model.ledger.rows.len().max(1) as f32 * (size.height / 20.0).max(24.0);
+        let wanted = if Aspect::of(model.input.subject) == Aspect::Ownership { wanted } else { size.height };
         let (history, stage) = rest.split_bottom(wanted.min(size.height * share), if is_narrow { 4.0 } else { 8.0 });
         let scale = (size.height / 480.0).clamp(1.0, 1.6);
         let tile_max = if is_narrow { Size::new(56.0, 46.0) } else { Size::new(96.0 * scale, 64.0 * scale) };
         let (air, barrier, zone) = split_stage(stage, size, has_barrier(model));
         let demand = Demand { zone, count, capacity: model.capacity(), tile_max, is_narrow };
         let tile_count = if model.ledger.is_shared { count * demand.capacity } else { model.ledger.rows.len() };
-        let mut layout = Layout {
-            is_narrow,
-            header,
-            air,
-            barrier,
-            history,
-            cards: Vec::new(),
-            style: Style::Bare,
-            grid: None,
-            borders_air: false,
-            tile_max,
-        };
+        let mut layout = Layout { is_narrow, header, air, barrier, history, tile_max, ..Layout::default() };
         if let Some((cards, has_tiles)) = demand.arrange(tile_count + count <= ITEMS_MAX) {
             layout.place(cards, has_tiles, &demand);
         }
         layout
+    }
+
+    /// Only cards, with `capacity` slots each, for one of `lanes` groups.
+    pub fn lane(zone: Area, model: &Model<'_>, capacity: usize, lanes: usize) -> Layout {
+        let (count, tile_max) = (model.members.len().max(1), Size::new(104.0, 76.0));
+        let demand = Demand { zone, count, capacity, tile_max, is_narrow: false };
+        let tile_count = if model.ledger.is_shared { count * capacity } else { model.ledger.rows.len() };
+        let mut layout = Layout { tile_max, is_lane: true, ..Layout::default() };
+        if let Some((cards, has_tiles)) = demand.arrange((tile_count + count) * lanes <= ITEMS_MAX) {
+            layout.place(cards, has_tiles, &demand);
+        }
+        Layout { borders_air: false, ..layout }
     }
 
     /// Cards are no taller than their content needs; what is left over goes above and below them.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use engine::Snapshot;
 use engine::event::TopicPartition;
 use engine::group::{Callback, ClientMemberState};
-use engine::snapshot::{ClientProcess, GroupMemberSnapshot};
+use engine::snapshot::{ClientProcess, GroupMemberSnapshot, HeldRecord};
 
 /// A consumer's own state.
 #[derive(Clone, Copy, Default)]
@@ -21,6 +21,8 @@ pub struct Client<'a> {
     pub error: Option<&'a str>,
     pub owned: &'a [TopicPartition],
     pub callback: Option<(Callback, &'a [TopicPartition])>,
+    /// In a share group, the record that it has not acknowledged yet.
+    pub record: Option<&'a HeldRecord>,
 }
 
 /// A member with a card.
@@ -75,6 +77,7 @@ pub fn clients<'a>(snapshot: &'a Snapshot, group: &str) -> BTreeMap<&'a str, Cli
             error: consumer.error.as_ref().map(|error| error.error.as_str()),
             owned: &membership.owned,
             callback: membership.callback.as_ref().map(|(callback, partitions)| (*callback, &partitions[..])),
+            record: None,
         };
         clients.insert(&*consumer.name, client);
     }
@@ -87,6 +90,7 @@ pub fn clients<'a>(snapshot: &'a Snapshot, group: &str) -> BTreeMap<&'a str, Cli
             is_closed: consumer.is_closed,
             error: consumer.error.as_ref().map(|error| error.error.as_str()),
             owned: &consumer.assigned,
+            record: consumer.held.iter().find(|held| held.acknowledgement.is_none()),
             ..Client::default()
         };
         clients.insert(&*consumer.name, client);

@@ -10,12 +10,13 @@ use picture::{Action, Item};
 
 use super::member::Member;
 use super::model::Model;
+use crate::ownership::Aspect;
 use crate::words;
 
 /// Configs that only one of the two protocols accepts.
 const PROTOCOL_CONFIGS: [&str; 4] =
     ["partition.assignment.strategy", "session.timeout.ms", "heartbeat.interval.ms", "group.remote.assignor"];
-const CLASSIC_ASSIGNORS: [(&str, &str); 4] = [
+pub const CLASSIC_ASSIGNORS: [(&str, &str); 4] = [
     ("range", "RangeAssignor"),
     ("roundrobin", "RoundRobinAssignor"),
     ("sticky", "StickyAssignor"),
@@ -25,7 +26,7 @@ const CLASSIC_ASSIGNORS: [(&str, &str); 4] = [
 const MENUS_MAX: usize = 24;
 
 /// The command that starts a member anew, as it was started last.
-fn start_of(model: &Model<'_>, name: &str) -> Option<Command> {
+pub fn start_of(model: &Model<'_>, name: &str) -> Option<Command> {
     let run = model.input.run();
     let given = run.past.iter().rev().find_map(|event| match &event.kind {
         EventKind::CommandApplied { command, .. } => match &**command {
@@ -75,7 +76,7 @@ pub fn add_member(model: &Model<'_>) -> Option<Action> {
     Some(words::run(&[command]))
 }
 
-/// The coordinator's item, with a menu to add a member and to run the scenario with another protocol or assignor.
+/// The coordinator's item, with a menu to add a member, to switch protocol or assignor, and to show another aspect.
 pub fn for_group(mut item: Item, model: &Model<'_>) -> Item {
     item = add_member(model).into_iter().fold(item, |item, action| item.offers("Add a consumer", action));
     // These settings apply to every consumer of the scenario, so all of them have to accept the change.
@@ -115,7 +116,17 @@ pub fn for_group(mut item: Item, model: &Model<'_>) -> Item {
             item = item.offers(label, Action::Set(setting, value.to_owned()));
         }
     }
-    item
+    let subject = model.input.subject;
+    let others = Aspect::ALL.into_iter().filter(|aspect| subject.may_adjust("focus") && *aspect != Aspect::of(subject));
+    others.fold(item, |item, aspect| {
+        let label = match aspect {
+            Aspect::Ownership => "Show ownership over time",
+            Aspect::Coordinator => "Show how the coordinator is found",
+            Aspect::Load => "Show the load of each member",
+            Aspect::Protocols => "Show what each member supports",
+        };
+        item.offers(label, aspect.show(model.roster.group))
+    })
 }
 
 /// A member's card, with a menu of what can be done to it in its present state.

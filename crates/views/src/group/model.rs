@@ -198,6 +198,20 @@ impl<'a> Model<'a> {
         self.partitions.iter().filter(|place| !place.owners.is_empty()).count()
     }
 
+    /// When the set of members last changed.
+    pub fn latest_change(&self) -> Time {
+        let is_past_change =
+            |happening: &&Happening<'_>| happening.kind.is_change() && happening.time() <= self.input.now;
+        self.happenings.iter().rfind(is_past_change).map_or(Time::ZERO, Happening::time)
+    }
+
+    /// Whether a partition has another owner now than it had before `since`. Moves before the axis do not count.
+    pub fn has_moved(&self, row: usize, since: Time) -> bool {
+        let before = self.ledger.rows[row].owner_before(since.max(self.axis.from));
+        let owners = &self.partitions[row].owners;
+        before.is_some_and(|before| !owners.is_empty() && !owners.contains(&before))
+    }
+
     /// The number of a member's card.
     pub fn card_of(&self, member: usize) -> Option<usize> {
         self.members.binary_search_by_key(&member, |member| member.place).ok()

@@ -28,6 +28,7 @@ fn alarm<const N: usize>(icon: Icon, tone: Tone, wordings: [&str; N]) -> Status 
 pub fn of(model: &Model<'_>, member: &Member<'_>) -> Status {
     trouble(model, member)
         .or_else(|| in_callback(model, member))
+        .or_else(|| processing(model, member))
         .or_else(|| at_barrier(model, member))
         .or_else(|| reconciling(model, member))
         .unwrap_or_else(|| match member.held.len() {
@@ -50,7 +51,10 @@ fn trouble(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
     Some(match client.process {
         _ if !member.has_started => plain(["Not started yet", "Not started"]),
         ClientProcess::Crashed => alarm(Icon::Bolt, Tone::Bad, [&format!("Crashed; {session}"), "Crashed"]),
-        ClientProcess::Frozen => alarm(Icon::Pause, Tone::Warn, [&format!("Frozen; {session}"), "Frozen"]),
+        ClientProcess::Frozen => {
+            let at = client.record.map(|record| format!("Frozen at offset {}", record.offset));
+            alarm(Icon::Pause, Tone::Warn, [&at.unwrap_or_else(|| format!("Frozen; {session}")), "Frozen"])
+        }
         _ if client.error.is_some() => alarm(Icon::Cross, Tone::Bad, [client.error?, "Failed"]),
         _ if client.is_closed && member.record.is_some() => plain([&format!("Closed; {session}"), "Closed"]),
         _ if client.is_closed => plain(["Left the group", "Left"]),
@@ -78,6 +82,17 @@ fn in_callback(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
     };
     let status = plain([&format!("{verb} {}", model.ledger.list(&rows)), verb]);
     Some(Status { call: call(model, member, callback, &rows), ..status })
+}
+
+fn processing(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
+    let record = member.client.record?;
+    let (offset, count) = (record.offset, record.delivery_count);
+    let partition = model.ledger.label(model.ledger.place(&record.partition)?);
+    let long = format!("Processing offset {offset} of {partition}");
+    Some(match count {
+        ..=1 => plain([&long, &format!("Offset {offset}")]),
+        _ => plain([&format!("{long}, delivery {count}"), &format!("Delivery {count}")]),
+    })
 }
 
 fn at_barrier(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {

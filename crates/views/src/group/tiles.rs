@@ -14,6 +14,8 @@ const OUTLINED_MAX: usize = 48;
 #[derive(Clone, Copy, PartialEq)]
 pub enum Look {
     Owned(Tone),
+    /// Solid and edged: it changed owner in the latest rebalance.
+    Moved(Tone),
     /// Red and striped: somebody is waiting for it.
     Unowned,
     /// Gray: it has not been assigned yet, or nobody subscribes to it.
@@ -75,13 +77,20 @@ impl Slots {
 
 /// Adds the tiles and outlines on the cards.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &Slots) {
+    let latest = layout.is_lane.then(|| model.latest_change());
     for (card, (member, slots)) in model.members.iter().zip(&slots.0).enumerate() {
         let (tone, name) = (model.roster.tone(member.place), model.roster.names[member.place]);
         let mut outlines = Vec::new();
         for (index, &(row, content)) in slots.iter().enumerate() {
             let Some(area) = layout.slot(card, index) else { continue };
             if content == Content::Tile {
-                picture.add(resting(model, layout, member.place, row, area));
+                let has_moved = latest.is_some_and(|since| model.has_moved(row, since));
+                picture.add(resting(model, layout, member.place, row, area, has_moved));
+                continue;
+            }
+            if content == Content::Left && layout.is_lane {
+                let label = format!("{}, no owner", model.ledger.rows[row].partition);
+                picture.add(tile(model, row, area, Look::Unowned).cause().label(label).inside("coordinator"));
                 continue;
             }
             let dash = if area.height < 16.0 { Dash::Solid } else { Dash::Dashed };
@@ -101,11 +110,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
     }
 }
 
-fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: Area) -> Item {
+fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: Area, has_moved: bool) -> Item {
     let (place, partition) = (&model.partitions[row], &model.ledger.rows[row].partition);
     let is_loading = place.loader.is_some();
-    let mut item =
-        tile(model, row, area, if is_loading { Look::Unowned } else { Look::Owned(model.roster.tone(member)) });
+    let owned = if has_moved { Look::Moved } else { Look::Owned };
+    let mut item = tile(model, row, area, if is_loading { Look::Unowned } else { owned(model.roster.tone(member)) });
     if place.owners.first().is_some_and(|&first| first != member) {
         item.id = format!("{}@{}", item.id, model.roster.names[member]);
     }
@@ -117,7 +126,11 @@ fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: 
         let at = area.center();
         item = item.via([if layout.is_narrow { point(layout.air.x, at.y) } else { point(at.x, layout.air.bottom()) }]);
     }
-    let state = if is_loading { "being loaded by" } else { "owned by" };
+    let state = match (is_loading, has_moved) {
+        (true, _) => "being loaded by",
+        (_, true) => "moved to",
+        _ => "owned by",
+    };
     item.label(format!("{partition}, {state} {}", model.roster.title(member))).inside(model.roster.id(member))
 }
 
@@ -157,6 +170,10 @@ pub fn tile(model: &Model<'_>, row: usize, area: Area, look: Look) -> Item {
         Look::Unowned => (Tone::Bad, Tone::Panel, [red, stripes, patch]),
         Look::Owned(tone) => {
             (tone, Tone::Ink, [red.fill(tone.shade(Shade::Strong)), stripes.opacity(0.0), patch.opacity(0.0)])
+        }
+        Look::Moved(tone) => {
+            let body = red.fill(tone.shade(Shade::Text)).stroke(Tone::Ink, 2.0);
+            (tone, Tone::Panel, [body, stripes.opacity(0.0), patch.opacity(0.0)])
         }
         Look::Unassigned => {
             (Tone::Dim, Tone::Ink, [red.fill(Tone::Ink.shade(Shade::Tint)), stripes.opacity(0.0), patch.opacity(0.0)])

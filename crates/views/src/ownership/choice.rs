@@ -9,7 +9,42 @@ use picture::{Action, Area, Control, ControlKind, Picture, Segment, marks};
 
 use crate::{Input, Subject, words};
 
-const OFFSETS: &str = "__consumer_offsets";
+pub const OFFSETS: &str = "__consumer_offsets";
+
+/// What is asked about a group. A focus such as `load:analytics` picks it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Aspect {
+    Ownership,
+    /// How its coordinator is found.
+    Coordinator,
+    /// Each member's share of the records.
+    Load,
+    /// What each member supports, and what the group uses.
+    Protocols,
+}
+
+impl Aspect {
+    pub const ALL: [Aspect; 4] = [Aspect::Coordinator, Aspect::Load, Aspect::Protocols, Aspect::Ownership];
+
+    fn prefix(self) -> &'static str {
+        match self {
+            Aspect::Ownership => "",
+            Aspect::Coordinator => "coordinator:",
+            Aspect::Load => "load:",
+            Aspect::Protocols => "protocols:",
+        }
+    }
+
+    pub fn of(subject: &Subject) -> Aspect {
+        let focus = subject.focus.as_deref().unwrap_or_default();
+        Aspect::ALL.into_iter().find(|aspect| focus.starts_with(aspect.prefix())).unwrap_or(Aspect::Ownership)
+    }
+
+    /// The action that shows it for a group.
+    pub fn show(self, group: &str) -> Action {
+        Action::Focus(format!("{}{group}", self.prefix()))
+    }
+}
 
 /// Each consumer that subscribes as part of a group, with that group: those of the scenario, then those of commands.
 pub fn memberships<'a>(scenario: &'a Scenario, last: &'a Snapshot) -> Vec<(&'a str, &'a str)> {
@@ -35,15 +70,24 @@ fn groups<'a>(memberships: &[(&'a str, &'a str)]) -> Vec<&'a str> {
     memberships.iter().map(|(_, group)| *group).filter(|group| seen.insert(*group)).collect()
 }
 
+fn subscribes(scenario: &Scenario, consumer: &str, topic: &str) -> bool {
+    scenario.consumers.iter().any(|spec| spec.name == consumer && spec.subscribe.iter().any(|own| own == topic))
+}
+
+/// The groups that subscribe to a topic.
+pub fn groups_reading<'a>(scenario: &'a Scenario, last: &'a Snapshot, topic: &str) -> Vec<&'a str> {
+    let mut memberships = memberships(scenario, last);
+    memberships.retain(|(name, _)| subscribes(scenario, name, topic));
+    groups(&memberships)
+}
+
 /// The group in focus, or that of the consumer or topic in focus, or the first one.
 pub fn group_of<'a>(scenario: &'a Scenario, last: &'a Snapshot, subject: &Subject) -> Option<&'a str> {
     let memberships = memberships(scenario, last);
     let focused = subject.focus.as_deref().and_then(|focus| {
-        let subscribes = |name: &str| {
-            scenario.consumers.iter().any(|spec| spec.name == name && spec.subscribe.iter().any(|topic| topic == focus))
-        };
+        let focus = &focus[Aspect::of(subject).prefix().len()..];
         let named = memberships.iter().find(|(_, group)| *group == focus);
-        named.or_else(|| memberships.iter().find(|(name, _)| *name == focus || subscribes(name)))
+        named.or_else(|| memberships.iter().find(|(name, _)| *name == focus || subscribes(scenario, name, focus)))
     });
     focused.or(memberships.first()).map(|(_, group)| *group)
 }
@@ -52,7 +96,7 @@ pub fn group_of<'a>(scenario: &'a Scenario, last: &'a Snapshot, subject: &Subjec
 pub fn group_switch(input: &Input<'_>, current: &str, room: Area) -> Option<Control> {
     let groups = groups(&memberships(input.run().scenario, input.run().last));
     let place = groups.iter().position(|group| *group == current).filter(|_| groups.len() > 1)?;
-    let focus = |group: &str| Action::Focus(group.to_owned());
+    let focus = |group: &str| Aspect::of(input.subject).show(group);
     let segment = |group: &&str| Segment { label: (*group).to_owned(), action: focus(group), is_on: *group == current };
     let kinds = [
         ("Consumer group", ControlKind::Segments(groups.iter().map(segment).collect())),

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use engine::event::{NodeId, TopicPartition};
 use engine::group::{Callback, ClientMemberState, GroupEvent, RemovalReason};
+use engine::share::ShareEvent;
 use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind, Time};
 
@@ -115,6 +116,12 @@ fn read(event: &EventKind) -> Option<(About<'_>, Kind)> {
             }
             _ => return None,
         },
+        // First deliveries are too many to show one by one.
+        EventKind::Share(
+            ShareEvent::RecordsAcquired { range, delivery_count: 2.., .. }
+            | ShareEvent::LocksExpired { range, .. }
+            | ShareEvent::RecordsArchived { range, .. },
+        ) => (About::Group(&range.group), Kind::Other),
         EventKind::ConsumerFailed { consumer, .. } => (About::Consumer(consumer), Kind::Other),
         EventKind::TopicCreated { .. } | EventKind::PartitionsCreated { .. } | EventKind::TopicDeleted { .. } => {
             (About::Everybody, Kind::Other)

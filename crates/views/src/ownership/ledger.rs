@@ -75,7 +75,7 @@ impl Row {
     }
 
     /// The latest owner among the spans that begin before `time`.
-    fn owner_before(&self, time: Time) -> Option<usize> {
+    pub fn owner_before(&self, time: Time) -> Option<usize> {
         self.spans[..self.spans.partition_point(|span| span.from < time)].iter().rev().find_map(|span| span.owner)
     }
 }

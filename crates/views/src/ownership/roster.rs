@@ -15,6 +15,8 @@ const LISTED_MAX: usize = 3;
 pub struct Roster<'a> {
     pub group: &'a str,
     pub names: Vec<&'a str>,
+    /// Colors that are taken by other groups in the same picture.
+    pub tones_taken: usize,
     places: BTreeMap<&'a str, usize>,
     subject: &'a Subject,
 }
@@ -26,13 +28,18 @@ impl<'a> Roster<'a> {
         runs: impl IntoIterator<Item = (&'a Scenario, &'a Snapshot)>,
         subject: &'a Subject,
     ) -> Roster<'a> {
-        let mut roster = Roster { group, names: Vec::new(), places: BTreeMap::new(), subject };
+        let mut roster = Roster { group, names: Vec::new(), tones_taken: 0, places: BTreeMap::new(), subject };
         let all = runs.into_iter().flat_map(|(scenario, last)| memberships(scenario, last));
         for (name, _) in all.filter(|(_, own)| *own == group) {
             roster.places.entry(name).or_insert_with(|| {
                 roster.names.push(name);
                 roster.names.len() - 1
             });
+        }
+        // Labels keep their order, and so their colors, whichever member a scenario lists first.
+        if roster.names.iter().all(|name| subject.labels.contains_key(*name)) {
+            roster.names.sort_by_key(|name| subject.label(name));
+            roster.places = roster.names.iter().copied().zip(0..).collect();
         }
         roster
     }
@@ -42,7 +49,7 @@ impl<'a> Roster<'a> {
     }
 
     pub fn tone(&self, member: usize) -> Tone {
-        marks::member_tone(member)
+        marks::member_tone(self.tones_taken + member)
     }
 
     /// Its item's id, and its name for captions.

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use engine::Time;
 
 use super::is_pinned;
-use super::titles::{self, Title};
 use crate::Input;
+use crate::ownership::titles::{self, Title};
 use crate::ownership::{self, Axis, Change, Cost, Kind, Ledger, Roster, Span};
 
 /// Changes that get totals of their own. The last one takes in all that follow.

@@ -24,7 +24,8 @@ pub fn of(runs: &[Run<'_>], group: &str) -> Vec<Title> {
         differ.then_some(titles)
     };
     let by_choice = |name: &String| {
-        by(&|run| title(format!("{name}: {}", run.scenario.choices.get(name).map_or("default", String::as_str)), ""))
+        let capital: String = name.chars().take(1).flat_map(char::to_uppercase).chain(name.chars().skip(1)).collect();
+        by(&|run| title(format!("{capital}: {}", run.scenario.choices.get(name).map_or("default", String::as_str)), ""))
     };
     let partitions = |run: &Run<'_>| {
         let topics = run.last.topics.iter().filter(|topic| !topic.is_internal);

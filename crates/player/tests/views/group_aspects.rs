@@ -1,0 +1,110 @@
+//! The group view's other pictures: lanes, the coordinator lookup, load and supported protocols.
+
+use picture::{Picture, Size, Tone, check};
+use views::{Subject, View};
+
+use crate::group::{crowd, item, look, words};
+use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
+
+fn facts<'a, const N: usize>(picture: &'a Picture, names: [&str; N]) -> [&'a str; N] {
+    names.map(|name| picture.facts[name].as_str())
+}
+
+fn is_on(picture: &Picture, id: &str, card: &str) -> bool {
+    item(picture, card).bounds().contains(item(picture, id).position())
+}
+
+#[test]
+fn compared_runs_mark_and_count_the_tiles_that_move() {
+    let (mut runner, mut player) = at_step("sticky-moves-less", "lineup");
+    runner.advance(&mut player);
+    let seen = frames(&mut player, LAPTOP);
+    let tile = "run1/partition:orders-2";
+    let is_between =
+        |frame: &Picture| ["A", "B", "C"].iter().all(|name| !is_on(frame, tile, &format!("run1/consumer:{name}")));
+    assert!(seen.iter().any(|frame| is_between(frame)), "the tile travels");
+    let last = &seen[seen.len() - 1];
+    assert!(is_on(last, tile, "run1/consumer:C"));
+    assert_eq!(facts(last, ["run1.last.moved", "run2.last.moved", "run3.last.moved"]), ["2", "3", "4"]);
+    let marked = |run: &str| {
+        let tiles = last.items.iter().filter(|tile| tile.id.starts_with(&format!("{run}/partition:")));
+        tiles.filter(|tile| tile.label.as_ref().is_some_and(|label| label.contains("moved to"))).count()
+    };
+    assert_eq!(["run1", "run2", "run3"].map(marked), [2, 3, 4]);
+}
+
+#[test]
+fn a_topic_in_focus_shows_every_group_that_reads_it() {
+    let picture = look(&mut at_step("share-the-work", "fraud").1, LAPTOP);
+    assert_eq!(
+        facts(&picture, ["run1.group", "run1.split", "run2.group", "run2.split"]),
+        ["analytics", "2, 2 and 2", "fraud", "6"]
+    );
+}
+
+#[test]
+fn the_lookup_goes_from_the_id_to_a_broker_in_order() {
+    let (mut runner, mut player) = at_step("find-the-coordinator", "who");
+    assert!(!words(&look(&mut player, LAPTOP)).contains(&"P43".to_owned()));
+    runner.advance(&mut player);
+    let seen = frames(&mut player, LAPTOP);
+    let first = |id: &str| seen.iter().position(|frame| frame.item(id).is_some()).expect("it appears");
+    assert!(["hash:value", "modulo:value", "slot", "coordinator"].map(first).is_sorted_by(|one, next| one < next));
+    let last = &seen[seen.len() - 1];
+    assert_eq!(facts(last, ["hash", "offsets.partition", "coordinator"]), ["−2120642893", "43", "1"]);
+    assert!(is_on(last, "coordinator", "broker:1"));
+}
+
+#[test]
+fn the_coordinator_travels_to_the_new_leader() {
+    let (mut runner, mut player) = at_step("find-the-coordinator", "down");
+    assert_eq!(look(&mut player, LAPTOP).tone_of("coordinator"), Some(Tone::Bad));
+    runner.advance(&mut player);
+    let seen = frames(&mut player, LAPTOP);
+    let last = &seen[seen.len() - 1];
+    let new = format!("broker:{}", last.facts["coordinator"]);
+    assert!(new != "broker:1" && is_on(last, "coordinator", &new));
+    assert!(seen.iter().any(|frame| !is_on(frame, "coordinator", "broker:1") && !is_on(frame, "coordinator", &new)));
+}
+
+#[test]
+fn a_partition_is_as_wide_as_its_share_of_the_records() {
+    let picture = look(&mut at_step("server-side-assignors", "uniform").1, LAPTOP);
+    assert_eq!(facts(&picture, ["split", "load.A", "load.B", "load.C"]), ["2, 2 and 2", "16%", "16%", "68%"]);
+    let width = |id: &str| item(&picture, id).parts[0].bounds().width;
+    assert!((width("share:orders-2") / width("load:C") - 0.6).abs() < 0.01);
+    assert!(is_on(&picture, "share:orders-2", "load:C"));
+}
+
+#[test]
+fn each_member_lists_what_it_was_last_started_with() {
+    let picture = look(&mut at_step("change-the-protocol", "two-of-three").1, LAPTOP);
+    let place = |id: &str| item(&picture, id).position().x;
+    assert!(place("supports:shop-1:cooperative-sticky") < place("supports:shop-1:range"));
+    assert!(picture.item("supports:shop-3:cooperative-sticky").is_none());
+    assert_eq!(picture.facts["protocol"], "range");
+}
+
+#[test]
+fn every_aspect_is_legible_for_any_group_at_any_size() {
+    let runs = [
+        (crowd(1, 1), "g"),
+        (crowd(7, 12), "g"),
+        (crowd(30, 60), "g"),
+        (scenario("share-the-work-together"), "workers"),
+    ];
+    for (scenario, group) in runs {
+        for millis in [0, 21_000] {
+            let mut player = player_at(&scenario, View::Group, millis);
+            for aspect in ["coordinator", "load", "protocols"] {
+                player.set_subject(Subject { focus: Some(format!("{aspect}:{group}")), ..Subject::default() });
+                for size in
+                    [views::SIZE_MIN, Size::new(560.0, 280.0), Size::new(375.0, 700.0), Size::new(1_900.0, 1_000.0)]
+                {
+                    let flaws = check::flaws(&look(&mut player, size), &["coordinator"]);
+                    assert_eq!(flaws, [], "{aspect} of {} at {millis} ms, {size:?}", scenario.name);
+                }
+            }
+        }
+    }
+}

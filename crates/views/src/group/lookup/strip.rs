@@ -1,0 +1,54 @@
+//! The partitions of `__consumer_offsets` in a row, each in its leader's color, with the group's own picked out.
+
+use picture::{Area, Item, Part, Picture, Shade, Tone, point, text};
+
+use super::{Lookup, Stage, brokers};
+use crate::ownership::{OFFSETS, unowned};
+
+/// With more partitions than this, the topic is one plain bar.
+const CELLS_MAX: usize = 150;
+const SLOT_WIDTH: f32 = 50.0;
+
+/// Adds the strip in the middle of `area`, with an arrow from `source`. Returns the place of the group's partition.
+pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area) -> Area {
+    let bar = Area::around(area.at(0.5, 0.56), area.width, (area.height * 0.24).max(22.0));
+    let cell = |number: usize| bar.column(number, lookup.count, if lookup.count > CELLS_MAX { 0.0 } else { 1.0 });
+    let x = cell(lookup.number).center().x.clamp(bar.x + SLOT_WIDTH / 2.0, bar.right() - SLOT_WIDTH / 2.0);
+    let slot = Area::around(point(x, bar.center().y), SLOT_WIDTH, bar.height + 12.0);
+    let is_found = lookup.stage >= Stage::Partition;
+
+    let mut item = Item::new("offsets").with(Part::rect(bar, 3.0).fill(Tone::Ink.shade(Shade::Trace)));
+    for number in (0..lookup.partitions.len().min(lookup.count)).filter(|_| lookup.count <= CELLS_MAX) {
+        let color = lookup.leader(number).map_or(Tone::Bad.into(), |id| brokers::tone(id).shade(Shade::Soft));
+        let (area, is_led) = (cell(number), lookup.leader(number).is_some());
+        let label = |content: String| text(area.center(), content).size(12.0).middle();
+        let fits = area.holds(label("8".repeat(lookup.count.to_string().len())).bounds());
+        let is_shown = fits && !(is_found && slot.overlaps(area));
+        let label = label(number.to_string()).tone(if is_led { Tone::Ink } else { Tone::Panel });
+        item = item.with(Part::rect(area, 2.0).fill(color)).with_all(is_shown.then_some(label));
+    }
+    // The caption keeps to the side that the arrow does not come down on.
+    let caption = |at| text(at, OFFSETS).size(if lookup.input.size.is_narrow() { 12.0 } else { 14.0 }).mono();
+    let left = caption(point(bar.x, slot.y - 9.0));
+    let is_in_way = is_found && left.bounds().right() + 6.0 > x;
+    let caption = if is_in_way { caption(point(bar.right(), slot.y - 9.0)).end() } else { left };
+    let label = format!("{OFFSETS} has {} partitions", lookup.count);
+    picture.add(item.with(caption).named("offsets", Tone::Ink).label(label));
+
+    let item = Item::new("slot").floating();
+    if !is_found {
+        picture.add(Item::new("unknown").with(Part::rect(bar, 0.0)).named("slot", Tone::Accent));
+        return slot;
+    }
+    let (start, turn) = (source.at(0.5, 1.0), source.bottom() + (slot.y - 18.0 - source.bottom()).max(0.0) * 0.5);
+    let route = [start, point(start.x, turn), point(x, turn), point(x, slot.y - 2.0)];
+    picture.add(Item::new("route").with(Part::arrow(route, Tone::Accent, 2.0)).cause());
+    let is_lost = lookup.partition().is_some() && lookup.leader(lookup.number).is_none();
+    let [body, stripes] = unowned(slot, 8.0);
+    let name = text(slot.center(), format!("P{}", lookup.number)).size(15.0).bold().middle().tone(Tone::Panel);
+    let item = item.with(body.fill(if is_lost { Tone::Bad } else { Tone::Accent }).stroke(Tone::Panel, 2.0));
+    let item = item.with(stripes.opacity(if is_lost { 0.3 } else { 0.0 })).with(name.fit(SLOT_WIDTH - 2.0));
+    let item = item.enters_from(start).via(&route[1..3]).named("slot", Tone::Accent);
+    picture.add(item.label(format!("The group's partition is {}", lookup.number)).inside("offsets"));
+    slot
+}

@@ -1,0 +1,109 @@
+//! What each member supports, in its order of preference, and what the group uses as a result.
+//!
+//! Names: `protocol` (the group's), `supports:NAME` and `lists` (all of those). Facts: `protocol`, which is an assignor or "KIP-848".
+
+use engine::Command;
+use engine::group::GroupType;
+use picture::{Area, Face, Item, Picture, Tone, font, marks, text};
+
+use super::member::Member;
+use super::model::Model;
+use super::{menu, rows};
+use crate::words;
+
+const KIP_848: &str = "KIP-848";
+const COOPERATIVE: &str = "cooperative-sticky";
+const SHARE: &str = "share protocol";
+
+fn tone(protocol: &str) -> Tone {
+    match protocol {
+        KIP_848 | SHARE => Tone::Series(6),
+        COOPERATIVE => Tone::Series(3),
+        _ => Tone::Dim,
+    }
+}
+
+/// What a member offers when it joins, from the configs that it was last started with.
+fn supported(model: &Model<'_>, member: &Member<'_>) -> Vec<String> {
+    let Some(Command::Consumer(spec)) = menu::start_of(model, model.roster.names[member.place]) else {
+        return vec![SHARE.to_owned()];
+    };
+    if spec.configs.get("group.protocol").is_some_and(|protocol| protocol.eq_ignore_ascii_case("consumer")) {
+        return vec![KIP_848.to_owned()];
+    }
+    let default = if member.client.is_librdkafka { "range,roundrobin" } else { "range,cooperative-sticky" };
+    let mut names: Vec<String> = Vec::new();
+    for entry in spec.configs.get("partition.assignment.strategy").map_or(default, String::as_str).split(',') {
+        let class = entry.trim().rsplit('.').next().unwrap_or(entry);
+        let name = menu::CLASSIC_ASSIGNORS.iter().find(|(_, own)| *own == class).map_or(class, |(name, _)| name);
+        if names.iter().all(|known| known != name) {
+            names.push(name.to_owned());
+        }
+    }
+    names
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    let used = match model.protocol() {
+        GroupType::Consumer => KIP_848,
+        GroupType::Share => SHARE,
+        GroupType::Classic => {
+            model.group.map(|group| &*group.assignor).filter(|name| !name.is_empty()).unwrap_or("nothing yet")
+        }
+    };
+    picture.fact("protocol", used);
+    let (title, area) = area.split_top(rows::TITLE + 2.0, 2.0);
+    let title = rows::add_clock(picture, model.input.now, title);
+    let (size, pill_width) = (if model.input.size.is_narrow() { 13.0 } else { 15.0 }, marks::pill_width);
+    let room = title.width - pill_width(COOPERATIVE, size);
+    let lead = font::first_that_fits(&["The group uses", "Group:", ""], size, Face::Bold, room);
+    let lead = text(title.at(0.0, 0.5), lead).size(size).bold();
+    let pill = title.split_left(lead.width(), 0.0).1;
+    let pill = Area { width: pill_width(used, size).min(pill.width), ..pill.inset(0.0, 1.0) };
+    let item = Item::new("protocol").with_all(marks::pill(pill, used, size, tone(used), true)).with(lead);
+    picture.add(item.named("protocol", tone(used)).label(format!("The group uses {used}")));
+
+    let shown: Vec<&Member<'_>> = model.members.iter().take(rows::room_for(model.members.len(), area)).collect();
+    for (member, room) in shown.iter().zip(rows::add(picture, model, &shown, area)) {
+        add_row(picture, model, member, used, room);
+    }
+}
+
+/// A chip for each entry of the member's list, solid for the one in use, and how the member rebalances.
+fn add_row(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, used: &str, mut room: Area) {
+    let id = format!("supports:{}", model.roster.names[member.place]);
+    let row = Item::new(&id).with(marks::lane(room)).named(&id, model.roster.tone(member.place));
+    let row = row.named("lists", Tone::Ink);
+    room = Area::around(room.center(), room.width - 8.0, room.height.min(28.0));
+    if !member.has_started {
+        return picture.add(row);
+    }
+    let (names, end) = (supported(model, member), room.at(1.0, 0.5));
+    let size = if room.height >= 28.0 && room.width >= 400.0 { 14.0 } else { 12.0 };
+    let lead = (room.width >= 480.0).then(|| text(room.at(0.0, 0.5).offset(8.0, 0.0), "supports").dim());
+    room = room.split_left(lead.as_ref().map_or(0.0, |lead| lead.width() + 12.0), 0.0).1;
+    let is_stopped = member.client.has_ended() && member.client.error.is_none();
+    for name in &names {
+        let width = marks::pill_width(name, size);
+        if width > room.width {
+            break;
+        }
+        let (chip, rest) = room.split_left(width, 6.0);
+        let is_used = name == used && member.record.is_some();
+        let chip = Item::new(format!("{id}:{name}")).with_all(marks::pill(chip, name, size, tone(name), is_used));
+        picture.add(chip.opacity(if is_stopped { 0.45 } else { 1.0 }).floating());
+        room = rest;
+    }
+    // A member is only cooperative if every assignor on its list is.
+    let manner = match names.first().map(String::as_str) {
+        _ if is_stopped => ["Not running", "Down", ""],
+        _ if member.client.error.is_some() => ["Failed: not in the group", "Failed", ""],
+        Some(SHARE) => ["", "", ""],
+        Some(KIP_848) => ["Incremental: revokes only what moves", "Incremental", ""],
+        _ if names == [COOPERATIVE] => ["Cooperative: revokes only what moves", "Cooperative", ""],
+        _ => ["Eager: revokes everything", "Eager", ""],
+    };
+    let note = text(end, font::first_that_fits(&manner, 13.0, Face::Sans, room.width)).dim().end();
+    let label = format!("{} supports {}. {}", model.roster.title(member.place), words::list(&names), manner[0]);
+    picture.add(row.with_all(lead).with(note).label(label).inside("protocol"));
+}

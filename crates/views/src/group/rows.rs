@@ -1,0 +1,51 @@
+//! What the panels without a time axis share: a clock, and a labelled row for each member.
+
+use engine::Time;
+use picture::{Area, Face, Item, Picture, Tone, font, marks, text};
+
+use super::member::Member;
+use super::model::Model;
+use crate::words;
+
+/// The height of a panel's title.
+pub const TITLE: f32 = 28.0;
+/// The least and the most height of a row.
+const ROW: (f32, f32) = (20.0, 52.0);
+
+/// Adds the simulated time at the right end of a line, and returns what is left of the line.
+pub fn add_clock(picture: &mut Picture, now: Time, line: Area) -> Area {
+    let clock = words::duration(now.0);
+    let (room, rest) = line.split_right(marks::pill_width("000.0 s", 12.0).max(marks::pill_width(&clock, 12.0)), 6.0);
+    let pill = marks::pill(Area::around(room.center(), room.width, 19.0), &clock, 12.0, Tone::Dim, false);
+    picture.add(Item::new("clock").with_all(pill).counting());
+    rest
+}
+
+/// How many of `count` members get a row. If some do not, a last row says so.
+pub fn room_for(count: usize, area: Area) -> usize {
+    let most = (area.height / ROW.0) as usize;
+    if count <= most { count } else { most.saturating_sub(1) }
+}
+
+/// Labels a row for each of `shown`, and returns the room beside each label.
+pub fn add(picture: &mut Picture, model: &Model<'_>, shown: &[&Member<'_>], area: Area) -> Vec<Area> {
+    let others = model.members.len() + model.hidden_count - shown.len();
+    let count = (shown.len() + usize::from(others > 0)).max(1);
+    let area = Area { height: area.height.min(ROW.1 * count as f32), ..area };
+    let name = |member: &Member<'_>| match model.input.size.is_narrow() {
+        true => model.roster.label(member.place).to_owned(),
+        false => model.roster.title(member.place),
+    };
+    let widest = shown.iter().map(|member| font::width(&name(member), 13.0, Face::Bold)).fold(0.0, f32::max);
+    let (mut labels, mut rooms) = (Item::new("rows"), Vec::new());
+    for (index, member) in shown.iter().enumerate() {
+        let (left, room) = area.row(index, count, 0.0).split_left(widest.min(area.width * 0.28), 6.0);
+        let label = text(left.at(0.0, 0.5), name(member)).bold().tone(model.roster.tone(member.place));
+        labels = labels.with_all((member.has_started || model.input.shows_future).then(|| label.fit(left.width)));
+        rooms.push(Area::around(room.center(), room.width, (room.height - 4.0).min(room.height * 0.8)));
+    }
+    let note = format!("and {others} more");
+    let note = (others > 0).then(|| text(area.row(count - 1, count, 0.0).at(0.0, 0.5), note).size(12.0).dim());
+    picture.add(labels.with_all(note));
+    rooms
+}
