@@ -90,7 +90,7 @@ test.describe("stage", () => {
     const { page } = await open(t);
     await t.goToEnd(page);
     const event = page.locator(".log li", { hasText: "orders-1 offset 1: cust-2" });
-    await event.getByRole("button").click();
+    await event.getByTitle("Go to this moment").click();
     await page.locator(".readout", { hasText: "t = 0.505 s" }).waitFor();
     await t.eventually(async () => {
       assert.equal(await page.locator(".log li", { hasText: "0.505 s" }).filter({ hasText: "offset 1: cust-2" }).count(), 1);

@@ -5,6 +5,7 @@
 
 mod colors;
 mod controls;
+mod drag;
 mod help;
 mod keys;
 mod legend;

@@ -1,14 +1,15 @@
 //! The box of a picture: the SVG that a surface paints, and the HTML that lies over it.
 
-use picture::{Control, Point, Size, point};
+use picture::{Action, Control, Point, Size, point};
 use web_sys::Element;
 use yew::{
-    AttrValue, Callback, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, component, html, use_effect_with,
-    use_force_update, use_node_ref,
+    AttrValue, Callback, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties, component, html,
+    use_effect_with, use_force_update, use_node_ref,
 };
 
 use super::OnAction;
 use super::controls::ControlBox;
+use super::drag::Dragging;
 use super::menu::{Menu, Refusal};
 use super::observe::use_resize;
 use super::surface::Surface;
@@ -24,6 +25,9 @@ pub struct PictureBoxProps {
     pub on_size: Callback<Size>,
     /// Carries out clicks and the actions of controls.
     pub on_action: OnAction,
+    /// Carries out drags, if the picture can have handles.
+    #[prop_or_default]
+    pub dragging: Option<Dragging>,
     /// The name of the items to draw a ring around.
     pub highlight: Option<AttrValue>,
     /// The name of the accessibility tree.
@@ -61,11 +65,13 @@ pub fn PictureBox(props: &PictureBoxProps) -> Html {
             }
         }
     };
+    let drag = on_drag(props, &svg);
     let label = if overlay.summary.is_empty() { &props.label } else { &overlay.summary };
     html! {
         <div class="picture-box" ref={frame} {onkeydown}>
             <svg class="picture-svg" role="img" aria-label={label.clone()} ref={svg.clone()}
-                onclick={on_click(props, &svg)} onmousemove={on_hover(surface, &svg)} />
+                onclick={on_click(props, &svg)} onmousemove={on_hover(surface, &svg)}
+                onpointerdown={drag.clone()} onpointermove={drag.clone()} onpointerup={drag.clone()} onpointercancel={drag} />
             <div>{ for overlay.controls.iter().map(control) }</div>
             if !overlay.rows.is_empty() {
                 <Tree rows={overlay.rows.clone()} selected={overlay.selected.clone()} label={props.label.clone()}
@@ -91,8 +97,10 @@ fn pointer(svg: &Element, size: Size, event: &MouseEvent) -> Point {
 
 fn on_click(props: &PictureBoxProps, svg: &NodeRef) -> Callback<MouseEvent> {
     let (surface, on_action, svg) = (props.surface.clone(), props.on_action.clone(), svg.clone());
+    let dragging = props.dragging.clone();
     Callback::from(move |event| {
-        let Some(svg) = svg.cast::<Element>() else { return };
+        let is_click = !dragging.as_ref().is_some_and(Dragging::takes_click);
+        let Some(svg) = svg.cast::<Element>().filter(|_| is_click) else { return };
         let picture = surface.picture();
         let at = pointer(&svg, picture.size, &event);
         match picture.hit(at) {
@@ -100,6 +108,30 @@ fn on_click(props: &PictureBoxProps, svg: &NodeRef) -> Callback<MouseEvent> {
             None => surface.dismiss(),
         }
     })
+}
+
+fn on_drag(props: &PictureBoxProps, svg: &NodeRef) -> Option<Callback<PointerEvent>> {
+    let (dragging, surface, svg) = (props.dragging.clone()?, props.surface.clone(), svg.clone());
+    Some(Callback::from(move |event: PointerEvent| {
+        let Some(svg) = svg.cast::<Element>() else { return };
+        let picture = surface.picture();
+        let at = pointer(&svg, picture.size, &event);
+        match event.type_().as_str() {
+            "pointerdown" => {
+                let handle = match picture.hit(at).and_then(|item| item.click.as_ref()) {
+                    Some(Action::Drag(handle)) if event.button() == 0 => Some(*handle),
+                    _ => None,
+                };
+                if handle.is_some() {
+                    // Without capture a drag ends at the edge of the picture, which is no harm.
+                    let _ = svg.set_pointer_capture(event.pointer_id());
+                }
+                dragging.press(handle, picture.size);
+            }
+            "pointermove" => dragging.move_to(at.y),
+            _ => dragging.release(),
+        }
+    }))
 }
 
 fn on_hover(surface: &Surface, svg: &NodeRef) -> Callback<MouseEvent> {

@@ -8,6 +8,7 @@ use player::Player;
 use views::View;
 use yew::{AttrValue, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_node_ref};
 
+use super::drag::Dragging;
 use super::live::Live;
 use super::observe::use_seen;
 use super::picture_box::PictureBox;
@@ -73,6 +74,7 @@ fn SessionPicture(props: &FigureProps) -> Html {
         });
         move || drop(subscription)
     });
+    let dragging = use_memo(session.clone(), |session| Dragging::new(session.clone()));
     let on_size = use_callback(session.clone(), |size, session| session.resize(size));
     let on_action = use_callback((session.clone(), props.on_action.clone()), |action, (session, on_action)| {
         match (action, on_action) {
@@ -87,7 +89,8 @@ fn SessionPicture(props: &FigureProps) -> Html {
     });
     html! {
         <>
-            <PictureBox {surface} {on_size} {on_action} highlight={props.highlight.clone()} label={props.label.clone()} />
+            <PictureBox {surface} {on_size} {on_action} dragging={Dragging::clone(&dragging)}
+                highlight={props.highlight.clone()} label={props.label.clone()} />
             <Live session={session.clone()} />
         </>
     }

@@ -1,4 +1,5 @@
-//! The event log in plain sentences; a click goes to the moment. The sentences are the engine's own.
+//! The event log in plain sentences; a click goes to the moment, and "Why?" lists the causes.
+//! The sentences are the engine's own.
 
 use std::rc::Rc;
 
@@ -47,6 +48,7 @@ pub fn Log(props: &LogProps) -> Html {
     let group = use_state(KindGroup::default);
     let pages_back = use_state(|| 0_usize);
     let shows_traffic = use_state_eq(|| false);
+    let asked = use_state(|| None::<(Event, Vec<Event>)>);
     let list = use_node_ref();
     // Whoever asks for replication gets all of it.
     let hides_traffic = !*shows_traffic && *group != KindGroup::Replication;
@@ -77,7 +79,7 @@ pub fn Log(props: &LogProps) -> Html {
                 if has_earlier { <button class="button quiet" onclick={page(1)}>{ "Earlier events" }</button> }
                 if is_cut { <p class="empty">{ "What happened longer ago is not searched." }</p> }
                 if events.is_empty() { <p class="empty">{ nothing(session, *side) }</p> }
-                <ol>{ for events.iter().enumerate().map(|(index, event)| row(session, *side, event, &snapshot, index == last && *pages_back == 0)) }</ol>
+                <ol>{ for events.iter().enumerate().map(|(index, event)| row(session, *side, event, &snapshot, index == last && *pages_back == 0, &asked)) }</ol>
                 if *pages_back > 0 { <button class="button quiet" onclick={page(-1)}>{ "Later events" }</button> }
             </div>
         </div>
@@ -127,12 +129,31 @@ fn traffic_switch(session: &Session, side: usize, shows: &UseStateHandle<bool>) 
     html! { <label class="check"><input type="checkbox" checked={**shows} {onchange} />{ "Replication" }</label> }
 }
 
-fn row(session: &Session, side: usize, event: &Event, snapshot: &Snapshot, is_now: bool) -> Html {
-    let (session, moment) = (session.clone(), event.moment);
-    let onclick = Callback::from(move |_| session.queue(move |player| player.seek_moment(side, moment)));
+/// The event whose causes are listed, and those causes.
+type Asked = UseStateHandle<Option<(Event, Vec<Event>)>>;
+
+fn row(session: &Session, side: usize, event: &Event, snapshot: &Snapshot, is_now: bool, asked: &Asked) -> Html {
+    let link = |event: &Event| {
+        let (session, moment) = (session.clone(), event.moment);
+        let onclick = Callback::from(move |_| session.queue(move |player| player.seek_moment(side, moment)));
+        html! { <button {onclick} title="Go to this moment"><time>{ moment.time.to_string() }</time><span>{ sentence(event, snapshot) }</span></button> }
+    };
+    let causes = asked.as_ref().filter(|(about, _)| about == event).map(|(_, causes)| causes);
+    let ask = {
+        let (session, asked, event, is_open) = (session.clone(), asked.clone(), event.clone(), causes.is_some());
+        let look_up = move || (event.clone(), session.read(|player| player.causes(side, &event)));
+        Callback::from(move |_| asked.set((!is_open).then(&look_up)))
+    };
     html! {
         <li key={event.index} class={if is_now { "now" } else { "" }}>
-            <button {onclick} title="Go to this moment"><time>{ event.moment.time.to_string() }</time><span>{ sentence(event, snapshot) }</span></button>
+            { link(event) }
+            <button class="log-why" aria-label="Why did this happen?" aria-expanded={causes.is_some().to_string()} onclick={ask}>{ "Why?" }</button>
+            if let Some(causes) = causes {
+                <div class="log-causes" role="group" aria-label="Causes">
+                    <p>{ if causes.is_empty() { "No earlier event caused it." } else { "Because of these events, the nearest first:" } }</p>
+                    { for causes.iter().map(link) }
+                </div>
+            }
         </li>
     }
 }
