@@ -149,6 +149,13 @@ pub fn reserved(id: &str, area: Area, tone: Tone, is_outlined: bool) -> Item {
     Item::new(id).with(if is_outlined { outline } else { Part::rect(area, 10.0) }).named(id, tone)
 }
 
+/// Lets a caption name something that the picture does not have at present.
+pub fn keep_name(picture: &mut Picture, name: &str, area: Area, tone: Tone) {
+    if picture.tone_of(name).is_none() {
+        picture.add(Item::new(format!("absent:{name}")).with(Part::rect(area, 10.0)).named(name, tone));
+    }
+}
+
 /// The picture of a cluster without a topic, with an offer to create one.
 pub fn no_topic(input: &Input<'_>) -> Picture {
     let brokers = input.run().snapshot.brokers.len().clamp(1, 3) as i32;

@@ -5,16 +5,18 @@
 //!
 //! Names: `producer:NAME`, `topic:T`, `partition:T-N`, `next:T-N` (the slot of the next record), `key:K`, `keyless`,
 //! `before` (outlines of keys that a changed setting has moved), and the stations `serializer`, `hash`, `sign`, `modulo`,
-//! `batch` and `error`.
+//! `batch` and `error`. `forms` names the bytes beside a key that was serialized in several ways.
 //!
 //! Facts: `producer`, `client`, `topic`, `partitions`, `used` and `empty` (partitions with and without records),
 //! `fullest` (the first partition with the most records) and `most` (their number). About the newest record: `key`,
 //! `bytes` (their number), `rule` (`hash`, `explicit`, `keyless`, `failed` or `waiting`), `partition` and `offset`;
 //! and if it was hashed `function`, `hash`, `sign_bit`, `sign_rule` (`mask` for Java's, else `other`) and `dividend`.
+//! Without a key: `batched` (records in the newest batch) and `produced` (bytes that count toward the next switch).
 
 mod batch;
 mod beats;
 mod before;
+mod forms;
 mod header;
 mod layout;
 mod model;
@@ -42,6 +44,7 @@ fn draw(input: &Input<'_>) -> Picture {
     stations::draw(&mut picture, &model, &layout);
     pipes::draw(&mut picture, &model, &layout, &mut ids);
     before::draw(&mut picture, &model, &layout);
+    forms::draw(&mut picture, &model, &layout);
     switch::draw(&mut picture, &model, &layout);
     let batched = batch::draw(&mut picture, &model, &layout, &mut ids);
     pipes::draw_travellers(&mut picture, &model, &layout, batched, &mut ids);

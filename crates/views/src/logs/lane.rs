@@ -1,6 +1,7 @@
 //! One log as a row of slots, one for each offset, that ends with the slot of the next record.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use engine::event::{Record, RecordId};
 use engine::snapshot::{Fate, LogRecord};
@@ -103,6 +104,11 @@ impl Cells {
         let pitch = if (count as u64) < needed { width / count as f32 } else { pitch.min(width) };
         Cells { pitch, gap, count: count as u64, font_size, lead }
     }
+
+    /// Slots without gaps or text, so that `needed` of them fill the row.
+    pub fn to_scale(row: Area, needed: u64) -> Cells {
+        Cells { pitch: row.width / needed as f32, gap: 0.0, count: needed, font_size: 13.0, lead: 1.0 }
+    }
 }
 
 impl Lane<'_> {
@@ -117,6 +123,13 @@ impl Lane<'_> {
         let ruler = if self.cells.lead > 0.0 { 0.0 } else { (self.row.height * 0.28).clamp(17.0, 24.0) };
         let x = self.row.x + self.cells.pitch * index as f32;
         Area::new(x, self.row.y + ruler, self.cells.pitch - self.cells.gap, self.row.height - ruler)
+    }
+
+    /// The box around the slots of these offsets, with their numbers and half of the gaps beside them.
+    pub fn frame(&self, offsets: Range<u64>) -> Area {
+        let width = self.cells.pitch * (offsets.end - offsets.start) as f32;
+        let margin = self.cells.gap / 2.0;
+        Area { x: self.slot(offsets.start).x - margin, width, ..self.row.inset(0.0, -margin.min(2.5)) }
     }
 
     /// The slots that stay empty until the end of the look-ahead, from the right end of the lane.
@@ -196,17 +209,23 @@ impl Lane<'_> {
     }
 
     /// The part of a slot that its offset leaves free.
-    fn content(&self, offset: u64) -> Area {
+    pub fn content(&self, offset: u64) -> Area {
         let slot = self.slot(offset);
         slot.split_left(self.cells.lead.min(slot.width), 0.0).1
     }
 
+    /// The chip of a record with its offset.
+    pub fn chip(&self, offset: u64, label: &str, style: KeyStyle, emphasis: Emphasis) -> Vec<Part> {
+        let size = self.cells.font_size;
+        let body = marks::key_chip(self.slot(offset), "", style, size, emphasis).into_iter().take(1);
+        let words = marks::key_chip(self.content(offset), label, style, size, emphasis).into_iter().skip(1);
+        body.chain(words).chain([self.offset(offset).into()]).collect()
+    }
+
     fn record(&self, id: String, entry: &LogRecord, run: &Run<'_>, emphasis: Emphasis) -> Item {
-        let (key, slot, content) = (key_of(&entry.record), self.slot(entry.offset), self.content(entry.offset));
-        let (style, size) = (run.keys.of(key), self.cells.font_size);
-        let body = marks::key_chip(slot, "", style, size, emphasis).into_iter().take(1);
-        let words = marks::key_chip(content, key_label(key), style, size, emphasis).into_iter().skip(1);
-        let mut item = Item::new(id).with_all(body.chain(words)).with(self.offset(entry.offset));
+        let (key, content) = (key_of(&entry.record), self.content(entry.offset));
+        let style = run.keys.of(key);
+        let mut item = Item::new(id).with_all(self.chip(entry.offset, key_label(key), style, emphasis));
         let mut label = format!("Offset {}: {}", entry.offset, key_label(key));
         if let Some(value) = entry.record.value.as_deref().filter(|value| !value.is_empty()) {
             label += &format!(", value {}", value.chars().take(40).collect::<String>());

@@ -46,7 +46,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         item = item.with(right(&[count.clone(), String::new()], head, beside));
     }
     let mut label = format!("{heading}: {count}");
+    picture.fact("batched", records.len());
     if let Some((bytes, threshold)) = progress {
+        picture.fact("produced", bytes);
         let short = format!("{bytes} of {threshold} bytes");
         let (long, short) = match bytes < threshold {
             true => (format!("{short} until the next switch"), short),

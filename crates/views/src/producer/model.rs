@@ -75,6 +75,11 @@ pub fn error_name(error: &KafkaError) -> &str {
     if error.exception.is_empty() { &error.error } else { &error.exception }
 }
 
+/// Avro with the schema id that these bytes would have.
+pub fn avro(bytes: &[u8]) -> Option<Encoding> {
+    Some(Encoding::AvroString { schema_id: u32::from_be_bytes(*bytes.get(1..)?.first_chunk()?) })
+}
+
 impl<'a> Source<'a> {
     /// What the focus names, or else the first producer that sends anything.
     pub fn choose(scenario: &'a Scenario, last: &'a Snapshot, subject: &Subject) -> Option<Source<'a>> {
@@ -235,7 +240,7 @@ impl<'a> Model<'a> {
         let planned = self.source.workload.and_then(|workload| workload.key_encoding.as_deref());
         let planned = planned.and_then(Encoding::from_id).unwrap_or(Encoding::Utf8);
         let (Some(key), Some(bytes)) = (&self.key, self.bytes()) else { return Some(planned) };
-        let mut candidates = [planned].into_iter().chain(Encoding::ALL);
+        let mut candidates = [planned].into_iter().chain(Encoding::ALL).chain(avro(bytes));
         candidates.find(|encoding| encoding.encode(key).is_ok_and(|encoded| encoded == bytes))
     }
 }

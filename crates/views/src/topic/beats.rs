@@ -6,9 +6,10 @@ use engine::event::{RecordId, TopicPartition};
 use engine::group::GroupEvent;
 use engine::share::ShareEvent;
 use engine::transaction::TransactionEvent;
-use engine::{Command, Event, EventKind};
+use engine::{Command, Event, EventKind, NodeId};
 use picture::Tone;
 
+use super::incidents;
 use super::model::topics_in_view;
 use crate::{Beat, Trace, words};
 
@@ -34,33 +35,35 @@ pub fn keeps(event: &Event) -> bool {
     if let Some(partition) = partition_of(event) {
         return !partition.topic.starts_with("__");
     }
-    matches!(
-        &event.kind,
-        Kind::TopicCreated { .. }
-            | Kind::PartitionsCreated { .. }
-            | Kind::TopicDeleted { .. }
-            | Kind::ProducerStarted { .. }
-            | Kind::ProducerClosed { .. }
-            | Kind::SendFailed { .. }
-            | Kind::ConsumerFailed { .. }
-            | Kind::CommandApplied { .. }
-            | Kind::BrokerStarted { .. }
-            | Kind::BrokerStopped { .. }
-            | Kind::BrokerPaused { .. }
-            | Kind::BrokerResumed { .. }
-            | Kind::Group(
-                GroupEvent::AssignmentChanged { .. }
-                    | GroupEvent::GroupStateChanged { .. }
-                    | GroupEvent::OffsetsCommitted { .. }
-                    | GroupEvent::ConsumerClosed { .. }
-            )
-            | Kind::Share(
-                ShareEvent::RecordsPolled { .. }
-                    | ShareEvent::RecordsAcknowledged { .. }
-                    | ShareEvent::LocksExpired { .. }
-                    | ShareEvent::ShareStartOffsetMoved { .. }
-            )
-    )
+    incidents::of(event).is_some()
+        || matches!(
+            &event.kind,
+            Kind::TopicCreated { .. }
+                | Kind::PartitionsCreated { .. }
+                | Kind::TopicDeleted { .. }
+                | Kind::ProducerStarted { .. }
+                | Kind::ProducerClosed { .. }
+                | Kind::MetadataRefreshed { client: NodeId::Producer { .. }, .. }
+                | Kind::SendFailed { .. }
+                | Kind::ConsumerFailed { .. }
+                | Kind::CommandApplied { .. }
+                | Kind::BrokerStarted { .. }
+                | Kind::BrokerStopped { .. }
+                | Kind::BrokerPaused { .. }
+                | Kind::BrokerResumed { .. }
+                | Kind::Group(
+                    GroupEvent::AssignmentChanged { .. }
+                        | GroupEvent::GroupStateChanged { .. }
+                        | GroupEvent::OffsetsCommitted { .. }
+                        | GroupEvent::ConsumerClosed { .. }
+                )
+                | Kind::Share(
+                    ShareEvent::RecordsPolled { .. }
+                        | ShareEvent::RecordsAcknowledged { .. }
+                        | ShareEvent::LocksExpired { .. }
+                        | ShareEvent::ShareStartOffsetMoved { .. }
+                )
+        )
 }
 
 fn partition_of(event: &Event) -> Option<&TopicPartition> {
@@ -76,6 +79,7 @@ fn partition_of(event: &Event) -> Option<&TopicPartition> {
         | EventKind::LeaderLost { partition }
         | EventKind::IsrChanged { partition, .. }
         | EventKind::ReassignmentCompleted { partition, .. }
+        | EventKind::Group(GroupEvent::RecordsReadAgain { partition, .. })
         | EventKind::Transaction(TransactionEvent::MarkerAppended { partition, .. }) => Some(partition),
         _ => None,
     }
@@ -87,6 +91,8 @@ struct Seen<'a> {
     /// Records that land so soon that they fly into the log in one motion.
     prompt: BTreeSet<RecordId>,
     appended: BTreeMap<&'a TopicPartition, u64>,
+    /// The partition count that each producer knows of each topic.
+    known: BTreeMap<(&'a str, &'a str), u32>,
     log_starts: BTreeMap<&'a TopicPartition, u64>,
     committed: BTreeMap<(&'a str, &'a TopicPartition), u64>,
 }
@@ -147,7 +153,19 @@ impl<'a> Seen<'a> {
                 let (how, tone) = if error.is_some() { ("was reset", Tone::Warn) } else { ("moved", Tone::Accent) };
                 Some((Motion::Jump, Some((format!("{name} {how} to offset {position}"), tone))))
             }
-            EventKind::PositionReset { .. } => None,
+            EventKind::MetadataRefreshed { client: NodeId::Producer { name }, topics, .. } => {
+                let mut grown = None;
+                for (topic, count) in topics {
+                    let before = self.known.insert((name, topic), *count);
+                    grown = grown.or(before.filter(|before| before < count).map(|_| count));
+                }
+                let sentence = format!("{} learned of {} partitions", trace.subject.label(name), grown?);
+                Some((Motion::Jump, Some((sentence, Tone::Accent))))
+            }
+            // Only the heading of a single group shows its state.
+            EventKind::Group(GroupEvent::GroupStateChanged { .. }) if trace.last.groups.len() > 1 => None,
+            EventKind::Group(GroupEvent::RecordsReadAgain { .. }) => plain(Motion::Read, true),
+            EventKind::PositionReset { .. } | EventKind::MetadataRefreshed { .. } => None,
             EventKind::LogStartMoved { partition, log_start_offset: start, .. } => {
                 let sentence = format!("Records below offset {start} were deleted from {partition}");
                 let is_new = self.log_starts.insert(partition, *start) != Some(*start);
@@ -185,6 +203,9 @@ fn key_moment(event: &Event, trace: &Trace<'_>) -> Moment {
         EventKind::BrokerStopped { broker, .. } => (format!("Broker {broker} crashed"), Tone::Bad),
         EventKind::BrokerStarted { broker } => (format!("Broker {broker} started"), Tone::Good),
         EventKind::ConsumerFailed { consumer, .. } => (format!("{} failed", trace.subject.label(consumer)), Tone::Bad),
-        _ => return None,
+        _ => {
+            let incident = incidents::of(event).filter(|incident| incident.tone == Tone::Bad)?;
+            (format!("{}: {}", trace.subject.label(incident.consumer), incident.wordings[0]), incident.tone)
+        }
     })
 }

@@ -1,13 +1,11 @@
 //! The row of brokers, each with its replicas of the partitions in view.
 
 use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
-use picture::{Area, Dash, Icon, Item, Part, Picture, Point, Swatch, Tone, marks, text};
+use picture::{Area, Dash, Icon, Item, Part, Picture, Point, Shade, Swatch, Tone, marks, text};
 
 use super::actions;
-use super::layout::Layout;
-use super::model::Model;
-use crate::logs::Topic;
-use crate::words;
+use crate::logs::{self, Topic};
+use crate::{Input, words};
 
 const CARD_MIN: f32 = 84.0;
 const CARD_MAX: f32 = 340.0;
@@ -23,9 +21,33 @@ enum Role {
     OutOfSync,
 }
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
-    let Some(row) = layout.brokers else { return };
-    let all = &model.run.snapshot.brokers;
+/// A replica on a broker.
+#[derive(Clone, Copy)]
+struct Replica {
+    partition: u32,
+    role: Role,
+    is_selected: bool,
+}
+
+/// Whether a partition is selected, or its leader is.
+pub fn is_selected(input: &Input<'_>, topic: &str, state: &PartitionSnapshot) -> bool {
+    input.subject.selection.as_ref().is_some_and(|selection| {
+        *selection == format!("partition:{topic}-{}", state.partition)
+            || state.leader.is_some_and(|leader| *selection == format!("broker:{leader}"))
+    })
+}
+
+/// The brokers of a cluster without a topic, under the offer to create one.
+pub fn without_topic(input: &Input<'_>) -> Picture {
+    let mut picture = logs::no_topic(input);
+    if !input.run().snapshot.brokers.is_empty() {
+        draw(&mut picture, input, &[], input.size.area().inset(8.0, 12.0).split_bottom(40.0, 0.0).0);
+    }
+    picture
+}
+
+pub fn draw(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], row: Area) {
+    let all = &input.run().snapshot.brokers;
     let slots = (((row.width + 6.0) / (CARD_MIN + 6.0)) as usize).min(all.len());
     let row = Area::around(row.center(), row.width.min(CARD_MAX * slots as f32), row.height);
     let mut shown: Vec<&BrokerSnapshot> = all.iter().collect();
@@ -38,33 +60,48 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         picture.add(super::producers::rest_card("broker", row.column(slots - 1, slots, 6.0), hidden));
     }
     for (index, broker) in shown.into_iter().enumerate() {
-        picture.add(card(model, broker, row.column(index, slots, 6.0)));
+        picture.add(card(input, topics, broker, row.column(index, slots, 6.0)));
+    }
+    if topics.is_empty() {
+        return;
     }
     picture.explain(Swatch::Dot, Tone::Ink, "Leader");
     picture.explain(Swatch::Dot, Tone::Wire, "In-sync follower");
     picture.explain(Swatch::Outline, Tone::Bad, "Out of sync");
 }
 
-fn replicas(topic: &Topic<'_>, id: u32) -> Vec<(u32, Role)> {
+fn replicas(input: &Input<'_>, topic: &Topic<'_>, id: u32) -> Vec<Replica> {
     let partitions = topic.now.iter().flat_map(|topic| &topic.partitions);
     let role = |state: &PartitionSnapshot| match () {
         () if state.leader == Some(id) => Role::Leader,
         () if state.isr.contains(&id) => Role::InSync,
         () => Role::OutOfSync,
     };
-    partitions.filter(|state| state.replicas.contains(&id)).map(|state| (state.partition, role(state))).collect()
+    let replica = |state: &PartitionSnapshot| Replica {
+        partition: state.partition,
+        role: role(state),
+        is_selected: is_selected(input, topic.name, state),
+    };
+    partitions.filter(|state| state.replicas.contains(&id)).map(replica).collect()
 }
 
-fn card(model: &Model<'_>, broker: &BrokerSnapshot, area: Area) -> Item {
-    let snapshot = model.run.snapshot;
+fn card(input: &Input<'_>, topics: &[Topic<'_>], broker: &BrokerSnapshot, area: Area) -> Item {
+    let snapshot = input.run().snapshot;
+    let replicas: Vec<_> = topics.iter().flat_map(|topic| replicas(input, topic, broker.id)).collect();
     let trouble = match broker.state {
         BrokerState::Stopped => Some(("Down", Icon::Bolt)),
         BrokerState::ShuttingDown => Some(("Stopping", Icon::Clock)),
         BrokerState::Paused => Some(("Frozen", Icon::Pause)),
         BrokerState::Running => actions::is_cut_off(snapshot, broker.id).then_some(("Isolated", Icon::Cross)),
     };
-    let (tone, id) = (if trouble.is_some() { Tone::Bad } else { Tone::Ink }, format!("broker:{}", broker.id));
-    let body = if trouble.is_some() { marks::tinted_card(area, tone) } else { marks::card(area) };
+    let (tone, body) = match trouble {
+        Some(_) => (Tone::Bad, marks::tinted_card(area, Tone::Bad)),
+        None if replicas.iter().any(|each| each.is_selected && each.role == Role::Leader) => {
+            (Tone::Accent, marks::tinted_card(area, Tone::Accent).stroke(Tone::Accent, 2.0))
+        }
+        None => (Tone::Ink, marks::card(area)),
+    };
+    let id = format!("broker:{}", broker.id);
     let is_wide = area.width >= 170.0;
     let mut room = area.inset(if is_wide { 12.0 } else { 7.0 }, 0.0);
     let mut item = Item::new(&id).with(body).named(&id, tone).selectable();
@@ -76,9 +113,8 @@ fn card(model: &Model<'_>, broker: &BrokerSnapshot, area: Area) -> Item {
     let name = text(room.at(0.0, 0.5), format!("Broker {}", broker.id)).size(if is_wide { 13.0 } else { 12.0 });
     let name = name.bold().tone(tone).fit(room.width);
     room = room.split_left(name.width(), 2.0).1;
-    let replicas: Vec<_> = model.topics.iter().flat_map(|topic| replicas(topic, broker.id)).collect();
-    let led = replicas.iter().filter(|(_, role)| *role == Role::Leader).count();
-    let is_short = replicas.iter().all(|(number, _)| *number < 100) && model.topics.len() == 1;
+    let led = replicas.iter().filter(|each| each.role == Role::Leader).count();
+    let is_short = replicas.iter().all(|each| each.partition < 100) && topics.len() == 1;
     let fits = |pitch: &f32| replicas.len() as f32 * pitch <= room.width && (is_short || *pitch == DOT);
     item = item.with(name);
     if let Some(pitch) = [NUMBERED, DOT].into_iter().find(fits) {
@@ -88,7 +124,7 @@ fn card(model: &Model<'_>, broker: &BrokerSnapshot, area: Area) -> Item {
         let count = text(room.at(1.0, 0.5), format!("leads {led}")).size(12.0).dim().end();
         item = item.with_all((count.width() <= room.width).then_some(count));
     }
-    if model.may_command() {
+    if input.subject.may_adjust("commands") {
         item.menu = actions::of_broker(snapshot, broker);
     }
     let state = trouble.map(|(word, _)| format!("{word}, ")).unwrap_or_default();
@@ -96,13 +132,17 @@ fn card(model: &Model<'_>, broker: &BrokerSnapshot, area: Area) -> Item {
     item.label(format!("Broker {}: {state}leader of {led}, follower of {followed}", broker.id))
 }
 
-fn replica(at: Point, pitch: f32, (number, role): (u32, Role)) -> [Part; 2] {
+fn replica(at: Point, pitch: f32, Replica { partition, role, is_selected }: Replica) -> [Part; 2] {
     let circle = Part::circle(at, pitch / 2.0 - 1.5);
     let (circle, ink) = match role {
+        Role::Leader if is_selected => (circle.fill(Tone::Accent.shade(Shade::Text)), Tone::Panel),
+        Role::InSync if is_selected => {
+            (circle.fill(Tone::Accent.shade(Shade::Tint)).stroke(Tone::Accent, 2.0), Tone::Accent)
+        }
         Role::Leader => (circle.fill(Tone::Ink), Tone::Panel),
         Role::InSync => (circle.stroke(Tone::Faint, 1.25), Tone::Dim),
         Role::OutOfSync => (circle.stroke(Tone::Bad, 1.25).dash(Dash::Dashed), Tone::Bad),
     };
-    let number = if pitch == NUMBERED { number.to_string() } else { String::new() };
+    let number = if pitch == NUMBERED { partition.to_string() } else { String::new() };
     [circle, text(at, number).size(12.0).bold().middle().tone(ink).into()]
 }

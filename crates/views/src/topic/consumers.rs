@@ -46,6 +46,11 @@ impl Card {
         }
         card
     }
+
+    /// The line for an incident, in place of the assignment and the copies.
+    fn notice(&self) -> Option<Area> {
+        (self.assignment.width > 0.0).then(|| self.assignment.union(self.copies))
+    }
 }
 
 /// Whether `close()` has finished.
@@ -142,7 +147,11 @@ fn card(model: &Model<'_>, layout: &Layout<'_>, consumer: &Consumer<'_>, now: &C
     let room = if is_centered { card.name.width } else { card.status.right() - state.width() - 4.0 - card.name.x };
     let mut item = Item::new(format!("consumer:{}", consumer.name)).with(body).with(title.fit(room));
     item = item.with(state);
-    if card.assignment.width > 0.0 {
+    let incident = model.incidents.get(consumer.name);
+    if let Some((incident, line)) = incident.zip(card.notice()) {
+        let wording = font::first_that_fits(&incident.wordings, 12.0, Face::Mono, line.width);
+        item = item.with(text(line.at(0.0, 0.5), wording).size(12.0).mono().tone(incident.tone));
+    } else if card.assignment.width > 0.0 {
         item = item.with_all(assignment(model, layout, consumer, now, card.assignment));
     }
     if model.may_command() {
@@ -150,7 +159,8 @@ fn card(model: &Model<'_>, layout: &Layout<'_>, consumer: &Consumer<'_>, now: &C
     }
     let group = consumer.group.map(|group| format!(" of group {group}")).unwrap_or_default();
     let partitions = words::count(assigned(now).count() as u64, "partition");
-    item.label(format!("Consumer {name}{group}: {partitions}, {}", wordings[0])).selectable()
+    let incident = incident.map(|incident| format!(", {}", incident.wordings[0])).unwrap_or_default();
+    item.label(format!("Consumer {name}{group}: {partitions}, {}{incident}", wordings[0])).selectable()
 }
 
 /// A tile for each assigned partition if they fit, else their number. With one log, the group instead.
@@ -183,7 +193,12 @@ fn assignment(
 pub fn draw_copies(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     for (place, area) in &layout.consumers.shown {
         let Some(now) = model.consumers[*place].now else { continue };
-        let tray = Card::new(*area).copies;
+        let card = Card::new(*area);
+        // A followed key has its own row of copies.
+        if layout.arrivals.is_some() || (card.notice().is_some() && model.incidents.contains_key(&*now.name)) {
+            continue;
+        }
+        let tray = card.copies;
         let count = ((tray.width / 62.0) as usize).clamp(1, COPIES_MAX);
         let numbered = now.recent.iter().rev().zip((0..=now.read_count).rev());
         let shown = numbered.filter(|(read, _)| model.topics.iter().any(|topic| topic.name == &*read.topic));

@@ -3,9 +3,9 @@
 use engine::group::{GroupState, GroupType};
 use picture::{Action, Area, Control, ControlKind, Face, Item, Picture, Tone, font, marks, text};
 
-use super::actions;
 use super::layout::Layout;
 use super::model::Model;
+use super::{actions, scale};
 use crate::logs::{self, Topic};
 use crate::words;
 
@@ -38,6 +38,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         item = item.offers("Add a producer", add_producer()).offers("Add a consumer", actions::add_consumer(model));
         item = item.offers("Add a partition", actions::add_partition(model));
     }
+    item = match model.is_scaled {
+        true => item.offers("Show the newest records", Action::Focus(topic.name.to_owned())),
+        false => item.offers("Show the whole logs", Action::Focus(format!("{}{}", topic.name, scale::SUFFIX))),
+    };
     picture.add(item);
     for (topic, area) in model.topics.iter().skip(1).zip(&layout.headings) {
         let item = title(topic, *area, 13.0, false).on_click(Action::Focus(topic.name.to_owned()));

@@ -1,11 +1,12 @@
 //! The lanes of the topic view: their backgrounds and tiles, and the records that land in them.
 
 use engine::snapshot::LogRecord;
-use picture::{Action, Area, Item, Part, Picture, Shade, Tone, marks, text};
+use picture::marks::Emphasis;
+use picture::{Action, Area, Face, Item, Part, Picture, Shade, Tone, font, marks, text};
 
 use super::layout::Layout;
 use super::model::Model;
-use super::producers;
+use super::{brokers, follow, producers};
 use crate::logs::{self, Lane, RecordIds};
 
 pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
@@ -15,11 +16,14 @@ pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layou
             picture.add(logs::reserved(&log.id(), lane.area, Tone::Ink, model.input.shows_future));
             continue;
         }
-        let body = match log.is_offline() {
-            true => marks::tinted_card(lane.area, Tone::Bad),
-            false => marks::lane(lane.area),
+        let is_selected = log.state.is_some_and(|state| brokers::is_selected(&model.input, log.topic, state));
+        let body = match () {
+            () if log.is_offline() => marks::tinted_card(lane.area, Tone::Bad),
+            () if is_selected => marks::tinted_card(lane.area, Tone::Accent).stroke(Tone::Accent, 2.0),
+            () => marks::lane(lane.area),
         };
-        let item = Item::new(log.id()).with(body).named(log.id(), Tone::Ink).label(log.label());
+        let tone = if is_selected { Tone::Accent } else { Tone::Ink };
+        let item = Item::new(log.id()).with(body).named(log.id(), tone).label(log.label());
         if log.start <= lane.first() {
             picture.add(logs::reserved(&format!("deleted:{}", log.name), lane.slot(0), Tone::Dim, false));
         }
@@ -55,9 +59,51 @@ fn tile<'a>(model: &Model<'a>, lane: &Lane<'a>) -> [Part; 2] {
     [Part::rect(area, (area.height * 0.3).min(8.0)).fill(fill), label.fit(area.width + 4.0).into()]
 }
 
+/// In a log that stays empty and has no clients, its line of `kafka-topics.sh --describe`.
+fn description(model: &Model<'_>, lane: &Lane<'_>) -> Option<Item> {
+    let is_idle = lane.log.final_end == 0 && model.producers.is_empty() && model.consumers.is_empty();
+    let state = lane.log.state.filter(|_| is_idle)?;
+    let ids = |brokers: &[u32]| brokers.iter().map(u32::to_string).collect::<Vec<_>>().join(",");
+    let leader = state.leader.map_or("none".to_owned(), |broker| broker.to_string());
+    let fields = [
+        format!("Leader: {leader}"),
+        format!("Replicas: {}", ids(&state.replicas)),
+        format!("Isr: {}", ids(&state.isr)),
+    ];
+    let (room, size) = (lane.row.width - 8.0, if lane.row.width >= 520.0 { 15.0 } else { 12.0 });
+    let wordings = [fields.join("   "), fields.join(" "), fields[..2].join(" "), fields[0].clone()];
+    let is_selected = brokers::is_selected(&model.input, lane.log.topic, state);
+    let wording = font::first_that_fits(&wordings, size, Face::Mono, room);
+    let line = text(lane.row.at(0.0, 0.5).offset(8.0, 0.0), wording).size(size).mono();
+    let line = line.tone(if is_selected { Tone::Accent } else { Tone::Dim });
+    let item = Item::new(format!("description:{}", lane.log.name)).with(line).label(fields.join(", "));
+    Some(item.named(format!("next:{}", lane.log.name), Tone::Dim).inside(lane.log.id()))
+}
+
+/// Numbers a followed record, and fades the records that the selection is not about.
+fn restyle(model: &Model<'_>, lane: &Lane<'_>, mut item: Item, entry: &LogRecord) -> Item {
+    let key = logs::key_of(&entry.record);
+    let numbered = model.followed.as_ref().and_then(|followed| Some((followed, followed.number(&entry.record)?)));
+    let is_aside = model.followed.is_some() || model.selected_offset().is_some_and(|offset| offset != entry.offset);
+    let chip = match numbered {
+        Some((followed, number)) => {
+            let style = followed.style(model.run);
+            let label = follow::label(&entry.record, number, lane.cells.font_size, lane.content(entry.offset).width);
+            item.names = vec![(follow::name(key), style.tone)];
+            item.label = item.label.map(|label| format!("{label}, sent as number {number}"));
+            lane.chip(entry.offset, &label, style, Emphasis::Edged)
+        }
+        None if is_aside => lane.chip(entry.offset, logs::key_label(key), model.run.keys.of(key), Emphasis::Quiet),
+        None => Vec::new(),
+    };
+    // The line through an aborted record follows the chip's parts.
+    item.parts.splice(..chip.len(), chip);
+    item.on_click(Action::Select(follow::name(key)))
+}
+
 pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
     let lanes = || layout.lanes.iter().filter(|lane| lane.log.state.is_some());
-    lanes().for_each(|lane| picture.add(lane.next_slot(None)));
+    lanes().for_each(|lane| picture.add(description(model, lane).unwrap_or_else(|| lane.next_slot(None))));
     for lane in lanes() {
         let newest = lane.log.records.last().map(|entry| entry.appended);
         let is_newest = |entry: &LogRecord| Some(entry.appended) == newest && !entry.record.producer.is_empty();
@@ -74,6 +120,7 @@ pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
         });
         lit.into_iter().for_each(|lit| picture.add(lit));
         let from_producer = |item: Item, entry: &LogRecord| {
+            let item = restyle(model, lane, item, entry);
             let Some(card) = card_of(entry) else { return item };
             let item = item.enters_from(producers::outlet(layout, card));
             if is_landing(entry) { item.via(producers::route(layout, lane, card, entry.offset)) } else { item }

@@ -4,6 +4,7 @@ use engine::snapshot::BrokerState;
 use picture::{Area, Point, Size, point};
 
 use super::model::Model;
+use super::scale;
 use crate::logs::{self, Cells, Lane, Log, Overflow, Topic};
 
 /// From this width on, the clients of several partitions stand beside the logs.
@@ -41,6 +42,8 @@ pub struct Layout<'a> {
     /// The place of the button that adds a consumer.
     pub add_consumer: Option<Area>,
     pub brokers: Option<Area>,
+    /// The records of a followed key in the order in which they were read.
+    pub arrivals: Option<Area>,
 }
 
 /// The cards of the producers or the consumers.
@@ -163,6 +166,13 @@ impl<'a> Layout<'a> {
         let is_beside = size.width >= BESIDE_MIN && (lanes > 1 || size.height < 380.0);
         let mut layout = Layout { is_beside, is_single: lanes == 1, ..Layout::default() };
         let area = if size.is_narrow() { size.area().inset(8.0, 8.0) } else { size.area().inset(18.0, 12.0) };
+        let area = if model.followed.is_some() && !model.consumers.is_empty() && size.height >= 340.0 {
+            let (row, rest) = area.split_bottom(if size.height >= 440.0 { 60.0 } else { 46.0 }, 6.0);
+            layout.arrivals = Some(row);
+            rest
+        } else {
+            area
+        };
         let rows = if is_beside { layout.beside(model, area, &rows) } else { layout.stacked(model, area, &rows) };
         layout.place_lanes(model, rows);
         layout
@@ -259,11 +269,15 @@ impl<'a> Layout<'a> {
         let padding = if model.input.size.is_narrow() { 5.0 } else { (rows.height * 0.12).max(6.0) };
         let row = |area: Area| {
             let head = area.split_top(rows.height, 0.0).0.inset(padding, (rows.height * 0.11).min(10.0));
-            head.split_left(tile, 0.0).1
+            head.split_left(tile, 0.0).1.split_right(if model.is_scaled { scale::COUNT_WIDTH } else { 0.0 }, 0.0).1
         };
         let first = row(areas.first().copied().unwrap_or_default());
         let needed = logs.iter().map(|log| log.final_end).max().unwrap_or(0) + 1;
-        let cells = Cells::new(first, logs::key_width(model.run, &logs), needed, logs.len());
+        let labels = model.followed.as_ref().filter(|_| first.width >= 380.0).map_or(0.0, |key| key.label_width);
+        let cells = match model.is_scaled {
+            true => Cells::to_scale(first, needed),
+            false => Cells::new(first, logs::key_width(model.run, &logs).max(labels), needed, logs.len()),
+        };
         self.lanes = logs
             .into_iter()
             .zip(areas)
@@ -289,9 +303,12 @@ fn broker_room(model: &Model<'_>, room: f32, wanted: f32, rows: &dyn Fn(f32) -> 
     let has_trouble = brokers.any(|broker| broker.state != BrokerState::Running);
     let is_about_clients = model.producers.iter().any(|producer| model.is_focused(producer.name))
         || model.consumers.iter().any(|consumer| model.is_focused(consumer.name))
-        || model.readers.iter().any(|reader| model.is_focused(reader.name));
+        || model.readers.iter().any(|reader| model.is_focused(reader.name))
+        || model.is_scaled
+        || model.followed.is_some();
     let (with, without) = (rows(room - wanted), rows(room));
-    let fits = with.height >= 24.0 && with.tracks == without.tracks && with.lanes >= without.lanes.min(6);
+    let is_legible = with.height >= 24.0 || (with.has_overflow && without.has_overflow && with.tracks == 0);
+    let fits = is_legible && with.tracks == without.tracks && with.lanes >= without.lanes.min(6);
     let matter = has_trouble || (run.snapshot.brokers.len() > 1 && !is_about_clients);
     if matter && fits && room - wanted >= 70.0 { wanted } else { 0.0 }
 }

@@ -4,11 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use engine::event::TopicPartition;
 use engine::group::GroupType;
-use engine::snapshot::{ConsumerSnapshot, ProducerSnapshot};
+use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot};
 use engine::{Scenario, Snapshot};
 use picture::{Tone, marks};
 
-use super::layout;
+use super::follow::Followed;
+use super::incidents::{self, Incident};
+use super::spans::{self, Span};
+use super::{layout, scale};
 use crate::logs::{self, Bundle, Log, Topic};
 use crate::{Input, Run, Subject};
 
@@ -29,6 +32,12 @@ pub struct Model<'a> {
     pub readers: Vec<Reader<'a>>,
     /// Records on their way to the topics in view.
     pub bundles: Vec<Bundle<'a>>,
+    /// The whole logs are drawn to scale, without their records.
+    pub is_scaled: bool,
+    pub followed: Option<Followed<'a>>,
+    pub spans: Vec<Span<'a>>,
+    /// By consumer.
+    pub incidents: BTreeMap<&'a str, Incident<'a>>,
     /// Who reads each partition now: places in `consumers`, with their positions.
     positions: BTreeMap<(u32, &'a str), Vec<(usize, u64)>>,
 }
@@ -66,7 +75,10 @@ type Reads<'a> = BTreeSet<(&'a str, Option<u32>)>;
 /// The topics that the view shows if it has the room, the most important one first.
 pub fn topics_in_view<'a>(scenario: &'a Scenario, snapshot: &'a Snapshot, subject: &Subject) -> Vec<&'a str> {
     let focus = subject.focus.as_deref().unwrap_or_default();
-    if let Some((topic, _)) = logs::focused_topic(snapshot, focus) {
+    let named = focus.trim_end_matches(scale::SUFFIX);
+    // The topic may be deleted by the time of the snapshot.
+    let planned = scenario.topics.iter().map(|spec| spec.name.as_str()).find(|name| *name == named);
+    if let Some(topic) = logs::focused_topic(snapshot, named).map(|(topic, _)| topic).or(planned) {
         return vec![topic];
     }
     let topics: Vec<_> = snapshot.topics.iter().filter(|topic| !topic.is_internal).collect();
@@ -135,26 +147,36 @@ impl<'a> Model<'a> {
             return None;
         }
         let is_shown = |name: &str| topics.iter().any(|topic| topic.name == name);
+        let is_missing = |name: &str| logs::focused_topic(run.last, name).is_none();
         let producer = |last: &'a ProducerSnapshot| Producer {
             name: &last.name,
             now: run.snapshot.producers.iter().find(|now| now.name == last.name),
             topics: writes(run.scenario, last),
         };
         let producers = run.last.producers.iter().map(producer);
+        let is_scaled = input.subject.focus.as_ref().is_some_and(|focus| focus.ends_with(scale::SUFFIX));
         let mut model = Model {
             input: *input,
             run,
             choices: run.snapshot.topics.iter().filter(|topic| !topic.is_internal).map(|topic| &*topic.name).collect(),
             producers: producers
-                .filter(|producer| producer.topics.is_empty() || producer.topics.iter().any(|topic| is_shown(topic)))
+                .filter(|producer| {
+                    producer.topics.iter().all(|topic| is_missing(topic))
+                        || producer.topics.iter().any(|topic| is_shown(topic))
+                })
                 .collect(),
             consumers: Vec::new(),
             readers: Vec::new(),
             bundles: logs::bundles(input).into_iter().filter(|bundle| is_shown(bundle.topic)).collect(),
+            is_scaled,
+            followed: Followed::new(input, &topics).filter(|_| !is_scaled),
+            spans: Vec::new(),
+            incidents: incidents::open(run.past),
             positions: BTreeMap::new(),
             topics,
         };
         model.find_consumers();
+        model.spans = spans::find(&model);
         Some(model)
     }
 
@@ -206,6 +228,19 @@ impl<'a> Model<'a> {
     pub fn owners(&self, log: &Log<'a>, reader: usize) -> impl Iterator<Item = (usize, u64)> {
         let all = self.positions.get(&(log.number, log.topic)).into_iter().flatten().copied();
         all.filter(move |(place, _)| self.consumers[*place].reader == reader)
+    }
+
+    /// The one of [`Model::owners`] that counts. A frozen or crashed consumer may not know that it was replaced.
+    pub fn owner(&self, log: &Log<'a>, reader: usize) -> Option<(usize, u64)> {
+        let is_stopped =
+            |place: usize| self.consumers[place].now.is_none_or(|now| now.process != ClientProcess::Running);
+        let has_incident = |place: usize| self.incidents.contains_key(self.consumers[place].name);
+        self.owners(log, reader).min_by_key(|(place, _)| is_stopped(*place) || has_incident(*place))
+    }
+
+    /// The offset that is selected in every log.
+    pub fn selected_offset(&self) -> Option<u64> {
+        self.input.subject.selection.as_deref()?.strip_prefix("offset:")?.parse().ok()
     }
 
     /// A group's committed offset in a log.

@@ -57,6 +57,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         match producer.now {
             Some(now) => {
                 picture.add(wires(layout, producer, *area));
+                route_of_key(model, layout, now, *area).into_iter().for_each(|route| picture.add(route));
                 picture.add(card(model, layout, now, *area).named(id, Tone::Ink));
             }
             None => picture.add(logs::reserved(&id, *area, Tone::Ink, model.input.shows_future)),
@@ -86,7 +87,10 @@ pub fn rest_card(noun: &str, area: Area, hidden: Vec<(&str, Tone, bool)>) -> Ite
 fn wires(layout: &Layout<'_>, producer: &Producer<'_>, card: Area) -> Item {
     let item = Item::new(format!("wires:{}", producer.name));
     let is_written = |lane: &&Lane<'_>| {
-        lane.log.state.is_some() && (producer.topics.is_empty() || producer.topics.contains(&lane.log.topic))
+        let known = producer.now.and_then(|now| now.metadata.get(lane.log.topic));
+        lane.log.state.is_some()
+            && known.is_none_or(|count| lane.log.number < *count)
+            && (producer.topics.is_empty() || producer.topics.contains(&lane.log.topic))
     };
     let mut lanes = layout.lanes.iter().filter(is_written);
     if layout.is_beside {
@@ -98,6 +102,25 @@ fn wires(layout: &Layout<'_>, producer: &Producer<'_>, card: Area) -> Item {
         true => Part::arrow(elbow(layout, card, lane.slot(lane.log.end)), Tone::Faint, 1.5),
         false => Part::arrow(down, Tone::Faint, 1.5),
     }))
+}
+
+/// The wire that the producer's last record took, if that has the followed key.
+fn route_of_key(model: &Model<'_>, layout: &Layout<'_>, producer: &ProducerSnapshot, card: Area) -> Option<Item> {
+    let (followed, last) = (model.followed.as_ref().filter(|_| layout.is_beside)?, producer.last.as_ref()?);
+    followed.number(&last.record)?;
+    let lane = layout.lane(&last.topic, last.partition)?;
+    let line = Part::arrow(wire(layout, card, lane.slot(0)), followed.style(model.run).tone, 3.0);
+    Some(Item::new(format!("route:{}", producer.name)).with(line))
+}
+
+/// In a topic that grows, the partition count that the producer goes by, as a warning while that is stale.
+fn knowledge(model: &Model<'_>, producer: &ProducerSnapshot) -> Option<(Vec<String>, Tone)> {
+    let topic = model.topic();
+    let spec = model.run.scenario.topics.iter().find(|spec| spec.name == topic.name)?;
+    let known = *producer.metadata.get(topic.name)? as usize;
+    spec.partitions.filter(|first| (*first as usize) < topic.lane_count())?;
+    let wordings = vec![format!("Knows {}", words::count(known as u64, "partition")), format!("Knows {known}")];
+    Some((wordings, if known < topic.partition_count() { Tone::Warn } else { Tone::Dim }))
 }
 
 fn status(producer: &ProducerSnapshot) -> Option<(String, Tone)> {
@@ -112,7 +135,7 @@ fn status(producer: &ProducerSnapshot) -> Option<(String, Tone)> {
 
 /// Where a card above the logs holds its waiting records.
 fn tray(layout: &Layout<'_>, card: Area) -> Area {
-    let width = if card.width >= 170.0 { CHIP } else { 14.0 };
+    let width = if card.width >= 230.0 { CHIP } else { 14.0 };
     let center = card.at(1.0, 0.5).offset(-width / 2.0 - 6.0, 0.0);
     Area::around(center, if layout.is_beside { 0.0 } else { width }, width.min(card.height - 6.0).min(26.0))
 }
@@ -123,9 +146,10 @@ fn card(model: &Model<'_>, layout: &Layout<'_>, producer: &ProducerSnapshot, are
     let padding = if area.width >= 120.0 { 12.0 } else { 6.0 };
     let room = area.width - padding - 8.0 - tray(layout, area).width;
     let sent = format!("{} sent", producer.sent_count);
-    let (details, tone) = match status(producer) {
-        Some((status, tone)) => (vec![status], tone),
-        None => (vec![format!("{client} producer · {sent}"), format!("{client} · {sent}"), sent], Tone::Dim),
+    let (details, tone) = match (status(producer), knowledge(model, producer)) {
+        (Some((status, tone)), _) => (vec![status], tone),
+        (None, Some(knowledge)) => knowledge,
+        (None, None) => (vec![format!("{client} producer · {sent}"), format!("{client} · {sent}"), sent], Tone::Dim),
     };
     let at = area.at(0.0, 0.5).offset(padding, 0.0);
     let mut item = Item::new(format!("producer:{}", producer.name)).with(marks::card(area));

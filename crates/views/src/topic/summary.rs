@@ -19,6 +19,12 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
     picture.fact("log_start", logs.iter().map(|log| log.start).sum::<u64>());
     picture.fact("log_end", logs.iter().map(|log| log.end).sum::<u64>());
     picture.fact("in_flight", in_flight);
+    for producer in model.producers.iter().filter_map(|producer| producer.now) {
+        let last = producer.last.iter().filter(|last| &*last.topic == topic.name);
+        last.for_each(|last| picture.fact(format!("sends_to.{}", producer.name), last.partition));
+        let known = producer.metadata.get(topic.name).into_iter();
+        known.for_each(|count| picture.fact(format!("knows.{}", producer.name), count));
+    }
     let (mut readers, mut total_lag) = (Vec::new(), 0);
     for consumer in &model.run.snapshot.consumers {
         let positions = consumer.positions.iter().filter(|at| &*at.topic == topic.name);
@@ -50,4 +56,9 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
         count if total_lag == 0 => format!("{summary}. {count} consumers read it."),
         count => format!("{summary}. {count} consumers read it, with a total lag of {total_lag}."),
     };
+    for (fact, verb) in [("skipped", "skipped"), ("duplicates", "processed twice")] {
+        if let Some(count) = picture.facts.get(fact).filter(|count| *count != "0") {
+            picture.summary += &format!(" Records {verb}: {count}.");
+        }
+    }
 }

@@ -7,6 +7,7 @@ use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Swatch, Tone, 
 
 use super::layout::{Layout, TRACK_LABELLED};
 use super::model::{Model, Reader};
+use super::spans::Span;
 use crate::logs::Lane;
 
 /// One reader's track under one log.
@@ -21,6 +22,8 @@ struct Track<'a, 'b> {
     position: Option<(&'a str, &'a str, u64)>,
     committed: Option<u64>,
     share: Option<&'a SharePartitionSnapshot>,
+    /// The latest stretch that the reader skipped or repeated. A log that is drawn to scale labels that itself.
+    span: Option<&'b Span<'a>>,
 }
 
 pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
@@ -36,7 +39,12 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     tracks.iter().for_each(|track| picture.add(track.bar(model)));
     tracks.iter().filter_map(Track::stem).for_each(|stem| picture.add(stem));
     for track in &tracks {
-        track.marks().into_iter().for_each(|mark| picture.add(mark.inside(track.lane.log.id())));
+        let marks = track.marks();
+        track
+            .span_label(&marks)
+            .into_iter()
+            .chain(marks)
+            .for_each(|mark| picture.add(mark.inside(track.lane.log.id())));
     }
     if tracks.iter().any(|track| track.position.is_some() && !track.is_labelled()) {
         picture.explain(Swatch::Dot, Tone::Dim, "Position");
@@ -52,7 +60,7 @@ impl<'a, 'b> Track<'a, 'b> {
         let mut shares = model.run.snapshot.share_partitions.iter().filter(|_| reader.is_group);
         let share = shares.find(|share| log.is(&share.partition) && &*share.group == reader.name);
         let committed = if reader.is_group { model.committed(reader.name, log) } else { None };
-        let owner = model.owners(log, place).map(|(owner, offset)| (&model.consumers[owner], offset)).next();
+        let owner = model.owner(log, place).map(|(owner, offset)| (&model.consumers[owner], offset));
         // A new owner reports position 0 until it has fetched the committed offset.
         let cued = model.input.cue.and_then(|cue| model.run.past.iter().rev().find(|event| event.index <= cue.event));
         let is_assigning = cued.is_some_and(|event| matches!(event.kind, EventKind::Group(_)));
@@ -67,7 +75,8 @@ impl<'a, 'b> Track<'a, 'b> {
             }
             (None, None) => (reader.tone, None),
         };
-        Track { lane, reader, key: format!("{}:{place}", log.name), area, tone, position, committed, share }
+        let span = model.spans.iter().rfind(|span| span.reader == place && span.is_in(log) && !model.is_scaled);
+        Track { lane, reader, span, key: format!("{}:{place}", log.name), area, tone, position, committed, share }
     }
 
     fn is_labelled(&self) -> bool {
@@ -157,6 +166,21 @@ impl<'a, 'b> Track<'a, 'b> {
             items.insert(0, item.enters_from(point(self.position.map_or(self.x(offset), |at| self.x(at.2)), y)));
         }
         items
+    }
+
+    /// Says how many records were skipped or repeated, under them or to their left, where the other marks leave room.
+    fn span_label(&self, others: &[Item]) -> Option<Item> {
+        let span = self.span.filter(|span| self.is_labelled() && span.offsets.end > self.lane.first())?;
+        let middle = (span.offsets.start.max(self.lane.first()) + span.offsets.end - 1) / 2;
+        let wordings = span.kind.wordings(span.count());
+        let offsets = (self.lane.first()..=middle).rev();
+        let mut places = offsets.flat_map(|offset| {
+            wordings.iter().map(move |wording| (wording, self.place(offset, marks::pill_width(wording, 12.0))))
+        });
+        let is_free = |area: Area| others.iter().all(|other| !other.bounds().inset(-3.0, 0.0).overlaps(area));
+        let (wording, area) = places.find(|(_, area)| area.width <= self.area.width && is_free(*area))?;
+        let pill = marks::pill(area, wording, 12.0, span.kind.tone(), false);
+        Some(Item::new(format!("span:{}", self.key)).with_all(pill).named(span.kind.name(), span.kind.tone()))
     }
 
     /// The committed offset. It steps aside where the position's label is.
