@@ -14,4 +14,5 @@ mod storage;
 mod support;
 mod timeline;
 mod topic;
+mod topic_marks;
 mod transaction;

@@ -1,0 +1,87 @@
+//! What the topic view marks: a selected offset, key or partition, and records that were skipped or repeated.
+
+use picture::{Action, Area, Picture, Size, Tone, check};
+use player::FORMATS;
+use views::View;
+
+use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
+
+fn picture_at(slug: &str, step: &str) -> Picture {
+    Picture::clone(&at_step(slug, step).1.picture(LAPTOP).expect("the view draws"))
+}
+
+fn places(picture: &Picture, name: &str) -> Vec<Area> {
+    picture.items.iter().filter(|item| item.tone_as(name).is_some()).map(|item| item.bounds()).collect()
+}
+
+#[test]
+fn one_frame_holds_the_same_offset_of_three_partitions() {
+    let picture = picture_at("partitions-and-offsets", "names");
+    let frame = places(&picture, "offset:2")[0];
+    let framed = picture.items.iter().filter(|item| item.id.starts_with("record:") && frame.holds(item.bounds()));
+    let labels: Vec<_> = framed.filter_map(|item| item.label.as_deref()?.split(',').next()).collect();
+    assert_eq!(labels, ["Offset 2: dan", "Offset 2: ben", "Offset 2: cleo"]);
+}
+
+#[test]
+fn a_selected_partition_is_highlighted_with_its_leader() {
+    let picture = picture_at("create-and-describe", "replicas");
+    let lit = |name: &&str| picture.tone_of(name) == Some(Tone::Accent);
+    let names = ["partition:page-views-0", "partition:page-views-1", "broker:1", "broker:2", "broker:3"];
+    assert_eq!(names.into_iter().filter(lit).collect::<Vec<_>>(), ["partition:page-views-1", "broker:3"]);
+    let line = picture.item("description:page-views-1").and_then(|item| item.label.as_deref());
+    assert_eq!(line, Some("Leader: 3, Replicas: 3,1,2, Isr: 3,1,2"));
+}
+
+#[test]
+fn a_followed_record_flies_into_the_row_of_read_records_ahead_of_older_ones() {
+    let (mut runner, mut player) = at_step("split-history", "overtaken");
+    runner.toggle_play(&mut player);
+    let frames = frames(&mut player, LAPTOP);
+    let last = &frames[frames.len() - 1];
+    let (row, lane) = (places(last, "received")[0], places(last, "partition:events-3")[0]);
+    let copy = last.items.iter().rfind(|item| item.id.starts_with("received:")).expect("it was read");
+    let mut path = frames.iter().filter_map(|frame| Some(frame.item(&copy.id)?.position()));
+    assert!(path.any(|at| lane.center().y < at.y && at.y < row.y) && row.holds(copy.bounds()));
+    let facts = picture_at("split-history", "late").facts;
+    assert_eq!([&facts["received.list"], &facts["order"]], ["#1, #4, #2 and #3", "out of order"]);
+}
+
+#[test]
+fn producers_with_different_counts_point_at_different_partitions() {
+    let picture = picture_at("change-the-count-safely", "window");
+    for (producer, partition) in [("P1", 5), ("P2", 2)] {
+        let route = picture.item(&format!("route:{producer}")).expect("it has sent the key").bounds();
+        let lane = places(&picture, &format!("partition:events-{partition}"))[0];
+        assert!([route.y, route.bottom()].iter().any(|y| (lane.y..lane.bottom()).contains(y)), "{producer}");
+    }
+}
+
+#[test]
+fn skipped_and_repeated_records_are_marked_where_they_lie() {
+    let picture = picture_at("first-offset", "positions");
+    let mut records = picture.items.iter().filter(|item| item.id.starts_with("record:"));
+    assert!(records.all(|record| places(&picture, "skipped")[0].contains(record.position())));
+    let picture = picture_at("revoked-or-lost", "no-commit");
+    let (log, twice) =
+        (picture.item("bar:orders-0").expect("it is to scale").bounds(), places(&picture, "duplicates")[0]);
+    assert!(((twice.x - log.x) / log.width - 100.0 / 140.0).abs() < 0.01 && (twice.right() - log.right()).abs() < 1.0);
+    for step in ["earliest", "again", "all"] {
+        assert_eq!(picture_at("first-offset", step).facts["skipped"], "0", "{step}");
+    }
+}
+
+#[test]
+fn selections_and_whole_logs_fit_every_size() {
+    let sizes = FORMATS.map(|format| format.size).into_iter().chain([views::SIZE_MIN, Size::new(900.0, 345.0)]);
+    for size in sizes {
+        let mut player = player_at(&scenario("partitions-and-offsets-group"), View::Topic, 2_500);
+        let selections = ["key:ada", "keyless", "offset:290", "broker:2"].map(|id| Action::Select(id.to_owned()));
+        for action in selections.into_iter().chain([Action::Focus("orders:whole".to_owned())]) {
+            player.perform(&action).expect("it needs no command");
+            frames(&mut player, size);
+            let picture = player.picture(size).expect("the view draws");
+            assert_eq!(check::flaws(&picture, &[]), [], "{action:?} at {size:?}");
+        }
+    }
+}
