@@ -56,7 +56,7 @@ test.describe("predictions", () => {
 
     await page.reload();
     await button(page, "More settings").click();
-    await expect(settings(page)).toContainText(`${steps.length} of 10 steps done`);
+    await expect(settings(page)).toContainText(`${steps.length} of 11 steps done`);
     await expect(settings(page).locator(".verdict")).toHaveCount(1);
     await button(page, "Start the lesson again").click();
     expect([(await stored("progress")).lessons, await stored("verdicts")]).toEqual([{}, {}]);

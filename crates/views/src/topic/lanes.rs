@@ -74,7 +74,7 @@ fn description(model: &Model<'_>, lane: &Lane<'_>) -> Option<Item> {
     let wordings = [fields.join("   "), fields.join(" "), fields[..2].join(" "), fields[0].clone()];
     let is_selected = brokers::is_selected(&model.input, lane.log.topic, state);
     let wording = font::first_that_fits(&wordings, size, Face::Mono, room);
-    let line = text(lane.row.at(0.0, 0.5).offset(8.0, 0.0), wording).size(size).mono();
+    let line = text(lane.slot(0).at(0.0, 0.5).offset(8.0, 0.0), wording).size(size).mono();
     let line = line.tone(if is_selected { Tone::Accent } else { Tone::Dim });
     let item = Item::new(format!("description:{}", lane.log.name)).with(line).label(fields.join(", "));
     Some(item.named(format!("next:{}", lane.log.name), Tone::Dim).inside(lane.log.id()))
