@@ -22,17 +22,34 @@ pub struct Transcript {
     count: u64,
 }
 
+impl Transcript {
+    fn push(&mut self, entry: ConsoleEntry) {
+        if self.entries.len() == ENTRIES_MAX {
+            self.entries.remove(0);
+        }
+        self.entries.push(entry);
+        self.count += 1;
+    }
+}
+
 impl Player {
     /// Runs a Kafka command line on every side. What the first side's tool printed is kept and returned.
     pub fn run_console(&mut self, line: &str) -> Printed {
         let printed = self.operate(|timeline| console::run(timeline, line)).swap_remove(0);
-        let Transcript { entries, count } = &mut self.transcript;
-        if entries.len() == ENTRIES_MAX {
-            entries.remove(0);
-        }
-        entries.push(ConsoleEntry { line: console::without_secrets(line).to_string(), printed: printed.clone() });
-        *count += 1;
+        let line = console::without_secrets(line).to_string();
+        self.transcript.push(ConsoleEntry { line, printed: printed.clone() });
         printed
+    }
+
+    /// Adds the command lines of another player to this one's, without running them.
+    pub fn copy_transcript(&mut self, other: &Player) {
+        other.transcript().iter().for_each(|entry| self.transcript.push(entry.clone()));
+    }
+
+    /// Becomes another player, but keeps its own speed and command lines.
+    pub fn switch_to(&mut self, other: Player) {
+        let transcript = std::mem::take(&mut self.transcript);
+        *self = Player { speed: self.speed, revision: self.revision + other.revision + 1, transcript, ..other };
     }
 
     /// The newest command lines, oldest first.

@@ -175,7 +175,8 @@ impl Player {
         self.screen.get_mut().redraw();
     }
 
-    pub(crate) fn set_hides_future(&mut self, hides_future: bool) {
+    /// While a question is open, nothing that is drawn may give the future away.
+    pub fn set_hides_future(&mut self, hides_future: bool) {
         if std::mem::replace(&mut self.screen.get_mut().framing.hides_future, hides_future) != hides_future {
             self.screen.get_mut().redraw();
             self.revision += 1;
