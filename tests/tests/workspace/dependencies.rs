@@ -16,7 +16,7 @@ struct Rule {
     third_party: Option<&'static [&'static str]>,
 }
 
-const RULES: [Rule; 17] = [
+const RULES: [Rule; 18] = [
     Rule { package: "partitioner", ours: &[], third_party: Some(&[]) },
     Rule { package: "assignor", ours: &[], third_party: Some(&[]) },
     Rule {
@@ -44,6 +44,11 @@ const RULES: [Rule; 17] = [
         ours: &["console", "course", "engine", "keymap", "partitioner", "picture", "scene", "views"],
         third_party: Some(&["serde", "serde_json"]),
     },
+    Rule {
+        package: "practice",
+        ours: &["course", "engine", "partitioner", "player"],
+        third_party: Some(&["serde", "serde_json"]),
+    },
     // Numbers about a reader's own keys; it needs no cluster, so it sees no engine.
     Rule { package: "keylab", ours: &["partitioner"], third_party: Some(&["base64", "thiserror"]) },
     Rule { package: "assignlab", ours: &["assignor"], third_party: Some(&["thiserror"]) },
@@ -67,6 +72,7 @@ const RULES: [Rule; 17] = [
             "keymap",
             "views",
             "player",
+            "practice",
             "secrets",
         ],
         third_party: Some(&[

@@ -13,7 +13,7 @@ use crate::{site, workspace};
 const SELF_CONTAINED: [&str; 8] =
     ["partitioner", "assignor", "engine", "console", "keylab", "assignlab", "xtask", "bindgen"];
 /// Packages that only draw and play what the simulator did.
-const PRESENTATION: [&str; 6] = ["picture", "keymap", "scene", "views", "player", "web"];
+const PRESENTATION: [&str; 7] = ["picture", "keymap", "scene", "views", "player", "practice", "web"];
 /// Packages that hold views and what they are drawn with.
 const VIEWS: [&str; 4] = ["picture", "keymap", "scene", "views"];
 /// The slow tests of the `tests` package, by a part of their names. They need the simulator but no view or lesson.
@@ -118,6 +118,10 @@ impl Plan {
                 self.wasm.add(&["api", "determinism"]);
                 self.released.add(&["ids", "links", "storage"]);
                 self.browser.add(&[SMOKE_TAG, stem]);
+            }
+            ["static", "practice", ..] => {
+                self.packages.insert("practice".into());
+                self.browser.add(&["practice."]);
             }
             ["static" | "web", ..] => {
                 self.add_site_readers(graph);

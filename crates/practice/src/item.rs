@@ -1,0 +1,223 @@
+//! One practice item as data, read from `practice/ID.toml`. It holds no answers: they are computed.
+
+use std::collections::BTreeMap;
+
+use course::{Panel, Settings};
+use engine::{Duration, InputError};
+use serde::Deserialize;
+use serde_json::Value;
+
+use crate::measure::Measure;
+
+/// Questions, a challenge or a prompt. All prose is Markdown.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Item {
+    /// The name of a file in `scenarios`, or a scenario as a table. Its strings may hold `{placeholders}`.
+    pub stage: Option<Value>,
+    /// The id of the view that shows it.
+    pub view: Option<String>,
+    /// What the view is about.
+    pub focus: Option<String>,
+    /// Display labels by client name.
+    #[serde(default)]
+    pub labels: BTreeMap<String, String>,
+    /// The lesson steps that teach it.
+    pub links: Vec<Link>,
+    /// Asked one after the other.
+    #[serde(default, rename = "question")]
+    pub questions: Vec<Question>,
+    /// A system to repair.
+    pub challenge: Option<Challenge>,
+    /// Something to explain aloud.
+    pub prompt: Option<Prompt>,
+}
+
+/// A step of a lesson.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Link {
+    /// What is seen there.
+    pub text: String,
+    /// The lesson's slug.
+    pub lesson: String,
+    /// The step's id.
+    pub step: String,
+}
+
+/// An interview question.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Prompt {
+    /// What the interviewer asks.
+    pub text: String,
+    /// A good answer.
+    pub answer: String,
+}
+
+/// A choice or a number. The answer is the readings of its measures, joined by `; `.
+#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct Question {
+    /// The situation and what is asked.
+    pub text: String,
+    /// The answer that each choice stands for, and its words. `*` stands for any answer that no other choice has.
+    /// Without choices a number is asked for.
+    pub choices: Vec<(String, String)>,
+    /// The label of the number's field.
+    pub unit: String,
+    /// What is read at `until`.
+    pub measures: Vec<Measure>,
+    /// Why, for someone who was wrong. `{0}` is the first reading.
+    pub explanation: String,
+    /// Another stage than the item's.
+    pub stage: Option<Value>,
+    /// Another view than the item's.
+    pub view: Option<String>,
+    /// The values of the stage's placeholders.
+    pub values: BTreeMap<String, String>,
+    /// Laid over the stage.
+    pub settings: Settings,
+    /// Laid over the picture once the question is answered, such as a comparison that would give the answer away.
+    pub reveal: Settings,
+    /// Added to the stage's script.
+    pub script: Vec<Value>,
+    /// The moment that is shown while the question is open.
+    pub from: Duration,
+    /// The answer is played up to here. Without it there is no picture.
+    pub until: Option<Duration>,
+}
+
+/// A running system with a problem.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Challenge {
+    /// What is wrong.
+    pub problem: String,
+    /// What counts as solved.
+    pub goal: String,
+    /// How long the system has been running when the learner takes over.
+    pub start: Duration,
+    /// Tabs for the drawer. A widget has a drawer only if there are any.
+    #[serde(default)]
+    pub panels: Vec<Panel>,
+    /// What the learner can configure.
+    #[serde(default, rename = "field")]
+    pub fields: Vec<Field>,
+    /// What the learner can do with a button.
+    #[serde(default, rename = "action")]
+    pub actions: Vec<Action>,
+    /// What the system has to withstand.
+    #[serde(rename = "test")]
+    pub tests: Vec<Test>,
+    /// From the vaguest to the most direct.
+    pub hints: Vec<String>,
+    /// The worked solution.
+    pub solution: String,
+    /// The same for the page to carry out: `FIELD=VALUE`, or the id of an action.
+    pub moves: Vec<String>,
+}
+
+/// The value of a placeholder. Changing it runs the system again from the start.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Field {
+    /// The name of the placeholder.
+    pub id: String,
+    /// Plain text.
+    pub label: String,
+    /// Its value at first.
+    pub value: String,
+    /// Values and their labels. Without any, the value is typed.
+    #[serde(default)]
+    pub choices: Vec<(String, String)>,
+    /// The smallest and the largest value of a whole number.
+    pub range: Option<(u64, u64)>,
+}
+
+/// A button that does something to the running system. Its strings may hold placeholders.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Action {
+    /// For [`Challenge::moves`].
+    pub id: String,
+    /// The text of the button.
+    pub label: String,
+    /// The engine's commands.
+    #[serde(default)]
+    pub commands: Vec<Value>,
+    /// Command lines. `{printed}` is the last line that the one before has printed.
+    #[serde(default)]
+    pub console: Vec<String>,
+    /// How long the system runs afterward.
+    pub wait: Option<Duration>,
+}
+
+/// Something that happens to a copy of the system as the learner has left it. Its times count from there.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Test {
+    /// What happens, in a sentence of plain text.
+    pub story: String,
+    /// Another view than the item's.
+    pub view: Option<String>,
+    /// Another focus than the item's.
+    pub focus: Option<String>,
+    /// Faults and calls, like a scenario's script.
+    #[serde(default)]
+    pub script: Vec<Value>,
+    /// If this is `retry`, applications send every record again that failed.
+    #[serde(default)]
+    pub on_failure: String,
+    /// When the checks are read.
+    pub until: Duration,
+    /// What has to be true then.
+    #[serde(rename = "check")]
+    pub checks: Vec<Check>,
+}
+
+/// An outcome that a fix has to achieve, whichever way.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Check {
+    /// The outcome in a few words of plain text.
+    pub text: String,
+    /// What is read at the end of the test.
+    pub measures: Vec<Measure>,
+    /// Conditions such as `{0} >= {1}`, with `=`, `<=` or `>=`. `{0}` is the first reading.
+    pub wants: Vec<String>,
+    /// What was found, with the readings in it.
+    pub found: String,
+}
+
+impl Item {
+    /// Reads an item. [`Item::attach`] the scenarios that it names before using it.
+    ///
+    /// # Errors
+    /// The text is not an item, or not of exactly one kind.
+    pub fn from_toml(text: &str) -> Result<Item, InputError> {
+        let item: Item = course::read::toml(text).map_err(|refused| refused.input_error("practice.invalid"))?;
+        let kinds = [!item.questions.is_empty(), item.challenge.is_some(), item.prompt.is_some()];
+        if kinds.into_iter().filter(|has| *has).count() != 1 {
+            return Err(InputError::new("practice.invalid", "An item has either questions, a challenge or a prompt."));
+        }
+        Ok(item)
+    }
+
+    /// The name of a scenario file that is not attached yet.
+    pub fn missing_scenario(&self) -> Option<String> {
+        let mut stages = self.stage.iter().chain(self.questions.iter().flat_map(|question| &question.stage));
+        stages.find_map(Value::as_str).map(str::to_owned)
+    }
+
+    /// Puts the text of a scenario file in the place of its name.
+    ///
+    /// # Errors
+    /// The text is not TOML.
+    pub fn attach(&mut self, name: &str, text: &str) -> Result<(), InputError> {
+        let scenario: Value = course::read::toml(text).map_err(|refused| refused.input_error("scenario.invalid"))?;
+        let stages = self.stage.iter_mut().chain(self.questions.iter_mut().flat_map(|question| &mut question.stage));
+        stages.filter(|stage| stage.as_str() == Some(name)).for_each(|stage| stage.clone_from(&scenario));
+        Ok(())
+    }
+}

@@ -1,0 +1,20 @@
+//! Questions, challenges and interview prompts: their format, and how the simulation scores them.
+//!
+//! A [`Quiz`] or an [`Attempt`] decides what is on screen and returns it as a [`Scene`], which the lesson runner plays.
+//! Nothing here loads files or knows a browser.
+
+mod attempt;
+mod catalog;
+mod item;
+mod measure;
+mod quiz;
+mod run;
+mod scene;
+mod stage;
+
+pub use attempt::{Attempt, Finding};
+pub use catalog::{Catalog, Entry, Section, Status};
+pub use item::{Action, Challenge, Check, Field, Item, Link, Prompt, Question, Test};
+pub use measure::{Calculation, Measure};
+pub use quiz::{Quiz, Verdict};
+pub use scene::Scene;

@@ -1,0 +1,120 @@
+//! Answering the questions of an item, one after the other.
+
+use std::rc::Rc;
+
+use engine::{InputError, Scenario};
+
+use crate::item::{Item, Question};
+use crate::measure;
+use crate::run::Run;
+use crate::scene::{Cut, Scene, Start};
+use crate::stage;
+
+/// The choice for every answer that no other choice stands for.
+const OTHERWISE: &str = "*";
+
+/// An item's questions and the answers so far.
+#[derive(Clone, Debug)]
+pub struct Quiz {
+    item: Rc<Item>,
+    index: usize,
+    verdicts: Vec<Verdict>,
+}
+
+/// An answer beside what was computed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Verdict {
+    /// The learner's answer in words; `None` if the learner asked to see the answer.
+    pub given: Option<String>,
+    /// The readings, joined by `; `.
+    pub computed: String,
+    /// The correct answer in words.
+    pub correct: String,
+    /// Whether the learner gave it.
+    pub is_right: bool,
+    /// Markdown.
+    pub explanation: String,
+}
+
+impl Quiz {
+    /// Starts at the first question of an item that has questions.
+    pub fn new(item: Rc<Item>) -> Quiz {
+        Quiz { item, index: 0, verdicts: Vec::new() }
+    }
+
+    /// The open question's index.
+    pub fn index(&self) -> usize {
+        self.index
+    }
+
+    /// The open question.
+    pub fn question(&self) -> &Question {
+        &self.item.questions[self.index]
+    }
+
+    /// The verdict on the open question, once it is answered.
+    pub fn verdict(&self) -> Option<&Verdict> {
+        self.verdicts.get(self.index)
+    }
+
+    /// Once every question is answered: whether all answers were right.
+    pub fn result(&self) -> Option<bool> {
+        (self.verdicts.len() == self.item.questions.len()).then(|| self.verdicts.iter().all(|verdict| verdict.is_right))
+    }
+
+    /// Goes to the next question if this one is answered and there is one.
+    pub fn advance(&mut self) {
+        self.index = self.verdicts.len().min(self.item.questions.len() - 1);
+    }
+
+    /// Answers with the words of a choice or a typed number, or gives up with `None`. Only the first answer counts.
+    ///
+    /// # Errors
+    /// The text is not a number, or the item is broken.
+    pub fn answer(&mut self, given: Option<&str>) -> Result<&Verdict, InputError> {
+        if self.verdict().is_none() {
+            let question = self.question();
+            let given = given.map(|text| if question.choices.is_empty() { number(text) } else { Ok(text.to_owned()) });
+            let given = given.transpose()?;
+            let until = question.until.unwrap_or(question.from);
+            let run = self.scenario().map(|scenario| Run::new(&scenario?, question.from, until));
+            let readings = measure::read_all(&question.measures, run.as_ref())?;
+            let computed = readings.join("; ");
+            let words = |answer: &str| question.choices.iter().find(|choice| choice.0 == answer);
+            let correct = words(&computed).or(words(OTHERWISE)).map_or(&computed, |choice| &choice.1).clone();
+            let explanation = stage::bind(&question.explanation, &readings);
+            let is_right = given.as_ref() == Some(&correct);
+            self.verdicts.push(Verdict { given, computed, correct, is_right, explanation });
+        }
+        Ok(&self.verdicts[self.index])
+    }
+
+    /// The situation while the question is open, and then the run that shows the answer. `None` for a calculation.
+    ///
+    /// # Errors
+    /// The item is broken.
+    pub fn scene(&self) -> Result<Option<Scene>, InputError> {
+        let question = self.question();
+        let (Some(until), Some(scenario)) = (question.until, self.scenario()) else { return Ok(None) };
+        let cut = Cut { from: question.from, until, view: question.view.as_ref(), focus: None, repeats: true };
+        let start = if self.verdict().is_some() { Start::Playing } else { Start::Hidden };
+        let mut scene = Scene::new(&self.item, scenario?, &cut, start)?;
+        if start == Start::Playing {
+            scene.opening.settings = question.reveal.clone();
+        }
+        Ok(Some(scene))
+    }
+
+    fn scenario(&self) -> Option<Result<Scenario, InputError>> {
+        let Question { stage, values, settings, script, .. } = self.question();
+        let stage = stage.as_ref().or(self.item.stage.as_ref())?;
+        let script = stage::script(script, values, engine::Duration::ZERO);
+        Some(script.and_then(|script| stage::scenario(stage, values, settings, script)))
+    }
+}
+
+/// A whole number as a reading has it. Commas and spaces may group its digits.
+fn number(text: &str) -> Result<String, InputError> {
+    let number = text.replace([',', ' '], "").parse::<u64>();
+    number.map(|number| number.to_string()).map_err(|_| InputError::new("practice.answer", "Type a whole number."))
+}

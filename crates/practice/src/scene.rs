@@ -1,0 +1,89 @@
+//! What is on screen: a stretch of a scenario, as a lesson of two steps so that the lesson runner paces it.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use course::Lesson;
+use engine::{Duration, InputError, Scenario};
+use player::{LessonRunner, Opening, Player};
+use serde_json::json;
+
+use crate::item::Item;
+
+/// A scenario to show, from one moment to another.
+#[derive(Clone, Debug)]
+pub struct Scene {
+    /// Opens at the first moment.
+    pub opening: Opening,
+    start: Start,
+}
+
+/// How a scene begins.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Start {
+    /// Paused, with nothing drawn that gives the future away.
+    Hidden,
+    Paused,
+    Playing,
+}
+
+/// The part of a scenario that is shown, and in which view if not the item's.
+pub(crate) struct Cut<'a> {
+    pub from: Duration,
+    pub until: Duration,
+    pub view: Option<&'a String>,
+    pub focus: Option<&'a String>,
+    /// At the end, the play button plays it again instead of running on.
+    pub repeats: bool,
+}
+
+impl Scene {
+    pub(crate) fn new(item: &Item, mut scenario: Scenario, cut: &Cut<'_>, start: Start) -> Result<Scene, InputError> {
+        let heading = cut.repeats.then_some("");
+        let act = json!({
+            "id": "scene",
+            "title": "",
+            "scenario": scenario.name,
+            "view": cut.view.or(item.view.as_ref()),
+            "focus": cut.focus.or(item.focus.as_ref()),
+            "labels": item.labels,
+            "step": [
+                { "id": "from", "caption": "", "action": { "instant": true, "run_to": microseconds(cut.from) } },
+                { "id": "until", "caption": "", "heading": heading, "action": { "run_to": microseconds(cut.until) } },
+            ],
+        });
+        let mut lesson = Lesson::around(&scenario.name);
+        lesson.acts[0] =
+            course::read::json(&act.to_string()).map_err(|refused| refused.input_error("practice.invalid"))?;
+        scenario.duration = Some(cut.until);
+        let mut scenarios = BTreeMap::new();
+        scenarios.insert(scenario.name.clone(), scenario);
+        let opening = Opening { adjustable: Some(Vec::new()), ..Opening::new(Rc::new(lesson), scenarios) };
+        Ok(Scene { opening, start })
+    }
+
+    /// Starts the scene on a runner that was opened with [`Scene::opening`].
+    pub fn begin(&self, runner: &mut LessonRunner, player: &mut Player) {
+        match self.start {
+            Start::Hidden => player.set_hides_future(true),
+            Start::Paused => {}
+            Start::Playing => runner.advance(player),
+        }
+    }
+
+    /// Shows the scene in place of another. The terminal keeps its lines.
+    ///
+    /// # Errors
+    /// The scenario's own error. Nothing is changed then.
+    pub fn replace(&self, runner: &mut LessonRunner, player: &mut Player) -> Result<(), InputError> {
+        let (next, fresh) = LessonRunner::open(self.opening.clone())?;
+        *runner = next;
+        player.switch_to(fresh);
+        self.begin(runner, player);
+        Ok(())
+    }
+}
+
+fn microseconds(duration: Duration) -> String {
+    format!("{} us", duration.0)
+}
