@@ -8,7 +8,7 @@ import { nearest, watchNear } from "./element_watch.js";
 
 const base = new URL("./", import.meta.url).href;
 
-const TEXTS = ["lesson", "lesson-act", "scenario", "link", "client", "compare", "controls", "lock", "panels", "theme", "view", "keys", "topic", "steps"];
+const TEXTS = ["lesson", "lesson-act", "scenario", "link", "practice", "client", "compare", "controls", "lock", "panels", "theme", "view", "keys", "topic", "steps"];
 const NUMBERS = ["partitions", "seed", "t", "speed", "until"];
 const FLAGS = ["autoplay", "loop"];
 // These are also the names of methods.
@@ -117,7 +117,7 @@ class LogariumWidget extends Base {
 
   #needSimulation(method) {
     const has = (name) => Boolean(this.getAttribute(name)?.trim());
-    if (this.getAttribute("view")?.trim() !== "keys" || ["lesson", "scenario", "link"].some(has)) return;
+    if (this.getAttribute("view")?.trim() !== "keys" || ["lesson", "scenario", "link", "practice"].some(has)) return;
     throw new LogariumError("widget.no_simulation", `${method}() needs a simulation, and view="keys" by itself has none.`, {
       hint: "Set one of the attributes lesson, scenario and link.",
     });

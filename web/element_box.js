@@ -54,6 +54,7 @@ function defaultHeight(element) {
   /** @param {string} name */
   const text = (name) => element.getAttribute(name)?.trim();
   const listsSteps = text("panels")?.split(/[\s,]+/).includes("steps") ?? true;
+  if (text("practice")) return HEIGHTS.step;
   // Whether a link holds a lesson is not known before it is read.
   if ((text("lesson") || text("link")) && text("steps") !== "none" && listsSteps) return HEIGHTS.step;
   if (!text("lesson") && !text("link") && !text("scenario")) return HEIGHTS.picture;

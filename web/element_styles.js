@@ -16,6 +16,7 @@ const FILES = [
   "styles/size.css",
   "styles/assign.css",
   "styles/widget.css",
+  "styles/practice.css",
 ];
 
 let sheet = null;

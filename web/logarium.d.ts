@@ -1643,6 +1643,8 @@ export interface LogariumWidget extends HTMLElement {
   /** What is shown: one of these three, or `link`. */
   lesson: string | null;
   scenario: string | null;
+  /** Id of a question, challenge or interview prompt, such as `C9`, to show instead. */
+  practice: string | null;
   /** Attribute `lesson-act`: id of the lesson's act; the first one by default. */
   lessonAct: string | null;
   /** Client id of the first producer. */
@@ -1695,12 +1697,14 @@ export interface LogariumWidget extends HTMLElement {
 
 /** What the events of a widget carry. They bubble, cross shadow roots, and come after the call that caused them has returned. */
 export interface LogariumWidgetEvents {
-  /** `scenario` is null only for `view="keys"` by itself. */
+  /** `scenario` is null only for `view="keys"` by itself, and for a practice item without a picture. */
   "logarium-ready": CustomEvent<{ lesson: string | null; scenario: string | null }>;
   "logarium-event": CustomEvent<Event>;
   "logarium-step": CustomEvent<{ step: string; done: boolean }>;
-  "logarium-predict": CustomEvent<{ prediction: string; answer: unknown; correct: boolean }>;
-  "logarium-complete": CustomEvent<{ lesson: string }>;
+  /** With `practice`: each answer, and each change to a challenge. `prediction` is the item's id, and `part` counts its questions from 1. */
+  "logarium-predict": CustomEvent<{ prediction: string; answer: unknown; correct: boolean; practice?: string; part?: number }>;
+  /** With `practice`: `lesson` is the item's id, and `correct` says whether the learner solved it. */
+  "logarium-complete": CustomEvent<{ lesson: string; practice?: string; correct?: boolean }>;
   "logarium-error": CustomEvent<{ code: string; message: string; path?: string; hint?: string }>;
 }
 

@@ -37,6 +37,7 @@ pub fn Header(props: &HeaderProps) -> Html {
             <nav aria-label="Pages">
                 { link(route, Route::Home, "Course") }
                 { link(route, Route::Play, "Playground") }
+                { link(route, Route::Practice(String::new()), "Practice") }
                 <LabsMenu route={route.clone()} />
                 { link(route, Route::Embed, "Embed") }
             </nav>

@@ -22,6 +22,7 @@ pub mod overlay;
 pub mod panels;
 pub mod part;
 pub mod play;
+pub mod practice;
 pub mod reveal;
 pub mod router;
 pub mod session;

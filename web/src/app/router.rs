@@ -16,6 +16,8 @@ pub enum Route {
     Play,
     /// A lesson by its slug.
     Learn(String),
+    /// A question or challenge by its id, or without one the list of them.
+    Practice(String),
     /// The key lab.
     Keys,
     /// The assignment lab.
@@ -73,6 +75,8 @@ impl Location {
             [] => Route::Home,
             ["play"] => Route::Play,
             ["learn", slug] => Route::Learn(decode(slug)),
+            ["practice"] => Route::Practice(String::new()),
+            ["practice", id] => Route::Practice(decode(id)),
             ["keys"] => Route::Keys,
             ["assign"] => Route::Assign,
             ["size"] => Route::Size,
@@ -126,6 +130,8 @@ impl fmt::Display for Location {
             Route::Home => write!(out, "#/")?,
             Route::Play => write!(out, "#/play")?,
             Route::Learn(slug) => write!(out, "#/learn/{}", encode(slug))?,
+            Route::Practice(id) if id.is_empty() => write!(out, "#/practice")?,
+            Route::Practice(id) => write!(out, "#/practice/{}", encode(id))?,
             Route::Keys => write!(out, "#/keys")?,
             Route::Assign => write!(out, "#/assign")?,
             Route::Size => write!(out, "#/size")?,
@@ -228,6 +234,8 @@ mod tests {
             &[("clients", "java,librdkafka"), ("partitions", "6")],
         );
         check("#/assign?members=A,B::a", Route::Assign, &[("members", "A,B::a")]);
+        check("#/practice", Route::Practice(String::new()), &[]);
+        check("#/practice/C9", Route::Practice("C9".into()), &[]);
         check("#/embed", Route::Embed, &[]);
         check("#/model", Route::Model, &[]);
         check("#/glossary", Route::Glossary(String::new()), &[]);

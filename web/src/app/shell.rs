@@ -14,6 +14,7 @@ use super::model::ModelPage;
 use super::not_found::NotFoundPage;
 use super::overlay::Overlay;
 use super::play::PlayPage;
+use super::practice::{PracticeList, PracticePage};
 use super::router::{Location, Route, Watch};
 use super::share;
 use super::shared::SharedPage;
@@ -80,6 +81,7 @@ fn title(route: &Route) -> String {
         Route::Home => return "Logarium: a playground for Apache Kafka".to_owned(),
         Route::Play => "Playground",
         Route::Learn(slug) => &slug.replace('-', " "),
+        Route::Practice(_) => "Practice",
         Route::Keys => "Key lab",
         Route::Assign => "Assignment lab",
         Route::Size => "Sizing lab",
@@ -99,6 +101,8 @@ fn page(location: &Location) -> Html {
         Route::Learn(slug) => {
             html! { <LessonPage key={location.to_string()} slug={slug.clone()} place={Place::of(location)} /> }
         }
+        Route::Practice(id) if id.is_empty() => html! { <PracticeList /> },
+        Route::Practice(id) => html! { <PracticePage key={id.clone()} id={id.clone()} /> },
         Route::Keys => html! { <KeysPage /> },
         Route::Assign => html! { <AssignPage /> },
         Route::Size => html! { <SizePage /> },

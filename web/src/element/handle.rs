@@ -19,10 +19,12 @@ use super::key_widget::{KeyWidget, KeyWidgetProps, Keys};
 use super::load::load;
 use super::model::Model;
 use super::options::Options;
+use super::practice_widget::{PracticeWidget, PracticeWidgetProps, reporter};
 use super::view::{WidgetProps, WidgetView};
 use crate::api::simulation::Told;
 use crate::api::{error, value};
 use crate::app::data;
+use crate::app::practice::desk::Desk;
 use crate::app::session::Session;
 
 /// One mounted widget. Freeing it removes the widget's content.
@@ -37,6 +39,7 @@ enum State {
     Loading(Box<Options>),
     Simulation(Model, AppHandle<WidgetView>),
     Keys(Keys, AppHandle<KeyWidget>),
+    Practice(Desk, AppHandle<PracticeWidget>),
     Gone,
 }
 
@@ -60,12 +63,19 @@ pub fn mount_widget(root: Element, base: &str, attributes: JsValue, host: JsValu
 impl WidgetHandle {
     /// Plays, from the start if the end was reached.
     pub fn play(&self) {
-        self.model().iter().for_each(Model::play);
+        match (self.model(), self.desk().and_then(|desk| desk.guide())) {
+            (Some(model), _) => model.play(),
+            (None, Some(guide)) if !guide.session().read(Player::is_playing) => guide.toggle_play(),
+            _ => {}
+        }
     }
 
     /// Stops playing.
     pub fn pause(&self) {
-        self.model().iter().for_each(Model::pause);
+        match self.model() {
+            Some(model) => model.pause(),
+            None => self.session().iter().for_each(|session| session.apply(Player::pause)),
+        }
     }
 
     /// Goes to a time in seconds.
@@ -95,6 +105,10 @@ impl WidgetHandle {
         let result = match &*self.state.borrow() {
             State::Simulation(model, _) => model.reset(),
             State::Keys(keys, _) => keys.reset(),
+            State::Practice(desk, _) => {
+                desk.restart();
+                Ok(())
+            }
             State::Loading(_) | State::Gone => Ok(()),
         };
         result.map_err(|error| error::to_js(&error))
@@ -102,9 +116,14 @@ impl WidgetHandle {
 
     /// Gives a command, written as JSON, on every side. Returns the outcome on the first.
     pub fn act(&self, json: &str) -> Result<JsValue, JsValue> {
-        let Some(model) = self.model() else { return Ok(JsValue::NULL) };
-        let act = |command| model.guide().session().apply(|player| player.act(None, &command));
-        let outcomes = model.read_command(json).and_then(act).map_err(|error| error::to_js(&error))?;
+        let Some(session) = self.session() else { return Ok(JsValue::NULL) };
+        let command = match self.model() {
+            Some(model) => model.read_command(json),
+            None => course::read::json_without_secrets(json, &mut secrets::Dropped::default())
+                .map_err(|refused| error::from_command_json(&refused)),
+        };
+        let act = |command| session.apply(|player| player.act(None, &command));
+        let outcomes = command.and_then(act).map_err(|error| error::to_js(&error))?;
         Ok(outcomes.first().map_or(JsValue::NULL, value::to_js))
     }
 
@@ -127,6 +146,11 @@ impl WidgetHandle {
                 Some(model.set_options(options.clone()))
             }
             State::Keys(keys, _) if options.is_keys_only() => Some(keys.set_options(options.clone())),
+            State::Practice(desk, _)
+                if options.practice.as_ref().is_some_and(|id| id.eq_ignore_ascii_case(&desk.entry().id)) =>
+            {
+                Some(Ok(()))
+            }
             _ => None,
         };
         let Some(result) = result else {
@@ -146,8 +170,16 @@ impl WidgetHandle {
         }
     }
 
+    fn desk(&self) -> Option<Desk> {
+        match &*self.state.borrow() {
+            State::Practice(desk, _) => Some(desk.clone()),
+            _ => None,
+        }
+    }
+
     fn session(&self) -> Option<Session> {
-        self.model().map(|model| model.guide().session().clone())
+        let guide = self.model().map(|model| model.guide()).or_else(|| self.desk()?.guide());
+        guide.map(|guide| guide.session().clone())
     }
 
     fn moved(&self, step: fn(&mut Player) -> Vec<(usize, Event)>) -> JsValue {
@@ -159,7 +191,7 @@ impl WidgetHandle {
     /// Opens what the options name, in place of what was shown.
     fn open(&self, (options, problems): (Options, Vec<InputError>)) {
         end(&self.state);
-        let is_empty = options.source.is_none() && !options.is_keys_only();
+        let is_empty = options.source.is_none() && options.practice.is_none() && !options.is_keys_only();
         problems.iter().for_each(|problem| self.host.problem(problem, is_empty));
         if is_empty {
             return;
@@ -171,15 +203,20 @@ impl WidgetHandle {
                 Some(source) => Some(load(source, &options).await),
                 None => None,
             };
+            let desk = match &options.practice {
+                Some(id) => Some(Desk::load(id, reporter(host.clone())).await),
+                None => None,
+            };
             // Meanwhile the widget may be gone, or have other attributes.
             if !matches!(&*state.borrow(), State::Loading(wanted) if **wanted == options) {
-                return;
+                return desk.iter().flatten().for_each(Desk::close);
             }
-            let shown = match loaded {
-                Some(loaded) => {
+            let shown = match (loaded, desk) {
+                (_, Some(desk)) => desk.map(|desk| show_practice(&host, root, desk)),
+                (Some(loaded), None) => {
                     loaded.and_then(|loaded| Model::new(host.clone(), loaded, options)).map(|model| show(root, model))
                 }
-                None => Keys::new(options).map(|keys| show_keys(&host, root, keys)),
+                (None, None) => Keys::new(options).map(|keys| show_keys(&host, root, keys)),
             };
             match shown {
                 Ok(shown) => drop(state.replace(shown)),
@@ -202,6 +239,13 @@ fn show_keys(host: &Host, root: Element, keys: Keys) -> State {
     State::Keys(keys, app)
 }
 
+fn show_practice(host: &Host, root: Element, desk: Desk) -> State {
+    let app = Renderer::with_root_and_props(root, PracticeWidgetProps { desk: desk.clone() }).render();
+    let scenario = desk.guide().map(|guide| guide.read(|runner, _| runner.scenario().name.clone()));
+    host.emit("ready", &ReadyDetail { lesson: None, scenario: scenario.as_deref() });
+    State::Practice(desk, app)
+}
+
 fn end(state: &RefCell<State>) {
     match state.replace(State::Gone) {
         State::Simulation(model, app) => {
@@ -209,6 +253,10 @@ fn end(state: &RefCell<State>) {
             app.destroy();
         }
         State::Keys(_, app) => app.destroy(),
+        State::Practice(desk, app) => {
+            desk.close();
+            app.destroy();
+        }
         State::Loading(_) | State::Gone => {}
     }
 }

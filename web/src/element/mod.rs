@@ -10,6 +10,7 @@ mod load;
 mod model;
 pub mod options;
 mod playback;
+mod practice_widget;
 mod reports;
 mod settings;
 mod topic;

@@ -72,6 +72,8 @@ pub enum Steps {
 pub struct Options {
     /// What is opened; none if no attribute says so.
     pub source: Option<Source>,
+    /// The id of a question or challenge, which is opened instead of a source.
+    pub practice: Option<String>,
     /// Id of the lesson's act; the first one by default.
     pub act: Option<String>,
     /// Id of the step to open at.
@@ -120,9 +122,11 @@ impl Options {
         let (settings, setting_texts) = reader.settings();
         let time = reader.time("t");
         let panels = reader.words("panels", &[&PANELS[..], &lesson_panels()[..]].concat());
+        let practice = reader.practice();
         let options = Options {
             is_resumed: resume.is_some(),
-            source: resume.map(Source::Link).or_else(|| reader.source(view)),
+            source: if practice.is_some() { None } else { resume.map(Source::Link).or_else(|| reader.source(view)) },
+            practice,
             act: reader.text("lesson-act"),
             step: reader.text("step"),
             steps: reader.steps(panels.as_ref()),
@@ -151,7 +155,7 @@ impl Options {
 
     /// Whether it is the keys view by itself, without a simulation.
     pub fn is_keys_only(&self) -> bool {
-        self.source.is_none() && self.view == Some(View::Keys)
+        self.source.is_none() && self.practice.is_none() && self.view == Some(View::Keys)
     }
 
     /// Whether both open the same place of the same files.
@@ -256,6 +260,12 @@ mod tests {
         assert_eq!(check("lesson=a\nscenario=b", &["lesson"]).source, Some(Source::Lesson("a".into())));
         assert_eq!(check("client=java", &["lesson"]).source, None);
         assert_eq!(check("lesson=a\nresume=abc", &[]).source, Some(Source::Link("abc".into())));
+    }
+
+    #[test]
+    fn a_practice_item_takes_the_place_of_a_source() {
+        assert_eq!(check("practice=C9", &[]).practice.as_deref(), Some("C9"));
+        assert_eq!(check("practice=C9\nlesson=a", &["practice"]).source, None);
     }
 
     #[test]

@@ -18,6 +18,13 @@ pub fn verdicts() -> Verdicts {
     store::get(VERDICTS).map(|text| Verdicts::from_json(&text)).unwrap_or_default()
 }
 
+/// Changes the stored progress.
+pub fn update(change: impl FnOnce(&mut Progress)) {
+    let mut progress = load();
+    change(&mut progress);
+    store::set(PROGRESS, Some(&progress.to_json()));
+}
+
 /// Stores a runner's progress and results. Other lessons keep theirs, which another tab may have changed.
 pub fn save(runner: &LessonRunner) {
     let slug = &runner.lesson().slug;

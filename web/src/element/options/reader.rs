@@ -25,6 +25,16 @@ impl Reader<'_> {
         (!text.is_empty()).then(|| text.to_string())
     }
 
+    /// The id of a question or challenge. It wins over the other things to show.
+    pub fn practice(&mut self) -> Option<String> {
+        let id = self.text("practice")?;
+        if let Some(other) = ["lesson", "scenario", "link"].into_iter().find(|name| self.text(name).is_some()) {
+            let message = "This widget names more than one thing to show.".to_string();
+            self.refuse("practice", message, format!("Keep one of the attributes practice and {other}."));
+        }
+        Some(id)
+    }
+
     fn refuse(&mut self, attribute: &'static str, message: String, hint: String) {
         let error = InputError::new("widget.attribute", message).at(attribute).hint(hint);
         self.problems.push(error);
@@ -44,7 +54,7 @@ impl Reader<'_> {
             0 => self.refuse(
                 "lesson",
                 "A widget needs to know what to show.".to_string(),
-                "Set one of the attributes lesson, scenario and link, or view=\"keys\".".to_string(),
+                "Set one of the attributes lesson, scenario, link and practice, or view=\"keys\".".to_string(),
             ),
             1 => {}
             _ => self.refuse(

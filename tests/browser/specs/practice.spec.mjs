@@ -1,0 +1,56 @@
+// Practice: a question on its page, and a challenge in a widget. The items themselves are tested natively.
+import { expect, heard, test } from "../course_page.mjs";
+
+const scrolls = (page) => page.evaluate(() => document.documentElement.scrollHeight > innerHeight || document.documentElement.scrollWidth > innerWidth);
+
+test.describe("practice", () => {
+  test("a question is answered by keyboard, plays its answer and counts as done", async ({ page, axe }) => {
+    await page.setViewportSize({ width: 1366, height: 680 });
+    await page.goto("#/practice");
+    await page.getByRole("link", { name: "A consumer joins an eager group" }).click();
+    const field = page.getByRole("textbox", { name: "Partitions" });
+    await field.fill("six");
+    await field.press("Enter");
+    await expect(page.getByRole("alert")).toHaveText("Type a whole number.");
+    await expect(page.locator(".time")).toHaveCount(0);
+    await field.fill("6");
+    await field.press("Enter");
+    await expect(page.locator(".practice-verdict")).toHaveText("Correct: 6");
+    await expect(page.locator(".step-next")).toBeFocused();
+    await expect(page.locator(".time")).toBeVisible();
+    expect(await scrolls(page)).toBe(false);
+    await axe();
+    await page.getByRole("link", { name: "Practice", exact: true }).click();
+    await page.reload();
+    await expect(page.getByRole("link", { name: "A consumer joins an eager group" })).toContainText("Done");
+    await axe();
+  });
+
+  test("a challenge fits a phone, and a command in its terminal solves it", async ({ page, axe }) => {
+    await page.setViewportSize({ width: 375, height: 700 });
+    await page.goto("#/practice/C4");
+    await expect(page.locator(".step-meter")).toHaveText("1 of 2 checks pass");
+    expect(await scrolls(page)).toBe(false);
+    await axe();
+    await page.getByRole("button", { name: "Terminal" }).click();
+    await page.locator(".terminal textarea").fill("kafka-configs.sh --bootstrap-server b:9092 --alter --topic logins --add-config segment.ms=3600000");
+    await page.keyboard.press("Enter");
+    await expect(page.locator(".step-meter")).toHaveText("Solved: 2 of 2 checks pass");
+    await expect(page.locator(".terminal")).toContainText("Completed updating config");
+  });
+
+  test("a widget reports each change to a challenge, and then its completion", async ({ page, course, axe }) => {
+    const widget = await course('<logarium-widget practice="C9"></logarium-widget>');
+    expect((await widget.boundingBox()).height).toBe(680);
+    await widget.getByLabel("max.block.ms").fill("2000");
+    await page.keyboard.press("Enter");
+    await expect(widget.getByRole("button", { name: "Fails: No record is lost" })).toBeVisible();
+    await widget.getByRole("radio", { name: "Keep and retry" }).check();
+    await expect.poll(() => heard(page)).toMatchObject([
+      { kind: "predict", prediction: "C9", answer: { block: "2000", handler: "drop" }, correct: false },
+      { kind: "predict", prediction: "C9", answer: { handler: "retry" }, correct: true },
+      { kind: "complete", practice: "C9", correct: true },
+    ]);
+    await axe();
+  });
+});
