@@ -118,10 +118,11 @@ impl LookAhead {
         snapshot(&self.timeline)
     }
 
-    /// The run as a view sees it when `snapshot` is the present.
+    /// The run as a view sees it when `snapshot`, the latest result of [`Self::snapshot_at`], is the present.
     pub fn run<'a>(&'a self, snapshot: &'a Snapshot) -> Run<'a> {
         let (past, future) = self.events.split_at(self.count_until(snapshot.moment));
-        let (scenario, last) = (self.timeline.scenario(), &self.last);
-        Run { archive: self, scenario, snapshot, past, future, last, ownership: &self.ownership, keys: &self.keys }
+        let (scenario, last, disks) = (self.timeline.scenario(), &self.last, &self.timeline);
+        let (ownership, keys) = (&self.ownership, &self.keys);
+        Run { archive: self, disks, scenario, snapshot, past, future, last, ownership, keys }
     }
 }

@@ -10,6 +10,7 @@ use engine::{Event, MessageDetails, Scenario, Snapshot, Time};
 use picture::Size;
 
 use crate::beat::Cue;
+use crate::disks::Disks;
 use crate::key_styles::KeyStyles;
 
 /// The input of a view.
@@ -40,6 +41,8 @@ pub struct Run<'a> {
     pub scenario: &'a Scenario,
     /// The state now, with the newest records of each partition. Share consumers are also among its consumers.
     pub snapshot: &'a Snapshot,
+    /// The brokers' log directories now. Nothing is read until a view asks.
+    pub disks: &'a dyn Disks,
     /// The events that the view keeps, up to now, oldest first. The start of a long run is missing.
     pub past: &'a [Event],
     /// Looks up what the events do not hold.

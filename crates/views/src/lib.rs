@@ -5,6 +5,7 @@
 
 mod beat;
 mod buffer;
+mod disks;
 mod group;
 mod input;
 mod key_styles;
@@ -22,6 +23,8 @@ mod transaction;
 pub mod words;
 
 pub use beat::{Beat, Cue, Trace};
+pub use disks::Disks;
 pub use input::{Archive, Baseline, Input, Run, Subject};
 pub use key_styles::KeyStyles;
 pub use registry::{Definition, SIZE_MIN, View};
+pub use storage::{QUERY, parse_query};

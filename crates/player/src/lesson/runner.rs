@@ -266,8 +266,10 @@ impl LessonRunner {
     /// That of the setting or the command.
     pub fn perform(&mut self, player: &mut Player, action: &Action) -> Result<(), InputError> {
         match action {
-            Action::Set(name, value) => self.set(player, name, value),
-            Action::Select(_) | Action::Focus(_) => player.perform(action).map(|()| self.retell(player, player.view())),
+            Action::Set(name, value) if name != views::QUERY => self.set(player, name, value),
+            Action::Set(..) | Action::Select(_) | Action::Focus(_) => {
+                player.perform(action).map(|()| self.retell(player, player.view()))
+            }
             _ => player.perform(action),
         }
     }

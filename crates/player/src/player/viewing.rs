@@ -146,6 +146,9 @@ impl Player {
             }
             // A click that does not move the handle asks for nothing.
             Action::Drag(_) => {}
+            Action::Set(name, query) if name == views::QUERY => {
+                self.set_subject(Subject { selection: Some(views::parse_query(query)?), ..self.subject.clone() });
+            }
             Action::Set(name, _) => {
                 return Err(InputError::new("player.setting", format!("\"{name}\" cannot be changed here.")));
             }

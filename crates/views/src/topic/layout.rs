@@ -310,5 +310,6 @@ fn broker_room(model: &Model<'_>, room: f32, wanted: f32, rows: &dyn Fn(f32) -> 
     let is_legible = with.height >= 24.0 || (with.has_overflow && without.has_overflow && with.tracks == 0);
     let fits = is_legible && with.tracks == without.tracks && with.lanes >= without.lanes.min(6);
     let matter = has_trouble || (run.snapshot.brokers.len() > 1 && !is_about_clients);
-    if matter && fits && room - wanted >= 70.0 { wanted } else { 0.0 }
+    let is_selected = model.input.subject.selection.as_deref().is_some_and(|id| id.starts_with("broker:"));
+    if (is_selected || (matter && fits)) && room - wanted >= 70.0 { wanted } else { 0.0 }
 }

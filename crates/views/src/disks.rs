@@ -1,0 +1,43 @@
+//! Read access to the brokers' log directories, which are too large to be part of every snapshot.
+
+use std::fmt::Debug;
+
+use engine::config_view::{ConfigEntry, ConfigsOf};
+use engine::log_view::{BatchInSegment, LogView, Lookup, TimestampLookup};
+use engine::{Observer, Timeline};
+
+/// The log directories of one run at one moment. The methods follow those of [`Timeline`].
+pub trait Disks: Debug {
+    /// A replica's directory, if the broker has one.
+    fn log(&self, broker: u32, topic: &str, partition: u32) -> Option<LogView>;
+    /// The batches of the local or remote segment with this base offset.
+    fn batches(&self, log: &LogView, segment: u64) -> Vec<BatchInSegment>;
+    /// The way to an offset, if it is on the local disk.
+    fn find_offset(&self, log: &LogView, offset: u64) -> Option<Lookup>;
+    /// The way to the first record that is not older than `millis` after the start of the run.
+    fn find_timestamp(&self, log: &LogView, millis: i64) -> Option<TimestampLookup>;
+    /// The configs in force for a topic, defaults included.
+    fn topic_configs(&self, topic: &str) -> Vec<ConfigEntry>;
+}
+
+impl<O: Observer + Debug> Disks for Timeline<O> {
+    fn log(&self, broker: u32, topic: &str, partition: u32) -> Option<LogView> {
+        self.log_view(broker, topic, partition)
+    }
+
+    fn batches(&self, log: &LogView, segment: u64) -> Vec<BatchInSegment> {
+        Timeline::batches(self, log.broker, &log.topic, log.partition, segment)
+    }
+
+    fn find_offset(&self, log: &LogView, offset: u64) -> Option<Lookup> {
+        self.lookup(log.broker, &log.topic, log.partition, offset)
+    }
+
+    fn find_timestamp(&self, log: &LogView, millis: i64) -> Option<TimestampLookup> {
+        self.lookup_timestamp(log.broker, &log.topic, log.partition, millis)
+    }
+
+    fn topic_configs(&self, topic: &str) -> Vec<ConfigEntry> {
+        self.configs(&ConfigsOf::Topic(topic.to_owned())).unwrap_or_default()
+    }
+}

@@ -1,0 +1,156 @@
+//! The insides of the two files that a lookup opens: the index and the log.
+
+use picture::{Area, Face, Item, Part, Picture, Point, Shade, Tone, curve, font, marks, point};
+
+use super::search::Search;
+use crate::storage::query::Query;
+use crate::storage::widgets::{SEARCH, file_name, line, note};
+use crate::storage::wording::{count, grouped};
+
+const CELL_HEIGHT: f32 = 44.0;
+const CELLS_MAX: usize = 6;
+/// The room above the batches for the hops of the scan.
+const HOP: f32 = 16.0;
+
+/// How far a lookup looks at an entry or a batch.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Use {
+    Unneeded,
+    Checked,
+    Found,
+}
+
+/// A box with two lines of text.
+fn cell(id: String, area: Area, [upper, lower]: [&[String]; 2], how: Use) -> Item {
+    let body = Part::rect(area, 8.0);
+    let (body, ink) = match how {
+        Use::Unneeded => (body.fill(Tone::Ink.shade(Shade::Wash)), Tone::Dim),
+        Use::Checked => (body.fill(SEARCH.shade(Shade::Tint)).stroke(SEARCH.shade(Shade::Vivid), 1.25), SEARCH),
+        Use::Found => (body.fill(SEARCH.shade(Shade::Text)), Tone::Panel),
+    };
+    let (size, spread) = if area.height >= 40.0 && area.width >= 112.0 { (13.0, 8.5) } else { (12.0, 7.3) };
+    let at = |y: f32| area.center().offset(0.0, y);
+    Item::new(id)
+        .with(body)
+        .with(line(at(-spread), upper, size, Face::Bold, area.width - 4.0).middle().tone(ink))
+        .with(line(at(spread), lower, 12.0, Face::Sans, area.width - 4.0).middle().tone(ink))
+        .label(format!("{}, {}", upper[0], lower[0]))
+}
+
+/// Draws a file's card. Returns the room for its cells, and for a remark if there is a line for the name.
+fn open(picture: &mut Picture, search: &Search<'_>, ending: &str, area: Area, above: f32) -> (Area, Option<Area>) {
+    let inner = area.inset(if area.width >= 500.0 { 12.0 } else { 4.0 }, (area.height * 0.08).min(10.0));
+    let cells = inner.split_bottom(inner.height.min(CELL_HEIGHT), 0.0).0;
+    let title = (inner.height >= CELL_HEIGHT + 20.0 + above).then(|| inner.split_top(18.0, 0.0).0.inset(2.0, 0.0));
+    // The wire into the log comes down beside its name, so that name stays short.
+    let room = (inner.width * 0.45).min(if ending == ".log" { 130.0 } else { f32::MAX });
+    let name = |row: Area| file_name(row.at(0.0, 0.5), search.segment.base_offset, ending, room);
+    picture.add(Item::new(format!("file:{ending}")).with(marks::card(area)).with_all(title.map(name)));
+    (cells, title.map(|row| row.split_right(row.width * 0.53, 0.0).0))
+}
+
+/// Draws the binary search and the entries around its result. Returns the place of that result.
+pub fn draw_index(picture: &mut Picture, search: &Search<'_>, area: Area) -> Area {
+    let (mut cells, remark) = open(picture, search, &format!(".{}", search.target.index()), area, 0.0);
+    let (entries, batches) = (search.entry_count(), search.segment.batch_count);
+    let size = count(entries as u64, "entry", "entries");
+    let wordings = [format!("Sparse: {size} for {}", count(batches, "batch", "batches")), size];
+    let mut funnel = Item::new("search").named("search", SEARCH).label(&wordings[0]).inside("step:2");
+    if cells.width >= 540.0 && entries > 1 {
+        let room;
+        (room, cells) = cells.split_left(cells.width * 0.36, 34.0);
+        let top = remark.map_or(area.y + 6.0, |row| row.bottom() + 4.0);
+        funnel =
+            funnel.with_all(halvings(search, Area::new(room.x, top, room.width, room.bottom() - top), cells.x - 4.0));
+    }
+    funnel = funnel.with_all(remark.map(|row| note(row.at(1.0, 0.5), &wordings, row.width).end()));
+    picture.add(if funnel.parts.is_empty() { funnel.with(Part::rect(cells, 8.0)) } else { funnel });
+    let column = |place: usize| cells.column(place, 3, 6.0);
+    let before = search.entry.and_then(|entry| entry.checked_sub(1));
+    let after = Some(search.entry.map_or(0, |entry| entry + 1)).filter(|after| *after < entries);
+    for (place, entry) in [before, search.entry, after].into_iter().enumerate() {
+        let none =
+            || [["No entry yet", "No entry"], ["start at byte 0", "byte 0"]].map(|words| words.map(String::from));
+        let Some([key, value]) = entry.map(|entry| search.entry_words(entry)).or((place == 1).then(none)) else {
+            continue;
+        };
+        let how = if place == 1 { Use::Checked } else { Use::Unneeded };
+        let item = cell(format!("entry:{entry:?}"), column(place), [&key, &value], how).inside("step:2");
+        picture.add(match entry {
+            _ if place == 1 => item.named("entry", SEARCH),
+            Some(entry) => item.on_click(Query::offset(search.entry_offset(entry)).action()),
+            None => item,
+        });
+    }
+    column(1)
+}
+
+/// A bar for what is left of the index after each halving, and an arrow from the last one to `tip`.
+fn halvings(search: &Search<'_>, area: Area, tip: f32) -> Vec<Part> {
+    let (rounds, scale) = (search.halvings(), area.width / search.entry_count() as f32);
+    let pitch = (area.height / rounds.len() as f32).min(9.0);
+    let bar = |(round, (low, high)): (usize, &(usize, usize))| {
+        let width = ((high - low) as f32 * scale).max(2.5);
+        Area::new(area.x + *low as f32 * scale, area.y + pitch * round as f32, width, pitch * 0.75)
+    };
+    let bars: Vec<Area> = rounds.iter().enumerate().map(bar).collect();
+    let last = bars.last().map_or(area.center(), |bar| bar.at(1.0, 0.5).offset(4.0, 0.0));
+    let (bend, y) = (tip - 18.0, area.bottom() - CELL_HEIGHT.min(area.height) / 2.0);
+    let arrow = Part::arrow([last, point(bend, last.y), point(bend, y), point(tip, y)], SEARCH, 1.5);
+    bars.into_iter().map(|bar| Part::rect(bar, 2.0).fill(SEARCH.shade(Shade::Strong))).chain([arrow]).collect()
+}
+
+/// The batches that get one of `slots` cells. `None` stands for the middle of a long scan.
+fn shown_batches(search: &Search<'_>, slots: usize) -> Vec<Option<usize>> {
+    let scanned = search.found - search.first + 1;
+    if scanned > slots {
+        return (search.first..search.first + slots - 2).map(Some).chain([None, Some(search.found)]).collect();
+    }
+    let first = search.first.saturating_sub((slots - scanned).div_ceil(2));
+    (first..search.batches.len()).take(slots).map(Some).collect()
+}
+
+/// Draws the batches around the scan. Returns the way of the scan, from above its first batch to above its last.
+pub fn draw_log(picture: &mut Picture, search: &Search<'_>, area: Area) -> Vec<Point> {
+    let (cells, remark) = open(picture, search, ".log", area, HOP - 4.0);
+    let widest = font::width(&format!("byte {}", grouped(search.segment.size_bytes)), 12.0, Face::Sans) + 14.0;
+    let slots = ((cells.width / widest) as usize).clamp(4, CELLS_MAX);
+    let mut tops = Vec::new();
+    for (column, place) in shown_batches(search, slots).into_iter().enumerate() {
+        let area = cells.column(column, slots, 4.0);
+        let how = match place {
+            Some(place) if place == search.found => Use::Found,
+            Some(place) if !(search.first..search.found).contains(&place) => Use::Unneeded,
+            _ => Use::Checked,
+        };
+        let item = match place.map(|place| &search.batches[place]) {
+            Some(batch) => {
+                let [first, last, byte] = [batch.base_offset, batch.last_offset, batch.position].map(grouped);
+                let range = match first == last {
+                    true => [format!("Offset {first}"), first.clone()],
+                    false => [format!("{first}–{last}"), format!("{first}…")],
+                };
+                let item = cell(format!("scan:{first}"), area, [&range, &[format!("byte {byte}"), byte]], how);
+                item.on_click(Query::offset(batch.base_offset).action())
+            }
+            None => {
+                let hidden = format!("{} more", search.found - search.first + 2 - slots);
+                cell("scan:more".to_owned(), area, [&[hidden], &["skipped".to_owned()]], how)
+            }
+        };
+        let name = [(Use::Found, "found"), (Use::Checked, "skipped")].into_iter().find(|(own, _)| *own == how);
+        tops.extend(name.map(|_| area.at(0.5, 0.0).offset(0.0, -1.0)));
+        picture.add(name.into_iter().fold(item.inside("step:3"), |item, (_, name)| item.named(name, SEARCH)));
+    }
+    let rise = (cells.y - area.y - 2.0).min(HOP) * 1.3;
+    let hop = |pair: &[Point]| {
+        let (from, to) = (pair[0].offset(10.0, 0.0), pair[1].offset(-10.0, -2.0));
+        curve([from, from.toward(to, 0.25).offset(0.0, -rise), from.toward(to, 0.75).offset(0.0, -rise), to])
+    };
+    let hops: Vec<Vec<Point>> = tops.windows(2).map(hop).collect();
+    let result = [format!("Found offset {}", grouped(search.offset)), format!("Offset {}", grouped(search.offset))];
+    let result = remark.map(|row| line(row.at(1.0, 0.5), &result, 13.0, Face::Bold, row.width).end().tone(SEARCH));
+    let arrows = hops.iter().filter(|_| rise >= 10.0).map(|hop| Part::arrow(hop.clone(), SEARCH, 1.75));
+    picture.add(Item::new("hops").with_all(arrows).with_all(result));
+    tops.first().copied().into_iter().chain(hops.concat()).chain(tops.last().copied()).collect()
+}

@@ -1,0 +1,128 @@
+//! The way of a lookup by offset or by timestamp, in one form.
+
+use engine::log_view::{BatchInSegment, SegmentView};
+use picture::Picture;
+
+use crate::storage::model::Model;
+use crate::storage::query::Target;
+use crate::storage::wording::{clock, count, grouped};
+
+pub struct Search<'a> {
+    pub target: Target,
+    /// The place of the segment in the log.
+    pub place: usize,
+    pub segment: &'a SegmentView,
+    /// The place of the last index entry that is not past the target.
+    pub entry: Option<usize>,
+    pub batches: Vec<BatchInSegment>,
+    /// The places of the batches where the scan starts and ends.
+    pub first: usize,
+    pub found: usize,
+    /// The offset that was looked for, or that the timestamp leads to.
+    pub offset: u64,
+}
+
+impl Target {
+    /// "52,000" or "23:43:21".
+    pub fn short(self) -> String {
+        match self {
+            Target::Offset(offset) => grouped(offset),
+            Target::Timestamp(millis) => clock(millis),
+        }
+    }
+
+    /// The ending of the index that it is searched in.
+    pub fn index(self) -> &'static str {
+        if let Target::Offset(_) = self { "index" } else { "timeindex" }
+    }
+}
+
+impl<'a> Search<'a> {
+    /// `None` if the local disk holds no such record.
+    pub fn new(model: &'a Model<'_>, target: Target) -> Option<Search<'a>> {
+        let (disks, log) = (model.run.disks, &model.log);
+        let (base, skipped, position, offset) = match target {
+            Target::Offset(offset) => {
+                disks.find_offset(log, offset).map(|way| (way.segment, way.batches_scanned, way.position, offset))?
+            }
+            Target::Timestamp(millis) => disks
+                .find_timestamp(log, millis)
+                .map(|way| (way.segment, way.batches_scanned, way.position, way.found.1))?,
+        };
+        let place = log.segments.iter().position(|segment| segment.base_offset == base)?;
+        let (segment, batches) = (&log.segments[place], model.batches(base));
+        let not_past = match target {
+            Target::Offset(_) => segment.offset_index.partition_point(|entry| base + u64::from(entry.0) <= offset),
+            Target::Timestamp(millis) => segment.time_index.partition_point(|entry| entry.0 <= millis),
+        };
+        let found = batches.iter().position(|batch| batch.position == position)?;
+        let first = found.checked_sub(skipped as usize)?;
+        Some(Search { target, place, segment, entry: not_past.checked_sub(1), batches, first, found, offset })
+    }
+
+    pub fn entry_count(&self) -> usize {
+        match self.target {
+            Target::Offset(_) => self.segment.offset_index.len(),
+            Target::Timestamp(_) => self.segment.time_index.len(),
+        }
+    }
+
+    /// The offset in an index entry.
+    pub fn entry_offset(&self, place: usize) -> u64 {
+        let relative = match self.target {
+            Target::Offset(_) => self.segment.offset_index[place].0,
+            Target::Timestamp(_) => self.segment.time_index[place].1,
+        };
+        self.segment.base_offset + u64::from(relative)
+    }
+
+    /// Wordings of what an entry is searched by, and of what it points to.
+    pub fn entry_words(&self, place: usize) -> [[String; 2]; 2] {
+        let offset = grouped(self.entry_offset(place));
+        match self.target {
+            Target::Offset(_) => {
+                let byte = grouped(u64::from(self.segment.offset_index[place].1));
+                [[format!("Offset {offset}"), offset], [format!("at byte {byte}"), format!("byte {byte}")]]
+            }
+            Target::Timestamp(_) => {
+                let time = clock(self.segment.time_index[place].0);
+                [[format!("Time {time}"), time], [format!("at offset {offset}"), offset]]
+            }
+        }
+    }
+
+    /// The entries that a binary search has left at each of its rounds, as ranges.
+    pub fn halvings(&self) -> Vec<(usize, usize)> {
+        let halve = |&(low, high): &(usize, usize)| {
+            let middle = low.midpoint(high);
+            (high - low > 1).then(|| if self.entry.unwrap_or(0) >= middle { (middle, high) } else { (low, middle) })
+        };
+        std::iter::successors(Some((0, self.entry_count())), halve).collect()
+    }
+
+    /// The facts, and a summary of the first `steps` steps.
+    pub fn describe(&self, picture: &mut Picture, steps: u8) {
+        let (start, byte) = (self.batches[self.first].position, self.batches[self.found].position);
+        picture.fact("target", self.target.short());
+        picture.fact("offset", grouped(self.offset));
+        picture.fact("segment", grouped(self.segment.base_offset));
+        picture.fact("entries", grouped(self.entry_count() as u64));
+        let entry_offset = self.entry.map_or(self.segment.base_offset, |place| self.entry_offset(place));
+        picture.fact("entry_offset", grouped(entry_offset));
+        picture.fact("entry_byte", grouped(start));
+        picture.fact("skipped", self.found - self.first);
+        picture.fact("byte", grouped(byte));
+        let noun = if let Target::Offset(_) = self.target { "offset" } else { "the first record from" };
+        let skipped = count((self.found - self.first) as u64, "batch", "batches");
+        let sentences = [
+            format!(
+                "To find {noun} {}, the broker picks segment {}.",
+                self.target.short(),
+                grouped(self.segment.base_offset)
+            ),
+            format!("The index leads to byte {}.", grouped(start)),
+            format!("It skips {skipped} and finds offset {} at byte {}.", grouped(self.offset), grouped(byte)),
+        ];
+        picture.summary = sentences[..usize::from(steps)].join(" ");
+    }
+}

@@ -1,0 +1,146 @@
+//! The axis of the retention picture: how far each segment is from the end of the log, in time or in bytes.
+
+use engine::EventKind;
+use engine::log_view::SegmentView;
+
+use crate::storage::model::Model;
+use crate::storage::wording::{bytes, elapsed, period};
+
+/// The newest segments of each tier that are measured.
+const SEGMENTS_MAX: usize = 64;
+
+/// A segment on the axis.
+#[derive(Clone, Copy)]
+pub struct Span {
+    pub base_offset: u64,
+    /// `None` if it is empty.
+    pub last_offset: Option<u64>,
+    pub is_active: bool,
+    /// The distances of its oldest and its newest record. A timestamp in the future is negative.
+    pub oldest: f64,
+    pub newest: f64,
+}
+
+/// The config that decides when a segment leaves a tier.
+#[derive(Clone, Copy)]
+pub struct Limit {
+    pub config: &'static str,
+    pub value: i64,
+}
+
+pub struct Axis {
+    /// It counts bytes rather than milliseconds.
+    pub is_size: bool,
+    pub is_tiered: bool,
+    pub local: Vec<Span>,
+    pub remote: Vec<Span>,
+    pub local_limit: Option<Limit>,
+    pub remote_limit: Option<Limit>,
+    /// The distances at the left and the right end.
+    pub far: f64,
+    pub near: f64,
+}
+
+impl Axis {
+    pub fn new(model: &Model<'_>) -> Axis {
+        let limit = |config: &'static str| {
+            let value = model.number(config).filter(|value| *value >= 0 && model.has_policy("delete"))?;
+            Some(Limit { config, value })
+        };
+        let is_tiered = model.config("remote.storage.enable") == Some("true") || !model.log.remote_segments.is_empty();
+        let by_size = limit("retention.bytes").filter(|_| !is_tiered);
+        let by_time = limit("retention.ms");
+        // -2, the default, stands for `retention.ms`.
+        let has_own = is_tiered && model.number("local.retention.ms") != Some(-2);
+        let mut axis = Axis {
+            is_size: by_size.is_some(),
+            is_tiered,
+            local: local_spans(model, by_size.is_some()),
+            remote: remote_spans(model),
+            local_limit: by_size.or(if has_own { limit("local.retention.ms") } else { by_time }),
+            remote_limit: by_time.filter(|_| is_tiered),
+            far: 1.0,
+            near: 0.0,
+        };
+        let spans = axis.local.iter().chain(&axis.remote);
+        let (oldest, newest) = spans.fold((1.0, 0.0), |(far, near), it| (it.oldest.max(far), it.newest.min(near)));
+        (axis.far, axis.near) = match by_size {
+            Some(limit) => (oldest.max(limit.value as f64 * 2.0), 0.0),
+            None => {
+                let ahead = furthest_ahead(model).max(-newest);
+                (oldest.max(reach(model, axis.local_limit, ahead)), -ahead)
+            }
+        };
+        axis
+    }
+
+    /// The place of a distance, from 0 at the left end to 1 at the right.
+    pub fn share(&self, distance: f64) -> f32 {
+        ((self.far - distance) / (self.far - self.near)).clamp(0.0, 1.0) as f32
+    }
+
+    /// "retention.ms: 1 day".
+    pub fn limit_words(&self, limit: Limit) -> String {
+        let value = if self.is_size { bytes(limit.value.unsigned_abs()) } else { period(limit.value) };
+        format!("{}: {value}", limit.config)
+    }
+
+    /// "8.0 d ago", "500 MB from the end".
+    pub fn distance_words(&self, distance: f64) -> String {
+        match () {
+            () if self.is_size => format!("{} from the end", bytes(distance as u64)),
+            () if distance < 0.0 => format!("{} ahead", elapsed(-distance as i64)),
+            () => format!("{} ago", elapsed(distance as i64)),
+        }
+    }
+}
+
+/// The age that records can reach in this run. It follows from the configs, so the axis stays put while time passes.
+fn reach(model: &Model<'_>, limit: Option<Limit>, ahead: f64) -> f64 {
+    let run = model.run.scenario.duration.map_or(0, |duration| duration.0).max(model.input.window.1.0) as f64 / 1_000.0;
+    let Some(limit) = limit.map(|limit| limit.value as f64).filter(|limit| *limit <= run * 4.0) else { return run };
+    let is_changed = model.run.events().any(|event| {
+        matches!(&event.kind, EventKind::ConfigChanged { name, .. } if &**name == "segment.ms" && event.moment.time.0 > 0)
+    });
+    let open = model.number("segment.ms").filter(|_| !is_changed).map_or(run, |millis| millis as f64);
+    (limit * 1.6).max((limit + open).min(run)).max(limit + ahead) * 1.01
+}
+
+/// How far into the future a record was dated when it was appended.
+fn furthest_ahead(model: &Model<'_>) -> f64 {
+    let leads = model.run.events().filter_map(|event| match &event.kind {
+        EventKind::BatchAppended { batch, .. } if model.replica.is_of(&batch.partition) => {
+            Some(batch.records.last()?.create_time as f64 - event.moment.time.0 as f64 / 1_000.0)
+        }
+        _ => None,
+    });
+    leads.fold(0.0, f64::max)
+}
+
+fn local_spans(model: &Model<'_>, is_size: bool) -> Vec<Span> {
+    let age = |timestamp: Option<i64>| timestamp.map_or(0.0, |timestamp| model.now_ms() as f64 - timestamp as f64);
+    let mut behind = 0.0;
+    let span = |segment: &SegmentView| {
+        let (oldest, newest) = match is_size {
+            true => (behind + segment.size_bytes as f64, behind),
+            false => (age(model.oldest_timestamp(segment)), age(segment.largest_timestamp)),
+        };
+        behind += segment.size_bytes as f64;
+        let SegmentView { base_offset, last_offset, is_active, .. } = *segment;
+        Span { base_offset, last_offset, is_active, oldest: oldest.max(newest), newest }
+    };
+    let mut spans: Vec<Span> = model.log.segments.iter().rev().take(SEGMENTS_MAX).map(span).collect();
+    spans.reverse();
+    spans
+}
+
+fn remote_spans(model: &Model<'_>) -> Vec<Span> {
+    let all = &model.log.remote_segments;
+    let span = |&(base_offset, _): &(u64, u64)| {
+        let batches = model.batches(base_offset);
+        let ages = batches.iter().map(|batch| model.now_ms() as f64 - batch.max_timestamp as f64);
+        let (oldest, newest) = (ages.clone().next()?, ages.reduce(f64::min)?);
+        Some(Span { base_offset, last_offset: Some(batches.last()?.last_offset), is_active: false, oldest, newest })
+    };
+    all[all.len().saturating_sub(SEGMENTS_MAX)..].iter().filter_map(span).collect()
+}

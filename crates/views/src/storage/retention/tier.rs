@@ -1,0 +1,196 @@
+//! One tier of the retention picture, the broker's disk or remote storage: its limit and its segments.
+
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Tone, marks, point};
+
+use super::axis::{Axis, Limit, Span};
+use crate::storage::query::Query;
+use crate::storage::widgets::{ACTIVE, DATA, PIN, line, note, placeholder};
+use crate::storage::wording::{grouped, offsets};
+
+/// The narrowest segment, with its gap.
+const PITCH_MIN: f32 = 7.0;
+const TITLE: f32 = 26.0;
+
+pub struct Tier<'a> {
+    /// `disk` or `remote`.
+    pub id: &'static str,
+    axis: &'a Axis,
+    limit: Option<Limit>,
+    area: Area,
+    /// What the axis spans. The room to its right is for an empty active segment.
+    track: Area,
+    /// The segments that fit, oldest first.
+    pub boxes: Vec<(Span, Area)>,
+    /// Below the segments, if there is room for a consumer.
+    pub pin_row: Option<Area>,
+}
+
+impl<'a> Tier<'a> {
+    pub fn new(id: &'static str, axis: &'a Axis, area: Area, has_consumers: bool) -> Tier<'a> {
+        let (spans, limit) =
+            if id == "disk" { (&axis.local, axis.local_limit) } else { (&axis.remote, axis.remote_limit) };
+        let inner = area.inset(6.0, 0.0).split_top(TITLE, 2.0).1;
+        let has_pin = has_consumers && inner.height >= 76.0;
+        let (below, inner) = inner.split_bottom(if has_pin { PIN + 12.0 } else { (inner.height * 0.1).min(16.0) }, 0.0);
+        let track = inner.split_right(if axis.is_size { 0.0 } else { (area.width * 0.07).max(26.0) }, 0.0).1;
+        let pin_row = has_pin.then(|| below.split_top(8.0, 0.0).1);
+        let mut tier = Tier { id, axis, limit, area, track, boxes: Vec::new(), pin_row };
+        tier.place(spans, inner.right());
+        tier
+    }
+
+    pub fn x(&self, distance: f64) -> f32 {
+        self.track.x + self.track.width * self.axis.share(distance)
+    }
+
+    /// The left end, if the limit is beyond it or there is none.
+    fn limit_x(&self) -> f32 {
+        self.limit.map_or(self.track.x, |limit| self.x(limit.value as f64))
+    }
+
+    /// The right edge of a box is its newest record, which is what retention goes by. The left edge may give way.
+    fn place(&mut self, spans: &[Span], end: f32) {
+        let (mut rights, mut next) = (Vec::new(), end + PITCH_MIN);
+        for span in spans.iter().rev() {
+            next = if span.last_offset.is_none() && span.is_active { end } else { self.x(span.newest) }
+                .min(next - PITCH_MIN);
+            next = if rights.is_empty() { next.max(self.track.x + PITCH_MIN) } else { next };
+            rights.extend((next >= self.track.x + PITCH_MIN).then_some((*span, next)));
+        }
+        let is_alone = spans.len() == 1 && !self.axis.is_tiered;
+        let roomy = if is_alone { ((self.x(0.0) - self.limit_x()) * 0.6).min(140.0) } else { 0.0 };
+        let mut free = self.track.x;
+        for (span, right) in rights.into_iter().rev() {
+            let wanted =
+                if span.last_offset.is_some() { self.x(span.oldest).min(right - roomy) } else { self.x(0.0) + 4.0 };
+            let left = wanted.min(right - PITCH_MIN + 2.0).max(free);
+            self.boxes.push((span, Area::new(left, self.track.y, right - left, self.track.height)));
+            free = right + 2.0;
+        }
+    }
+
+    /// The lane, the zone past the limit, and the limit's line.
+    pub fn draw_lane(&self, picture: &mut Picture, title: &[String], parent: &str) {
+        let (area, x) = (self.area, self.limit_x());
+        let is_in_view = self.limit.is_some_and(|limit| limit.value as f64 <= self.axis.far);
+        let heading = area.inset(10.0, 0.0).split_top(TITLE, 0.0).0;
+        let words = self.limit.map_or("No retention limit".to_owned(), |limit| self.axis.limit_words(limit));
+        let width = marks::pill_width(&words, 12.0).min(heading.width);
+        let left = if is_in_view { (x - width / 2.0).max(heading.x) } else { heading.right() };
+        let pill = Area::new(left.min(heading.right() - width), heading.y + 4.0, width, 20.0);
+        let (before, after) = (pill.x - heading.x, heading.right() - pill.right());
+        let name = match before >= after || before >= 170.0 {
+            true => line(heading.at(0.0, 0.55), title, 13.0, Face::Bold, before - 4.0),
+            false => line(heading.at(1.0, 0.55), title, 13.0, Face::Bold, after - 4.0).end(),
+        };
+        let past = area.split_left(if is_in_view { x - area.x } else { 0.0 }, 0.0).0;
+        let lane =
+            Item::new(self.id).with(marks::lane(area)).with(Part::rect(past, 10.0).fill(Tone::Bad.shade(Shade::Wash)));
+        picture.add(lane.with(name).named(self.id, Tone::Ink).label(&title[0]).inside(parent));
+        let tone = if is_in_view { Tone::Bad } else { Tone::Dim };
+        let mut limit =
+            Item::new(format!("limit:{}", self.id)).with_all(marks::pill(pill, &words, 12.0, tone, is_in_view));
+        if is_in_view {
+            limit = limit.with(Part::line([point(x, pill.bottom()), point(x, area.bottom())], Tone::Bad, 2.0));
+        }
+        limit = if self.id == "disk" { limit.named("limit", tone) } else { limit };
+        picture.add(limit.label(words).inside(self.id));
+    }
+
+    /// The outline of what has left this tier, if anything has.
+    pub fn draw_gone(&self, picture: &mut Picture, gone: Option<(&str, u64, u64)>, tone: Tone) {
+        let first = self.boxes.first().map_or(self.track.right(), |(_, area)| area.x);
+        let area = self.track.split_left((first.min(self.limit_x()) - self.track.x - 6.0).max(0.0), 0.0).0;
+        let Some((word, first, last)) = gone.filter(|_| area.width >= 16.0) else {
+            return picture.add(placeholder("deleted", area, tone));
+        };
+        let (range, is_tall) = (offsets(first, last), area.height >= 70.0);
+        let at = |y: f32| area.center().offset(0.0, y + if is_tall { 10.0 } else { 0.0 });
+        let item = Item::new("deleted")
+            .with(Part::rect(area, 8.0).stroke(tone, 1.5).dash(Dash::Dashed))
+            .with_all(is_tall.then(|| Part::icon(Icon::Cross, at(-30.0), 14.0, tone)))
+            .with(line(at(-8.0), &[word, "Gone"], 13.0, Face::Bold, area.width - 4.0).middle().tone(tone))
+            .with(note(at(8.0), &[&range, range.trim_start_matches("offsets ")], area.width - 4.0).middle());
+        picture.add(item.named("deleted", tone).label(format!("{word}: {range}")).inside(self.id));
+    }
+
+    /// `origin` is where a segment comes from when it enters this tier.
+    pub fn draw_segments(&self, picture: &mut Picture, origin: impl Fn(u64) -> Option<Point>) {
+        for (place, (span, area)) in self.boxes.iter().enumerate() {
+            let mut item = self.segment(span, *area);
+            item.motion.from = origin(span.base_offset);
+            let drop = area.center().offset(0.0, area.height * 0.9);
+            picture.add(item.exits_along([drop]));
+            if place == 0 && self.id == "disk" && span.last_offset.is_some() {
+                let dot = Part::circle(bar(*area).at(1.0, 0.5).offset(-4.0, 0.0), 5.0).fill(Tone::Ink);
+                let is_shown = area.width >= 24.0 && !self.axis.is_size && !self.axis.is_tiered;
+                let item = Item::new(format!("newest:{}", span.base_offset)).named("newest", Tone::Ink);
+                let item = item.with(dot.opacity(if is_shown { 1.0 } else { 0.0 }));
+                picture.add(item.exits_along([bar(*area).at(1.0, 0.5).offset(-4.0, area.height * 0.9)]));
+            }
+        }
+    }
+
+    /// A box with a bar from its oldest to its newest record, red where that is past the limit.
+    fn segment(&self, span: &Span, area: Area) -> Item {
+        let (tone, width) = if span.is_active { (ACTIVE, 1.75) } else { (Tone::Faint, 1.0) };
+        let row = bar(area);
+        let start = if span.last_offset.is_some() { self.x(span.oldest).min(row.right() - 8.0) } else { row.right() };
+        let records = row.split_right(row.right() - start.max(row.x), 0.0).0;
+        let is_past = |distance: f64| self.limit.is_some_and(|limit| distance > limit.value as f64);
+        let past = match () {
+            () if is_past(span.newest) => records.width,
+            () if is_past(span.oldest) => (self.limit_x() - records.x).clamp(0.0, records.width),
+            () => 0.0,
+        };
+        let past = records.split_left(past, 0.0).0;
+        let base = grouped(span.base_offset);
+        let contents = span.last_offset.map_or("empty".to_owned(), |last| offsets(span.base_offset, last));
+        let names = [
+            format!("Segment {base}{}", if span.is_active { " (active)" } else { "" }),
+            format!("Segment {base}"),
+            base,
+        ];
+        let inset = (area.width * 0.08).min(10.0);
+        let at = |share: f32| point(area.x + inset, area.y + area.height * share);
+        let room = if area.height >= 56.0 { area.width - inset - 1.0 } else { 0.0 };
+        let name_at = at(if area.height >= 56.0 { 0.18 } else { 0.24 });
+        let id = format!("{}:{}", if self.id == "disk" { "segment" } else { "remote" }, span.base_offset);
+        let item = Item::new(&id)
+            .with(Part::rect(area, (area.width / 3.0).min(8.0)).fill(Tone::Panel).stroke(tone, width))
+            .with(Part::rect(records, 4.0).fill(DATA.shade(Shade::Strong)))
+            .with(Part::rect(past, 4.0).fill(Tone::Bad.shade(Shade::Soft)))
+            .with(Part::hatch(past, 4.0, Tone::Bad.shade(Shade::Vivid)).opacity(if past.width >= 6.0 {
+                1.0
+            } else {
+                0.0
+            }))
+            .with(line(
+                name_at,
+                &names,
+                12.0,
+                Face::Bold,
+                if area.height >= 32.0 { area.width - inset - 1.0 } else { 0.0 },
+            ))
+            .with(note(at(0.84), &[&contents, contents.trim_start_matches("offsets ")], room))
+            .named(&id, Tone::Ink)
+            .label(format!("{}: {contents}, the newest {}", names[0], self.axis.distance_words(span.newest)))
+            .inside(self.id)
+            .on_click(Query::offset(span.base_offset).action());
+        if span.is_active { item.named("active", ACTIVE) } else { item }
+    }
+
+    /// The point under the record at an offset, or under the end of the last segment.
+    pub fn point_of(&self, offset: u64) -> Option<Point> {
+        let (span, area) = self.boxes.iter().rfind(|(span, _)| span.base_offset <= offset).or(self.boxes.first())?;
+        let count = span.last_offset.map_or(1, |last| last + 1 - span.base_offset);
+        Some(area.at((offset.saturating_sub(span.base_offset) as f32 / count as f32).min(1.0), 1.0))
+    }
+}
+
+/// The row of a box that its records lie in.
+fn bar(area: Area) -> Area {
+    let (top, height) = if area.height >= 56.0 { (0.35, 0.32) } else { (0.52, 0.36) };
+    let row = Area::new(area.x, area.y + area.height * top, area.width, area.height * height);
+    row.inset((area.width * 0.15).min(4.0), 0.0)
+}
