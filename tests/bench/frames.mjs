@@ -1,4 +1,5 @@
 // Main-thread time per frame in Chromium: script, style, layout and paint, as CPU time of the page's thread.
+// The mean is over the frames of the display, including those in which the app finds nothing worth painting.
 
 export const LESSONS = [
   "key-to-partition", "one-key-two-libraries", "grow-the-topic", "log-not-queue", "commit-in-two-phases",

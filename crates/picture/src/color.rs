@@ -106,6 +106,14 @@ impl Tone {
         Color(self, shade)
     }
 
+    /// Its name in CSS classes, such as `good` or `k3`.
+    pub fn name(self) -> String {
+        match self {
+            Tone::Series(_) => TOKENS[self.index()].0.to_owned(),
+            named => format!("{named:?}").to_ascii_lowercase(),
+        }
+    }
+
     fn index(self) -> usize {
         match self {
             Tone::Ink => 0,
@@ -130,6 +138,11 @@ impl Tone {
 }
 
 impl Color {
+    /// The CSS class that sets `fill` or `stroke` to it on a page.
+    pub fn class(self, property: &str) -> String {
+        format!("{property}-{}-{}", self.0.name(), self.1 as u8)
+    }
+
     /// The background of a lane.
     pub const LANE: Color = Color(Tone::Ink, Shade::Trace);
 

@@ -3,6 +3,7 @@
 //! A view lays out a resting [`Picture`]. Motion is not its job: [`tween()`] moves every [`Item`] from its place in one
 //! picture to its place in the next, by id. This crate knows neither the simulator nor a browser.
 
+pub mod cadence;
 pub mod check;
 mod color;
 mod control;

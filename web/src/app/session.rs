@@ -103,6 +103,7 @@ struct Inner {
     /// The size of the figure that shows this session.
     size: Cell<Option<Size>>,
     picture: RefCell<Option<Rc<Picture>>>,
+    painted_ms: Cell<f64>,
     reduces_motion: Cell<bool>,
     motion_watch: RefCell<Option<theme::Watch>>,
     membership: RefCell<Option<Membership>>,
@@ -158,6 +159,7 @@ impl Session {
             palette: RefCell::default(),
             size: Cell::new(None),
             picture: RefCell::default(),
+            painted_ms: Cell::new(0.0),
             reduces_motion: Cell::new(reduces_motion),
             motion_watch: RefCell::default(),
             membership: RefCell::default(),
@@ -221,13 +223,13 @@ impl Session {
     /// Lays the picture out for a size and paints it at once. An empty size is that of a hidden figure.
     pub fn resize(&self, size: Size) {
         if size.width > 0.0 && size.height > 0.0 && self.0.size.replace(Some(size)) != Some(size) {
-            self.paint();
+            self.paint(self.0.draw());
             frame_loop::wake();
         }
     }
 
-    fn paint(&self) {
-        self.0.draw();
+    fn paint(&self, picture: Option<Rc<Picture>>) {
+        self.0.picture.replace(picture);
         let painters: Vec<_> = self.0.painters.borrow().values().cloned().collect();
         painters.iter().for_each(|paint| paint(self));
     }
@@ -487,8 +489,8 @@ impl Inner {
     }
 
     /// Makes the frame that painters show.
-    fn draw(&self) {
-        let Some(size) = self.size.get() else { return };
+    fn draw(&self) -> Option<Rc<Picture>> {
+        let size = self.size.get()?;
         let mut player = self.player.borrow_mut();
         let mut picture = player.picture(size);
         // Off screen there are no further frames, and a printout must not show the start of a blend.
@@ -496,7 +498,13 @@ impl Inner {
             player.tick(BLEND_US_MAX, ENTRIES_PER_FRAME);
             picture = player.picture(size);
         }
-        self.picture.replace(picture);
+        picture
+    }
+
+    /// Whether this frame of a motion differs too little from the one on screen to be painted yet.
+    fn can_wait(&self, next: Option<&Picture>, now_ms: f64) -> bool {
+        let is_due = |(painted, next)| picture::cadence::is_due(painted, next, now_ms - self.painted_ms.get());
+        self.player.borrow().is_animating() && !self.picture.borrow().as_deref().zip(next).is_none_or(is_due)
     }
 
     /// Tells the listeners whose time has come; all of them once nothing plays.
@@ -531,10 +539,17 @@ impl Animated for Inner {
 
     fn frame(self: Rc<Self>, now_ms: f64) {
         let elapsed_ms = self.last_frame_ms.replace(Some(now_ms)).map_or(0.0, |last| now_ms - last);
+        let is_forced = self.is_dirty.get();
         let has_moved = self.advance(elapsed_ms.clamp(0.0, FRAME_MS_MAX));
-        self.tell(now_ms);
-        if has_moved {
-            Session(Rc::clone(&self)).paint();
+        let picture = has_moved.then(|| self.draw());
+        if is_forced || !picture.as_ref().is_some_and(|picture| self.can_wait(picture.as_deref(), now_ms)) {
+            self.tell(now_ms);
+            if let Some(picture) = picture {
+                self.painted_ms.set(now_ms);
+                // A listener may have changed the player.
+                let picture = if self.is_dirty.get() { self.draw() } else { picture };
+                Session(Rc::clone(&self)).paint(picture);
+            }
         }
         statistics::frame_ended(now_ms);
     }

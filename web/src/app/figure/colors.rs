@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use picture::{Color, Shade, Tone};
+use picture::{Shade, Theme, Tone};
 
 use super::sheet;
 
@@ -25,32 +25,39 @@ const SHADES: [Shade; 8] =
 /// Makes the classes available in the document or shadow root of `node`.
 pub fn adopt(node: &web_sys::Node) {
     sheet::adopt(node, "colors", rules);
+    if node.get_root_node().node_type() == web_sys::Node::DOCUMENT_NODE {
+        sheet::adopt(node, "plain colors", plain_rules);
+    }
 }
 
 /// The class that sets `--tone` to the readable shade of a tone. It works wherever there is a figure.
 pub fn tone_class(tone: Tone) -> String {
-    format!("tone-{}", tone_name(tone))
+    format!("tone-{}", tone.name())
 }
 
-/// The class that sets `fill` or `stroke` to a color.
-pub fn paint_class(property: &str, Color(tone, shade): Color) -> String {
-    format!("{property}-{}-{}", tone_name(tone), shade as u8)
+fn tones() -> impl Iterator<Item = Tone> {
+    NAMED_TONES.into_iter().chain((0..SERIES_COUNT).map(Tone::Series))
 }
 
-fn tone_name(tone: Tone) -> String {
-    match tone {
-        Tone::Series(number) => format!("k{}", number % SERIES_COUNT),
-        named => format!("{named:?}").to_ascii_lowercase(),
+/// Only a widget's host can change the tokens. Elsewhere, plain values spare the browser mixing them in every frame.
+fn plain_rules() -> String {
+    let mut css = "@media (forced-colors: none){".to_owned();
+    for color in tones().flat_map(|tone| SHADES.map(|shade| tone.shade(shade))) {
+        let (light, dark) = (color.hex(Theme::Light), color.hex(Theme::Dark));
+        for property in ["fill", "stroke"] {
+            let _ = writeln!(css, ".{}{{{property}:light-dark({light},{dark})}}", color.class(property));
+        }
     }
+    css + "}"
 }
 
 fn rules() -> String {
     let mut css = String::new();
-    for tone in NAMED_TONES.into_iter().chain((0..SERIES_COUNT).map(Tone::Series)) {
+    for tone in tones() {
         let _ = writeln!(css, ".{}{{--tone:{}}}", tone_class(tone), tone.shade(Shade::Text).css());
         for color in SHADES.map(|shade| tone.shade(shade)) {
             for property in ["fill", "stroke"] {
-                let _ = writeln!(css, ".{}{{{property}:{}}}", paint_class(property, color), color.css());
+                let _ = writeln!(css, ".{}{{{property}:{}}}", color.class(property), color.css());
             }
         }
     }
@@ -64,6 +71,6 @@ mod tests {
     #[test]
     fn a_series_beyond_the_palette_has_a_rule() {
         let color = Tone::Series(200).shade(Shade::Tint);
-        assert!(rules().contains(&format!(".{}{{fill:{}}}", paint_class("fill", color), color.css())));
+        assert!(rules().contains(&format!(".{}{{fill:{}}}", color.class("fill"), color.css())));
     }
 }

@@ -3,7 +3,6 @@
 use picture::{Area, Face, LegendEntry, Part, Shade, Swatch, font, markup, point};
 use yew::{Html, Properties, component, html, use_effect_with, use_node_ref, use_state_eq};
 
-use super::colors::paint_class;
 use super::observe::use_width;
 use crate::app::session::Session;
 use crate::app::statistics;
@@ -67,8 +66,8 @@ fn swatch(entry: &LegendEntry) -> Vec<Part> {
 
 fn shape(part: &Part) -> Html {
     let element = markup::element(part);
-    let fill = element.fill.map(|color| paint_class("fill", color));
-    let stroke = element.stroke.map(|color| paint_class("stroke", color));
+    let fill = element.fill.map(|color| color.class("fill"));
+    let stroke = element.stroke.map(|color| color.class("stroke"));
     let mut tag = yew::virtual_dom::VTag::new(element.tag);
     tag.add_attribute("class", yew::classes!(fill, stroke).to_string());
     element.attributes.into_iter().for_each(|(name, value)| tag.add_attribute(name, value));

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use picture::{Item, Picture, Size, markup};
 use wasm_bindgen::JsValue;
-use web_sys::{Document, Element};
+use web_sys::{Document, Element, Node};
 
 use super::colors;
 
@@ -167,7 +167,11 @@ impl Painted {
         if (old.fill, old.stroke, attribute(&old, "class")) != (new.fill, new.stroke, attribute(new, "class")) {
             node.set_attribute("class", &classes(new))?;
         }
-        if old.content != new.content || old.children != new.children {
+        if old.children.is_empty() && new.children.is_empty() {
+            if old.content != new.content {
+                set_text(node, &new.content);
+            }
+        } else if old.content != new.content || old.children != new.children {
             node.set_text_content(Some(&new.content));
             for child in &new.children {
                 node.append_child(&Painted::new(document, child.clone())?.node)?;
@@ -177,13 +181,18 @@ impl Painted {
     }
 }
 
+/// Changes an element's only text node in place. Replacing the node would make the browser match selectors again.
+pub fn set_text(element: &Node, text: &str) {
+    element.first_child().as_ref().unwrap_or(element).set_text_content(Some(text));
+}
+
 fn attribute<'a>(element: &'a markup::Element, wanted: &str) -> Option<&'a str> {
     element.attributes.iter().find(|(name, _)| *name == wanted).map(|(_, value)| value.as_str())
 }
 
 fn classes(element: &markup::Element) -> String {
-    let fill = element.fill.map(|color| colors::paint_class("fill", color));
-    let stroke = element.stroke.map(|color| colors::paint_class("stroke", color));
+    let fill = element.fill.map(|color| color.class("fill"));
+    let stroke = element.stroke.map(|color| color.class("stroke"));
     let classes: Vec<&str> =
         [fill.as_deref(), stroke.as_deref(), attribute(element, "class")].into_iter().flatten().collect();
     classes.join(" ")

@@ -11,7 +11,6 @@ use yew::{
     Callback, Html, KeyboardEvent, NodeRef, PointerEvent, Properties, component, html, use_effect_with, use_memo,
 };
 
-use super::colors::paint_class;
 use crate::app::session::{Rate, Session, use_selector};
 
 /// Of dots that are closer than this share of the track, only the first is drawn.
@@ -64,7 +63,7 @@ pub fn Track(props: &TrackProps) -> Html {
     };
     let keyed = session.clone();
     let dot = |dot: &Dot| {
-        html! { <circle class={paint_class("fill", dot.tone.into())} cx={percent(dot.progress)} cy="50%" r="5"><desc>{ &dot.label }</desc></circle> }
+        html! { <circle class={picture::Color::from(dot.tone).class("fill")} cx={percent(dot.progress)} cy="50%" r="5"><desc>{ &dot.label }</desc></circle> }
     };
     // The first values are part of the markup, because the effect that keeps them current may run later.
     let first = use_memo((), |()| session.read(|player| player.shown_time().millis().to_string()));
@@ -116,7 +115,7 @@ impl Slider {
         set(&self.track, "aria-valuemax", &horizon.max(now).millis().to_string());
         set(&self.track, "aria-valuenow", &now.millis().to_string());
         set(&self.track, "aria-valuetext", &text);
-        self.readout.get().iter().for_each(|readout| readout.set_text_content(Some(&text)));
+        self.readout.get().iter().for_each(|readout| super::painter::set_text(readout, &text));
         self.shown_text.replace(text);
         if !is_playing && self.track.cast::<Element>().is_some_and(|track| track.matches(":focus-visible") == Ok(true))
         {
