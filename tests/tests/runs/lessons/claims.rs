@@ -32,7 +32,7 @@ fn a_swapped_or_unbound_number_fails() {
     };
     let right = "{Six @check:join.stopped} stop for {0.6 s @check:join} and {3 @check:join.moved} move";
     assert_eq!(lesson(right), [""; 0]);
-    assert_eq!(lesson("{45 s @config:session.timeout.ms}, {6 @scenario:topic.0.partitions}, `acks=1`, P3"), [""; 0]);
+    assert_eq!(lesson("{45 s @config:session.timeout.ms}, {50 @scenario:topic.1.partitions}, `acks=1`, P3"), [""; 0]);
     assert_eq!(lesson("{3 @check:join.stopped} stop and {six @check:join.moved} move").len(), 2);
     assert_eq!(lesson("Six stop, and `3` move, {3 @moved}").len(), 3);
 }
