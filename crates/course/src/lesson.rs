@@ -132,6 +132,9 @@ pub struct Step {
     /// What the text claims without binding it: names as in `{name}`, and their values. `!0` means any value but 0.
     #[serde(default)]
     pub requires: BTreeMap<String, String>,
+    /// Queries for which search leads here first, because this is where the thing happens.
+    #[serde(default)]
+    pub finds: Vec<String>,
     /// The numbers in its heading and caption that are read from the simulation.
     #[serde(skip)]
     pub claims: Vec<Claim>,

@@ -18,6 +18,7 @@ pub mod probe;
 pub mod read;
 pub mod scenario_file;
 mod scrub;
+pub mod search;
 pub mod settings;
 pub mod sizing;
 mod stage;

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use course::Lesson;
 use engine::{Duration, Scenario, Time};
 use picture::{Picture, Shape, Size, Theme, check};
-use player::{FORMATS, LessonRunner, Opening, Player};
+use player::{FORMATS, LessonRunner, Opening, Player, Preview};
 use views::View;
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
@@ -23,8 +23,9 @@ cargo xtask shots [LESSON...] [OPTIONS]    writes target/shots/LESSON.html; with
   --moving          also three frames on the way to each step's end
   --no-text         without any text, to see what the shapes say by themselves
   --png             also a PNG of the sheet, by way of Chromium
+  --previews        instead, update the lessons' durations and thumbnails in static/lessons/previews.json
   --scenario NAME   a shipped scenario or a file instead of a lesson, with --view ID, --at SECONDS, --focus NAME";
-const FLAGS: [&str; 3] = ["moving", "no-text", "png"];
+const FLAGS: [&str; 4] = ["moving", "no-text", "png", "previews"];
 const OPTIONS: [&str; 7] = ["step", "size", "theme", "scenario", "view", "at", "focus"];
 const GAP: f32 = 12.0;
 const CAPTION_HEIGHT: f32 = 60.0;
@@ -62,6 +63,23 @@ fn read(folder: &str, name: &str) -> Result<String> {
 
 fn scenario(name: &str) -> Result<(String, Scenario)> {
     Ok((name.to_owned(), course::scenario_from_text(&read("scenarios", name)?)?))
+}
+
+fn opening(lesson: Lesson) -> Result<Opening> {
+    let scenarios = lesson.scenarios().into_iter().map(scenario).collect::<Result<_>>()?;
+    Ok(Opening::new(Rc::new(lesson), scenarios))
+}
+
+fn update_previews(slugs: &[String]) -> Result<()> {
+    let folder = root().join("static/lessons");
+    let cards: serde_json::Value = serde_json::from_str(&fs::read_to_string(folder.join("cards.json"))?)?;
+    let file = folder.join("previews.json");
+    let mut previews: BTreeMap<String, Preview> = serde_json::from_str(&fs::read_to_string(&file)?)?;
+    for slug in slugs {
+        let opening = opening(Lesson::from_toml(&read("lessons", slug)?)?)?;
+        previews.insert(slug.clone(), Preview::of(&opening, cards[slug]["frame"].as_str())?);
+    }
+    Ok(fs::write(file, serde_json::to_string_pretty(&previews)? + "\n")?)
 }
 
 fn without_text(picture: &Picture) -> Picture {
@@ -117,7 +135,11 @@ impl Arguments {
         }
         let index = course::Index::from_json(&fs::read_to_string(root().join("static/lessons/index.json"))?)?;
         let all = index.built().map(|(_, entry)| entry.slug.clone()).collect();
-        for name in if self.lessons.is_empty() { &all } else { &self.lessons } {
+        let names = if self.lessons.is_empty() { &all } else { &self.lessons };
+        if self.get("previews").is_some() {
+            return update_previews(names);
+        }
+        for name in names {
             let lesson = Lesson::from_toml(&read("lessons", name)?)?;
             self.write(&lesson.slug.clone(), &self.lesson_rows(lesson)?)?;
         }
@@ -158,8 +180,7 @@ impl Arguments {
     }
 
     fn lesson_rows(&self, lesson: Lesson) -> Result<Vec<Row>> {
-        let scenarios = lesson.scenarios().into_iter().map(scenario).collect::<Result<_>>()?;
-        let (opening, themes) = (Opening::new(Rc::new(lesson), scenarios), self.themes()?);
+        let (opening, themes) = (opening(lesson)?, self.themes()?);
         let mut rows: BTreeMap<(usize, usize, usize), Row> = BTreeMap::new();
         for size in self.sizes()? {
             for (index, step) in player::review(&opening, size)?.iter().enumerate() {

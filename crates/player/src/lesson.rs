@@ -3,6 +3,7 @@
 mod formats;
 mod opening;
 mod page;
+mod preview;
 mod review;
 mod runner;
 mod script;
@@ -12,6 +13,7 @@ mod verdicts;
 pub use formats::{FORMATS, Format};
 pub use opening::Opening;
 pub use page::Page;
+pub use preview::Preview;
 pub use review::{ReviewedStep, review};
 pub use runner::{LessonRunner, News};
 pub use story::shown_names;

@@ -14,7 +14,7 @@ mod projector;
 mod reel;
 
 pub use lesson::{
-    FORMATS, Format, LessonRunner, News, Opening, Page, ReviewedStep, Verdict, Verdicts, review, shown_names,
+    FORMATS, Format, LessonRunner, News, Opening, Page, Preview, ReviewedStep, Verdict, Verdicts, review, shown_names,
 };
 pub use player::{Changed, ConsoleEntry, Drag, Hurry, Player, SPEED_MAX, SPEED_MIN, seek_start};
 pub use position::Position;

@@ -42,6 +42,8 @@ pub fn Header(props: &HeaderProps) -> Html {
                 { link(route, Route::Embed, "Embed") }
             </nav>
             <a class="kafka-version" href="#/model">{ format!("Simulates Kafka {}", engine::version::KAFKA) }</a>
+            <button type="button" class="icon" title="Search (/)" aria-label="Search" aria-keyshortcuts="/ Control+K"
+                onclick={|_| super::search::open()}>{ Icon::Inspector.html() }</button>
             <ThemeButton />
         </header>
     }

@@ -1,17 +1,15 @@
 //! The home page: three live figures on the first screen, then the course and the labs.
 
-mod cards;
+pub mod cards;
 mod course;
 mod keys_tab;
 mod run_tab;
 mod showcase;
-mod thumbnail;
 
 use yew::{Html, component, html};
 
-use self::course::Course;
+use self::course::{Course, use_overview};
 use self::showcase::Showcase;
-use super::figure::icon;
 use super::router::{Location, Route};
 
 const FIRST_LESSON: &str = "log-not-queue";
@@ -20,6 +18,7 @@ const ARROW: &str = "M3 8h10M9 4l4 4-4 4";
 /// The page. `index.html` shows the same heading while the module loads.
 #[component]
 pub fn HomePage() -> Html {
+    let overview = use_overview();
     html! {
         <div class="home">
             <div class="home-first">
@@ -29,11 +28,11 @@ pub fn HomePage() -> Html {
                 </div>
                 <Showcase />
                 <p class="home-actions">
-                    <a class="button primary" href={lesson_address(FIRST_LESSON)}>{ "Start the course" }{ icon(ARROW) }</a>
+                    { overview.start_button() }
                     <a class="button" href="#/play">{ "Open playground" }</a>
                 </p>
             </div>
-            <Course />
+            <Course {overview} />
             <Labs />
         </div>
     }

@@ -25,6 +25,7 @@ pub mod play;
 pub mod practice;
 pub mod reveal;
 pub mod router;
+pub mod search;
 pub mod session;
 pub mod share;
 pub mod shared;

@@ -16,6 +16,7 @@ use super::overlay::Overlay;
 use super::play::PlayPage;
 use super::practice::{PracticeList, PracticePage};
 use super::router::{Location, Route, Watch};
+use super::search::SearchDialog;
 use super::share;
 use super::shared::SharedPage;
 use super::size::SizePage;
@@ -41,6 +42,7 @@ pub fn App() -> Html {
             <main id="main" tabindex="-1">{ page(&location) }</main>
             <Footer />
             <TermDialog />
+            <SearchDialog />
             <Overlay is_asked={location.option("debug").is_some()} />
         </>
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use course::{IndexEntry, Lesson};
+use player::Preview;
 use serde::Deserialize;
 
 use crate::app::data;
@@ -14,10 +15,8 @@ use crate::app::lesson::{index, progress};
 pub struct Card {
     /// One short sentence.
     pub summary: String,
-    /// About how long the main path takes.
-    pub minutes: u32,
-    /// Rows of signs, which [`super::thumbnail`] draws.
-    pub thumbnail: Vec<String>,
+    /// The id of the step that its thumbnail shows.
+    pub frame: Option<String>,
     /// More words to be found by, such as config and exception names.
     pub keywords: String,
 }
@@ -31,8 +30,16 @@ pub struct Chapter {
     pub lessons: Vec<(IndexEntry, Card)>,
 }
 
-/// Completed steps of a lesson's main path, and all of its steps.
-pub type Completion = (usize, usize);
+/// How far the user has got on a lesson's main path.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Completion {
+    /// Completed steps.
+    pub done: usize,
+    /// All steps.
+    pub steps: usize,
+    /// The last step that was completed without a gap before it.
+    pub reached: Option<String>,
+}
 
 /// The chapters of the course.
 pub async fn chapters() -> Result<Vec<Chapter>, String> {
@@ -48,6 +55,12 @@ pub async fn chapters() -> Result<Vec<Chapter>, String> {
     Ok(chapters.collect())
 }
 
+/// The duration and thumbnail of each lesson. Cards do without them if the file cannot be read.
+pub async fn previews() -> BTreeMap<String, Preview> {
+    let text = data::load("lessons/previews.json").await;
+    text.ok().and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
+}
+
 /// The completion of each lesson that the user has started. Only those lessons' files are loaded.
 pub async fn completions(chapters: &[Chapter]) -> BTreeMap<String, Completion> {
     let progress = progress::load();
@@ -58,22 +71,10 @@ pub async fn completions(chapters: &[Chapter]) -> BTreeMap<String, Completion> {
         // The lesson's own page reports a file that cannot be read.
         let Some(lesson) = text.ok().and_then(|text| Lesson::from_toml(&text).ok()) else { continue };
         let steps = || lesson.acts.iter().filter(|act| !act.deeper).flat_map(|act| &act.steps);
-        completions.insert(
-            entry.slug.clone(),
-            (steps().filter(|step| done.steps.contains(&step.id)).count(), steps().count()),
-        );
+        let is_done = |step: &&course::Step| done.steps.contains(&step.id);
+        let reached = steps().take_while(is_done).last().map(|step| step.id.clone());
+        let completion = Completion { done: steps().filter(is_done).count(), steps: steps().count(), reached };
+        completions.insert(entry.slug.clone(), completion);
     }
     completions
-}
-
-/// Whether every word of a query occurs in a lesson's card or chapter, in any case.
-pub fn matches(query: &str, chapter: &Chapter, (entry, card): &(IndexEntry, Card)) -> bool {
-    let text =
-        [&chapter.title, &entry.title, &entry.slug, &card.summary, &card.keywords].map(|text| text.to_lowercase());
-    query.to_lowercase().split_whitespace().all(|word| {
-        // A pasted exception comes with its package and a colon.
-        let word = word.trim_end_matches(':');
-        let word = word.rsplit('.').next().filter(|name| name.ends_with("exception")).unwrap_or(word);
-        text.iter().any(|text| text.contains(word))
-    })
 }

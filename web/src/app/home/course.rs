@@ -1,102 +1,135 @@
-//! The course on the home page: a search box, and a card for each lesson by chapter.
+//! The course on the home page: where to continue, and a card for each lesson by chapter.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use course::IndexEntry;
+use player::Preview;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{HtmlInputElement, InputEvent};
-use yew::{AttrValue, Html, TargetCast, component, html, use_callback, use_effect_with, use_state, use_state_eq};
+use yew::{Html, component, hook, html, use_effect_with, use_state};
 
 use super::cards::{self, Card, Chapter, Completion};
-use super::lesson_address;
-use super::thumbnail::thumbnail;
+use super::{ARROW, FIRST_LESSON, lesson_address};
 use crate::app::figure::icon;
+use crate::app::icons::Icon;
+use crate::app::router::{Location, Route};
+use crate::app::search;
 
-type Completions = BTreeMap<String, Completion>;
+/// The course and the user's progress in it.
+#[derive(Debug, Default, PartialEq)]
+pub struct Overview {
+    chapters: Vec<Chapter>,
+    previews: BTreeMap<String, Preview>,
+    completions: BTreeMap<String, Completion>,
+    error: Option<String>,
+}
 
-/// The list, filtered by what is typed into the search box.
-#[component]
-pub fn Course() -> Html {
-    let chapters = use_state(|| Ok::<_, String>(Rc::<[Chapter]>::default()));
-    let completions = use_state_eq(Completions::new);
-    let query = use_state_eq(AttrValue::default);
-    let setters = (chapters.setter(), completions.setter());
+/// Loads the overview, which is empty until then.
+#[hook]
+pub fn use_overview() -> Rc<Overview> {
+    let overview = use_state(Rc::<Overview>::default);
+    let setter = overview.setter();
     use_effect_with((), move |()| {
         spawn_local(async move {
-            let loaded = cards::chapters().await.map(Rc::<[Chapter]>::from);
-            setters.0.set(loaded.clone());
-            setters.1.set(cards::completions(&loaded.unwrap_or_default()).await);
+            setter.set(Rc::new(match cards::chapters().await {
+                Ok(chapters) => {
+                    let (previews, completions) = (cards::previews().await, cards::completions(&chapters).await);
+                    Overview { chapters, previews, completions, error: None }
+                }
+                Err(error) => Overview { error: Some(error), ..Overview::default() },
+            }));
         });
     });
-    let oninput = use_callback(query.setter(), |event: InputEvent, query| {
-        query.set(event.target_unchecked_into::<HtmlInputElement>().value().into());
-    });
-    let all = chapters.as_deref().unwrap_or_default();
-    let found =
-        |chapter: &Chapter| chapter.lessons.iter().filter(|lesson| cards::matches(&query, chapter, lesson)).count();
-    let status = match all.iter().map(found).sum() {
-        _ if query.trim().is_empty() || all.is_empty() => String::new(),
-        0 => format!("No lesson matches \"{}\". Try fewer words.", query.trim()),
-        1 => "1 lesson matches.".to_owned(),
-        count => format!("{count} lessons match."),
-    };
+    Rc::clone(&overview)
+}
+
+impl Overview {
+    /// The button that starts the course, or continues with the furthest lesson that was started or the one after it.
+    pub fn start_button(&self) -> Html {
+        let lessons: Vec<&IndexEntry> =
+            self.chapters.iter().flat_map(|chapter| &chapter.lessons).map(|(entry, _)| entry).collect();
+        let completion = |entry: &IndexEntry| self.completions.get(&entry.slug);
+        // Opening a lesson completes its first step, so one step is not yet a start.
+        let furthest = lessons.iter().rposition(|entry| completion(entry).is_some_and(|it| it.done > 1));
+        let is_open = |entry: &&&IndexEntry| completion(entry).is_none_or(|it| it.done < it.steps);
+        let next = furthest.and_then(|place| lessons[place..].iter().chain(&lessons).find(is_open));
+        let Some(entry) = next else {
+            return html! { <a class="button primary" href={lesson_address(FIRST_LESSON)}>{ "Start the course" }{ icon(ARROW) }</a> };
+        };
+        let step = completion(entry).and_then(|it| it.reached.as_ref());
+        let location =
+            step.into_iter().fold(Location::new(Route::Learn(entry.slug.clone())), |at, id| at.with("step", id));
+        html! {
+            <a class="button primary" href={location.to_string()} title={entry.title.clone()}>{ "Continue the course" }{ icon(ARROW) }</a>
+        }
+    }
+
+    fn chapter(&self, place: usize) -> Html {
+        let Chapter { title, lessons } = &self.chapters[place];
+        let minutes: u64 = lessons.iter().filter_map(|(entry, _)| Some(self.previews.get(&entry.slug)?.minutes)).sum();
+        let facts =
+            format!("Chapter {} of {} · {} lessons · {minutes} min", place + 1, self.chapters.len(), lessons.len());
+        html! {
+            <div key={place} class="chapter">
+                <div class="chapter-head"><h3>{ title }</h3><span>{ facts }</span></div>
+                <ol class="home-cards">
+                    { for lessons.iter().enumerate().map(|(index, (entry, card))| self.lesson(index + 1, entry, card)) }
+                </ol>
+            </div>
+        }
+    }
+
+    fn lesson(&self, number: usize, entry: &IndexEntry, card: &Card) -> Html {
+        let state = match self.completions.get(&entry.slug).filter(|it| it.done > 0) {
+            Some(Completion { done, steps, .. }) if done == steps => {
+                html! { <span class="home-card-done">{ Icon::Done.html() }{ "Done" }</span> }
+            }
+            Some(Completion { done, steps, .. }) => html! {
+                <>
+                    <span>{ format!("{done} of {steps} steps") }</span>
+                    <progress aria-hidden="true" value={done.to_string()} max={steps.to_string()} />
+                </>
+            },
+            None => Html::default(),
+        };
+        let preview = self.previews.get(&entry.slug);
+        html! {
+            <li key={entry.slug.clone()}>
+                <a class="home-card lesson-card" href={lesson_address(&entry.slug)}>
+                    <strong>{ format!("{number}. {}", entry.title) }</strong>
+                    <span>{ &card.summary }</span>
+                    <span class="home-card-facts">
+                        if let Some(preview) = preview { <span>{ format!("{} min", preview.minutes) }</span> }
+                        { state }
+                    </span>
+                    // The site's own file, which holds shapes and no text.
+                    { preview.map(|preview| Html::from_html_unchecked(preview.thumbnail.clone().into())) }
+                </a>
+            </li>
+        }
+    }
+}
+
+/// Properties of [`Course`].
+#[derive(Debug, PartialEq, yew::Properties)]
+pub struct CourseProps {
+    /// What to list.
+    pub overview: Rc<Overview>,
+}
+
+/// The list of lessons.
+#[component]
+pub fn Course(CourseProps { overview }: &CourseProps) -> Html {
     html! {
         <section class="home-section" aria-labelledby="course-heading">
             <div class="course-head">
                 <h2 id="course-heading">{ "The course" }</h2>
-                <label class="course-search">
-                    { icon("M11 11l3 3M12 7A5 5 0 1 0 2 7a5 5 0 0 0 10 0") }
-                    <input type="search" aria-label="Search lessons" placeholder="Search lessons, configs and errors"
-                        autocomplete="off" spellcheck="false" {oninput} />
-                </label>
+                <button type="button" class="course-search" onclick={|_| search::open()}>
+                    { Icon::Inspector.html() }{ "Search lessons, configs and errors" }<kbd aria-hidden="true">{ "/" }</kbd>
+                </button>
             </div>
-            <p class="course-status" role="status">{ status }</p>
-            if let Err(error) = &*chapters { <p class="field-error" role="alert">{ error }</p> }
-            { for (0..all.len()).filter(|place| found(&all[*place]) > 0).map(|place| chapter(all, place, &query, &completions)) }
+            if let Some(error) = &overview.error { <p class="field-error" role="alert">{ error }</p> }
+            { for (0..overview.chapters.len()).map(|place| overview.chapter(place)) }
         </section>
-    }
-}
-
-fn chapter(all: &[Chapter], place: usize, query: &str, completions: &Completions) -> Html {
-    let chapter = &all[place];
-    let minutes: u32 = chapter.lessons.iter().map(|(_, card)| card.minutes).sum();
-    let facts = format!("Chapter {} of {} · {} lessons · {minutes} min", place + 1, all.len(), chapter.lessons.len());
-    let shown = chapter.lessons.iter().enumerate().filter(|(_, lesson)| cards::matches(query, chapter, lesson));
-    html! {
-        <div key={place} class="chapter">
-            <div class="chapter-head"><h3>{ &chapter.title }</h3><span>{ facts }</span></div>
-            <ol class="home-cards">
-                { for shown.map(|(index, (entry, card))| lesson(index + 1, entry, card, completions.get(&entry.slug))) }
-            </ol>
-        </div>
-    }
-}
-
-fn lesson(number: usize, entry: &IndexEntry, card: &Card, completion: Option<&Completion>) -> Html {
-    let state = match completion.copied().filter(|(done, _)| *done > 0) {
-        Some((done, steps)) if done == steps => {
-            html! { <span class="home-card-done">{ icon("M2.5 8.5l3.5 3.5 7.5-8") }{ "Done" }</span> }
-        }
-        Some((done, steps)) => html! {
-            <>
-                <span>{ format!("{done} of {steps} steps") }</span>
-                <progress aria-hidden="true" value={done.to_string()} max={steps.to_string()} />
-            </>
-        },
-        None => Html::default(),
-    };
-    html! {
-        <li key={entry.slug.clone()}>
-            <a class="home-card lesson-card" href={lesson_address(&entry.slug)}>
-                <strong>{ format!("{number}. {}", entry.title) }</strong>
-                <span>{ &card.summary }</span>
-                <span class="home-card-facts">
-                    if card.minutes > 0 { <span>{ format!("{} min", card.minutes) }</span> }
-                    { state }
-                </span>
-                { thumbnail(&card.thumbnail) }
-            </a>
-        </li>
     }
 }
