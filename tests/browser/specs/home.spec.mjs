@@ -77,7 +77,7 @@ test("the home tabs and the keys figure work by keyboard", async ({ page }) => {
   await expect(page.getByRole("tabpanel", { name: "Rebalances" })).toContainText("A rebalance hands partitions over");
 });
 
-test("the home page lists every lesson with its duration, its progress and a search", async ({ page, request }) => {
+test("the home page lists every lesson with its duration, thumbnail and progress", async ({ page, request }) => {
   const { groups } = await (await request.get("lessons/index.json")).json();
   const progress = { lessons: { "grow-the-topic": { steps: ["before", "alter", "shrink"] } } };
   await page.addInitScript((text) => localStorage.setItem("logarium.progress", text), JSON.stringify(progress));
@@ -87,11 +87,27 @@ test("the home page lists every lesson with its duration, its progress and a sea
   await expect(course.getByRole("heading", { level: 3 })).toHaveText(groups.map(({ title }) => title));
   await expect(cards.filter({ hasText: /\d min/ })).toHaveCount(groups.flatMap(({ lessons }) => lessons).length);
   await expect(cards.filter({ hasText: "Adding partitions moves keys" })).toContainText("2 of 8 steps");
-  const search = page.getByRole("searchbox", { name: "Search lessons" });
-  await search.fill("no such words");
-  await expect(course.getByRole("status")).toContainText("No lesson matches");
-  await search.fill("org.apache.kafka.common.errors.ProducerFencedException: zombie");
-  await expect(cards).toHaveCount(1);
-  await cards.click();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Fencing a zombie producer");
+  await expect(course.locator("svg.thumbnail")).toHaveCount(await cards.count());
+  await page.getByRole("link", { name: "Continue the course" }).click();
+  await expect(page.getByRole("region", { name: "Lesson step" })).toHaveAttribute("data-step", "alter");
+});
+
+test("search opens by keyboard and leads from a pasted exception to its step", async ({ page, axe }) => {
+  await page.goto("#/glossary");
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Glossary");
+  await page.keyboard.press("/");
+  const dialog = page.getByRole("dialog", { name: "Search" });
+  await page.keyboard.type("qqq");
+  await expect(dialog.getByRole("status")).toContainText("Nothing found");
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("Control+k");
+  await page.keyboard.insertText("org.apache.kafka.common.errors.ProducerFencedException: There is a newer producer");
+  await expect(dialog.getByRole("link").first()).toContainText("Fencing a zombie producer");
+  await axe();
+  await page.keyboard.press("ArrowDown");
+  await expect(dialog.getByRole("link").first()).toBeFocused();
+  await page.keyboard.press("ArrowUp");
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("region", { name: "Lesson step" })).toHaveAttribute("data-step", "commit-abort");
+  await expect(dialog).toBeHidden();
 });

@@ -166,7 +166,7 @@ test.describe("drawer", () => {
   test("a phone reaches the drawer, the settings and the views from its header", async ({ page, axe }) => {
     await page.setViewportSize(PHONE);
     await openLesson(page, "min-isr?step=stuck-30");
-    await expect(page.locator(".point-at").first()).toBeInViewport();
+    await expect(page.locator(".picture-svg")).toBeInViewport({ ratio: 1 });
     await button(page, "Panels").click();
     await expect(page.getByRole("group", { name: "Events panel" })).toBeInViewport({ ratio: 1 });
     expect(await layoutFlaws(page, { textMayScroll: true })).toEqual([]);
@@ -192,7 +192,7 @@ test.describe("addresses and links", () => {
       await expect(page.getByRole("alert")).toContainText(`no ${option} "<b>${option}"`);
     }
     await page.getByRole("link", { name: "Open it from the start" }).click();
-    await expect(step(page)).toHaveAttribute("data-act", "stuck");
+    await expect(step(page)).toHaveAttribute("data-act", "minimum");
   });
 
   test("a copied link and the crash card's link restore the step, the view and the time", async ({ page, context }) => {

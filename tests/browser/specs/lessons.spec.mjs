@@ -1,14 +1,15 @@
 // Every lesson in the browser. The native tests check each step's display list; these check what is rendered.
 import { readFileSync } from "node:fs";
 
+import { LESSONS } from "../../bench/frames.mjs";
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, PHONE, layoutFlaws, nextButton, openLesson, painted, pictureFlaws, settled, speedUp, step } from "../lesson_page.mjs";
 
 const read = (file) => readFileSync(new URL(`../../../static/lessons/${file}`, import.meta.url), "utf8");
 const GROUPS = JSON.parse(read("index.json")).groups.map((group) => ({ ...group, lessons: group.lessons.filter((lesson) => !lesson.later) }));
-// Lessons whose steps have headings are drawn by the views other than `cluster`.
-const isDrawn = ({ slug }) => /^heading = /m.test(read(`${slug}.toml`));
-const DRAWN = GROUPS.flatMap((group) => group.lessons).filter(isDrawn);
+// These are played to their end. The others only take their first step, to keep the suite short.
+const isPlayed = ({ slug }) => LESSONS.includes(slug);
+const PLAYED = GROUPS.flatMap((group) => group.lessons).filter(isPlayed);
 const PRESSES_MAX = 60;
 
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: "reduce" } });
@@ -19,7 +20,7 @@ async function expectToFit(page, viewport) {
   expect.soft(flaws, `at step ${place}`).toEqual([]);
 }
 
-for (const { slug, title } of DRAWN) {
+for (const { slug, title } of PLAYED) {
   for (const [name, viewport, colorScheme] of [["laptop", LAPTOP, "light"], ["phone", PHONE, "dark"]]) {
     const tag = slug === "commit-in-two-phases" ? "@smoke" : [];
     test(`${slug} is finished by keyboard and fits a ${name} at every step`, { tag }, async ({ page, axe }) => {
@@ -56,8 +57,8 @@ for (const { slug, title } of DRAWN) {
   }
 }
 
-for (const group of GROUPS.filter(({ lessons }) => !lessons.every(isDrawn))) {
-  const lessons = group.lessons.filter((lesson) => !isDrawn(lesson));
+for (const group of GROUPS.filter(({ lessons }) => !lessons.every(isPlayed))) {
+  const lessons = group.lessons.filter((lesson) => !isPlayed(lesson));
   test(`opens and takes its first step: ${lessons.map(({ slug }) => slug).join(", ")}`, async ({ page, axe }) => {
     for (const { slug, title } of lessons) {
       await page.setViewportSize(LAPTOP);
@@ -69,7 +70,7 @@ for (const group of GROUPS.filter(({ lessons }) => !lessons.every(isDrawn))) {
       if ((await settled(page)) === "question") await nextButton(page).click();
       await settled(page);
       expect(await step(page).getAttribute("data-step"), slug).not.toBe(first);
-      await expect(page.locator(".figure[data-view=cluster] .scene").first()).toBeAttached();
+      await expect(page.locator(".figure :is(.scene, .picture-svg g)").first()).toBeAttached();
       for (const viewport of [PHONE, LAPTOP]) {
         await page.setViewportSize(viewport);
         await painted(page);

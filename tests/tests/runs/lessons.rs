@@ -14,6 +14,7 @@ use engine::Scenario;
 
 mod claims;
 mod numbers;
+mod search;
 mod walk;
 
 /// The first chapter of the course.

@@ -83,7 +83,7 @@ fn unbound_numbers(text: &str) -> impl Iterator<Item = String> {
         let first = parts.next().unwrap_or_default().to_owned();
         parts.fold(first, |all, part| all + "x" + part.split_once(close).map_or("", |(_, rest)| rest))
     };
-    let text = without(&without(text, "{", '}'), "](", ')').replace("]x", " ");
+    let text = without(&without(text, "{", '}').replace("](", " ]("), "](", ')');
     let is_prose = |(index, part): &(usize, &str)| index % 2 == 0 || !part.contains(char::is_alphabetic);
     let prose: Vec<&str> = text.split('`').enumerate().filter(is_prose).map(|(_, part)| part).collect();
     let words =
