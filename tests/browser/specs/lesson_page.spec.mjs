@@ -144,7 +144,6 @@ test.describe("drawer", () => {
 
   test("a step opens the terminal, which also takes the user's commands", async ({ page }) => {
     await openLesson(page, "create-and-describe?step=format");
-    await button(page, "Close the drawer").click();
     await nextButton(page).click();
     const printed = page.getByRole("log", { name: "What was printed" });
     await expect(printed).toContainText("Kafka Server started");
@@ -245,7 +244,7 @@ test.describe("addresses and links", () => {
     const header = page.getByRole("banner");
     await button(page, "Labs").press("Enter");
     const addresses = await header.getByRole("link").evaluateAll((links) => links.map((link) => link.hash));
-    expect(addresses).toEqual(["#/", "#/", "#/play", "#/keys", "#/assign", "#/size", "#/embed", "#/model"]);
+    expect(addresses).toEqual(["#/", "#/", "#/play", "#/practice", "#/keys", "#/assign", "#/size", "#/embed", "#/model"]);
     await axe();
     await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
