@@ -42,7 +42,7 @@ export function scenarios(): { name: string; title: string }[];
 
 /** A way to draw a simulation. Each answers one question. */
 export type View = "keys" | "producer" | "topic" | "transaction" | "group" | "timeline"
-  | "sequence" | "replication" | "storage" | "buffer" | "cluster";
+  | "sequence" | "replication" | "storage" | "cluster";
 
 /** The views that `Simulation.svg` and the widget take. */
 export function views(): { id: View; title: string }[];
@@ -1349,7 +1349,7 @@ export type ClientState = "UNINITIALIZED" | "INITIALIZING" | "READY" | "IN_TRANS
 export type TransactionState = "Empty" | "Ongoing" | "PrepareCommit" | "PrepareAbort" | "CompleteCommit" | "CompleteAbort" | "Dead" | "PrepareEpochFence";
 
 /** What a call waits for. */
-export type WaitReason = "metadata" | "buffer" | "coordinator" | "batches";
+export type WaitReason = "metadata" | "coordinator" | "batches";
 
 /** How a broker's process is. */
 export type BrokerState = "running" | "shutting_down" | "paused" | "stopped";

@@ -4,7 +4,6 @@
 //! moves the items between them. To add a view, write a module with a `DEFINITION` and list it in `registry.rs`.
 
 mod beat;
-mod buffer;
 mod disks;
 mod group;
 mod input;
