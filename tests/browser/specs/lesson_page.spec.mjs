@@ -59,7 +59,7 @@ test.describe("predictions", () => {
     await expect(settings(page)).toContainText(`${steps.length} of 11 steps done`);
     await expect(settings(page).locator(".verdict")).toHaveCount(1);
     await button(page, "Start the lesson again").click();
-    expect([(await stored("progress")).lessons, await stored("verdicts")]).toEqual([{}, {}]);
+    expect([(await stored("progress")).lessons, await stored("verdicts")]).toEqual([{ "key-bytes": { answers: {}, steps: ["account"] } }, {}]);
   });
 });
 
