@@ -30,7 +30,7 @@ test.describe("slow machine", () => {
       }).observe(document.body, { childList: true, subtree: true });
       location.hash = "#/learn/min-isr";
     }));
-    assert.equal(first, "0");
+    assert.equal(first, "2000");
   });
 
   test("a choice does not undo the one before it", async () => {
