@@ -17,7 +17,10 @@ fn openings() -> Vec<Opening> {
 #[test]
 fn every_step_is_completed_by_its_button_in_time_and_points_at_what_exists() {
     let mut flaws = Vec::new();
-    for opening in openings() {
+    // The layout tests of the views play the other lessons, with the same checks.
+    let is_cluster = |step: &course::Step| step.heading.is_none() || !step.point_at.is_empty();
+    for opening in openings().into_iter().filter(|it| it.lesson.acts.iter().flat_map(|act| &act.steps).any(is_cluster))
+    {
         let lesson = &opening.lesson;
         let reviewed = review(&opening, FORMATS[0].size).unwrap_or_else(|error| panic!("{}: {error}", lesson.slug));
         for step in lesson.acts.iter().flat_map(|act| &act.steps) {
