@@ -12,6 +12,7 @@ mod player;
 mod position;
 mod projector;
 mod reel;
+mod sampling;
 
 pub use lesson::{
     FORMATS, Format, LessonRunner, News, Opening, Page, Preview, ReviewedStep, Verdict, Verdicts, review, shown_names,

@@ -6,10 +6,11 @@ use engine::event::MessageView;
 use engine::standstill::Standstill;
 use engine::{Event, MessageDetails, Moment, Snapshot, Time, Timeline};
 use scene::{Pace, with_share_members};
-use views::{KeyStyles, Run, Subject, Trace};
+use views::{KeyStyles, Run, Sample, Subject, Trace};
 
 use crate::archive::Archive;
 use crate::position::Position;
+use crate::sampling;
 
 /// Queue entries that are processed ahead of the playhead.
 const ENTRIES_AHEAD_MAX: usize = 30_000;
@@ -32,6 +33,8 @@ pub struct LookAhead {
     last: Snapshot,
     ownership: Standstill,
     keys: KeyStyles,
+    /// Empty unless the view is sampled.
+    pub samples: Vec<Sample>,
     /// From when on no event is missing.
     pub first: Time,
     /// Where the limit on entries stopped it, if it did.
@@ -86,10 +89,28 @@ impl LookAhead {
                 is_cut = false;
             }
         }
+        LookAhead { events, first, ..LookAhead::at_end(timeline, is_cut) }
+    }
+
+    /// The same for a sampled view, which needs no events. A rehearsed run is not cut.
+    pub fn sampled(mut timeline: Timeline<Pace>, stops: &[Time], end: Moment, is_rehearsed: bool) -> LookAhead {
+        let is_cut = !is_rehearsed && !play(&mut timeline, end, ENTRIES_AHEAD_MAX);
+        if is_rehearsed {
+            Position::at(end).place(0, &mut timeline);
+        }
+        let last = if is_cut { timeline.now() } else { end.time };
+        let mut ahead = LookAhead::at_end(timeline, is_cut);
+        ahead.samples = sampling::samples(&mut ahead.timeline, stops, last);
+        ahead
+    }
+
+    /// Without events or samples, from a timeline that stands at the end of the look-ahead.
+    fn at_end(timeline: Timeline<Pace>, is_cut: bool) -> LookAhead {
         LookAhead {
             archive: Archive::default(),
-            events,
-            first,
+            events: Vec::new(),
+            samples: Vec::new(),
+            first: Time::ZERO,
             cut: is_cut.then(|| timeline.moment()),
             last: snapshot(&timeline),
             ownership: timeline.observer().standstill().clone(),
@@ -122,7 +143,7 @@ impl LookAhead {
     pub fn run<'a>(&'a self, snapshot: &'a Snapshot) -> Run<'a> {
         let (past, future) = self.events.split_at(self.count_until(snapshot.moment));
         let (scenario, last, disks) = (self.timeline.scenario(), &self.last, &self.timeline);
-        let (ownership, keys) = (&self.ownership, &self.keys);
-        Run { archive: self, disks, scenario, snapshot, past, future, last, ownership, keys }
+        let (ownership, keys, samples) = (&self.ownership, &self.keys, &self.samples[..]);
+        Run { archive: self, disks, scenario, snapshot, past, future, last, ownership, keys, samples }
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use engine::{Moment, Time};
 use picture::Tone;
-use views::{Beat, Cue};
+use views::{Beat, Cue, Sample};
 
 use crate::position::{Position, SIDES_MAX};
 
@@ -63,6 +63,17 @@ pub fn merge(sides: Vec<Vec<(Moment, Beat)>>) -> Vec<Keyframe> {
         }
     }
     keyframes
+}
+
+/// A keyframe at each sample of any side, with its turning point as a key moment. A stop has a keyframe of its own.
+pub fn at_samples<'a>(sides: impl Iterator<Item = &'a [Sample]>, stops: &[Position]) -> Vec<Keyframe> {
+    let mut instants: BTreeMap<Time, Keyframe> = BTreeMap::new();
+    let pairs = sides.flat_map(|samples| samples.windows(2));
+    for pair in pairs.filter(|pair| stops.iter().all(|stop| stop.time != pair[1].time)) {
+        let keyframe = instants.entry(pair[1].time).or_insert(Keyframe::resting(Position::after(pair[1].time), false));
+        keyframe.key_moment = keyframe.key_moment.take().or_else(|| pair[1].turning_point(&pair[0]));
+    }
+    instants.into_values().collect()
 }
 
 fn join(beats: Vec<(Moment, Beat)>) -> Vec<(Moment, Beat)> {

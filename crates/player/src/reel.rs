@@ -36,6 +36,8 @@ pub struct Stretch {
     pub stops: Vec<Position>,
     /// Whether the stops are those of lesson steps.
     pub is_lesson: bool,
+    /// Whether the view works from samples.
+    pub is_sampled: bool,
 }
 
 /// How to draw.
@@ -64,9 +66,13 @@ pub struct Reel {
 
 impl Reel {
     pub fn new(stretch: Stretch, definition: &Definition, subject: &Subject) -> Reel {
-        let Stretch { timelines, here, mut start, mut end, stops, is_lesson } = stretch;
+        let Stretch { timelines, here, mut start, mut end, stops, is_lesson, is_sampled } = stretch;
         let look_ahead = |(side, mut timeline): (usize, Timeline<Pace>)| {
             here.place(side, &mut timeline);
+            if is_sampled {
+                let stops: Vec<Time> = stops.iter().map(|stop| stop.time).collect();
+                return LookAhead::sampled(timeline, &stops, end.moment(side), is_lesson);
+            }
             let rehearsed: Vec<_> = stops.iter().filter(|_| is_lesson).map(|stop| stop.moment(side)).collect();
             LookAhead::new(timeline, &rehearsed, end.moment(side), definition.keeps)
         };
@@ -116,6 +122,7 @@ impl Reel {
             beats.filter_map(|beat| Some((side.moment_of(beat.cue.event)?, beat))).collect()
         };
         let mut keyframes = pacing::merge(self.sides.iter().map(beats).collect());
+        keyframes.extend(pacing::at_samples(self.sides.iter().map(|side| &side.samples[..]), stops));
         let (first, last) = (self.rank(range.0), self.rank(range.1));
         keyframes.retain(|keyframe| (first < self.rank(keyframe.position)) && self.rank(keyframe.position) <= last);
         for stop in stops.iter().chain([&range.1]) {

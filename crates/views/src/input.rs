@@ -10,6 +10,7 @@ use engine::{Event, MessageDetails, Scenario, Snapshot, Time};
 use picture::Size;
 
 use crate::beat::Cue;
+use crate::buffer::Sample;
 use crate::disks::Disks;
 use crate::key_styles::KeyStyles;
 
@@ -55,6 +56,8 @@ pub struct Run<'a> {
     pub ownership: &'a Standstill,
     /// The color and sign of each key.
     pub keys: &'a KeyStyles,
+    /// From the start of the run to the end of the look-ahead. Empty unless the view [is sampled](crate::View::is_sampled).
+    pub samples: &'a [Sample],
 }
 
 /// An earlier run to show changes against.

@@ -4,6 +4,7 @@
 //! moves the items between them. To add a view, write a module with a `DEFINITION` and list it in `registry.rs`.
 
 mod beat;
+mod buffer;
 mod disks;
 mod group;
 mod input;
@@ -22,6 +23,7 @@ mod transaction;
 pub mod words;
 
 pub use beat::{Beat, Cue, Trace};
+pub use buffer::{Sample, grouped};
 pub use disks::Disks;
 pub use input::{Archive, Baseline, Input, Run, Subject};
 pub use key_styles::KeyStyles;

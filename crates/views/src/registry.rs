@@ -5,7 +5,7 @@ use picture::{Picture, Size, marks};
 
 use crate::beat::{Beat, Trace};
 use crate::input::Input;
-use crate::{group, keys, producer, replication, sequence, storage, timeline, topic, transaction};
+use crate::{buffer, group, keys, producer, replication, sequence, storage, timeline, topic, transaction};
 
 /// The smallest size that views lay themselves out for. Below it, a picture is its summary in words.
 pub const SIZE_MIN: Size = Size::new(300.0, 280.0);
@@ -44,6 +44,8 @@ pub enum View {
     Replication,
     /// Where are the bytes?
     Storage,
+    /// Why does `send()` block?
+    Buffer,
     /// What is on every broker? The `scene` crate draws it, at its own height and pace.
     #[default]
     Cluster,
@@ -51,7 +53,7 @@ pub enum View {
 
 impl View {
     /// In the order of their tabs.
-    pub const ALL: [View; 10] = [
+    pub const ALL: [View; 11] = [
         View::Keys,
         View::Producer,
         View::Topic,
@@ -61,6 +63,7 @@ impl View {
         View::Sequence,
         View::Replication,
         View::Storage,
+        View::Buffer,
         View::Cluster,
     ];
 
@@ -75,6 +78,7 @@ impl View {
             View::Sequence => ("sequence", "Sequence", Some(&sequence::DEFINITION)),
             View::Replication => ("replication", "Replication", Some(&replication::DEFINITION)),
             View::Storage => ("storage", "Storage", Some(&storage::DEFINITION)),
+            View::Buffer => ("buffer", "Buffer", Some(&buffer::DEFINITION)),
             View::Cluster => ("cluster", "Cluster", None),
         }
     }
@@ -92,6 +96,11 @@ impl View {
     /// `None` for the cluster view.
     pub fn definition(self) -> Option<&'static Definition> {
         self.entry().2
+    }
+
+    /// Whether it works from [`crate::Sample`]s instead of events. It is drawn at each of them.
+    pub fn is_sampled(self) -> bool {
+        self == View::Buffer
     }
 
     /// The view with this id.
@@ -134,6 +143,7 @@ impl View {
             (View::Sequence, true),
             (View::Replication, true),
             (View::Storage, true),
+            (View::Buffer, !producers.is_empty()),
             (View::Cluster, true),
         ];
         views.into_iter().filter(|(_, suits)| *suits).map(|(view, _)| view).collect()
