@@ -1,0 +1,116 @@
+//! The buffer view: the pool fills and drains, calls block or fail, and its history does not depend on the playhead.
+
+use engine::Time;
+use picture::{Action, ControlKind, Picture, Size, check};
+use player::{FORMATS, LessonRunner, Player};
+use views::View;
+
+use crate::group::words;
+use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
+
+fn facts<const N: usize>(player: &mut Player, names: [&str; N]) -> [String; N] {
+    let picture = player.picture(LAPTOP).expect("the view draws");
+    names.map(|name| picture.facts.get(name).cloned().unwrap_or_default())
+}
+
+/// The share of the pool that a band and those below it cover.
+fn covered(picture: &Picture, band: &str) -> f32 {
+    let parts = &picture.item(band).expect("the band exists").parts;
+    let areas: Vec<f32> = parts.iter().map(|part| part.bounds().width * part.bounds().height).collect();
+    areas[1..].iter().sum::<f32>() / areas[0]
+}
+
+fn play_next(runner: &mut LessonRunner, player: &mut Player) -> Vec<std::rc::Rc<Picture>> {
+    runner.advance(player);
+    if runner.page(player).question.is_some() {
+        runner.advance(player);
+    }
+    frames(player, LAPTOP)
+}
+
+#[test]
+fn the_pool_fills_at_the_difference_of_the_rates_until_send_blocks() {
+    let (mut runner, mut player) = at_step("fill-the-buffer", "climb");
+    assert_eq!(facts(&mut player, ["in", "out", "state", "full_at"]), ["500", "300", "flowing", ""]);
+    let levels: Vec<f32> =
+        play_next(&mut runner, &mut player).iter().map(|frame| covered(frame, "band:others")).collect();
+    for level in [0.7, 0.8, 0.9, 1.0] {
+        assert!(levels.iter().any(|seen| (seen - level).abs() < 0.02), "{level} is not among {levels:?}");
+    }
+    assert_eq!(facts(&mut player, ["in", "out", "state", "capacity"]), ["300", "300", "throttled", "128"]);
+    assert!(player.key_moments().iter().any(|moment| moment.label == "The buffer pool is full"));
+}
+
+#[test]
+fn a_turning_point_is_found_in_the_middle_of_a_long_step() {
+    let (_, mut player) = at_step("fill-the-buffer", "count-buffers");
+    let full = player.key_moments().into_iter().find(|moment| moment.label == "The buffer pool is full");
+    assert_eq!(full.map(|moment| moment.time), Some(Time::from_millis(7_620)), "the first wait is at 7,615 ms");
+    assert_eq!(facts(&mut player, ["full_at", "capacity", "out"]), ["7.6 s", "2,048", "6,000"]);
+}
+
+#[test]
+fn a_countdown_runs_beside_an_immediate_error() {
+    let (mut runner, mut player) = at_step("blocked-send", "queue-full");
+    for format in FORMATS {
+        let picture = player.picture(format.size).expect("the view draws");
+        for wanted in ["Java", "Blocked in send()", "librdkafka", "produce() fails at once", "QUEUE_FULL"] {
+            assert!(words(&picture).iter().any(|line| line.contains(wanted)), "{wanted} on {}", format.name);
+        }
+    }
+    let ring = |frame: &Picture| frame.items.iter().find(|item| item.id.starts_with("countdown")).cloned();
+    let mut times: Vec<String> = Vec::new();
+    for ring in play_next(&mut runner, &mut player).iter().filter_map(|frame| ring(frame)) {
+        times.extend(words(&Picture { items: vec![ring], ..Picture::default() }).into_iter().take(1));
+    }
+    times.dedup();
+    assert!(times.len() > 60, "{times:?}");
+    assert_eq!(facts(&mut player, ["failed", "error", "blocked"]), ["1", "BufferExhaustedException", "60.0 s"]);
+}
+
+#[test]
+fn a_stuck_partition_takes_over_and_starting_its_leader_drains_the_pool() {
+    let mut player = player_at(&scenario("one-dead-leader-small"), View::Buffer, 37_000);
+    let half = covered(&player.picture(LAPTOP).expect("the view draws"), "band:stuck");
+    assert!((0.45..0.55).contains(&half), "{half}");
+    player.seek(Time::from_millis(90_000));
+    assert_eq!(facts(&mut player, ["stuck", "healthy", "state", "out"]), ["256", "0", "blocked", "0"]);
+    let picture = player.picture(LAPTOP).expect("the view draws");
+    let button = picture.controls.iter().find(|control| control.label == "Start broker 4").expect("a button");
+    let ControlKind::Button(action) = &button.kind else { panic!("{button:?} is no button") };
+    player.perform(action).expect("the broker starts");
+    player.pause();
+    player.seek(Time::from_millis(105_000));
+    assert_eq!(facts(&mut player, ["stuck", "state", "failed"]), ["0", "flowing", "0"]);
+}
+
+#[test]
+fn the_pool_can_be_resized_in_the_picture() {
+    let (mut runner, mut player) = at_step("fill-the-buffer", "full");
+    let picture = player.picture(LAPTOP).expect("the view draws");
+    let menu = &picture.item("pool").expect("the pool").menu;
+    assert_eq!(menu[1].1, Action::Set("producer.buffer.memory".to_owned(), "4194304".to_owned()));
+    runner.perform(&mut player, &menu[1].1).expect("the size fits");
+    assert_eq!(facts(&mut player, ["capacity", "state"]), ["256", "flowing"]);
+}
+
+#[test]
+fn the_future_is_hidden_while_a_prediction_is_open() {
+    let (mut runner, mut player) = at_step("one-dead-leader", "grows");
+    assert!(player.picture(LAPTOP).expect("the view draws").item("future").is_none());
+    runner.answer(&mut player, "fills", None);
+    player.tick(1_000_000, 1);
+    assert!(player.picture(LAPTOP).expect("the view draws").item("future").is_some());
+}
+
+#[test]
+fn errors_and_countdowns_are_legible_at_any_size() {
+    for (slug, step) in [("blocked-send", "gives-up"), ("one-dead-leader", "expires"), ("fill-the-buffer", "fail-fast")]
+    {
+        let (_, mut player) = at_step(slug, step);
+        for (width, height) in [(300.0, 280.0), (620.0, 280.0), (860.0, 360.0), (1_012.0, 280.0), (1_900.0, 1_000.0)] {
+            let picture = player.picture(Size::new(width, height)).expect("the view draws");
+            assert_eq!(check::flaws(&picture, &["thread", "pool"]), [], "{step} at {width} x {height}");
+        }
+    }
+}
