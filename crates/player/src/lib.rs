@@ -7,6 +7,7 @@ mod archive;
 mod export;
 mod lesson;
 mod look_ahead;
+pub mod metrics;
 mod pacing;
 mod player;
 mod position;

@@ -4,6 +4,7 @@ mod group;
 mod group_aspects;
 mod keys;
 mod lessons;
+mod metrics;
 mod producer;
 mod random;
 mod replication;
