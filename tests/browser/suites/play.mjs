@@ -399,7 +399,8 @@ test.describe("playground", () => {
     await fill(page, "Look up offset", "0");
     await inspector.locator("svg.scene", { hasText: "00000000000000000000" }).waitFor();
     await page.getByRole("tab", { name: "Metrics" }).click();
-    await page.getByRole("row", { name: /^UnderReplicatedPartitions/ }).waitFor();
+    await page.getByRole("radio", { name: "Brokers", exact: true }).check();
+    await page.getByRole("figure", { name: "UnderReplicatedPartitions" }).waitFor();
     await t.assertAccessible(opened);
     await t.screenshot(opened, "metrics");
   });

@@ -135,7 +135,7 @@ test.describe("transactions", () => {
     await page.keyboard.press("End");
     await scene(page, "buffers");
     await page.getByRole("tab", { name: "Metrics" }).click();
-    await page.getByRole("row", { name: /^bufferpool-wait-ratio/ }).waitFor();
+    await page.getByRole("figure", { name: "bufferpool-wait-ratio" }).waitFor();
     await t.screenshot(opened, "full-buffer");
   });
 });

@@ -1,19 +1,15 @@
-//! Gauges of brokers, controller and readers under the names that Kafka's own meters have.
-//!
-//! Read from the snapshot at each moment. Meters that are rates in Kafka are counts since the start of the run here.
+//! The Metrics tab: a small chart for each of Kafka's metrics, from the start of the run to the playhead.
 
 use std::rc::Rc;
 
-use engine::Snapshot;
-use engine::snapshot::{BrokerState, PartitionSnapshot};
-use scene::Tally;
-use yew::{Html, Properties, component, html};
+use picture::markup::number;
+use player::metrics::{Chart, Line, Recorder, Source};
+use yew::{AttrValue, Callback, Html, Properties, component, html, use_mut_ref, use_state_eq};
 
-use super::producer_metrics::ProducerMetrics;
-use crate::app::part::part;
+use crate::app::controls::{Choice, Segments};
 use crate::app::session::{Rate, Session, use_session};
 
-/// Of what.
+/// Of which run.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct MetricsProps {
     /// The session.
@@ -23,211 +19,64 @@ pub struct MetricsProps {
     pub side: usize,
 }
 
-/// A gauge that every broker has.
-struct Gauge {
-    name: &'static str,
-    bean: &'static str,
-    /// Whether a replica counts at its broker.
-    counts: fn(&PartitionSnapshot, u32) -> bool,
-}
-
-const GAUGES: [Gauge; 6] = [
-    Gauge {
-        name: "LeaderCount",
-        bean: "kafka.server:type=ReplicaManager,name=LeaderCount",
-        counts: |partition, broker| partition.leader == Some(broker),
-    },
-    Gauge {
-        name: "PartitionCount",
-        bean: "kafka.server:type=ReplicaManager,name=PartitionCount",
-        counts: |partition, broker| partition.replicas.contains(&broker),
-    },
-    Gauge {
-        name: "UnderReplicatedPartitions",
-        bean: "kafka.server:type=ReplicaManager,name=UnderReplicatedPartitions",
-        counts: |partition, broker| partition.leader == Some(broker) && is_under_replicated(partition),
-    },
-    Gauge {
-        name: "UnderMinIsrPartitionCount",
-        bean: "kafka.server:type=ReplicaManager,name=UnderMinIsrPartitionCount",
-        counts: |partition, broker| {
-            partition.leader == Some(broker) && partition.isr.len() < partition.min_isr as usize
-        },
-    },
-    Gauge {
-        name: "AtMinIsrPartitionCount",
-        bean: "kafka.server:type=ReplicaManager,name=AtMinIsrPartitionCount",
-        counts: |partition, broker| {
-            partition.leader == Some(broker) && partition.isr.len() == partition.min_isr as usize
-        },
-    },
-    Gauge {
-        name: "ReassigningPartitions",
-        bean: "kafka.server:type=ReplicaManager,name=ReassigningPartitions",
-        counts: |partition, broker| {
-            partition.leader == Some(broker) && !(partition.adding.is_empty() && partition.removing.is_empty())
-        },
-    },
-];
-
-/// As `Partition.isUnderReplicated`: replicas that a move adds do not count.
-fn is_under_replicated(partition: &PartitionSnapshot) -> bool {
-    partition.isr.len() + partition.adding.len() < partition.replicas.len()
-}
-
-/// The tables.
+/// The charts of producers, consumers, brokers or the cluster.
 #[component]
 pub fn Metrics(props: &MetricsProps) -> Html {
     let MetricsProps { session, side } = props;
     use_session(session, Rate::Table);
-    let snapshot = session.snapshot(*side);
-    let tally = session.read(|player| player.timeline(*side).observer().tally());
+    let (recorder, chosen) = (use_mut_ref(Recorder::default), use_state_eq(|| None));
+    let (source, charts) = session.query(|player| {
+        let mut charts = |source: Source| (source, recorder.borrow_mut().charts(player, *side, source));
+        match *chosen {
+            Some(source) => charts(source),
+            None => Source::ALL.into_iter().map(charts).find(|(_, charts)| !charts.is_empty()).unwrap_or_default(),
+        }
+    });
+    let choices: Rc<[Choice]> = Source::ALL.iter().map(|source| Choice::new(source.title(), source.title())).collect();
+    let onselect =
+        Callback::from(move |title: AttrValue| chosen.set(Source::ALL.into_iter().find(|it| it.title() == &*title)));
+    let now = views::words::duration(session.read(player::Player::now).0);
     html! {
         <section class="panel metrics" aria-label="Metrics">
-            { part!(ProducerMetrics { session: session.clone(), side: *side }) }
-            <div class="table-frame" tabindex="0" role="region" aria-label="Gauges of the brokers">{ brokers(&snapshot) }</div>
-            <div class="table-frame" tabindex="0" role="region" aria-label="Gauges of the cluster">{ cluster(&snapshot, tally) }</div>
+            <Segments legend="Metrics of" quiet=true {choices} selected={source.title()} {onselect} />
+            if charts.is_empty() {
+                <p class="empty">{ format!("No {} have reported metrics in this run so far.", source.title().to_lowercase()) }</p>
+            }
+            <div class="metric-charts">{ for charts.iter().map(|chart| figure(chart, &now)) }</div>
         </section>
     }
 }
 
-/// One column for each broker; a process that does not run reports nothing.
-fn brokers(snapshot: &Rc<Snapshot>) -> Html {
-    let row = |gauge: &Gauge| {
+fn figure(chart: &Chart, now: &str) -> Html {
+    let key = |(index, line): (usize, &Line)| {
         html! {
-            <tr key={gauge.name}>
-                <th scope="row" class="mono" title={gauge.bean}>{ gauge.name }</th>
-                { for snapshot.brokers.iter().map(|broker| {
-                    let value = reported(snapshot, broker.id, gauge).map_or_else(|| "–".to_owned(), |value| value.to_string());
-                    html! { <td key={broker.id} class="number">{ value }</td> }
-                }) }
-            </tr>
+            <li class={format!("line-{index}")}>
+                <svg width="16" height="8" aria-hidden="true"><path d="M0 4h16" /></svg>
+                { format!("{}: ", line.owner) }<b>{ line.now.clone().unwrap_or_else(|| "not reporting".to_owned()) }</b>
+            </li>
         }
     };
+    let curve = |(index, line): (usize, &Line)| html! { <path class={format!("line-{index}")} d={path(line)} /> };
     html! {
-        <table class="table">
-            <thead><tr><th scope="col">{ "Broker" }</th>{ for snapshot.brokers.iter().map(|broker| html! { <th key={broker.id} scope="col" class="number">{ broker.id }</th> }) }</tr></thead>
-            <tbody>{ for GAUGES.iter().map(row) }</tbody>
-        </table>
+        <figure key={chart.name} class="metric" aria-label={chart.name}>
+            <figcaption><code>{ chart.name }</code><span>{ chart.meaning }</span></figcaption>
+            <svg class="metric-plot" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+                { for chart.lines.iter().enumerate().map(curve) }
+            </svg>
+            <p class="metric-scale"><span>{ format!("Peak {}", chart.peak) }</span><span>{ format!("0 to {now}") }</span></p>
+            <ul>
+                { for chart.lines.iter().enumerate().map(key) }
+                if chart.left_out > 0 { <li>{ format!("and {} more, none higher", chart.left_out) }</li> }
+            </ul>
+        </figure>
     }
 }
 
-/// What a broker reports for a gauge, if its process runs.
-fn reported(snapshot: &Snapshot, broker: u32, gauge: &Gauge) -> Option<usize> {
-    let state = snapshot.brokers.iter().find(|known| known.id == broker)?.state;
-    let partitions = snapshot.topics.iter().flat_map(|topic| &topic.partitions);
-    let is_up = matches!(state, BrokerState::Running | BrokerState::ShuttingDown);
-    is_up.then(|| partitions.filter(|partition| (gauge.counts)(partition, broker)).count())
-}
-
-/// Name, MBean and value of each gauge of the controller, of the run and of the readers.
-fn rows(snapshot: &Snapshot, tally: Tally) -> Vec<(String, String, u64)> {
-    let partitions: Vec<&PartitionSnapshot> = snapshot.topics.iter().flat_map(|topic| &topic.partitions).collect();
-    let brokers = |fenced: bool| snapshot.brokers.iter().filter(|broker| broker.is_fenced == fenced).count() as u64;
-    let count = |holds: &dyn Fn(&PartitionSnapshot) -> bool| {
-        partitions.iter().filter(|partition| holds(partition)).count() as u64
+/// A line in a box of 100 by 100. Each stretch repeats its first point, so that a single point is drawn too.
+fn path(line: &Line) -> String {
+    let place = |(x, y): &(f32, f32)| format!("{} {}", number(x * 100.0), number(100.0 - y * 100.0));
+    let stretch = |points: &Vec<(f32, f32)>| {
+        format!("M{}", points.iter().take(1).chain(points).map(place).collect::<Vec<_>>().join("L"))
     };
-    let off_preferred = |partition: &PartitionSnapshot| partition.leader != partition.replicas.first().copied();
-    let controller = [
-        ("ActiveControllerCount", u64::from(snapshot.controller.is_some())),
-        ("ActiveBrokerCount", brokers(false)),
-        ("FencedBrokerCount", brokers(true)),
-        ("GlobalTopicCount", snapshot.topics.len() as u64),
-        ("GlobalPartitionCount", partitions.len() as u64),
-        ("OfflinePartitionsCount", count(&|partition| partition.leader.is_none())),
-        ("PreferredReplicaImbalanceCount", count(&off_preferred)),
-    ];
-    let run =
-        [("IsrShrinks", "IsrShrinksPerSec", tally.isr_shrinks), ("IsrExpands", "IsrExpandsPerSec", tally.isr_expands)];
-    let of_controller = controller
-        .into_iter()
-        .map(|(name, value)| (name.to_owned(), format!("kafka.controller:type=KafkaController,name={name}"), value));
-    let of_run = run.into_iter().map(|(name, bean, value)| {
-        let bean = format!("kafka.server:type=ReplicaManager,name={bean}; here all changes since the start of the run");
-        (format!("{name} in this run"), bean, value)
-    });
-    let of_readers = snapshot.consumers.iter().map(|reader| {
-        let bean = format!(
-            "kafka.consumer:type=consumer-fetch-manager-metrics,client-id={},name=records-lag-max",
-            reader.name
-        );
-        (format!("records-lag-max of {}", reader.name), bean, lag_max(snapshot, reader))
-    });
-    of_controller.chain(of_run).chain(of_readers).collect()
-}
-
-fn lag_max(snapshot: &Snapshot, reader: &engine::snapshot::ConsumerSnapshot) -> u64 {
-    let lag = |at: &engine::snapshot::PositionSnapshot| {
-        let topic = snapshot.topics.iter().find(|topic| topic.name == at.topic)?;
-        Some(topic.partitions.get(at.partition as usize)?.high_watermark.saturating_sub(at.position))
-    };
-    reader.positions.iter().filter_map(lag).max().unwrap_or(0)
-}
-
-fn cluster(snapshot: &Snapshot, tally: Tally) -> Html {
-    let row = |(name, bean, value): (String, String, u64)| {
-        html! { <tr key={name.clone()}><th scope="row" class="mono" title={bean}>{ name }</th><td class="number">{ value }</td></tr> }
-    };
-    html! { <table class="table"><tbody>{ for rows(snapshot, tally).into_iter().map(row) }</tbody></table> }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use engine::snapshot::{BrokerSnapshot, TopicSnapshot};
-
-    fn snapshot() -> Snapshot {
-        let partition = |leader: Option<u32>, replicas: &[u32], isr: &[u32], adding: &[u32]| PartitionSnapshot {
-            leader,
-            replicas: replicas.to_vec(),
-            isr: isr.to_vec(),
-            adding: adding.to_vec(),
-            min_isr: 2,
-            ..PartitionSnapshot::default()
-        };
-        let broker = |id, state| BrokerSnapshot {
-            id,
-            state,
-            is_fenced: state == BrokerState::Stopped,
-            ..BrokerSnapshot::default()
-        };
-        let partitions = vec![
-            partition(Some(1), &[1, 2], &[1, 2], &[]),
-            partition(Some(1), &[2, 1], &[1], &[]),
-            partition(Some(1), &[1, 2, 3], &[1, 2], &[3]),
-            partition(None, &[2], &[], &[]),
-        ];
-        Snapshot {
-            brokers: vec![broker(1, BrokerState::Running), broker(2, BrokerState::Stopped)],
-            topics: vec![TopicSnapshot { name: "t".into(), partitions, ..TopicSnapshot::default() }],
-            controller: Some(1),
-            ..Snapshot::default()
-        }
-    }
-
-    fn check(name: &str, broker: u32, expected: Option<usize>) {
-        let gauge = GAUGES.iter().find(|gauge| gauge.name == name).expect("there is such a gauge");
-        assert_eq!(reported(&snapshot(), broker, gauge), expected, "{name} of {broker}");
-    }
-
-    #[test]
-    fn a_running_broker_reports_what_it_leads() {
-        check("LeaderCount", 1, Some(3));
-        check("PartitionCount", 1, Some(3));
-        check("UnderReplicatedPartitions", 1, Some(1));
-        check("UnderMinIsrPartitionCount", 1, Some(1));
-        check("AtMinIsrPartitionCount", 1, Some(2));
-        check("ReassigningPartitions", 1, Some(1));
-        check("LeaderCount", 2, None);
-    }
-
-    #[test]
-    fn the_controller_counts_for_the_whole_cluster() {
-        let rows = rows(&snapshot(), Tally { isr_shrinks: 4, isr_expands: 3 });
-        let value = |name: &str| rows.iter().find(|row| row.0 == name).map(|row| row.2);
-        assert_eq!(value("OfflinePartitionsCount"), Some(1));
-        assert_eq!(value("FencedBrokerCount"), Some(1));
-        assert_eq!(value("PreferredReplicaImbalanceCount"), Some(2));
-        assert_eq!(value("IsrShrinks in this run"), Some(4));
-    }
+    line.stretches.iter().map(stretch).collect()
 }

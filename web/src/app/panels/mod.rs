@@ -19,7 +19,6 @@ pub mod log;
 pub mod log_filter;
 pub mod metrics;
 pub mod printed;
-pub mod producer_metrics;
 pub mod prompt;
 pub mod prompt_line;
 pub mod readers;
