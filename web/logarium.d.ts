@@ -42,7 +42,7 @@ export function scenarios(): { name: string; title: string }[];
 
 /** A way to draw a simulation. Each answers one question. */
 export type View = "keys" | "producer" | "topic" | "transaction" | "group" | "timeline"
-  | "sequence" | "replication" | "storage" | "cluster";
+  | "sequence" | "replication" | "storage" | "buffer" | "cluster";
 
 /** The views that `Simulation.svg` and the widget take. */
 export function views(): { id: View; title: string }[];

@@ -1,5 +1,6 @@
 //! The views as a user gets them: through a player, on shipped lessons and on random scenarios.
 
+mod buffer;
 mod group;
 mod group_aspects;
 mod keys;

@@ -69,6 +69,7 @@ fn glyph(view: View) -> &'static str {
         View::Sequence => "M3 2v12M13 2v12M3 5l8 2M13 10l-8 2",
         View::Replication => "M2.5 3.5h11M2.5 8h8M2.5 12.5h8M10.5 1.5v13",
         View::Storage => "M2.5 4a5.5 2 0 1 0 11 0a5.5 2 0 1 0-11 0v8a5.5 2 0 0 0 11 0V4M2.5 8a5.5 2 0 0 0 11 0",
+        View::Buffer => "M3 2.5v11h10v-11M3 8h10M3 11h10",
         View::Cluster => "M2.5 2.5h11v4.5h-11zM2.5 9h11v4.5h-11z",
     }
 }
