@@ -14,6 +14,7 @@ mod position;
 mod projector;
 mod reel;
 mod sampling;
+mod simulated;
 
 pub use lesson::{
     FORMATS, Format, LessonRunner, News, Opening, Page, Preview, ReviewedStep, Verdict, Verdicts, review, shown_names,
@@ -21,3 +22,4 @@ pub use lesson::{
 pub use player::{Changed, ConsoleEntry, Drag, Hurry, Player, SPEED_MAX, SPEED_MIN, seek_start};
 pub use position::Position;
 pub use projector::KeyMoment;
+pub use simulated::Simulated;

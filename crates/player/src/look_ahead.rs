@@ -11,6 +11,7 @@ use views::{KeyStyles, Run, Sample, Subject, Trace};
 use crate::archive::Archive;
 use crate::position::Position;
 use crate::sampling;
+use crate::simulated::Simulated;
 
 /// Queue entries that are processed ahead of the playhead.
 const ENTRIES_AHEAD_MAX: usize = 30_000;
@@ -34,7 +35,7 @@ pub struct LookAhead {
     ownership: Standstill,
     keys: KeyStyles,
     /// Empty unless the view is sampled.
-    pub samples: Vec<Sample>,
+    pub samples: Rc<[Sample]>,
     /// From when on no event is missing.
     pub first: Time,
     /// Where the limit on entries stopped it, if it did.
@@ -93,14 +94,20 @@ impl LookAhead {
     }
 
     /// The same for a sampled view, which needs no events. A rehearsed run is not cut.
-    pub fn sampled(mut timeline: Timeline<Pace>, stops: &[Time], end: Moment, is_rehearsed: bool) -> LookAhead {
+    pub fn sampled(
+        mut timeline: Timeline<Pace>,
+        stops: &[Time],
+        end: Moment,
+        is_rehearsed: bool,
+        sampler: &Simulated,
+    ) -> LookAhead {
         let is_cut = !is_rehearsed && !play(&mut timeline, end, ENTRIES_AHEAD_MAX);
         if is_rehearsed {
             Position::at(end).place(0, &mut timeline);
         }
         let last = if is_cut { timeline.now() } else { end.time };
         let mut ahead = LookAhead::at_end(timeline, is_cut);
-        ahead.samples = sampling::samples(&mut ahead.timeline, stops, last);
+        ahead.samples = sampler.samples(&mut ahead.timeline, sampling::times(stops, last));
         ahead
     }
 
@@ -109,7 +116,7 @@ impl LookAhead {
         LookAhead {
             archive: Archive::default(),
             events: Vec::new(),
-            samples: Vec::new(),
+            samples: Rc::default(),
             first: Time::ZERO,
             cut: is_cut.then(|| timeline.moment()),
             last: snapshot(&timeline),

@@ -8,6 +8,7 @@ use views::{Baseline, Cue, Definition, Input, Subject, View};
 use crate::look_ahead::LookAhead;
 use crate::pacing::{self, Keyframe};
 use crate::position::Position;
+use crate::simulated::Simulated;
 
 /// Orders positions by what a view can tell apart: the time, then the number of its events that have happened.
 pub type Rank = (Time, usize);
@@ -21,6 +22,8 @@ pub struct Rehearsal {
     pub start: Position,
     /// Where each step ends, in order.
     pub stops: Vec<Position>,
+    /// What the lesson knows of these runs and of earlier ones.
+    pub simulated: Simulated,
 }
 
 /// The stretch that a reel covers.
@@ -36,8 +39,8 @@ pub struct Stretch {
     pub stops: Vec<Position>,
     /// Whether the stops are those of lesson steps.
     pub is_lesson: bool,
-    /// Whether the view works from samples.
-    pub is_sampled: bool,
+    /// Where the samples come from, if the view works from samples.
+    pub sampler: Option<Simulated>,
 }
 
 /// How to draw.
@@ -66,12 +69,12 @@ pub struct Reel {
 
 impl Reel {
     pub fn new(stretch: Stretch, definition: &Definition, subject: &Subject) -> Reel {
-        let Stretch { timelines, here, mut start, mut end, stops, is_lesson, is_sampled } = stretch;
+        let Stretch { timelines, here, mut start, mut end, stops, is_lesson, sampler } = stretch;
         let look_ahead = |(side, mut timeline): (usize, Timeline<Pace>)| {
             here.place(side, &mut timeline);
-            if is_sampled {
+            if let Some(sampler) = &sampler {
                 let stops: Vec<Time> = stops.iter().map(|stop| stop.time).collect();
-                return LookAhead::sampled(timeline, &stops, end.moment(side), is_lesson);
+                return LookAhead::sampled(timeline, &stops, end.moment(side), is_lesson, sampler);
             }
             let rehearsed: Vec<_> = stops.iter().filter(|_| is_lesson).map(|stop| stop.moment(side)).collect();
             LookAhead::new(timeline, &rehearsed, end.moment(side), definition.keeps)

@@ -42,17 +42,22 @@ fn locate(timeline: &mut Timeline<Pace>, before: &Sample, mut after: Sample) -> 
     after
 }
 
-/// Samples from the start of the run to `end`: at regular times, at turning points, and at each stop and a second
-/// before it, which makes the rates there exact.
-pub fn samples(timeline: &mut Timeline<Pace>, stops: &[Time], end: Time) -> Vec<Sample> {
+/// When a run is sampled up to `end`: at regular times, and at each stop and a second before it, which makes the rates
+/// there exact.
+pub fn times(stops: &[Time], end: Time) -> Vec<Time> {
     let interval = interval(end);
     let mut times: Vec<u64> = (0..=end.0 / interval).map(|count| count * interval).collect();
     let stops = stops.iter().chain([&end]).filter(|stop| **stop <= end);
     times.extend(stops.flat_map(|stop| [stop.0.saturating_sub(SECOND), stop.0]));
     times.sort_unstable();
     times.dedup();
+    times.into_iter().map(Time).collect()
+}
+
+/// Samples at the start of the run, at these times, and at the turning points between them.
+pub fn samples(timeline: &mut Timeline<Pace>, times: &[Time]) -> Vec<Sample> {
     let (mut samples, mut located) = (vec![take(timeline, Time::ZERO, &Sample::default())], 0);
-    for time in times.into_iter().map(Time) {
+    for &time in times {
         while let Some(before) = samples.last().filter(|before| before.time < time) {
             let mut sample = take(timeline, time, before);
             if located < TURNING_POINTS_MAX && sample.turning_point(before).is_some() {

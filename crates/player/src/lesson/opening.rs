@@ -10,6 +10,7 @@ use views::View;
 
 use super::script::Script;
 use super::verdicts::Verdicts;
+use crate::simulated::Simulated;
 
 /// What to open.
 #[derive(Clone, Debug)]
@@ -38,6 +39,8 @@ pub struct Opening {
     pub progress: Progress,
     /// What the simulation said to those answers.
     pub verdicts: Verdicts,
+    /// Runs that need not be simulated again.
+    pub simulated: Simulated,
 }
 
 /// An act by its index, and a step in it; no step on the act's introduction.
@@ -59,6 +62,7 @@ impl Opening {
             saved: None,
             progress: Progress::default(),
             verdicts: Verdicts::default(),
+            simulated: Simulated::default(),
         }
     }
 
@@ -66,7 +70,7 @@ impl Opening {
         let act = &self.lesson.acts[act];
         let missing = || InputError::new("scenario.unknown", format!("There is no scenario \"{}\".", act.scenario));
         let scenario = self.scenarios.get(&act.scenario).ok_or_else(missing)?;
-        Ok(Script { slug: &self.lesson.slug, act, scenario, own, progress: &self.progress })
+        Ok(Script { slug: &self.lesson.slug, act, scenario, own, progress: &self.progress, simulated: &self.simulated })
     }
 
     /// Where an act opens: on its first step if that needs neither a button nor a prediction.

@@ -163,7 +163,7 @@ impl LessonRunner {
         let plays = !offer.instant && (is_run || is_drawn);
         if is_drawn {
             // The step is simulated once, here. Its copies and the playback then find checkpoints.
-            taken.finish(player);
+            script.finish(&mut taken, player);
         }
         player.go(if plays { taken.start } else { taken.stop });
         if plays && taken.start != taken.stop {

@@ -11,6 +11,7 @@ use views::{Baseline, View};
 use crate::player::Player;
 use crate::position::Position;
 use crate::reel::Rehearsal;
+use crate::simulated::Simulated;
 
 /// Queue entries that are searched for the end of a step.
 const ENTRIES_SEARCHED_MAX: usize = 300_000;
@@ -27,6 +28,7 @@ pub struct Script<'a> {
     pub scenario: &'a Scenario,
     pub own: &'a Settings,
     pub progress: &'a Progress,
+    pub simulated: &'a Simulated,
 }
 
 /// A step that was taken.
@@ -44,12 +46,6 @@ pub struct Taken {
 }
 
 impl Taken {
-    /// Goes to the stop and pins it to the entries processed there, so that it comes before the next step's commands.
-    pub fn finish(&mut self, player: &mut Player) {
-        player.go(self.stop);
-        self.stop = player.position();
-    }
-
     /// Nothing was done.
     pub fn nothing(player: &Player) -> Taken {
         let (here, first_event) = (player.position(), player.timeline(0).observer().event_count());
@@ -120,6 +116,17 @@ impl Script<'_> {
         }
         taken.stop = self.find_stop(index, offer, &taken, player);
         taken
+    }
+
+    /// Goes to a step's stop and pins it to the entries processed there, so that it comes before the next step's
+    /// commands.
+    pub fn finish(&self, taken: &mut Taken, player: &mut Player) {
+        if self.act.view.as_deref().and_then(View::from_id).is_some_and(View::is_sampled) {
+            self.simulated.go(player, taken.stop);
+        } else {
+            player.go(taken.stop);
+        }
+        taken.stop = player.position();
     }
 
     fn find_stop(&self, index: usize, offer: &Offer, taken: &Taken, player: &mut Player) -> Position {
@@ -206,7 +213,7 @@ impl Script<'_> {
             let is_first = index == first || begins_bar(step, player.now());
             let before = if is_first { Vec::new() } else { self.bar(Some(index - 1), &taken) };
             taken = Taken { before, ..self.take(index, &mut player) };
-            taken.finish(&mut player);
+            self.finish(&mut taken, &mut player);
         }
         Ok((player, taken))
     }
@@ -235,11 +242,11 @@ impl Script<'_> {
             if begins_bar(step, player.now()) {
                 break;
             }
-            let stop = self.take(index, &mut player).stop;
-            player.go(stop);
-            stops.push(player.position());
+            let mut later = self.take(index, &mut player);
+            self.finish(&mut later, &mut player);
+            stops.push(later.stop);
         }
-        Some(Rehearsal { timelines: player.timelines(), start, stops })
+        Some(Rehearsal { timelines: player.timelines(), start, stops, simulated: self.simulated.clone() })
     }
 }
 

@@ -253,8 +253,9 @@ impl Player {
         stops.extend(self.stop);
         // A run that has not been played yet starts where it stands, so that its first instant is seen too.
         let start = if !is_lesson && here.time == Time::ZERO { here } else { start };
-        let is_sampled = screen.framing.view.is_sampled();
-        let stretch = Stretch { timelines, here, start, end, stops, is_lesson, is_sampled };
+        let simulated = screen.rehearsal.as_ref().map(|rehearsal| rehearsal.simulated.clone());
+        let sampler = screen.framing.view.is_sampled().then(|| simulated.unwrap_or_default());
+        let stretch = Stretch { timelines, here, start, end, stops, is_lesson, sampler };
         let reel = Reel::new(stretch, definition, &self.subject);
         screen.projector = Some(Projector::new(reel, here));
         screen

@@ -1,0 +1,83 @@
+//! Runs that were simulated and sampled before. A busy producer takes a second for each simulated minute, and a lesson
+//! visits the same run again and again: to rehearse it, to play it, to go back, and to undo a setting.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use engine::limits::TRACE_EVENTS_MAX;
+use engine::{Event, Scenario, Time, Timeline};
+use scene::Pace;
+use views::Sample;
+
+use crate::player::Player;
+use crate::position::Position;
+use crate::sampling;
+
+/// The memory for runs. Those that were used longest ago go first.
+const BYTES_MAX: u64 = 96 << 20;
+/// Lists of samples that are kept.
+const SAMPLED_MAX: usize = 32;
+
+/// The runs that were used last, with their checkpoints and samples. Clones share them.
+///
+/// Only runs without commands are kept, because their scenario alone decides what happens in them.
+#[derive(Clone, Debug, Default)]
+pub struct Simulated(Rc<RefCell<Kept>>);
+
+/// The latest come first.
+#[derive(Debug, Default)]
+struct Kept {
+    runs: Vec<Timeline<Pace>>,
+    sampled: Vec<Sampled>,
+}
+
+#[derive(Debug)]
+struct Sampled {
+    scenario: Scenario,
+    times: Vec<Time>,
+    samples: Rc<[Sample]>,
+}
+
+/// Roughly what a run that stands at its end takes.
+fn bytes(run: &Timeline<Pace>) -> u64 {
+    run.checkpoint_bytes() + run.observer().event_count().min(TRACE_EVENTS_MAX as u64) * size_of::<Event>() as u64
+}
+
+impl Simulated {
+    /// Moves the player to a position, without simulating what is known already.
+    pub(crate) fn go(&self, player: &mut Player, position: Position) {
+        let runs = &mut self.0.borrow_mut().runs;
+        for side in 0..player.sides() {
+            let own = player.timeline_mut(side);
+            if !own.commands().is_empty() || !own.branches().is_empty() || position.time <= own.end().time {
+                continue;
+            }
+            let known = runs.iter().position(|run| run.scenario() == own.scenario()).map(|place| runs.remove(place));
+            let known = known.filter(|known| known.end() > own.end());
+            known.iter().for_each(|known| own.clone_from(known));
+            position.place(side, own);
+            let longest = known.filter(|known| known.end() >= own.end());
+            runs.splice(..0, longest.or_else(|| (bytes(own) <= BYTES_MAX).then(|| own.clone())));
+            while runs.iter().map(bytes).sum::<u64>() > BYTES_MAX {
+                runs.pop();
+            }
+        }
+        player.go(position);
+    }
+
+    /// The samples of a run at these times and at its turning points. The timeline may end up anywhere.
+    pub(crate) fn samples(&self, timeline: &mut Timeline<Pace>, times: Vec<Time>) -> Rc<[Sample]> {
+        if !timeline.commands().is_empty() {
+            return sampling::samples(timeline, &times).into();
+        }
+        let sampled = &mut self.0.borrow_mut().sampled;
+        if let Some(known) = sampled.iter().find(|known| known.times == times && known.scenario == *timeline.scenario())
+        {
+            return Rc::clone(&known.samples);
+        }
+        let samples: Rc<[Sample]> = sampling::samples(timeline, &times).into();
+        sampled.insert(0, Sampled { scenario: timeline.scenario().clone(), times, samples: Rc::clone(&samples) });
+        sampled.truncate(SAMPLED_MAX);
+        samples
+    }
+}
