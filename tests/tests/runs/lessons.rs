@@ -13,7 +13,6 @@ use course::{Condition, Glossary, Index, Lesson, Settings};
 use engine::Scenario;
 
 mod claims;
-mod numbers;
 mod search;
 mod walk;
 

@@ -13,8 +13,8 @@ const TEXT_FIELDS: [&str; 9] =
 #[test]
 fn every_number_in_the_text_is_bound_to_its_value() {
     let chosen = super::chosen();
-    let files = super::toml_files("lessons").into_iter().filter(|(_, text)| text.contains(" @"));
-    let flaws: Vec<String> = files
+    let flaws: Vec<String> = super::toml_files("lessons")
+        .into_iter()
         .filter(|(slug, _)| chosen.as_ref().is_none_or(|only| only == slug))
         .flat_map(|(slug, text)| flaws(&text).into_iter().map(move |flaw| format!("{slug}: {flaw}")))
         .collect();
