@@ -17,7 +17,7 @@ pub fn is_due(painted: &Picture, next: &Picture, waited_ms: f64) -> bool {
     if waited_ms >= WAIT_MS_MAX {
         return true;
     }
-    let changed = next.items.iter().filter(|item| item.is_moving);
+    let changed = next.items.iter().filter(|item| item.is_moving && !item.motion.is_level);
     let changed: BTreeMap<&str, &Item> = changed.map(|item| (&*item.id, &**item)).collect();
     painted.items.iter().any(|old| changed.get(&*old.id).is_some_and(|new| has_stepped(old, new)))
 }
@@ -61,6 +61,9 @@ mod tests {
         assert!(due(bar(300.0, 10.0), 16.0));
         assert!(due(bar(0.0, 300.0), 16.0));
         assert!(!due(bar(0.0, 30.0), 16.0));
+        let mut level = bar(0.0, 300.0);
+        level.items[0] = Item::clone(&level.items[0]).level().cause().into();
+        assert!(!due(level, 16.0));
         assert!(due(bar(0.0, 30.0), 50.0));
     }
 }

@@ -50,6 +50,8 @@ pub struct Motion {
     pub is_cause: bool,
     /// Numbers with one decimal in its text, such as "1.6 s", count from one picture to the next.
     pub counts: bool,
+    /// It is a level that rises or falls. However fast its edge moves, the eye does not follow it from frame to frame.
+    pub is_level: bool,
 }
 
 impl Item {
@@ -103,6 +105,13 @@ impl Item {
     #[must_use]
     pub fn inside(self, parent: impl Into<String>) -> Item {
         Item { parent: Some(parent.into()), ..self }
+    }
+
+    /// As a level that rises or falls, which need not be painted in every frame.
+    #[must_use]
+    pub fn level(mut self) -> Item {
+        self.motion.is_level = true;
+        self
     }
 
     /// Selected by a click.

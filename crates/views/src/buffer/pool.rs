@@ -131,7 +131,8 @@ fn bands(picture: &mut Picture, model: &Model<'_>, grid: &Grid) {
         let is_empty = *top <= below.next().unwrap_or(0.0) + 1e-5;
         let color = if is_empty && *name != "stuck" { Tone::Ink.shade(Shade::Wash) } else { tone.shade(Shade::Strong) };
         let body = Part::rect(grid.area, 0.0);
-        picture.add(Item::new(model.id(&format!("band:{name}"))).with(body).with_all(grid.fill(*top, color)).cause());
+        let band = Item::new(model.id(&format!("band:{name}"))).with(body).with_all(grid.fill(*top, color));
+        picture.add(band.cause().level());
     }
 }
 
