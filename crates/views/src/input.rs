@@ -41,6 +41,7 @@ pub struct Run<'a> {
     /// With its settings applied.
     pub scenario: &'a Scenario,
     /// The state now, with the newest records of each partition. Share consumers are also among its consumers.
+    /// A sampled view gets neither.
     pub snapshot: &'a Snapshot,
     /// The brokers' log directories now. Nothing is read until a view asks.
     pub disks: &'a dyn Disks,

@@ -1,6 +1,6 @@
 //! The buffer view: the pool fills and drains, calls block or fail, and its history does not depend on the playhead.
 
-use engine::Time;
+use engine::{Command, Time};
 use picture::{Action, ControlKind, Picture, Size, check};
 use player::{FORMATS, LessonRunner, Player};
 use views::View;
@@ -113,4 +113,25 @@ fn errors_and_countdowns_are_legible_at_any_size() {
             assert_eq!(check::flaws(&picture, &["thread", "pool"]), [], "{step} at {width} x {height}");
         }
     }
+}
+
+#[test]
+fn a_step_reuses_its_rehearsal_and_the_users_commands_stay_out_of_it() {
+    let (mut runner, mut player) = at_step("one-dead-leader", "first-wait");
+    runner.advance(&mut player);
+    assert_eq!(player.timeline(0).end().time, Time::from_millis(132_000), "the rehearsed run is taken over");
+    let played = frames(&mut player, LAPTOP).pop().expect("the step plays");
+    player.act(None, &Command::StartBroker { broker: 4 }).expect("the broker starts");
+    player.seek(Time::from_millis(120_000));
+    assert_eq!(facts(&mut player, ["stuck"]), ["0"]);
+    runner.reset(&mut player);
+    let afresh = at_step("one-dead-leader", "standstill").1.picture(LAPTOP).expect("the view draws");
+    assert_eq!(played.items, afresh.items);
+    assert_eq!(frames(&mut player, LAPTOP).pop().expect("the view draws").items, afresh.items);
+}
+
+#[test]
+fn a_broker_with_a_slow_disk_is_marked() {
+    let picture = at_step("settlement-capstone", "slow-on").1.picture(LAPTOP).expect("the view draws");
+    assert!(words(&picture).iter().any(|line| line == "Broker 3 is slow"));
 }

@@ -1,5 +1,6 @@
 //! The brokers, each with the partitions that it leads for the producer.
 
+use engine::snapshot::BrokerSnapshot;
 use engine::{Command, NodeId};
 use picture::{
     Action, Area, ControlKind, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, marks, point, text,
@@ -19,6 +20,8 @@ const GAP: f32 = 6.0;
 struct Broker<'a> {
     id: u32,
     outage: Option<Outage>,
+    /// Its disk has been slowed down.
+    is_slow: bool,
     partitions: Vec<&'a Partition<'a>>,
 }
 
@@ -46,18 +49,20 @@ impl Broker<'_> {
             Outage::Paused => "paused",
             Outage::CutOff => "cut off",
         });
-        outage.map(|outage| format!("{name} is {outage}")).into_iter().chain([name]).collect()
+        let trouble = outage.or(self.is_slow.then_some("slow"));
+        trouble.map(|trouble| format!("{name} is {trouble}")).into_iter().chain([name]).collect()
     }
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let (Some(area), snapshot) = (layout.brokers, model.run.snapshot) else { return };
-    let broker = |id: u32| Broker {
-        id,
-        outage: partitions::outage(snapshot, model.name, id),
-        partitions: model.partitions.iter().filter(|partition| partition.broker == Some(id)).collect(),
+    let broker = |state: &BrokerSnapshot| Broker {
+        id: state.id,
+        outage: partitions::outage(snapshot, model.name, state.id),
+        is_slow: state.produce_time.0 > 0,
+        partitions: model.partitions.iter().filter(|partition| partition.broker == Some(state.id)).collect(),
     };
-    let mut brokers: Vec<Broker<'_>> = snapshot.brokers.iter().map(|state| broker(state.id)).collect();
+    let mut brokers: Vec<Broker<'_>> = snapshot.brokers.iter().map(broker).collect();
     let (length, least) = if layout.is_wide { (area.height, HEIGHT_MIN) } else { (area.width, WIDTH_MIN) };
     let slots = brokers.len().min(((length + GAP) / (least + GAP)) as usize);
     let slot = |index| if layout.is_wide { area.row(index, slots, GAP) } else { area.column(index, slots, 4.0) };
@@ -70,26 +75,31 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         let item = Item::new(model.id("more-brokers")).with(marks::lane(last)).label(&wordings[0]);
         picture.add(item.with(text(last.center(), words).size(12.0).dim().middle()));
     }
-    for (index, broker) in brokers.iter().enumerate() {
-        let area = Area { height: slot(index).height.min(92.0), ..slot(index) };
-        if layout.is_wide {
-            picture.add(branch(model, broker, area, layout.thread.y + PIPE_Y));
-        }
-        card(picture, model, broker, area);
+    let area = |index| Area { height: slot(index).height.min(92.0), ..slot(index) };
+    // The branches share a trunk, which the working ones paint over the broken ones.
+    let mut branches: Vec<_> = brokers.iter().enumerate().filter(|_| layout.is_wide).collect();
+    branches.sort_by_key(|(_, broker)| broker.outage.is_none());
+    for (index, broker) in branches {
+        branch(picture, model, broker, area(index), layout.thread.y + PIPE_Y);
     }
+    brokers.iter().enumerate().for_each(|(index, broker)| card(picture, model, broker, area(index)));
 }
 
 /// The pipe from the outlet, which ends at height `y`, to a card.
-fn branch(model: &Model<'_>, broker: &Broker<'_>, card: Area, y: f32) -> Item {
+fn branch(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, card: Area, y: f32) {
     let (x, end) = (card.x - BRANCH + 4.0, card.at(0.0, 0.5).offset(-4.0, 0.0));
     let route = [point(x, y), point(x, end.y), end];
     let item = Item::new(model.id(&format!("branch:{}", broker.id)));
-    match broker.outage {
+    let line = match broker.outage {
         None => item.with(Part::line(route, Tone::Good.shade(Shade::Tint), 8.0)),
-        Some(_) => item
-            .with(Part::line(route, Tone::Bad, 1.5).dash(Dash::Dotted))
+        Some(_) => item.with(Part::line(route, Tone::Bad, 1.5).dash(Dash::Dotted)),
+    };
+    picture.add(line);
+    if broker.outage.is_some() {
+        let cross = Item::new(model.id(&format!("break:{}", broker.id)))
             .with(Part::circle(point(x, end.y), 11.0).fill(Tone::Bad.shade(Shade::Text)))
-            .with(Part::icon(Icon::Cross, point(x, end.y), 10.0, Tone::Panel)),
+            .with(Part::icon(Icon::Cross, point(x, end.y), 10.0, Tone::Panel));
+        picture.add(cross.floating());
     }
 }
 
@@ -97,6 +107,7 @@ fn card(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, area: Are
     let (id, is_large) = (model.id(&format!("broker:{}", broker.id)), area.height >= HEIGHT_MIN);
     let (body, tone) = match broker.outage {
         Some(_) => (marks::tinted_card(area, Tone::Bad).stroke(Tone::Bad, 1.0).dash(Dash::Dashed), Tone::Bad),
+        None if broker.is_slow => (marks::tinted_card(area, Tone::Warn), Tone::Warn),
         None => (marks::card(area), Tone::Ink),
     };
     let inner = if is_large { area.inset(10.0, 6.0) } else { area.inset(5.0, 3.0) };

@@ -50,7 +50,7 @@ impl Layout {
     }
 
     fn across(all: Area) -> Layout {
-        let has_chart = all.height >= 440.0;
+        let has_chart = all.height >= 400.0;
         let (chart, rest) = if has_chart { all.split_bottom((all.height * 0.235).floor(), 10.0) } else { (all, all) };
         let (thread, rest) = rest.split_left(204.0, 0.0);
         let (brokers, rest) = rest.split_right(176.0, 0.0);

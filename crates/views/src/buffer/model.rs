@@ -115,7 +115,8 @@ impl<'a> Model<'a> {
             _ => State::Idle,
         };
         // A pool that stays full takes in what it lets out. It does so in bursts, which would make the number jitter.
-        if matches!(self.state, State::Throttled(_)) && before.used >= level.used && failed == 0 && level.stuck == 0.0 {
+        let stays_full = before.was_full && before.used > 0.9;
+        if matches!(self.state, State::Throttled(_)) && stays_full && failed == 0 && level.stuck == 0.0 {
             self.rates.0 = self.rates.1;
         }
     }
