@@ -143,7 +143,8 @@ impl LookAhead {
 
     pub fn snapshot_at(&mut self, side: usize, position: Position) -> Snapshot {
         position.place(side, &mut self.timeline);
-        snapshot(&self.timeline)
+        // A sampled view shows no single records.
+        if self.samples.is_empty() { snapshot(&self.timeline) } else { self.timeline.snapshot(0) }
     }
 
     /// The run as a view sees it when `snapshot`, the latest result of [`Self::snapshot_at`], is the present.

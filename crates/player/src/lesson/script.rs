@@ -246,7 +246,7 @@ impl Script<'_> {
             self.finish(&mut later, &mut player);
             stops.push(later.stop);
         }
-        Some(Rehearsal { timelines: player.timelines(), start, stops, simulated: self.simulated.clone() })
+        Some(Rehearsal { timelines: player.into_timelines(), start, stops, simulated: self.simulated.clone() })
     }
 }
 

@@ -21,7 +21,7 @@ pub struct Reading {
 /// The Java client's, and then librdkafka's. In each table, what is most often asked for comes first.
 const PRODUCER: &[Metric] = &[
     ("buffer-available-bytes", Bytes, "Free memory in the buffer pool. At zero, send() blocks."),
-    ("bufferpool-wait-ratio", Ratio, "The share of time that send() waits for memory."),
+    ("bufferpool-wait-ratio", Ratio, "The share of time that send() waits. A wait counts when it ends."),
     ("record-send-rate", PerSecond, "Records sent to brokers, averaged over 30 to 60 s."),
     ("record-error-rate", PerSecond, "Records that failed, averaged over 30 to 60 s."),
     ("record-retry-rate", PerSecond, "Records sent again, averaged over 30 to 60 s."),

@@ -200,6 +200,11 @@ impl Player {
         moments.collect()
     }
 
+    /// The runs themselves. A copy would duplicate every checkpoint.
+    pub(crate) fn into_timelines(self) -> Vec<Timeline<Pace>> {
+        self.sides.into_iter().map(|side| side.timeline).collect()
+    }
+
     /// Copies of the runs.
     pub(crate) fn timelines(&self) -> Vec<Timeline<Pace>> {
         self.sides.iter().map(|side| side.timeline.clone()).collect()
