@@ -96,7 +96,9 @@ fn c7_follower_fetching_needs_both_sides() {
 fn c8_each_fault_has_its_own_fix() {
     let cases = [
         ("transactions=on partitioner=fnv1a_random clean", "+----"),
-        ("id=shard partitioner=murmur2 block=1000", "--+-+"),
+        ("id=shard partitioner=murmur2 block=1000 intake=slowed", "--+-+"),
+        ("block=5000", "-----"),
+        ("intake=slowed", "-----"),
     ];
     check("C8", "-----", &cases);
 }
