@@ -10,7 +10,7 @@ use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_nod
 use super::data;
 
 /// Loads the glossary.
-async fn load() -> Result<Glossary, String> {
+pub(super) async fn load() -> Result<Glossary, String> {
     let text = data::load("glossary.toml").await.map_err(|error| error.to_string())?;
     Glossary::from_toml(&text).map_err(|error| error.to_string())
 }

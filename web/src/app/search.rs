@@ -2,21 +2,21 @@
 
 use std::rc::Rc;
 
+use course::Lesson;
 use course::search::{Entry, Search, Target};
-use course::{Glossary, Lesson};
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
 use web_sys::{Element, HtmlDialogElement, HtmlElement, HtmlInputElement};
 use yew::{
     AttrValue, Callback, Html, InputEvent, KeyboardEvent, MouseEvent, TargetCast, component, html, use_effect_with,
-    use_node_ref, use_state, use_state_eq,
+    use_mut_ref, use_node_ref, use_state, use_state_eq,
 };
 
-use super::data;
 use super::home::cards;
 use super::icons::Icon;
 use super::router::{Location, Route};
+use super::{data, glossary};
 
 const DIALOG: &str = "search-dialog";
 const EXAMPLES: &str =
@@ -43,13 +43,20 @@ pub fn SearchDialog() -> Html {
         let listener = shortcuts();
         move || drop(listener)
     });
+    let is_requested = use_mut_ref(|| false);
     let onfocus = {
-        let search = search.clone();
+        let search = search.setter();
         Callback::from(move |_| {
-            let setter = search.setter();
-            if !matches!(*search, Some(Ok(_))) {
-                spawn_local(async move { setter.set(Some(load().await.map(Rc::new))) });
+            if is_requested.replace(true) {
+                return;
             }
+            let (search, is_requested) = (search.clone(), Rc::clone(&is_requested));
+            spawn_local(async move {
+                let loaded = load().await.map(Rc::new);
+                // After a failure, the next focus tries again.
+                is_requested.replace(loaded.is_ok());
+                search.set(Some(loaded));
+            });
         })
     };
     let oninput = {
@@ -159,8 +166,7 @@ async fn load() -> Result<Search, String> {
         let text = data::load(path).await.map_err(|error| error.to_string())?;
         search.add_lesson(&Lesson::from_toml(&text).map_err(|error| error.to_string())?, &card.keywords);
     }
-    let text = data::load("glossary.toml").await.map_err(|error| error.to_string())?;
-    search.add_glossary(&Glossary::from_toml(&text).map_err(|error| error.to_string())?);
+    search.add_glossary(&glossary::load().await?);
     search.add_configs();
     Ok(search)
 }

@@ -16,7 +16,7 @@ use crate::app::router::{Location, Route};
 use crate::app::search;
 
 /// The course and the user's progress in it.
-#[derive(Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Overview {
     chapters: Vec<Chapter>,
     previews: BTreeMap<String, Preview>,
@@ -31,13 +31,15 @@ pub fn use_overview() -> Rc<Overview> {
     let setter = overview.setter();
     use_effect_with((), move |()| {
         spawn_local(async move {
-            setter.set(Rc::new(match cards::chapters().await {
-                Ok(chapters) => {
-                    let (previews, completions) = (cards::previews().await, cards::completions(&chapters).await);
-                    Overview { chapters, previews, completions, error: None }
-                }
-                Err(error) => Overview { error: Some(error), ..Overview::default() },
-            }));
+            let chapters = match cards::chapters().await {
+                Ok(chapters) => chapters,
+                Err(error) => return setter.set(Rc::new(Overview { error: Some(error), ..Overview::default() })),
+            };
+            let completions = cards::completions(&chapters).await;
+            let overview = Overview { chapters, completions, ..Overview::default() };
+            // The thumbnails are by far the largest file, and nothing else waits for them.
+            setter.set(Rc::new(overview.clone()));
+            setter.set(Rc::new(Overview { previews: cards::previews().await, ..overview }));
         });
     });
     Rc::clone(&overview)
@@ -67,8 +69,8 @@ impl Overview {
     fn chapter(&self, place: usize) -> Html {
         let Chapter { title, lessons } = &self.chapters[place];
         let minutes: u64 = lessons.iter().filter_map(|(entry, _)| Some(self.previews.get(&entry.slug)?.minutes)).sum();
-        let facts =
-            format!("Chapter {} of {} · {} lessons · {minutes} min", place + 1, self.chapters.len(), lessons.len());
+        let duration = if minutes > 0 { format!(" · {minutes} min") } else { String::new() };
+        let facts = format!("Chapter {} of {} · {} lessons{duration}", place + 1, self.chapters.len(), lessons.len());
         html! {
             <div key={place} class="chapter">
                 <div class="chapter-head"><h3>{ title }</h3><span>{ facts }</span></div>
@@ -103,7 +105,7 @@ impl Overview {
                         { state }
                     </span>
                     // The site's own file, which holds shapes and no text.
-                    { preview.map(|preview| Html::from_html_unchecked(preview.thumbnail.clone().into())) }
+                    { preview.map_or_else(|| html! { <div class="thumbnail" /> }, |it| Html::from_html_unchecked(it.thumbnail.clone().into())) }
                 </a>
             </li>
         }
