@@ -107,6 +107,8 @@ fn LabsMenu(props: &HeaderProps) -> Html {
                 aria-current={is_current.then_some("true")} onclick={ontoggle}>{ "Labs" }</button>
             <div hidden={!*is_open} tabindex="-1" onclick={onchoose}>
                 { for LABS.into_iter().map(|(route, text)| link(&props.route, route, text)) }
+                // Shown only on a phone, whose header has no room for it.
+                { link(&props.route, Route::Embed, "Embed") }
             </div>
         </div>
     }
