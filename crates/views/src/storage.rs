@@ -1,6 +1,8 @@
-//! The `storage` view: where are the bytes? It shows the log directory of one partition's leader.
+//! The `storage` view: where are the bytes? It shows the log directory of one replica, by default the leader.
 //!
-//! The focus may name a topic or a partition. The selection picks the picture: `files`, `retention`, `compaction`, or a
+//! The focus may name a topic, a partition, or a replica such as `orders-0@2` for the one on broker 2.
+//!
+//! The selection picks the picture: `files`, `retention`, `compaction`, or a
 //! lookup such as `offset:52000` or `timestamp:1767224601000`, which `/1` or `/2` stops after that step. Without one, a
 //! compacted topic opens on compaction, a topic with retention configs of its own on retention, and any other on files.
 //!

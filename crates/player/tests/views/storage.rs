@@ -57,6 +57,16 @@ fn the_field_takes_an_offset_or_a_timestamp_and_explains_anything_else() {
 }
 
 #[test]
+fn the_focus_can_name_a_follower() {
+    let mut player = player_at(&scenario("high-watermark"), View::Storage, 1_000);
+    for (focus, broker) in [("payments-0", 1), ("payments-0@3", 3), ("payments-0@9", 1)] {
+        player.perform(&Action::Focus(focus.to_owned())).expect("any focus is taken");
+        let summary = player.summary().expect("the view draws");
+        assert!(summary.contains(&format!("payments-0 on broker {broker}")), "{focus}: {summary}");
+    }
+}
+
+#[test]
 fn a_segment_crosses_the_limit_entirely_before_it_drops_out() {
     let frames = frames_after("retention-and-tiering", "aging");
     let limit = named(&frames[0], "limit").position().x;

@@ -34,9 +34,11 @@ pub struct Model<'a> {
 }
 
 impl<'a> Replica<'a> {
-    /// The leader of the partition in focus, or else of the first partition that will hold records.
+    /// The replica in focus, or the leader of the partition in focus, or else of the first partition that will hold records.
     pub fn pick(now: &'a Snapshot, last: &'a Snapshot, subject: &Subject) -> Option<Replica<'a>> {
-        let focus = subject.focus.as_deref().and_then(|focus| logs::focused_topic(now, focus));
+        let focus = subject.focus.as_deref().unwrap_or_default();
+        let (focus, wanted) = focus.split_once('@').map_or((focus, None), |(name, broker)| (name, broker.parse().ok()));
+        let focus = logs::focused_topic(now, focus);
         let first_used = |topic: &TopicSnapshot| {
             let later = last.topics.iter().find(|later| later.name == topic.name).unwrap_or(topic);
             later.partitions.iter().position(|partition| partition.log_end_offset > 0)
@@ -45,7 +47,8 @@ impl<'a> Replica<'a> {
         let topic = topics.clone().find(|topic| first_used(topic).is_some()).or_else(|| topics.next())?;
         let number = focus.and_then(|(_, number)| Some(number? as usize)).or_else(|| first_used(topic));
         let partition = topic.partitions.get(number.unwrap_or(0)).or(topic.partitions.first())?;
-        let broker = partition.leader.or(partition.replicas.first().copied())?;
+        let broker = wanted.filter(|broker| partition.replicas.contains(broker)).or(partition.leader);
+        let broker = broker.or(partition.replicas.first().copied())?;
         Some(Replica { topic, partition, broker })
     }
 
