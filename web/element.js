@@ -85,7 +85,7 @@ class LogariumWidget extends Base {
   seek(seconds) {
     this.#needSimulation("seek");
     if (!(typeof seconds === "number" && seconds >= 0 && seconds < Infinity)) {
-      throw new LogariumError("time.out_of_range", "A time is a number of seconds, 0 or more.", { path: "seconds" });
+      throw new LogariumError("time.out_of_range", "The time must be a number of seconds, 0 or more.", { path: "seconds" });
     }
     this.#whenReady((handle) => handle.seek(seconds));
   }
@@ -119,7 +119,7 @@ class LogariumWidget extends Base {
     const has = (name) => Boolean(this.getAttribute(name)?.trim());
     if (this.getAttribute("view")?.trim() !== "keys" || ["lesson", "scenario", "link", "practice"].some(has)) return;
     throw new LogariumError("widget.no_simulation", `${method}() needs a simulation, and view="keys" by itself has none.`, {
-      hint: "Set one of the attributes lesson, scenario and link.",
+      hint: "Add a lesson, scenario or link attribute.",
     });
   }
 
@@ -243,7 +243,7 @@ class LogariumWidget extends Base {
     for (const name of this.getAttributeNames()) {
       if (ATTRIBUTES.includes(name) || GLOBAL.test(name)) continue;
       const likely = nearest(name, ATTRIBUTES);
-      const hint = likely ? `Did you mean ${likely}?` : `Known are ${ATTRIBUTES.join(", ")}.`;
+      const hint = likely ? `Did you mean ${likely}?` : `The valid attributes are ${ATTRIBUTES.join(", ")}.`;
       const message = `There is no attribute "${name}". ${hint}`;
       this.#failed(new LogariumError("widget.unknown_attribute", message, { path: name, hint }), false);
     }
@@ -296,7 +296,7 @@ class LogariumWidget extends Base {
   #now(call) {
     if (!this.#ready.isDone || !this.#handle) {
       throw new LogariumError("widget.not_ready", "The widget is not ready yet.", {
-        hint: "Wait for the event logarium-ready, or for the promise in its property `ready`.",
+        hint: "Wait for the logarium-ready event, or await `widget.ready`.",
       });
     }
     return guard(() => call(this.#handle));

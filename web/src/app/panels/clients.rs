@@ -5,6 +5,7 @@
 use std::rc::Rc;
 
 use partitioner::{Client, Decision};
+use views::words::count;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html, use_memo, use_state};
 
 /// Which key, and over how many partitions.
@@ -33,13 +34,13 @@ pub fn ClientsTable(props: &ClientsTableProps) -> Html {
     html! {
         <div class="clients-table">
             <p class="clients-sum">
-                { format!("{agreeing} of {} clients put this key where Java does, of {} partitions.", rows.len(), props.partitions) }
-                <label class="check"><input type="checkbox" checked={*shows_all} {onchange} />{ "Also settings that are not the default" }</label>
+                { format!("With {}, {agreeing} of {} clients send this key to the same partition as Java.", count(props.partitions.into(), "partition"), rows.len()) }
+                <label class="check"><input type="checkbox" checked={*shows_all} {onchange} />{ "Include non-default partitioners" }</label>
             </p>
             <div class="table-frame" tabindex="0" role="region" aria-label="The same key with every client">
                 <table class="table">
                     <thead><tr>
-                        <th scope="col">{ "Client" }</th><th scope="col">{ "Language" }</th><th scope="col">{ "Rule" }</th>
+                        <th scope="col">{ "Client" }</th><th scope="col">{ "Language" }</th><th scope="col">{ "How it picks" }</th>
                         <th scope="col" class="number">{ "Hash" }</th><th scope="col" class="number">{ "Partition" }</th>
                     </tr></thead>
                     <tbody>{ for rows.iter().map(|row| row.html(reference)) }</tbody>
@@ -68,7 +69,7 @@ impl Row {
                 <td class="number">{ &self.hash }</td>
                 <td class="number">
                     { self.partition.map_or_else(|| "–".to_owned(), |partition| partition.to_string()) }
-                    if differs && self.partition.is_some() { <span class="differs-sign" title="Not where Java puts it">{ " ≠" }</span> }
+                    if differs && self.partition.is_some() { <span class="differs-sign" title="Java picks another partition">{ " ≠" }</span> }
                 </td>
             </tr>
         }

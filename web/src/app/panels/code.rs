@@ -31,7 +31,7 @@ pub fn Code(props: &CodeProps) -> Html {
     let chosen = use_state(|| 0_usize);
     let wanted = use_state(|| None::<Language>);
     let Some(producer) = snapshot.producers.get(*chosen).or_else(|| snapshot.producers.first()) else {
-        return html! { <div class="panel code"><h2>{ "Code" }</h2><p class="empty">{ "There is no producer." }</p></div> };
+        return html! { <div class="panel code"><h2>{ "Code" }</h2><p class="empty">{ "This tab shows a producer's code, and no producer has started." }</p></div> };
     };
     let known = languages(&producer.client);
     let first = preferred.iter().copied().find(|language| known.contains(language)).or_else(|| known.first().copied());

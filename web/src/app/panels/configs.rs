@@ -73,34 +73,34 @@ pub fn Configs(props: &ConfigsProps) -> Html {
         <section class="panel configs" aria-label="Configs">
             <div class="panel-head">
                 <h2>{ "Configs" }</h2>
-                { part!(Select { legend: "Of", choices, selected: of.clone(), onselect }) }
-                <label class="field inline"><span class="hidden-visually">{ "Find a setting" }</span>
-                    <input type="search" size="12" placeholder="find" value={(*filter).clone()} autocomplete="off" spellcheck="false" {oninput} onkeydown={keep_keys} />
+                { part!(Select { legend: "Show", choices, selected: of.clone(), onselect }) }
+                <label class="field inline"><span class="hidden-visually">{ "Filter configs by name" }</span>
+                    <input type="search" size="12" placeholder="Filter" value={(*filter).clone()} autocomplete="off" spellcheck="false" {oninput} onkeydown={keep_keys} />
                 </label>
                 if of != SET && of != BROKERS {
-                    <label class="check"><input type="checkbox" checked={*shows_defaults} {onchange} />{ "Defaults too" }</label>
+                    <label class="check"><input type="checkbox" checked={*shows_defaults} {onchange} />{ "Include defaults" }</label>
                 }
             </div>
-            { table(&rows) }
+            { table(&rows, !words.is_empty()) }
         </section>
     }
 }
 
 fn choices(snapshot: &Snapshot) -> Rc<[Choice]> {
-    let first = [Choice::new(SET, "everything that is set")].into_iter();
+    let first = [Choice::new(SET, "Every config that was set")].into_iter();
     let topics = snapshot
         .topics
         .iter()
-        .map(|topic| Choice::new(format!("topic {}", topic.name), format!("topic {}", topic.name)));
-    let all = [Choice::new(BROKERS, "all brokers, dynamic defaults")].into_iter();
+        .map(|topic| Choice::new(format!("topic {}", topic.name), format!("Topic {}", topic.name)));
+    let all = [Choice::new(BROKERS, "Dynamic defaults for all brokers")].into_iter();
     let brokers = snapshot
         .brokers
         .iter()
-        .map(|broker| Choice::new(format!("broker {}", broker.id), format!("broker {}", broker.id)));
+        .map(|broker| Choice::new(format!("broker {}", broker.id), format!("Broker {}", broker.id)));
     let groups = snapshot
         .groups
         .iter()
-        .map(|group| Choice::new(format!("group {}", group.group), format!("group {}", group.group)));
+        .map(|group| Choice::new(format!("group {}", group.group), format!("Group {}", group.group)));
     first.chain(topics).chain(groups).chain(all).chain(brokers).collect()
 }
 
@@ -138,7 +138,7 @@ fn rows(session: &Session, side: usize, snapshot: &Snapshot, of: &str, shows_def
             of: producer.name.to_string(),
             name: name.to_string(),
             value: value.to_string(),
-            source: "given to the client".to_owned(),
+            source: "Client config".to_owned(),
         }));
     }
     rows
@@ -160,14 +160,16 @@ fn is_own(of: &str, entry: &ConfigEntry) -> bool {
 }
 
 fn row(of: &str, entry: ConfigEntry) -> Row {
-    let hidden = if entry.is_sensitive { "hidden" } else { "none" };
+    let hidden = if entry.is_sensitive { "(hidden)" } else { "(not set)" };
     let source = entry.source.to_string();
     Row { of: of.to_owned(), name: entry.name, value: entry.value.unwrap_or_else(|| hidden.to_owned()), source }
 }
 
-fn table(rows: &[Row]) -> Html {
+fn table(rows: &[Row], is_filtered: bool) -> Html {
     if rows.is_empty() {
-        return html! { <p class="empty">{ "Nothing is set here: everything has Kafka's defaults." }</p> };
+        let reason =
+            if is_filtered { "No config matches the filter." } else { "No config was set, so Kafka's defaults apply." };
+        return html! { <p class="empty">{ reason }</p> };
     }
     let line = |row: &Row| {
         html! {
@@ -177,9 +179,9 @@ fn table(rows: &[Row]) -> Html {
         }
     };
     html! {
-        <div class="table-frame" tabindex="0" role="region" aria-label="Settings">
+        <div class="table-frame" tabindex="0" role="region" aria-label="Config values">
             <table class="table">
-                <thead><tr><th scope="col">{ "Of" }</th><th scope="col">{ "Name" }</th><th scope="col">{ "Value" }</th><th scope="col">{ "Source" }</th></tr></thead>
+                <thead><tr><th scope="col">{ "Applies to" }</th><th scope="col">{ "Config" }</th><th scope="col">{ "Value" }</th><th scope="col">{ "Source" }</th></tr></thead>
                 <tbody>{ for rows.iter().map(line) }</tbody>
             </table>
         </div>

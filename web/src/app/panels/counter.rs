@@ -3,6 +3,7 @@
 //! Counts of the snapshot, compared with nothing.
 
 use engine::snapshot::{PartitionSnapshot, ProducerSnapshot, TopicSnapshot};
+use views::words::count;
 use yew::{Html, Properties, component, html};
 
 use crate::app::session::{Rate, Session, use_session};
@@ -35,21 +36,21 @@ pub fn Counter(props: &CounterProps) -> Html {
     html! {
         <section class="panel counter" aria-label="Counter">
             <h2>{ "Records and offsets" }</h2>
-            <p>{ format!("{acknowledged} records acknowledged, {offsets} offsets used.") }</p>
+            <p>{ format!("Brokers have acknowledged {}, and the logs have used {}.", count(acknowledged, "record"), count(offsets, "offset")) }</p>
             <div class="table-frame" tabindex="0" role="region" aria-label="Records of each producer">
                 <table class="table">
-                    <thead><tr>{ heads(&["Producer", "Sent", "Acknowledged", "Failed", "On their way"]) }</tr></thead>
+                    <thead><tr>{ heads(&["Producer", "Sent", "Acknowledged", "Failed", "Pending"]) }</tr></thead>
                     <tbody>{ for snapshot.producers.iter().map(producer) }</tbody>
                 </table>
             </div>
             if !logs.is_empty() {
                 <div class="table-frame" tabindex="0" role="region" aria-label="Offsets of each partition">
                     <table class="table">
-                        <thead><tr>{ heads(&["Partition", "Log end", "LSO", "Committed", "Aborted", "Open", "Markers"]) }</tr></thead>
+                        <thead><tr>{ heads(&["Partition", "Log end offset", "Last stable offset", "Committed", "Aborted", "Open", "Markers"]) }</tr></thead>
                         <tbody>{ for logs.iter().take(PARTITIONS_MAX).map(|(topic, log)| partition(topic, log)) }</tbody>
                     </table>
                 </div>
-                <p class="hint">{ "Fates and markers are those of the last records in view; a marker takes one offset." }</p>
+                <p class="hint">{ "The last four columns count only recent records. Each commit or abort marker uses one offset." }</p>
             }
         </section>
     }

@@ -31,8 +31,8 @@ pub fn Describe(props: &DescribeProps) -> Html {
         }
     };
     html! {
-        <div class="panel terminal" role="group" aria-label="Topics as Kafka describes them" tabindex="0">
-            if snapshot.topics.is_empty() { <p class="empty">{ "There is no topic." }</p> }
+        <div class="panel terminal" role="group" aria-label="Output of kafka-topics.sh --describe" tabindex="0">
+            if snapshot.topics.is_empty() { <p class="empty">{ "There are no topics yet." }</p> }
             { for scene::shown_topics(&snapshot).map(block) }
             { for snapshot.topics.iter().filter(|topic| topic.is_internal).map(internal) }
         </div>
@@ -41,5 +41,5 @@ pub fn Describe(props: &DescribeProps) -> Html {
 
 /// Kafka's own topics have 50 partitions each: they are only named here.
 fn internal(topic: &engine::snapshot::TopicSnapshot) -> Html {
-    html! { <p key={topic.name.to_string()} class="empty">{ format!("{} has {} partitions; the terminal describes them.", topic.name, topic.partitions.len()) }</p> }
+    html! { <p key={topic.name.to_string()} class="empty">{ format!("The internal topic {} has {} partitions. To list them, describe it in the terminal.", topic.name, topic.partitions.len()) }</p> }
 }

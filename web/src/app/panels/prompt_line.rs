@@ -75,8 +75,11 @@ pub fn PromptLine(props: &PromptLineProps) -> Html {
         })
     };
     let rows = prompt.line.matches('\n').count() + 1;
-    let (sign, placeholder) =
-        if prompt.reading.is_some() { (">", "a record".into()) } else { ("$", props.placeholder.clone()) };
+    let (sign, placeholder) = if prompt.reading.is_some() {
+        (">", "Type a record and press Enter".into())
+    } else {
+        ("$", props.placeholder.clone())
+    };
     html! {
         <>
             if let Some(reading) = &prompt.reading {
@@ -88,11 +91,11 @@ pub fn PromptLine(props: &PromptLineProps) -> Html {
             <div class="console-line">
                 <label>
                     <u aria-hidden="true">{ sign }</u>
-                    <span class="hidden-visually">{ "Command line. Tab completes, Escape then Tab leaves the field." }</span>
+                    <span class="hidden-visually">{ "Command line. Press Tab to complete a word. To leave the field, press Escape and then Tab." }</span>
                     <textarea ref={field} rows={rows.min(ROWS_MAX).to_string()} autocomplete="off" autocapitalize="off" spellcheck="false"
                         value={prompt.line.clone()} {placeholder} {oninput} {onkeydown} />
                 </label>
-                if prompt.reading.is_some() { <button class="button" title="Control and D" onclick={onend}>{ "End the input" }</button> }
+                if prompt.reading.is_some() { <button class="button" title="Ctrl+D" onclick={onend}>{ "End the input" }</button> }
             </div>
             <p class="console-choices" role="status">{ prompt.choices.join("  ") }</p>
         </>

@@ -51,7 +51,7 @@ pub fn Terminal(props: &TerminalProps) -> Html {
     html! {
         <section class="panel terminal" aria-label="Terminal">
             <div class="terminal-screen" tabindex="0" role="log" aria-label="What was printed" ref={screen}>
-                if entries.is_empty() { <p class="empty">{ "Type a command, such as kafka-topics.sh --bootstrap-server localhost:9092 --list. Tab completes." }</p> }
+                if entries.is_empty() { <p class="empty">{ "Type a command and press Enter, for example kafka-topics.sh --bootstrap-server localhost:9092 --list. Press Tab to complete a word." }</p> }
                 { for entries.iter().enumerate().map(|(index, entry)| printed(index, entry)) }
             </div>
             { part!(PromptLine { recall, candidates, onrun }) }

@@ -29,8 +29,8 @@ impl Reader<'_> {
     pub fn practice(&mut self) -> Option<String> {
         let id = self.text("practice")?;
         if let Some(other) = ["lesson", "scenario", "link"].into_iter().find(|name| self.text(name).is_some()) {
-            let message = "This widget names more than one thing to show.".to_string();
-            self.refuse("practice", message, format!("Keep one of the attributes practice and {other}."));
+            let message = "A widget can show only one thing at a time.".to_string();
+            self.refuse("practice", message, format!("Remove either the practice or the {other} attribute."));
         }
         Some(id)
     }
@@ -53,14 +53,14 @@ impl Reader<'_> {
             0 if view == Some(View::Keys) => {}
             0 => self.refuse(
                 "lesson",
-                "A widget needs to know what to show.".to_string(),
-                "Set one of the attributes lesson, scenario, link and practice, or view=\"keys\".".to_string(),
+                "This widget has nothing to show.".to_string(),
+                "Add a lesson, scenario, link or practice attribute, or set view=\"keys\".".to_string(),
             ),
             1 => {}
             _ => self.refuse(
                 "lesson",
-                "This widget names more than one thing to show.".to_string(),
-                "Keep one of the attributes lesson, scenario and link.".to_string(),
+                "A widget can show only one thing at a time.".to_string(),
+                "Keep only one of the lesson, scenario and link attributes.".to_string(),
             ),
         }
         found.into_iter().next()
@@ -91,7 +91,9 @@ impl Reader<'_> {
         let name = self.text("topic")?;
         let message = match keymap::KeyMap::default().set("topic", &name) {
             Err(error) => error.message,
-            Ok(()) if self.text("link").is_some() => "The topic of a share link cannot be renamed.".to_owned(),
+            Ok(()) if self.text("link").is_some() => {
+                "The topic attribute cannot rename a topic in a share link. Remove topic or link.".to_owned()
+            }
             Ok(()) => return Some(name),
         };
         self.refuse("topic", message, String::new());
@@ -103,7 +105,7 @@ impl Reader<'_> {
             Some("none") => return Steps::Hidden,
             Some(other) => {
                 let hint = "Write steps=\"none\" to hide the lesson's text, or step=\"ID\" to open at a step.";
-                self.refuse("steps", format!("steps=\"{other}\" is not a known value."), hint.to_owned());
+                self.refuse("steps", format!("steps=\"{other}\" is not valid."), hint.to_owned());
             }
             None => {}
         }
@@ -121,8 +123,8 @@ impl Reader<'_> {
     pub fn refuse_without_simulation(&mut self) {
         for name in ["lesson-act", "step", "t", "until"] {
             if self.text(name).is_some() {
-                let message = format!("The attribute {name} has no effect on view=\"keys\" by itself.");
-                self.refuse(name, message, "Add a lesson or a scenario, or remove the attribute.".to_owned());
+                let message = format!("The {name} attribute needs a simulation, and view=\"keys\" alone has none.");
+                self.refuse(name, message, "Add a lesson or scenario attribute, or remove this one.".to_owned());
             }
         }
     }
@@ -169,7 +171,7 @@ impl Reader<'_> {
                 continue;
             }
             let hint = course::suggest::hint(word, known.iter().copied());
-            self.refuse(attribute, format!("{attribute} does not know \"{word}\"."), hint);
+            self.refuse(attribute, format!("\"{word}\" is not a valid name in the {attribute} attribute."), hint);
         }
         Some(words)
     }
