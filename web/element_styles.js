@@ -10,7 +10,6 @@ const FILES = [
   "styles/time_bar.css",
   "styles/panels.css",
   "styles/terminal.css",
-  "styles/transactions.css",
   "styles/pages.css",
   "styles/steps.css",
   "styles/size.css",

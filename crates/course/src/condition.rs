@@ -8,7 +8,7 @@ use engine::snapshot::ProducerSnapshot;
 use engine::{Duration, Event, EventKind, Snapshot};
 use serde::{Deserialize, Serialize};
 
-use crate::lesson::Panel;
+use crate::panel::Panel;
 use crate::predict::Answer;
 use crate::probe::{self, Reading};
 use crate::settings::Settings;

@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use crate::check::Check;
 use crate::claim::{self, Claim};
 use crate::condition::Condition;
+use crate::panel::{self, Panel};
 use crate::predict::Prediction;
 use crate::settings::Settings;
 
@@ -182,50 +183,6 @@ pub struct Offer {
     pub run: bool,
 }
 
-/// Something beside the stage that a step can open.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Panel {
-    /// Every step of the hash.
-    HashSteps,
-    /// Where each key goes on both sides, and the agreement meter.
-    Compare,
-    /// The same hash under every sign rule.
-    SignRules,
-    /// The same key as other bytes.
-    KeyBytes,
-    /// hash mod lcm of the old and the new count.
-    ResidueWheel,
-    /// Bytes towards the keyless switch.
-    ByteMeter,
-    /// The command line.
-    Terminal,
-    /// What readers got, merged.
-    Readers,
-    /// Minutes and the count that each producer knows.
-    Window,
-    /// A partition's folder: segments, index entries, the way of a lookup.
-    Shelf,
-    /// The sizing calculator.
-    Sizing,
-    /// Each transactional id: states, epochs, partitions with and without their marker, the coordinator's log.
-    TransactionBoard,
-    /// What each client and each transaction went through, on one clock.
-    Timeline,
-    /// Each producer's memory by partition, and who waits for it.
-    Buffer,
-    /// Transactional ids with their partitions of `__transaction_state` and the instances that use them.
-    Shards,
-    /// Records sent, accepted, acknowledged and refused, and offsets taken by records and by markers.
-    Counter,
-    /// Each group with its members, and how long its partitions stood still, side by side.
-    Groups,
-    /// Group ids, their hash, and their partition of `__consumer_offsets`.
-    CoordinatorHash,
-    /// New members and one topic, and what an assignor of two versions makes of them. No clock.
-    AssignorBench,
-}
-
 /// A thing that the reader may change.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -319,6 +276,7 @@ impl Lesson {
         let mut lesson: Lesson = crate::scenario_file::toml_text(text, "lesson.invalid")?;
         lesson.validate()?;
         lesson.take_claims();
+        lesson.acts.iter_mut().for_each(panel::replace_by_views);
         Ok(lesson)
     }
 

@@ -88,7 +88,7 @@ pub enum Role {
     CellText,
     /// A follower's lane.
     Follower,
-    /// The frame of a closed segment, or a segment's file on the shelf.
+    /// The frame of a closed segment.
     Segment,
     /// Offsets without a record between two records.
     Gap,
@@ -104,12 +104,6 @@ pub enum Role {
     Crown,
     /// A word that stands for a moment where something happened.
     Notice,
-    /// An entry of an index.
-    Entry,
-    /// A batch in a segment's file.
-    Block,
-    /// The way of a lookup.
-    Path,
     /// A control record.
     Marker,
     /// The letter in it.
@@ -140,7 +134,7 @@ pub enum Role {
 
 impl Role {
     /// Every role, in the order of the definition.
-    pub const ALL: [Role; 63] = [
+    pub const ALL: [Role; 60] = [
         Role::Card,
         Role::CardTitle,
         Role::CardSub,
@@ -188,9 +182,6 @@ impl Role {
         Role::RackText,
         Role::Crown,
         Role::Notice,
-        Role::Entry,
-        Role::Block,
-        Role::Path,
         Role::Marker,
         Role::MarkerText,
         Role::Coordinator,
@@ -259,9 +250,6 @@ impl Role {
             Role::RackText => "rack-text",
             Role::Crown => "crown",
             Role::Notice => "notice",
-            Role::Entry => "entry",
-            Role::Block => "block",
-            Role::Path => "path",
             Role::Marker => "marker",
             Role::MarkerText => "marker-text",
             Role::Coordinator => "coordinator",
@@ -321,9 +309,7 @@ impl Mark {
             Role::Tile => &[Mark::Lit, Mark::Bad, Mark::Selected],
             Role::FlagLine | Role::FlagText => &[Mark::Muted, Mark::Diff],
             Role::Tag | Role::TagText => &[Mark::Lit, Mark::Diff, Mark::Bad],
-            Role::Segment => &[Mark::Muted, Mark::Bad, Mark::Lit, Mark::Selected],
-            Role::Entry => &[Mark::Lit],
-            Role::Block => &[Mark::Muted, Mark::Lit],
+            Role::Segment => &[Mark::Muted],
             Role::Notice => &[Mark::Diff, Mark::Bad],
             Role::Request | Role::Response => &[Mark::Bad],
             _ => &[],

@@ -158,7 +158,7 @@ pub fn breaks(snapshot: &Snapshot) -> Vec<Break> {
         }
         let list: Vec<u32> = partitions.iter().copied().collect();
         let lanes = lanes(topic, &list);
-        let sentence = format!("Records of {key} lie in {lanes}: no order holds between them.");
+        let sentence = format!("{key} has records in {lanes}, so they can be read out of order.");
         breaks.push(Break {
             kind: BreakKind::OrderSplit,
             topic: topic.clone(),
@@ -167,8 +167,9 @@ pub fn breaks(snapshot: &Snapshot) -> Vec<Break> {
             sentence,
         });
         if is_compacted(snapshot, topic) {
-            let sentence =
-                format!("Compaction works inside a partition, so {lanes} each keep a latest value of {key}.");
+            let sentence = format!(
+                "Compaction works within one partition, so {lanes} each keep their own latest value for {key}."
+            );
             breaks.push(Break {
                 kind: BreakKind::LatestTwice,
                 topic: topic.clone(),
@@ -198,7 +199,7 @@ fn lost_partners(snapshot: &Snapshot, places: &Places) -> Vec<Break> {
             let list: Vec<u32> = partitions.iter().copied().collect();
             let other: Vec<u32> = partners.iter().copied().collect();
             let sentence = format!(
-                "{text} lies in {} but in {}: a join by partition finds no partner.",
+                "{text} is in {} and in {}, so a join that pairs equal partition numbers misses it.",
                 lanes(topic, &list),
                 lanes(&right.name, &other),
             );
@@ -336,7 +337,7 @@ mod tests {
     #[test]
     fn a_key_in_two_partitions_breaks_order_and_compaction() {
         let mut snapshot = sample::placed("events", 6, &[("user-3", 0), ("user-3", 5), ("user-1", 2)]);
-        check(&snapshot, &["Records of user-3 lie in events-0 and events-5: no order holds between them."]);
+        check(&snapshot, &["user-3 has records in events-0 and events-5, so they can be read out of order."]);
         snapshot.topics[0].configs.insert("cleanup.policy".into(), "compact,delete".into());
         assert_eq!(breaks(&snapshot)[1].kind, BreakKind::LatestTwice);
     }
@@ -345,6 +346,9 @@ mod tests {
     fn a_partner_in_another_partition_breaks_a_join() {
         let mut snapshot = sample::placed("orders", 3, &[("a", 0), ("b", 1)]);
         snapshot.topics.extend(sample::placed("payments", 3, &[("a", 2), ("b", 1)]).topics);
-        check(&snapshot, &["a lies in orders-0 but in payments-2: a join by partition finds no partner."]);
+        check(
+            &snapshot,
+            &["a is in orders-0 and in payments-2, so a join that pairs equal partition numbers misses it."],
+        );
     }
 }

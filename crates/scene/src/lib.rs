@@ -37,8 +37,6 @@ pub mod svg;
 
 pub mod tree;
 
-pub mod shelf;
-
 pub mod strip;
 
 pub mod code;
@@ -48,8 +46,6 @@ pub mod comparison;
 pub mod chart;
 
 pub mod pool;
-
-pub mod history;
 
 #[cfg(test)]
 mod sample;
@@ -61,7 +57,6 @@ pub use layout::layout;
 pub use pace::{Display, Pace, PaceMode};
 pub use palette::{KeyColor, Palette};
 pub use share::with_share_members;
-pub use shelf::{ShelfOptions, shelf, shelf_tree};
 pub use stage::{LayoutOptions, Stage, shown_topics};
 pub use still::{StillOptions, still};
 pub use svg::{svg, svg_within};

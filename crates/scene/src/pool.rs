@@ -8,7 +8,7 @@ use engine::event::TopicPartition;
 use engine::snapshot::BufferSnapshot;
 
 use crate::class::{Class, Mark, Role};
-use crate::display::{Anchor, DisplayList, Face, Item};
+use crate::display::{Anchor, Face, Item};
 use crate::stage::Area;
 use crate::still::{counted, line, rect};
 use crate::text;
@@ -17,7 +17,6 @@ use crate::text;
 const PIECES: usize = 24;
 /// A piece is at least so wide, however little it is.
 const PIECE_MIN: f32 = 2.0;
-const GAUGE_HEIGHT: f32 = 22.0;
 
 /// How much of the memory, or of librdkafka's queue, is taken: from 0 to 1.
 pub fn share(buffer: &BufferSnapshot) -> f32 {
@@ -97,15 +96,14 @@ fn pieces(buffer: &BufferSnapshot) -> Vec<(Option<&TopicPartition>, u64)> {
     pieces
 }
 
-/// The bar alone, for a panel.
-pub fn gauge(buffer: &BufferSnapshot, width: f32) -> DisplayList {
-    let at = Area::new(0.5, 0.5, width - 1.0, GAUGE_HEIGHT - 1.0);
-    DisplayList { width, height: GAUGE_HEIGHT, items: bar(buffer, at) }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::display::DisplayList;
+
+    fn gauge(buffer: &BufferSnapshot, width: f32) -> DisplayList {
+        DisplayList { width, height: 22.0, items: bar(buffer, Area::new(0.5, 0.5, width - 1.0, 21.0)) }
+    }
 
     fn buffer(batches: &[(u32, u32)], free: u64) -> BufferSnapshot {
         let batch = |(partition, count): &(u32, u32)| {

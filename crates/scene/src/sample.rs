@@ -147,9 +147,6 @@ pub fn message(id: u64, producer: &str, topic: &str, records: u64, is_response: 
     }
 }
 
-#[path = "sample/folder.rs"]
-pub mod folder;
-
 #[path = "sample/replicas.rs"]
 pub mod replicas;
 

@@ -185,10 +185,7 @@ fn rule(class: Class) -> Rule {
         | Role::Rack
         | Role::RackText
         | Role::Crown
-        | Role::Notice
-        | Role::Entry
-        | Role::Block
-        | Role::Path => of_replicas(class),
+        | Role::Notice => of_replicas(class),
         Role::Marker
         | Role::MarkerText
         | Role::Coordinator
@@ -342,10 +339,6 @@ fn of_replicas(class: Class) -> Rule {
     match class.role {
         Role::Follower if muted => Rule { dash: Some((4.0, 3.0)), ..edged(Tint::None, Token::Line2) },
         Role::Follower => edged(Tint::Mix(Token::Panel, 55, Token::Sunken), Token::Line2),
-        Role::Segment if bad => {
-            Rule { dash: Some((5.0, 4.0)), width: 1.5, ..edged(Tint::Mix(Token::Bad, 6, Token::Panel), Token::Bad) }
-        }
-        Role::Segment if lit => Rule { width: 2.0, ..edged(Tint::Of(Token::Panel), Token::Accent) },
         Role::Segment if muted => Rule { width: 1.25, ..edged(Tint::None, Token::Ink3) },
         Role::Segment => edged(Tint::Of(Token::Panel), Token::Line2),
         Role::Gap => Rule { dash: Some((2.0, 2.0)), ink: Tint::Of(Token::Ink2), ..edged(Tint::None, Token::Ink3) },
@@ -363,16 +356,7 @@ fn of_replicas(class: Class) -> Rule {
         Role::Notice if warns => {
             Rule { ink: Tint::Of(Token::Warn), ..edged(Tint::Mix(Token::Warn, 8, Token::Panel), Token::Warn) }
         }
-        Role::Notice => Rule { ink: Tint::Of(Token::Accent), ..edged(Tint::Of(Token::AccentSoft), Token::Accent) },
-        Role::Entry => lined(if lit { Token::Accent } else { Token::Ink3 }, if lit { 3.0 } else { 1.25 }),
-        Role::Block if lit => {
-            Rule { width: 2.0, ink: Tint::Of(Token::Accent), ..edged(Tint::Of(Token::AccentSoft), Token::Accent) }
-        }
-        Role::Block if muted => {
-            Rule { dash: Some((3.0, 2.0)), ink: Tint::Of(Token::Ink2), ..edged(Tint::Of(Token::Sunken), Token::Ink3) }
-        }
-        Role::Block => Rule { ink: Tint::Of(Token::Ink2), ..edged(Tint::Of(Token::Panel), Token::Line2) },
-        _ => Rule { glyph: Tint::Of(Token::Accent), ink: Tint::Of(Token::Accent), ..lined(Token::Accent, 2.0) },
+        _ => Rule { ink: Tint::Of(Token::Accent), ..edged(Tint::Of(Token::AccentSoft), Token::Accent) },
     }
 }
 

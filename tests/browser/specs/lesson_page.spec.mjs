@@ -162,6 +162,18 @@ test.describe("drawer", () => {
     await expect(page.locator(".act-counter")).toHaveText(/^1 of \d+ checks passed$/);
   });
 
+  test("the lesson's own views are tabs, the rest are in one list, and the latest event is beside the drawer", async ({ page }) => {
+    await openLesson(page, "min-isr?step=stuck-30");
+    const tabs = page.getByRole("group", { name: "View" }).getByRole("button");
+    await expect(tabs).toHaveText(["Replication"]);
+    await expect(page.locator(".drawer-latest")).toHaveText(/^[\d.]+ m?s · \w/);
+    const more = page.getByRole("combobox", { name: "More views" });
+    await more.selectOption("storage");
+    await expect(page.locator(".figure")).toHaveAttribute("data-view", "storage");
+    await tabs.click();
+    await expect(more).toHaveValue("");
+  });
+
   test("a phone reaches the drawer, the settings and the views from its header", async ({ page, axe }) => {
     await page.setViewportSize(PHONE);
     await openLesson(page, "min-isr?step=stuck-30");
@@ -240,6 +252,7 @@ test.describe("addresses and links", () => {
     await expect(page.getByRole("contentinfo")).toContainText(/trademark of the Apache Software Foundation.*not affiliated/);
     await page.getByRole("link", { name: "Skip to the content" }).press("Enter");
     await expect(page.getByRole("main")).toBeFocused();
+    await expect(page.getByRole("main")).toHaveCSS("outline-width", "0px");
     await expect(page.getByRole("heading", { level: 1 })).toHaveText("Glossary");
     const header = page.getByRole("banner");
     await button(page, "Labs").press("Enter");
@@ -250,5 +263,8 @@ test.describe("addresses and links", () => {
     await page.keyboard.press("Enter");
     await expect(page.getByRole("heading", { level: 1 })).toHaveText("Key lab");
     await expect(header.getByRole("link", { name: "Key lab" })).toBeHidden();
+    await page.setViewportSize(PHONE);
+    await button(page, "Labs").click();
+    await expect(header.getByRole("link", { name: "Embed" })).toBeInViewport({ ratio: 1 });
   });
 });

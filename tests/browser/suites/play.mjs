@@ -389,15 +389,15 @@ test.describe("playground", () => {
     await page.locator(".console pre", { hasText: "Reassignment of partition events-0 is completed." }).waitFor();
   });
 
-  test("inspects a partition: sets, replicas, settings, and the way to an offset", async () => {
+  test("inspects a partition: sets, replicas, settings, and its files", async () => {
     const opened = await cluster(open);
     const { page } = opened;
     await page.locator("svg.scene [data-id='partition:events-0'] text").first().click();
     const inspector = page.getByRole("region", { name: "Inspector" });
     await inspector.getByText("in-sync replicas").waitFor();
     await inspector.getByRole("region", { name: "The log of each replica" }).waitFor();
-    await fill(page, "Look up offset", "0");
-    await inspector.locator("svg.scene", { hasText: "00000000000000000000" }).waitFor();
+    await inspector.getByRole("button", { name: "Show its files" }).click();
+    await page.locator(".figure[data-view=storage] .picture-svg", { hasText: "events-0" }).waitFor();
     await page.getByRole("tab", { name: "Metrics" }).click();
     await page.getByRole("radio", { name: "Brokers", exact: true }).check();
     await page.getByRole("figure", { name: "UnderReplicatedPartitions" }).waitFor();

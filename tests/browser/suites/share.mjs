@@ -96,7 +96,7 @@ test.describe("share", () => {
     await processOf(page).getByRole("button", { name: "Freeze", exact: true }).click();
     await condition(page, /^by-hand stands still/).waitFor();
     await t.goToEnd(page);
-    await page.getByRole("combobox", { name: "What", exact: true }).selectOption({ label: "Groups" });
+    await page.getByRole("combobox", { name: "Kind of event", exact: true }).selectOption({ label: "Groups" });
     const expired = page.locator(".log li", { hasText: "the lock of by-hand expired." });
     for (let pages = 0; pages < 20 && (await expired.count()) === 0; pages += 1) {
       await page.getByRole("button", { name: "Earlier events" }).click();
@@ -236,8 +236,6 @@ test.describe("share", () => {
     await inspect("group:workers");
     await inspector.getByRole("heading", { name: "Share group workers" }).waitFor();
     await inspector.getByText(new RegExp(`^${partition}: start offset \\d+, \\d+ held`)).waitFor();
-    await page.getByRole("tab", { name: "Groups" }).click();
-    await page.getByRole("columnheader", { name: "Holds" }).waitFor();
     await t.assertAccessible(opened);
   });
 

@@ -18,12 +18,19 @@ pub fn check(name: &str, opening: &Opening) -> Result<(), InputError> {
     for value in opening.scenarios.values().map(serde_json::to_value).chain(commands).flatten() {
         collect_names(&value, true, &mut known);
     }
-    let topic = name.rsplit_once('-').filter(|(_, index)| index.parse::<u32>().is_ok()).map(|(topic, _)| topic);
-    if known.contains(name) || topic.is_some_and(|topic| known.contains(topic)) {
+    // Views read more from a focus than a name: `coordinator:GROUP`, `TOPIC:whole` and `TOPIC-N@BROKER`.
+    let bare = ["coordinator:", "load:", "protocols:"].iter().find_map(|aspect| name.strip_prefix(aspect));
+    let bare = bare.or(name.strip_suffix(":whole")).or(name.split('@').next()).unwrap_or(name);
+    let topic = bare.rsplit_once('-').filter(|(_, index)| index.parse::<u32>().is_ok()).map(|(topic, _)| topic);
+    if bare.is_empty()
+        || known.contains(name)
+        || known.contains(bare)
+        || topic.is_some_and(|topic| known.contains(topic))
+    {
         return Ok(());
     }
     let message = format!("There is no topic, partition, group or producer \"{name}\".");
-    let hint = course::suggest::hint(name, known.iter().map(String::as_str));
+    let hint = course::suggest::hint(bare, known.iter().map(String::as_str));
     Err(InputError::new("widget.attribute", message).at("focus").hint(hint))
 }
 

@@ -18,28 +18,6 @@ const TRANSPORT_DEFAULT: [&str; 6] = ["play", "step", "back", "time", "speed", "
 const SETTINGS: [&str; 5] = ["client", "compare", "partitions", "seed", "keys"];
 /// Panels that every widget has.
 const PANELS: [&str; 5] = ["strip", "code", "describe", "log", "steps"];
-/// Panels that lessons open, in the order in which a widget shows them.
-pub const LESSON_PANELS: [Panel; 19] = [
-    Panel::HashSteps,
-    Panel::Compare,
-    Panel::SignRules,
-    Panel::KeyBytes,
-    Panel::ResidueWheel,
-    Panel::ByteMeter,
-    Panel::Terminal,
-    Panel::Readers,
-    Panel::Window,
-    Panel::Shelf,
-    Panel::Sizing,
-    Panel::TransactionBoard,
-    Panel::Timeline,
-    Panel::Buffer,
-    Panel::Shards,
-    Panel::Counter,
-    Panel::Groups,
-    Panel::CoordinatorHash,
-    Panel::AssignorBench,
-];
 /// Words for several locks at once.
 const LOCK_WORDS: [&str; 2] = ["all", "cluster"];
 /// Settings that change the cluster rather than its clients.
@@ -121,9 +99,9 @@ impl Options {
         let resume = reader.text("resume").filter(|_| topic.is_none());
         let (settings, setting_texts) = reader.settings();
         let time = reader.time("t");
-        let panels = reader.words("panels", &[&PANELS[..], &lesson_panels()[..]].concat());
+        let panels = reader.words("panels", &[&PANELS[..], &Panel::ALL.map(Panel::name)[..]].concat());
         let practice = reader.practice();
-        let options = Options {
+        let mut options = Options {
             is_resumed: resume.is_some(),
             source: if practice.is_some() { None } else { resume.map(Source::Link).or_else(|| reader.source(view)) },
             practice,
@@ -150,7 +128,23 @@ impl Options {
         if options.is_keys_only() {
             reader.refuse_without_simulation();
         }
+        options.open_in_named_view();
         (options, reader.problems)
+    }
+
+    /// The lesson panels that `panels` names, those that stand for a view included.
+    pub fn named_panels(&self) -> impl Iterator<Item = Panel> {
+        Panel::ALL.into_iter().filter(|panel| self.panels.as_ref().is_some_and(|named| named.contains(panel.name())))
+    }
+
+    /// Opens in the first view that `panels` stands for, unless `view` or a lesson's text needs another one.
+    fn open_in_named_view(&mut self) {
+        let has_text = self.steps == Steps::Shown && !matches!(self.source, Some(Source::Scenario(_)));
+        let first = self.named_panels().find(|panel| panel.view().is_some());
+        if let Some(panel) = first.filter(|_| self.source.is_some() && self.view.is_none() && !has_text) {
+            self.view = panel.view().and_then(View::from_id);
+            self.focus = self.focus.take().or(panel.focus().map(str::to_owned));
+        }
     }
 
     /// Whether it is the keys view by itself, without a simulation.
@@ -204,35 +198,6 @@ fn setting_names() -> Vec<&'static str> {
     let mut kinds = BTreeSet::new();
     kinds.extend(Settings::NAMES.iter().map(|name| kind_of(name)));
     kinds.into_iter().collect()
-}
-
-/// Names of the panels that lessons open, as their files write them.
-pub fn panel_name(panel: Panel) -> &'static str {
-    match panel {
-        Panel::HashSteps => "hash-steps",
-        Panel::Compare => "compare",
-        Panel::SignRules => "sign-rules",
-        Panel::KeyBytes => "key-bytes",
-        Panel::ResidueWheel => "residue-wheel",
-        Panel::ByteMeter => "byte-meter",
-        Panel::Terminal => "terminal",
-        Panel::Readers => "readers",
-        Panel::Window => "window",
-        Panel::Shelf => "shelf",
-        Panel::Sizing => "sizing",
-        Panel::TransactionBoard => "transaction-board",
-        Panel::Timeline => "timeline",
-        Panel::Buffer => "buffer",
-        Panel::Shards => "shards",
-        Panel::Counter => "counter",
-        Panel::Groups => "groups",
-        Panel::CoordinatorHash => "coordinator-hash",
-        Panel::AssignorBench => "assignor-bench",
-    }
-}
-
-fn lesson_panels() -> Vec<&'static str> {
-    LESSON_PANELS.into_iter().map(panel_name).collect()
 }
 
 #[cfg(test)]
@@ -299,6 +264,18 @@ mod tests {
         check("lesson=a\nview=kyes\ntopic=my topic\nsteps=3\nt=5\nuntil=4", &["view", "topic", "steps", "until"]);
         assert_eq!(check("lesson=a\nsteps=none", &[]).steps, Steps::Hidden);
         assert_eq!(check("lesson=a\npanels=hash-steps", &[]).steps, Steps::Omitted);
+    }
+
+    #[test]
+    fn a_panel_name_opens_the_view_that_it_stands_for() {
+        for panel in Panel::ALL {
+            let options = check(&format!("scenario=a\npanels={}", panel.name()), &[]);
+            assert_eq!(options.view.map(View::id), panel.view());
+        }
+        assert_eq!(check("lesson=a\npanels=coordinator-hash", &[]).focus.as_deref(), Some("coordinator:"));
+        assert_eq!(check("lesson=a\npanels=shelf\nview=topic", &[]).view, Some(View::Topic));
+        assert_eq!(check("lesson=a\npanels=shelf steps", &[]).view, None, "the text is about the lesson's view");
+        assert!(!check("panels=compare", &["lesson"]).is_keys_only());
     }
 
     #[test]

@@ -2,15 +2,14 @@
 
 use std::rc::Rc;
 
-use course::Panel;
 use views::View;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, use_state_eq};
 
 use super::model::{Model, use_model};
-use super::options::{LESSON_PANELS, Options, Steps, panel_name};
+use super::options::{Options, Steps};
 use super::settings;
 use crate::app::controls;
-use crate::app::figure::{BarParts, Figure, TimeBar};
+use crate::app::figure::{BarParts, Figure, Offered, TimeBar, ViewTabs};
 use crate::app::lesson::drawer::{Drawer, Tab};
 use crate::app::lesson::guide::{Guide, GuideState, use_guide};
 use crate::app::lesson::settings::SettingFields;
@@ -21,8 +20,10 @@ use crate::app::panels::describe::Describe;
 use crate::app::panels::lesson_panel::lesson_panel;
 use crate::app::panels::log::Log;
 use crate::app::stage::strip::HashStrip;
-use crate::app::stage::titles::titles;
 use crate::app::statistics;
+
+/// More view tabs than this do not fit a phone, and become a drop-down list.
+const TABS_MAX: usize = 3;
 
 /// Which widget.
 #[derive(Clone, PartialEq, Properties)]
@@ -56,6 +57,7 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
             <div class="figure-card widget-body" tabindex="-1">
                 <div class="widget-stage" part="stage" role="group" aria-label={label.clone()}>
                     <div class="widget-controls" part="controls">
+                        { view_tabs(&guide, &options) }
                         if !editable.is_empty() { <SettingFields guide={guide.clone()} controls={editable} /> }
                         if !locked.is_empty() { <SettingFields guide={guide.clone()} controls={locked} locked=true /> }
                         { buttons(model, &options) }
@@ -89,14 +91,24 @@ fn bar_parts(options: &Options) -> BarParts {
     }
 }
 
+/// Tabs for the views that names in `panels` stand for, beside the lesson's own.
+fn view_tabs(guide: &Guide, options: &Options) -> Html {
+    let named: Vec<View> = options.named_panels().filter_map(|panel| View::from_id(panel.view()?)).collect();
+    let own = guide.read(|runner, player| runner.views(player));
+    let views: Rc<[View]> = View::ALL.into_iter().filter(|view| named.contains(view) || own.contains(view)).collect();
+    html! {
+        if !named.is_empty() && views.len() > 1 {
+            <ViewTabs session={guide.session().clone()} compact={views.len() > TABS_MAX} offered={Offered::Only(views)} />
+        }
+    }
+}
+
 /// The panels that the `panels` attribute names, one below the other.
 fn panels(guide: &Guide, state: &GuideState, options: &Options, generation: u32) -> Vec<Html> {
     let Some(named) = &options.panels else { return Vec::new() };
-    let (session, titles) = (guide.session(), titles(guide.session()));
-    let of_lessons = LESSON_PANELS
-        .into_iter()
-        .filter(|panel| named.contains(panel_name(*panel)) && (*panel != Panel::Compare || state.sides > 1))
-        .map(|panel| (panel_name(panel), lesson_panel(panel, session, &titles, &state.settings)));
+    let session = guide.session();
+    let of_lessons =
+        options.named_panels().filter_map(|panel| Some((panel.name(), lesson_panel(panel, session, &state.settings)?)));
     let strip = [("strip", html! { <HashStrip session={session.clone()} is_pointed_at=false /> })];
     let last = [
         ("code", html! { <Code session={session.clone()} /> }),

@@ -395,6 +395,19 @@ impl LessonRunner {
             .unwrap_or_else(|| if self.act().steps.is_empty() { suiting(player) } else { View::Cluster })
     }
 
+    /// The views that the lesson uses on its main path and in the open act, and the one that it was opened in.
+    pub fn views(&self, player: &Player) -> Vec<View> {
+        let acts = self.opening.lesson.acts.iter().filter(|act| !act.deeper || act.id == self.act().id);
+        let ids = acts.flat_map(|act| act.view.iter().chain(act.steps.iter().flat_map(|step| &step.view)));
+        let mut views = Vec::new();
+        for view in ids.filter_map(|id| View::from_id(id)).chain([self.written_view(player)]).chain(self.opening.view) {
+            if !views.contains(&view) {
+                views.push(view);
+            }
+        }
+        views
+    }
+
     /// Whether the run has commands that are not the lesson's.
     pub(super) fn is_forked(&self, player: &Player) -> bool {
         self.scripted != Some(given(player))

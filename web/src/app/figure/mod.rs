@@ -29,7 +29,7 @@ pub use colors::tone_class;
 pub use legend::Legend;
 pub use picture_figure::PictureFigure;
 pub use session_figure::Figure;
-pub use tabs::ViewTabs;
+pub use tabs::{Offered, ViewTabs};
 pub use time_bar::{BarParts, TimeBar};
 
 use yew::{Callback, Html, html};

@@ -1,4 +1,4 @@
-//! Switches between the views that suit a session's scenario.
+//! Switches between the views of a session.
 
 use std::rc::Rc;
 
@@ -10,15 +10,27 @@ use super::{aria, icon};
 use crate::app::controls::{Choice, Select};
 use crate::app::session::{Rate, Session, use_selector};
 
+/// Which views get a tab.
+#[derive(Clone, Default, PartialEq)]
+pub enum Offered {
+    /// Every view.
+    #[default]
+    All,
+    /// These, and no others are offered.
+    Only(Rc<[View]>),
+    /// These, and the others that suit the scenario are listed under "More views".
+    First(Rc<[View]>),
+}
+
 /// Whose views, and in which form.
 #[derive(Clone, PartialEq, Properties)]
 pub struct ViewTabsProps {
     /// The session of the figure.
     pub session: Session,
-    /// Hears the chosen view. Without it, the player's view is set.
+    /// Which views.
     #[prop_or_default]
-    pub on_view: Option<Callback<View>>,
-    /// A drop-down list instead of a row of buttons.
+    pub offered: Offered,
+    /// One drop-down list instead of a row of buttons.
     #[prop_or_default]
     pub compact: bool,
 }
@@ -26,30 +38,44 @@ pub struct ViewTabsProps {
 /// One button for each view.
 #[component]
 pub fn ViewTabs(props: &ViewTabsProps) -> Html {
-    let (current, views) = use_selector(&props.session, Rate::Table, |session| session.read(offered));
-    let on_view = props.on_view.clone().unwrap_or_else(|| {
-        let session = props.session.clone();
-        Callback::from(move |view| session.apply(|player| player.set_view(view)))
-    });
+    let (current, mut more) = use_selector(&props.session, Rate::Table, |session| session.read(suiting));
+    let tabs: &[View] = match &props.offered {
+        Offered::All => &View::ALL,
+        Offered::Only(views) | Offered::First(views) => views,
+    };
+    more.retain(|view| !tabs.contains(view) && (*view == current || matches!(props.offered, Offered::First(_))));
+    let (session, first) = (props.session.clone(), tabs.first().copied().unwrap_or(current));
+    let on_view = Callback::from(move |view| session.apply(|player| player.set_view(view)));
+    // The entry "More views" leads back to the tabs.
+    let onselect = on_view.reform(move |id: AttrValue| View::from_id(&id).unwrap_or(first));
+    let choice = |view: &View| Choice::new(view.id(), format!("{} view", view.title()));
     if props.compact {
-        let choices: Rc<[Choice]> =
-            views.iter().map(|view| Choice::new(view.id(), format!("{} view", view.title()))).collect();
-        let onselect = on_view.filter_reform(|id: AttrValue| View::from_id(&id));
-        let onselect = Callback::from(move |id| _ = onselect.emit(id));
+        let choices: Rc<[Choice]> = tabs.iter().chain(&more).map(choice).collect();
         return html! { <div class="view-picker"><Select legend="View" quiet=true {choices} selected={current.id()} {onselect} /></div> };
     }
-    let tab = |view: View| {
+    let tab = |&view: &View| {
         html! {
             <button key={view.id()} type="button" aria-pressed={aria(view == current)} onclick={on_view.reform(move |_| view)}>
                 { icon(glyph(view)) }{ view.title() }
             </button>
         }
     };
-    html! { <div class="segmented view-tabs" role="group" aria-label="View">{ for views.into_iter().map(tab) }</div> }
+    let choices: Rc<[Choice]> = [Choice::new("", "More views")].into_iter().chain(more.iter().map(choice)).collect();
+    let selected = if more.contains(&current) { current.id() } else { "" };
+    html! {
+        <>
+            <div class="segmented view-tabs" role="group" aria-label="View">{ for tabs.iter().map(tab) }</div>
+            if !more.is_empty() {
+                <div class={yew::classes!("view-picker", "more-views", more.contains(&current).then_some("chosen"))}>
+                    <Select legend="More views" quiet=true {choices} {selected} {onselect} />
+                </div>
+            }
+        </>
+    }
 }
 
-/// The current view, and all that are offered.
-fn offered(player: &Player) -> (View, Vec<View>) {
+/// The current view, and with it all that suit the scenario.
+fn suiting(player: &Player) -> (View, Vec<View>) {
     let timeline = player.timeline(0);
     let mut views = View::suiting(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command));
     if !views.contains(&player.view()) {

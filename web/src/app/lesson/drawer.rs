@@ -13,6 +13,7 @@ use yew::{
 };
 
 use super::guide::{Guide, GuideState, use_guide};
+use super::latest::Latest;
 use crate::app::controls::{Choice, Segments};
 use crate::app::header::TRADEMARK;
 use crate::app::icons::Icon;
@@ -171,6 +172,7 @@ pub fn Drawer(props: &DrawerProps) -> Html {
         <div class={classes!("drawer", open.map(|_| "open"), state.is_large.then_some("large"))} part="panels" {onkeydown}>
             <div class="drawer-dock">
                 <div class="drawer-tabs" role="group" aria-label="Panels" ref={dock}>{ for tabs.iter().map(button) }</div>
+                if props.tabs.is_none() { <Latest session={guide.session().clone()} /> }
                 <button type="button" hidden={open.is_none()} aria-label={resize} title={resize}
                     onclick={on(DrawerAction::Resize)}>{ resize_icon.html() }</button>
                 <button type="button" aria-label={flip} title={flip} onclick={on(DrawerAction::Flip)}>{ flip_icon.html() }</button>
@@ -186,14 +188,10 @@ fn open_button(dock: Option<Element>) -> Option<HtmlElement> {
 
 fn usual_tabs(guide: &Guide, state: &GuideState) -> Rc<[Tab]> {
     let mut tabs = vec![Tab::Events, Tab::Panel(Panel::Terminal), Tab::Code, Tab::Metrics, Tab::Inspector];
-    let mut panels = state.panels.clone();
     if state.view == View::Cluster {
         tabs.extend([Tab::Describe, Tab::Configs]);
-        let has_groups = guide.read(|runner, _| View::suiting(runner.scenario(), []).contains(&View::Group));
-        panels
-            .extend(has_groups.then_some(Panel::Groups).into_iter().chain((state.sides > 1).then_some(Panel::Compare)));
     }
-    tabs.extend(panels.into_iter().filter(|panel| *panel != Panel::Terminal).map(Tab::Panel));
+    tabs.extend(state.panels.iter().copied().filter(|panel| *panel != Panel::Terminal).map(Tab::Panel));
     tabs.extend(guide.read(|runner, _| !runner.lesson().fine_print.is_empty()).then_some(Tab::FinePrint));
     tabs.into()
 }
@@ -202,14 +200,19 @@ fn usual_tabs(guide: &Guide, state: &GuideState) -> Rc<[Tab]> {
 /// picture, so it gets only a panel that it opens itself; other steps keep the last one of their act.
 fn suggested_panel<'a>(act: &'a Act, step: &str) -> Option<(Panel, &'a str)> {
     let steps = &act.steps[..=act.steps.iter().position(|one| one.id == step)?];
+    let is_panel = |panel: &Panel| panel.view().is_none();
     let asked = |step: &'a Step| {
         let offer = step.action.as_ref()?;
         let terminal = (offer.console.is_some() && step.heading.is_none()).then_some(Panel::Terminal);
-        Some((offer.open.last().copied().or(terminal)?, step.id.as_str()))
+        Some((offer.open.iter().copied().rfind(is_panel).or(terminal)?, step.id.as_str()))
     };
     match steps.last()? {
         step if step.heading.is_some() => asked(step),
-        _ => steps.iter().rev().find_map(asked).or_else(|| Some((*act.panels.first()?, act.id.as_str()))),
+        _ => steps
+            .iter()
+            .rev()
+            .find_map(asked)
+            .or_else(|| Some((act.panels.iter().copied().find(is_panel)?, act.id.as_str()))),
     }
 }
 
@@ -266,7 +269,7 @@ fn Content(props: &ContentProps) -> Html {
             let text = guide.read(|runner, _| prose(&runner.lesson().fine_print));
             html! { <div class="panel fine-print">{ text }<p>{ TRADEMARK }</p></div> }
         }
-        Tab::Panel(panel) => lesson_panel(*panel, &session, &titles, &state.settings),
+        Tab::Panel(panel) => lesson_panel(*panel, &session, &state.settings).unwrap_or_default(),
     };
     let has_sides =
         state.sides > 1 && matches!(tab, Tab::Events | Tab::Code | Tab::Metrics | Tab::Describe | Tab::Configs);

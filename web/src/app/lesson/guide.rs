@@ -20,7 +20,7 @@ pub struct GuideState {
     pub page: Rc<Page>,
     /// The settings in force.
     pub settings: Settings,
-    /// The panels that the act and its steps have opened so far.
+    /// The panels that the act and its steps have opened so far, without the names that stand for a view.
     pub panels: BTreeSet<Panel>,
     /// The ids that the step points at in the cluster view.
     pub point_at: Rc<[String]>,
@@ -175,7 +175,7 @@ fn state_of(runner: &LessonRunner, player: &Player) -> GuideState {
         point_at: runner.step().map(|step| step.point_at.as_slice().into()).unwrap_or_default(),
         page: Rc::new(runner.page(player)),
         settings: runner.settings().clone(),
-        panels: runner.panels().clone(),
+        panels: runner.panels().iter().copied().filter(|panel| panel.view().is_none()).collect(),
         view: player.view(),
         sides: player.sides(),
         completed: progress.map(|progress| progress.steps.clone()).unwrap_or_default(),

@@ -7,6 +7,7 @@ mod closing;
 pub mod drawer;
 mod guess;
 pub mod guide;
+mod latest;
 mod load;
 mod page;
 pub mod progress;

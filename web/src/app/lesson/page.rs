@@ -15,7 +15,7 @@ use super::load::Loaded;
 use super::sidebar::{Expansion, Sidebar};
 use super::step::StepCard;
 use super::{progress, sharing};
-use crate::app::figure::{Figure, Legend, TimeBar, ViewTabs};
+use crate::app::figure::{Figure, Legend, Offered, TimeBar, ViewTabs};
 use crate::app::icons::Icon;
 use crate::app::notices::Notices;
 
@@ -48,13 +48,14 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
     let (slug, title) = guide.read(|runner, _| (runner.lesson().slug.clone(), runner.lesson().title.clone()));
     let preface = html! { <><Notices notices={(*notices).clone()} {ondismiss} />{ act_counter(guide) }</> };
     let session = guide.session();
+    let offered = Offered::First(guide.read(|runner, player| runner.views(player)).into());
     html! {
         <article class={classes!("lesson", sidebar.is_open.then_some("shows-settings"))}>
             <header class="lesson-head">
                 <a class="lesson-crumb" href="#/">{ Icon::Back.html() }<span>{ crumb(index, &slug) }</span></a>
                 <h1>{ &title }</h1>
                 <div class="lesson-head-tools">
-                    <ViewTabs session={session.clone()} compact=true />
+                    <ViewTabs session={session.clone()} offered={offered.clone()} compact=true />
                     <button type="button" class="icon" aria-label="Panels" aria-expanded={drawer.open.is_some().to_string()}
                         onclick={ondrawer}>{ Icon::Drawer.html() }</button>
                     <button type="button" class="icon" aria-label="Settings" aria-expanded={sidebar.is_open.to_string()}
@@ -66,7 +67,7 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
             </StepCard>
             <Sidebar guide={guide.clone()} expansion={sidebar} opener={settings_button} />
             <section class="lesson-stage figure-card" aria-label={guide.read(|runner, _| stage_label(runner.scenario()))} data-view={state.view.id()}>
-                <div class="figure-bar"><ViewTabs session={session.clone()} /><Legend session={session.clone()} /></div>
+                <div class="figure-bar"><ViewTabs session={session.clone()} {offered} /><Legend session={session.clone()} /></div>
                 <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()}
                     point_at={state.point_at.clone()} label={title.clone()} />
                 <TimeBar session={session.clone()} page_keys=true {on_toggle_play} />

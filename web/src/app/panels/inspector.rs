@@ -2,8 +2,10 @@
 //!
 //! Reads the snapshot by the id of the item on the stage. Explains nothing that the snapshot does not say.
 
+mod buffer;
 mod clients;
 mod cluster;
+mod files;
 mod groups;
 mod shares;
 mod transactions;

@@ -77,7 +77,7 @@ pub fn Log(props: &LogProps) -> Html {
             </div>
             <div class="log-scroll" tabindex="0" role="group" aria-label="Events up to now" {onscroll} ref={list}>
                 if has_earlier { <button class="button quiet" onclick={page(1)}>{ "Earlier events" }</button> }
-                if is_cut { <p class="empty">{ "What happened longer ago is not searched." }</p> }
+                if is_cut { <p class="empty">{ "Older events were not searched. Go back in time to see them." }</p> }
                 if events.is_empty() { <p class="empty">{ nothing(session, *side) }</p> }
                 <ol>{ for events.iter().enumerate().map(|(index, event)| row(session, *side, event, &snapshot, index == last && *pages_back == 0, &asked)) }</ol>
                 if *pages_back > 0 { <button class="button quiet" onclick={page(-1)}>{ "Later events" }</button> }
@@ -90,7 +90,7 @@ fn nothing(session: &Session, side: usize) -> &'static str {
     if session.event_count(side) == 0 {
         "Nothing has happened yet. Press play, or step forward."
     } else {
-        "Nothing that is shown here has happened lately."
+        "No recent event matches the filters."
     }
 }
 
@@ -126,7 +126,7 @@ fn traffic_switch(session: &Session, side: usize, shows: &UseStateHandle<bool>) 
         let shows = shows.clone();
         Callback::from(move |_| shows.set(!*shows))
     };
-    html! { <label class="check"><input type="checkbox" checked={**shows} {onchange} />{ "Replication" }</label> }
+    html! { <label class="check"><input type="checkbox" checked={**shows} {onchange} />{ "Show replication traffic" }</label> }
 }
 
 /// The event whose causes are listed, and those causes.
@@ -150,7 +150,7 @@ fn row(session: &Session, side: usize, event: &Event, snapshot: &Snapshot, is_no
             <button class="log-why" aria-label="Why did this happen?" aria-expanded={causes.is_some().to_string()} onclick={ask}>{ "Why?" }</button>
             if let Some(causes) = causes {
                 <div class="log-causes" role="group" aria-label="Causes">
-                    <p>{ if causes.is_empty() { "No earlier event caused it." } else { "Because of these events, the nearest first:" } }</p>
+                    <p>{ if causes.is_empty() { "No earlier event caused it." } else { "It was caused by these events, the most recent first:" } }</p>
                     { for causes.iter().map(link) }
                 </div>
             }
@@ -159,7 +159,7 @@ fn row(session: &Session, side: usize, event: &Event, snapshot: &Snapshot, is_no
 }
 
 /// The sentence of an event. A broker knows members by ids that are random; here they have their names.
-fn sentence(event: &Event, snapshot: &Snapshot) -> String {
+pub fn sentence(event: &Event, snapshot: &Snapshot) -> String {
     let mut words = event.to_string();
     let names_members = match &event.kind {
         EventKind::Group(event) => !matches!(event, GroupEvent::MemberIdAssigned { .. }),
@@ -178,7 +178,7 @@ fn sentence(event: &Event, snapshot: &Snapshot) -> String {
 
 fn node_filter(session: &Session, side: usize, node: &UseStateHandle<Option<NodeId>>) -> Html {
     let known = nodes(&session.snapshot(side));
-    let all = std::iter::once(Choice::new("", "Everywhere"));
+    let all = std::iter::once(Choice::new("", "All brokers and clients"));
     let choices: Rc<[Choice]> = all
         .chain(known.iter().enumerate().map(|(index, (_, words))| Choice::new(index.to_string(), words.clone())))
         .collect();
@@ -191,7 +191,7 @@ fn node_filter(session: &Session, side: usize, node: &UseStateHandle<Option<Node
             node.set(chosen.map(|(id, _)| id.clone()));
         })
     };
-    part!(Select { legend: "Where", quiet: true, choices, selected, onselect })
+    part!(Select { legend: "Broker or client", quiet: true, choices, selected, onselect })
 }
 
 fn kind_filter(group: &UseStateHandle<KindGroup>) -> Html {
@@ -205,7 +205,7 @@ fn kind_filter(group: &UseStateHandle<KindGroup>) -> Html {
             group.set(chosen.map_or(KindGroup::All, |(group, _)| *group));
         })
     };
-    part!(Select { legend: "What", quiet: true, choices, selected, onselect })
+    part!(Select { legend: "Kind of event", quiet: true, choices, selected, onselect })
 }
 
 /// Keeps the newest row in view, unless the reader has scrolled up; what is to be called when the list scrolls.

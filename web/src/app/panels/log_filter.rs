@@ -35,7 +35,7 @@ pub enum KindGroup {
 impl KindGroup {
     /// All of them, with the words of the menu.
     pub const ALL: [(KindGroup, &'static str); 10] = [
-        (KindGroup::All, "All kinds"),
+        (KindGroup::All, "All events"),
         (KindGroup::Records, "Records"),
         (KindGroup::Requests, "Requests"),
         (KindGroup::Cluster, "Brokers and topics"),
@@ -149,6 +149,15 @@ pub fn is_replication_traffic(event: &Event) -> bool {
         }
         _ => false,
     }
+}
+
+/// Whether an event is worth telling outside the log: neither replication nor the coming and going of messages.
+pub fn is_notable(event: &Event) -> bool {
+    !is_replication_traffic(event)
+        && !matches!(
+            event.kind,
+            EventKind::MessageSent { .. } | EventKind::MessageArrived { .. } | EventKind::BatchAcknowledged { .. }
+        )
 }
 
 /// Whether a node takes part in an event.
@@ -298,7 +307,7 @@ pub fn nodes(snapshot: &Snapshot) -> Vec<(NodeId, String)> {
         .consumers
         .iter()
         .map(|reader| (NodeId::Consumer { name: reader.name.clone() }, reader.name.to_string()));
-    let rest = [(NodeId::Controller, "Controller".to_owned()), (NodeId::Admin, "Commands".to_owned())];
+    let rest = [(NodeId::Controller, "Controller".to_owned()), (NodeId::Admin, "Admin commands".to_owned())];
     let mut all: Vec<(NodeId, String)> = producers.chain(brokers).chain(consumers).chain(rest).collect();
     // A redeployed producer keeps its name.
     all.dedup_by(|left, right| left.0 == right.0);

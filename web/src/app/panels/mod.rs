@@ -1,16 +1,12 @@
 //! Panels beside and below a stage: log, inspector, code, describe. Each reads a snapshot and changes nothing.
 
-pub mod buffer;
-pub mod byte_meter;
+pub mod breaks;
 pub mod clients;
 pub mod code;
-pub mod comparison;
 pub mod configs;
-pub mod coordinator_hash;
 pub mod counter;
 pub mod deck;
 pub mod describe;
-pub mod groups;
 pub mod hash_steps;
 pub mod inspector;
 pub mod key_bytes;
@@ -21,16 +17,10 @@ pub mod metrics;
 pub mod printed;
 pub mod prompt;
 pub mod prompt_line;
-pub mod readers;
 pub mod residue_wheel;
-pub mod shards;
-pub mod shelf;
 pub mod sign_rules;
 pub mod stage_keys;
 pub mod terminal;
-pub mod timeline;
-pub mod transaction_board;
-pub mod window;
 
 use engine::event::Record;
 use scene::Palette;

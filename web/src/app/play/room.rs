@@ -21,7 +21,7 @@ use super::tools::Tools;
 use super::workbench::{Said, Workbench};
 use crate::app::figure::BarParts;
 use crate::app::notices::Notices;
-use crate::app::panels::comparison::ComparisonTable;
+use crate::app::panels::breaks::Breaks;
 use crate::app::panels::deck::Deck;
 use crate::app::part::part;
 use crate::app::session::{Rate, use_session};
@@ -85,9 +85,7 @@ pub fn PlayRoom(props: &RoomProps) -> Html {
             </div>
             <div class="play-deck">
                 { part!(Deck { session: session.clone(), titles: Rc::clone(&names), terminal: part!(Terminal { bench: bench.clone(), version }) }) }
-                if bench.compare().is_none() {
-                    <div class="play-breaks">{ part!(ComparisonTable { session, titles: names }) }</div>
-                }
+                <div class="play-breaks"><Breaks {session} /></div>
             </div>
             { part!(TextView { bench: bench.clone(), draft: (*draft).clone(), onchange: ontext }) }
             { part!(PasteView { bench: bench.clone(), is_open: *pastes, onclose: set_pastes(false) }) }

@@ -10,7 +10,7 @@ use super::challenge::{ChallengeCard, checks};
 use super::desk::{Desk, Task};
 use super::prompt::PromptCard;
 use super::quiz::QuizCard;
-use crate::app::figure::{BarParts, Figure, Legend, TimeBar, ViewTabs};
+use crate::app::figure::{BarParts, Figure, Legend, Offered, TimeBar, ViewTabs};
 use crate::app::lesson::drawer::{Drawer, Tab};
 use crate::app::lesson::guide::Guide;
 use crate::app::lesson::step::Onward;
@@ -76,6 +76,7 @@ fn stage(props: &BoardProps, guide: &Guide) -> Html {
         None if is_embedded || is_asking => Rc::default(),
         None => [Tab::Events, Tab::Inspector].into(),
     };
+    let offered = Offered::First(guide.read(|runner, player| runner.views(player)).into());
     let parts = BarParts { help: !is_embedded, branches: false, ..BarParts::ALL };
     let place = if is_embedded { classes!("widget-stage") } else { classes!("lesson-stage", "figure-card") };
     html! {
@@ -87,7 +88,7 @@ fn stage(props: &BoardProps, guide: &Guide) -> Html {
                 </div>
             } else if !is_embedded {
                 <div class="figure-bar">
-                    if !is_asking { <ViewTabs session={session.clone()} /> }
+                    if !is_asking { <ViewTabs session={session.clone()} {offered} /> }
                     <Legend session={session.clone()} />
                 </div>
             }

@@ -12,7 +12,7 @@ use crate::app::figure::{BarParts, Figure, Legend, TimeBar, ViewTabs};
 use crate::app::session::{Rate, Session, use_selector};
 
 /// Below this width the view tabs become a drop-down list.
-const TABS_WIDTH_MIN: u32 = 760;
+const TABS_WIDTH_MIN: u32 = 820;
 
 /// What is shown.
 #[derive(Clone, Debug, PartialEq, Properties)]

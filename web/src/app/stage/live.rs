@@ -3,10 +3,10 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use engine::event::{Event, EventKind};
+use engine::event::Event;
 use yew::{Html, Properties, component, html, use_memo};
 
-use crate::app::panels::log_filter::is_replication_traffic;
+use crate::app::panels::log_filter::is_notable;
 use crate::app::session::{Rate, Session, use_session};
 
 /// Events that are looked back on.
@@ -32,7 +32,7 @@ pub fn Live(props: &LiveProps) -> Html {
 
 /// What happened since the last time, newest last.
 fn news(session: &Session, last: &Rc<Cell<Option<u64>>>) -> String {
-    let mut events: Vec<Event> = session.recent_where(0, LOOKED_BACK, &is_spoken);
+    let mut events: Vec<Event> = session.recent_where(0, LOOKED_BACK, &is_notable);
     let Some(newest) = events.last().map(|event| event.index) else { return String::new() };
     let before = last.replace(Some(newest));
     // Before the first change everything is on the page already; after going back nothing is new.
@@ -44,12 +44,4 @@ fn news(session: &Session, last: &Rc<Cell<Option<u64>>>) -> String {
         0 => sentences.join(" "),
         _ => format!("{skipped} more events. {}", sentences.join(" ")),
     }
-}
-
-fn is_spoken(event: &Event) -> bool {
-    !is_replication_traffic(event)
-        && !matches!(
-            event.kind,
-            EventKind::MessageSent { .. } | EventKind::MessageArrived { .. } | EventKind::BatchAcknowledged { .. }
-        )
 }

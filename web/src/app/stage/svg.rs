@@ -12,16 +12,6 @@ pub fn nodes(list: &DisplayList) -> Html {
     list.items.iter().enumerate().map(|(index, item)| node(item, index)).collect()
 }
 
-/// A whole picture that is only looked at, such as a chart.
-pub fn picture(list: &DisplayList, label: &str) -> Html {
-    html! {
-        <svg class="stage scene picture" width={px(list.width)} height={px(list.height)}
-            viewBox={format!("0 0 {} {}", px(list.width), px(list.height))} role="img" aria-label={label.to_owned()}>
-            { nodes(list) }
-        </svg>
-    }
-}
-
 /// Frames of a class around items by their ids.
 pub fn frames<'a>(list: &DisplayList, ids: impl IntoIterator<Item = &'a str>, class: &'static str) -> Html {
     let frame = |id: &str| {

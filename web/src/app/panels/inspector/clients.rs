@@ -6,8 +6,8 @@ use engine::order::Order;
 use engine::snapshot::{ClientProcess, PositionSnapshot, ProducerSnapshot};
 use yew::{Html, html};
 
-use super::{facts, groups, items, shares, text};
-use crate::app::panels::{buffer, key_chip};
+use super::{buffer, facts, groups, items, shares, text};
+use crate::app::panels::key_chip;
 use crate::app::session::Session;
 use crate::app::stage::strip::client_name;
 

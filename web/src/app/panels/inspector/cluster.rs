@@ -5,12 +5,11 @@ use std::rc::Rc;
 use engine::config_view::ConfigsOf;
 use engine::event::TopicPartition;
 use engine::snapshot::{BrokerSnapshot, PartitionSnapshot, ReplicaSnapshot, TopicSnapshot};
-use yew::{AttrValue, Html, html};
+use yew::{Html, html};
 
+use super::files::files;
 use super::{facts, items, list, partition_named, process_state, text};
 use crate::app::panels::configs::in_force;
-use crate::app::panels::shelf::Shelf;
-use crate::app::part::part;
 use crate::app::session::Session;
 
 /// A broker: its process, its place in the cluster, its settings.
@@ -150,9 +149,4 @@ fn replicas(found: &PartitionSnapshot) -> Html {
             </table>
         </div>
     }
-}
-
-/// The folder of a replica, opened on demand.
-fn files(session: &Session, side: usize, name: &str) -> Html {
-    html! { <div class="inspector-part"><h4>{ "Its files" }</h4>{ part!(Shelf { session: session.clone(), side, replica: Some(AttrValue::from(name.to_owned())) }) }</div> }
 }

@@ -1,6 +1,4 @@
 //! Transactional ids, markers, and what records and partitions know of producers, in the inspector.
-//!
-//! A transaction's board with its states is a panel of its own.
 
 use engine::Snapshot;
 use engine::snapshot::{
@@ -11,7 +9,15 @@ use engine::transaction::{MarkerKind, TransactionState};
 use yew::{Html, html};
 
 use super::{facts, items, partition_named, text};
-use crate::app::panels::transaction_board::coordinator_words;
+
+/// Who coordinates an id, and where it is logged.
+fn coordinator_words(transaction: &TransactionSnapshot) -> String {
+    let log = format!("__transaction_state-{}", transaction.partition);
+    match transaction.coordinator {
+        Some(broker) => format!("Coordinated by broker {broker}, logged in {log}."),
+        None => format!("No broker coordinates it now; its log is {log}."),
+    }
+}
 
 /// A transactional id: the coordinator's metadata, who uses it, and its log.
 pub(super) fn transaction(snapshot: &Snapshot, name: &str) -> Option<Html> {

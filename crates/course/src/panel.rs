@@ -1,0 +1,170 @@
+//! The panel names of lesson files and of the widget's `panels` attribute. Some of them stand for a view.
+
+use serde::{Deserialize, Serialize};
+
+use crate::lesson::Act;
+
+/// Something that a step can open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Panel {
+    /// Every step of the hash.
+    HashSteps,
+    /// Stands for the `keys` view.
+    Compare,
+    /// The same hash under every sign rule.
+    SignRules,
+    /// The same key as other bytes.
+    KeyBytes,
+    /// hash mod lcm of the old and the new count.
+    ResidueWheel,
+    /// Stands for the `producer` view.
+    ByteMeter,
+    /// The command line.
+    Terminal,
+    /// Stands for the `topic` view.
+    Readers,
+    /// Stands for the `topic` view.
+    Window,
+    /// Stands for the `storage` view.
+    Shelf,
+    /// The sizing calculator.
+    Sizing,
+    /// Stands for the `transaction` view.
+    TransactionBoard,
+    /// Stands for the `sequence` view: it was about transactions, and the `timeline` view is about groups.
+    Timeline,
+    /// Stands for the `buffer` view.
+    Buffer,
+    /// Stands for the `transaction` view.
+    Shards,
+    /// Records sent, acknowledged and failed, and the offsets taken by records and by markers.
+    Counter,
+    /// Stands for the `group` view.
+    Groups,
+    /// Stands for the `group` view.
+    CoordinatorHash,
+    /// New members and one topic, and what an assignor of two versions makes of them. No clock.
+    AssignorBench,
+}
+
+impl Panel {
+    /// In the order in which a widget shows them.
+    pub const ALL: [Panel; 19] = [
+        Panel::HashSteps,
+        Panel::Compare,
+        Panel::SignRules,
+        Panel::KeyBytes,
+        Panel::ResidueWheel,
+        Panel::ByteMeter,
+        Panel::Terminal,
+        Panel::Readers,
+        Panel::Window,
+        Panel::Shelf,
+        Panel::Sizing,
+        Panel::TransactionBoard,
+        Panel::Timeline,
+        Panel::Buffer,
+        Panel::Shards,
+        Panel::Counter,
+        Panel::Groups,
+        Panel::CoordinatorHash,
+        Panel::AssignorBench,
+    ];
+
+    /// Its name in files and attributes.
+    pub fn name(self) -> &'static str {
+        match self {
+            Panel::HashSteps => "hash-steps",
+            Panel::Compare => "compare",
+            Panel::SignRules => "sign-rules",
+            Panel::KeyBytes => "key-bytes",
+            Panel::ResidueWheel => "residue-wheel",
+            Panel::ByteMeter => "byte-meter",
+            Panel::Terminal => "terminal",
+            Panel::Readers => "readers",
+            Panel::Window => "window",
+            Panel::Shelf => "shelf",
+            Panel::Sizing => "sizing",
+            Panel::TransactionBoard => "transaction-board",
+            Panel::Timeline => "timeline",
+            Panel::Buffer => "buffer",
+            Panel::Shards => "shards",
+            Panel::Counter => "counter",
+            Panel::Groups => "groups",
+            Panel::CoordinatorHash => "coordinator-hash",
+            Panel::AssignorBench => "assignor-bench",
+        }
+    }
+
+    /// The id of the view that is shown for this name; `None` if it is a panel of its own.
+    pub fn view(self) -> Option<&'static str> {
+        match self {
+            Panel::Compare => Some("keys"),
+            Panel::ByteMeter => Some("producer"),
+            Panel::Readers | Panel::Window => Some("topic"),
+            Panel::Shelf => Some("storage"),
+            Panel::TransactionBoard | Panel::Shards => Some("transaction"),
+            Panel::Timeline => Some("sequence"),
+            Panel::Buffer => Some("buffer"),
+            Panel::Groups | Panel::CoordinatorHash => Some("group"),
+            _ => None,
+        }
+    }
+
+    /// The focus that its view needs to show the same thing.
+    pub fn focus(self) -> Option<&'static str> {
+        (self == Panel::CoordinatorHash).then_some("coordinator:")
+    }
+}
+
+/// Gives an act and its steps the views that their panels stand for, unless they name a view themselves. A panel
+/// stays open, so the view of a step's panel holds for the rest of the act.
+pub(crate) fn replace_by_views(act: &mut Act) {
+    let is_view = |panel: &Panel| panel.view().is_some();
+    let show = |panel: Option<Panel>, view: &mut Option<String>, focus: &mut Option<String>| {
+        let Some(panel) = panel.filter(|_| view.is_none()) else { return };
+        *view = panel.view().map(str::to_owned);
+        *focus = focus.take().or(panel.focus().map(str::to_owned));
+    };
+    let mut open = act.panels.iter().copied().find(is_view).filter(|_| act.view.is_none());
+    // Steps inherit the act's focus, so only an act without steps takes the panel's.
+    match act.steps.is_empty() {
+        true => show(open, &mut act.view, &mut act.focus),
+        false => show(open, &mut act.view, &mut None),
+    }
+    for step in &mut act.steps {
+        open = step.action.iter().flat_map(|offer| &offer.open).copied().rfind(is_view).or(open);
+        show(open, &mut step.view, &mut step.focus);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_are_those_of_the_files() {
+        for panel in Panel::ALL {
+            assert_eq!(serde_json::to_value(panel).unwrap(), panel.name());
+        }
+    }
+
+    #[test]
+    fn a_panel_that_stands_for_a_view_shows_it_until_the_next_one_opens() {
+        let mut act: Act = serde_json::from_str(
+            r#"{ "id": "a", "title": "", "scenario": "", "panels": ["terminal", "coordinator-hash"], "step": [
+                { "id": "first", "caption": "" },
+                { "id": "opens", "caption": "", "action": { "open": ["shelf", "counter"] } },
+                { "id": "own", "caption": "", "view": "cluster" },
+                { "id": "last", "caption": "" }
+            ] }"#,
+        )
+        .unwrap();
+        replace_by_views(&mut act);
+        assert_eq!((act.view.as_deref(), act.focus), (Some("group"), None));
+        let shown: Vec<_> =
+            act.steps.iter().map(|step| (step.view.as_deref().unwrap(), step.focus.as_deref())).collect();
+        assert_eq!(shown, [("group", Some("coordinator:")), ("storage", None), ("cluster", None), ("storage", None)]);
+    }
+}
