@@ -1,5 +1,7 @@
 //! Numbers in lesson text that name their source: `{10.1 s @check:stall}` reads "10.1 s".
 
+use engine::client::configs::{self, ConfigLibrary};
+
 /// A number as it is written, and where its value comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Claim {
@@ -10,7 +12,7 @@ pub struct Claim {
 }
 
 /// Number words. "One" may go without a source, because it is often no count.
-pub const WORDS: [&str; 21] = [
+const WORDS: [&str; 21] = [
     "zero",
     "one",
     "two",
@@ -68,6 +70,40 @@ pub fn take(text: &mut String) -> Vec<Claim> {
     }
     *text = plain + rest;
     claims
+}
+
+/// Replaces everything from each `open` to the next `close` by `left`.
+pub(crate) fn cut(text: &str, open: &str, close: char, left: &str) -> String {
+    let mut parts = text.split(open);
+    let first = parts.next().unwrap_or_default().to_owned();
+    parts.fold(first, |all, part| all + left + part.split_once(close).map_or(part, |(_, rest)| rest))
+}
+
+/// Numbers outside braces, link targets and code such as `acks=1`. Digits in a name (`user-1`, P3) are no numbers.
+pub fn unbound_numbers(text: &str) -> Vec<String> {
+    let text = cut(&cut(text, "{", '}', "x"), "](", ')', " x");
+    let is_prose = |(index, part): &(usize, &str)| index % 2 == 0 || !part.contains(char::is_alphabetic);
+    let prose: Vec<&str> = text.split('`').enumerate().filter(is_prose).map(|(_, part)| part).collect();
+    let words =
+        prose.into_iter().flat_map(|part| part.split(|sign: char| !sign.is_alphanumeric() && !"-.,_".contains(sign)));
+    let is_number = |word: &&str| {
+        let is_word = WORDS.iter().any(|number| *number != "one" && number.eq_ignore_ascii_case(word));
+        is_word || word.trim_start_matches('-').starts_with(|sign: char| sign.is_ascii_digit())
+    };
+    words.map(|word| word.trim_matches(['.', ','])).filter(is_number).map(String::from).collect()
+}
+
+/// The default of a config. The prefix `librdkafka:` picks that library's.
+pub fn config_default(name: &str) -> Option<String> {
+    let (name, tables) = match name.strip_prefix("librdkafka:") {
+        Some(name) => (name, vec![configs::definitions(ConfigLibrary::Librdkafka)]),
+        None => {
+            let clients = [configs::definitions(ConfigLibrary::Java), configs::consumer_definitions()];
+            let cluster = [configs::topic_definitions(), configs::broker_definitions(), configs::group_definitions()];
+            (name, clients.into_iter().chain(cluster).collect())
+        }
+    };
+    tables.into_iter().flatten().find(|definition| definition.name == name).map(|definition| definition.default.into())
 }
 
 impl Claim {

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use engine::client::configs::{self, ConfigLibrary};
 use engine::order::Order;
 
+use crate::claim::cut;
 use crate::glossary::Glossary;
 use crate::lesson::Lesson;
 
@@ -159,10 +160,5 @@ fn has_word(text: &str, word: &str) -> bool {
 
 /// Markdown without its marks. A binding has no value outside its run, so it becomes an ellipsis.
 fn plain(markdown: &str) -> String {
-    let cut = |text: &str, open: &str, close: char, left: &str| {
-        let mut parts = text.split(open);
-        let first = parts.next().unwrap_or_default().to_owned();
-        parts.fold(first, |all, part| all + left + part.split_once(close).map_or(part, |(_, rest)| rest))
-    };
     cut(&cut(markdown, "](", ')', ""), "{", '}', "…").replace(['[', '`', '*'], "")
 }

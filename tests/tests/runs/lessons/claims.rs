@@ -2,8 +2,7 @@
 //!
 //! Numbers that a step reads from the simulation are checked when it is played, in `walk.rs`.
 
-use course::claim::{self, Claim, WORDS};
-use engine::client::configs::{self, ConfigLibrary};
+use course::claim::{self, Claim};
 use toml::Value;
 
 /// The fields of a lesson file that hold text for the learner.
@@ -41,7 +40,8 @@ fn flaws(text: &str) -> Vec<String> {
     let file: Value = toml::from_str(text).expect("a lesson is TOML");
     let (mut flaws, mut sources) = (Vec::new(), Vec::new());
     for (field, mut text, act) in texts(&file, &file["act"][0]) {
-        flaws.extend(unbound_numbers(&text).map(|number| format!("{number} has no source in \"{text}\"")));
+        flaws
+            .extend(claim::unbound_numbers(&text).iter().map(|number| format!("{number} has no source in \"{text}\"")));
         for claim in claim::take(&mut text) {
             let is_true = match claim.is_live() {
                 true => ["heading", "caption"].contains(&field),
@@ -76,27 +76,6 @@ fn texts<'a>(table: &'a Value, act: &'a Value) -> Vec<(&'static str, String, &'a
     found
 }
 
-/// Numbers outside braces, link targets and code such as `acks=1`. Digits in a name (`user-1`, P3) are no numbers.
-fn unbound_numbers(text: &str) -> impl Iterator<Item = String> {
-    let without = |text: &str, open: &str, close: char| {
-        let mut parts = text.split(open);
-        let first = parts.next().unwrap_or_default().to_owned();
-        parts.fold(first, |all, part| all + "x" + part.split_once(close).map_or("", |(_, rest)| rest))
-    };
-    let text = without(&without(text, "{", '}').replace("](", " ]("), "](", ')');
-    let is_prose = |(index, part): &(usize, &str)| index % 2 == 0 || !part.contains(char::is_alphabetic);
-    let prose: Vec<&str> = text.split('`').enumerate().filter(is_prose).map(|(_, part)| part).collect();
-    let words =
-        prose.into_iter().flat_map(|part| part.split(|sign: char| !sign.is_alphanumeric() && !"-.,_".contains(sign)));
-    let is_number = |word: &&str| {
-        let is_word = WORDS.iter().any(|number| *number != "one" && number.eq_ignore_ascii_case(word));
-        is_word || word.trim_start_matches('-').starts_with(|sign: char| sign.is_ascii_digit())
-    };
-    let numbers: Vec<String> =
-        words.map(|word| word.trim_matches(['.', ','])).filter(is_number).map(String::from).collect();
-    numbers.into_iter()
-}
-
 /// What a claim's source holds.
 fn value(claim: &Claim, file: &Value, act: &Value) -> Option<String> {
     let (kind, path) = claim.source.split_once(':')?;
@@ -106,7 +85,7 @@ fn value(claim: &Claim, file: &Value, act: &Value) -> Option<String> {
         "check" if rest.is_empty() => ["expected", "expected_ms"].iter().find_map(|field| at(named("check")?, field)),
         "check" => at(named("check")?, rest),
         "constant" => at(named("constant")?, "value"),
-        "config" => default(path),
+        "config" => claim::config_default(path),
         "scenario" => {
             let (name, path) = path.split_once(':').or_else(|| Some((act.get("scenario")?.as_str()?, path)))?;
             let text = std::fs::read_to_string(super::folder("scenarios").join(format!("{name}.toml"))).ok()?;
@@ -130,17 +109,4 @@ fn at(value: &Value, path: &str) -> Option<String> {
         }),
         _ => None,
     }
-}
-
-/// The default of a config. The prefix `librdkafka:` picks that library's.
-fn default(name: &str) -> Option<String> {
-    let (name, tables) = match name.strip_prefix("librdkafka:") {
-        Some(name) => (name, vec![configs::definitions(ConfigLibrary::Librdkafka)]),
-        None => {
-            let clients = [configs::definitions(ConfigLibrary::Java), configs::consumer_definitions()];
-            let cluster = [configs::topic_definitions(), configs::broker_definitions(), configs::group_definitions()];
-            (name, clients.into_iter().chain(cluster).collect())
-        }
-    };
-    tables.into_iter().flatten().find(|definition| definition.name == name).map(|definition| definition.default.into())
 }
