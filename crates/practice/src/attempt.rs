@@ -147,7 +147,7 @@ impl Attempt {
     /// They apply to the system itself, even if a test or an earlier moment was on screen.
     ///
     /// # Errors
-    /// The run has become too long to check.
+    /// The challenge's guard refuses one of them, or the run has become too long to check.
     pub fn adopt(&mut self, player: &Player) -> Result<(), InputError> {
         let Some(first) = player.timeline(0).commands().first() else { return Ok(()) };
         let at = if self.watched.is_some() { self.now } else { self.now.max(Duration(first.moment.time.0)) };
@@ -185,6 +185,9 @@ impl Attempt {
     /// Adds a player's commands to the script, the first of them at `at`.
     fn append(&mut self, player: &Player, at: Duration, wait: Duration) -> Result<(), InputError> {
         let given = player.timeline(0).commands();
+        if given.iter().any(|timed| self.is_denied(&timed.command)) {
+            return Err(invalid("TopicAuthorizationException: an ACL denies adding partitions to this topic."));
+        }
         let first = given.first().map_or(0, |timed| timed.moment.time.0);
         let mut next = Attempt { acted: Some(at), watched: None, ..self.clone() };
         next.commands.extend(given.iter().map(|timed| Scripted {
@@ -198,7 +201,15 @@ impl Attempt {
 
     fn scenario(&self, test: Vec<Scripted>) -> Result<Scenario, InputError> {
         let stage = self.item.stage.as_ref().ok_or_else(|| invalid("A challenge needs a stage."))?;
-        stage::scenario(stage, &self.values, &Settings::default(), [self.commands.clone(), test].concat())
+        let mut script = [self.commands.clone(), test].concat();
+        script.retain(|scripted| !self.is_denied(&scripted.command));
+        stage::scenario(stage, &self.values, &Settings::default(), script)
+    }
+
+    fn is_denied(&self, command: &Command) -> bool {
+        let prefix = self.challenge.guard.as_ref().map(|guard| stage::fill(&guard.prefix, &self.values));
+        let covers = |topic: &str| prefix.is_some_and(|prefix| !prefix.is_empty() && topic.starts_with(&prefix));
+        matches!(command, Command::CreatePartitions { topic, .. } if covers(topic))
     }
 
     fn span(&self, test: &Test) -> (Duration, Duration) {

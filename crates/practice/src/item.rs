@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use course::{Panel, Settings};
+use course::{Panel, Settings, claim};
 use engine::{Duration, InputError};
 use serde::Deserialize;
 use serde_json::Value;
@@ -68,7 +68,8 @@ pub struct Question {
     pub unit: String,
     /// What is read at `until`.
     pub measures: Vec<Measure>,
-    /// Why, for someone who was wrong. `{0}` is the first reading.
+    /// Why, for someone who was wrong. `{0}` is the first reading. Other numbers, here and in the correct choice, name
+    /// their source for the tests: `{six @0}`.
     pub explanation: String,
     /// Another stage than the item's.
     pub stage: Option<Value>,
@@ -107,6 +108,8 @@ pub struct Challenge {
     /// What the learner can do with a button.
     #[serde(default, rename = "action")]
     pub actions: Vec<Action>,
+    /// What the cluster can be set to refuse.
+    pub guard: Option<Guard>,
     /// What the system has to withstand.
     #[serde(rename = "test")]
     pub tests: Vec<Test>,
@@ -153,6 +156,14 @@ pub struct Action {
     pub wait: Option<Duration>,
 }
 
+/// An ACL that denies adding partitions. The engine has no authorizer, so such commands are kept from it.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Guard {
+    /// It covers the topics whose names start with this. If its placeholder is empty, there is no ACL.
+    pub prefix: String,
+}
+
 /// Something that happens to a copy of the system as the learner has left it. Its times count from there.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -196,10 +207,15 @@ impl Item {
     /// # Errors
     /// The text is not an item, or not of exactly one kind.
     pub fn from_toml(text: &str) -> Result<Item, InputError> {
-        let item: Item = course::read::toml(text).map_err(|refused| refused.input_error("practice.invalid"))?;
+        let mut item: Item = course::read::toml(text).map_err(|refused| refused.input_error("practice.invalid"))?;
         let kinds = [!item.questions.is_empty(), item.challenge.is_some(), item.prompt.is_some()];
         if kinds.into_iter().filter(|has| *has).count() != 1 {
             return Err(InputError::new("practice.invalid", "An item has either questions, a challenge or a prompt."));
+        }
+        for Question { choices, explanation, .. } in &mut item.questions {
+            for text in choices.iter_mut().map(|(_, words)| words).chain([explanation]) {
+                claim::take(text);
+            }
         }
         Ok(item)
     }

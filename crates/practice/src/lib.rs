@@ -14,7 +14,7 @@ mod stage;
 
 pub use attempt::{Attempt, Finding};
 pub use catalog::{Catalog, Entry, Section, Status};
-pub use item::{Action, Challenge, Check, Field, Item, Link, Prompt, Question, Test};
+pub use item::{Action, Challenge, Check, Field, Guard, Item, Link, Prompt, Question, Test};
 pub use measure::{Calculation, Measure};
 pub use quiz::{Quiz, Verdict};
 pub use scene::Scene;

@@ -44,6 +44,8 @@ pub enum Measure {
     BufferSize { producer: String },
     /// The most partitions that one broker leads.
     MostLeaders,
+    /// How often partitions were added to a topic since the start.
+    Grown,
     /// How many records went to the first partition that got any, before another got one.
     FirstRun,
     /// Batches that a lookup of an offset skips in the leader's log.
@@ -119,6 +121,10 @@ impl Measure {
             Measure::LongestBlock { producer } => longest_block(run, producer)?.millis(),
             Measure::BufferSize { producer } => newest(run, producer)?.buffer.total_bytes.div_ceil(1_024),
             Measure::MostLeaders => run.last.brokers.iter().map(|broker| broker.leader_count).max()?.into(),
+            Measure::Grown => {
+                run.recent().iter().filter(|event| matches!(event.kind, EventKind::PartitionsCreated { .. })).count()
+                    as u64
+            }
             Measure::FirstRun => records::first_run(run),
             Measure::Scanned { topic: name, partition, offset } => {
                 let leader = topic(name)?.partitions.get(*partition as usize)?.leader?;

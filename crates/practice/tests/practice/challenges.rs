@@ -73,7 +73,13 @@ fn c4_segments_have_to_roll() {
 
 #[test]
 fn c5_only_a_migration_in_the_right_order_is_safe() {
-    check("C5", "-++", &[("grow", "+-+"), ("create copy producer consumer", "++-"), ("create copy producer", "++-")]);
+    let cases = [
+        ("grow", "+-+-"),
+        ("acl=events create copy producer consumer", "++-+"),
+        ("create copy producer", "++--"),
+        ("acl=events.v2 create copy consumer producer", "+++-"),
+    ];
+    check("C5", "-++-", &cases);
 }
 
 #[test]
@@ -145,6 +151,7 @@ fn a_refused_change_leaves_the_attempt_as_it_was() {
         ("C9", "block=soon", "Type a whole number from 100 to 600000."),
         ("C3", "acks=2", "Choose one of the listed values."),
         ("C5", "create", "already exists"),
+        ("C5", "grow", "TopicAuthorizationException"),
     ] {
         let mut attempt = Attempt::new(item(id)).expect(id);
         attempt.apply(&attempt.challenge().moves.clone(), &mut terminal()).expect(id);

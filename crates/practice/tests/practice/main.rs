@@ -2,6 +2,7 @@
 
 mod catalog;
 mod challenges;
+mod numbers;
 mod questions;
 
 use std::rc::Rc;

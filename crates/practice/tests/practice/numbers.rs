@@ -1,0 +1,94 @@
+//! Every number in an explanation or a correct choice names its source, and equals it.
+
+use std::rc::Rc;
+
+use course::claim::{self, Claim};
+use engine::Duration;
+use practice::{Item, Measure, Question, Quiz, Verdict};
+use serde_json::Value;
+
+use crate::{catalog, item, read};
+
+/// The verdict on one question by itself.
+fn verdict(item: &Item, question: Question) -> Option<Verdict> {
+    Quiz::new(Rc::new(Item { questions: vec![question], ..item.clone() })).answer(None).ok().cloned()
+}
+
+/// A question as it is played and as it is written, with its answer.
+struct Asked<'a> {
+    item: &'a Item,
+    question: &'a Question,
+    written: &'a Value,
+    verdict: Verdict,
+}
+
+impl Asked<'_> {
+    fn measure(&self, measure: Measure, from: Duration) -> Option<String> {
+        let until = self.question.until.or(Some(self.question.from));
+        let question = Question { measures: vec![measure], from, until, ..self.question.clone() };
+        Some(verdict(self.item, question)?.computed)
+    }
+
+    /// What a claim's source holds. A unit may follow the source.
+    fn value(&self, claim: &Claim) -> Option<String> {
+        let (source, unit) = claim.source.split_once(' ').unwrap_or((&claim.source, ""));
+        let at = |tree: &Value, path: &str| match tree.pointer(&format!("/{path}"))? {
+            Value::String(text) => Some(text.clone()),
+            Value::Array(list) => Some(list.len().to_string()),
+            other => Some(other.to_string()),
+        };
+        let value = match source.split_once(':') {
+            Some(("state", path)) => self.measure(Measure::State { path: path.into() }, self.question.from),
+            Some(("event", kind)) => self.measure(Measure::When { kind: kind.into() }, Duration::ZERO),
+            Some(("question", path)) => at(self.written, path),
+            Some(("stage", path)) => at(self.question.stage.as_ref().or(self.item.stage.as_ref())?, path),
+            Some(("config", name)) => claim::config_default(name),
+            Some(_) => None,
+            None if source == "constant" => Some(claim.text.clone()),
+            None => {
+                let mut numbers = self.verdict.computed.split([';', ',']);
+                numbers.nth(source.parse().ok()?).map(|number| number.trim().to_owned())
+            }
+        };
+        Some(format!("{} {unit}", value?).trim_end().to_owned())
+    }
+
+    fn flaws(&self, text: &str) -> Vec<String> {
+        let unbound = claim::unbound_numbers(text).into_iter().map(|number| format!("{number} has no source"));
+        let wrong = claim::take(&mut text.to_owned()).into_iter().filter_map(|claim| {
+            let value = self.value(&claim);
+            let is_true = value.as_ref().is_some_and(|value| claim.states(value));
+            (!is_true).then(|| format!("{} is {value:?}, not {:?}", claim.source, claim.text))
+        });
+        unbound.chain(wrong).collect()
+    }
+}
+
+#[test]
+fn every_number_of_an_answer_is_bound_to_its_value() {
+    let mut flaws = Vec::new();
+    for (_, entry) in catalog().entries() {
+        let (id, item) = (&entry.id, item(&entry.id));
+        let file: Value = course::read::toml(&read(&format!("practice/{id}.toml"))).ok().expect(id);
+        for (index, question) in item.questions.iter().enumerate() {
+            let (written, verdict) = (&file["question"][index], verdict(&item, question.clone()).expect(id));
+            let correct = question.choices.iter().position(|choice| choice.1 == verdict.correct);
+            let asked = Asked { item: &item, question, written, verdict };
+            let texts =
+                correct.map(|choice| &written["choices"][choice][1]).into_iter().chain([&written["explanation"]]);
+            let found = texts.flat_map(|text| asked.flaws(text.as_str().expect(id)));
+            flaws.extend(found.map(|flaw| format!("{id}, question {}: {flaw}", index + 1)));
+        }
+    }
+    assert!(flaws.is_empty(), "{}", flaws.join("\n"));
+}
+
+#[test]
+fn a_swapped_or_unbound_number_fails() {
+    let item = item("D4");
+    let question = &item.questions[0];
+    let verdict = verdict(&item, question.clone()).expect("it is valid");
+    let asked = Asked { item: &item, question, written: &Value::Null, verdict };
+    let counts = ["{6 @0} and {three @1}", "{3 @0} and {six @1}", "6 and {3 @state:nothing}"];
+    assert_eq!(counts.map(|text| asked.flaws(text).len()), [0, 2, 2]);
+}
