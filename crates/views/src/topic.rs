@@ -4,13 +4,13 @@
 //! log that shows its position and committed offset, and a copy of what a consumer reads flies to its card.
 //!
 //! The focus may name a topic, a partition, a group or a client. With a group or client in focus, healthy brokers are
-//! left out. The focus `T:whole` draws the whole logs of topic T to scale.
+//! left out. The focus `T:whole` or `T-N:whole` draws the whole logs of topic T to scale.
 //!
 //! The selection `key:K` or `keyless` numbers those records and lists them in the order in which they were read.
 //! `offset:N` frames that offset in every log. A partition or a broker is highlighted together with its replicas.
 //!
 //! Names: `topic:T`, `partition:T-N`, `key:K`, `keyless`, `marker:T-N`, `next:T-N` (the slot of the next record),
-//! `deleted:T-N`, `producer:NAME`, `consumer:NAME`, `position:CONSUMER`, `committed:GROUP`, `broker:N`,
+//! `deleted:T-N`, `producer:NAME`, `consumer:NAME`, `position:CONSUMER`, `committed:GROUP`, `broker:N`, `rack:NAME`,
 //! `skipped` and `duplicates` (such records); by focus or selection also `lag`, `received` and `offset:N`.
 //!
 //! Facts, about the first topic shown: `topic`, `partitions`, `records`, `log_start` and `log_end` (sums over its
@@ -29,6 +29,7 @@ mod lanes;
 mod layout;
 mod model;
 mod producers;
+mod racks;
 mod scale;
 mod spans;
 mod summary;

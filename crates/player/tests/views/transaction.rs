@@ -165,7 +165,7 @@ fn an_open_prediction_hides_the_slots_of_what_is_to_come() {
 fn an_aborted_record_stays_in_the_log_and_only_read_committed_skips_it() {
     let held = picture_at(&scenario("abort-and-readers"), 5_500);
     assert_eq!((&*held.facts["read_committed"], &*held.facts["lso.ledger-0"]), ("0", "0"));
-    assert!(says(&held, "4 records held back") && held.item("producer:N").is_some());
+    assert!(says(&held, "Waiting for the LSO") && held.item("producer:N").is_some());
     let ended = picture_at(&scenario("abort-and-readers"), 8_000);
     assert_eq!((&*ended.facts["read_committed"], &*ended.facts["read_uncommitted"]), ("2", "4"));
     assert_eq!(item(&ended, "record:ledger-0@0").label.as_deref(), Some("Offset 0: a1 a1, aborted"));

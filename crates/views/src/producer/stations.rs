@@ -130,7 +130,8 @@ fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         content = rest;
         let name = model.encoding().map_or("bytes", |each| if each == Encoding::Utf8 { "UTF-8" } else { each.name() });
         let wordings = [format!("{name}, shown in hex"), format!("{name}, in hex"), name.to_owned()];
-        let note = font::first_that_fits(&wordings, 12.0, Face::Sans, footer.width);
+        let note =
+            font::first_that_fits(&wordings[if name == "hex" { 2 } else { 0 }..], 12.0, Face::Sans, footer.width);
         match header::serializer_control(model, footer.inset(-6.0, 0.0)) {
             Some(control) => picture.controls.push(control),
             None if model.key.is_some() => item = item.with(text(footer.center(), note).size(12.0).dim().middle()),

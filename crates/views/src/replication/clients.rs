@@ -215,7 +215,7 @@ fn producer(model: &Model<'_>, name: &str, more: usize) -> Card {
     let card = Card { menu: actions::of_producer(model, producer), ..card };
     let acknowledged = number(producer.acknowledged_count);
     let totals = [
-        &*format!("{} acknowledged in all", records(producer.acknowledged_count)),
+        &*format!("{} acknowledged so far", records(producer.acknowledged_count)),
         &format!("{acknowledged} acknowledged"),
         &format!("{acknowledged} acked"),
     ];

@@ -120,7 +120,7 @@ fn draw_card(
             card = card.with(fitting(at(index + 1), wordings, 12.0, Face::Sans, area.width - pad - 2.0).tone(*tone));
         }
     } else {
-        let word = role.rsplit(' ').next().filter(|_| replica.is_leader).unwrap_or(role);
+        let word = if replica.is_leader { role.rsplit(' ').next() } else { role.split(',').next() }.unwrap_or(role);
         let at_right = point(area.right() - pad + 4.0, at(0).y);
         card = card.with(fitting(at_right, &[role, word, ""], 12.0, Face::Sans, rest).end().tone(tone));
     }

@@ -4,6 +4,7 @@ use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
 use picture::{Area, Dash, Icon, Item, Part, Picture, Point, Shade, Swatch, Tone, marks, text};
 
 use super::actions;
+use super::racks::Racks;
 use crate::logs::{self, Topic};
 use crate::{Input, words};
 
@@ -47,6 +48,21 @@ pub fn without_topic(input: &Input<'_>) -> Picture {
 }
 
 pub fn draw(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], row: Area) {
+    let places = match Racks::new(input).filter(|racks| racks.height() <= row.height + 0.5) {
+        Some(racks) => racks.draw(picture, row),
+        None => line_up(picture, input, row),
+    };
+    places.into_iter().for_each(|(broker, area)| picture.add(card(input, topics, broker, area)));
+    if topics.is_empty() {
+        return;
+    }
+    picture.explain(Swatch::Dot, Tone::Ink, "Leader");
+    picture.explain(Swatch::Dot, Tone::Wire, "In-sync follower");
+    picture.explain(Swatch::Outline, Tone::Bad, "Out of sync");
+}
+
+/// The places of the brokers that fit in one row. A last card stands for the others.
+fn line_up<'a>(picture: &mut Picture, input: &Input<'a>, row: Area) -> Vec<(&'a BrokerSnapshot, Area)> {
     let all = &input.run().snapshot.brokers;
     let slots = (((row.width + 6.0) / (CARD_MIN + 6.0)) as usize).min(all.len());
     let row = Area::around(row.center(), row.width.min(CARD_MAX * slots as f32), row.height);
@@ -59,15 +75,7 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], row:
         let hidden = ids.iter().map(|id| (id.as_str(), Tone::Ink, true)).collect();
         picture.add(super::producers::rest_card("broker", row.column(slots - 1, slots, 6.0), hidden));
     }
-    for (index, broker) in shown.into_iter().enumerate() {
-        picture.add(card(input, topics, broker, row.column(index, slots, 6.0)));
-    }
-    if topics.is_empty() {
-        return;
-    }
-    picture.explain(Swatch::Dot, Tone::Ink, "Leader");
-    picture.explain(Swatch::Dot, Tone::Wire, "In-sync follower");
-    picture.explain(Swatch::Outline, Tone::Bad, "Out of sync");
+    shown.into_iter().enumerate().map(|(index, broker)| (broker, row.column(index, slots, 6.0))).collect()
 }
 
 fn replicas(input: &Input<'_>, topic: &Topic<'_>, id: u32) -> Vec<Replica> {

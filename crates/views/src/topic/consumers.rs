@@ -40,7 +40,7 @@ impl Card {
             let bottom = line(0.69, (area.height * 0.36).min(26.0));
             (card.copies, card.assignment) = bottom.split_right((inner.width - 104.0).max(inner.width * 0.45), 4.0);
         } else {
-            let (dot, rest) = line(0.5, 16.0).split_right(16.0, 6.0);
+            let (dot, rest) = line(0.5, 16.0).split_right(12.0, 2.0);
             card.copies = dot;
             (card.status, card.name) = rest.split_right(rest.width * 0.42, 4.0);
         }
@@ -67,6 +67,8 @@ fn status(model: &Model<'_>, consumer: &ConsumerSnapshot) -> (Vec<String>, Tone)
         ClientProcess::Frozen => word("Frozen", Tone::Warn),
         _ if consumer.error.is_some() => word("Failed", Tone::Bad),
         _ if is_closed(consumer) => word("Closed", Tone::Dim),
+        // Without a position it has no lag to report.
+        _ if consumer.is_paused && consumer.positions.is_empty() => word("Paused", Tone::Warn),
         _ if consumer.is_paused => (vec![format!("Paused · lag {lag}"), "Paused".to_owned()], Tone::Warn),
         _ if is_share(consumer) => word(&format!("{read} read"), Tone::Dim),
         _ if consumer.positions.is_empty() => (vec!["No partitions".to_owned(), "Idle".to_owned()], Tone::Dim),

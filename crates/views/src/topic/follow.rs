@@ -15,6 +15,8 @@ use crate::{Input, Run, words};
 /// The narrowest chip in the row of read records, and the most chips.
 const CHIP_MIN: f32 = 40.0;
 const CHIPS_MAX: usize = 12;
+/// No slot grows wider than this, so longer labels get no room and show only their number.
+const LABEL_MAX: f32 = 84.0;
 
 /// The selected key, or all records without one.
 pub struct Followed<'a> {
@@ -60,7 +62,7 @@ impl<'a> Followed<'a> {
             followed.numbers.entry(record.id).or_insert(number);
             if number <= CHIPS_MAX {
                 let width = font::width(&wordings(record, number)[0], 12.0, Face::Bold);
-                followed.label_width = followed.label_width.max(width);
+                followed.label_width = followed.label_width.max(if width <= LABEL_MAX { width } else { 0.0 });
             }
         }
         Some(followed)
@@ -141,7 +143,8 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
         (None, Some(_)) => ("In order", Tone::Good),
     };
     let outcome = text(head.at(1.0, 0.5), verdict).size(13.0).bold().tone(tone).end();
-    let title = text(head.at(0.0, 0.5), key).size(13.0).bold().tone(style.tone).then(" was read in this order");
+    let who = followed.key.map_or("Keyless data", |_| key);
+    let title = text(head.at(0.0, 0.5), who).size(13.0).bold().tone(style.tone).then(" was read in this order");
     let item = Item::new("received").with(marks::card(area)).with(title.size(12.0).fit(head.width - 100.0));
     let item = item.with(outcome).named("received", style.tone);
     picture.add(item.label(format!("Records of {key} as they were read: {numbers}. {verdict}")));

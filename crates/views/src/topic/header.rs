@@ -33,7 +33,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         controls.push(button("add-producer", "+ Producer", add_producer()));
     }
     controls.into_iter().for_each(|control| logs::place_right(picture, &mut room, TITLE_MIN, control));
-    let mut item = title(topic, room, 15.0, layout.is_single);
+    let mut item = title(topic, room, 15.0);
     if may_add {
         item = item.offers("Add a producer", add_producer()).offers("Add a consumer", actions::add_consumer(model));
         item = item.offers("Add a partition", actions::add_partition(model));
@@ -44,7 +44,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     };
     picture.add(item);
     for (topic, area) in model.topics.iter().skip(1).zip(&layout.headings) {
-        let item = title(topic, *area, 13.0, false).on_click(Action::Focus(topic.name.to_owned()));
+        let item = title(topic, *area, 13.0).on_click(Action::Focus(topic.name.to_owned()));
         let is_seen = topic.now.is_some() || model.input.shows_future;
         picture.add(if is_seen { item } else { logs::reserved(&item.id, *area, Tone::Ink, false) });
     }
@@ -61,16 +61,16 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     picture.add(consumers_heading(model, consumers));
 }
 
-fn title(topic: &Topic<'_>, area: Area, size: f32, is_single: bool) -> Item {
+fn title(topic: &Topic<'_>, area: Area, size: f32) -> Item {
     let partitions = words::count(topic.partition_count() as u64, "partition");
     let records = topic.now.iter().flat_map(|now| 0..now.partitions.len() as u32).map(|number| topic.log(number));
-    let records = words::count(records.map(|log| log.record_count).sum(), "record");
+    let records =
+        words::count(records.map(|log| log.record_count.min(log.end.saturating_sub(log.start))).sum(), "record");
     let lead = if area.width >= 190.0 { "Topic " } else { "" };
     let name = text(area.at(0.0, 0.5), lead).size(size).dim().then(topic.name).bold().fit(area.width);
     let details = match topic.now {
         None => vec!["does not exist".to_owned(), String::new()],
-        Some(_) if is_single => vec![format!("{partitions} with {records}"), records.clone(), String::new()],
-        Some(_) => vec![records.clone(), String::new()],
+        Some(_) => vec![format!("{partitions} with {records}"), records.clone(), String::new()],
     };
     let detail = font::first_that_fits(&details, 13.0, Face::Sans, area.width - name.width() - 4.0);
     let detail = text(name.at.offset(name.width() + 4.0, 0.5), detail).dim();

@@ -59,9 +59,10 @@ fn tile<'a>(model: &Model<'a>, lane: &Lane<'a>) -> [Part; 2] {
     [Part::rect(area, (area.height * 0.3).min(8.0)).fill(fill), label.fit(area.width + 4.0).into()]
 }
 
-/// In a log that stays empty and has no clients, its line of `kafka-topics.sh --describe`.
-fn description(model: &Model<'_>, lane: &Lane<'_>) -> Option<Item> {
-    let is_idle = lane.log.final_end == 0 && model.producers.is_empty() && model.consumers.is_empty();
+/// While all logs stay empty and have no clients, a log's line of `kafka-topics.sh --describe`.
+fn description(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>) -> Option<Item> {
+    let is_empty = layout.lanes.iter().all(|lane| lane.log.final_end == 0);
+    let is_idle = is_empty && model.producers.is_empty() && model.consumers.is_empty();
     let state = lane.log.state.filter(|_| is_idle)?;
     let ids = |brokers: &[u32]| brokers.iter().map(u32::to_string).collect::<Vec<_>>().join(",");
     let leader = state.leader.map_or("none".to_owned(), |broker| broker.to_string());
@@ -103,7 +104,7 @@ fn restyle(model: &Model<'_>, lane: &Lane<'_>, mut item: Item, entry: &LogRecord
 
 pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
     let lanes = || layout.lanes.iter().filter(|lane| lane.log.state.is_some());
-    lanes().for_each(|lane| picture.add(description(model, lane).unwrap_or_else(|| lane.next_slot(None))));
+    lanes().for_each(|lane| picture.add(description(model, layout, lane).unwrap_or_else(|| lane.next_slot(None))));
     for lane in lanes() {
         let newest = lane.log.records.last().map(|entry| entry.appended);
         let is_newest = |entry: &LogRecord| Some(entry.appended) == newest && !entry.record.producer.is_empty();

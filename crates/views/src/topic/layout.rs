@@ -4,6 +4,7 @@ use engine::snapshot::BrokerState;
 use picture::{Area, Point, Size, point};
 
 use super::model::Model;
+use super::racks::Racks;
 use super::scale;
 use crate::logs::{self, Cells, Lane, Log, Overflow, Topic};
 
@@ -15,6 +16,8 @@ const LINE: f32 = 24.0;
 /// The pitch of tracks that are labelled, at least, and of those that are not.
 pub const TRACK_LABELLED: f32 = 21.0;
 const TRACK_THIN: f32 = 9.0;
+/// A plain row of brokers under logs that have their clients beside them, with its gap.
+const BROKERS: f32 = 48.0;
 const TRACKS_MAX: usize = 6;
 const LANES_MAX: usize = 24;
 const CARDS_MAX: usize = 16;
@@ -179,7 +182,7 @@ impl<'a> Layout<'a> {
     }
 
     fn beside(&mut self, model: &Model<'a>, area: Area, rows: &dyn Fn(f32) -> Rows) -> Rows {
-        let brokers = broker_room(model, area.height - HEADER - 8.0, 52.0, rows);
+        let brokers = broker_room(model, area.height - HEADER - 8.0, BROKERS, rows);
         let room = area.height - HEADER - 8.0 - brokers;
         let rows = rows(room);
         let button = if model.may_command() { 38.0 } else { 0.0 };
@@ -200,12 +203,12 @@ impl<'a> Layout<'a> {
         let (add, consumers) = if button > 0.0 { consumers.split_bottom(30.0, 8.0) } else { (consumers, consumers) };
         self.add_consumer = (button > 0.0).then_some(add);
         self.place_cards(model, producers, consumers);
-        let row = if model.run.snapshot.brokers.len() <= 3 && middle.width >= 600.0 {
+        let row = if brokers <= BROKERS && model.run.snapshot.brokers.len() <= 3 && middle.width >= 600.0 {
             Area { x: middle.x, width: middle.width, ..area }
         } else {
             area
         };
-        self.brokers = (brokers > 0.0).then(|| row.split_bottom(40.0, 0.0).0);
+        self.brokers = (brokers > 0.0).then(|| row.split_bottom(brokers - 8.0, 0.0).0);
         rows
     }
 
@@ -242,7 +245,8 @@ impl<'a> Layout<'a> {
     }
 
     fn place_lanes(&mut self, model: &Model<'a>, rows: Rows) {
-        let focus = model.input.subject.focus.as_deref().and_then(|focus| logs::focused_topic(model.run.last, focus));
+        let focus = model.input.subject.focus.as_deref().map(|focus| focus.trim_end_matches(scale::SUFFIX));
+        let focus = focus.and_then(|focus| logs::focused_topic(model.run.last, focus));
         let from_focus = focus.and_then(|(_, number)| number).map_or(0..0, |first| first..first + rows.lanes as u32);
         let tile = match model.topics.iter().map(Topic::lane_count).max() {
             _ if self.is_single => 0.0,
@@ -296,10 +300,17 @@ impl<'a> Layout<'a> {
     }
 }
 
-/// The height for the brokers: `wanted` if they matter and cost the logs neither a lane nor their legibility.
-fn broker_room(model: &Model<'_>, room: f32, wanted: f32, rows: &dyn Fn(f32) -> Rows) -> f32 {
+/// The height for the brokers in their racks, or else for a plain row of them.
+fn broker_room(model: &Model<'_>, room: f32, plain: f32, rows: &dyn Fn(f32) -> Rows) -> f32 {
+    let keeps_lanes = |height: &f32| rows(room - height).lanes == rows(room - plain).lanes;
+    let racks = Racks::new(&model.input).map(|racks| racks.height() + 8.0).filter(keeps_lanes);
+    racks.into_iter().chain([plain]).find(|height| may_take(model, room, *height, rows)).unwrap_or(0.0)
+}
+
+/// Whether the brokers matter, and this height costs the logs neither a lane nor their legibility.
+fn may_take(model: &Model<'_>, room: f32, wanted: f32, rows: &dyn Fn(f32) -> Rows) -> bool {
     let run = model.run;
-    let mut brokers = run.snapshot.brokers.iter().chain(&run.last.brokers);
+    let mut brokers = run.snapshot.brokers.iter().chain(run.last.brokers.iter().filter(|_| model.input.shows_future));
     let has_trouble = brokers.any(|broker| broker.state != BrokerState::Running);
     let is_about_clients = model.producers.iter().any(|producer| model.is_focused(producer.name))
         || model.consumers.iter().any(|consumer| model.is_focused(consumer.name))
@@ -311,5 +322,5 @@ fn broker_room(model: &Model<'_>, room: f32, wanted: f32, rows: &dyn Fn(f32) -> 
     let fits = is_legible && with.tracks == without.tracks && with.lanes >= without.lanes.min(6);
     let matter = has_trouble || (run.snapshot.brokers.len() > 1 && !is_about_clients);
     let is_selected = model.input.subject.selection.as_deref().is_some_and(|id| id.starts_with("broker:"));
-    if (is_selected || (matter && fits)) && room - wanted >= 70.0 { wanted } else { 0.0 }
+    (is_selected || (matter && fits)) && room - wanted >= 70.0
 }

@@ -1,6 +1,8 @@
 //! Whole logs as bars on one scale, for questions about how many records there are rather than which.
 
-use picture::{Face, Item, Part, Picture, Shade, Swatch, Tone, font, text};
+use std::collections::BTreeSet;
+
+use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, text};
 
 use super::layout::Layout;
 use super::model::Model;
@@ -12,6 +14,8 @@ pub const SUFFIX: &str = ":whole";
 pub const COUNT_WIDTH: f32 = 46.0;
 /// Bars show their single records from this many pixels each, up to so many in all.
 const TICKS: (f32, u64) = (4.0, 320);
+/// The most keys that are written on a bar.
+const KEYS_MAX: usize = 3;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let lanes = || layout.lanes.iter().filter(|lane| lane.log.state.is_some());
@@ -22,6 +26,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let bar = lane.frame(log.start.min(log.end)..log.end);
         let body = Part::rect(bar, 4.0).fill(Tone::Dim.shade(Shade::Soft));
         picture.add(Item::new(format!("bar:{}", log.name)).with(body));
+        keys(model, lane, bar).into_iter().for_each(|keys| picture.add(keys));
         if let Some(lag) = lag(model, lane) {
             picture.add(lag);
             has_lag = true;
@@ -45,6 +50,16 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         picture.explain(Swatch::Filled, Tone::Warn, "Lag");
     }
     logs::keep_name(picture, "lag", layout.logs, Tone::Warn);
+}
+
+/// The keys of a log's newest records, if they are few. Consumers need the bar for their lag.
+fn keys(model: &Model<'_>, lane: &Lane<'_>, bar: Area) -> Option<Item> {
+    let keys: BTreeSet<&str> =
+        lane.log.records.iter().map(|entry| logs::key_of(&entry.record)).collect::<Option<_>>()?;
+    let is_few = (1..=KEYS_MAX).contains(&keys.len());
+    let words = text(bar.at(0.0, 0.45).offset(6.0, 0.0), Vec::from_iter(keys).join(", ")).size(13.0).bold();
+    let is_shown = is_few && model.readers.is_empty() && bar.holds(words.bounds());
+    is_shown.then(|| Item::new(format!("keys:{}", lane.log.name)).with(words))
 }
 
 /// The records that the only reader of a log has yet to read. It has no width while there are none.

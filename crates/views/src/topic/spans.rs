@@ -158,7 +158,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let mut spans: Vec<_> = model.spans.iter().filter(|span| span.is_in(&lane.log)).collect();
         spans.sort_by_key(|span| span.offsets.start);
         for span in spans {
-            let offsets = span.offsets.start.max(lane.first()).max(reached)..span.offsets.end.min(lane.log.end);
+            let first = lane.first().max(lane.log.start).max(reached);
+            let offsets = span.offsets.start.max(first)..span.offsets.end.min(lane.log.end);
             if offsets.is_empty() {
                 continue;
             }

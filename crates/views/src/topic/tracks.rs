@@ -170,7 +170,9 @@ impl<'a, 'b> Track<'a, 'b> {
 
     /// Says how many records were skipped or repeated, under them or to their left, where the other marks leave room.
     fn span_label(&self, others: &[Item]) -> Option<Item> {
-        let span = self.span.filter(|span| self.is_labelled() && span.offsets.end > self.lane.first())?;
+        let span = self
+            .span
+            .filter(|span| self.is_labelled() && span.offsets.end > self.lane.first().max(self.lane.log.start))?;
         let middle = (span.offsets.start.max(self.lane.first()) + span.offsets.end - 1) / 2;
         let wordings = span.kind.wordings(span.count());
         let offsets = (self.lane.first()..=middle).rev();
@@ -186,8 +188,14 @@ impl<'a, 'b> Track<'a, 'b> {
     /// The committed offset. It steps aside where the position's label is.
     fn commit_tag(&self, offset: u64, position: Option<(Area, u64)>) -> [Part; 3] {
         let wordings = [format!("committed {offset}"), offset.to_string()];
-        let room = if position.is_some() { self.area.width * 0.27 } else { self.area.width };
-        let wording = font::first_that_fits(&wordings, 12.0, Face::Sans, (room - 30.0).max(8.0));
+        let room = match position {
+            // Shorter words are better than the wrong side of the position.
+            Some((taken, at)) if offset < at => (taken.x - self.area.x).min(self.area.width * 0.27),
+            Some(_) => self.area.width * 0.27,
+            None => self.area.width,
+        };
+        let least = font::width(&wordings[1], 12.0, Face::Sans);
+        let wording = font::first_that_fits(&wordings, 12.0, Face::Sans, (room - 30.0).max(least));
         let mut area = self.place(offset, font::width(&wording, 12.0, Face::Sans) + 26.0);
         if let Some((taken, at)) = position.filter(|(taken, _)| taken.inset(-3.0, 0.0).overlaps(area)) {
             let (left, right) = (taken.x - 3.0 - area.width, taken.right() + 3.0);

@@ -13,6 +13,8 @@ use crate::words;
 const NAMED_MAX: usize = 8;
 /// Records in a card, at most.
 const ROWS_MAX: usize = 8;
+/// The width from which two records can share a row.
+const PAIR_MIN: f32 = 160.0;
 
 /// Draws the card of one audience.
 pub fn draw(picture: &mut Picture, story: &Story<'_>, audience: &Audience<'_>, area: Area, tracks: &[Track<'_>]) {
@@ -59,11 +61,11 @@ pub fn draw(picture: &mut Picture, story: &Story<'_>, audience: &Audience<'_>, a
     receipts(picture, story, audience, list, tracks);
 }
 
-/// The records in a card, each with the number that it stands for. Past what fits, those that have not been received
-/// share one row for each reason.
-fn rows<'a>(audience: &'a Audience<'a>, room: usize) -> Vec<(&'a Receipt<'a>, usize)> {
+/// The rows of a card: records, each with the number that it stands for. Past what fits, those that have not been
+/// received share one row for each reason, and the others stand in up to `columns` columns.
+fn rows<'a>(audience: &'a Audience<'a>, room: usize, columns: usize) -> Vec<Vec<(&'a Receipt<'a>, usize)>> {
     if audience.receipts.len() <= room {
-        return audience.receipts.iter().map(|receipt| (receipt, 1)).collect();
+        return audience.receipts.iter().map(|receipt| vec![(receipt, 1)]).collect();
     }
     let with = |deliveries: &'static [Delivery]| {
         audience.receipts.iter().filter(|receipt| deliveries.contains(&receipt.delivery))
@@ -72,20 +74,24 @@ fn rows<'a>(audience: &'a Audience<'a>, room: usize) -> Vec<(&'a Receipt<'a>, us
         [&[Delivery::AwaitsMarker, Delivery::Held], &[Delivery::Skipped], &[Delivery::NotFetched]];
     let absent = reasons.into_iter().filter_map(|reason| Some((with(reason).next()?, with(reason).count())));
     let absent: Vec<_> = absent.take(room.saturating_sub(usize::from(audience.received > 0))).collect();
-    let mut rows: Vec<_> =
-        with(&[Delivery::Received]).rev().take(room - absent.len()).map(|receipt| (receipt, 1)).collect();
-    rows.reverse();
-    rows.extend(absent);
-    rows
+    let received: Vec<_> = with(&[Delivery::Received]).map(|receipt| (receipt, 1)).collect();
+    let room = room - absent.len();
+    let columns = if received.len() > room { columns } else { 1 };
+    let newest = received[received.len().saturating_sub(room * columns)..].chunks(columns);
+    newest.map(<[_]>::to_vec).chain(absent.into_iter().map(|row| vec![row])).collect()
 }
 
 fn receipts(picture: &mut Picture, story: &Story<'_>, audience: &Audience<'_>, area: Area, tracks: &[Track<'_>]) {
     let expected: usize = story.partitions.iter().map(|partition| partition.records.len()).sum();
-    let gap = if area.height >= 100.0 && expected <= 3 { 8.0 } else { 3.0 };
-    let room = expected.clamp(2, ROWS_MAX).min(((area.height + gap) / (19.0 + gap)) as usize);
+    let gap = if area.height >= 100.0 && expected <= 3 { 8.0 } else { 2.0 };
+    let room = expected.clamp(2, ROWS_MAX).min(((area.height + gap) / (18.0 + gap)) as usize);
     let height = ((area.height + gap) / room.max(1) as f32 - gap).min(56.0);
-    for (row, (receipt, count)) in rows(audience, room).into_iter().enumerate() {
-        let cell = Area::new(area.x, area.y + row as f32 * (height + gap), area.width, height);
+    let rows = rows(audience, room, if area.width >= PAIR_MIN { 2 } else { 1 });
+    let cells = rows.iter().enumerate().flat_map(|(index, row)| {
+        let line = Area::new(area.x, area.y + index as f32 * (height + gap), area.width, height);
+        row.iter().enumerate().map(move |(column, entry)| (line.column(column, row.len(), gap), *entry))
+    });
+    for (cell, (receipt, count)) in cells {
         let (record, partition) = (receipt.record, &story.partitions[receipt.lane]);
         let id = partition.item_id(&format!("{}:{:?}", audience.level(), receipt.delivery), record.offset);
         let item = if receipt.delivery == Delivery::Received {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use engine::event::Api;
-use engine::transaction::{TransactionEvent, TransactionState};
+use engine::transaction::{ClientState, TransactionEvent, TransactionState};
 use engine::{EventKind, NodeId};
 use picture::{
     Area, Color, Control, ControlKind, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Text, Tone, font, marks,
@@ -285,10 +285,16 @@ fn request(picture: &mut Picture, story: &Story<'_>, layout: &Layout) {
     .inset(5.0, 0.0);
     let is_cast = |node: &NodeId| matches!(node, NodeId::Producer { name } if story.cast.place(name).is_some());
     let latest = story.past.iter().rev().find_map(|event| match &event.kind {
-        EventKind::MessageSent { message } if is_cast(&message.from) => Some(message),
+        EventKind::MessageSent { message } if is_cast(&message.from) => Some(Some(message)),
+        // `beginTransaction()` sends nothing, and an older arrow would suggest that it does.
+        EventKind::Transaction(TransactionEvent::ClientStateChanged { state: ClientState::InTransaction, .. }) => {
+            Some(None)
+        }
         _ => None,
     });
-    let Some(message) = latest.filter(|message| is_for_coordinator(message) && gap.width > 0.0) else { return };
+    let Some(message) = latest.flatten().filter(|message| is_for_coordinator(message) && gap.width > 0.0) else {
+        return;
+    };
     let name: &[&str] = match message.api {
         Api::InitProducerId => &["Init", "ProducerId"],
         Api::AddPartitionsToTxn => &["Add", "Partitions"],
