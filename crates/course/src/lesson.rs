@@ -89,6 +89,9 @@ pub struct Act {
     /// It is not on the main path, but offered under "Go deeper".
     #[serde(default)]
     pub deeper: bool,
+    /// Its view also offers commands, such as killing a broker.
+    #[serde(default)]
+    pub hands_on: bool,
     /// The settings whose controls it offers, the two most useful first; all of the lesson's if absent.
     #[serde(default)]
     pub controls: Option<Vec<String>>,

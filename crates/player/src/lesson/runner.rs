@@ -347,8 +347,9 @@ impl LessonRunner {
         (self.taken, self.scripted) = (taken, Some(given(player)));
         (self.is_asking, self.is_reported) = (false, false);
         let (act, step) = (self.act(), self.step());
-        let written =
-            (!act.steps.is_empty()).then(|| self.controls().iter().map(|control| control.setting.clone()).collect());
+        let settings = self.controls().into_iter().map(|control| control.setting.clone());
+        let commands = act.hands_on.then(|| "commands".to_owned());
+        let written = (!act.steps.is_empty()).then(|| settings.chain(commands).collect());
         player.set_subject(Subject {
             focus: self.opening.focus.clone().or_else(|| step?.focus.clone()).or_else(|| act.focus.clone()),
             selection: step.and_then(|step| step.select.clone()),

@@ -169,3 +169,12 @@ fn replicas_and_configs_can_be_changed_in_the_picture() {
     assert_eq!(choose(&mut player, "producer:shop", "Send a record", 1).facts["unreplicated"], "1");
     assert_eq!(choose(&mut player, "broker:2", "Start", 3).facts["unreplicated"], "0");
 }
+
+#[test]
+fn a_hands_on_act_offers_its_buttons_and_gives_way_to_them() {
+    let (mut runner, mut player) = at_step("replication-factor", "three-replicas");
+    let written = runner.page(&player).text;
+    assert_eq!(choose(&mut player, "broker:2", "Kill", 10).facts["leader"], "3");
+    runner.sync(&mut player);
+    assert_ne!(runner.page(&player).text, written);
+}

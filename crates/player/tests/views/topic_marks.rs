@@ -85,3 +85,23 @@ fn selections_and_whole_logs_fit_every_size() {
         }
     }
 }
+
+#[test]
+fn brokers_stand_in_their_racks_at_every_size() {
+    let (_, mut player) = at_step("placement-and-locality", "rows");
+    for format in FORMATS {
+        let picture = player.picture(format.size).expect("the view draws");
+        let rack_of = |broker: u32| {
+            let card = places(&picture, &format!("broker:{broker}"))[0];
+            ["a", "b", "c"].into_iter().find(|rack| places(&picture, &format!("rack:{rack}"))[0].holds(card))
+        };
+        assert_eq!([4, 5, 2].map(rack_of), ["b", "c", "a"].map(Some), "{}", format.name);
+    }
+}
+
+#[test]
+fn deleted_records_lose_their_mark_as_duplicates() {
+    let is_marked =
+        |step| picture_at("log-not-queue", step).items.iter().any(|item| item.id.starts_with("duplicates:"));
+    assert_eq!(["again", "expire"].map(is_marked), [true, false]);
+}
