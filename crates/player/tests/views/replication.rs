@@ -175,6 +175,6 @@ fn a_hands_on_act_offers_its_buttons_and_gives_way_to_them() {
     let (mut runner, mut player) = at_step("replication-factor", "three-replicas");
     let written = runner.page(&player).text;
     assert_eq!(choose(&mut player, "broker:2", "Kill", 10).facts["leader"], "3");
-    runner.sync(&mut player);
+    runner.sync(&player);
     assert_ne!(runner.page(&player).text, written);
 }

@@ -69,7 +69,7 @@ fn every_number_of_an_answer_is_bound_to_its_value() {
     let mut flaws = Vec::new();
     for (_, entry) in catalog().entries() {
         let (id, item) = (&entry.id, item(&entry.id));
-        let file: Value = course::read::toml(&read(&format!("practice/{id}.toml"))).ok().expect(id);
+        let file: Value = course::read::toml(&read(&format!("practice/{id}.toml"))).expect(id);
         for (index, question) in item.questions.iter().enumerate() {
             let (written, verdict) = (&file["question"][index], verdict(&item, question.clone()).expect(id));
             let correct = question.choices.iter().position(|choice| choice.1 == verdict.correct);
