@@ -72,7 +72,7 @@ pub fn draw<'a>(input: &Input<'a>, group: &'a str) -> Option<Picture> {
 }
 
 /// Adds a lane's items and facts under ids of their own.
-fn merge(picture: &mut Picture, lane: Picture, number: usize) {
+pub fn merge(picture: &mut Picture, lane: Picture, number: usize) {
     let own = |id: String| format!("run{number}/{id}");
     for item in lane.items.into_iter().map(Rc::unwrap_or_clone) {
         let id = own(item.id);
@@ -132,15 +132,19 @@ fn add_title(lane: &mut Picture, model: &Model<'_>, name: &str, number: usize, l
     if add_unassigned(lane, model, room) {
         return lane.add(Item::new("moved").with(Part::rect(room, 0.0)).named(format!("moved:{number}"), Tone::Ink));
     }
-    let (count, pitch) = (Some(moved(model)).filter(|count| *count <= SQUARES_MAX).unwrap_or(0), size + 3.0);
+    lane.add(tally(room, size, &wordings, moved(model)).named(format!("moved:{number}"), Tone::Ink));
+}
+
+/// The first of the wordings that fits at the right end of `room`, and a square for each move.
+pub fn tally(room: Area, size: f32, wordings: &[String], moved: usize) -> Item {
+    let (count, pitch) = (Some(moved).filter(|count| *count <= SQUARES_MAX).unwrap_or(0), size + 3.0);
     let count = if count as f32 * pitch <= room.width - 66.0 { count } else { 0 };
-    let wording = font::first_that_fits(&wordings, size, Face::Bold, room.width - count as f32 * pitch - 2.0);
+    let wording = font::first_that_fits(wordings, size, Face::Bold, room.width - count as f32 * pitch - 2.0);
     let end = room.at(1.0, 0.5).offset(-(count as f32) * pitch - 2.0, 0.0);
     let figure = text(end, wording).size(size).bold().end().tone(if count > 0 { Tone::Ink } else { Tone::Dim });
     let square = |index: usize| {
         let center = point(room.right() - pitch * index as f32 - size / 2.0, end.y);
         Part::rect(Area::around(center, size - 1.0, size - 1.0), 3.0).fill(Tone::Ink)
     };
-    let item = Item::new("moved").with(Part::rect(room, 0.0)).with(figure).with_all((0..count).map(square));
-    lane.add(item.named(format!("moved:{number}"), Tone::Ink));
+    Item::new("moved").with(Part::rect(room, 0.0)).with(figure).with_all((0..count).map(square))
 }

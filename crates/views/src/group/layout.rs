@@ -222,11 +222,17 @@ impl Layout {
 
     /// Only cards, with `capacity` slots each, for one of `lanes` groups.
     pub fn lane(zone: Area, model: &Model<'_>, capacity: usize, lanes: usize) -> Layout {
-        let (count, tile_max) = (model.members.len().max(1), Size::new(104.0, 76.0));
-        let demand = Demand { zone, count, capacity, tile_max, is_narrow: false };
+        let count = model.members.len().max(1);
         let tile_count = if model.ledger.is_shared { count * capacity } else { model.ledger.rows.len() };
+        Layout::only_cards(zone, count, capacity, (tile_count + count) * lanes)
+    }
+
+    /// `count` cards with `capacity` slots each, in a picture that has `item_count` tiles and cards in all.
+    pub fn only_cards(zone: Area, count: usize, capacity: usize, item_count: usize) -> Layout {
+        let tile_max = Size::new(104.0, 76.0);
+        let demand = Demand { zone, count, capacity, tile_max, is_narrow: false };
         let mut layout = Layout { tile_max, is_lane: true, ..Layout::default() };
-        if let Some((cards, has_tiles)) = demand.arrange((tile_count + count) * lanes <= ITEMS_MAX) {
+        if let Some((cards, has_tiles)) = demand.arrange(item_count <= ITEMS_MAX) {
             layout.place(cards, has_tiles, &demand);
         }
         Layout { borders_air: false, ..layout }

@@ -1,6 +1,7 @@
 //! Partition tiles, and the slots on the cards that they rest in, have left or are due to reach.
 
 use engine::Time;
+use engine::event::TopicPartition;
 use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Text, Tone, font, point, text};
 
 use super::layout::Layout;
@@ -20,6 +21,25 @@ pub enum Look {
     Unowned,
     /// Gray: it has not been assigned yet, or nobody subscribes to it.
     Unassigned,
+}
+
+/// What is written on a tile.
+pub struct Inscription<'a> {
+    pub partition: &'a TopicPartition,
+    /// "P3"; with several topics "o-3" for `orders-3`.
+    pub short: String,
+    pub has_one_topic: bool,
+}
+
+impl<'a> Inscription<'a> {
+    fn of(model: &'a Model<'_>, row: usize) -> Inscription<'a> {
+        let ledger = &model.ledger;
+        Inscription {
+            partition: &ledger.rows[row].partition,
+            short: ledger.short(row),
+            has_one_topic: ledger.has_one_topic(),
+        }
+    }
 }
 
 /// What a slot holds.
@@ -95,7 +115,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
             }
             let dash = if area.height < 16.0 { Dash::Solid } else { Dash::Dashed };
             let edge = Part::rect(area, radius(area)).stroke(tone.shade(Shade::Vivid), 1.0).dash(dash);
-            let words = labels(model, row, area, false).map(|label| label.tone(tone));
+            let words = labels(&Inscription::of(model, row), area, false).map(|label| label.tone(tone));
             let id = format!("slot:{}@{name}", model.ledger.rows[row].partition);
             outlines.push((Item::new(id).with(edge).with_all(words), content));
         }
@@ -139,14 +159,14 @@ fn radius(area: Area) -> f32 {
 }
 
 /// The partition's number and, if the group has several topics and there is room, its topic above it.
-fn labels(model: &Model<'_>, row: usize, area: Area, is_bold: bool) -> [Text; 2] {
-    let partition = &model.ledger.rows[row].partition;
+fn labels(inscription: &Inscription<'_>, area: Area, is_bold: bool) -> [Text; 2] {
+    let partition = inscription.partition;
     let topic_room = area.width - 6.0;
-    let has_topic = !model.ledger.has_one_topic()
+    let has_topic = !inscription.has_one_topic
         && area.height >= 36.0
         && (topic_room >= 70.0 || font::width(&partition.topic, 12.0, Face::Sans) <= topic_room);
-    let number = if has_topic { format!("P{}", partition.partition) } else { model.ledger.short(row) };
-    let bare = if model.ledger.has_one_topic() { partition.partition.to_string() } else { String::new() };
+    let number = if has_topic { format!("P{}", partition.partition) } else { inscription.short.clone() };
+    let bare = if inscription.has_one_topic { partition.partition.to_string() } else { String::new() };
     let largest = (area.height * 0.38).clamp(12.0, if has_topic { 18.0 } else { 30.0 }).round();
     let at = area.center().offset(0.0, if has_topic { 7.0 } else { 0.0 });
     let label = |(content, size): (&str, f32)| text(at, content).size(size).middle();
@@ -158,10 +178,15 @@ fn labels(model: &Model<'_>, row: usize, area: Area, is_bold: bool) -> [Text; 2]
     [if is_bold { number.bold() } else { number }, topic]
 }
 
-/// A partition's tile. It has the same parts in every look, so that one turns smoothly into another.
+/// The tile of a row of the ledger.
 pub fn tile(model: &Model<'_>, row: usize, area: Area, look: Look) -> Item {
-    let id = format!("partition:{}", model.ledger.rows[row].partition);
-    let words = labels(model, row, area, true);
+    inscribed(&Inscription::of(model, row), area, look)
+}
+
+/// A partition's tile. It has the same parts in every look, so that one turns smoothly into another.
+pub fn inscribed(inscription: &Inscription<'_>, area: Area, look: Look) -> Item {
+    let id = format!("partition:{}", inscription.partition);
+    let words = labels(inscription, area, true);
     let written = words.iter().filter(|label| label.width() > 0.0).map(Text::bounds).reduce(Area::union);
     let patch = written.map_or(Area::around(area.center(), 0.0, 0.0), |written| written.inset(-1.0, 0.0));
     let [red, stripes] = unowned(area, radius(area));

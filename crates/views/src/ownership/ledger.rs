@@ -85,13 +85,8 @@ impl Ledger {
         let is_shared = run.last.share_consumers.iter().any(|consumer| &*consumer.group == roster.group);
         let mut ledger = Ledger { rows: Vec::new(), is_shared, topics: Vec::new() };
         let counts = partition_counts(run, roster);
-        let initials: BTreeSet<_> = counts.keys().map(|name| name.chars().next()).collect();
-        for (number, (name, &count)) in counts.iter().enumerate() {
-            let prefix = match counts.len() {
-                1 => "P".to_owned(),
-                all if all == initials.len() => format!("{}-", name.chars().take(1).collect::<String>()),
-                _ => format!("t{}-", number + 1),
-            };
+        let prefixes = Ledger::prefixes(&counts.keys().map(|name| &**name).collect::<Vec<_>>());
+        for ((name, &count), prefix) in counts.iter().zip(prefixes) {
             ledger.topics.push(Topic { name: name.clone(), first_row: ledger.rows.len(), count, prefix });
             let now = run.snapshot.topics.iter().find(|topic| topic.name == *name);
             ledger.rows.extend((0..count).map(|index| Row {
@@ -162,6 +157,18 @@ impl Ledger {
 
     pub fn has_one_topic(&self) -> bool {
         self.topics.len() == 1
+    }
+
+    /// What stands for each of these topics in front of a partition number: "P" for the only one, otherwise "o-" for
+    /// `orders`, or "t1-" if initials repeat.
+    pub fn prefixes(topics: &[&str]) -> Vec<String> {
+        let initials: BTreeSet<_> = topics.iter().map(|name| name.chars().next()).collect();
+        let prefix = |(number, name): (usize, &&str)| match topics.len() {
+            1 => "P".to_owned(),
+            all if all == initials.len() => format!("{}-", name.chars().take(1).collect::<String>()),
+            _ => format!("t{}-", number + 1),
+        };
+        topics.iter().enumerate().map(prefix).collect()
     }
 
     /// Partitions that exist now.

@@ -64,13 +64,21 @@ impl<'a> Roster<'a> {
 
     /// "Consumer A", "worker-1".
     pub fn title(&self, member: usize) -> String {
-        let label = self.label(member);
+        Roster::title_of(self.label(member))
+    }
+
+    /// The title of a member with this label.
+    pub fn title_of(label: &str) -> String {
         if label.chars().count() <= 2 { format!("Consumer {label}") } else { label.to_owned() }
     }
 
-    /// "A", "1": what tells it from the others where its label does not fit.
+    /// The initial of the member at this place.
     pub fn initial(&self, member: usize) -> String {
-        let label = self.label(member);
+        Roster::initial_of(self.label(member))
+    }
+
+    /// "A", "1": what tells a member from the others where its label does not fit.
+    pub fn initial_of(label: &str) -> String {
         let number = &label[label.trim_end_matches(|sign: char| sign.is_ascii_digit()).len()..];
         let suffix = label.rsplit(['-', '_', ' ']).next().unwrap_or(label);
         match (suffix.chars().count(), number.len()) {
