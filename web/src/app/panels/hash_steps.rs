@@ -24,7 +24,7 @@ pub fn HashSteps(props: &HashStepsProps) -> Html {
     let explanations: Vec<_> = (0..sides).filter_map(|side| last_explanation(session, side)).collect();
     html! {
         <section class="panel hash-steps" aria-label="Hash steps">
-            <h2>{ "Hash, step by step" }</h2>
+            <h2>{ "The hash, step by step" }</h2>
             if explanations.is_empty() {
                 <p class="empty">{ "No key has been hashed yet. Step forward to the first record." }</p>
             }
@@ -50,11 +50,11 @@ fn table(side: usize, explanation: &Explanation) -> Html {
     html! {
         <div key={side} class="table-frame" tabindex="0" role="region" aria-label="Steps of the hash">
             <table class="table">
-                <thead><tr><th scope="col">{ hashed.function.name() }</th><th scope="col">{ "Takes in" }</th><th scope="col" class="number">{ "State after it" }</th></tr></thead>
+                <thead><tr><th scope="col">{ hashed.function.name() }</th><th scope="col">{ "Input" }</th><th scope="col" class="number">{ "Hash state" }</th></tr></thead>
                 <tbody>
                     { for hashed.steps.iter().enumerate().map(|(index, step)| step_row(index, step)) }
                     if hashed.steps_left_out > 0 {
-                        <tr><td colspan="3">{ format!("{} more steps of a long key are not listed.", hashed.steps_left_out) }</td></tr>
+                        <tr><td colspan="3">{ format!("{} more steps are not listed.", hashed.steps_left_out) }</td></tr>
                     }
                 </tbody>
             </table>
@@ -65,11 +65,11 @@ fn table(side: usize, explanation: &Explanation) -> Html {
 
 fn step_row(index: usize, step: &Step) -> Html {
     let (name, takes_in) = match step.kind {
-        StepKind::Start { seed, length } => ("start", format!("constant 0x{seed:08x}, length {length}")),
+        StepKind::Start { seed, length } => ("start", format!("seed 0x{seed:08x}, length {length}")),
         StepKind::Word { offset, word, .. } => ("word", format!("bytes {offset} to {}: 0x{word:08x}", offset + 3)),
         StepKind::Byte { offset, byte } => ("byte", format!("byte {offset}: 0x{byte:02x}")),
         StepKind::Tail { offset, bits } => ("tail", format!("from byte {offset}: 0x{bits:x}")),
-        StepKind::Finish => ("finish", "the last mixing".to_owned()),
+        StepKind::Finish => ("finish", "final bit mixing".to_owned()),
     };
     html! {
         <tr key={index}>

@@ -40,11 +40,11 @@ pub fn KeyBytes(props: &KeyBytesProps) -> Html {
         .and_then(|producer| producer.workload.as_ref()?.key_encoding.clone())
         .unwrap_or_else(|| "text".to_owned());
     let (Some(text), Some(client)) = (first_key(&scenario), client) else {
-        return html! { <section class="panel"><p class="empty">{ "This stage sends no key." }</p></section> };
+        return html! { <section class="panel"><p class="empty">{ "No producer in this scenario sends a key." }</p></section> };
     };
     html! {
         <section class="panel" aria-label="Key as bytes">
-            <h2>{ format!("The key {text} as bytes, with {}, {partitions} partitions", client.name) }</h2>
+            <h2>{ format!("How each serializer encodes the key {text} ({}, {partitions} partitions)", client.name) }</h2>
             <div class="table-frame" tabindex="0" role="region" aria-label="Encodings of the key">
                 <table class="table">
                     <thead><tr>
@@ -79,7 +79,7 @@ fn row(encoding: Encoding, text: &str, client: &Client, partitions: u32, used: &
     let partition = explanation.partition().map_or_else(|| "–".to_owned(), |partition| partition.to_string());
     html! {
         <tr key={name.clone()} {class}>
-            <td>{ name }{ if is_used { " (this stage)" } else { "" } }</td>
+            <td>{ name }{ if is_used { " (in use)" } else { "" } }</td>
             <td class="mono">{ hex(&bytes) }</td>
             <td class="number">{ hash }</td>
             <td class="number"><strong>{ partition }</strong></td>

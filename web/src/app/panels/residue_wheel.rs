@@ -44,9 +44,9 @@ pub fn ResidueWheel(props: &ResidueWheelProps) -> Html {
         .collect();
     let share = 100.0 - staying as f64 * 100.0 / places as f64;
     html! {
-        <section class="panel wheel" aria-label="Residue wheel">
-            <h2>{ format!("From {old} to {new} partitions: a wheel of {places} places") }</h2>
-            <p>{ format!("A key keeps its number on {staying} of {places} places, so {share:.1} % of many keys move.") }</p>
+        <section class="panel wheel" aria-label="Remainders">
+            <h2>{ format!("Which keys move from {old} to {new} partitions") }</h2>
+            <p>{ format!("The hash mod {places} decides whether a key moves. It stays for {staying} of the {places} possible remainders, so about {share:.1}% of keys move.") }</p>
             <div class="wheel-body">
                 if places <= PLACES_MAX { { wheel(old, new, places, &keys) } }
                 { table(session, old, new, places, &keys) }
@@ -66,8 +66,12 @@ fn wheel(old: u64, new: u64, places: u64, keys: &[(StageKey, u64)]) -> Html {
             if holders.is_empty() { "" } else { " held" }
         );
         let words = if stays { "stays" } else { "moves" };
-        let title =
-            format!("{place}: {} of {old}, {} of {new}, {words} {}", place % old, place % new, holders.join(", "));
+        let title = format!(
+            "Remainder {place} {words}: P{} before, P{} after. {}",
+            place % old,
+            place % new,
+            holders.join(", ")
+        );
         html! { <path key={place} {class} d={sector_path(place, places)}><title>{ title }</title></path> }
     };
     let number = |place: u64| {
@@ -76,7 +80,7 @@ fn wheel(old: u64, new: u64, places: u64, keys: &[(StageKey, u64)]) -> Html {
     };
     html! {
         <svg class="wheel-picture" viewBox="-100 -100 200 200" width="220" height="220" role="img"
-            aria-label={format!("Wheel of {places} places; filled places keep their number")}>
+            aria-label={format!("A wheel of {places} remainders. Keys in the filled sectors stay in their partition.")}>
             { for (0..places).map(sector) }
             if places <= 24 { { for (0..places).map(number) } }
         </svg>
@@ -114,8 +118,8 @@ fn table(session: &Session, old: u64, new: u64, places: u64, keys: &[(StageKey, 
         <div class="table-frame" tabindex="0" role="region" aria-label="Keys on the wheel">
             <table class="table">
                 <thead><tr>
-                    <th scope="col">{ "Key" }</th><th scope="col" class="number">{ "Place on the wheel" }</th>
-                    <th scope="col" class="number">{ format!("mod {old}") }</th><th scope="col" class="number">{ format!("mod {new}") }</th><th scope="col">{ "" }</th>
+                    <th scope="col">{ "Key" }</th><th scope="col" class="number">{ format!("Hash mod {places}") }</th>
+                    <th scope="col" class="number">{ format!("mod {old}") }</th><th scope="col" class="number">{ format!("mod {new}") }</th><th scope="col">{ "Result" }</th>
                 </tr></thead>
                 <tbody>{ for keys.iter().map(row) }</tbody>
             </table>

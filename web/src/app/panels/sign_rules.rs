@@ -47,7 +47,7 @@ pub fn SignRules(props: &SignRulesProps) -> Html {
     });
     html! {
         <section class="panel" aria-label="Sign rules">
-            <h2>{ format!("One hash, four treatments of its sign, {partitions} partitions") }</h2>
+            <h2>{ format!("Four ways to handle a negative hash, with {partitions} partitions") }</h2>
             <div class="table-frame" tabindex="0" role="region" aria-label="Keys by sign rule">
                 <table class="table">
                     <thead><tr>
@@ -69,8 +69,8 @@ fn cell(rule: SignRule, hash: u32, partitions: u32, reference: Option<u32>) -> H
     html! {
         <td key={rule.formula()} class={if differs { "number other" } else { "number" }}>
             { text }
-            if partition.is_none() { <span title="No partition has a negative number">{ " ✕" }</span> }
-            if differs && partition.is_some() { <span title="Not where Java puts it">{ " ≠" }</span> }
+            if partition.is_none() { <span title="Invalid: a partition number cannot be negative">{ " ✕" }</span> }
+            if differs && partition.is_some() { <span title="Java picks a different partition">{ " ≠" }</span> }
         </td>
     }
 }
