@@ -12,6 +12,7 @@ const FILES = [
   "styles/terminal.css",
   "styles/pages.css",
   "styles/steps.css",
+  "styles/lab.css",
   "styles/size.css",
   "styles/assign.css",
   "styles/widget.css",

@@ -126,6 +126,20 @@ impl Assignor {
         }
     }
 
+    /// What the lab calls it: the class of a client-side assignor, or the name of a broker-side one.
+    pub const fn title(self) -> &'static str {
+        match self {
+            Self::Client(client::Assignor::Range) => "Range",
+            Self::Client(client::Assignor::RoundRobin) => "RoundRobin",
+            Self::Client(client::Assignor::Sticky) => "Sticky",
+            Self::Client(client::Assignor::CooperativeSticky) => "CooperativeSticky",
+            Self::Server(server::Assignor::Uniform) => "uniform (broker)",
+            Self::Server(server::Assignor::Range) => "range (broker)",
+            Self::Server(server::Assignor::Uniform400) => "uniform (Kafka 4.0.0)",
+            Self::Share => "simple (share group)",
+        }
+    }
+
     /// The assignor of an id. Kafka's own name is one too; `range` alone is the client's.
     ///
     /// # Errors

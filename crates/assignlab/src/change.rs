@@ -94,15 +94,17 @@ impl fmt::Display for Change {
         match self {
             Self::Join(member) => write!(f, "{} joins", member.id),
             Self::Leave { member } => write!(f, "{member} leaves"),
-            Self::Subscribe { member, subscription: Subscription::All } => write!(f, "{member} subscribes to all"),
+            Self::Subscribe { member, subscription: Subscription::All } => {
+                write!(f, "{member} subscribes to all topics")
+            }
             Self::Subscribe { member, subscription: Subscription::Named(names) } if names.is_empty() => {
-                write!(f, "{member} subscribes to nothing")
+                write!(f, "{member} unsubscribes from all topics")
             }
             Self::Subscribe { member, subscription: Subscription::Named(names) } => {
                 write!(f, "{member} subscribes to {}", names.join(", "))
             }
             Self::Create(topic) => write!(f, "{} is created", topic.name),
-            Self::Grow { topic, partitions } => write!(f, "{topic} grows to {partitions}"),
+            Self::Grow { topic, partitions } => write!(f, "{topic} grows to {partitions} partitions"),
             Self::Delete { topic } => write!(f, "{topic} is deleted"),
         }
     }

@@ -8,7 +8,7 @@ use crate::limits;
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum Refused {
     /// An id that is none.
-    #[error("{what} is 1 to {max} letters, digits, dots, dashes and underscores; \"{name}\" is not.", max = limits::ID_LENGTH_MAX)]
+    #[error("{what} must be 1 to {max} letters, digits, dots, dashes or underscores, not \"{name}\".", max = limits::ID_LENGTH_MAX)]
     Name {
         /// What was named.
         what: &'static str,
@@ -16,13 +16,13 @@ pub enum Refused {
         name: String,
     },
     /// A rack that is none.
-    #[error("A rack is 1 to {max} letters, digits, dashes and underscores; \"{name}\" is not.", max = limits::ID_LENGTH_MAX)]
+    #[error("A rack name must be 1 to {max} letters, digits, dashes or underscores, not \"{name}\".", max = limits::ID_LENGTH_MAX)]
     RackName {
         /// The name.
         name: String,
     },
     /// A name that is no topic's.
-    #[error("A topic's name is 1 to {max} letters, digits, dots, dashes and underscores; \"{name}\" is not.", max = limits::TOPIC_LENGTH_MAX)]
+    #[error("A topic name must be 1 to {max} letters, digits, dots, dashes or underscores, not \"{name}\".", max = limits::TOPIC_LENGTH_MAX)]
     TopicName {
         /// The name.
         name: String,
@@ -50,44 +50,44 @@ pub enum Refused {
         wanted: u32,
     },
     /// No partition, or more than the lab shows.
-    #[error("A topic has 1 to {max} partitions here, not {partitions}.", max = limits::PARTITIONS_MAX)]
+    #[error("The lab supports 1 to {max} partitions per topic, not {partitions}.", max = limits::PARTITIONS_MAX)]
     Partitions {
         /// What was asked for.
         partitions: u32,
     },
     /// All topics together are too large.
-    #[error("All topics together would have {total} partitions; the lab shows {max}.", max = limits::PARTITIONS_TOTAL_MAX)]
+    #[error("The topics would have {total} partitions in total. The lab supports at most {max}.", max = limits::PARTITIONS_TOTAL_MAX)]
     TooManyPartitions {
         /// What was asked for.
         total: u32,
     },
     /// One topic too many.
-    #[error("The lab shows {max} topics; delete one first.", max = limits::TOPICS_MAX)]
+    #[error("The lab supports at most {max} topics. Delete one first.", max = limits::TOPICS_MAX)]
     TooManyTopics,
     /// One member too many.
-    #[error("The lab shows {max} members; let one leave first.", max = limits::MEMBERS_MAX)]
+    #[error("The lab supports at most {max} consumers. Remove one first.", max = limits::MEMBERS_MAX)]
     TooManyMembers,
     /// A long list of racks.
-    #[error("The lab takes the racks of {max} partitions; the list begins again behind its end, so a shorter one will do.", max = limits::RACKS_MAX)]
+    #[error("List the racks of at most {max} partitions. A shorter list is repeated.", max = limits::RACKS_MAX)]
     TooManyRacks,
     /// One change too many.
-    #[error("A story has {max} changes here; take the present group as a new start.", max = limits::CHANGES_MAX)]
+    #[error("The lab keeps at most {max} changes. Choose \"Start from here\" to continue.", max = limits::CHANGES_MAX)]
     TooManyChanges,
     /// The id is taken.
-    #[error("The group has a member {id} already; ids are unique in a group.")]
+    #[error("The group already has a consumer {id}. Choose another name.")]
     MemberExists {
         /// The id.
         id: String,
     },
     /// There is no such member.
-    #[error("The group has no member \"{id}\".")]
+    #[error("The group has no consumer \"{id}\".")]
     NoMember {
         /// The id.
         id: String,
     },
     /// The instance id is taken.
     #[error(
-        "{member} has the group.instance.id {instance} already; in Kafka the newcomer takes its place, and the older one is fenced."
+        "{member} already uses the group.instance.id {instance}. In Kafka, the new consumer would replace it and {member} would be fenced."
     )]
     InstanceTaken {
         /// The instance id.
@@ -96,7 +96,7 @@ pub enum Refused {
         member: String,
     },
     /// A topic is named twice.
-    #[error("{member} names {topic} twice; once is enough.")]
+    #[error("The subscription of {member} lists {topic} twice.")]
     SubscribedTwice {
         /// The member.
         member: String,
@@ -110,20 +110,20 @@ pub enum Refused {
 pub enum LinkError {
     /// A later version of the lab made it.
     #[error(
-        "The link is of version {version}; this page reads version 1. Reload it, or open the link where it was made."
+        "This link has format version {version}, but this page supports only version 1. Reload the page, or open the link on the site that created it."
     )]
     NewerVersion {
         /// What the link says.
         version: String,
     },
     /// A field that does not exist.
-    #[error("The link has a field \"{field}\" that the assignment lab does not know.")]
+    #[error("The link has an unknown parameter \"{field}\".")]
     UnknownField {
         /// Its name.
         field: String,
     },
     /// A value that does not fit its field.
-    #[error("The link says {field}={value}; expected {expected}.")]
+    #[error("The link has an invalid parameter {field}={value}. Expected {expected}.")]
     BadValue {
         /// Name of the field.
         field: &'static str,
@@ -133,6 +133,6 @@ pub enum LinkError {
         expected: &'static str,
     },
     /// It can be read, and the lab or Kafka refuses it.
-    #[error("The link cannot be shown: {0}")]
+    #[error("The link cannot be opened. {0}")]
     Refused(#[from] Refused),
 }

@@ -147,13 +147,13 @@ impl Outcome {
         if topics < 2 { Vec::new() } else { (0..shared).map(meeting).collect() }
     }
 
-    /// What happened, in one sentence: `p2 and p5 move to C, 4 stay.`
+    /// What happened, in words: `P2 and P5 move to C. 4 partitions stay.`
     pub fn sentence(&self, plan: &Plan) -> String {
         if let Some(error) = &self.error {
             return error.java().unwrap_or_else(|| error.to_string());
         }
         if plan.members.is_empty() {
-            return "Nobody is in the group, so no assignor runs.".to_owned();
+            return "The group is empty, so no assignor runs.".to_owned();
         }
         let mut targets: Vec<(&[String], Vec<TopicPartition>)> = Vec::new();
         for moved in &self.moves {
@@ -164,16 +164,17 @@ impl Outcome {
         }
         let mut parts: Vec<String> = targets.iter().map(|(to, list)| moving(plan, to, list)).collect();
         if !self.dealt.is_empty() {
-            parts.push(format!("{} dealt for the first time", named(plan, &self.dealt)));
+            let verb = if self.dealt.len() == 1 { "is" } else { "are" };
+            parts.push(format!("{} {verb} newly assigned.", named(plan, &self.dealt)));
         }
         match (parts.is_empty(), self.stayed) {
-            (true, 0) => return "There is nothing to assign.".to_owned(),
-            (true, stayed) => return format!("Nothing moves, {stayed} stay."),
+            (true, 0) => parts.push("There is nothing to assign.".to_owned()),
+            (true, _) => parts.push("No partition moves.".to_owned()),
             (false, 0) => {}
-            (false, 1) => parts.push("1 stays".to_owned()),
-            (false, stayed) => parts.push(format!("{stayed} stay")),
+            (false, 1) => parts.push("1 partition stays.".to_owned()),
+            (false, stayed) => parts.push(format!("{stayed} partitions stay.")),
         }
-        format!("{}.", parts.join(", "))
+        parts.join(" ")
     }
 }
 
@@ -256,16 +257,15 @@ fn owners(assignment: &Assignment, own: TopicPartition) -> impl Iterator<Item = 
     assignment.iter().enumerate().filter(move |(_, list)| list.contains(&own)).map(|(member, _)| member)
 }
 
-/// `p2 and p5 move to C`.
+/// `P2 and P5 move to C.`.
 fn moving(plan: &Plan, to: &[String], list: &[TopicPartition]) -> String {
-    let verb = match (to.is_empty(), list.len() == 1) {
-        (false, true) => "moves to",
-        (false, false) => "move to",
-        (true, true) => "is left to",
-        (true, false) => "are left to",
+    let what = match (to.is_empty(), list.len() == 1) {
+        (false, true) => format!("moves to {}", joined(to)),
+        (false, false) => format!("move to {}", joined(to)),
+        (true, true) => "is no longer assigned".to_owned(),
+        (true, false) => "are no longer assigned".to_owned(),
     };
-    let who = if to.is_empty() { "nobody".to_owned() } else { joined(to) };
-    format!("{} {verb} {who}", named(plan, list))
+    format!("{} {what}.", named(plan, list))
 }
 
 /// Up to four partitions by name, more of them as a number.

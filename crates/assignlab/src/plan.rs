@@ -103,7 +103,7 @@ impl Plan {
     /// `p2`, or `orders-2` where there are several topics.
     pub fn label(&self, own: TopicPartition) -> String {
         match self.topics.as_slice() {
-            [_] => format!("p{}", own.partition),
+            [_] => format!("P{}", own.partition),
             topics => format!("{}-{}", topics[own.topic as usize].name, own.partition),
         }
     }
@@ -133,7 +133,7 @@ impl Plan {
     }
 
     fn check_member(&self, place: usize, member: &Member) -> Result<(), Refused> {
-        check_name("A member id", &member.id)?;
+        check_name("A consumer name", &member.id)?;
         if self.member(&member.id) != Some(place) {
             return Err(Refused::MemberExists { id: member.id.clone() });
         }

@@ -9,14 +9,14 @@ use crate::{Assignor, Change, LinkError, Member, Plan, Story, Subscription, Topi
 /// Stories to begin with: a title, and the text of a link.
 pub const SAMPLES: [(&str, &str); 6] = [
     ("C joins, then B leaves", "topics=orders:6&members=A&do=join:B,join:C,leave:B&at=2"),
-    ("Two topics, two members", "topics=orders:3,payments:3&members=c1,c2&do=join:c3&at=0&links=yes"),
-    ("Eight members, six partitions", "topics=orders:6&members=c1,c2,c3,c4&do=join:c5,join:c6,join:c7,join:c8"),
+    ("Two co-partitioned topics", "topics=orders:3,payments:3&members=c1,c2&do=join:c3&at=0&links=yes"),
+    ("More consumers than partitions", "topics=orders:6&members=c1,c2,c3,c4&do=join:c5,join:c6,join:c7,join:c8"),
     (
-        "Two new members, five partitions",
+        "Five partitions, two consumers",
         "topics=orders:5&members=A,B&show=server-uniform,server-range,server-uniform-4.0.0",
     ),
     (
-        "Racks",
+        "Rack-aware assignment",
         "topics=orders:6:a~b.b~c.c~a&members=A::a,B::b,C::c&do=leave:B&at=0&show=client-range,client-sticky,client-cooperative-sticky,server-uniform",
     ),
     (
@@ -105,7 +105,10 @@ impl Settings {
                     let number = value.parse().ok();
                     at = Some(number.ok_or_else(|| bad("at", value, "the number of a step, 0 for the start"))?);
                 }
-                "show" => shown = read("show", value, "names of assignors", |id| Assignor::from_id(id).ok())?,
+                "show" => {
+                    shown =
+                        read("show", value, "assignor names, such as client-range", |id| Assignor::from_id(id).ok())?
+                }
                 "links" if value == "yes" => has_links = true,
                 "links" => return Err(bad("links", value, "yes")),
                 _ => return Err(LinkError::UnknownField { field: shortened(field) }),
@@ -124,8 +127,8 @@ impl Settings {
     }
 }
 
-const TOPICS: &str = "names and partitions, such as orders:6,payments:3";
-const MEMBERS: &str = "ids of members, such as A,B";
+const TOPICS: &str = "topic names and partition counts, such as orders:6,payments:3";
+const MEMBERS: &str = "consumer names, such as A,B";
 const CHANGES: &str = "changes, such as join:C,leave:B,grow:orders:8";
 
 fn bad(field: &'static str, value: &str, expected: &'static str) -> LinkError {

@@ -152,7 +152,7 @@ impl Sizing {
         // The smallest rate binds; of equal ones the first.
         let (rate, binds) = rates.into_iter().min_by_key(|(rate, _)| *rate).expect("there are three");
         let grown = u128::from(self.peak.0) * u128::from(self.growth.0);
-        let need_whole = grown.div_ceil(u128::from(rate.0) * 1_000).max(1);
+        let need_whole = self.partitions_for(rate);
         let need_whole = u32::try_from(need_whole).ok().filter(|need| *need <= COUNT_MAX).ok_or_else(|| {
             InputError::new("sizing.too_many", format!("That would need {need_whole} partitions."))
                 .hint("Check the rates; one topic rarely has more than a few hundred.")
@@ -182,6 +182,11 @@ impl Sizing {
         })
     }
 
+    /// The partitions that the peak needs after growth if each handles `rate`, which must not be 0. Rounded up.
+    pub fn partitions_for(&self, rate: Milli) -> u128 {
+        (u128::from(self.peak.0) * u128::from(self.growth.0)).div_ceil(u128::from(rate.0) * 1_000).max(1)
+    }
+
     fn check(&self) -> Result<(), InputError> {
         let positive = [
             (Some(self.peak), "peak"),
@@ -192,21 +197,21 @@ impl Sizing {
         ];
         for (number, field) in positive {
             if number == Some(Milli(0)) {
-                return Err(InputError::new("sizing.zero", "It must be more than 0.").at(field));
+                return Err(InputError::new("sizing.zero", "The value must be greater than 0.").at(field));
             }
         }
         if self.brokers == 0 || self.replication_factor == 0 || self.chosen == Some(0) {
-            return Err(InputError::new("sizing.zero", "There is at least one broker, one replica and one partition."));
+            return Err(InputError::new("sizing.zero", "You need at least one broker, one replica and one partition."));
         }
         if self.replication_factor > self.brokers {
             let text = format!(
-                "{} replicas do not fit on {} brokers: no broker holds two of one partition.",
+                "A replication factor of {} needs at least as many brokers, but there are only {}.",
                 self.replication_factor, self.brokers
             );
             return Err(InputError::new("sizing.replicas", text).at("replication_factor"));
         }
         if self.chosen.is_some_and(|count| count > COUNT_MAX) {
-            let text = format!("{COUNT_MAX} partitions are the most that is calculated with.");
+            let text = format!("The lab supports at most {COUNT_MAX} partitions.");
             return Err(InputError::new("sizing.too_many", text).at("count"));
         }
         Ok(())

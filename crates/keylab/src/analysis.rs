@@ -187,24 +187,24 @@ mod tests {
     #[test]
     fn published_shares_of_keys_move_when_a_topic_grows() {
         let report = report(&users(), &["java"], &[3, 4, 6, 7, 8, 12, 16], 1_000);
-        check(&report, 3, 6, 9_935, "49.68 %");
-        check(&report, 3, 4, 14_994, "74.97 %");
-        check(&report, 6, 8, 14_939, "74.70 %");
-        check(&report, 6, 12, 10_053, "50.27 %");
-        check(&report, 12, 16, 14_920, "74.60 %");
-        check(&report, 6, 7, 17_217, "86.09 %");
+        check(&report, 3, 6, 9_935, "49.68%");
+        check(&report, 3, 4, 14_994, "74.97%");
+        check(&report, 6, 8, 14_939, "74.70%");
+        check(&report, 6, 12, 10_053, "50.27%");
+        check(&report, 12, 16, 14_920, "74.60%");
+        check(&report, 6, 7, 17_217, "86.09%");
     }
 
     #[test]
     fn published_shares_of_keys_agree_between_clients() {
         let users = users();
         let all = report(&users, &["java", "librdkafka", "librdkafka-murmur2_random", "platformatic"], &[6, 8], 7_777);
-        assert_eq!(all.agreement(0, 0, 1).keys.to_string(), "16.95 %");
+        assert_eq!(all.agreement(0, 0, 1).keys.to_string(), "16.95%");
         assert_eq!(all.agreement(0, 1, 0), all.agreement(0, 0, 1));
-        assert_eq!(all.agreement(0, 0, 2).keys.to_string(), "100.00 %");
+        assert_eq!(all.agreement(0, 0, 2).keys.to_string(), "100.00%");
         // murmur2 read as unsigned: half of all keys elsewhere, and none at a power of two.
-        assert_eq!(all.agreement(0, 0, 3).keys.to_string(), "49.92 %");
-        assert_eq!(all.agreement(1, 0, 3).keys.to_string(), "100.00 %");
+        assert_eq!(all.agreement(0, 0, 3).keys.to_string(), "49.92%");
+        assert_eq!(all.agreement(1, 0, 3).keys.to_string(), "100.00%");
         let thirty = keys(&(1..=30).map(|number| format!("user-{number}\n")).collect::<String>());
         assert_eq!(report(&thirty, &["java", "librdkafka"], &[6], 9).agreement(0, 0, 1).keys.part, 7);
     }

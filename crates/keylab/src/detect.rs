@@ -26,8 +26,8 @@ pub enum Format {
 impl Format {
     /// Every format with its name in links and its words for a menu.
     pub const ALL: [(Self, &'static str, &'static str); 5] = [
-        (Self::Auto, "auto", "Find out"),
-        (Self::Lines, "lines", "One key a line"),
+        (Self::Auto, "auto", "Auto-detect"),
+        (Self::Lines, "lines", "One key per line"),
         (Self::Comma, "comma", "CSV, comma"),
         (Self::Semicolon, "semicolon", "CSV, semicolon"),
         (Self::Tab, "tab", "Tab-separated"),

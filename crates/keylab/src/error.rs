@@ -13,19 +13,19 @@ pub enum InputError {
     #[error("line 1: the file is UTF-16 text; save it as UTF-8 and try again")]
     Utf16,
     /// More different keys than the lab holds.
-    #[error("line {line}: more than {max} different keys; use a sample of them", max = limits::KEYS_MAX)]
+    #[error("line {line}: more than {max} distinct keys; use a sample", max = limits::KEYS_MAX)]
     TooManyKeys {
         /// The line of the first key that does not fit.
         line: u32,
     },
     /// More bytes of keys than the lab holds.
-    #[error("line {line}: the keys take more than {max} MiB; use a sample of them", max = limits::KEY_BYTES_MAX >> 20)]
+    #[error("line {line}: the keys take more than {max} MiB; use a sample", max = limits::KEY_BYTES_MAX >> 20)]
     TooManyKeyBytes {
         /// The line of the first key that does not fit.
         line: u32,
     },
     /// A larger input than the lab reads.
-    #[error("line {line}: the input is larger than {max} MiB; use a sample of it", max = limits::INPUT_BYTES_MAX >> 20)]
+    #[error("line {line}: the input is larger than {max} MiB; use a sample", max = limits::INPUT_BYTES_MAX >> 20)]
     TooManyBytes {
         /// The line at which the limit was reached.
         line: u32,
@@ -87,7 +87,7 @@ pub enum Reason {
     #[error("The count is larger than {max}.", max = limits::COUNT_MAX)]
     CountTooLarge,
     /// The key is too long.
-    #[error("The key has {length} bytes; at most {max} are read.", max = limits::KEY_LENGTH_MAX)]
+    #[error("The key is {length} bytes long. The limit is {max} bytes.", max = limits::KEY_LENGTH_MAX)]
     KeyTooLong {
         /// Its bytes.
         length: usize,
@@ -96,10 +96,10 @@ pub enum Reason {
     #[error("The row has more than {bytes} bytes or {fields} fields.", bytes = limits::ROW_BYTES_MAX, fields = limits::COLUMNS_MAX)]
     RowTooLong,
     /// A closing quotation mark is followed by text.
-    #[error("Text follows a closing quotation mark; inside a quoted field write the mark twice.")]
+    #[error("There is text after a closing quote. To put a quote inside a quoted field, double it.")]
     TextAfterQuote,
     /// A quoted field is still open at the end of the input.
-    #[error("A quotation mark is not closed and takes in all up to line {last_line}; close it or write it twice.")]
+    #[error("A quote is not closed, so the field runs to line {last_line}. Close the quote or double it.")]
     QuoteNotClosed {
         /// The last line of the input.
         last_line: u32,

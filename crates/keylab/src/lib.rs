@@ -1,8 +1,8 @@
-//! The arithmetic of the key lab: a reader's own keys, placed by any clients into any partition counts.
+//! The arithmetic of the key lab: a user's own keys, placed by any clients into any partition counts.
 //!
 //! [`Parser`] reads keys from pieces of a file, [`Analysis`] places them in steps, [`Report`] says where clients
 //! agree, what moves when the count changes and how even the load is, [`Selection`] filters and sorts for a table,
-//! [`Export`] writes CSV and [`Settings`] become a link.
+//! [`Comparison`] draws a sample with the `keys` view, [`Export`] writes CSV and [`Settings`] become a link.
 //!
 //! ```
 //! use keylab::{Analysis, ParseOptions, Parser, Plan};
@@ -15,7 +15,7 @@
 //! let mut analysis = Analysis::new(&parsed.keys, plan);
 //! while !analysis.advance(&parsed.keys, 10_000).is_done() {}
 //! let report = analysis.finish();
-//! assert_eq!(report.agreement(1, 0, 1).keys.to_string(), "33.33 %");
+//! assert_eq!(report.agreement(1, 0, 1).keys.to_string(), "33.33%");
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
@@ -27,6 +27,7 @@
 //! only where it is printed.
 
 mod analysis;
+mod comparison;
 mod detect;
 mod encoding;
 mod error;
@@ -41,6 +42,7 @@ mod selection;
 mod settings;
 
 pub use analysis::{Analysis, Progress};
+pub use comparison::Comparison;
 pub use detect::{Format, Header, Layout};
 pub use encoding::{KeyEncoding, KeyError};
 pub use error::{BadLine, BadLines, InputError, Reason};

@@ -46,3 +46,9 @@ pub const HEAVIEST_MAX: usize = 20;
 
 /// Bytes of keys, before encoding, that a link may carry. Many chat and mail programs cut longer links.
 pub const LINK_KEY_BYTES_MAX: usize = 6 << 10;
+
+/// Keys that the picture counts. It hashes them again whenever it is drawn, which must not delay a frame.
+pub const PICTURE_KEYS_MAX: usize = 1_000;
+
+/// Bytes of those keys together, for the same reason. It leaves room for several keys of the largest size.
+pub const PICTURE_KEY_BYTES_MAX: usize = 4 * KEY_LENGTH_MAX;

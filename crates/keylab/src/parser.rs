@@ -341,9 +341,9 @@ mod tests {
             &auto,
             "4:c*5\n2!Expected a whole number of 0 or more as the count.\n\
              3!Expected at least 2 columns in this row, found 1.\n\
-             5!Text follows a closing quotation mark; inside a quoted field write the mark twice.\n\
+             5!There is text after a closing quote. To put a quote inside a quoted field, double it.\n\
              6!The count is larger than 1000000000.\n\
-             7!A quotation mark is not closed and takes in all up to line 9; close it or write it twice.",
+             7!A quote is not closed, so the field runs to line 9. Close the quote or double it.",
         );
         let hex = options(|options| options.encoding = KeyEncoding::Hex);
         check("00ff\nxy\n", &hex, "1:00ff*1\n2!Expected a hex digit (0-9, a-f), found 'x' at character 1.");

@@ -41,13 +41,13 @@ pub enum PlanError {
         similar: Option<&'static str>,
     },
     /// A partition count that the lab does not do.
-    #[error("{count} partitions: expected a number from 1 to {max}", max = limits::PARTITIONS_MAX)]
+    #[error("the partition count must be from 1 to {max}, not {count}", max = limits::PARTITIONS_MAX)]
     CountOutOfRange {
         /// What was asked for.
         count: u32,
     },
     /// Too much side by side.
-    #[error("{clients} clients and {counts} counts: at most {max_clients} clients, {max_counts} counts and {max_places} pairs of both",
+    #[error("the lab compares at most {max_clients} clients, {max_counts} partition counts and {max_places} combinations; you chose {clients} × {counts}",
         max_clients = limits::CLIENTS_MAX, max_counts = limits::COUNTS_MAX, max_places = limits::PLACES_MAX)]
     TooMuch {
         /// Clients asked for.
@@ -155,11 +155,11 @@ mod tests {
         check(&["java"], &[], "choose at least one partition count");
         check(&["librdkafak"], &[6], "there is no client \"librdkafak\"; did you mean \"librdkafka\"?");
         check(&["xyz"], &[6], "there is no client \"xyz\"");
-        check(&["java"], &[6, 0], "0 partitions: expected a number from 1 to 10000");
+        check(&["java"], &[6, 0], "the partition count must be from 1 to 10000, not 0");
         check(
             &["java"],
             &[1, 2, 3, 4, 5, 6, 7, 8, 9],
-            "1 clients and 9 counts: at most 12 clients, 8 counts and 40 pairs of both",
+            "the lab compares at most 12 clients, 8 partition counts and 40 combinations; you chose 1 × 9",
         );
     }
 }

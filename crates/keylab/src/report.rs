@@ -29,7 +29,7 @@ impl Load {
 ///
 /// ```
 /// use keylab::Share;
-/// assert_eq!(Share { part: 3390, whole: 20000 }.to_string(), "16.95 %");
+/// assert_eq!(Share { part: 3390, whole: 20000 }.to_string(), "16.95%");
 /// assert_eq!(Share { part: 0, whole: 0 }.to_string(), "none");
 /// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -51,7 +51,7 @@ impl Share {
 impl fmt::Display for Share {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.basis_points() {
-            Some(points) => write!(f, "{}.{:02} %", points / 100, points % 100),
+            Some(points) => write!(f, "{}.{:02}%", points / 100, points % 100),
             None => f.write_str("none"),
         }
     }
@@ -197,12 +197,12 @@ mod tests {
 
     #[test]
     fn shares_are_rounded_only_when_printed() {
-        check(1, 3, "33.33 %");
-        check(2, 3, "66.67 %");
-        check(1, 8, "12.50 %");
-        check(1, 20_000, "0.01 %");
-        check(1, 20_001, "0.00 %");
-        check(u64::MAX, u64::MAX, "100.00 %");
+        check(1, 3, "33.33%");
+        check(2, 3, "66.67%");
+        check(1, 8, "12.50%");
+        check(1, 20_000, "0.01%");
+        check(1, 20_001, "0.00%");
+        check(u64::MAX, u64::MAX, "100.00%");
         check(0, 0, "none");
     }
 

@@ -39,20 +39,20 @@ impl Default for Settings {
 pub enum LinkError {
     /// A later version of the lab made it.
     #[error(
-        "the link is of version {version}; this page reads version 1: reload it, or open the link where it was made"
+        "this link has format version {version}, but this page supports only version 1. Reload the page, or open the link on the site that created it"
     )]
     NewerVersion {
         /// What the link says.
         version: String,
     },
     /// A field that does not exist.
-    #[error("the link has a field \"{field}\" that the key lab does not know")]
+    #[error("the link has an unknown parameter \"{field}\"")]
     UnknownField {
         /// Its name.
         field: String,
     },
     /// A value that does not fit its field.
-    #[error("the link says {field}={value}; expected {expected}")]
+    #[error("the link has an invalid parameter {field}={value}; expected {expected}")]
     BadValue {
         /// Name of the field.
         field: &'static str,
@@ -62,10 +62,10 @@ pub enum LinkError {
         expected: &'static str,
     },
     /// The keys were cut or changed.
-    #[error("the keys in the link are incomplete or changed: copy the whole link")]
+    #[error("the keys in the link are incomplete or damaged. Copy the whole link again")]
     BrokenKeys,
     /// Too many keys for a link.
-    #[error("the keys take {bytes} bytes; a link carries at most {max}: share the file instead", max = limits::LINK_KEY_BYTES_MAX)]
+    #[error("the keys take {bytes} bytes, but a link holds at most {max}. Share the file instead", max = limits::LINK_KEY_BYTES_MAX)]
     TooManyKeys {
         /// Their bytes as text.
         bytes: usize,
@@ -159,7 +159,7 @@ impl Settings {
             }
             "clients" => {
                 let ids: Option<Vec<_>> = value.split(',').map(unescape).collect();
-                self.clients = ids.ok_or_else(|| bad("clients", "ids of clients, separated by commas"))?;
+                self.clients = ids.ok_or_else(|| bad("clients", "client ids separated by commas"))?;
             }
             "counts" => {
                 let counts: Result<Vec<_>, _> = value.split(',').map(str::parse).collect();
@@ -184,11 +184,11 @@ impl Settings {
             "key" => {
                 parse.key_column = column(value)
                     .flatten()
-                    .ok_or_else(|| bad("key", "auto, a column's number from 1, or name: and its name"))?;
+                    .ok_or_else(|| bad("key", "auto, a column number starting at 1, or name:COLUMN"))?;
             }
             "count" => {
                 parse.count_column = column(value)
-                    .ok_or_else(|| bad("count", "auto, none, a column's number from 1, or name: and its name"))?;
+                    .ok_or_else(|| bad("count", "auto, none, a column number starting at 1, or name:COLUMN"))?;
             }
             "blank" if value == "key" => parse.blank_lines_are_keys = true,
             "blank" => return Err(bad("blank", "key")),
@@ -320,16 +320,22 @@ mod tests {
     fn a_link_that_cannot_be_read_says_why() {
         check(
             "v=2",
-            "the link is of version 2; this page reads version 1: reload it, or open the link where it was made",
+            "this link has format version 2, but this page supports only version 1. Reload the page, or open the link on the site that created it",
         );
-        check("client=java", "the link has a field \"client\" that the key lab does not know");
-        check("counts=6,x", "the link says counts=6,x; expected numbers separated by commas");
-        check("key=none", "the link says key=none; expected auto, a column's number from 1, or name: and its name");
-        check("count=0", "the link says count=0; expected auto, none, a column's number from 1, or name: and its name");
-        check("clients=a%f", "the link says clients=a%f; expected ids of clients, separated by commas");
-        check("keys=12", "the keys in the link are incomplete or changed: copy the whole link");
+        check("client=java", "the link has an unknown parameter \"client\"");
+        check("counts=6,x", "the link has an invalid parameter counts=6,x; expected numbers separated by commas");
+        check(
+            "key=none",
+            "the link has an invalid parameter key=none; expected auto, a column number starting at 1, or name:COLUMN",
+        );
+        check(
+            "count=0",
+            "the link has an invalid parameter count=0; expected auto, none, a column number starting at 1, or name:COLUMN",
+        );
+        check("clients=a%f", "the link has an invalid parameter clients=a%f; expected client ids separated by commas");
+        check("keys=12", "the keys in the link are incomplete or damaged. Copy the whole link again");
         let whole = Settings { input: Some(b"user-1\n".to_vec()), ..Settings::default() }.to_link();
-        check(&whole[..whole.len() - 1], "the keys in the link are incomplete or changed: copy the whole link");
+        check(&whole[..whole.len() - 1], "the keys in the link are incomplete or damaged. Copy the whole link again");
     }
 
     #[test]

@@ -15,6 +15,7 @@ mod projector;
 mod reel;
 mod sampling;
 mod simulated;
+pub mod sizing;
 
 pub use lesson::{
     FORMATS, Format, LessonRunner, News, Opening, Page, Preview, ReviewedStep, Verdict, Verdicts, review, shown_names,

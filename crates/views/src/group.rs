@@ -14,6 +14,7 @@
 //! `last.stopped` and `last.moved`, counted from the latest change of membership.
 
 mod air;
+pub mod assignments;
 mod barrier;
 mod cards;
 mod header;

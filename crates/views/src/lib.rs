@@ -25,6 +25,7 @@ pub mod words;
 pub use beat::{Beat, Cue, Trace};
 pub use buffer::{Sample, grouped};
 pub use disks::Disks;
+pub use group::assignments;
 pub use input::{Archive, Baseline, Input, Run, Subject};
 pub use key_styles::KeyStyles;
 pub use registry::{Definition, SIZE_MIN, View};

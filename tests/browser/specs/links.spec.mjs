@@ -30,7 +30,7 @@ test("the sizing lab reopens its own link, and names a value that it cannot read
   const answer = page.getByRole("region", { name: "The answer" });
   await page.goto("#/size?peak=10000&produce=100&consume=50&growth=2");
   await expect(answer).toContainText("400 partitions");
-  const peak = page.getByLabel("Peak of the topic");
+  const peak = page.getByLabel("Peak throughput");
   await peak.fill("5 000 MB/s");
   await peak.press("Enter");
   await expect(answer).toContainText("200 partitions");

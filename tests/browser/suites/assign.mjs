@@ -25,19 +25,17 @@ test.describe("assignment lab", () => {
     return opened;
   };
   const button = (page, text) => page.getByRole("button", { name: text, exact: true });
-  const card = (page, title) => page.getByRole("region", { name: title, exact: true });
-  // The counters of a card: { Moved: "2", … }.
-  const counters = (page, title) =>
-    card(page, title).locator(".assign-counters > div").evaluateAll((pairs) =>
-      Object.fromEntries(pairs.map((pair) => [...pair.children].map((child) => child.textContent))));
-  // Who has what in a card: { A: "p0 p1", … }, moved partitions with an arrow.
-  const members = (page, title) =>
-    card(page, title).locator(".assign-members > li").evaluateAll((rows) =>
-      Object.fromEntries(rows.map((row) => [
-        row.querySelector("b").textContent,
-        [...row.querySelectorAll(".assign-socket")].map((socket) => [...socket.childNodes]
-          .filter((node) => !node.classList?.contains("hidden-visually")).map((node) => node.textContent).join("")).join(" "),
-      ])));
+  const toggle = (page, title) => page.getByRole("group", { name: "Assignors to compare" }).getByRole("button", { name: title });
+  // The rows of a table by their first cell, each by column: { Range: { Moved: "2", … }, … }.
+  const rows = (page, name) =>
+    page.getByRole("region", { name }).locator("table").evaluate((table) => {
+      const [head, ...body] = [...table.rows].map((row) => [...row.cells].map((cell) => cell.textContent));
+      return Object.fromEntries(body.map((cells) => [cells[0], Object.fromEntries(head.map((column, place) => [column, cells[place]]))]));
+    });
+  const counters = async (page, title) => (await rows(page, "Result of each assignor"))[title];
+  // The owner of each partition under an assignor: "A, A, C (was A)".
+  const owners = async (page, title) => Object.values(await rows(page, "Owners by partition")).map((row) => row[title]).join(", ");
+  const drawn = (page, id) => page.locator(`.picture-svg [data-id^="${id}"]`);
   const moved = async (page, expected) => t.eventually(async () => {
     for (const [title, count] of Object.entries(expected)) assert.equal((await counters(page, title)).Moved, count, title);
   });
@@ -48,35 +46,31 @@ test.describe("assignment lab", () => {
       await t.assertNoSidewaysScroll(opened);
       await t.screenshot(opened, look);
       await t.assertAccessible(opened);
-      await button(opened.page, "Create payments with 6").click();
-      await button(opened.page, "Co-partition links").click();
-      await opened.page.locator(".assign-bundle.met").first().waitFor();
+      await button(opened.page, "Create payments with 6 partitions").click();
+      await opened.page.getByLabel("Link partitions with the same number").check();
+      await drawn(opened.page, "run1/link:").first().waitFor({ state: "attached" });
       await t.assertNoSidewaysScroll(opened);
       await t.screenshot(opened, `${look}-links`);
       await t.assertAccessible(opened);
     });
   }
 
-  test("there is something to see at once, and what moved is marked with more than a color", async () => {
+  test("the picture and the tables show the same step, for the assignors of either side", async () => {
     const { page } = await open();
-    await moved(page, { Range: "3", RoundRobin: "4", Sticky: "2", CooperativeSticky: "2", "uniform, broker": "2" });
-    assert.deepEqual(await members(page, "Sticky"), { A: "p0 p1", B: "p3 p4", C: "↷p2 ↷p5" });
-    assert.equal(await card(page, "Sticky").locator(".assign-sentence").innerText(), "p2 and p5 move to C, 4 stay.");
-    const border = await card(page, "Sticky").locator(".assign-socket.moved").first().evaluate((socket) => getComputedStyle(socket).borderStyle);
-    assert.equal(border, "dashed");
-    assert.equal((await counters(page, "Sticky"))["Given up"], "6");
-    assert.equal((await counters(page, "CooperativeSticky"))["Given up"], "2");
+    await page.getByRole("img", { name: /Sticky: 6 partitions revoked, 2 moved. CooperativeSticky: 2 partitions revoked/ }).waitFor();
+    await moved(page, { Range: "3", RoundRobin: "4", Sticky: "2", CooperativeSticky: "2", "uniform (broker)": "2" });
+    assert.equal(await owners(page, "Sticky"), "A, A, C (was A), B, B, C (was B)");
+    assert.equal((await counters(page, "Sticky"))["In this step"], "P2 and P5 move to C. 4 partitions stay.");
+    await page.getByRole("radio", { name: "Broker-side" }).check();
+    await page.getByRole("img", { name: /^uniform \(broker\): 2 partitions revoked/ }).waitFor();
   });
 
   test("members join and leave, and the counters follow", async () => {
     const { page } = await open();
     await button(page, "Next: B leaves").click();
     await moved(page, { Range: "2", RoundRobin: "4", Sticky: "2", CooperativeSticky: "2" });
-    assert.deepEqual(await members(page, "Sticky"), { A: "p0 p1 ↷p3", C: "p2 ↷p4 p5" });
-    await button(page, "B joins").click();
-    await button(page, "D joins").click();
-    await t.eventually(async () => assert.deepEqual((await counters(page, "Range")).Spread, "1 to 2"));
-    for (const name of ["E joins", "F joins", "G joins"]) await button(page, name).click();
+    assert.equal(await owners(page, "Sticky"), "A, A, C, A (was B), C (was B), C");
+    for (let count = 3; count <= 7; count += 1) await button(page, "Add a consumer").click();
     await t.eventually(async () => assert.equal((await counters(page, "Range")).Idle, "1"));
     await button(page, "Undo").click();
     await t.eventually(async () => assert.equal((await counters(page, "Range")).Idle, "0"));
@@ -85,54 +79,39 @@ test.describe("assignment lab", () => {
   test("steps go back and forward, and a change in the past forgets what came later", async () => {
     const { page } = await open();
     await button(page, "Back").click();
-    await t.eventually(async () => assert.deepEqual(await members(page, "Range"), { A: "p0 p1 p2", B: "↷p3 ↷p4 ↷p5" }));
+    await t.eventually(async () => assert.equal(await owners(page, "Range"), "A, A, A, B (was A), B (was A), B (was A)"));
     await page.getByRole("button", { name: "Start with A" }).click();
     await moved(page, { Range: "–" });
-    await button(page, "A leaves").first().click();
+    await button(page, "Remove A").first().click();
     await t.eventually(async () => assert.equal(await page.locator(".assign-step").count(), 2));
-    await card(page, "Range").getByText("Nobody is in the group, so no assignor runs.").waitFor();
+    await page.getByRole("cell", { name: "The group is empty, so no assignor runs." }).first().waitFor();
     await button(page, "Undo").click();
     await t.eventually(async () => assert.equal(await page.locator(".assign-step").count(), 4));
   });
 
-  test("partitions of one number meet under Range and split under RoundRobin", async () => {
+  test("Range keeps equal partition numbers together, and RoundRobin splits them", async () => {
     const { page } = await open(TWO_TOPICS);
     await t.eventually(async () => {
-      const [range, dealt] = [await counters(page, "Range"), await counters(page, "RoundRobin")];
-      assert.deepEqual([range.Spread, range.Meet, dealt.Spread, dealt.Meet], ["2 to 4", "3 of 3", "3", "0 of 3"]);
-    });
-    await button(page, "Co-partition links").click();
-    await t.eventually(async () => {
-      assert.equal(await card(page, "Range").locator(".assign-bundle.met").count(), 3);
-      assert.equal(await card(page, "RoundRobin").locator(".assign-bundle.met").count(), 0);
-    });
-  });
-
-  test("the table says who has what", async () => {
-    const { page } = await open("#/assign?topics=orders:6&members=A,B&do=join:C&show=client-range,client-sticky");
-    const cells = (row) => page.locator(".assign-table tr").nth(row).locator("th, td").allInnerTexts();
-    await t.eventually(async () => {
-      assert.deepEqual(await cells(0), ["Partition", "Range", "Sticky"]);
-      assert.deepEqual((await cells(5)).map((cell) => cell.trim()), ["p4", "C ↷ from B", "C ↷ from A"]);
-      assert.deepEqual(await cells(7), ["Moved", "3", "2"]);
+      const [range, robin] = [await counters(page, "Range"), await counters(page, "RoundRobin")];
+      assert.deepEqual([range["Per consumer"], range.Together, robin["Per consumer"], robin.Together], ["2 to 4", "3 of 3", "3", "0 of 3"]);
     });
   });
 
   test("topics grow, come and go, and members choose among them", async () => {
     const { page } = await open();
     const topics = page.getByRole("region", { name: "Topics" });
-    await topics.getByLabel("partitions").fill("4");
+    await topics.getByLabel("Partitions").fill("4");
     await page.keyboard.press("Enter");
     await page.getByText("The topic orders currently has 6 partition(s); 4 would not be an increase.").waitFor();
-    assert.equal(await topics.getByLabel("partitions").inputValue(), "4", "what was typed stays");
-    await topics.getByLabel("partitions").fill("8");
+    assert.equal(await topics.getByLabel("Partitions").inputValue(), "4", "what was typed stays");
+    await topics.getByLabel("Partitions").fill("8");
     await page.keyboard.press("Enter");
-    await card(page, "Range").locator(".assign-socket.dealt", { hasText: "+p7" }).waitFor();
+    await drawn(page, "run1/partition:orders-7").waitFor();
     await topics.getByLabel("Create a topic").fill("payments 3");
     await page.keyboard.press("Enter");
     await page.getByRole("group", { name: "A subscribes to" }).getByRole("button", { name: "payments" }).click();
     await page.getByRole("button", { name: "A subscribes to orders" }).waitFor();
-    await t.eventually(async () => assert.ok(!(await members(page, "Range")).A.includes("payments")));
+    await t.eventually(async () => assert.match((await rows(page, "Owners by partition"))["payments-0"].Range, /^B/));
     await button(page, "Delete payments").click();
     await page.getByRole("group", { name: "A subscribes to" }).waitFor({ state: "detached" });
   });
@@ -142,20 +121,20 @@ test.describe("assignment lab", () => {
     await page.getByRole("region", { name: "Topics" }).getByLabel("racks").fill("a b c");
     await page.keyboard.press("Enter");
     for (const [place, rack] of ["c", "a", "b"].entries()) {
-      await page.getByRole("region", { name: "Members" }).getByLabel("rack").nth(place).fill(rack);
+      await page.getByRole("region", { name: "Consumers", exact: true }).getByLabel("client.rack").nth(place).fill(rack);
       await page.keyboard.press("Enter");
     }
     await t.eventually(async () => {
-      assert.deepEqual(await members(page, "Range"), { A: "p2", B: "p0", C: "p1" });
-      assert.deepEqual(await members(page, "range, broker"), { A: "p0", B: "p1", C: "p2" });
+      assert.equal(await owners(page, "Range"), "B, C, A");
+      assert.equal(await owners(page, "range (broker)"), "A, B, C");
     });
   });
 
   test("a link brings the same story back", async () => {
     const { page } = await open("#/assign", { permissions: ["clipboard-read", "clipboard-write"] });
-    await button(page, "D joins").click();
-    await page.getByRole("region", { name: "What to show" }).getByRole("button", { name: "RoundRobin" }).click();
-    await card(page, "RoundRobin").waitFor({ state: "detached" });
+    await button(page, "Add a consumer").click();
+    await toggle(page, "RoundRobin").click();
+    await page.getByRole("rowheader", { name: "RoundRobin" }).waitFor({ state: "detached" });
     await button(page, "Copy link").click();
     await page.getByText("Copied.").waitFor();
     const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -163,31 +142,31 @@ test.describe("assignment lab", () => {
     assert.equal(page.url(), link, "the address is the link");
     const other = await open(link);
     await t.eventually(async () => {
-      assert.deepEqual(await members(other.page, "Sticky"), await members(page, "Sticky"));
-      assert.equal(await card(other.page, "RoundRobin").count(), 0);
+      assert.equal(await owners(other.page, "Sticky"), await owners(page, "Sticky"));
+      assert.equal(await counters(other.page, "RoundRobin"), undefined);
     });
   });
 
   test("a broken link and a bad id say what is wrong", async () => {
     const { page } = await open("#/assign?topics=orders:0&members=A");
-    await page.getByText("The link cannot be shown: A topic has 1 to 100 partitions here, not 0.").waitFor();
-    await page.getByLabel("A member joins").fill("my member");
+    await page.getByText("The link cannot be opened. The lab supports 1 to 100 partitions per topic, not 0.").waitFor();
+    await page.getByLabel("Add a consumer named").fill("my member");
     await page.keyboard.press("Enter");
-    await page.getByText("A member id is 1 to 24 letters, digits, dots, dashes and underscores; \"my member\" is not.").waitFor();
-    assert.equal(await page.getByLabel("A member joins").inputValue(), "my member");
-    await page.getByLabel("A member joins").fill("A");
+    await page.getByText("A consumer name must be 1 to 24 letters, digits, dots, dashes or underscores, not \"my member\".").waitFor();
+    assert.equal(await page.getByLabel("Add a consumer named").inputValue(), "my member");
+    await page.getByLabel("Add a consumer named").fill("A");
     await page.keyboard.press("Enter");
-    await page.getByText("The group has a member A already; ids are unique in a group.").waitFor();
+    await page.getByText("The group already has a consumer A. Choose another name.").waitFor();
     const later = await open("#/assign?v=2");
-    await later.page.getByText("this page reads version 1", { exact: false }).waitFor();
+    await later.page.getByText("this page supports only version 1", { exact: false }).waitFor();
   });
 
   test("a new address on the open page is followed", async () => {
     const { page } = await open();
     await page.evaluate(() => { location.hash = "#/assign?topics=orders:5&members=A,B"; });
     await t.eventually(async () => {
-      assert.equal((await counters(page, "uniform, broker")).Spread, "2 to 3");
-      assert.deepEqual(await members(page, "uniform, broker"), { A: "p0 p1", B: "p2 p3 p4" });
+      assert.equal((await counters(page, "uniform (broker)"))["Per consumer"], "2 to 3");
+      assert.equal(await owners(page, "uniform (broker)"), "A, A, B, B, B");
     });
   });
 
@@ -210,13 +189,13 @@ test.describe("assignment lab", () => {
     await focus(button(page, "Next: B leaves"));
     await page.keyboard.press("Enter");
     await moved(page, { Range: "2" });
-    await focus(page.getByRole("region", { name: "What to show" }).getByRole("button", { name: "RoundRobin" }));
+    await focus(toggle(page, "RoundRobin"));
     await page.keyboard.press("Space");
-    await card(page, "RoundRobin").waitFor({ state: "detached" });
-    await focus(page.getByLabel("A member joins"));
+    await page.getByRole("rowheader", { name: "RoundRobin" }).waitFor({ state: "detached" });
+    await focus(page.getByLabel("Add a consumer named"));
     await page.keyboard.type("Z");
     await page.keyboard.press("Enter");
-    await t.eventually(async () => assert.ok("Z" in (await members(page, "Range"))));
-    await focus(page.getByRole("region", { name: "Partitions and the members that have them" }));
+    await drawn(page, "run1/consumer:Z").waitFor();
+    await focus(page.getByRole("region", { name: "Owners by partition" }));
   });
 });

@@ -15,7 +15,8 @@ const LOOKS = [
   ["reduced-motion", { reducedMotion: "reduce" }],
 ];
 
-const SAMPLE = "Sample: user-1 to user-30";
+const SAMPLE = "Sample keys";
+const THIRTY = Array.from({ length: 30 }, (_, number) => `user-${number + 1}\n`).join("");
 
 const users = (count) => Array.from({ length: count }, (_, number) => `user-${number}\n`).join("");
 
@@ -25,35 +26,41 @@ test.describe("key lab", () => {
   let t;
   test.beforeEach(({ stage }) => (t = stage));
 
-  const open = async (options = {}, address = "#/keys") => {
+  const open = async (options = {}, address = "#/keys?v=1") => {
     const opened = await t.open(address, options);
     await opened.page.getByRole("heading", { level: 1, name: "Key lab" }).waitFor();
     return opened;
   };
   const answer = (page) => page.locator(".keys-answer").first();
   const answers = (page, expected) => t.eventually(async () => assert.match(await answer(page).innerText(), expected));
-  const type = (page, text) => page.getByRole("textbox", { name: /One key a line/ }).fill(text);
+  const type = (page, text) => page.getByRole("textbox", { name: /Your keys/ }).fill(text);
+  const picture = (page, name) => page.getByRole("img", { name });
   const table = (page) => page.getByRole("region", { name: "Keys and their partitions" });
 
   for (const [look, options] of LOOKS) {
     test(`is accessible and quiet, empty and full (${look})`, async () => {
       const opened = await open(options);
-      await opened.page.getByRole("heading", { name: "Put in some keys to begin" }).waitFor();
+      await opened.page.getByRole("heading", { name: "Add your keys" }).waitFor();
       await t.assertAccessible(opened);
       await opened.page.getByRole("button", { name: SAMPLE }).click();
       await answer(opened.page).waitFor();
-      await opened.page.getByRole("button", { name: "user-3", exact: true }).click();
-      await opened.page.getByText("Add a client:").click();
+      await opened.page.getByRole("button", { name: "carol", exact: true }).click();
+      await opened.page.getByText("Add a client").click();
       await t.assertNoSidewaysScroll(opened);
       await t.screenshot(opened, look);
       await t.assertAccessible(opened);
     });
   }
 
-  test("the sample answers at once", async () => {
-    const { page } = await open();
-    await page.getByRole("button", { name: SAMPLE }).click();
-    await answers(page, /Java and librdkafka agree on 7 of 30 keys at 6 partitions \(23\.33 %\)/);
+  test("it opens with a picture of sample keys, which typing replaces", async () => {
+    const { page } = await open({}, "#/keys");
+    await picture(page, /Compared with Java, \d+ of 12 keys moved/).waitFor();
+    await page.getByRole("radio", { name: "12" }).first().check();
+    await picture(page, /12 keys to 12 partitions. Compared with 6 partitions/).waitFor();
+    await page.getByRole("textbox", { name: /Your keys/ }).focus();
+    await page.keyboard.insertText(THIRTY);
+    await picture(page, /30 keys to 12 partitions/).waitFor();
+    await answers(page, /Java and librdkafka pick the same partition for 7 of 30 keys \(23\.33%\) when there are 6 partitions/);
     const row = page.locator(".keys-rows tbody tr").nth(2).locator("th, td");
     await t.eventually(async () => assert.deepEqual((await row.allInnerTexts()).map((cell) => cell.trim()), [
       "user-3", "3", "1", "1141442267", "5", "↷ 11", "2418550584", "0", "0", "differ", "moves",
@@ -66,7 +73,7 @@ test.describe("key lab", () => {
     await t.eventually(async () => {
       const facts = await page.locator(".keys-facts").innerText();
       assert.equal(facts.replaceAll("\n", " "),
-        "different keys 2 records 8 lines with a key 3 repeated keys 1 blank lines left out 1 bad lines 3");
+        "Distinct keys 2 Records 8 Lines with a key 3 Repeated keys 1 Blank lines skipped 1 Invalid lines 3");
       const bad = await page.locator(".keys-bad tbody tr").allInnerTexts();
       assert.deepEqual(bad.map((row) => row.split("\t")[0]), ["3", "4", "8"]);
       assert.match(bad[0], /whole number of 0 or more/);
@@ -80,17 +87,18 @@ test.describe("key lab", () => {
     const { page } = await open({}, "#/keys?clients=java&counts=12");
     await type(page, "42\n");
     await page.getByRole("row", { name: /417700972/ }).waitFor();
-    await page.getByLabel("Keys are").selectOption("int32");
+    await page.getByLabel("Key encoding").selectOption("int32");
     await page.getByRole("row", { name: /1606757304/ }).waitFor();
     await type(page, "forty-two\n");
-    await page.getByRole("heading", { name: "No key was found" }).waitFor();
+    await page.getByRole("heading", { name: "No keys were found" }).waitFor();
     await page.locator(".keys-bad tbody tr", { hasText: "whole decimal number" }).waitFor();
   });
 
   test("a file of 100,000 keys is a table of a few rows", async () => {
     const { page } = await open();
     await page.locator("input[type=file]").setInputFiles(file(users(100_000)));
-    await answers(page, /of 100\u202f000 keys/);
+    await answers(page, /of 100,000 keys/);
+    await page.locator(".picture-svg").getByText(/of 100,000 keys shown; the first 1,000 are counted/).waitFor();
     await table(page).focus();
     await page.keyboard.press("End");
     await page.getByRole("button", { name: "user-99999", exact: true }).waitFor();
@@ -114,7 +122,7 @@ test.describe("key lab", () => {
     });
     await page.locator("input[type=file]").setInputFiles(file(users(400_000)));
     await page.getByText(/was cancelled/).waitFor();
-    await answers(page, /7 of 30 keys/);
+    await answers(page, /of 12 keys/);
   });
 
   test("dropped files and long pastes are read without filling the text field", async () => {
@@ -133,37 +141,37 @@ test.describe("key lab", () => {
       const paste = new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true });
       document.querySelector(".keys-text textarea").dispatchEvent(paste);
     }, users(20_000));
-    await answers(page, /20\u202f000 keys at 6 partitions \(16\.95 %\)/);
+    await answers(page, /20,000 keys \(16\.95%\)/);
     await page.locator(".keys-text textarea").waitFor({ state: "detached" });
   });
 
   test("filters and the question who shares a partition narrow the table", async () => {
     const { page } = await open();
-    await page.getByRole("button", { name: SAMPLE }).click();
-    await page.getByText("30 keys in the table").waitFor();
+    await type(page, THIRTY);
+    await page.getByText("Showing 30 keys").waitFor();
     await page.getByRole("button", { name: "Clients disagree" }).click();
-    await page.getByText(/\d+ keys of 30 in the table/).waitFor();
-    await page.getByLabel("Which of my keys share a partition with").fill("user-3");
+    await page.getByText(/Showing \d+ of 30 keys/).waitFor();
+    await page.getByLabel("Keys in the same partition as").fill("user-3");
     await page.getByRole("button", { name: "Show them" }).click();
     await page.getByText("user-3 hashes to 1141442267").first().waitFor();
-    await page.getByText("6 keys of 30 in the table").waitFor();
+    await page.getByText("Showing 6 of 30 keys").waitFor();
     await page.getByRole("button", { name: "Java: partition 5 of 6 ×" }).click();
-    await page.getByText("30 keys in the table").waitFor();
-    await page.getByLabel("Find in keys").fill("user-2");
+    await page.getByText("Showing 30 keys").waitFor();
+    await page.getByLabel("Key contains").fill("user-2");
     await page.keyboard.press("Enter");
-    await page.getByText("11 keys of 30 in the table").waitFor();
+    await page.getByText("Showing 11 of 30 keys").waitFor();
   });
 
   test("clients and counts are added, refused and taken away", async () => {
     const { page } = await open();
     await page.getByRole("button", { name: SAMPLE }).click();
-    await page.getByText("Add a client:").click();
-    await page.getByLabel("Search by name, language or rule").fill("murmur2_random");
+    await page.getByText("Add a client").click();
+    await page.getByLabel("Search by name, language or hash").fill("murmur2_random");
     await page.getByRole("button", { name: /librdkafka.*murmur2_random/ }).first().click();
-    await page.getByRole("cell", { name: "100.00 %" }).first().waitFor();
+    await page.getByRole("cell", { name: "100.00%" }).first().waitFor();
     await page.getByLabel("Add counts").fill("0");
     await page.keyboard.press("Enter");
-    await page.getByText("0 partitions: expected a number from 1 to 10000.").waitFor();
+    await page.getByText("The partition count must be from 1 to 10000, not 0.").waitFor();
     await page.getByLabel("Add counts").fill("8");
     await page.keyboard.press("Enter");
     await page.getByRole("button", { name: "Remove 8 partitions" }).waitFor();
@@ -176,7 +184,7 @@ test.describe("key lab", () => {
     await type(page, "user-3\n=1+1\n");
     await answer(page).waitFor();
     const download = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Export CSV: 2 keys" }).click();
+    await page.getByRole("button", { name: "Export 2 keys as CSV" }).click();
     const text = await readFile(await (await download).path(), "utf8");
     assert.equal(text, [
       "line,key,key_hex,records,java of 6,java of 12,librdkafka of 6,librdkafka of 12,clients_disagree,moves",
@@ -201,19 +209,19 @@ test.describe("key lab", () => {
       });
     };
     await copy("Copy link to these settings", /#\/keys\?v=1&clients=java,sarama&counts=8$/);
-    await page.getByLabel(/Put my keys into the link/).check();
+    await page.getByLabel(/Include my keys in the link/).check();
     const link = await copy("Copy link with keys", /#\/keys\?v=1&clients=java,sarama&counts=8&.*keys=/);
     const other = await t.open(link);
-    await answers(other.page, /Java and Sarama.* of 2 keys at 8 partitions/);
+    await answers(other.page, /Java and Sarama.* of 2 keys .* 8 partitions/);
   });
 
   test("a broken link says what is wrong with it", async () => {
     const { page } = await open({}, "#/keys?v=1&clients=jaba");
-    await page.getByText('The link cannot be shown: there is no client "jaba"').waitFor();
+    await page.getByText('The link cannot be opened: there is no client "jaba"').waitFor();
     await page.getByRole("button", { name: SAMPLE }).click();
     await answer(page).waitFor();
     const cut = await open({}, "#/keys?v=1&keys=0000");
-    await cut.page.getByText("incomplete or changed", { exact: false }).waitFor();
+    await cut.page.getByText("incomplete or damaged", { exact: false }).waitFor();
   });
 
   test("everything is reached and done with the keyboard alone", async () => {
@@ -228,9 +236,9 @@ test.describe("key lab", () => {
     await focus(page.getByRole("button", { name: SAMPLE }));
     await page.keyboard.press("Enter");
     await answer(page).waitFor();
-    await focus(page.getByRole("button", { name: "Moves when growing" }));
+    await focus(page.getByRole("button", { name: "Moves when the topic grows" }));
     await page.keyboard.press("Space");
-    await page.getByText(/\d+ keys of 30 in the table/).waitFor();
+    await page.getByText(/Showing \d+ of 12 keys/).waitFor();
     await focus(table(page));
     await focus(page.getByRole("button", { name: "Key", exact: true }));
     await page.keyboard.press("Enter");

@@ -36,7 +36,7 @@ const RULES: [Rule; 18] = [
     Rule { package: "keymap", ours: &["partitioner", "picture"], third_party: Some(&[]) },
     Rule {
         package: "views",
-        ours: &["engine", "keymap", "partitioner", "picture"],
+        ours: &["assignlab", "engine", "keymap", "partitioner", "picture"],
         third_party: Some(&["serde_json"]),
     },
     Rule {
@@ -50,7 +50,11 @@ const RULES: [Rule; 18] = [
         third_party: Some(&["serde", "serde_json"]),
     },
     // Numbers about a reader's own keys; it needs no cluster, so it sees no engine.
-    Rule { package: "keylab", ours: &["partitioner"], third_party: Some(&["base64", "thiserror"]) },
+    Rule {
+        package: "keylab",
+        ours: &["keymap", "partitioner", "picture"],
+        third_party: Some(&["base64", "thiserror"]),
+    },
     Rule { package: "assignlab", ours: &["assignor"], third_party: Some(&["thiserror"]) },
     Rule {
         package: "course",

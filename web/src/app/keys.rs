@@ -1,6 +1,7 @@
 //! The key lab: your keys, any clients, any counts. Runs no simulation, and does no arithmetic of its own.
 
 mod agreement;
+mod figure;
 mod filters;
 mod findings;
 mod input;
@@ -17,10 +18,11 @@ use crate::app::part::part;
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_force_update, use_memo, use_state_eq};
 
 use self::agreement::Agreement;
+use self::figure::KeyFigure;
 use self::filters::Filters;
-use self::findings::{BadLinesList, Findings};
-use self::input::InputPanel;
-use self::lab::{Lab, Outcome, Phase, Shared, View};
+use self::findings::{Findings, InputReport};
+use self::input::{InputPanel, Reading};
+use self::lab::{Lab, Outcome, Phase, Shared, View, sample};
 use self::load::LoadChart;
 use self::moves::Moves;
 use self::plan::PlanPanel;
@@ -29,6 +31,7 @@ use self::share::SharePanel;
 use self::table::KeyTable;
 use super::controls::{Choice, Segments};
 use super::router::{Location, Route, Watch};
+use super::size::grouped;
 
 /// The page.
 #[component]
@@ -39,7 +42,9 @@ pub fn KeysPage() -> Html {
         let lab = (*lab).clone();
         use_effect_with((), move |()| {
             lab.listen(Callback::from(move |()| redraw.force_update()));
-            open_address(&lab);
+            if !open_address(&lab) {
+                lab.put_text(&sample());
+            }
             let watch = Watch::new({
                 let lab = lab.clone();
                 move |location: Location| {
@@ -56,27 +61,56 @@ pub fn KeysPage() -> Html {
     }
     let lab = (*lab).clone();
     let view = lab.view();
+    let parsed = view.outcome.as_ref().map(|outcome| outcome.parsed.clone());
     html! {
-        <div class="keys">
-            <header class="keys-head">
-                <h1 class="page-title">{ "Key lab" }</h1>
-                <p>{ "Where do the keys of your own topic land, which clients agree about them, and which keys move when the topic grows? Nothing you put in leaves this page." }</p>
-            </header>
-            <div class="keys-setup">
-                { part!(InputPanel { lab: lab.clone(), text: view.text.clone(), input_name: view.input_name.clone(), parse: view.settings.parse.clone(), parsed: view.outcome.as_ref().map(|outcome| outcome.parsed.clone()) }) }
-                { part!(PlanPanel { lab: lab.clone(), settings: view.settings.clone() }) }
+        <div class="lab keys">
+            <div class="lab-first">
+                <header class="lab-head">
+                    <h1>{ "Key lab" }</h1>
+                    <p>{ "See where your own keys go, and which ones move. They never leave this page." }</p>
+                </header>
+                <section class="lab-figure figure-card" aria-label="Where your keys go">{ figure(&view) }</section>
+                <div class="lab-inputs">
+                    { part!(InputPanel { lab: lab.clone(), text: view.text.clone(), input_name: view.input_name.clone() }) }
+                    { part!(Progress { lab: lab.clone(), phase: view.phase.clone(), counted: counted(&view) }) }
+                    { part!(PlanPanel { lab: lab.clone(), settings: view.settings.clone() }) }
+                </div>
             </div>
-            { part!(Progress { lab: lab.clone(), phase: view.phase.clone(), counted: counted(&view) }) }
+            <section class="lab-card" aria-labelledby="keys-format-title">
+                <h2 id="keys-format-title">{ "Input format" }</h2>
+                { part!(Reading { lab: lab.clone(), parse: view.settings.parse.clone(), parsed }) }
+                if let Some(outcome) = &view.outcome { <InputReport outcome={outcome.clone()} /> }
+            </section>
             { results(&lab, &view) }
         </div>
     }
 }
 
-/// Settings in the address, behind its question mark. Without them the lab stays as it is.
-fn open_address(lab: &Lab) {
+/// Opens the settings in the address. Returns whether it has any; without them the lab stays as it is.
+fn open_address(lab: &Lab) -> bool {
     let hash = web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default();
-    if let Some((_, text)) = hash.split_once('?') {
-        lab.open_link(text);
+    hash.split_once('?').inspect(|(_, text)| lab.open_link(text)).is_some()
+}
+
+/// The picture, or what is missing for one.
+fn figure(view: &View) -> Html {
+    let is_waiting = !view.text.is_empty() && view.phase == Phase::Empty || matches!(view.phase, Phase::Working(..));
+    match &view.outcome {
+        Some(outcome) if !outcome.parsed.keys.is_empty() => html! { <KeyFigure outcome={outcome.clone()} /> },
+        Some(_) => html! {
+            <div class="keys-empty">
+                <h2>{ "No keys were found" }</h2>
+                <p>{ "Every line is blank, a header or invalid. Check the input format below." }</p>
+            </div>
+        },
+        None if is_waiting => Html::default(),
+        None => html! {
+            <div class="keys-empty">
+                <h2>{ "Add your keys" }</h2>
+                <p>{ "Enter one key per line, or CSV. A count column says how many records have each key:" }</p>
+                <pre>{ "key,count\nuser-1,1200\nuser-2,35" }</pre>
+            </div>
+        },
     }
 }
 
@@ -86,10 +120,10 @@ fn counted(view: &View) -> String {
         (Some(outcome), Some(rows)) => {
             let (keys, bad) = (outcome.parsed.keys.len(), outcome.parsed.bad_lines.count());
             format!(
-                "{} read, {} bad lines, {} in the table.",
+                "Read {}. {} invalid lines. The table shows {}.",
                 plural(keys as u64, "key"),
-                group(bad.into()),
-                group(rows.len() as u64)
+                grouped(bad.into()),
+                grouped(rows.len() as u64)
             )
         }
         _ => String::new(),
@@ -97,40 +131,18 @@ fn counted(view: &View) -> String {
 }
 
 fn results(lab: &Lab, view: &View) -> Html {
-    let (Some(outcome), Some(rows)) = (&view.outcome, &view.rows) else {
-        return if view.phase == Phase::Empty { empty() } else { Html::default() };
-    };
-    if outcome.parsed.keys.is_empty() {
-        return html! {
-            <>
-                <section class="panel keys-empty"><h2>{ "No key was found" }</h2>
-                <p>{ "Every line was blank, a header, or bad. Change how the lines are read, or look at the list below." }</p></section>
-                { part!(BadLinesList { outcome: outcome.clone() }) }
-            </>
-        };
-    }
+    let outcome = view.outcome.as_ref().filter(|outcome| !outcome.parsed.keys.is_empty());
+    let (Some(outcome), Some(rows)) = (outcome, &view.rows) else { return Html::default() };
     html! {
         <>
             { part!(Charts { outcome: outcome.clone(), lab: lab.clone() }) }
-            <section class="panel keys-list" aria-labelledby="keys-list-title">
-                <h2 id="keys-list-title">{ "Keys" }</h2>
+            <section class="lab-card keys-list" aria-labelledby="keys-list-title">
+                <h2 id="keys-list-title">{ "All keys" }</h2>
                 { part!(Filters { lab: lab.clone(), outcome: outcome.clone(), filter: view.filter.clone(), order: view.order, shown: rows.len() }) }
                 { part!(KeyTable { lab: lab.clone(), outcome: outcome.clone(), rows: rows.clone(), filter: view.filter.clone(), order: view.order }) }
             </section>
             { part!(SharePanel { lab: lab.clone(), outcome: outcome.clone(), settings: view.settings.clone(), rows: rows.len(), busy: matches!(view.phase, Phase::Working(..)) }) }
         </>
-    }
-}
-
-fn empty() -> Html {
-    html! {
-        <section class="panel keys-empty">
-            <h2>{ "Put in some keys to begin" }</h2>
-            <p>{ "One key a line, as a producer would send them:" }</p>
-            <pre>{ "user-1\nuser-2\nuser-3" }</pre>
-            <p>{ "Or a CSV export with a header; a column with counts makes frequent keys weigh more:" }</p>
-            <pre>{ "key,count\nuser-1,1200\nuser-2,35" }</pre>
-        </section>
     }
 }
 
@@ -163,12 +175,14 @@ fn Charts(props: &ChartsProps) -> Html {
     let selected = if measure == Measure::Records { "records" } else { "keys" };
     html! {
         <>
-            { part!(Findings { outcome: props.outcome.clone(), measure }) }
-            { part!(BadLinesList { outcome: props.outcome.clone() }) }
-            if weighted {
-                { part!(Segments { legend: "Shares and loads count", choices: std::rc::Rc::from(choices), selected, onselect: choose }) }
-            }
-            <div class="keys-charts">
+            <section class="lab-card keys-findings" aria-labelledby="keys-findings-title">
+                <h2 id="keys-findings-title">{ "Findings" }</h2>
+                { part!(Findings { outcome: props.outcome.clone(), measure }) }
+                if weighted {
+                    { part!(Segments { legend: "Count", choices: std::rc::Rc::from(choices), selected, onselect: choose }) }
+                }
+            </section>
+            <div class="lab-columns">
                 { part!(Agreement { outcome: props.outcome.clone(), measure }) }
                 { part!(Moves { outcome: props.outcome.clone(), measure }) }
                 { part!(LoadChart { lab: props.lab.clone(), outcome: props.outcome.clone(), measure }) }
@@ -177,23 +191,10 @@ fn Charts(props: &ChartsProps) -> Html {
     }
 }
 
-/// A number with a thin space between groups of three digits.
-fn group(number: u64) -> String {
-    let digits = number.to_string();
-    let mut text = String::new();
-    for (index, digit) in digits.chars().enumerate() {
-        if index > 0 && (digits.len() - index).is_multiple_of(3) {
-            text.push('\u{202f}');
-        }
-        text.push(digit);
-    }
-    text
-}
-
 /// A number of things: "1 key", "30 keys".
 fn plural(number: u64, noun: &str) -> String {
     let ending = if number == 1 { "" } else { "s" };
-    format!("{} {noun}{ending}", group(number))
+    format!("{} {noun}{ending}", grouped(number))
 }
 
 /// An error as a sentence: a capital at its beginning, a full stop at its end.
@@ -206,12 +207,7 @@ fn sentence(error: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{group, plural, sentence};
-
-    #[track_caller]
-    fn check(number: u64, expected: &str) {
-        assert_eq!(group(number), expected.replace(' ', "\u{202f}"));
-    }
+    use super::{plural, sentence};
 
     #[test]
     fn errors_become_sentences() {
@@ -221,10 +217,9 @@ mod tests {
 
     #[test]
     fn digits_are_grouped_by_three() {
-        check(0, "0");
-        check(999, "999");
-        check(1_000, "1 000");
-        check(1_234_567, "1 234 567");
-        assert_eq!((plural(1, "key").as_str(), plural(2, "key").as_str()), ("1 key", "2 keys"));
+        assert_eq!(
+            [0, 1, 999, 1_234_567].map(|count| plural(count, "key")),
+            ["0 keys", "1 key", "999 keys", "1,234,567 keys"]
+        );
     }
 }

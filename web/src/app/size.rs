@@ -1,33 +1,35 @@
-//! The sizing lab: measured rates in, a partition count and its price out.
+//! The sizing lab: turns measured rates into a partition count, and shows what that count costs.
 //!
 //! The arithmetic is `course::sizing`; the page asks, shows, and keeps the numbers in the address. A lesson shows the
 //! same calculator without an address.
 
-mod figures;
+mod cost;
 
-use course::sizing::{Binds, FIELDS, FRIENDLY_COUNTS, Milli, Plan, Sizing};
+use course::sizing::{FIELDS, FRIENDLY_COUNTS, Plan, Sizing};
 use engine::InputError;
+use picture::{Action, Size};
 use yew::{
-    AttrValue, Callback, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_effect_with,
-    use_memo, use_state,
+    AttrValue, Callback, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_callback,
+    use_effect_with, use_memo, use_state,
 };
 
 use super::controls::{TextField, unique_name};
+use super::figure::PictureFigure;
 use super::notices::Notices;
 use super::part::part;
 use super::router::{Location, Route, Watch};
-pub use figures::grouped;
+pub use cost::grouped;
 
-/// The end of the slider: far more than one topic needs, so that the price shows.
+/// The end of the slider: far more than one topic needs, so that the cost shows.
 const SLIDER_MAX: u32 = 1_000;
 
 /// A field of the page: its name in the address, its label, an example.
 const RATES: [(&str, &str, &str); 5] = [
-    ("peak", "Peak of the topic, MB/s", "60"),
-    ("produce", "One producer writes, MB/s", "25"),
-    ("consume", "One consumer processes, MB/s", "4"),
-    ("growth", "Growth to plan for, times", "2"),
-    ("second", "A second group's consumer, MB/s", "none"),
+    ("peak", "Peak throughput (MB/s)", "60"),
+    ("produce", "Writes per partition (MB/s)", "25"),
+    ("consume", "Rate per consumer (MB/s)", "4"),
+    ("growth", "Growth factor", "2"),
+    ("second", "Second group's rate (MB/s)", "none"),
 ];
 
 /// The page: the calculator with the numbers of the address.
@@ -40,21 +42,13 @@ pub fn SizePage() -> Html {
         let watch = Watch::new(move |_| setter.set(unique_name()));
         move || drop(watch)
     });
-    html! {
-        <article class="size">
-            <header class="size-head">
-                <h1>{ "Sizing lab" }</h1>
-                <p>{ "How many partitions does a topic need? Measure three rates, plan for growth, take a count that many group sizes divide, and look at what each partition costs before you take more." }</p>
-            </header>
-            { part!(Calculator { keeps_address: true }, key = (*visit).clone()) }
-        </article>
-    }
+    html! { <article class="lab size"><Calculator key={(*visit).clone()} keeps_address=true /></article> }
 }
 
 /// The calculator in a lesson, beginning with the lesson's example.
 #[component]
 pub fn SizePanel() -> Html {
-    html! { <section class="size size-panel" aria-label="Sizing calculator">{ part!(Calculator { keeps_address: false }) }</section> }
+    html! { <section class="lab size size-panel" aria-label="Sizing calculator"><Calculator keeps_address=false /></section> }
 }
 
 /// Where the numbers come from and go to.
@@ -73,7 +67,7 @@ struct Numbers {
     keeps_address: bool,
 }
 
-/// Fields, the answer and the price.
+/// The picture, the fields and the cost. Only the page has a heading.
 #[component]
 fn Calculator(props: &CalculatorProps) -> Html {
     let keeps_address = props.keeps_address;
@@ -84,67 +78,41 @@ fn Calculator(props: &CalculatorProps) -> Html {
     let sizing = *state;
     let numbers = Numbers { state, problems, keeps_address };
     let plan = sizing.plan();
+    let draw = use_callback(sizing, |size: Size, sizing| match sizing.plan() {
+        Ok(plan) => player::sizing::draw(sizing, &plan, size),
+        Err(_) => picture::Picture::new(size),
+    });
+    let on_action = use_callback((), |_: Action, ()| Ok(()));
     html! {
         <>
             if keeps_address { <Notices notices={(*numbers.problems).clone()} /> }
-            <div class="size-columns">
-                <section class="panel" aria-label="What you measured">
-                    <h2>{ "What you measured" }</h2>
-                    <div class="size-fields">
-                        { for RATES.into_iter().map(|(name, label, example)| number(&numbers, name, label, example)) }
-                        { number(&numbers, "replication_factor", "Replication factor", "3") }
-                        { number(&numbers, "brokers", "Brokers", "3") }
-                    </div>
-                    { chosen(&numbers, plan.as_ref().ok(), &slider) }
+            <div class="lab-first">
+                if keeps_address {
+                    <header class="lab-head">
+                        <h1>{ "Sizing lab" }</h1>
+                        <p>{ "How many partitions does your topic need? A group can use at most one consumer per partition, so slow consumers often decide." }</p>
+                    </header>
+                }
+                <section class="lab-figure figure-card" aria-label="The answer">
+                    if let Ok(plan) = &plan {
+                        <PictureFigure {draw} {on_action} label="Partitions that producers and consumers need" />
+                        { chosen(&numbers, plan, &slider) }
+                    }
+                    { problem(plan.as_ref().err()) }
                 </section>
-                { answer(&sizing, &plan) }
+                <section class="lab-inputs size-fields" aria-label="Your measurements">
+                    { for RATES.into_iter().map(|(name, label, example)| number(&numbers, name, label, example)) }
+                    { number(&numbers, "replication_factor", "Replication factor", "3") }
+                    { number(&numbers, "brokers", "Brokers", "3") }
+                </section>
             </div>
-            if let Ok(plan) = &plan { { figures::price(&sizing, plan) } }
+            if let Ok(plan) = &plan { { cost::cost(&sizing, plan) } }
         </>
     }
 }
 
-fn answer(sizing: &Sizing, plan: &Result<Plan, InputError>) -> Html {
-    let plan = match plan {
-        Ok(plan) => plan,
-        Err(error) => {
-            return html! { <section class="panel size-answer" aria-label="The answer"><p class="field-error" role="alert">{ error.to_string() }</p></section> };
-        }
-    };
-    let beyond = plan.need_whole > FRIENDLY_COUNTS[FRIENDLY_COUNTS.len() - 1];
-    let list = if beyond {
-        "That is beyond the list of friendly counts, so the need itself is the answer.".to_owned()
-    } else {
-        format!("The next count of the list is {}.", plan.recommended)
-    };
-    html! {
-        <section class="panel size-answer" aria-label="The answer" aria-live="polite">
-            <h2>{ "Take" }</h2>
-            <p class="size-number"><strong>{ plan.recommended }</strong>{ " partitions" }</p>
-            <ol class="size-steps">
-                { for sides(sizing, plan) }
-                <li>{ format!("Growth: {} × {} = ", plan.base, sizing.growth) }<strong>{ plan.need.to_string() }</strong>{ format!(", rounded up {}.", plan.need_whole) }</li>
-                <li>{ list }</li>
-            </ol>
-            { figures::ladder(plan) }
-        </section>
-    }
-}
-
-/// How many partitions each side asks for; the one that binds is marked.
-fn sides(sizing: &Sizing, plan: &Plan) -> Vec<Html> {
-    let side = |who: &str, rate: Milli, count: Milli, binds: bool| {
-        let text = format!("{who}: {} / {rate} = {count}", sizing.peak);
-        html! { <li key={who.to_owned()}>{ text }if binds { <strong>{ " binds" }</strong> }</li> }
-    };
-    let mut list = vec![
-        side("Producers", sizing.produce, plan.by_producers, plan.binds == Binds::Producers),
-        side("Consumers", sizing.consume, plan.by_consumers, plan.binds == Binds::Consumers),
-    ];
-    if let Some((rate, count)) = sizing.second_consume.zip(plan.by_second_group) {
-        list.push(side("Second group", rate, count, plan.binds == Binds::SecondGroup));
-    }
-    list
+fn problem(error: Option<&InputError>) -> Html {
+    html! { if let Some(error) = error { <p class="lab-error" role="alert">{ error.to_string() }</p> } }
 }
 
 /// A field for one number.
@@ -166,9 +134,8 @@ fn number(numbers: &Numbers, name: &'static str, label: &'static str, example: &
     part!(TextField { label, value, accept, placeholder: example, size: 8 }, key = name)
 }
 
-/// The slider for another count than the recommended one. `id` is one of its own: a page may show two calculators.
-fn chosen(numbers: &Numbers, plan: Option<&Plan>, id: &str) -> Html {
-    let Some(plan) = plan else { return Html::default() };
+/// The controls that try another count than the recommended one. `id` is unique, as a page may show two calculators.
+fn chosen(numbers: &Numbers, plan: &Plan, id: &str) -> Html {
     let oninput = {
         let numbers = numbers.clone();
         Callback::from(move |event: InputEvent| {
@@ -178,19 +145,21 @@ fn chosen(numbers: &Numbers, plan: Option<&Plan>, id: &str) -> Html {
             }
         })
     };
-    let reset = {
+    let choose = |chosen: Option<u32>| {
         let numbers = numbers.clone();
-        Callback::from(move |_| numbers.take(Sizing { chosen: None, ..*numbers.state }))
+        Callback::from(move |_| numbers.take(Sizing { chosen, ..*numbers.state }))
+    };
+    let common = |count: u32| {
+        let onclick = choose(Some(count));
+        html! { <button key={count} aria-pressed={(count == plan.count).to_string()} {onclick}>{ count }</button> }
     };
     let id = id.to_owned();
     html! {
         <div class="size-slider">
-            <label for={id.clone()}>{ "Look at another count" }</label>
-            <output for={id.clone()}>{ plan.count }</output>
+            <label for={id.clone()}>{ "Try a count" }</label>
+            <div class="segmented" role="group" aria-label="Counts with many divisors">{ for FRIENDLY_COUNTS.into_iter().map(common) }</div>
             <input {id} type="range" min="1" max={SLIDER_MAX.to_string()} value={plan.count.min(SLIDER_MAX).to_string()} {oninput} />
-            if numbers.state.chosen.is_some_and(|count| count != plan.recommended) {
-                <button class="quiet" onclick={reset}>{ format!("Back to {}", plan.recommended) }</button>
-            }
+            <button class="button" disabled={numbers.state.chosen.is_none()} title="Go back to the recommended count" onclick={choose(None)}>{ "Reset" }</button>
         </div>
     }
 }

@@ -39,7 +39,7 @@ fn check_moved(link: &str, cases: &[(&str, &str)]) {
 fn range_gives_runs_and_round_robin_deals() {
     check_held(
         "topics=orders:6&members=c1,c2,c3,c4",
-        &[(RANGE, "c1 p0,p1 · c2 p2,p3 · c3 p4 · c4 p5"), (ROUND_ROBIN, "c1 p0,p4 · c2 p1,p5 · c3 p2 · c4 p3")],
+        &[(RANGE, "c1 P0,P1 · c2 P2,P3 · c3 P4 · c4 P5"), (ROUND_ROBIN, "c1 P0,P4 · c2 P1,P5 · c3 P2 · c4 P3")],
     );
     check_held(
         "topics=orders:3,payments:3&members=c1,c2",
@@ -74,9 +74,9 @@ fn partitions_of_one_number_meet_under_range_only() {
 fn another_member_moves_more_under_round_robin() {
     check_moved(
         "topics=orders:6&members=A,B&do=join:C",
-        &[(RANGE, "p2 p4 p5"), (ROUND_ROBIN, "p2 p3 p4 p5"), (SERVER_RANGE, "p2 p4 p5")],
+        &[(RANGE, "P2 P4 P5"), (ROUND_ROBIN, "P2 P3 P4 P5"), (SERVER_RANGE, "P2 P4 P5")],
     );
-    check_moved("topics=orders:6&members=A,B,C&do=leave:B", &[(RANGE, "p2 p3"), (ROUND_ROBIN, "p1 p2 p3 p4")]);
+    check_moved("topics=orders:6&members=A,B,C&do=leave:B", &[(RANGE, "P2 P3"), (ROUND_ROBIN, "P1 P2 P3 P4")]);
     assert_eq!(outcome(story("topics=orders:6&members=A,B&do=join:C").step(), RANGE).moves.len(), 3);
 }
 
@@ -89,24 +89,24 @@ fn sticky_moves_less() {
         assert_eq!(moves, [joins, leaves], "{id}");
     }
     for (id, last) in [
-        (STICKY, "A p0,p1,p3 · C p2,p4,p5"),
-        (COOPERATIVE, "A p0,p1,p3 · C p2,p4,p5"),
-        (RANGE, "A p0,p1,p2 · C p3,p4,p5"),
-        (ROUND_ROBIN, "A p0,p2,p4 · C p1,p3,p5"),
+        (STICKY, "A P0,P1,P3 · C P2,P4,P5"),
+        (COOPERATIVE, "A P0,P1,P3 · C P2,P4,P5"),
+        (RANGE, "A P0,P1,P2 · C P3,P4,P5"),
+        (ROUND_ROBIN, "A P0,P2,P4 · C P1,P3,P5"),
     ] {
         assert_eq!(held(story.step(), id), last, "{id}");
     }
     for id in [STICKY, COOPERATIVE] {
         let steps = story.steps();
-        assert_eq!(held(&steps[0], id), "A p0,p1,p2,p3,p4,p5", "{id}");
-        assert_eq!(held(&steps[1], id), "A p0,p1,p2 · B p3,p4,p5", "{id}");
-        assert_eq!(moved(&steps[2], id), "p2 p5", "{id}");
+        assert_eq!(held(&steps[0], id), "A P0,P1,P2,P3,P4,P5", "{id}");
+        assert_eq!(held(&steps[1], id), "A P0,P1,P2 · B P3,P4,P5", "{id}");
+        assert_eq!(moved(&steps[2], id), "P2 P5", "{id}");
         let to: Vec<_> = outcome(&steps[3], id).moves.iter().map(|moved| moved.to.join("")).collect();
-        assert_eq!((moved(&steps[3], id).as_str(), to.join("")), ("p3 p4", "AC".to_owned()), "{id}");
+        assert_eq!((moved(&steps[3], id).as_str(), to.join("")), ("P3 P4", "AC".to_owned()), "{id}");
     }
     story.go(2);
     let sentence = outcome(story.step(), STICKY).sentence(&story.step().plan);
-    assert_eq!(sentence, "p2 and p5 move to C, 4 stay.");
+    assert_eq!(sentence, "P2 and P5 move to C. 4 partitions stay.");
 }
 
 #[test]
@@ -125,9 +125,9 @@ fn sticky_takes_everything_away_and_cooperative_sticky_what_moves() {
 fn assignors_of_the_coordinator_balance_counts() {
     let joined = story("topics=orders:6&members=A&do=join:B,join:C");
     assert_eq!(outcome(joined.step(), UNIFORM).counts(), [2, 2, 2]);
-    assert_eq!(moved(joined.step(), UNIFORM), "p2 p5");
-    assert_eq!(held(joined.step(), UNIFORM).rsplit(" · ").next(), Some("C p2,p5"));
-    assert_eq!(moved(joined.step(), SERVER_RANGE), "p2 p4 p5");
+    assert_eq!(moved(joined.step(), UNIFORM), "P2 P5");
+    assert_eq!(held(joined.step(), UNIFORM).rsplit(" · ").next(), Some("C P2,P5"));
+    assert_eq!(moved(joined.step(), SERVER_RANGE), "P2 P4 P5");
     check_counts("topics=orders:5&members=A,B", &[(UNIFORM, &[2, 3]), (SERVER_RANGE, &[3, 2])]);
 }
 
@@ -147,7 +147,7 @@ fn assignors_of_the_coordinator_ignore_racks() {
     for id in [UNIFORM, SERVER_RANGE, "share-simple"] {
         assert_eq!(held(story(racks).step(), id), held(story(none).step(), id), "{id}");
     }
-    check_held(racks, &[(RANGE, "A p2,p5 · B p0,p3 · C p1,p4")]);
+    check_held(racks, &[(RANGE, "A P2,P5 · B P0,P3 · C P1,P4")]);
 }
 
 #[test]
@@ -166,6 +166,6 @@ fn an_unknown_assignor_is_refused_in_kafkas_words() {
 fn static_members_come_first_and_by_instance_id() {
     check_held(
         "topics=orders:3&members=a,b:i2,c:i1",
-        &[(RANGE, "a p2 · b p1 · c p0"), (SERVER_RANGE, "a p2 · b p1 · c p0")],
+        &[(RANGE, "a P2 · b P1 · c P0"), (SERVER_RANGE, "a P2 · b P1 · c P0")],
     );
 }

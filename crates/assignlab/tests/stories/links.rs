@@ -35,16 +35,28 @@ fn the_samples_are_stories() {
 
 #[test]
 fn a_link_that_cannot_be_read_says_why() {
-    let page = "Reload it, or open the link where it was made.";
-    check("v=2", &format!("The link is of version 2; this page reads version 1. {page}"));
-    check("topic=a:1", "The link has a field \"topic\" that the assignment lab does not know.");
-    check("topics=a", "The link says topics=a; expected names and partitions, such as orders:6,payments:3.");
-    check("members=A:b:c:d:e", "The link says members=A:b:c:d:e; expected ids of members, such as A,B.");
-    check("do=jump:C", "The link says do=jump:C; expected changes, such as join:C,leave:B,grow:orders:8.");
-    check("do=grow:orders", "The link says do=grow:orders; expected changes, such as join:C,leave:B,grow:orders:8.");
-    check("at=x", "The link says at=x; expected the number of a step, 0 for the start.");
-    check("show=rack", "The link says show=rack; expected names of assignors.");
-    check("links=no", "The link says links=no; expected yes.");
+    let page = "Reload the page, or open the link on the site that created it.";
+    check("v=2", &format!("This link has format version 2, but this page supports only version 1. {page}"));
+    check("topic=a:1", "The link has an unknown parameter \"topic\".");
+    check(
+        "topics=a",
+        "The link has an invalid parameter topics=a. Expected topic names and partition counts, such as orders:6,payments:3.",
+    );
+    check(
+        "members=A:b:c:d:e",
+        "The link has an invalid parameter members=A:b:c:d:e. Expected consumer names, such as A,B.",
+    );
+    check(
+        "do=jump:C",
+        "The link has an invalid parameter do=jump:C. Expected changes, such as join:C,leave:B,grow:orders:8.",
+    );
+    check(
+        "do=grow:orders",
+        "The link has an invalid parameter do=grow:orders. Expected changes, such as join:C,leave:B,grow:orders:8.",
+    );
+    check("at=x", "The link has an invalid parameter at=x. Expected the number of a step, 0 for the start.");
+    check("show=rack", "The link has an invalid parameter show=rack. Expected assignor names, such as client-range.");
+    check("links=no", "The link has an invalid parameter links=no. Expected yes.");
 }
 
 #[test]

@@ -12,25 +12,25 @@ fn check_sentence(link: &str, id: &str, expected: &str) {
 
 #[test]
 fn sentences_say_what_happened() {
-    check_sentence("topics=orders:6&members=A", "client-range", "6 partitions dealt for the first time.");
+    check_sentence("topics=orders:6&members=A", "client-range", "6 partitions are newly assigned.");
     check_sentence(
         "topics=orders:2&members=A&do=grow:orders:3",
         "client-range",
-        "p2 dealt for the first time, 2 stay.",
+        "P2 is newly assigned. 2 partitions stay.",
     );
     check_sentence(
         "topics=orders:6&members=A,B&do=join:C",
         "client-range",
-        "p2 moves to B, p4 and p5 move to C, 3 stay.",
+        "P2 moves to B. P4 and P5 move to C. 3 partitions stay.",
     );
-    check_sentence("topics=orders:1&members=A&do=join:B", "client-sticky", "Nothing moves, 1 stay.");
-    check_sentence(
-        "topics=orders:2&members=A&do=leave:A",
-        "client-sticky",
-        "Nobody is in the group, so no assignor runs.",
-    );
+    check_sentence("topics=orders:1&members=A&do=join:B", "client-sticky", "No partition moves.");
+    check_sentence("topics=orders:2&members=A&do=leave:A", "client-sticky", "The group is empty, so no assignor runs.");
     check_sentence("members=A", "server-uniform", "There is nothing to assign.");
-    check_sentence("topics=a:1,b:1&members=A&do=subscribe:A:a", "client-range", "b-0 is left to nobody, 1 stays.");
+    check_sentence(
+        "topics=a:1,b:1&members=A&do=subscribe:A:a",
+        "client-range",
+        "b-0 is no longer assigned. 1 partition stays.",
+    );
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn every_partition_has_one_member_in_every_step() {
 #[test]
 fn a_deleted_topic_takes_its_partitions_along() {
     let mut story = story("topics=a:2,b:2&members=A,B:::b&do=delete:b");
-    assert_eq!(held(story.step(), "client-sticky"), "A p0,p1 · B");
+    assert_eq!(held(story.step(), "client-sticky"), "A P0,P1 · B");
     assert_eq!(moved(story.step(), "client-sticky"), "");
     story.act(Change::Create(assignlab::Topic::new("b", 2))).unwrap();
     assert_eq!(outcome(story.step(), "client-sticky").dealt.len(), 2, "it is another topic");

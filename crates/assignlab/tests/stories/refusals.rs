@@ -8,7 +8,7 @@ use crate::story;
 #[track_caller]
 fn check(link: &str, expected: &str) {
     let text = Settings::from_link(link).expect_err(link).to_string();
-    assert_eq!(text.strip_prefix("The link cannot be shown: ").unwrap_or(&text), expected, "{link}");
+    assert_eq!(text.strip_prefix("The link cannot be opened. ").unwrap_or(&text), expected, "{link}");
 }
 
 #[test]
@@ -27,32 +27,35 @@ fn kafka_refuses_in_its_own_words() {
 
 #[test]
 fn names_say_what_they_may_be() {
-    let letters = "letters, digits, dots, dashes and underscores";
-    check("members=A B", &format!("A member id is 1 to 24 {letters}; \"A B\" is not."));
-    check("members=A:i/1", &format!("A group.instance.id is 1 to 24 {letters}; \"i/1\" is not."));
-    check("members=A::r.1", "A rack is 1 to 24 letters, digits, dashes and underscores; \"r.1\" is not.");
-    check("topics=..:1", &format!("A topic's name is 1 to 40 {letters}; \"..\" is not."));
-    check("topics=:1", &format!("A topic's name is 1 to 40 {letters}; \"\" is not."));
-    check("members=A,A", "The group has a member A already; ids are unique in a group.");
-    check("members=A&do=leave:B", "The group has no member \"B\".");
+    let letters = "letters, digits, dots, dashes or underscores";
+    check("members=A B", &format!("A consumer name must be 1 to 24 {letters}, not \"A B\"."));
+    check("members=A:i/1", &format!("A group.instance.id must be 1 to 24 {letters}, not \"i/1\"."));
+    check("members=A::r.1", "A rack name must be 1 to 24 letters, digits, dashes or underscores, not \"r.1\".");
+    check("topics=..:1", &format!("A topic name must be 1 to 40 {letters}, not \"..\"."));
+    check("topics=:1", &format!("A topic name must be 1 to 40 {letters}, not \"\"."));
+    check("members=A,A", "The group already has a consumer A. Choose another name.");
+    check("members=A&do=leave:B", "The group has no consumer \"B\".");
     check("members=A:::payments", "There is no topic \"payments\".");
-    check("topics=a:1&members=A:::a~a", "A names a twice; once is enough.");
+    check("topics=a:1&members=A:::a~a", "The subscription of A lists a twice.");
     check(
         "members=A:i1,B:i1",
-        "A has the group.instance.id i1 already; in Kafka the newcomer takes its place, and the older one is fenced.",
+        "A already uses the group.instance.id i1. In Kafka, the new consumer would replace it and A would be fenced.",
     );
 }
 
 #[test]
 fn limits_say_what_to_do() {
-    check("topics=a:0", "A topic has 1 to 100 partitions here, not 0.");
-    check("topics=a:101", "A topic has 1 to 100 partitions here, not 101.");
-    check("topics=a:100,b:100,c:41", "All topics together would have 241 partitions; the lab shows 240.");
-    check("topics=a:1,b:1,c:1,d:1,e:1,f:1,g:1,h:1,i:1", "The lab shows 8 topics; delete one first.");
+    check("topics=a:0", "The lab supports 1 to 100 partitions per topic, not 0.");
+    check("topics=a:101", "The lab supports 1 to 100 partitions per topic, not 101.");
+    check("topics=a:100,b:100,c:41", "The topics would have 241 partitions in total. The lab supports at most 240.");
+    check("topics=a:1,b:1,c:1,d:1,e:1,f:1,g:1,h:1,i:1", "The lab supports at most 8 topics. Delete one first.");
     let members: Vec<String> = (0..25).map(|number| format!("m{number}")).collect();
-    check(&format!("members={}", members.join(",")), "The lab shows 24 members; let one leave first.");
+    check(&format!("members={}", members.join(",")), "The lab supports at most 24 consumers. Remove one first.");
     let changes = vec!["join:B,leave:B"; 21].join(",");
-    check(&format!("members=A&do={changes}"), "A story has 40 changes here; take the present group as a new start.");
+    check(
+        &format!("members=A&do={changes}"),
+        "The lab keeps at most 40 changes. Choose \"Start from here\" to continue.",
+    );
 }
 
 #[test]

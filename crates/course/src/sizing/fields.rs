@@ -70,7 +70,7 @@ impl Sizing {
 }
 
 fn positive(number: Milli) -> Result<Milli, InputError> {
-    if number.0 > 0 { Ok(number) } else { Err(InputError::new("sizing.zero", "It must be more than 0.")) }
+    if number.0 > 0 { Ok(number) } else { Err(InputError::new("sizing.zero", "The value must be greater than 0.")) }
 }
 
 fn count(text: &str, max: u32) -> Result<u32, InputError> {

@@ -38,7 +38,7 @@ impl Milli {
 fn scaled(typed: &str, number: &str, power: i32) -> Result<Milli, InputError> {
     let wrong = || {
         let message = format!("\"{}\" is not a number with at most three decimals.", typed.trim());
-        InputError::new("sizing.number", message).hint("Write for example 60 or 2.5.")
+        InputError::new("sizing.number", message).hint("Enter a number such as 60 or 2.5.")
     };
     let (mantissa, exponent) = number.trim().split_once(['e', 'E']).unwrap_or((number.trim(), "0"));
     let exponent = exponent.parse::<i8>().map_err(|_| wrong())?;

@@ -11,6 +11,7 @@ mod random;
 mod replication;
 mod runner;
 mod sequence;
+mod sizing;
 mod storage;
 mod support;
 mod timeline;

@@ -4,9 +4,8 @@
 //! started, so they change from the start of the story on.
 
 use assignlab::{Change, Member, Plan, Subscription, Topic};
-use yew::{AttrValue, Callback, Html, classes, html};
+use yew::{AttrValue, Callback, Html, html};
 
-use super::card::color;
 use super::lab::{Lab, View};
 use crate::app::controls::TextField;
 use crate::app::part::part;
@@ -20,21 +19,21 @@ pub fn group(lab: &Lab, view: &View) -> Html {
     let joins = accepting(lab, |lab, text| lab.act(Change::Join(Member::new(text.trim()))));
     let creates = accepting(lab, |lab, text| lab.act(Change::Create(topic(text)?)));
     html! {
-        <div class="assign-group">
-            <section class="panel" aria-labelledby="assign-members-title">
-                <h2 id="assign-members-title">{ "Members" }</h2>
-                <ul class="assign-list">{ for plan.members.iter().map(|member| member_row(lab, view, plan, member)) }</ul>
-                { part!(TextField { label: "A member joins", value: "", accept: joins, placeholder: "its id", size: 10 }) }
-                <p class="assign-note">{ "An instance id or a rack is how a program was started, so it changes from the start of the story on." }</p>
+        <div class="lab-columns">
+            <section class="lab-card" aria-labelledby="assign-members-title">
+                <h2 id="assign-members-title">{ "Consumers" }</h2>
+                <ul class="assign-list">{ for plan.members.iter().map(|member| member_row(lab, plan, member)) }</ul>
+                { part!(TextField { label: "Add a consumer named", value: "", accept: joins, placeholder: "worker-1", size: 10 }) }
+                <p class="lab-note">{ "A consumer sets these two configs when it starts, so a change applies to every step." }</p>
             </section>
-            <section class="panel" aria-labelledby="assign-topics-title">
+            <section class="lab-card" aria-labelledby="assign-topics-title">
                 <h2 id="assign-topics-title">{ "Topics" }</h2>
                 <ul class="assign-list">{ for plan.topics.iter().map(|topic| topic_row(lab, topic)) }</ul>
-                <div class="assign-row">
+                <div class="lab-row">
                     { created(lab, plan) }
                     { part!(TextField { label: "Create a topic", value: "", accept: creates, placeholder: "payments 6", size: 14 }) }
                 </div>
-                <p class="assign-note">{ "Racks: where the replicas of p0, p1 and so on are, such as a b c, or a+b b+c for two replicas each. The list begins again at its end. Only the assignors that a member runs look at racks, and only Range and the sticky ones." }</p>
+                <p class="lab-note">{ "List the racks that hold the replicas of P0, P1 and so on: \"a b c\", or \"a+b b+c\" for two replicas each. A short list is repeated. Only Range, Sticky and CooperativeSticky are rack-aware." }</p>
             </section>
         </div>
     }
@@ -49,7 +48,7 @@ fn accepting(
     Callback::from(move |text: AttrValue| accept(&lab, &text))
 }
 
-fn member_row(lab: &Lab, view: &View, plan: &Plan, member: &Member) -> Html {
+fn member_row(lab: &Lab, plan: &Plan, member: &Member) -> Html {
     let id = member.id.clone();
     let set = |write: fn(&mut Member, Option<String>)| {
         let id = id.clone();
@@ -65,12 +64,12 @@ fn member_row(lab: &Lab, view: &View, plan: &Plan, member: &Member) -> Html {
     let instance = set(|member, text| member.instance_id = text);
     let rack = set(|member, text| member.rack = text);
     let leaves = Change::Leave { member: id.clone() };
-    let text = leaves.to_string();
+    let text = format!("Remove {id}");
     html! {
-        <li key={id.clone()} class={color(view, &id)}>
-            <span class="assign-member"><b>{ &id }</b></span>
-            { part!(TextField { label: "instance id", value: member.instance_id.clone().unwrap_or_default(), accept: instance, placeholder: "dynamic", size: 8 }) }
-            { part!(TextField { label: "rack", value: member.rack.clone().unwrap_or_default(), accept: rack, placeholder: "none", size: 6 }) }
+        <li key={id.clone()}>
+            <b>{ &id }</b>
+            { part!(TextField { label: "group.instance.id", value: member.instance_id.clone().unwrap_or_default(), accept: instance, placeholder: "none", size: 8 }) }
+            { part!(TextField { label: "client.rack", value: member.rack.clone().unwrap_or_default(), accept: rack, placeholder: "none", size: 6 }) }
             if plan.topics.len() > 1 { { subscription(lab, plan, member) } }
             <button class="button quiet" onclick={lab.doing(move |lab| lab.try_act(leaves.clone()))}>{ text }</button>
         </li>
@@ -87,12 +86,12 @@ fn subscription(lab: &Lab, plan: &Plan, member: &Member) -> Html {
         let subscription = if all { Subscription::All } else { Subscription::Named(names) };
         let change = Change::Subscribe { member: member.id.clone(), subscription };
         html! {
-            <button key={topic.name.clone()} class={classes!("button")} aria-pressed={is_subscribed.to_string()}
+            <button key={topic.name.clone()} class={"button"} aria-pressed={is_subscribed.to_string()}
                 onclick={lab.doing(move |lab| lab.try_act(change.clone()))}>{ &topic.name }</button>
         }
     };
     html! {
-        <span class="assign-subscription" role="group" aria-label={format!("{} subscribes to", member.id)}>{ for plan.topics.iter().map(button) }</span>
+        <span class="assign-subscription" role="group" aria-label={format!("{} subscribes to", member.id)}>{ "Subscribes to" }{ for plan.topics.iter().map(button) }</span>
     }
 }
 
@@ -116,9 +115,9 @@ fn topic_row(lab: &Lab, topic: &Topic) -> Html {
     let deleted = Change::Delete { topic: name.clone() };
     html! {
         <li key={name.clone()}>
-            <span class="assign-member"><b>{ &name }</b></span>
-            { part!(TextField { label: "partitions", value: topic.partitions.to_string(), accept: partitions, size: 4 }) }
-            { part!(TextField { label: "racks", value: racks_text(topic), accept: racks, placeholder: "none", size: 12 }) }
+            <b>{ &name }</b>
+            { part!(TextField { label: "Partitions", value: topic.partitions.to_string(), accept: partitions, size: 4 }) }
+            { part!(TextField { label: "Replica racks", value: racks_text(topic), accept: racks, placeholder: "none", size: 12 }) }
             <button class="button quiet" onclick={lab.doing(move |lab| lab.try_act(deleted.clone()))}>{ format!("Delete {name}") }</button>
         </li>
     }
@@ -129,7 +128,7 @@ fn created(lab: &Lab, plan: &Plan) -> Html {
     let Some(name) = TOPICS.into_iter().find(|name| plan.topic(name).is_none()) else { return Html::default() };
     let partitions = plan.topics.first().map_or(6, |topic| topic.partitions);
     let onclick = lab.doing(move |lab| lab.try_act(Change::Create(Topic::new(name, partitions))));
-    html! { <button class="button" {onclick}>{ format!("Create {name} with {partitions}") }</button> }
+    html! { <button class="button" {onclick}>{ format!("Create {name} with {partitions} partitions") }</button> }
 }
 
 /// `payments 6`; a name alone has six partitions.
@@ -139,7 +138,7 @@ fn topic(text: &str) -> Result<Topic, String> {
     let partitions = words.next().map_or(Ok(6), whole)?;
     match words.next() {
         None => Ok(Topic::new(name, partitions)),
-        Some(_) => Err("Write a name and a number of partitions, such as payments 6.".to_owned()),
+        Some(_) => Err("Enter a name and a number of partitions, such as payments 6.".to_owned()),
     }
 }
 
@@ -167,7 +166,7 @@ mod tests {
         assert_eq!(topic("payments 3"), Ok(Topic::new("payments", 3)));
         assert_eq!(topic(" payments "), Ok(Topic::new("payments", 6)));
         assert_eq!(topic("payments x"), Err("\"x\" is not a number of partitions, such as 6.".to_owned()));
-        assert_eq!(topic("a 1 2"), Err("Write a name and a number of partitions, such as payments 6.".to_owned()));
+        assert_eq!(topic("a 1 2"), Err("Enter a name and a number of partitions, such as payments 6.".to_owned()));
     }
 
     #[test]

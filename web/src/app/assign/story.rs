@@ -1,78 +1,103 @@
-//! The story: what has happened to the group, one step back or forward, and what can happen next.
-//!
-//! Deliberately not here: what the assignors make of it.
+//! The lab's main inputs: the changes so far, a step back or forward, and the changes that can come next.
 
-use assignlab::{Change, Member, Step};
+use std::rc::Rc;
+
+use assignlab::{Change, Member, SAMPLES, Step};
 use web_sys::HtmlInputElement;
-use yew::{Callback, FocusEvent, Html, MouseEvent, Properties, TargetCast, classes, component, html, use_state_eq};
+use yew::{
+    AttrValue, Callback, FocusEvent, Html, MouseEvent, Properties, TargetCast, classes, component, html, use_state_eq,
+};
 
 use super::lab::{Lab, View};
-use super::samples;
-use crate::app::controls::copy;
+use crate::app::controls::{Choice, Select, copy};
 use crate::app::part::part;
 
-/// How many members get a button to leave beside the steps; all of them have one in the list of members.
+/// Consumers that get a button to remove them here. All of them have one in the list of consumers.
 const LEAVERS: usize = 6;
 
-/// The panel with the steps.
+/// The inputs beside the picture.
 pub fn story(lab: &Lab, view: &View) -> Html {
     let story = &view.settings.story;
     let at = story.at();
-    let next = story.next().map(|change| format!("Next: {change}"));
+    let next = story.next().map_or_else(|| "Next".to_owned(), |change| format!("Next: {change}"));
     html! {
-        <section class="panel assign-story" aria-labelledby="assign-story-title">
-            <div class="assign-row">
-                <h2 id="assign-story-title">{ "What happens" }</h2>
-                { samples(lab) }
+        <section class="lab-inputs" aria-label="Changes to the group">
+            if let Some(error) = &view.error { <p class="lab-error" role="alert">{ error }</p> }
+            <div class="assign-stepper">
+                <button class="button" disabled={at == 0} onclick={lab.doing(move |lab| lab.go(at.saturating_sub(1)))}>{ "Back" }</button>
+                <button class="button primary" disabled={story.next().is_none()} onclick={lab.doing(move |lab| lab.go(at + 1))}>{ next }</button>
+            </div>
+            <div class="lab-row" role="group" aria-label="Change the group">{ acts(lab, view) }</div>
+            if story.step().plan.topics.len() > 1 {
+                <label class="check">
+                    <input type="checkbox" checked={view.settings.has_links} onclick={lab.doing(Lab::toggle_links)} />
+                    { "Link partitions with the same number" }
+                </label>
+            }
+            <h2>{ "Steps" }</h2>
+            <ol class="assign-steps">{ for story.steps().iter().enumerate().map(|(place, step)| step_button(lab, at, place, step)) }</ol>
+            <div class="lab-row">
                 <button class="button" disabled={!view.can_undo} onclick={lab.doing(Lab::undo)}>{ "Undo" }</button>
+                <button class="button" disabled={at == 0} title="Drop the other steps and keep the current group" onclick={lab.doing(Lab::start_here)}>{ "Start from here" }</button>
                 { part!(CopyLink { lab: lab.clone() }) }
             </div>
-            <ol class="assign-steps">{ for story.steps().iter().enumerate().map(|(place, step)| step_button(lab, at, place, step)) }</ol>
-            <div class="assign-row">
-                <button class="button" disabled={at == 0} onclick={lab.doing(move |lab| lab.go(at.saturating_sub(1)))}>{ "Back" }</button>
-                if let Some(next) = next {
-                    <button class="button primary" onclick={lab.doing(move |lab| lab.go(at + 1))}>{ next }</button>
-                }
-                { acts(lab, view) }
-                <button class="button quiet" disabled={at == 0} onclick={lab.doing(Lab::start_here)}>{ "Start from here" }</button>
-            </div>
+            { samples(lab) }
         </section>
     }
 }
 
 fn step_button(lab: &Lab, at: usize, place: usize, step: &Step) -> Html {
-    let text = step.change.as_ref().map_or_else(|| start(step), Change::to_string);
     let later = (place > at).then_some("later");
     html! {
         <li key={place}>
             <button class={classes!("assign-step", later)} aria-current={(place == at).then_some("step")} onclick={lab.doing(move |lab| lab.go(place))}>
-                <span class="assign-number">{ place }</span>{ text }
+                <span class="assign-number">{ place + 1 }</span>{ step_title(step) }
             </button>
         </li>
     }
 }
 
-fn start(step: &Step) -> String {
-    match step.plan.members.as_slice() {
-        [] => "Start, nobody yet".to_owned(),
-        [one] => format!("Start with {}", one.id),
-        members => format!("Start with {} members", members.len()),
+/// "C joins", "Start with 3 consumers".
+pub fn step_title(step: &Step) -> String {
+    match (&step.change, step.plan.members.as_slice()) {
+        (Some(change), _) => change.to_string(),
+        (None, []) => "Start with no consumers".to_owned(),
+        (None, [one]) => format!("Start with {}", one.id),
+        (None, members) => format!("Start with {} consumers", members.len()),
     }
 }
 
-/// A newcomer, and everybody who could leave; not what comes next anyway.
+/// Buttons that add a consumer, add a partition to the first topic, and remove a consumer.
 fn acts(lab: &Lab, view: &View) -> Html {
-    let story = &view.settings.story;
-    let plan = &story.step().plan;
-    let joins =
-        Change::Join(Member::new(free_id(&plan.members.iter().map(|member| member.id.as_str()).collect::<Vec<_>>())));
-    let leaves = plan.members.iter().take(LEAVERS).map(|member| Change::Leave { member: member.id.clone() });
-    let all = [joins].into_iter().chain(leaves).filter(|change| story.next() != Some(change));
-    let button = |change: Change| {
-        let text = change.to_string();
+    let plan = &view.settings.story.step().plan;
+    let ids: Vec<&str> = plan.members.iter().map(|member| member.id.as_str()).collect();
+    let joins = ("Add a consumer".to_owned(), Change::Join(Member::new(free_id(&ids))));
+    let grows = plan.topics.first().map(|topic| {
+        ("Add a partition".to_owned(), Change::Grow { topic: topic.name.clone(), partitions: topic.partitions + 1 })
+    });
+    let leaves =
+        ids.iter().take(LEAVERS).map(|id| (format!("Remove {id}"), Change::Leave { member: (*id).to_owned() }));
+    let button = |(text, change): (String, Change)| {
         html! { <button key={text.clone()} class="button" onclick={lab.doing(move |lab| lab.try_act(change.clone()))}>{ text }</button> }
     };
-    html! { <>{ for all.map(button) }</> }
+    html! { <>{ for [joins].into_iter().chain(grows).chain(leaves).map(button) }</> }
+}
+
+/// The menu of examples.
+fn samples(lab: &Lab) -> Html {
+    let onselect = {
+        let lab = lab.clone();
+        Callback::from(move |value: AttrValue| {
+            if let Some((_, link)) = value.parse().ok().and_then(|place: usize| SAMPLES.get(place)) {
+                lab.open_sample(link);
+            }
+        })
+    };
+    let choices = SAMPLES.iter().enumerate().map(|(place, (title, _))| Choice::new(place.to_string(), *title));
+    let sample = lab.sample();
+    let own = sample.is_none().then(|| Choice::new("", "Your own group"));
+    let selected = sample.map(|place| place.to_string()).unwrap_or_default();
+    part!(Select { legend: "Example", choices: choices.chain(own).collect::<Rc<[_]>>(), selected, onselect })
 }
 
 /// The id for the next member: after A, B the letter C, after c1, c2 the id c3.

@@ -35,7 +35,7 @@ pub fn Agreement(props: &AgreementProps) -> Html {
         counts.iter().enumerate().map(|(index, count)| Choice::new(index.to_string(), count.to_string())).collect();
     let everyone = props.measure.of(report.disagreement(count));
     html! {
-        <section class="panel" aria-labelledby="keys-agreement-title">
+        <section class="lab-card" aria-labelledby="keys-agreement-title">
             <h2 id="keys-agreement-title">{ "Where clients agree" }</h2>
             { part!(Segments { legend: "Partitions", choices, selected: count.to_string(), onselect }) }
             if clients.len() < 2 {
@@ -43,7 +43,7 @@ pub fn Agreement(props: &AgreementProps) -> Html {
             } else {
                 <div class="table-frame" tabindex="0" role="region" aria-label="Agreement of each pair of clients">
                     <table class="table keys-matrix">
-                        <caption class="hidden-visually">{ format!("Share of {}s that two clients place alike, of {} partitions", props.measure.noun(), counts[count]) }</caption>
+                        <caption class="hidden-visually">{ format!("Percentage of {}s for which two clients pick the same one of {} partitions", props.measure.noun(), counts[count]) }</caption>
                         <thead><tr><td></td>{ for clients.iter().map(|client| html! { <th key={client.id} scope="col">{ client.name }</th> }) }</tr></thead>
                         <tbody>
                             { for (0..clients.len()).map(|row| html! {
@@ -55,7 +55,7 @@ pub fn Agreement(props: &AgreementProps) -> Html {
                         </tbody>
                     </table>
                 </div>
-                <p>{ format!("Not all clients agree on {everyone} of the {}s.", props.measure.noun()) }</p>
+                <p class="lab-note">{ format!("At least two clients disagree on {everyone} of the {}s.", props.measure.noun()) }</p>
             }
         </section>
     }
@@ -71,7 +71,7 @@ fn cell(props: &AgreementProps, count: usize, row: usize, column: usize) -> Html
             html! { <td key={column} class={format!("number shade-{}", points / 1_000)}>{ share.to_string() }</td> }
         }
         None => {
-            html! { <td key={column} class="number none" title="At least one of the two does not place by the key">{ "–" }</td> }
+            html! { <td key={column} class="number none" title="At least one of them has no fixed partition for a key">{ "–" }</td> }
         }
     }
 }

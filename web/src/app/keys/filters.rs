@@ -50,18 +50,18 @@ pub fn Filters(props: &FiltersProps) -> Html {
     let all = outcome.report.key_count();
     html! {
         <div class="keys-filters">
-            <div class="field-row">
-                { part!(TextField { label: "Find in keys", value: shown_bytes(outcome, &filter.contains), size: 14, accept: find }) }
+            <div class="lab-row">
+                { part!(TextField { label: "Key contains", value: shown_bytes(outcome, &filter.contains), size: 14, accept: find }) }
                 { button("Clients disagree".into(), filter.disagrees, Filter { disagrees: !filter.disagrees, ..filter.clone() }) }
-                { button("Moves when growing".into(), filter.moves, Filter { moves: !filter.moves, ..filter.clone() }) }
+                { button("Moves when the topic grows".into(), filter.moves, Filter { moves: !filter.moves, ..filter.clone() }) }
                 if let Some((place, partition)) = filter.partition {
                     { button(format!("{} ×", place_text(outcome, place, partition)), true, Filter { partition: None, ..filter.clone() }) }
                 }
             </div>
             { part!(Sharing { lab: lab.clone(), outcome: outcome.clone() }) }
             <p class="keys-shown" role="status">{
-                if *shown == all { format!("{} in the table", plural(all as u64, "key")) }
-                else { format!("{} of {} in the table", plural(*shown as u64, "key"), super::group(all as u64)) }
+                if *shown == all { format!("Showing {}", plural(all as u64, "key")) }
+                else { format!("Showing {} of {}", super::grouped(*shown as u64), plural(all as u64, "key")) }
             }</p>
         </div>
     }
@@ -118,8 +118,8 @@ fn Sharing(props: &SharingProps) -> Html {
     };
     html! {
         <form class="keys-sharing" {onsubmit}>
-            <div class="field-row">
-                <label class="field inline"><span>{ "Which of my keys share a partition with" }</span>
+            <div class="lab-row">
+                <label class="field inline"><span>{ "Keys in the same partition as" }</span>
                     <input class="mono" type="text" size="14" autocomplete="off" spellcheck="false" placeholder="user-3"
                         value={(*key).clone()} {oninput} {onkeydown} /></label>
                 { part!(PlaceChoice { outcome: props.outcome.clone(), place: chosen, onselect }) }
@@ -142,5 +142,5 @@ fn ask(lab: &Lab, outcome: &Outcome, text: &str, place: Place) -> Result<String,
     let Some(partition) = explanation.partition() else { return Err(explanation.sentence()) };
     let load = outcome.report.loads(place)[partition as usize];
     lab.select(Filter { partition: Some((place, partition)), ..Filter::default() }, Order::Input);
-    Ok(format!("{} {} of yours are there with {}.", explanation.sentence(), plural(load.keys, "key"), client.name))
+    Ok(format!("{} {} puts {} of your keys there.", explanation.sentence(), client.name, super::grouped(load.keys)))
 }

@@ -1,12 +1,10 @@
-//! The answer in sentences, what was read in numbers, and the lines that could not be read.
-//!
-//! Deliberately not here: charts.
+//! The results in sentences, and a report on the input: what was read, and which lines were invalid.
 
-use keylab::{Overlap, Place, Report, Share};
+use keylab::{BadLines, Comparison, Overlap, Place, Report, Share};
 use yew::{Html, Properties, component, html};
 
 use super::lab::{Outcome, Shared};
-use super::{Measure, group, plural};
+use super::{Measure, grouped, plural};
 
 /// What was found.
 #[derive(Clone, PartialEq, Properties)]
@@ -35,29 +33,18 @@ impl Measure {
     }
 }
 
-/// The headline and the numbers below it.
+/// The main results. Unlike the picture, they always count every key.
 #[component]
 pub fn Findings(props: &FindingsProps) -> Html {
     let Outcome { parsed, report, .. } = &*props.outcome;
-    let facts = [
-        ("different keys", parsed.keys.len() as u64),
-        ("records", parsed.keys.weight_total()),
-        ("lines with a key", parsed.rows.into()),
-        ("repeated keys", parsed.repeated_rows().into()),
-        ("blank lines left out", parsed.blank_lines.into()),
-        ("bad lines", parsed.bad_lines.count().into()),
-    ];
-    let shown = facts.into_iter().filter(|(name, number)| *number > 0 || *name == "bad lines");
+    let (sampled, all) = (Comparison::sample_size(&parsed.keys) as u64, parsed.keys.len() as u64);
     html! {
-        <section class="keys-findings" aria-label="What was found">
+        <>
             { for sentences(report, props.measure).into_iter().map(|sentence| html! { <p class="keys-answer">{ sentence }</p> }) }
-            <dl class="keys-facts">
-                { for shown.map(|(name, number)| html! { <div key={name}><dt>{ name }</dt><dd>{ group(number) }</dd></div> }) }
-            </dl>
-            if parsed.spaced_rows > 0 {
-                <p class="keys-note">{ format!("{} begin or end with white space. It is a part of the key, so it is hashed.", plural(parsed.spaced_rows.into(), "key")) }</p>
+            if sampled < all {
+                <p class="lab-note">{ format!("The picture counts only the first {}. These findings and the tables count all {}.", plural(sampled, "key"), grouped(all)) }</p>
             }
-        </section>
+        </>
     }
 }
 
@@ -70,16 +57,16 @@ fn sentences(report: &Report, measure: Measure) -> Vec<String> {
         let share = measure.of(report.agreement(0, 0, 1));
         sentences.push(if share.whole == 0 {
             format!(
-                "{} and {} cannot be compared: at least one of them does not place by the key.",
+                "{} and {} cannot be compared: at least one of them has no fixed partition for a key.",
                 first.name, second.name
             )
         } else {
             let of = plural(share.whole, measure.noun());
             format!(
-                "{} and {} agree on {} of {of} at {} partitions ({share}).",
+                "{} and {} pick the same partition for {} of {of} ({share}) when there are {} partitions.",
                 first.name,
                 second.name,
-                group(share.part),
+                grouped(share.part),
                 counts[0]
             )
         });
@@ -89,9 +76,9 @@ fn sentences(report: &Report, measure: Measure) -> Vec<String> {
         if share.whole > 0 {
             let of = plural(share.whole, measure.noun());
             sentences.push(format!(
-                "From {from} to {to} partitions, {} moves {} of {of} ({share}).",
+                "With {}, growing from {from} to {to} partitions moves {} of {of} ({share}).",
                 first.name,
-                group(share.part)
+                grouped(share.part)
             ));
         }
     }
@@ -100,30 +87,53 @@ fn sentences(report: &Report, measure: Measure) -> Vec<String> {
     if busiest > 0 {
         let times = format!("{}.{:02}", busiest / 100, busiest % 100);
         sentences.push(format!(
-            "The busiest of {} partitions gets {times} times its even share of records with {}.",
-            counts[0], clients[0].name
+            "With {} and {} partitions, the busiest partition gets {times} times the average number of records.",
+            clients[0].name, counts[0]
         ));
     }
     sentences
 }
 
-/// Whose lines.
+/// Whose input.
 #[derive(Clone, PartialEq, Properties)]
-pub struct BadLinesProps {
+pub struct InputReportProps {
     /// Keys and placements.
     pub outcome: Shared<Outcome>,
 }
 
-/// The lines that gave no key.
+/// What was read in numbers, and the lines that gave no key.
 #[component]
-pub fn BadLinesList(props: &BadLinesProps) -> Html {
-    let bad = &props.outcome.parsed.bad_lines;
+pub fn InputReport(props: &InputReportProps) -> Html {
+    let parsed = &props.outcome.parsed;
+    let facts = [
+        ("Distinct keys", parsed.keys.len() as u64),
+        ("Records", parsed.keys.weight_total()),
+        ("Lines with a key", parsed.rows.into()),
+        ("Repeated keys", parsed.repeated_rows().into()),
+        ("Blank lines skipped", parsed.blank_lines.into()),
+        ("Invalid lines", parsed.bad_lines.count().into()),
+    ];
+    let shown = facts.into_iter().filter(|(name, number)| *number > 0 || *name == "Invalid lines");
+    html! {
+        <>
+            <dl class="keys-facts">
+                { for shown.map(|(name, number)| html! { <div key={name}><dt>{ name }</dt><dd>{ grouped(number) }</dd></div> }) }
+            </dl>
+            if parsed.spaced_rows > 0 {
+                <p class="lab-note">{ format!("Found leading or trailing whitespace in {}. It is part of the key, so it changes the hash.", plural(parsed.spaced_rows.into(), "key")) }</p>
+            }
+            { bad_lines(&parsed.bad_lines) }
+        </>
+    }
+}
+
+fn bad_lines(bad: &BadLines) -> Html {
     if bad.count() == 0 {
         return Html::default();
     }
     let rest = bad.count() as usize - bad.listed().len();
     html! {
-        <details class="panel keys-bad" open={bad.count() <= 20}>
+        <details class="keys-bad" open={bad.count() <= 20}>
             <summary>{ format!("{} could not be read", plural(bad.count().into(), "line")) }</summary>
             <div class="table-frame" tabindex="0" role="region" aria-label="Lines that could not be read">
                 <table class="table">
@@ -140,7 +150,7 @@ pub fn BadLinesList(props: &BadLinesProps) -> Html {
                 </table>
             </div>
             if rest > 0 {
-                <p>{ format!("And {} more.", plural(rest as u64, "line")) }</p>
+                <p>{ format!("{} more are not listed.", grouped(rest as u64)) }</p>
             }
         </details>
     }

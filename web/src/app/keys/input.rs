@@ -8,8 +8,8 @@ use keylab::{Column, Format, Header, KeyEncoding, Layout, ParseOptions, Parsed};
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, DragEvent, HtmlInputElement, HtmlTextAreaElement};
 use yew::{
-    AttrValue, Callback, Event, Html, InputEvent, KeyboardEvent, Properties, TargetCast, classes, component, html,
-    use_node_ref, use_state_eq,
+    AttrValue, Callback, Event, FocusEvent, Html, InputEvent, KeyboardEvent, Properties, TargetCast, classes,
+    component, html, use_node_ref, use_state_eq,
 };
 
 use super::lab::{Lab, Shared, TYPED_BYTES_MAX, sample};
@@ -25,10 +25,6 @@ pub struct InputProps {
     pub text: AttrValue,
     /// Name and size of an input that does not.
     pub input_name: Option<AttrValue>,
-    /// How the input is read.
-    pub parse: ParseOptions,
-    /// The last input that was read.
-    pub parsed: Option<Shared<Parsed>>,
 }
 
 /// The panel of the input.
@@ -55,12 +51,10 @@ pub fn InputPanel(props: &InputProps) -> Html {
         })
     };
     html! {
-        <section class={classes!("panel", "keys-input", is_over.then_some("over"))} aria-labelledby="keys-input-title"
+        <section class={classes!("keys-input", is_over.then_some("over"))} aria-label="Your keys"
             {ondragover} {ondragleave} {ondrop}>
-            <h2 id="keys-input-title">{ "Your keys" }</h2>
             { part!(Text { lab: props.lab.clone(), text: props.text.clone(), input_name: props.input_name.clone() }) }
             { part!(Buttons { lab: props.lab.clone(), has_input: !props.text.is_empty() || props.input_name.is_some() }) }
-            { part!(Reading { lab: props.lab.clone(), parse: props.parse.clone(), parsed: props.parsed.clone() }) }
         </section>
     }
 }
@@ -101,14 +95,21 @@ fn Text(props: &TextProps) -> Html {
         }
     });
     let onkeydown = Callback::from(|event: KeyboardEvent| event.stop_propagation());
+    // Typing or pasting replaces the sample rather than adding to it.
+    let onfocus = Callback::from(|event: FocusEvent| {
+        let field: HtmlTextAreaElement = event.target_unchecked_into();
+        if field.value() == *sample() {
+            field.select();
+        }
+    });
     if let Some(name) = &props.input_name {
         return html! { <p class="keys-source"><span class="mono">{ name }</span></p> };
     }
     html! {
         <label class="field keys-text">
-            <span>{ "One key a line, or CSV: type, paste, or drop a file" }</span>
-            <textarea rows="9" spellcheck="false" autocomplete="off" autocapitalize="off" placeholder={"user-1\nuser-2\nuser-3"}
-                value={props.text.clone()} {oninput} {onpaste} {onkeydown} />
+            <span>{ "Your keys: one per line, or CSV" }</span>
+            <textarea rows="6" spellcheck="false" autocomplete="off" autocapitalize="off" placeholder={"user-1\nuser-2\nuser-3"}
+                value={props.text.clone()} {oninput} {onpaste} {onkeydown} {onfocus} />
         </label>
     }
 }
@@ -144,11 +145,11 @@ fn Buttons(props: &ButtonsProps) -> Html {
     let lab = props.lab.clone();
     let clear = Callback::from(move |_| lab.clear());
     html! {
-        <div class="button-row">
-            <button class="button" onclick={choose}>{ "Choose a file" }</button>
+        <div class="lab-row">
+            <button class="button" title="You can also drop a file here" onclick={choose}>{ "Open a file" }</button>
             <input ref={chooser} class="hidden-visually" type="file" tabindex="-1" aria-label="A file with keys"
                 accept=".csv,.tsv,.txt,text/csv,text/plain,text/tab-separated-values" {onchange} />
-            <button class="button" onclick={put_sample}>{ "Sample: user-1 to user-30" }</button>
+            <button class="button" onclick={put_sample}>{ "Sample keys" }</button>
             if props.has_input {
                 <button class="button quiet" onclick={clear}>{ "Clear" }</button>
             }
@@ -156,16 +157,20 @@ fn Buttons(props: &ButtonsProps) -> Html {
     }
 }
 
+/// How the input is read.
 #[derive(Clone, PartialEq, Properties)]
-struct ReadingProps {
-    lab: Lab,
-    parse: ParseOptions,
-    parsed: Option<Shared<Parsed>>,
+pub struct ReadingProps {
+    /// The lab.
+    pub lab: Lab,
+    /// The options in force.
+    pub parse: ParseOptions,
+    /// The last input that was read.
+    pub parsed: Option<Shared<Parsed>>,
 }
 
-/// The choices about the form of the input; what was found out stands beside "find out".
+/// The options for the input's format. Each automatic choice says what it detected.
 #[component]
-fn Reading(props: &ReadingProps) -> Html {
+pub fn Reading(props: &ReadingProps) -> Html {
     let (lab, parse) = (&props.lab, &props.parse);
     let layout = props.parsed.as_ref().map(|parsed| &parsed.layout);
     let is_csv = match parse.format {
@@ -183,9 +188,9 @@ fn Reading(props: &ReadingProps) -> Html {
         lab_of_blank.set_parse(|parse| parse.blank_lines_are_keys = is_key);
     });
     html! {
-        <div class="keys-reading">
-            { part!(Select { legend: "Keys are", choices: encodings(), selected: parse.encoding.name(), onselect: set(|parse, value| parse.encoding = KeyEncoding::by_name(value).unwrap_or_default()) }) }
-            { part!(Select { legend: "Lines are", choices: formats(layout), selected: parse.format.name(), onselect: set(|parse, value| {
+        <div class="lab-row keys-reading">
+            { part!(Select { legend: "Key encoding", choices: encodings(), selected: parse.encoding.name(), onselect: set(|parse, value| parse.encoding = KeyEncoding::by_name(value).unwrap_or_default()) }) }
+            { part!(Select { legend: "Format", choices: formats(layout), selected: parse.format.name(), onselect: set(|parse, value| {
                     parse.format = Format::by_name(value).unwrap_or_default();
                     (parse.key_column, parse.count_column) = (Column::Auto, Some(Column::Auto));
                 }) }) }
@@ -195,7 +200,7 @@ fn Reading(props: &ReadingProps) -> Html {
                 { part!(Select { legend: "Count column", choices: count_columns(parse, layout), selected: column_value(parse.count_column.as_ref()), onselect: set(|parse, value| parse.count_column = column_by_value(value)) }) }
             } else {
                 <label class="check"><input type="checkbox" checked={parse.blank_lines_are_keys} onchange={blank} />
-                    { "A blank line is an empty key" }</label>
+                    { "Treat a blank line as an empty key" }</label>
             }
         </div>
     }
@@ -208,7 +213,7 @@ fn encodings() -> Rc<[Choice]> {
 fn formats(layout: Option<&Layout>) -> Rc<[Choice]> {
     let found = layout.map_or(String::new(), |layout| format!(": {}", layout.format.words()));
     let label = |format: Format| match format {
-        Format::Auto => format!("Find out{found}"),
+        Format::Auto => format!("Auto{found}"),
         other => other.words().to_owned(),
     };
     Format::ALL.iter().map(|(format, name, _)| Choice::new(*name, label(*format))).collect()
@@ -216,11 +221,11 @@ fn formats(layout: Option<&Layout>) -> Rc<[Choice]> {
 
 fn headers(layout: Option<&Layout>) -> Rc<[Choice]> {
     let found = match layout {
-        Some(layout) if layout.header => "Find out: a header",
-        Some(_) => "Find out: a key",
-        None => "Find out",
+        Some(layout) if layout.header => "Auto: header",
+        Some(_) => "Auto: data",
+        None => "Auto",
     };
-    [Choice::new("auto", found), Choice::new("yes", "is a header"), Choice::new("no", "is a key")].into()
+    [Choice::new("auto", found), Choice::new("yes", "Header"), Choice::new("no", "Data")].into()
 }
 
 fn header_name(header: Header) -> &'static str {
@@ -241,18 +246,18 @@ fn header_by_name(name: &str) -> Header {
 
 fn key_columns(parse: &ParseOptions, layout: Option<&Layout>) -> Rc<[Choice]> {
     let found = layout.and_then(|layout| layout.columns.get(layout.key_column));
-    let auto = found.map_or("Find out".to_owned(), |name| format!("Find out: {name}"));
+    let auto = found.map_or("Auto".to_owned(), |name| format!("Auto: {name}"));
     columns(vec![Choice::new("auto", auto)], Some(&parse.key_column), layout)
 }
 
 fn count_columns(parse: &ParseOptions, layout: Option<&Layout>) -> Rc<[Choice]> {
     let found = layout.map(|layout| layout.count_column.and_then(|index| layout.columns.get(index)));
     let auto = match found {
-        None => "Find out".to_owned(),
-        Some(None) => "Find out: none".to_owned(),
-        Some(Some(name)) => format!("Find out: {name}"),
+        None => "Auto".to_owned(),
+        Some(None) => "Auto: none".to_owned(),
+        Some(Some(name)) => format!("Auto: {name}"),
     };
-    let first = vec![Choice::new("auto", auto), Choice::new("none", "None: a line is one record")];
+    let first = vec![Choice::new("auto", auto), Choice::new("none", "None (one record per line)")];
     columns(first, parse.count_column.as_ref(), layout)
 }
 

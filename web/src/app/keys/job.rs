@@ -157,7 +157,7 @@ async fn feed_file(
 }
 
 fn unreadable() -> String {
-    "The file could not be read: it may have been moved or changed. Choose it again.".to_owned()
+    "The file could not be read. It may have been moved or changed, so open it again.".to_owned()
 }
 
 async fn feed(

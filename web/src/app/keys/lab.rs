@@ -141,9 +141,9 @@ impl PartialEq for Lab {
 /// Longer texts are not put into the text field: browsers become slow with them.
 pub const TYPED_BYTES_MAX: usize = 128 << 10;
 
-/// What the sample button puts in.
+/// The keys that the lab opens with: few enough for the picture to name each.
 pub fn sample() -> AttrValue {
-    (1..=30).map(|number| format!("user-{number}\n")).collect::<String>().into()
+    AttrValue::Static("alice\nbob\ncarol\nnoah\nerin\nfrank\ngrace\nheidi\nivan\njudy\nkai\nmax\n")
 }
 
 impl Lab {
@@ -184,7 +184,7 @@ impl Lab {
     pub fn open_link(&self, text: &str) {
         let checked = Settings::from_link(text).map_err(|error| error.to_string()).and_then(|settings| {
             Plan::new(&settings.clients, &settings.counts)
-                .map_err(|error| format!("the link cannot be shown: {error}"))?;
+                .map_err(|error| format!("the link cannot be opened: {error}"))?;
             Ok(settings)
         });
         match checked {

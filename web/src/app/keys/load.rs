@@ -9,7 +9,7 @@ use yew::{AttrValue, Callback, Html, Properties, component, html, use_state_eq};
 
 use super::lab::{Lab, Outcome, Shared};
 use super::moves::bar;
-use super::{Measure, group, plural};
+use super::{Measure, grouped, plural};
 use crate::app::controls::{Choice, Select};
 use crate::app::part::part;
 use engine::order::Order as _;
@@ -43,12 +43,12 @@ pub fn LoadChart(props: &LoadProps) -> Html {
     };
     let apart = report.not_by_key(place);
     html! {
-        <section class="panel keys-load" aria-labelledby="keys-load-title">
+        <section class="lab-card keys-load" aria-labelledby="keys-load-title">
             <h2 id="keys-load-title">{ "Load per partition" }</h2>
             { part!(PlaceChoice { outcome: props.outcome.clone(), place, onselect }) }
             { bars(props, place) }
             if apart.keys > 0 {
-                <p class="keys-note">{ format!("{} ({}) are not placed by the key by this client.", plural(apart.keys, "key"), plural(apart.records, "record")) }</p>
+                <p class="lab-note">{ format!("This client has no fixed partition for {} ({}).", plural(apart.keys, "key"), plural(apart.records, "record")) }</p>
             }
             { heaviest(props, place) }
             { busiest_table(props, plan) }
@@ -81,7 +81,7 @@ pub fn PlaceChoice(props: &PlaceChoiceProps) -> Html {
     let select_count =
         props.onselect.reform(move |value: AttrValue| Place { count: value.parse().unwrap_or(0), ..place });
     html! {
-        <div class="field-row">
+        <div class="lab-row">
             { part!(Select { legend: "Client", choices: clients, selected: place.client.to_string(), onselect: select_client }) }
             { part!(Select { legend: "Partitions", choices: counts, selected: place.count.to_string(), onselect: select_count }) }
         </div>
@@ -96,7 +96,7 @@ fn bars(props: &LoadProps, place: Place) -> Html {
     };
     let (total, most) = (loads.iter().map(number).sum(), loads.iter().map(number).max().unwrap_or(0));
     if total == 0 {
-        return html! { <p>{ "This client does not place by the key, so the keys say nothing about its load." }</p> };
+        return html! { <p>{ "This client has no fixed partition for a key, so the load cannot be computed." }</p> };
     }
     let row = |partition: usize| row(props, place, partition, number(&loads[partition]), total, most);
     if loads.len() <= ROWS_MAX {
@@ -106,10 +106,10 @@ fn bars(props: &LoadProps, place: Place) -> Html {
     order.order_by_key(|partition| (std::cmp::Reverse(number(&loads[*partition])), *partition));
     let heights = loads.iter().map(|load| number(load) * 1_000 / most.max(1));
     let label = format!(
-        "{} partitions; the busiest gets {} and an even share is {}",
+        "{} partitions; the busiest gets {} and the average is {}",
         loads.len(),
-        group(most),
-        group(total / loads.len() as u64)
+        grouped(most),
+        grouped(total / loads.len() as u64)
     );
     html! {
         <>
@@ -118,7 +118,7 @@ fn bars(props: &LoadProps, place: Place) -> Html {
                     <rect key={x} class="fill" x={x.to_string()} y={(1_000 - height).to_string()} width="1" height={height.to_string()} />
                 }) }
             </svg>
-            <p>{ format!("From partition 0 to {}. The busiest:", loads.len() - 1) }</p>
+            <p>{ format!("The chart shows partitions 0 to {}. These are the busiest:", loads.len() - 1) }</p>
             <table class="table keys-bars">{ head(props.measure) }<tbody>{ for order.into_iter().take(BUSIEST).map(row) }</tbody></table>
         </>
     }
@@ -129,7 +129,7 @@ fn head(measure: Measure) -> Html {
     html! {
         <thead><tr>
             <th scope="col">{ "Partition" }</th><th scope="col" class="number">{ unit }</th>
-            <th scope="col" class="number">{ "Share" }</th><td class="wide"></td>
+            <th scope="col" class="number">{ "Percent" }</th><td class="wide"></td>
         </tr></thead>
     }
 }
@@ -141,8 +141,8 @@ fn row(props: &LoadProps, place: Place, partition: usize, number: u64, total: u6
     });
     html! {
         <tr key={partition}>
-            <th scope="row"><button class="link" {onclick} title="Show its keys in the table">{ format!("partition {partition}") }</button></th>
-            <td class="number">{ group(number) }</td>
+            <th scope="row"><button class="link" {onclick} title="Show its keys in the table">{ format!("Partition {partition}") }</button></th>
+            <td class="number">{ grouped(number) }</td>
             <td class="number">{ Share { part: number, whole: total }.to_string() }</td>
             <td class="wide">{ bar(Share { part: number, whole: most }.basis_points().unwrap_or(0)) }</td>
         </tr>
@@ -160,7 +160,7 @@ fn heaviest(props: &LoadProps, place: Place) -> Html {
     let item = |key: usize| {
         let partition = report
             .partition(place, key)
-            .map_or("not by the key".to_owned(), |partition| format!("partition {partition}"));
+            .map_or("no fixed partition".to_owned(), |partition| format!("partition {partition}"));
         let share = Share { part: keys.weight(key), whole: keys.weight_total() };
         html! {
             <li key={key}><span class="mono">{ parse.encoding.show(keys.key(key)) }</span>
@@ -169,7 +169,7 @@ fn heaviest(props: &LoadProps, place: Place) -> Html {
     };
     html! {
         <>
-            <h3>{ "Heaviest keys" }</h3>
+            <h3>{ "Hottest keys" }</h3>
             <ol class="keys-heavy">{ for report.heaviest().iter().take(SHOWN).map(|key| item(*key as usize)) }</ol>
         </>
     }
@@ -183,11 +183,11 @@ fn busiest_table(props: &LoadProps, plan: &Plan) -> Html {
     };
     html! {
         <>
-            <h3>{ "Records on the busiest partition, in even shares" }</h3>
+            <h3>{ "Skew: records in the busiest partition, compared with the average" }</h3>
             <div class="table-frame" tabindex="0" role="region" aria-label="Busiest partition of each client and count">
                 <table class="table">
                     <thead><tr><th scope="col">{ "Client" }</th>
-                        { for plan.counts().iter().map(|count| html! { <th key={*count} scope="col" class="number">{ format!("of {count}") }</th> }) }
+                        { for plan.counts().iter().map(|count| html! { <th key={*count} scope="col" class="number">{ format!("{count} partitions") }</th> }) }
                     </tr></thead>
                     <tbody>
                         { for plan.clients().iter().enumerate().map(|(client, entry)| html! {

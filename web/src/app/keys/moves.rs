@@ -5,7 +5,7 @@
 use yew::{Html, Properties, component, html};
 
 use super::lab::{Outcome, Shared};
-use super::{Measure, group};
+use super::{Measure, grouped};
 
 /// Whose moves.
 #[derive(Clone, PartialEq, Properties)]
@@ -23,7 +23,7 @@ pub fn Moves(props: &MovesProps) -> Html {
     let counts = report.plan().counts();
     let steps: Vec<_> = (0..counts.len()).flat_map(|from| (from + 1..counts.len()).map(move |to| (from, to))).collect();
     html! {
-        <section class="panel" aria-labelledby="keys-moves-title">
+        <section class="lab-card" aria-labelledby="keys-moves-title">
             <h2 id="keys-moves-title">{ "What moves when the topic grows" }</h2>
             if steps.is_empty() {
                 <p>{ "Add a second partition count to compare." }</p>
@@ -31,9 +31,9 @@ pub fn Moves(props: &MovesProps) -> Html {
                 <div class="table-frame" tabindex="0" role="region" aria-label="Moves of each client">
                     <table class="table keys-moves">
                         <thead><tr>
-                            <th scope="col">{ "Client" }</th><th scope="col">{ "Growth" }</th>
+                            <th scope="col">{ "Client" }</th><th scope="col">{ "Partitions" }</th>
                             <th scope="col" class="number">{ format!("{}s that move", capital(props.measure.noun())) }</th>
-                            <th scope="col" class="number">{ "Share" }</th><td class="wide"></td>
+                            <th scope="col" class="number">{ "Percent" }</th><td class="wide"></td>
                         </tr></thead>
                         <tbody>
                             { for (0..report.plan().clients().len()).flat_map(|client| steps.iter().map(move |step| (client, *step)))
@@ -55,7 +55,7 @@ fn row(props: &MovesProps, client: usize, from: usize, to: usize) -> Html {
         <tr key={format!("{client}-{from}-{to}")}>
             <th scope="row">{ name }</th>
             <td class="mono">{ format!("{} → {}", counts[from], counts[to]) }</td>
-            <td class="number">{ if points.is_some() { group(share.part) } else { "not by the key".to_owned() } }</td>
+            <td class="number">{ if points.is_some() { grouped(share.part) } else { "no fixed partition".to_owned() } }</td>
             <td class="number">{ points.map_or("–".to_owned(), |_| share.to_string()) }</td>
             <td class="wide">{ bar(points.unwrap_or(0)) }</td>
         </tr>

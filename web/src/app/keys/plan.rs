@@ -50,14 +50,15 @@ pub fn PlanPanel(props: &PlanProps) -> Html {
         })
     };
     html! {
-        <section class="panel keys-plan" aria-labelledby="keys-plan-title">
-            <h2 id="keys-plan-title">{ "Clients and partition counts" }</h2>
-            <h3>{ "Clients" }</h3>
+        <section class="keys-plan" aria-label="Clients and partition counts">
+            <h2>{ "Clients to compare" }</h2>
             <ul class="chips">{ for chosen(&props.settings).map(|client| client_chip(client, &change_clients)) }</ul>
             { part!(Catalogue { chosen: props.settings.clients.clone(), onpick: change_clients }) }
-            <h3>{ "Partitions" }</h3>
-            <ul class="chips">{ for props.settings.counts.iter().map(|count| count_chip(*count, &remove_count)) }</ul>
-            { part!(TextField { label: "Add counts", value: "", placeholder: "24, 48", size: 10, accept: add_counts }) }
+            <h2>{ "Partition counts to compare" }</h2>
+            <div class="lab-row">
+                <ul class="chips">{ for props.settings.counts.iter().map(|count| count_chip(*count, &remove_count)) }</ul>
+                { part!(TextField { label: "Add counts", value: "", placeholder: "24, 48", size: 6, accept: add_counts }) }
+            </div>
             if let Some(reason) = &*refused {
                 <p class="field-error" role="alert">{ sentence(reason) }</p>
             }
@@ -76,7 +77,7 @@ fn toggle(clients: &mut Vec<String>, id: &str) {
 fn add_counts(lab: &Lab, text: &str) -> Result<(), String> {
     let numbers = text.split([',', ' ', ';']).filter(|part| !part.is_empty());
     let counts: Result<Vec<u32>, _> = numbers.map(str::parse).collect();
-    let counts = counts.map_err(|_| "Expected numbers of partitions, such as 24 or 24, 48.".to_owned())?;
+    let counts = counts.map_err(|_| "Enter one or more partition counts, such as 24, 48.".to_owned())?;
     lab.set_plan(|settings| settings.counts.extend(counts)).map_err(|reason| sentence(&reason))
 }
 
@@ -122,15 +123,15 @@ fn Catalogue(props: &CatalogueProps) -> Html {
     let found: Vec<_> = partitioner::clients().iter().filter(|client| matches(client, &wanted)).collect();
     html! {
         <details class="keys-catalogue">
-            <summary>{ format!("Add a client: {} in the catalogue", partitioner::clients().len()) }</summary>
+            <summary>{ format!("Add a client ({} available)", partitioner::clients().len()) }</summary>
             <label class="field">
-                <span>{ "Search by name, language or rule" }</span>
+                <span>{ "Search by name, language or hash" }</span>
                 <input type="search" placeholder="python, sticky, crc32" value={(*wanted).clone()} {oninput} {onkeydown} />
             </label>
             <p class="hidden-visually" role="status">{ format!("{} found", found.len()) }</p>
-            <ul class="keys-clients" tabindex="0" aria-label="Clients of the catalogue">{ for found.iter().map(|client| entry(client, props)) }</ul>
+            <ul class="keys-clients" tabindex="0" aria-label="Available clients">{ for found.iter().map(|client| entry(client, props)) }</ul>
             if found.is_empty() {
-                <p>{ "No client is called that. Try the language, or the name of the hash." }</p>
+                <p>{ "No client matches. Try a language or the name of a hash function." }</p>
             }
         </details>
     }

@@ -5,7 +5,7 @@
 use yew::{Callback, Html, Properties, component, html};
 
 use super::lab::{Lab, Phase, Step};
-use super::{group, sentence};
+use super::{grouped, sentence};
 
 /// What to show.
 #[derive(Clone, PartialEq, Properties)]
@@ -36,17 +36,17 @@ pub fn Progress(props: &ProgressProps) -> Html {
             <div class="keys-working">
                 <label for="keys-progress">{ format!("{} …", doing(*step)) }</label>
                 <progress id="keys-progress" max={progress.total.to_string()} value={progress.done.to_string()} />
-                <span class="mono" aria-hidden="true">{ format!("{} of {} {}", group(progress.done), group(progress.total), unit(*step)) }</span>
+                <span class="mono" aria-hidden="true">{ format!("{} of {} {}", grouped(progress.done), grouped(progress.total), unit(*step)) }</span>
                 <button class="button" onclick={cancel}>{ "Cancel" }</button>
             </div>
         },
         Phase::Cancelled(step) => html! {
-            <p class="keys-note">
-                { format!("{} was cancelled. What is shown is from before.", doing(*step)) }
+            <p class="lab-note">
+                { format!("{} was cancelled. The page still shows the previous results.", doing(*step)) }
                 <button class="button" onclick={again}>{ "Read the keys again" }</button>
             </p>
         },
-        Phase::Failed(error) => html! { <p class="keys-note bad">{ sentence(error) }</p> },
+        Phase::Failed(error) => html! { <p class="lab-error">{ sentence(error) }</p> },
     };
     html! { <div class="keys-progress" role="status">{ body }</div> }
 }
@@ -54,7 +54,7 @@ pub fn Progress(props: &ProgressProps) -> Html {
 fn doing(step: Step) -> &'static str {
     match step {
         Step::Reading => "Reading",
-        Step::Placing => "Placing",
+        Step::Placing => "Hashing",
         Step::Sorting => "Sorting",
         Step::Writing => "Writing the file",
     }

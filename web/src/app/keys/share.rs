@@ -42,17 +42,17 @@ pub fn SharePanel(props: &ShareProps) -> Html {
         Callback::from(move |event: Event| state.set(event.target_unchecked_into::<HtmlInputElement>().checked()))
     };
     html! {
-        <section class="panel keys-share" aria-labelledby="keys-share-title">
-            <h2 id="keys-share-title">{ "Take it with you" }</h2>
-            <div class="field-row">
-                <button class="button primary" onclick={export} disabled={props.busy}>{ format!("Export CSV: {}", plural(props.rows as u64, "key")) }</button>
+        <section class="lab-card keys-share" aria-labelledby="keys-share-title">
+            <h2 id="keys-share-title">{ "Export and share" }</h2>
+            <div class="lab-row">
+                <button class="button primary" onclick={export} disabled={props.busy}>{ format!("Export {} as CSV", plural(props.rows as u64, "key")) }</button>
                 <label class="check"><input type="checkbox" checked={*guard} onchange={check(&guard)} />
-                    { "Safe for spreadsheets: an apostrophe before keys that look like formulas" }</label>
+                    { "Put an apostrophe before keys that a spreadsheet would run as formulas" }</label>
             </div>
-            <div class="field-row">
+            <div class="lab-row">
                 { part!(LinkButton { settings: props.settings.clone(), outcome: props.outcome.clone(), with_keys: *with_keys }) }
                 <label class="check"><input type="checkbox" checked={*with_keys} onchange={check(&with_keys)} />
-                    { "Put my keys into the link: everybody who gets it can read them" }</label>
+                    { "Include my keys in the link. Anyone who has it can read them." }</label>
             </div>
         </section>
     }

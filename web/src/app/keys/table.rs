@@ -4,7 +4,8 @@
 
 use keylab::{Filter, Order, Place};
 use partitioner::Decision;
-use scene::Palette;
+use picture::Tone;
+use picture::marks::KeyStyle;
 use web_sys::HtmlElement;
 use yew::{
     Callback, Event, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, classes, component, html, use_effect_with,
@@ -12,8 +13,7 @@ use yew::{
 };
 
 use super::lab::{Lab, Outcome, Rows, Shared};
-use super::{filters, group};
-use crate::app::panels::key_text_chip;
+use super::{filters, grouped};
 use crate::app::part::part;
 
 /// Rows in sight. The style sheet gives the region room for them.
@@ -83,7 +83,6 @@ pub fn KeyTable(props: &TableProps) -> Html {
         Callback::from(move |key: u32| chosen.set(Some(key)))
     };
     let visible = &props.rows[shown..count.min(shown + ROWS)];
-    let palette = Palette::default();
     html! {
         <>
             <div ref={region} class="keys-region" tabindex="0" role="region" aria-label="Keys and their partitions" {onscroll} {onkeydown}>
@@ -91,13 +90,13 @@ pub fn KeyTable(props: &TableProps) -> Html {
                     <table class="table keys-rows" aria-rowcount={(count + 2).to_string()}>
                         { head(props) }
                         <tbody>
-                            { for visible.iter().enumerate().map(|(index, key)| row(props, &palette, shown + index, *key, &choose)) }
+                            { for visible.iter().enumerate().map(|(index, key)| row(props, shown + index, *key, &choose)) }
                         </tbody>
                     </table>
                 </div>
             </div>
             if count == 0 {
-                <p>{ "No key fits these filters." }</p>
+                <p>{ "No key matches these filters." }</p>
             }
             if let Some(key) = *chosen {
                 { part!(Details { lab: props.lab.clone(), outcome: props.outcome.clone(), position: key as usize }) }
@@ -153,7 +152,7 @@ fn head(props: &TableProps) -> Html {
                 <th scope="col" rowspan="2" class="number" aria-sort={sorted(props.order == Order::Weight, "descending")}>{ sort(props, "Records", Order::Weight) }</th>
                 { for plan.clients().iter().map(|client| html! { <th key={client.id} scope="colgroup" colspan={columns.to_string()} class="client">{ client.name }</th> }) }
                 <th scope="col" rowspan="2">{ "Clients" }</th>
-                <th scope="col" rowspan="2">{ "Growth" }</th>
+                <th scope="col" rowspan="2">{ "On growth" }</th>
             </tr>
             <tr>
                 { for (0..plan.clients().len()).map(|client| html! {
@@ -161,7 +160,7 @@ fn head(props: &TableProps) -> Html {
                         <th scope="col" class="number client">{ "Hash" }</th>
                         { for plan.counts().iter().enumerate().map(|(index, count)| {
                             let order = Order::Partition(Place { client, count: index });
-                            html! { <th key={*count} scope="col" class="number" aria-sort={sorted(props.order == order, "ascending")}>{ sort(props, &format!("of {count}"), order) }</th> }
+                            html! { <th key={*count} scope="col" class="number" aria-sort={sorted(props.order == order, "ascending")}>{ sort(props, &format!("{count} partitions"), order) }</th> }
                         }) }
                     </>
                 }) }
@@ -181,7 +180,7 @@ fn sort(props: &TableProps, label: &str, order: Order) -> Html {
     html! { <button class="sort" title="Sort by this column" {onclick}>{ label }<span aria-hidden="true">{ mark }</span></button> }
 }
 
-fn row(props: &TableProps, palette: &Palette, index: usize, key: u32, choose: &Callback<u32>) -> Html {
+fn row(props: &TableProps, index: usize, key: u32, choose: &Callback<u32>) -> Html {
     let Outcome { parsed, parse, report, .. } = &*props.outcome;
     let (keys, position) = (&parsed.keys, key as usize);
     let bytes = keys.key(position);
@@ -190,9 +189,9 @@ fn row(props: &TableProps, palette: &Palette, index: usize, key: u32, choose: &C
     let plan = report.plan();
     html! {
         <tr key={key} aria-rowindex={(index + 3).to_string()}>
-            <th scope="row" class="sticky"><button class="key-button" title="How each client places this key" {onclick}>{ key_text_chip(palette, bytes, &text) }</button></th>
+            <th scope="row" class="sticky"><button class="key-button" title="Show how each client picks its partition" {onclick}>{ chip(position, text) }</button></th>
             <td class="number">{ keys.line(position) }</td>
-            <td class="number">{ group(keys.weight(position)) }</td>
+            <td class="number">{ grouped(keys.weight(position)) }</td>
             { for plan.clients().iter().enumerate().map(|(client, entry)| html! {
                 <>
                     <td class="number hash client">{ hash(entry, bytes, plan.counts()[0]) }</td>
@@ -205,6 +204,16 @@ fn row(props: &TableProps, palette: &Palette, index: usize, key: u32, choose: &C
     }
 }
 
+/// A key in the color that it has in the picture. A blank key is quoted, so that there is something to see.
+fn chip(position: usize, text: String) -> Html {
+    let color = match KeyStyle::nth(position).tone {
+        Tone::Series(number) => Some(format!("k{number}")),
+        _ => None,
+    };
+    let text = if text.trim().is_empty() { format!("\"{text}\"") } else { text };
+    html! { <span class={classes!("key", color)}><span class="key-text">{ text }</span></span> }
+}
+
 /// A partition; marked where the key was elsewhere at the next smaller count.
 fn partition_cell(props: &TableProps, client: usize, count: usize, key: usize) -> Html {
     let report = &props.outcome.report;
@@ -212,7 +221,7 @@ fn partition_cell(props: &TableProps, client: usize, count: usize, key: usize) -
     let before = count.checked_sub(1).and_then(|count| report.partition(Place { client, count }, key));
     let has_moved = before.is_some() && partition.is_some() && before != partition;
     html! {
-        <td key={count} class={classes!("number", has_moved.then_some("moved"))} title={has_moved.then_some("Moved from the next smaller count")}>
+        <td key={count} class={classes!("number", has_moved.then_some("moved"))} title={has_moved.then_some("In a different partition than with the next smaller count")}>
             if has_moved { <span aria-hidden="true">{ "↷ " }</span> }
             { partition.map_or("–".to_owned(), |partition| partition.to_string()) }
         </td>
@@ -266,7 +275,7 @@ fn Details(props: &DetailsProps) -> Html {
         html! { <li key={format!("{}-{}", place.client, place.count)}><b>{ client.name }</b><span>{ sentence }</span>{ for share }</li> }
     };
     html! {
-        <section class="keys-details" aria-label="How clients place the chosen key" role="status">
+        <section class="keys-details" aria-label="How each client partitions the selected key" role="status">
             <h3 class="mono">{ parse.encoding.show(bytes) }</h3>
             <p class="mono bytes">{ spaced_hex(bytes) }</p>
             <ul>{ for plan.places().map(item) }</ul>

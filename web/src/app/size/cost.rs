@@ -1,0 +1,89 @@
+//! What a partition count costs the cluster and the producer, next to the cost of a thousand partitions.
+
+use course::sizing::{BATCH_SIZE, BUFFER_MEMORY, Plan, Sizing};
+use yew::{Html, html};
+
+/// The other count of the comparison: the one that is often asked for.
+const MANY: u32 = 1_000;
+
+/// The section.
+pub fn cost(sizing: &Sizing, plan: &Plan) -> Html {
+    let many = Sizing { chosen: Some(MANY), ..*sizing }.plan();
+    let Ok(many) = many else { return Html::default() };
+    let groups: Vec<String> = plan.even_groups.iter().map(u32::to_string).collect();
+    let even = match groups.is_empty() {
+        true => "This count does not split evenly among any group of 2 to 24 consumers.".to_owned(),
+        false => format!(
+            "This count splits evenly among {} consumers.",
+            views::words::list(&groups).replace(" and ", " or ")
+        ),
+    };
+    let row = |what: &'static str, value: fn(&Plan) -> String| {
+        html! { <tr key={what}><th scope="row">{ what }</th><td>{ value(plan) }</td><td>{ value(&many) }</td></tr> }
+    };
+    html! {
+        <section class="lab-card size-cost" aria-label="Cost">
+            <h2>{ format!("The cost of {}", views::words::count(plan.count.into(), "partition")) }</h2>
+            <p>{ even }</p>
+            <div class="lab-columns">
+                <div class="table-frame" tabindex="0" role="region" aria-label="Cost by partition count">
+                    <table class="table">
+                        <thead><tr><th scope="col">{ "Partitions" }</th><th scope="col">{ plan.count }</th><th scope="col">{ grouped(u64::from(MANY)) }</th></tr></thead>
+                        <tbody>
+                            { row("Replicas in the cluster", |plan| grouped(plan.replicas)) }
+                            { row("Replicas per broker", |plan| plan.replicas_per_broker.to_string()) }
+                            { row("Leaders per broker", |plan| plan.leaders_per_broker.to_string()) }
+                            { row("Leader elections when a broker fails", |plan| format!("about {}", rounded(plan))) }
+                            { row("Throughput per partition", |plan| format!("{} B/s", grouped(plan.bytes_per_partition))) }
+                            { row("Bytes per batch with linger.ms=5", |plan| grouped(plan.bytes_per_linger)) }
+                            { row("Producer memory for open batches", |plan| share(plan.open_batches_bytes)) }
+                        </tbody>
+                    </table>
+                </div>
+                <div>
+                    <h3>{ "How full a batch gets in 5 ms" }</h3>
+                    { meter(plan.count, plan.bytes_per_linger) }
+                    { meter(many.count, many.bytes_per_linger) }
+                    <p class="lab-note">{ format!("A full bar is the default batch.size of {} bytes. More partitions mean smaller batches, and more overhead for the same traffic.", grouped(BATCH_SIZE)) }</p>
+                </div>
+            </div>
+        </section>
+    }
+}
+
+/// A bar that shows which part of a batch fills in one linger.
+fn meter(count: u32, bytes: u64) -> Html {
+    let percent = (bytes * 100 / BATCH_SIZE).min(100);
+    let text = format!("{} partitions: {} bytes", grouped(u64::from(count)), grouped(bytes));
+    html! {
+        <p class="size-meter" key={count}>
+            <span>{ &text }</span>
+            <svg viewBox="0 0 100 6" preserveAspectRatio="none" role="img" aria-label={format!("{text}, {percent} percent of a batch")}>
+                <rect class="track" x="0" y="0" width="100" height="6" rx="2" />
+                <rect class="fill" x="0" y="0" width={percent.max(1).to_string()} height="6" rx="2" />
+            </svg>
+        </p>
+    }
+}
+
+/// Elections are whole; the average is rounded to the nearest.
+fn rounded(plan: &Plan) -> u64 {
+    (plan.leaders_per_broker.0 + 500) / 1_000
+}
+
+fn share(bytes: u64) -> String {
+    format!("{} KiB, {}% of buffer.memory", grouped(bytes / 1_024), bytes * 100 / BUFFER_MEMORY)
+}
+
+/// Digits in groups of three: `1,250,000`.
+pub fn grouped(number: u64) -> String {
+    let digits = number.to_string();
+    let mut text = String::new();
+    for (place, digit) in digits.chars().enumerate() {
+        if place > 0 && (digits.len() - place).is_multiple_of(3) {
+            text.push(',');
+        }
+        text.push(digit);
+    }
+    text
+}
