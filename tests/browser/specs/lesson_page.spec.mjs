@@ -210,7 +210,7 @@ test.describe("addresses and links", () => {
     await context.grantPermissions(["clipboard-read", "clipboard-write"]);
     await openLesson(page, "commit-in-two-phases?step=prepare");
     const shown = async () => [await caption(page).innerText(), await page.locator(".readout").innerText()];
-    await button(page, "Topic").click();
+    await page.getByRole("combobox", { name: "More views" }).selectOption("topic");
     await button(page, "Copy link").click();
     await expect(settings(page).getByRole("status")).toHaveText("Copied");
     const [before, link] = [await shown(), await page.evaluate(() => navigator.clipboard.readText())];
