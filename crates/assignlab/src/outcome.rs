@@ -214,8 +214,8 @@ impl Held {
             ..GroupTopic::default()
         });
         let ids: Vec<&str> = plan.members.iter().map(|member| member.id.as_str()).collect();
-        // Simplified: members that share a bucket of Java's map come in the order in which they joined; a coordinator
-        // walks through its own table first, which may turn two of them around.
+        // Simplified: when member ids share a hash bucket, they are ordered by join time. A real coordinator iterates
+        // over its own table first, which can swap two of them.
         let order = java::hash_map_order(&ids);
         let members = order.iter().map(|&place| self.member(assignor, plan, place as usize));
         let given = assignor.assign(&Group { topics: topics.collect(), members: members.collect() })?;

@@ -1,7 +1,7 @@
 //! The tools' Admin client: gives commands to the timeline and waits for their answers in simulated time.
 //!
-//! Simplified: reads are taken from the cluster's state at once, without Metadata, DescribeConfigs and
-//! ListOffsets requests of their own; Kafka's tools ask a broker and get what that broker knows.
+//! Simplified: the tools read cluster state directly. Kafka's tools send Metadata, DescribeConfigs and ListOffsets
+//! requests and see only what that broker knows.
 
 use engine::command::{ElectionKind, Outcome};
 use engine::snapshot::{BrokerState, Snapshot};

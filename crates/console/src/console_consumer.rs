@@ -1,8 +1,8 @@
 //! kafka-console-consumer.sh: records as lines.
 //!
 //! Follows `ConsoleConsumer` of 4.3.1; the lines are made in `console_consumer/formatter.rs`.
-//! Simplified: kafka-console-consumer.sh reads the leaders' logs without Fetch requests and without a group of
-//! its own, so it neither waits for a rebalance nor shows up among the consumers. It does not take `--group`.
+//! Simplified: kafka-console-consumer.sh reads the leaders' logs directly, without Fetch requests or a consumer group.
+//! It never waits for a rebalance, is not listed as a consumer and does not support `--group`.
 
 mod arguments;
 mod formatter;

@@ -27,9 +27,9 @@ const PURPOSE: &str = "This tool helps to parse a log file and dump its contents
 pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("cluster-metadata-decoder", "", "Read the log as cluster metadata; not in this console."),
     option("deep-iteration", "", "Show each record too, without key and value."),
-    option("files", "a.log,b.index", "The files; always needed."),
+    option("files", "a.log,b.index", "The files to dump (required)."),
     option("help", "", "Show this list."),
-    option("index-sanity-check", "", "Only check that an index is sound."),
+    option("index-sanity-check", "", "Only run a sanity check on the index."),
     option("key-decoder-class", "[class]", "Class for keys; this console shows text."),
     option("max-bytes", "size", "Read only that much of a log file."),
     option("max-message-size", "size", "Size of the largest batch; no effect here."),
@@ -91,7 +91,7 @@ fn dump(
     help_or_version(words, |name| options.has(name), PURPOSE)?;
     options.require(&["files"]).map_err(Stop::Usage)?;
     if let Some(decoder) = DECODERS.iter().find(|name| options.has(name)) {
-        return Err(Stop::Terse(format!("This console has no such logs yet, so --{decoder} shows nothing.")));
+        return Err(Stop::Terse(format!("This console cannot decode that log format, so --{decoder} shows nothing.")));
     }
     let files = options.text("files").map_err(failed("MultipleArgumentsForOptionException"))?.unwrap_or_default();
     let bytes_max = options.int("max-bytes").map_err(failed("OptionArgumentConversionException"))?;

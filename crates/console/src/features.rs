@@ -60,9 +60,7 @@ fn describe<O: Observer>(timeline: &mut Timeline<O>, words: &[String], printed: 
     match command {
         None => return Err(wrong("too few arguments")),
         Some(command) if LATER.contains(&command) => {
-            return Err(format!(
-                "{command} is not in this console: the levels of a scenario are those it begins with.\n"
-            ));
+            return Err(format!("{command} is not simulated. Set feature levels in the scenario instead.\n"));
         }
         Some(command) if !COMMANDS.contains(&command) => {
             return Err(wrong(&format!("argument command: invalid choice: '{command}' (choose from 'describe')")));
@@ -78,7 +76,8 @@ fn describe<O: Observer>(timeline: &mut Timeline<O>, words: &[String], printed: 
     for (name, lowest, highest, new) in FEATURES {
         let level = levels.get(name).map_or_else(|| new.to_string(), u16::to_string);
         printed.stdout.push_str(&format!(
-            // Simplified: Kafka counts the records of the metadata log here.
+            // Simplified: the epoch that kafka-features.sh prints is a counter of the simulation. Kafka prints an
+            // offset in the metadata log.
             "Feature: {name}\tSupportedMinVersion: {lowest}\tSupportedMaxVersion: {highest}\tFinalizedVersionLevel: {level}\tEpoch: {}\n",
             snapshot.moment.sequence
         ));
@@ -127,7 +126,7 @@ mod tests {
         check(
             "--bootstrap-server b upgrade",
             1,
-            "upgrade is not in this console: the levels of a scenario are those it begins with.",
+            "upgrade is not simulated. Set feature levels in the scenario instead.",
         );
     }
 }

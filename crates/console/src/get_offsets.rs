@@ -25,9 +25,9 @@ const PURPOSE: &str = "An interactive shell for getting topic-partition offsets.
 
 /// Every option, in name order.
 pub(crate) const OPTIONS: &[OptionSpec] = &[
-    option("bootstrap-server", "host:port", "A broker to connect to; always needed."),
-    option("command-config", "file", "Settings of the Admin client; this console ignores it."),
-    option("exclude-internal-topics", "", "Leave out Kafka's own topics."),
+    option("bootstrap-server", "host:port", "The broker to connect to (required)."),
+    option("command-config", "file", "Admin client configs; ignored by this console."),
+    option("exclude-internal-topics", "", "Exclude internal topics."),
     option("help", "", "Show this list."),
     option("partitions", "0,1,...", "Only these partitions of each topic."),
     option("time", "which", "latest (-1), earliest (-2), max-timestamp (-3) and others, or Unix milliseconds."),
@@ -177,8 +177,8 @@ fn uploaded_until(disk: &impl Disk, broker: u32, topic: &str, partition: u32) ->
 }
 
 /// Timestamps and offsets of everything that a reader may see.
-/// Simplified: of records without content, and of those that the broker stamped, the batch tells one
-/// timestamp and its first offset.
+/// Simplified: when kafka-get-offsets.sh searches by time, a batch of filler records or one with `LogAppendTime` counts
+/// as a single timestamp at its base offset.
 fn stamped<'a>(
     disk: &'a impl Disk,
     broker: u32,

@@ -19,8 +19,8 @@ const PATIENCE: Duration = Duration::from_secs(30);
 
 /// Every option, in name order.
 pub(crate) const OPTIONS: &[OptionSpec] = &[
-    option("bootstrap-server", "host:port", "A broker to connect to; always needed."),
-    option("command-config", "file", "Settings of the Admin client; this console ignores it."),
+    option("bootstrap-server", "host:port", "The broker to connect to (required)."),
+    option("command-config", "file", "Admin client configs; ignored by this console."),
     option("consumer", "", "Only groups of consumers, of both protocols, and groups that have only offsets."),
     option("group-type", "type", "Only groups of this type: classic, consumer, share or streams."),
     option("help", "", "Show this list."),

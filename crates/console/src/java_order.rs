@@ -1,7 +1,8 @@
 //! The order in which Java's hash tables give their entries out, for messages that list partitions.
 //!
-//! Follows `HashMap` with its default capacity and load factor. Simplified: entries of one bucket stay
-//! in the order of insertion; the trees that Java makes of crowded buckets are not built.
+//! Follows `HashMap` with its default capacity and load factor.
+//! Simplified: where a tool lists partitions in Java's `HashMap` order, entries in one bucket stay in insertion order.
+//! Java turns crowded buckets into trees.
 
 use engine::command::PartitionName;
 use engine::order::Order;

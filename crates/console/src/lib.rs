@@ -76,13 +76,15 @@ pub enum ConsoleError {
     #[error("bash: unexpected EOF while looking for matching `{0}'")]
     UnclosedQuote(char),
     /// A character that means something to a shell, outside of quotes.
-    #[error("This console runs one command at a time: put '{0}' into quotes if it belongs to an argument.")]
+    #[error("This console runs one command at a time. Put '{0}' in quotes if it is part of an argument.")]
     ShellSyntax(char),
     /// No such program.
     #[error("bash: {0}: command not found")]
     UnknownCommand(String),
     /// Lines after a command that reads none.
-    #[error("This console runs one command at a time, and {0} reads no lines: \"{1}\" is left over.")]
+    #[error(
+        "This console runs one command at a time, and {0} does not read input. Remove the extra line: \"{1}\" was not run."
+    )]
     LinesLeft(String, String),
 }
 
@@ -223,7 +225,7 @@ fn run_tool<O: Observer>(timeline: &mut Timeline<O>, tool: Tool, arguments: &[St
         Tool::ServerStart => storage::start_server(timeline, arguments),
         Tool::Later(name) => Printed {
             exit: 1,
-            stderr: format!("{name} is not in this console yet; kafka-topics.sh and others are.\n"),
+            stderr: format!("{name} is not simulated. Try another tool, such as kafka-topics.sh.\n"),
             ..Printed::default()
         },
     }

@@ -22,10 +22,10 @@ const PURPOSE: &str = "This tool helps to query log directory usage on the speci
 
 /// Every option, in name order.
 pub(crate) const OPTIONS: &[OptionSpec] = &[
-    option("bootstrap-server", "host:port", "A broker to connect to; always needed."),
+    option("bootstrap-server", "host:port", "The broker to connect to (required)."),
     option("broker-list", "1,2,...", "The brokers to ask; all of them without it."),
-    option("command-config", "file", "Settings of the Admin client; this console ignores it."),
-    option("describe", "", "Describe the log directories; always needed."),
+    option("command-config", "file", "Admin client configs; ignored by this console."),
+    option("describe", "", "Describe the log directories (required)."),
     option("help", "", "Show this list."),
     option("topic-list", "a,b,...", "The topics to list; all of them without it."),
     option("version", "", "Show Kafka's version."),

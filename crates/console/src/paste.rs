@@ -165,7 +165,7 @@ fn assignment(topic: &str, partitions: &BTreeMap<u32, Vec<u32>>, pasted: &mut Pa
     let (_, first) = partitions.first_key_value()?;
     if *last >= PARTITIONS_MAX {
         pasted.note(format!(
-            "{topic} has a partition {last}; a scenario has {PARTITIONS_MAX} of them at most, so it is left out."
+            "{topic} has a partition {last}, which is left out because a topic is limited to {PARTITIONS_MAX} partitions."
         ));
         return None;
     }

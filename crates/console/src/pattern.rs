@@ -1,7 +1,8 @@
 //! The tools' topic pattern: a regular expression that has to match the whole name.
 //!
-//! Follows `TopicFilter.IncludeList` of 4.3.1. Simplified: look-around, back references and the other
-//! features of Java's expressions that need backtracking are not read.
+//! Follows `TopicFilter.IncludeList` of 4.3.1.
+//! Simplified: topic patterns in the tools do not support lookaround, backreferences or other Java regex features that
+//! need backtracking.
 
 use regex_lite::Regex;
 

@@ -25,7 +25,7 @@ pub(crate) fn run<O: Observer>(timeline: &mut Timeline<O>, words: &[String]) -> 
             Ok(())
         }
         Some("format") => format_directory(timeline, &words[1..], &mut printed),
-        Some("info") => Err("info is not in this console: there is no disk to look at.".to_string()),
+        Some("info") => Err("info is not simulated. Use format or random-uuid.".to_string()),
         Some("random-uuid") => Err(format!("unrecognized arguments: '{}'", words[1])),
         Some(other) => Err(format!("invalid choice: '{other}' (choose from 'format', 'random-uuid')")),
         None => Err("too few arguments".to_string()),

@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::panel::Panel;
 use crate::predict::Answer;
 use crate::probe::{self, Reading};
+use crate::reworded;
 use crate::settings::Settings;
 
 /// Events since a step began that its condition may look at: the newest ones.
@@ -76,7 +77,7 @@ pub enum Condition {
     Seen {
         /// The event kind, such as `sticky_partition_switched`.
         kind: String,
-        /// Part of its sentence.
+        /// Part of its stable text: the `sentence` of the JavaScript API, which the event log may word differently.
         #[serde(default, skip_serializing_if = "String::is_empty")]
         contains: String,
         /// How many; 1 by default.
@@ -216,13 +217,13 @@ impl Condition {
                 };
                 seen.events.iter().filter(fits).count() as u64 >= *at_least
             }
-            Condition::Refused { contains } => seen.refused.contains(contains.as_str()),
+            Condition::Refused { contains } => reworded::contains(seen.refused, contains),
             Condition::Failed { contains } => seen.events.iter().any(|event| fails_with(event, contains)),
             Condition::State { path, is } => probe::read(snapshot, path).is_ok_and(|found| found == *is),
             Condition::AtLeast { path, number } => {
                 matches!(probe::read(snapshot, path), Ok(Reading::Number(found)) if found >= *number)
             }
-            Condition::Printed { contains } => seen.printed.contains(contains.as_str()),
+            Condition::Printed { contains } => reworded::contains(seen.printed, contains),
             Condition::Set { setting, value } => seen.settings.get(setting).as_ref() == Some(value),
             Condition::Open { panel } => seen.panels.contains(panel),
             Condition::Answered { prediction } => seen.progress.answered(seen.lesson, prediction).is_some(),

@@ -335,17 +335,20 @@ impl Lesson {
     fn validate(&self) -> Result<(), InputError> {
         let invalid = |message: String| InputError::new("lesson.invalid", message);
         if self.acts.is_empty() {
-            return Err(invalid("A lesson has at least one act.".to_string()).at("act"));
+            return Err(invalid("The lesson has no acts. Add at least one [[act]].".to_string()).at("act"));
         }
         let mut seen = BTreeMap::new();
         for (number, act) in self.acts.iter().enumerate() {
             for (place, step) in act.steps.iter().enumerate() {
                 let path = format!("act[{number}].step[{place}]");
                 if seen.insert(step.id.as_str(), ()).is_some() {
-                    return Err(invalid(format!("Two steps are called \"{}\".", step.id)).at(path));
+                    return Err(invalid(format!("Two steps have the id \"{}\". Rename one of them.", step.id)).at(path));
                 }
                 if step.later.is_some() && step.action.is_some() {
-                    return Err(invalid("A step that waits has no action.".to_string()).at(path));
+                    return Err(invalid(
+                        "A step that waits cannot also have an action. Remove one of the two.".to_string(),
+                    )
+                    .at(path));
                 }
                 if let Some(ask) = step.ask.as_deref().filter(|ask| self.prediction(ask).is_none()) {
                     return Err(invalid(format!("There is no prediction \"{ask}\".")).at(format!("{path}.ask")));

@@ -17,6 +17,7 @@ pub mod panel;
 pub mod predict;
 pub mod probe;
 pub mod read;
+mod reworded;
 pub mod scenario_file;
 mod scrub;
 pub mod search;

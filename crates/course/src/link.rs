@@ -121,7 +121,7 @@ pub enum LinkError {
         max: u32,
     },
     /// The content is not what was shared.
-    #[error("The link was changed or cut off on its way: its checksum does not match. Copy it again as a whole.")]
+    #[error("The link was changed or cut off, so its checksum does not match. Copy the whole link again.")]
     Checksum,
     /// It cannot be a link.
     #[error("This is not a Logarium link: {reason}")]
@@ -130,7 +130,7 @@ pub enum LinkError {
         reason: String,
     },
     /// It is whole, but its scenario cannot be used.
-    #[error("The link is whole, but its scenario cannot be used: {reason}")]
+    #[error("The link is intact, but its scenario cannot be used: {reason}")]
     Scenario {
         /// What is wrong.
         reason: String,
@@ -260,7 +260,7 @@ fn bytes_of(text: &str) -> Result<Vec<u8>, LinkError> {
             LinkError::broken(format!("character {} is \"{}\".", place + 1, char::from(byte)))
         }
         DecodeError::InvalidByte(place, _) => {
-            LinkError::broken(format!("character {} is no letter, digit, - or _.", place + 1))
+            LinkError::broken(format!("character {} is not a letter, a digit, - or _.", place + 1))
         }
         // A length or a last character that no whole link can have: something is missing at the end.
         _ => LinkError::Checksum,
@@ -294,7 +294,7 @@ fn drop_secrets(content: &mut Value) {
 fn read_content(content: &[u8]) -> Result<Shared, LinkError> {
     let json = miniz_oxide::inflate::decompress_to_vec_with_limit(content, CONTENT_BYTES_MAX)
         .map_err(|_| LinkError::broken("its content cannot be unpacked, or is too large."))?;
-    let strange = || LinkError::broken("its content is not what a link holds.");
+    let strange = || LinkError::broken("its content has an unexpected format.");
     let mut tree = std::str::from_utf8(&json).ok().and_then(|json| tree::of_json(json).ok()).ok_or_else(strange)?;
     drop_secrets(&mut tree);
     let shared: Shared = read::value(&tree).map_err(|refused| refused.input_error("link.scenario"))?;
@@ -303,7 +303,7 @@ fn read_content(content: &[u8]) -> Result<Shared, LinkError> {
     }
     let ordered = shared.commands.windows(2).all(|pair| pair[0].moment.time <= pair[1].moment.time);
     if !ordered {
-        return Err(LinkError::broken("its commands are not in the order of their moments."));
+        return Err(LinkError::broken("its commands are not in time order."));
     }
     Ok(shared)
 }

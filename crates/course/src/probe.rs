@@ -90,7 +90,7 @@ pub fn read(snapshot: &Snapshot, path: &str) -> Result<Reading, InputError> {
         }
         _ => None,
     };
-    found.ok_or_else(|| InputError::new("probe.path", format!("\"{path}\" leads to nothing on this stage.")))
+    found.ok_or_else(|| InputError::new("probe.path", format!("\"{path}\" does not match anything in this scenario.")))
 }
 
 /// The topic of that name.

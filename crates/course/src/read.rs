@@ -108,7 +108,7 @@ impl Refused {
             }
             [given, allowed @ ..] if message.starts_with("unknown variant") => {
                 let hint = suggest::hint(given, allowed.iter().copied());
-                InputError::new(code, format!("\"{given}\" is not one of the allowed words.")).hint(hint)
+                InputError::new(code, format!("\"{given}\" is not an allowed value.")).hint(hint)
             }
             [given, ..] if message.starts_with("missing field") => {
                 InputError::new(code, format!("The field \"{given}\" is missing."))

@@ -30,7 +30,7 @@ pub fn read_scenario(text: &str) -> Result<(Scenario, Dropped), InputError> {
     const CODE: &str = "scenario.invalid";
     check_size(text, CODE)?;
     if text.trim().is_empty() {
-        return Err(InputError::new(CODE, "The file is empty.").hint("A scenario has at least a name."));
+        return Err(InputError::new(CODE, "The file is empty.").hint("A scenario needs at least a name."));
     }
     let mut dropped = Dropped::default();
     let scenario = if text.trim_start().starts_with('{') {
@@ -75,7 +75,7 @@ fn check_size(text: &str, code: &'static str) -> Result<(), InputError> {
     if text.len() <= FILE_BYTES_MAX {
         return Ok(());
     }
-    let message = format!("The file has {} bytes; at most {FILE_BYTES_MAX} are read.", text.len());
+    let message = format!("The file has {} bytes, but the limit is {FILE_BYTES_MAX}.", text.len());
     Err(InputError::new(code, message))
 }
 
@@ -117,7 +117,7 @@ mod tests {
             "\"5\" is not a duration; write a whole number and us, ms, s, min or h, such as \"500 ms\". (line 2, duration)",
         );
         check("{ \"name\": \"x\" } y", "scenario.invalid", "Trailing characters. (line 1)");
-        check(" \n", "scenario.invalid", "The file is empty. A scenario has at least a name.");
+        check(" \n", "scenario.invalid", "The file is empty. A scenario needs at least a name.");
     }
 
     #[test]

@@ -333,11 +333,11 @@ fn producer<'a>(scenario: &'a mut Scenario, setting: &str, name: &str) -> Result
 }
 
 fn unknown(setting: &str, what: &str, name: &str, names: &[String]) -> InputError {
-    InputError::new("settings.unknown_name", format!("There is no {what} \"{name}\" on this stage."))
+    InputError::new("settings.unknown_name", format!("There is no {what} \"{name}\" in this scenario."))
         .hint(crate::suggest::hint(name, names.iter().map(String::as_str)))
         .at(format!("{setting}.{name}"))
 }
 
 fn nothing(setting: &str, what: &str) -> InputError {
-    InputError::new("settings.no_effect", format!("This stage has {what} to set \"{setting}\" on.")).at(setting)
+    InputError::new("settings.no_effect", format!("This scenario has {what} to set \"{setting}\" on.")).at(setting)
 }

@@ -154,7 +154,7 @@ impl<'v> Deserializer<'v> for Traced<'v, '_> {
                 let (name, content) = map.iter().next().expect("it has one entry");
                 (name, Some(content))
             }
-            _ => return Err(self.refused(&"one word, or a map with one entry")),
+            _ => return Err(self.refused(&"a string, or a map with one entry")),
         };
         visitor.visit_enum(Variant { name, content, path: self.path })
     }
@@ -224,7 +224,7 @@ struct Variant<'v, 'p> {
 
 impl<'v, 'p> Variant<'v, 'p> {
     fn content(self) -> Result<Traced<'v, 'p>, Refusal> {
-        let value = self.content.ok_or_else(|| Refusal::custom(format!("\"{}\" needs a content", self.name)))?;
+        let value = self.content.ok_or_else(|| Refusal::custom(format!("\"{}\" needs a value", self.name)))?;
         self.path.segments.push(Segment::Key(self.name));
         Ok(Traced { value, path: self.path })
     }
@@ -245,7 +245,7 @@ impl<'v> de::VariantAccess<'v> for Variant<'v, '_> {
     fn unit_variant(self) -> Result<(), Refusal> {
         match self.content {
             None => Ok(()),
-            Some(_) => Err(Refusal::custom(format!("\"{}\" is a word without a content", self.name))),
+            Some(_) => Err(Refusal::custom(format!("\"{}\" does not take a value", self.name))),
         }
     }
 

@@ -61,14 +61,14 @@ fn of_toml_value(value: &Spanned<DeValue<'_>>) -> Result<Value, (String, usize)>
             let (digits, radix) = (number.as_str(), number.radix());
             let number = i64::from_str_radix(digits, radix).map(Number::from);
             let number = number.or_else(|_| u64::from_str_radix(digits, radix).map(Number::from));
-            Value::Number(number.map_err(|_| ("this number does not fit into 64 bits".to_string(), start))?)
+            Value::Number(number.map_err(|_| ("this number does not fit in 64 bits".to_string(), start))?)
         }
         DeValue::Float(number) => {
             // JSON's own reader: that of the standard library would add 14 KB of tables to the module.
             let finite = serde_json::from_str(number.as_str().trim_start_matches('+'));
             Value::Number(finite.map_err(|_| ("this is not a finite number".to_string(), start))?)
         }
-        DeValue::Datetime(_) => return Err(("a date is written in quotes".to_string(), start)),
+        DeValue::Datetime(_) => return Err(("dates must be in quotes".to_string(), start)),
         DeValue::Array(list) => Value::Array(list.iter().map(of_toml_value).collect::<Result<_, _>>()?),
         DeValue::Table(table) => Value::Object(of_toml(table)?),
     })
@@ -292,9 +292,9 @@ mod tests {
     #[test]
     fn what_a_tree_cannot_hold_is_an_error() {
         let toml = |text| of_toml(DeTable::parse(text).expect("it is TOML").get_ref()).expect_err(text);
-        assert_eq!(toml("a = 1\nb = [1979-05-27]"), ("a date is written in quotes".to_string(), 11));
+        assert_eq!(toml("a = 1\nb = [1979-05-27]"), ("dates must be in quotes".to_string(), 11));
         assert_eq!(toml("a = nan"), ("this is not a finite number".to_string(), 4));
-        assert_eq!(toml("a = 18446744073709551616"), ("this number does not fit into 64 bits".to_string(), 4));
+        assert_eq!(toml("a = 18446744073709551616"), ("this number does not fit in 64 bits".to_string(), 4));
         let twice = of_json("{ \"a\": 1,\n \"a\": 2 }").expect_err("a name comes twice");
         assert_eq!(twice.to_string(), "duplicate field `a` at line 2 column 4");
     }

@@ -313,8 +313,9 @@ impl Broker {
     }
 
     /// The process ends: what it had in memory is gone, its logs stay. A killed process finds its high
-    /// watermarks in their checkpoint when it starts again. Simplified: nothing that was written is lost with
-    /// a process; Kafka relies on other replicas for that.
+    /// watermarks in their checkpoint when it starts again.
+    /// Simplified: a broker that crashes keeps everything it has written. Kafka can lose unflushed records and relies
+    /// on the other replicas for them.
     pub fn stopped(&mut self, is_clean: bool, now: Time) {
         for replica in self.replicas.values_mut() {
             let replica = Rc::make_mut(replica);

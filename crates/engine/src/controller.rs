@@ -1,7 +1,8 @@
 //! The active controller: topics, partitions, leaders, in-sync sets and dynamic settings.
 //!
-//! Follows `QuorumController` of Kafka 4.3.1. Simplified: the metadata log and its quorum are not
-//! modelled; the controller decides at once and sends each broker the whole new image.
+//! Follows `QuorumController` of Kafka 4.3.1.
+//! Simplified: there is no metadata log or quorum. The controller decides immediately and sends each broker the
+//! complete new metadata image.
 
 mod brokers;
 mod change;

@@ -1,7 +1,7 @@
 //! Requests and responses: what nodes say to each other.
 //!
-//! Simplified: bytes on the wire, request headers and API versions are not built; Kafka encodes each
-//! of these as a versioned binary message.
+//! Simplified: requests are not encoded, and have no headers or API versions. Kafka sends each one as a versioned
+//! binary message.
 
 mod details;
 pub(crate) mod group;

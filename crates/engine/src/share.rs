@@ -38,8 +38,8 @@ impl AcknowledgeType {
     }
 }
 
-/// The state of a record in a share partition (`RecordState`). Simplified: ARCHIVING, which belongs to dead letter
-/// queues (KIP-1191), does not come up.
+/// The state of a record in a share partition (`RecordState`).
+/// Simplified: share records never enter the ARCHIVING state, which belongs to dead-letter queues (KIP-1191).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum RecordState {

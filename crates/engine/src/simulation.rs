@@ -366,7 +366,7 @@ impl Simulation {
         let mut outbox = post.open(self.moment, &mut trace);
         for (index, topic) in self.plan.topics.iter().enumerate() {
             controller.create_topic(topic, &mut outbox).map_err(|error| {
-                InputError::new("scenario.topic_refused", format!("Kafka refuses the topic: {}", error.message))
+                InputError::new("scenario.topic_refused", format!("Kafka rejects the topic: {}", error.message))
                     .at(format!("topic[{index}]"))
             })?;
         }

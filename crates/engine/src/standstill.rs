@@ -1,7 +1,7 @@
 //! Who owned the partitions of each group, and how long they had no owner.
 //!
 //! Derived from events alone, so that pictures, comparisons and checks agree. It is not a Kafka metric.
-//! Simplified: a process that is frozen or busy counts as one that reads.
+//! Simplified: a partition counts as being consumed while it has an owner, even if that consumer is frozen or busy.
 
 mod spans;
 

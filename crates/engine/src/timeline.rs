@@ -105,7 +105,7 @@ impl<O: Observer> Timeline<O> {
         }
         if commands.windows(2).any(|pair| pair[0].moment.time > pair[1].moment.time) {
             return Err(
-                InputError::new("command.order", "Commands are listed in the order of their time.").at("commands")
+                InputError::new("command.order", "The commands are out of order. Sort them by time.").at("commands")
             );
         }
         let simulation = Simulation::new(&scenario)?;
@@ -423,5 +423,5 @@ impl<O: Observer> Timeline<O> {
 }
 
 fn too_many_commands() -> InputError {
-    InputError::new("command.too_many", format!("A run holds {COMMANDS_MAX} commands at most."))
+    InputError::new("command.too_many", format!("A run is limited to {COMMANDS_MAX} commands in total."))
 }

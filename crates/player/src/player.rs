@@ -111,7 +111,7 @@ impl Player {
     pub fn new(sides: Vec<(Scenario, Vec<TimedCommand>)>) -> Result<Player, InputError> {
         assert!(!sides.is_empty(), "a player has at least one side");
         if sides.len() > SIDES_MAX {
-            let message = format!("Three runs can be compared at once, not {}.", sides.len());
+            let message = format!("At most three runs can be compared at once, not {}.", sides.len());
             return Err(InputError::new("player.too_many_sides", message));
         }
         let timeline = |(scenario, commands)| Timeline::with_commands(scenario, commands, Pace::default());

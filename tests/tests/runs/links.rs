@@ -112,7 +112,7 @@ fn a_link_that_cannot_be_read_says_why() {
     check("", "link.broken", "too short");
     check("AQ", "link.broken", "too short");
     check("https://example.org/#/s/x", "link.broken", "character 6 is \":\"");
-    check("f\u{fc}r", "link.broken", "character 2 is no letter");
+    check("f\u{fc}r", "link.broken", "character 2 is not a letter");
     check(&whole[..whole.len() - 8], "link.checksum", "cut off");
     check(&whole[..whole.len() - 3], "link.checksum", "cut off");
     check(&format!("{whole}AAAA"), "link.checksum", "changed");
@@ -141,9 +141,9 @@ fn a_whole_link_with_wrong_content_says_what_is_wrong() {
     check(&sealed(3, b"whatever comes next"), "link.version", "version 3");
     check(&sealed(0, b""), "link.broken", "no version 0");
     check(&sealed(1, b"not deflated"), "link.broken", "unpacked");
-    check(&sealed(1, &deflated(b"not json")), "link.broken", "not what a link holds");
+    check(&sealed(1, &deflated(b"not json")), "link.broken", "unexpected format");
     check(&sealed(1, &deflated(&vec![b' '; 40 << 20])), "link.broken", "too large");
-    check(&sealed(1, &deflated(&b"[".repeat(200_000))), "link.broken", "not what a link holds");
+    check(&sealed(1, &deflated(&b"[".repeat(200_000))), "link.broken", "unexpected format");
     check(
         &sealed(1, &deflated(br#"{"scenario":{"full":{"name":"x","brokers":3}}}"#)),
         "link.scenario",
@@ -157,7 +157,7 @@ fn a_whole_link_with_wrong_content_says_what_is_wrong() {
     let backwards = br#"{"scenario":{"name":"x"},"commands":[
         {"moment":{"time":2,"sequence":2},"command":{"do":"delete_topic","topic":"a"}},
         {"moment":{"time":1,"sequence":1},"command":{"do":"delete_topic","topic":"a"}}]}"#;
-    check(&sealed(1, &deflated(backwards)), "link.broken", "order of their moments");
+    check(&sealed(1, &deflated(backwards)), "link.broken", "not in time order");
 }
 
 /// A small generator, so that every run damages in the same way.

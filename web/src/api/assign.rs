@@ -123,7 +123,7 @@ fn group(input: &str) -> Result<Group, InputError> {
         InputError { code, path: refused.path, ..error }
     })?;
     if input.members.len() > MEMBERS_MAX {
-        let text = format!("{} members are more than the {MEMBERS_MAX} that are taken.", input.members.len());
+        let text = format!("The group has {} members, but the limit is {MEMBERS_MAX}.", input.members.len());
         return Err(InputError::new("input.too_large", text).at("members"));
     }
     let mut topics = Topics::default();
@@ -153,15 +153,16 @@ impl Topics {
         let id = match &fields.id {
             None => None,
             Some(text) => Some(Uuid::parse(text).ok_or_else(|| {
-                InputError::new("input.invalid", format!("\"{text}\" is not the id of a topic."))
-                    .hint("Kafka prints 22 letters, such as ZrotitD03wn9NXg3C1zgXA.")
+                InputError::new("input.invalid", format!("\"{text}\" is not a valid topic id."))
+                    .hint("Use the 22 characters that Kafka prints, such as ZrotitD03wn9NXg3C1zgXA.")
                     .at(at(".id"))
             })?),
         };
         self.total += fields.partitions.max(0).unsigned_abs();
         if self.total > PARTITIONS_MAX || fields.partitions < -1 {
-            let text =
-                format!("All topics together have 0 to {PARTITIONS_MAX} partitions; -1 is a topic without metadata.");
+            let text = format!(
+                "The topics must have 0 to {PARTITIONS_MAX} partitions in total. Use -1 for a topic without metadata."
+            );
             return Err(InputError::new("input.too_large", text).at(at("")));
         }
         let place = self.place(&name);

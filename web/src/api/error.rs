@@ -42,7 +42,7 @@ pub fn from_command_json(refused: &Refused) -> InputError {
     let path = if code == "command.unknown" { "do" } else { named };
     let path = if code == "command.invalid" { "" } else { path };
     let hint = match code {
-        "command.unknown" | "command.unknown_field" => format!("Known are {}.", known.join(", ")),
+        "command.unknown" | "command.unknown_field" => format!("Expected one of {}.", known.join(", ")),
         _ => String::new(),
     };
     let sentence = match code {

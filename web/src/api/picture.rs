@@ -77,7 +77,7 @@ fn unknown<'a>(path: &'static str, what: &str, given: &str, known: impl IntoIter
 fn length(pixels: Option<u32>, path: &'static str) -> Result<Option<f32>, InputError> {
     match pixels.map(|pixels| pixels as f32) {
         Some(pixels) if !LENGTHS.contains(&pixels) => {
-            let message = format!("A width or height is {} to {} pixels.", LENGTHS.start(), LENGTHS.end());
+            let message = format!("The width and height must be {} to {} pixels.", LENGTHS.start(), LENGTHS.end());
             Err(InputError::new(path, message).at(path))
         }
         pixels => Ok(pixels),

@@ -97,16 +97,16 @@ pub fn ModelPage() -> Html {
             { topic_list(SIMULATED) }
             <h2>{ "What is not simulated" }</h2>
             { topic_list(NOT_SIMULATED) }
-            <h2>{ "Simplified" }</h2>
+            <h2>{ "What is simplified" }</h2>
             { simplified_list((*simplified).as_ref()) }
             <h2>{ "Clients" }</h2>
             { clients() }
             <h2>{ "How it is checked" }</h2>
             <ul>
-                <li>{ "Every rule is compared with vectors recorded from the real client libraries and from Kafka's own tests." }</li>
+                <li>{ "Partitioners and assignors are compared with results recorded from the real client libraries and from Kafka's own tests." }</li>
                 <li>{ "Whole runs are compared with recordings of real brokers and clients, offset by offset." }</li>
-                <li>{ "Every number in the prose of a lesson is computed again by a test, and invariants are checked after every event of random runs." }</li>
-                <li>{ "The same run natively and in the browser, by playing and by seeking, must have the same digest." }</li>
+                <li>{ "Tests check each number in a lesson against its source, and invariants are checked after every event of random runs." }</li>
+                <li>{ "A run must produce the same events natively and in the browser, whether it is played or reached by seeking." }</li>
             </ul>
         </article>
     }
@@ -120,7 +120,8 @@ fn topic_list(topics: &[(&'static str, &'static str)]) -> Html {
 
 async fn load() -> Result<Vec<Simplified>, String> {
     let text = data::load("model/simplified.json").await.map_err(|error| error.to_string())?;
-    serde_json::from_str(&text).map_err(|error| format!("The list cannot be read: {error}."))
+    serde_json::from_str(&text)
+        .map_err(|error| format!("The list could not be read: {error}. Reload the page to try again."))
 }
 
 fn simplified_list(simplified: Option<&Result<Vec<Simplified>, String>>) -> Html {
@@ -157,7 +158,7 @@ fn clients() -> Html {
     };
     html! {
         <>
-            <p>{ format!("{} entries. The id is what the widget and the JavaScript API take.", partitioner::clients().len()) }</p>
+            <p>{ format!("Logarium knows {} client configurations. Use these ids in the widget and the JavaScript API.", partitioner::clients().len()) }</p>
             <div class="table-frame" tabindex="0" role="region" aria-label="Client libraries">
                 <table class="table">
                     <thead><tr>

@@ -15,8 +15,8 @@ pub fn NotFoundPage(props: &NotFoundProps) -> Html {
     html! {
         <section class="notice">
             <h1 class="page-title">{ "There is no such page" }</h1>
-            <p>{ "Nothing lives at " }<code>{ "#" }{ &props.address }</code>{ ". The link may be misspelled or from a later version." }</p>
-            <p><a class="button" href="#/">{ "Go to the first page" }</a></p>
+            <p>{ "There is no page at " }<code>{ "#" }{ &props.address }</code>{ ". The link may be misspelled or from a later version." }</p>
+            <p><a class="button" href="#/">{ "Go to the home page" }</a></p>
         </section>
     }
 }

@@ -15,9 +15,9 @@ const PURPOSE: &str = "This tool helps to manipulate and describe entity config 
 
 /// Every option, in name order.
 pub(crate) const OPTIONS: &[OptionSpec] = &[
-    option("add-config", "a=1,b=[2,3]", "Settings to set; brackets keep commas together."),
-    option("add-config-file", "file", "A properties file with settings to set."),
-    option("all", "", "Describe settings with other values too, defaults included."),
+    option("add-config", "a=1,b=[2,3]", "Configs to set. Use square brackets around values that contain commas."),
+    option("add-config-file", "file", "A properties file with configs to set."),
+    option("all", "", "Describe all configs, including defaults."),
     option("alter", "", "Change settings."),
     option("bootstrap-controller", "host:port", "A controller to connect to, instead of a broker."),
     option("bootstrap-server", "host:port", "A broker to connect to."),
@@ -27,8 +27,8 @@ pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("client", "id", "A client; not in this console."),
     option("client-defaults", "", "Defaults of clients; not in this console."),
     option("client-metrics", "name", "Client metrics; not in this console."),
-    option("command-config", "file", "Settings of the Admin client; this console ignores it."),
-    option("delete-config", "a,b", "Settings to take away."),
+    option("command-config", "file", "Admin client configs; ignored by this console."),
+    option("delete-config", "a,b", "Configs to delete."),
     option("describe", "", "Show settings."),
     option("entity-default", "", "The defaults of the entity type."),
     option("entity-name", "name", "The name of a topic, the id of a broker or of a group."),
@@ -118,7 +118,7 @@ impl Arguments {
             "brokers" => Kind::Broker,
             "groups" => Kind::Group,
             other => {
-                let text = format!("{other} have no settings in this console; topics, brokers and groups have.");
+                let text = format!("{other} configs are not simulated. Use topics, brokers or groups.");
                 return Err(Stop::Terse(text));
             }
         };

@@ -56,7 +56,7 @@ fn arguments_that_do_not_go_together_are_refused() {
         ),
         (
             "--alter --bootstrap-server b --user u --add-config producer_byte_rate=1",
-            "users have no settings in this console; topics, brokers and groups have.",
+            "users configs are not simulated. Use topics, brokers or groups.",
         ),
         ("--nope", "nope is not a recognized option"),
         (

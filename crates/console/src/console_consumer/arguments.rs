@@ -17,19 +17,19 @@ const PURPOSE: &str = "This tool helps to read data from Kafka topics and output
 
 /// Every option, in name order.
 pub(crate) const OPTIONS: &[OptionSpec] = &[
-    option("bootstrap-server", "host:port", "A broker to connect to; always needed."),
-    option("command-config", "file", "A file with consumer settings."),
-    option("command-property", "name=value", "A consumer setting; may be repeated."),
+    option("bootstrap-server", "host:port", "The broker to connect to (required)."),
+    option("command-config", "file", "A consumer config file."),
+    option("command-property", "name=value", "A consumer config; may be repeated."),
     option("consumer-property", "name=value", "Old name of command-property."),
     option("consumer.config", "file", "Old name of command-config."),
     option("enable-systest-events", "", "No effect."),
-    option("formatter", "class", "The class that prints; only the standard one is here."),
+    option("formatter", "class", "The formatter class; only the default one is simulated."),
     option("formatter-config", "file", "A file with properties of the formatter."),
     option("formatter-property", "name=value", "print.key, print.offset, key.separator and others; may be repeated."),
     option("from-beginning", "", "Begin with the oldest record."),
     option("group", "id", "The consumer group; not in this console yet."),
     option("help", "", "Show this list."),
-    option("include", "pattern", "Topics whose whole names match, instead of one topic."),
+    option("include", "pattern", "A regular expression for the topics to consume."),
     option("isolation-level", "level", "read_uncommitted or read_committed."),
     option("key-deserializer", "class", "Class for keys; this console shows text."),
     option("max-messages", "number", "Stop after that many records."),
@@ -37,7 +37,7 @@ pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("partition", "number", "Only this partition."),
     option("property", "name=value", "Old name of formatter-property."),
     option("skip-message-on-error", "", "No effect."),
-    option("timeout-ms", "ms", "Stop when nothing came for so long."),
+    option("timeout-ms", "ms", "Exit if no record arrives for this long."),
     option("topic", "name", "The topic."),
     option("value-deserializer", "class", "Class for values; this console shows text."),
     option("version", "", "Show Kafka's version."),
@@ -101,7 +101,7 @@ impl Arguments {
             if options.has("partition") {
                 return Err(Stop::Usage("Options group and partition cannot be specified together.".to_string()));
             }
-            let text = "Consumer groups are not in this console yet: leave the group out to read without one.";
+            let text = "This console consumer cannot join a group. Remove the group to read without one.";
             return Err(Stop::Terse(text.to_string()));
         }
         let reset = settings.get("auto.offset.reset").map(String::as_str);

@@ -1,7 +1,7 @@
 //! A record as a line, with the columns that were asked for.
 //!
-//! Follows `DefaultMessageFormatter` of 4.3.1: same order, same defaults. Simplified: deserializer classes
-//! are not loaded; keys and values print as text.
+//! Follows `DefaultMessageFormatter` of 4.3.1: same order, same defaults.
+//! Simplified: the console consumer does not load deserializer classes. It prints keys and values as text.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

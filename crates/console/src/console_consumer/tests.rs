@@ -69,6 +69,6 @@ fn options_that_do_not_go_together_are_refused() {
     );
     check(
         "--bootstrap-server b --topic a --group g",
-        "Consumer groups are not in this console yet: leave the group out to read without one.",
+        "This console consumer cannot join a group. Remove the group to read without one.",
     );
 }

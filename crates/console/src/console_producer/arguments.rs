@@ -15,12 +15,12 @@ const PURPOSE: &str = "This tool helps to read data from standard input and publ
 /// Every option, in name order.
 pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("batch-size", "bytes", "batch.size; 16384 by default."),
-    option("bootstrap-server", "host:port", "A broker to connect to; always needed."),
-    option("command-config", "file", "A file with producer settings."),
-    option("command-property", "name=value", "A producer setting; may be repeated."),
+    option("bootstrap-server", "host:port", "The broker to connect to (required)."),
+    option("command-config", "file", "A producer config file."),
+    option("command-property", "name=value", "A producer config; may be repeated."),
     option("compression-codec", "[codec]", "compression.type; gzip if no codec is named."),
     option("help", "", "Show this list."),
-    option("line-reader", "class", "The class that reads lines; only the standard one is here."),
+    option("line-reader", "class", "The line reader class; only the default one is simulated."),
     option("max-block-ms", "ms", "max.block.ms; 60000 by default."),
     option("max-memory-bytes", "bytes", "buffer.memory; 33554432 by default."),
     option("max-partition-memory-bytes", "bytes", "batch.size; 16384 by default."),
@@ -41,7 +41,7 @@ pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("socket-buffer-size", "bytes", "send.buffer.bytes; 102400 by default."),
     option("sync", "", "Wait for each record before the next one is sent."),
     option("timeout", "ms", "linger.ms; 1000 by default."),
-    option("topic", "name", "The topic; always needed."),
+    option("topic", "name", "The topic (required)."),
     option("version", "", "Show Kafka's version."),
 ];
 

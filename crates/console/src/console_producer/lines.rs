@@ -1,7 +1,8 @@
 //! A typed line as a record: headers, key and value, separated as the reader's properties say.
 //!
-//! Follows `LineMessageReader` of 4.3.1: same defaults, same texts. Simplified: `headers.separator` is a
-//! plain text here, not a regular expression, and a header with a null value has an empty one.
+//! Follows `LineMessageReader` of 4.3.1: same defaults, same texts.
+//! Simplified: the console producer treats `headers.separator` as plain text, not as a regular expression, and sends a
+//! null header value as an empty one.
 
 use std::collections::BTreeMap;
 

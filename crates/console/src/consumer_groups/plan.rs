@@ -74,7 +74,7 @@ fn quoted(text: &str) -> String {
 }
 
 /// Reads a plan. Lines without a group are for the only group that was asked for.
-/// Simplified: the texts of objections are ours, Jackson's name its classes.
+/// Simplified: errors in an offset reset file use our own wording. Kafka prints the exceptions of the Jackson parser.
 pub(super) fn read(text: &str, groups: &[String]) -> Result<Plan, Exception> {
     let mut plan = Plan::new();
     let lines: Vec<&str> = text.lines().collect();

@@ -83,7 +83,7 @@ fn has_coordinator(snapshot: &Snapshot, group: &str) -> bool {
 }
 
 /// A call that was tried again and again until its time was up.
-/// Simplified: how often is counted without the client's random part of the backoff.
+/// Simplified: the number of attempts in a tool's timeout message ignores the jitter in the retry backoff.
 fn timed_out(call: &str, deadline: Time, tries: u32) -> Exception {
     let at = unix_millis(deadline.millis() as i64);
     let text = format!(

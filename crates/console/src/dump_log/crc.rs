@@ -1,7 +1,8 @@
 //! The checksum of a batch: CRC-32C over the batch as Kafka would write it, from its attributes on.
 //!
-//! Follows `DefaultRecordBatch.writeHeader` and `DefaultRecord.writeTo` of 4.3.1. Simplified: a value of
-//! which only the size or the beginning is known is filled up with zeros.
+//! Follows `DefaultRecordBatch.writeHeader` and `DefaultRecord.writeTo` of 4.3.1.
+//! Simplified: when only the size or the start of a value is known, the batch checksum is computed with the value
+//! padded with zeros.
 
 use engine::event::Record;
 use engine::log_view::BatchInSegment;

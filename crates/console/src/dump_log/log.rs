@@ -1,6 +1,6 @@
-//! Data files batch by batch and record by record, markers of transactions included.
+//! Data files batch by batch and record by record, markers of transactions included. Producer files are in `producers.rs`.
 //!
-//! Simplified: no batch is compressed. Files that tell of producers are in `producers.rs`.
+//! Simplified: kafka-dump-log.sh shows every batch as uncompressed.
 
 use std::collections::BTreeMap;
 

@@ -16,9 +16,9 @@ const PURPOSE: &str = "This tool attempts to elect a new leader for a set of top
 pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("admin.config", "file", "Old name of command-config; this console ignores it."),
     option("all-topic-partitions", "", "Elect for every partition that needs it."),
-    option("bootstrap-server", "host:port", "A broker to connect to; always needed."),
-    option("command-config", "file", "Settings of the Admin client; this console ignores it."),
-    option("election-type", "kind", "preferred or unclean; always needed."),
+    option("bootstrap-server", "host:port", "The broker to connect to (required)."),
+    option("command-config", "file", "Admin client configs; ignored by this console."),
+    option("election-type", "kind", "preferred or unclean (required)."),
     option("help", "", "Show this list."),
     option("partition", "number", "The partition of the topic."),
     option("path-to-json-file", "file", "A JSON file with the partitions, or the JSON itself."),

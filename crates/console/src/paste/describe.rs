@@ -48,7 +48,7 @@ pub(super) fn read(text: &str) -> Pasted {
         }
         let fields = fields(line);
         let Some(topic) = fields.get("Topic:").filter(|name| is_name(name)) else {
-            pasted.unread(number, line, "A line begins with \"Topic:\" and the name of a topic.");
+            pasted.unread(number, line, "Expected \"Topic:\" and a topic name at the start of the line.");
             continue;
         };
         if !found.contains_key(*topic) {
@@ -100,7 +100,7 @@ fn topic_line(number: usize, line: &str, fields: &BTreeMap<&str, &str>, entry: &
     {
         match count(label) {
             Some(Some(value)) => *slot = Some(value),
-            Some(None) => pasted.unread(number, line, format!("{label} is followed by a number.")),
+            Some(None) => pasted.unread(number, line, format!("{label} must be followed by a number.")),
             None => {}
         }
     }
@@ -112,10 +112,10 @@ fn topic_line(number: usize, line: &str, fields: &BTreeMap<&str, &str>, entry: &
                     entry.configs.insert(name.trim().to_string(), value.trim().to_string());
                 }
                 Err(refusal) => {
-                    pasted.unread(number, &pair, format!("A topic setting of Kafka 4.3: {}.", refusal.message))
+                    pasted.unread(number, &pair, format!("Not a valid topic config in Kafka 4.3: {}.", refusal.message))
                 }
             },
-            None => pasted.unread(number, &pair, "A setting is a name, an equals sign and a value."),
+            None => pasted.unread(number, &pair, "Expected a config in the form name=value."),
         }
     }
 }
@@ -141,21 +141,21 @@ fn partition_line(
     pasted: &mut Pasted,
 ) {
     let Ok(partition) = partition.parse::<u32>() else {
-        return pasted.unread(number, line, "\"Partition:\" is followed by a number.");
+        return pasted.unread(number, line, "\"Partition:\" must be followed by a number.");
     };
     let ids = |label: &str| broker_ids(fields.get(label).copied().unwrap_or_default());
     let replicas = match ids("Replicas:") {
         Some(replicas) if !replicas.is_empty() => replicas,
-        _ => return pasted.unread(number, line, "\"Replicas:\" is followed by broker ids with commas between them."),
+        _ => return pasted.unread(number, line, "\"Replicas:\" must be followed by comma-separated broker ids."),
     };
     if (1..replicas.len()).any(|end| replicas[..end].contains(&replicas[end])) {
-        return pasted.unread(number, line, "Each replica is on another broker.");
+        return pasted.unread(number, line, "Each replica must be on a different broker.");
     }
     let Some(isr) = ids("Isr:") else {
-        return pasted.unread(number, line, "\"Isr:\" is followed by broker ids with commas between them.");
+        return pasted.unread(number, line, "\"Isr:\" must be followed by comma-separated broker ids.");
     };
     if entry.partitions.contains_key(&partition) {
-        return pasted.unread(number, line, "Each partition of a topic has one line.");
+        return pasted.unread(number, line, "This partition is listed twice.");
     }
     let name = format!("{}-{partition}", fields.get("Topic:").copied().unwrap_or_default());
     let kept = settle(&name, replicas, fields, pasted);
@@ -172,7 +172,7 @@ fn settle(name: &str, replicas: Vec<u32>, fields: &BTreeMap<&str, &str>, pasted:
         return replicas;
     }
     let kept: Vec<u32> = replicas.iter().copied().filter(|id| !removing.contains(id)).collect();
-    pasted.note(format!("{name} is being reassigned; it is taken as it will be afterwards."));
+    pasted.note(format!("{name} is being reassigned; its target replicas are used."));
     if kept.is_empty() { replicas } else { kept }
 }
 
@@ -197,7 +197,7 @@ fn finish(topic: String, entry: Found, pasted: &mut Pasted) {
     let Found { declared_partitions, declared_factor, configs, partitions } = entry;
     if partitions.is_empty() {
         // Only the topic's own line, as with --topics-with-overrides.
-        pasted.note(format!("The text has no partitions of {topic}, so its replicas are placed anew."));
+        pasted.note(format!("The text has no partitions of {topic}, so the controller places its replicas."));
         let partitions = declared_partitions.filter(|count| (1..=super::PARTITIONS_MAX).contains(count));
         let replication_factor = declared_factor.filter(|factor| *factor > 0);
         pasted.topics.push(TopicSpec { name: topic, partitions, replication_factor, configs, ..TopicSpec::default() });
@@ -205,7 +205,9 @@ fn finish(topic: String, entry: Found, pasted: &mut Pasted) {
     }
     let count = partitions.len() as u32;
     if let Some(declared) = declared_partitions.filter(|declared| *declared != count) {
-        pasted.note(format!("{topic} has {declared} partitions by its first line; the text shows {count}."));
+        pasted.note(format!(
+            "{topic} has {declared} partitions according to its first line, but the text lists {count}."
+        ));
     }
     let factors: Vec<usize> = partitions.values().map(Vec::len).collect();
     if factors.iter().any(|factor| *factor != factors[0]) {

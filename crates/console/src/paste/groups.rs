@@ -23,7 +23,7 @@ const MEMBERS_START: Duration = Duration::from_millis(1_000);
 /// When the committed offsets are set.
 const OFFSETS_SET: Duration = Duration::from_millis(200);
 
-const EXPECTED: &str = "A row has as many cells as the header line above it.";
+const EXPECTED: &str = "A row must have as many columns as the header above it.";
 
 /// A member while the text is read.
 #[derive(Debug, Default)]
@@ -83,7 +83,7 @@ pub(super) fn read(text: &str) -> Pasted {
             continue;
         }
         if header.is_empty() {
-            pasted.unread(number, line, "A header line with GROUP, TOPIC and other columns comes before the rows.");
+            pasted.unread(number, line, "Expected a header with GROUP, TOPIC and other columns before the rows.");
             continue;
         }
         let Some(cells) = cells(&header, line) else {
@@ -113,7 +113,7 @@ fn notice(line: &str, found: &mut Found, pasted: &mut Pasted) -> bool {
     let Some((group, state)) = after.split_once("' ") else { return false };
     found.groups.entry(group.to_string()).or_default();
     if state.starts_with("is rebalancing") {
-        pasted.note(format!("{group} is rebalancing; it is taken as if its members had joined one after the other."));
+        pasted.note(format!("{group} is rebalancing; its members are added one after the other."));
     }
     true
 }
@@ -138,7 +138,7 @@ fn cells<'a>(header: &[&'a str], line: &'a str) -> Option<BTreeMap<&'a str, &'a 
 fn number(cells: &BTreeMap<&str, &str>, column: &str) -> Result<Option<u64>, String> {
     match cells.get(column).copied() {
         None | Some("-") => Ok(None),
-        Some(text) => text.parse().map(Some).map_err(|_| format!("{column} is a number, or a dash.")),
+        Some(text) => text.parse().map(Some).map_err(|_| format!("{column} must be a number or a dash.")),
     }
 }
 
@@ -150,17 +150,17 @@ fn offsets_row(cells: &BTreeMap<&str, &str>, found: &mut Found) -> Result<(), St
     let topic = cells.get("TOPIC").copied().unwrap_or("-");
     let is_legal = |letter: char| letter.is_ascii_alphanumeric() || "._-".contains(letter);
     if topic.len() > 249 || !topic.chars().all(is_legal) {
-        return Err("TOPIC is the name of a topic, or a dash.".to_string());
+        return Err("TOPIC must be a topic name or a dash.".to_string());
     }
     let partition = match partition.map(u32::try_from) {
         Some(Ok(partition)) if partition < PARTITIONS_MAX => Some(partition),
         None => None,
-        Some(_) => return Err(format!("PARTITION is a number below {PARTITIONS_MAX}, or a dash.")),
+        Some(_) => return Err(format!("PARTITION must be a number below {PARTITIONS_MAX}, or a dash.")),
     };
     if let (Some(current), Some(end)) = (current, end)
         && current > end
     {
-        return Err("CURRENT-OFFSET is not beyond LOG-END-OFFSET.".to_string());
+        return Err("CURRENT-OFFSET must not exceed LOG-END-OFFSET.".to_string());
     }
     let group = found.groups.entry(name.to_string()).or_default();
     let is_member = member(cells, group);
@@ -207,11 +207,12 @@ fn member_row(cells: &BTreeMap<&str, &str>, found: &mut Found) -> Result<(), Str
         .into_iter()
         .flat_map(|text| text.split(';'))
     {
-        let (topic, partitions) = topic.rsplit_once(':').ok_or("An assignment looks like orders:0,1;payments:2.")?;
+        let (topic, partitions) =
+            topic.rsplit_once(':').ok_or("Expected an assignment such as orders:0,1;payments:2.")?;
         for partition in partitions.split(',') {
             match partition.parse::<u32>() {
                 Ok(partition) if partition < PARTITIONS_MAX => assigned.push((topic.to_string(), partition)),
-                _ => return Err("An assignment looks like orders:0,1;payments:2.".to_string()),
+                _ => return Err("Expected an assignment such as orders:0,1;payments:2.".to_string()),
             }
         }
     }
@@ -227,7 +228,7 @@ fn member_row(cells: &BTreeMap<&str, &str>, found: &mut Found) -> Result<(), Str
 fn state_row(cells: &BTreeMap<&str, &str>, found: &mut Found) -> Result<(), String> {
     let name = cells.get("GROUP").copied().unwrap_or("group");
     let id = cells.get("COORDINATOR").copied().unwrap_or_default().trim_matches(['(', ')']);
-    let broker = id.parse().map_err(|_| "COORDINATOR (ID) is a host, a port and the id of a broker.")?;
+    let broker = id.parse().map_err(|_| "COORDINATOR (ID) must be a host, a port and a broker id.")?;
     number(cells, "#MEMBERS")?;
     found.brokers.insert(broker);
     let group = found.groups.entry(name.to_string()).or_default();

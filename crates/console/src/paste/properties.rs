@@ -32,7 +32,7 @@ pub(super) fn read(text: &str) -> Pasted {
     for entry in entries(text) {
         let (number, line, name) = (*entry.lines.start(), entry.text, entry.name.as_str());
         let Some(value) = entry.value.as_deref() else {
-            pasted.unread(number, line, "A setting is a name, an equals sign and a value.");
+            pasted.unread(number, line, "Expected a config in the form name=value.");
             continue;
         };
         if pasted.dropped.catches(name, value) {
@@ -44,7 +44,7 @@ pub(super) fn read(text: &str) -> Pasted {
                 Ok(id) => {
                     pasted.brokers.insert(id);
                 }
-                Err(_) => pasted.unread(number, line, "The id of a broker is a number of 0 or more."),
+                Err(_) => pasted.unread(number, line, "A broker id must be a number, 0 or greater."),
             },
             name if OF_HOSTS.contains(&name) => left_out.push(name.to_string()),
             name => match if is_broker { validate_broker(name, value) } else { validate_topic(name, value) } {
@@ -55,7 +55,7 @@ pub(super) fn read(text: &str) -> Pasted {
                     topic.configs.insert(name.to_string(), value.to_string());
                 }
                 Err(refusal) => {
-                    let expected = format!("A setting of a broker or a topic in Kafka 4.3: {}.", refusal.message);
+                    let expected = format!("Not a valid broker or topic config in Kafka 4.3: {}.", refusal.message);
                     pasted.unread(number, line, expected);
                 }
             },
@@ -65,7 +65,7 @@ pub(super) fn read(text: &str) -> Pasted {
         pasted.note(format!("Hosts and directories are not simulated, so {} has no effect.", left_out.join(", ")));
     }
     if !topic.configs.is_empty() {
-        pasted.note(format!("Settings that only topics have are those of a topic called {TOPIC}."));
+        pasted.note(format!("Topic-only configs are applied to a topic named {TOPIC}."));
         pasted.topics.push(topic);
     }
     pasted

@@ -43,14 +43,14 @@ pub(super) fn read(text: &str) -> Pasted {
             Some(Err(error)) => {
                 let at = line + error.line().saturating_sub(1);
                 let shown = found.lines().nth(error.line().saturating_sub(1)).unwrap_or_default();
-                pasted.unread(at, shown, format!("JSON of a reassignment plan; {error}."));
+                pasted.unread(at, shown, format!("Not a valid JSON reassignment plan: {error}."));
                 break;
             }
             None => break,
         }
     }
     if plans.len() > 1 {
-        pasted.note(format!("The text holds {} plans; the last one is taken.", plans.len()));
+        pasted.note(format!("The text holds {} plans; the last one is used.", plans.len()));
     }
     if let Some((line, plan)) = plans.pop() {
         take(line, &plan, &mut pasted);
@@ -62,14 +62,14 @@ fn words_around(text: &str, first: usize, pasted: &mut Pasted) {
     for (number, line) in (first..).zip(text.lines()) {
         let line = line.trim();
         if !line.is_empty() && !AROUND.iter().any(|known| line.starts_with(known)) {
-            pasted.unread(number, line, "A plan in JSON, or a line that kafka-reassign-partitions.sh prints.");
+            pasted.unread(number, line, "Expected a JSON plan, or a line that kafka-reassign-partitions.sh prints.");
         }
     }
 }
 
 fn take(line: usize, plan: &Value, pasted: &mut Pasted) {
     let Some(entries) = plan.get("partitions").and_then(Value::as_array) else {
-        return pasted.unread(line, &plan.to_string(), "A plan has a list of \"partitions\".");
+        return pasted.unread(line, &plan.to_string(), "A plan must have a list of \"partitions\".");
     };
     let mut order: Vec<String> = Vec::new();
     let mut topics: BTreeMap<String, BTreeMap<u32, Vec<u32>>> = BTreeMap::new();
@@ -80,13 +80,17 @@ fn take(line: usize, plan: &Value, pasted: &mut Pasted) {
         let replicas = entry.get("replicas").and_then(Value::as_array);
         let replicas: Option<Vec<u32>> = replicas.and_then(|ids| ids.iter().map(whole).collect());
         let (Some(topic), Some(partition), Some(replicas)) = (topic, partition, replicas) else {
-            let expected = "An entry has a \"topic\", the number of a \"partition\" and a list of \"replicas\".";
+            let expected = "An entry must have a \"topic\", a \"partition\" number and a list of \"replicas\".";
             pasted.unread(line, &entry.to_string(), expected);
             continue;
         };
         let is_repeated = (1..replicas.len()).any(|end| replicas[..end].contains(&replicas[end]));
         if replicas.is_empty() || is_repeated || topic.is_empty() {
-            pasted.unread(line, &entry.to_string(), "An entry names a topic and at least one broker, each once.");
+            pasted.unread(
+                line,
+                &entry.to_string(),
+                "An entry must name a topic and at least one broker, without duplicates.",
+            );
             continue;
         }
         if !topics.contains_key(topic) {
@@ -94,7 +98,7 @@ fn take(line: usize, plan: &Value, pasted: &mut Pasted) {
         }
         pasted.brokers.extend(replicas.iter().copied());
         if topics.entry(topic.to_string()).or_default().insert(partition, replicas).is_some() {
-            pasted.note(format!("{topic}-{partition} is in the plan twice; the later entry is taken."));
+            pasted.note(format!("{topic}-{partition} is in the plan twice; the later entry is used."));
         }
     }
     for topic in order {

@@ -80,12 +80,7 @@ fn every_layout_of_describe_is_read() {
     assert_eq!(pasted.topics[0].configs["cleanup.policy"], "compact,delete");
     assert_eq!(pasted.brokers, [1, 2, 3].into());
     check(&describe(DESCRIBE_3), "orders [[1, 2], [2, 1]]", &[], &[]);
-    check(
-        &describe(COLLAPSED),
-        "a [[7]]; b [[8]]",
-        &["b-0 is being reassigned; it is taken as it will be afterwards."],
-        &[],
-    );
+    check(&describe(COLLAPSED), "a [[7]]; b [[8]]", &["b-0 is being reassigned; its target replicas are used."], &[]);
 }
 
 #[test]
@@ -98,13 +93,13 @@ fn lines_that_cannot_be_read_are_told_and_nothing_else_is_lost() {
     check(
         &describe(&text),
         "orders [[1, 2], [2, 1]]; z []",
-        &["The text has no partitions of z, so its replicas are placed anew."],
+        &["The text has no partitions of z, so the controller places its replicas."],
         &[
-            (1, "A line begins with \"Topic:\" and the name of a topic."),
-            (5, "\"Partition:\" is followed by a number."),
-            (6, "\"Replicas:\" is followed by broker ids with commas between them."),
-            (7, "PartitionCount: is followed by a number."),
-            (7, "A topic setting of Kafka 4.3: Unknown topic config name: nope."),
+            (1, "Expected \"Topic:\" and a topic name at the start of the line."),
+            (5, "\"Partition:\" must be followed by a number."),
+            (6, "\"Replicas:\" must be followed by comma-separated broker ids."),
+            (7, "PartitionCount: must be followed by a number."),
+            (7, "Not a valid topic config in Kafka 4.3: Unknown topic config name: nope."),
         ],
     );
 }
@@ -122,7 +117,7 @@ fn partitions_that_are_missing_are_filled_and_told() {
 
 #[test]
 fn the_last_plan_of_a_text_is_read() {
-    check(&reassignment(PLAN), "t [[4, 3], [3, 4]]", &["The text holds 2 plans; the last one is taken."], &[]);
+    check(&reassignment(PLAN), "t [[4, 3], [3, 4]]", &["The text holds 2 plans; the last one is used."], &[]);
     let broken = "{\"version\":1,\n\"partitions\":[{\"topic\":\"t\",\"partition\":0,\"replicas\":[1,]}]}";
     let pasted = reassignment(broken);
     assert_eq!((pasted.unread.len(), pasted.unread[0].number), (1, 2));
@@ -131,7 +126,7 @@ fn the_last_plan_of_a_text_is_read() {
         &reassignment(strange),
         "t [[2]]",
         &[],
-        &[(1, "An entry has a \"topic\", the number of a \"partition\" and a list of \"replicas\".")],
+        &[(1, "An entry must have a \"topic\", a \"partition\" number and a list of \"replicas\".")],
     );
 }
 
@@ -190,7 +185,7 @@ fn groups_are_built_with_their_members_and_offsets() {
              A-2 6tET22H6khUJ13YtAAMLXQ orders,pay group.id=g,group.protocol=consumer,group.remote.assignor=range",
             "",
         ],
-        &["g is rebalancing; it is taken as if its members had joined one after the other."],
+        &["g is rebalancing; its members are added one after the other."],
         &[],
     );
     assert_eq!(groups(MEMBERS).brokers, [4].into());
@@ -204,12 +199,12 @@ fn rows_of_groups_that_cannot_be_read_are_told() {
         ["t 1 [(0, 9)]", "", "AlterConsumerGroupOffsets { group: \"g\", offsets: {\"t-0\": 1} }"],
         &[],
         &[
-            (1, "A header line with GROUP, TOPIC and other columns comes before the rows."),
-            (3, "CURRENT-OFFSET is a number, or a dash."),
-            (4, "PARTITION is a number, or a dash."),
-            (5, "CURRENT-OFFSET is not beyond LOG-END-OFFSET."),
-            (6, "TOPIC is the name of a topic, or a dash."),
-            (7, "A row has as many cells as the header line above it."),
+            (1, "Expected a header with GROUP, TOPIC and other columns before the rows."),
+            (3, "CURRENT-OFFSET must be a number or a dash."),
+            (4, "PARTITION must be a number or a dash."),
+            (5, "CURRENT-OFFSET must not exceed LOG-END-OFFSET."),
+            (6, "TOPIC must be a topic name or a dash."),
+            (7, "A row must have as many columns as the header above it."),
         ],
     );
 }

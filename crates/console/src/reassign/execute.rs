@@ -112,7 +112,8 @@ fn refused(mut lines: Vec<String>) -> Stop {
     Stop::Terse(format!("Error reassigning partition(s):\n{}", lines.join("\n")))
 }
 
-/// Moves between directories. Simplified: a broker has one directory, so a replica is always there.
+/// Moves between directories.
+/// Simplified: each broker has one log directory, so replicas never move between directories.
 fn place(targets: &[Target], printed: &mut Printed) -> Result<(), Stop> {
     let mut placed: Vec<(u32, &PartitionName, &str)> = targets
         .iter()

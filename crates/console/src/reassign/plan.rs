@@ -44,8 +44,8 @@ pub(super) fn targets(json: &str) -> Result<Vec<Target>, Stop> {
     for entry in list(&root, "partitions")? {
         let topic = text(entry, "topic")?;
         let partition = number(entry.get("partition"), "partition", entry)?;
-        let partition =
-            u32::try_from(partition).map_err(|_| wrong(&format!("{partition} is no partition: {entry}")))?;
+        let partition = u32::try_from(partition)
+            .map_err(|_| wrong(&format!("{partition} is not a valid partition number: {entry}")))?;
         let replicas = match entry.get("replicas").and_then(Value::as_array) {
             Some(ids) => {
                 ids.iter().map(|id| number(Some(id), "replicas", entry)).collect::<Result<Vec<i64>, Stop>>()?

@@ -20,8 +20,8 @@ const LONGEST_MINUTES: i64 = 15;
 pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("help", "", "Show this list."),
     option("version", "", "Show Kafka's version."),
-    option("command-config", "FILE", "Settings of the Admin client; this console ignores it."),
-    option("bootstrap-server", "host:port", "A broker to connect to; always needed."),
+    option("command-config", "FILE", "Admin client configs; ignored by this console."),
+    option("bootstrap-server", "host:port", "The broker to connect to (required)."),
 ];
 
 /// The commands with their options, and which of these are needed.

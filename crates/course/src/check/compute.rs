@@ -148,7 +148,7 @@ fn of_keys(check: &Check) -> Result<Finding, InputError> {
 
 fn raw_hash(client: &Client, key: &[u8]) -> Result<i64, InputError> {
     match client.explain(Some(key), 1).decision {
-        Decision::Hashed(hashed) => hashed.raw.parse().map_err(|_| failed(format!("{} is no number", hashed.raw))),
+        Decision::Hashed(hashed) => hashed.raw.parse().map_err(|_| failed(format!("{} is not a number", hashed.raw))),
         Decision::NotHashed(why) => Err(failed(why.reason())),
     }
 }

@@ -17,7 +17,7 @@ pub(super) fn finding(check: &Check, ctx: &Context<'_>) -> Result<Finding, Input
         Check::Log { stage: run, partition, from, expected } => {
             let run = stage(ctx, run)?;
             let found = probe::partition(&run.snapshot, partition);
-            let found = found.ok_or_else(|| failed(format!("there is no partition {partition}")))?;
+            let found = found.ok_or_else(|| failed(format!("there is not a partition {partition}")))?;
             let records = found.records.iter().filter(|record| record.offset >= *from);
             Ok(compared(expected, &records.map(probe::log_line).collect()))
         }

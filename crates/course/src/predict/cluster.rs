@@ -28,7 +28,7 @@ pub(super) fn answer(question: &Question, scenario: &Scenario, commands: &[Plann
             let order: Vec<u32> = topic.partitions.iter().map(|partition| partition.partition).collect();
             let value = probe::rebuilt(topic, &order, key);
             let number = value.map_or(Ok(0), |value| value.parse());
-            number.map(Answer::Number).map_err(|_| unfit(format!("the value of {key} is no number")))
+            number.map(Answer::Number).map_err(|_| unfit(format!("the value of {key} is not a number")))
         }
         Question::Holds { path, at, is } => Ok(Answer::YesNo(probe::read(&until(*at)?.snapshot, path)? == *is)),
         Question::Acknowledges { producer, from, to } => {
@@ -120,7 +120,7 @@ fn leaders(run: &StageRun) -> Vec<Option<u32>> {
 fn scanned(stage: &Scenario, name: &str, offset: u64) -> Result<Answer, InputError> {
     let mut simulation = Simulation::new(stage)?;
     simulation.run_until(Time::ZERO, &mut Vec::new());
-    let (topic, number) = TopicPartition::split(name).ok_or_else(|| unfit(format!("{name} is no partition")))?;
+    let (topic, number) = TopicPartition::split(name).ok_or_else(|| unfit(format!("{name} is not a partition")))?;
     let snapshot = simulation.snapshot(0);
     let leader = probe::partition(&snapshot, name).and_then(|partition| partition.leader);
     let found = leader.and_then(|leader| simulation.lookup(leader, topic, number, offset));

@@ -47,7 +47,7 @@ pub(super) fn side(value: &str) -> Result<Side, InputError> {
             }
             (None, "protocol") => several(value, protocol).map(Side::Protocols),
             (None, "seed") => Ok(Side::Seed(number("compare", value, 0, SEED_MAX)?)),
-            _ => Err(wrong("compare", what, "what can be compared")
+            _ => Err(wrong("compare", what, "something that can be compared")
                 .hint(suggest::hint(what, ["choice", "client", "partitions", "protocol", "seed"]))),
         };
     }
@@ -67,6 +67,6 @@ fn protocol(value: &str) -> Result<Protocol, InputError> {
     let found = Protocol::ALL.into_iter().find(|protocol| protocol.text() == value);
     found.ok_or_else(|| {
         let names = Protocol::ALL.map(Protocol::text);
-        wrong("compare", value, "a protocol of groups").hint(suggest::hint(value, names))
+        wrong("compare", value, "a group protocol").hint(suggest::hint(value, names))
     })
 }

@@ -282,7 +282,7 @@ pub(super) fn client(name: &str, value: &str) -> Result<String, InputError> {
         return Ok(value.to_string());
     }
     let ids = partitioner::clients().iter().map(|client| client.id);
-    Err(wrong(name, value, "a client of the catalogue").hint(suggest::hint(value, ids)))
+    Err(wrong(name, value, "a known client library").hint(suggest::hint(value, ids)))
 }
 
 pub(super) fn number(name: &str, value: &str, min: u64, max: u64) -> Result<u64, InputError> {
@@ -319,8 +319,7 @@ fn key_kind(value: &str) -> Result<KeyKind, InputError> {
 
 fn encoding(value: &str) -> Result<String, InputError> {
     let encoding = Encoding::from_id(value).map(Encoding::id);
-    encoding
-        .ok_or_else(|| wrong("key_encoding", value, "an encoding of keys").hint(suggest::hint(value, Encoding::IDS)))
+    encoding.ok_or_else(|| wrong("key_encoding", value, "a key encoding").hint(suggest::hint(value, Encoding::IDS)))
 }
 
 fn keys(value: &str) -> Result<Vec<String>, InputError> {
@@ -445,7 +444,7 @@ mod tests {
     #[test]
     fn wrong_text_is_answered_with_what_is_allowed() {
         check("cleint", "java", Err("\"cleint\" is not a setting. Did you mean \"client\"? (cleint)"));
-        check("client", "jav", Err("\"jav\" is not a client of the catalogue. Did you mean \"java\"? (client)"));
+        check("client", "jav", Err("\"jav\" is not a known client library. Did you mean \"java\"? (client)"));
         check("partitions", "0", Err("\"0\" is not a whole number from 1 to 4096. (partitions)"));
         check("skew", "101", Err("\"101\" is not a whole number from 1 to 100. (skew)"));
         check("key", "nul", Err("\"nul\" is not a kind of key. Did you mean \"null\"? (key)"));

@@ -54,8 +54,9 @@ impl Broker {
         self.list_news(partition, false, outbox);
     }
 
-    /// DeleteRecords. Simplified: answers when the leader's log start has moved; Kafka's waits for the other
-    /// replicas.
+    /// DeleteRecords.
+    /// Simplified: DeleteRecords returns once the leader's log start offset has moved. Kafka also waits for the
+    /// followers.
     pub(super) fn delete_records(
         &mut self,
         message: &MessageView,

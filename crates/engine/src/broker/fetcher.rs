@@ -1,8 +1,9 @@
 //! The follower's side of replication: fetching from leaders, appending, truncating.
 //!
 //! Follows `AbstractFetcherThread` and `ReplicaFetcherThread` of Kafka 4.3.1 with one fetcher for each
-//! leader. Simplified: a fetcher with something new to ask sends a fetch at once; Kafka's waits until its
-//! fetch on the way is answered, half a second at most.
+//! leader.
+//! Simplified: a replica fetcher sends a new fetch as soon as it has something new to request. Kafka waits up to 500 ms
+//! for the fetch in flight to return.
 
 use std::rc::Rc;
 

@@ -121,8 +121,9 @@ impl Broker {
         }
     }
 
-    /// The log cleaner, the dirtiest log first. Simplified: one run cleans all logs that need it; each of
-    /// Kafka's `log.cleaner.threads` takes one after the other.
+    /// The log cleaner, the dirtiest log first.
+    /// Simplified: one cleaner pass compacts every log that needs it. In Kafka, each of the `log.cleaner.threads`
+    /// cleans one log at a time.
     pub(super) fn run_cleaner(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
         self.alarms.cleaner = None;

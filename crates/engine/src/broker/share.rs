@@ -2,9 +2,9 @@
 //!
 //! Follows `SharePartitionManager`, `DelayedShareFetch` and `ShareSessionCache` of Kafka 4.3.1. What a share partition
 //! makes of a request is in `partition.rs`; its state lies with a share coordinator, which `persister.rs` asks. Which
-//! members a group has and who gets which partition is not known here. Simplified: a fetch that finds nothing waits
-//! until something comes, as long as its member goes on polling; Kafka's is answered after `fetch.max.wait.ms`, and
-//! the member asks again.
+//! members a group has and who gets which partition is not known here.
+//! Simplified: a ShareFetch that finds no records waits until some arrive, as long as the member keeps polling. Kafka
+//! responds after `fetch.max.wait.ms` and the member fetches again.
 
 mod acknowledging;
 mod acquiring;

@@ -1,7 +1,8 @@
 //! Byte rates: replication throttles and the bandwidth of a broker.
 //!
-//! Kafka's quota managers measure rates over sampled windows and delay what is above. Simplified: bytes
-//! pass one after the other at exactly the rate, so that a move takes as long as arithmetic says.
+//! Kafka's quota managers measure rates over sampled windows and delay what is above.
+//! Simplified: throttled traffic flows at exactly the configured rate, so a reassignment takes its size divided by that
+//! rate.
 
 use crate::time::{Duration, Time};
 

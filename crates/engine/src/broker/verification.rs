@@ -1,8 +1,9 @@
 //! Transactions that a partition's leader has verified before it appends: questions to their coordinators.
 //!
 //! Follows `AddPartitionsToTxnManager` and `ReplicaManager.handleProduceAppend` of Kafka 4.3.1 (KIP-890). What the
-//! coordinator answers is its own business, and what a log accepts is decided in `storage`. Simplified: each
-//! transaction has a request of its own; Kafka puts all that wait for a coordinator into one.
+//! coordinator answers is its own business, and what a log accepts is decided in `storage`.
+//! Simplified: a partition leader verifies each transaction with a separate request. Kafka batches all pending
+//! verifications for a coordinator into one.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;

@@ -1,8 +1,8 @@
 //! The Admin client behind commands and command-line tools.
 //!
 //! Follows `KafkaAdminClient` of Kafka 4.3.1: a call is tried again until `default.api.timeout.ms` is over.
-//! Simplified: it knows the active controller without asking, and what it sends there waits until there is
-//! one; Kafka's learns it from a broker first and sends again after `request.timeout.ms`.
+//! Simplified: the Admin client always knows the active controller, and its requests wait until there is one. Kafka's
+//! client discovers the controller through a broker and retries after `request.timeout.ms`.
 
 mod groups;
 mod raw;

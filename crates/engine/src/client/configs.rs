@@ -78,8 +78,9 @@ pub enum ConfigLibrary {
     Java,
     /// librdkafka 2.16.0 and everything built on it.
     Librdkafka,
-    /// Any other library. Simplified: each has options and words of its own; here they share a
-    /// short list under the Java client's names, and refusals are in words of ours.
+    /// Any other library.
+    /// Simplified: libraries other than the Java client and librdkafka report invalid configs in our wording, not their
+    /// own.
     Other,
 }
 

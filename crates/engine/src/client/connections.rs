@@ -2,8 +2,9 @@
 //! failed is left alone.
 //!
 //! Follows `ClusterConnectionStates` and `NetworkClient.leastLoadedNode` of Kafka 4.3.1. Bytes and sockets
-//! are not modelled. Simplified: a client keeps asking the broker that answered last and goes on to the next
-//! id when it fails; Kafka's prefers the one with the fewest requests in flight and starts at a random one.
+//! are not modelled.
+//! Simplified: a client keeps using the broker that last responded, and moves to the next broker id on failure. Kafka's
+//! client starts at a random broker and prefers the one with the fewest requests in flight.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -71,8 +72,9 @@ impl Connections {
         !is_left_alone && !self.silent.contains_key(&broker)
     }
 
-    /// Tries to set up a connection over a link that is cut or not. Simplified: whether that works is looked up;
-    /// no messages are exchanged, and the limits of `socket.connection.setup.timeout.ms` do not matter.
+    /// Tries to set up a connection over a link that is cut or not.
+    /// Simplified: connecting to a broker succeeds or fails without a handshake, so
+    /// `socket.connection.setup.timeout.ms` has no effect.
     pub fn set_up(&mut self, broker: u32, is_cut: bool, now: Time) {
         if !is_cut || self.open.contains(&broker) {
             self.silent.remove(&broker);

@@ -2,7 +2,8 @@
 //! delivery reports that the application fetches.
 //!
 //! Follows librdkafka 2.16.0. One object is one `rd_kafka_t` with its threads: what they do, they do together in
-//! `run`, whenever something is due. Simplified: no compression, no statistics, no TLS.
+//! `run`, whenever something is due.
+//! Simplified: the librdkafka producer has no compression, statistics callback or TLS.
 
 mod answers;
 mod brokers;

@@ -1,9 +1,9 @@
 //! A reader: what fetches, and where it stands in each partition.
 //!
 //! Follows `KafkaConsumer` of Kafka 4.3.1 with `assign`. Without a group it reads all the time by itself; with an
-//! application around it (`client/consumer.rs`) what was fetched waits for `poll`. Simplified: fetch sessions and the
-//! check of positions against leader epochs are not modelled, and a fetch that finds nothing waits at the broker
-//! until something comes.
+//! application around it (`client/consumer.rs`) what was fetched waits for `poll`.
+//! Simplified: consumers have no fetch sessions and do not validate their positions against leader epochs. A fetch that
+//! finds no records waits at the broker until some arrive.
 
 pub(super) mod fetching;
 mod offsets;
@@ -228,7 +228,8 @@ impl Reader {
     }
 
     /// `allow.auto.create.topics`: a topic that the application names is made by asking for it, also after a deletion.
-    /// Simplified: a reader that only follows partitions, without a group or calls, makes none; Kafka's consumer does.
+    /// Simplified: a consumer that only follows partitions, with no group and no API calls, never auto-creates topics.
+    /// Kafka's consumer does.
     fn topics_to_create(&self) -> Vec<Name> {
         if !self.is_consumer() || !self.plan.settings.member.allows_auto_create {
             return Vec::new();

@@ -2,8 +2,8 @@
 //!
 //! Follows `ShareConsumerImpl`, `ShareConsumeRequestManager` and `ShareMembershipManager` of Kafka 4.3.1. The user thread
 //! is in `thread.rs`, fetches and acknowledgements are in `sessions.rs`, the membership in `membership.rs`; it is the one
-//! of the consumer protocol without callbacks. Which records a member gets is not decided here. Simplified: the
-//! background thread takes no time.
+//! of the consumer protocol without callbacks. Which records a member gets is not decided here.
+//! Simplified: the share consumer's background thread takes no time.
 
 mod application;
 mod membership;

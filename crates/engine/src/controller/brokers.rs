@@ -1,8 +1,8 @@
 //! Which brokers take part: registration, sessions, fencing, shutdown.
 //!
-//! Follows `ClusterControlManager` and `BrokerHeartbeatManager` of Kafka 4.3.1. Simplified: heartbeats are
-//! no messages; the simulation tells when a broker's stop and when they come again. A broker is unfenced
-//! as soon as it is registered; Kafka's is at its first heartbeat after it has read the metadata.
+//! Follows `ClusterControlManager` and `BrokerHeartbeatManager` of Kafka 4.3.1.
+//! Simplified: broker heartbeats are not sent as messages; the controller is only notified when they stop or resume. A
+//! broker is unfenced as soon as it registers, whereas Kafka waits until it has caught up on metadata.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -18,7 +18,7 @@ use crate::time::{Duration, Time};
 
 /// Between the first heartbeat of a fenced broker that goes on and the record that unfences it: the active
 /// controller writes it down and the others copy it. What is in the broker's sockets is done by then.
-/// Simplified: a fenced broker that goes on is unfenced 20 ms later, however busy the controllers are.
+/// Simplified: a fenced broker that resumes is unfenced after 20 ms, however busy the controllers are.
 pub(super) const UNFENCING: Duration = Duration::from_millis(20);
 
 /// What the controller hears of a broker.
@@ -144,8 +144,8 @@ impl Controller {
 
     /// A broker's process has started. While the session of the process before it lasts, it has to wait.
     ///
-    /// Simplified: Kafka refuses with DUPLICATE_BROKER_REGISTRATION and the broker tries again, so it comes
-    /// back up to one pause of its growing back-off later.
+    /// Simplified: a restarted broker registers as soon as its previous session expires. Kafka rejects it with
+    /// DUPLICATE_BROKER_REGISTRATION until then, so it can return up to one retry backoff later.
     pub(super) fn registration(&mut self, message: &MessageView, broker: u32, is_clean: bool, outbox: &mut Outbox) {
         let is_active = self.is_active(broker);
         let session = self.session(broker);
@@ -180,7 +180,8 @@ impl Controller {
 
     /// A broker shuts down in order: it hands over what it leads, leaves the in-sync sets and is fenced.
     ///
-    /// Simplified: Kafka lets it stop once the other brokers have read of that.
+    /// Simplified: a broker in controlled shutdown stops once the controller has moved its leaderships. Kafka also
+    /// waits until the other brokers have seen that change.
     pub(super) fn controlled_shutdown(&mut self, message: &MessageView, broker: u32, outbox: &mut Outbox) {
         self.set_broker(broker, |image| image.is_shutting_down = true);
         self.after_loss(Loss::Removed(broker), outbox);

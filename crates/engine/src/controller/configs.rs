@@ -100,7 +100,8 @@ impl Controller {
 
     fn check_broker_configs(&self, broker: Option<u32>, after: &Settings, changes: &Changes) -> Result<(), KafkaError> {
         if broker.is_some_and(|broker| !self.image.brokers.contains_key(&broker)) {
-            // Simplified: the client has no such node to send to and gives up after default.api.timeout.ms.
+            // Simplified: altering the configs of an unknown broker fails at once. Kafka's Admin client times out after
+            // `default.api.timeout.ms`.
             let text = "Timed out waiting for a node assignment. Call: incrementalAlterConfigs";
             return Err(KafkaError::new("REQUEST_TIMED_OUT", "TimeoutException", text));
         }

@@ -1,8 +1,9 @@
 //! A coordinator takes a partition of `__transaction_state` over, or gives it up.
 //!
 //! Follows `TransactionCoordinator.onElection` and `TransactionStateManager.loadTransactionMetadata` of Kafka
-//! 4.3.1. Simplified: reading the log takes no time of its own; requests that come at the same instant are still
-//! refused.
+//! 4.3.1.
+//! Simplified: a transaction coordinator loads `__transaction_state` instantly, although it still rejects requests that
+//! arrive at that instant.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -16,8 +16,8 @@ use crate::queue::Timer;
 use crate::time::{Duration, Time};
 use crate::transaction::{MarkerKind, TransactionEvent};
 
-/// Simplified: what a leader refused is sent again after this pause; Kafka sends it again at once, which differs by
-/// the time of some round trips.
+/// Simplified: a transaction marker that a leader rejects is resent after 50 ms. Kafka resends it immediately, so the
+/// timing differs by a few round trips.
 const PAUSE: Duration = Duration::from_millis(50);
 
 /// Transactions whose markers are on their way.

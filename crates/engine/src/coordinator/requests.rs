@@ -24,8 +24,9 @@ use crate::transaction::{MarkerKind, TransactionEvent};
 /// From this version of AddPartitionsToTxn on a partition's leader asks.
 const ADDED_BY_LEADERS: u16 = 4;
 
-/// The next producer id of the cluster. Simplified: ids count up over all brokers; Kafka's brokers get blocks of
-/// 1,000 from the controller.
+/// The next producer id of the cluster.
+/// Simplified: producer ids come from one cluster-wide counter. Kafka's brokers get them from the controller in blocks
+/// of 1,000.
 pub(crate) fn next_producer_id(outbox: &mut Outbox) -> u64 {
     let id = outbox.post.producer_ids;
     outbox.post.producer_ids += 1;

@@ -2,9 +2,9 @@
 //!
 //! Follows `ShareCoordinatorService` and `ShareCoordinatorShard` of Kafka 4.3.1. It keeps what leaders and group
 //! coordinators give it, and knows no members and no locks. A request changes the state at once; it is answered when
-//! the record is replicated, and a new coordinator reads the log. Simplified: records that newer ones have made
-//! useless stay in the log (`share.coordinator.state.topic.prune.interval.ms`), and nothing is written again for a
-//! share partition that nobody has written for long.
+//! the record is replicated, and a new coordinator reads the log.
+//! Simplified: the share coordinator never prunes obsolete records (`share.coordinator.state.topic.prune.interval.ms`)
+//! and does not write new snapshots of idle share partitions.
 
 mod records;
 mod state;

@@ -1,6 +1,7 @@
-//! Events as plain sentences, without colors or positions: for the event log and screen readers.
+//! The stable text of each event. Never reword it.
 //!
-//! Texts that Kafka's tools print are elsewhere; these are our own words.
+//! Lesson files match it with `contains`, the trace digest hashes it, and the JavaScript API returns it as `sentence`.
+//! What the app shows instead is `views::describe`.
 
 mod cluster;
 mod command;

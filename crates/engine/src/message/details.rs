@@ -1,6 +1,6 @@
 //! What a message says, under the field names of Kafka's request and response schemas.
 //!
-//! Simplified: only the fields that the simulation uses, and long lists are cut.
+//! Simplified: the details of a request show only the fields that the simulation uses, and long lists are truncated.
 
 use std::fmt::Display;
 

@@ -1,7 +1,8 @@
 //! Requests of share groups: heartbeats, fetches with locks, acknowledgements, and the state of share partitions.
 //!
-//! Follows the request schemas of Kafka 4.3.1. Simplified: a request names all partitions that it is about, where
-//! Kafka's share session only tells what changed; states travel one share partition at a time.
+//! Follows the request schemas of Kafka 4.3.1.
+//! Simplified: a share request lists all of its partitions, whereas Kafka's share sessions send only changes. State is
+//! read and written one share partition at a time.
 
 use std::rc::Rc;
 

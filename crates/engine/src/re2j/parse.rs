@@ -1,6 +1,6 @@
 //! Reads patterns of RE2/J, and says what is wrong with the others.
 //!
-//! Simplified: of Unicode's classes only what can be in a name of a topic counts, that is ASCII.
+//! Simplified: Unicode classes in RE2/J patterns match only ASCII, which is all that a topic name can contain.
 
 use super::{Node, Set};
 

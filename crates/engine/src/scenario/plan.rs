@@ -135,7 +135,10 @@ impl ProducerPlan {
         let settings = Settings::new(client, dialect, &configs);
         let metadata_age = spec.metadata_age.unwrap_or_default();
         if metadata_age > settings.metadata_age_max {
-            let text = format!("The metadata cannot be older than {}, its maximum age.", settings.metadata_age_max);
+            let text = format!(
+                "The metadata cannot be older than {}, the interval at which the client refreshes it.",
+                settings.metadata_age_max
+            );
             return Err(InputError::new("scenario.metadata_age", text).at(format!("{path}.metadata_age")));
         }
         let workload = |workload: &super::Workload| {
@@ -185,17 +188,19 @@ fn new_topic(spec: &TopicSpec, path: &str) -> Result<NewTopic, InputError> {
     check_topic_together(&spec.configs)
         .map_err(|refusal| refused(&refusal, format!("{path}.configs.\"{}\"", refusal.name)))?;
     let count = |value: Option<u32>, bound: u32, field: &str| match value {
-        Some(0) => Err(InputError::new("scenario.topic", format!("A topic has at least one of its {field}."))
+        Some(0) => Err(InputError::new("scenario.topic", format!("A topic needs a value of at least 1 for {field}."))
             .at(format!("{path}.{field}"))),
-        Some(value) if value > bound => {
-            Err(InputError::new("scenario.topic", format!("{value} is more than {bound}, the most that is drawn."))
-                .at(format!("{path}.{field}")))
-        }
+        Some(value) if value > bound => Err(InputError::new(
+            "scenario.topic",
+            format!("{value} is more than {bound}, the most that the simulator supports."),
+        )
+        .at(format!("{path}.{field}"))),
         Some(value) => Ok(value as i32),
         None => Ok(-1),
     };
     if spec.assignment.is_some() && (spec.partitions.is_some() || spec.replication_factor.is_some()) {
-        let text = "An assignment says how many partitions and replicas there are; leave the two numbers out.";
+        let text =
+            "A replica assignment already determines partitions and replication_factor. Remove those two fields.";
         return Err(InputError::new("scenario.topic", text).at(format!("{path}.assignment")));
     }
     Ok(NewTopic {
@@ -212,10 +217,10 @@ fn new_topic(spec: &TopicSpec, path: &str) -> Result<NewTopic, InputError> {
 fn topic_id(given: Option<&str>, path: &str) -> Result<Option<Name>, InputError> {
     match given {
         Some(id) if assignor::Uuid::parse(id).is_none() => {
-            let text = format!("\"{id}\" is no topic id.");
+            let text = format!("\"{id}\" is not a valid topic id.");
             Err(InputError::new("scenario.topic", text)
                 .at(format!("{path}.topic_id"))
-                .hint("Write 22 letters as Kafka shows them, or leave it out."))
+                .hint("Use the 22 characters that kafka-topics.sh prints, or leave it out."))
         }
         given => Ok(given.map(Name::from)),
     }
@@ -266,7 +271,7 @@ fn share_consumers(scenario: &Scenario) -> Result<Vec<Rc<ShareConsumerPlan>>, In
 fn check_label(name: &str, path: &str) -> Result<(), InputError> {
     let is_bad = name.trim().is_empty() || name.chars().count() > 64 || name.chars().any(char::is_control);
     if is_bad {
-        return Err(InputError::new("scenario.name", "A name has 1 to 64 characters.").at(path));
+        return Err(InputError::new("scenario.name", "A name must have 1 to 64 printable characters.").at(path));
     }
     Ok(())
 }
@@ -275,7 +280,7 @@ fn bounded(count: usize, most: u32, what: &str) -> Result<(), InputError> {
     if count > most as usize {
         return Err(InputError::new(
             "scenario.too_many",
-            format!("{count} is more than {most}, the most that is drawn."),
+            format!("{count} is more than {most}, the most that the simulator supports."),
         )
         .at(what));
     }
@@ -283,7 +288,7 @@ fn bounded(count: usize, most: u32, what: &str) -> Result<(), InputError> {
 }
 
 fn name_twice(name: &str) -> InputError {
-    InputError::new("scenario.name", format!("The name \"{name}\" is used twice.")).hint("Each needs its own.")
+    InputError::new("scenario.name", format!("The name \"{name}\" is used twice.")).hint("Rename one of the two.")
 }
 
 /// The error for a client id that is not in the catalogue.

@@ -41,7 +41,7 @@ impl Scenario {
     /// Refuses a script that is too long, and names of choices that there are not.
     pub(super) fn check_choices(&self) -> Result<(), InputError> {
         if self.script.len() > COMMANDS_MAX {
-            let text = format!("A script holds {COMMANDS_MAX} commands at most.");
+            let text = format!("A script is limited to {COMMANDS_MAX} commands in total.");
             return Err(InputError::new("scenario.script", text).at("script"));
         }
         let lists = [
@@ -55,7 +55,7 @@ impl Scenario {
             for (index, only) in lists.into_iter().enumerate() {
                 let known = |entry: &String| split(entry).is_some_and(|(name, _)| self.choices.contains_key(name));
                 if let Some(entry) = only.iter().find(|entry| !known(entry)) {
-                    let text = format!("\"{entry}\" is no value of a choice of this scenario.");
+                    let text = format!("\"{entry}\" does not match any of this scenario's choices.");
                     let hint = "Write NAME=VALUE, with NAME listed in choices.";
                     let path = format!("{kind}[{index}].only");
                     return Err(InputError::new("scenario.choice", text).at(path).hint(hint));

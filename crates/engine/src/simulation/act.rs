@@ -11,7 +11,7 @@ use crate::client::producer::Producer;
 use crate::client::producer::calls::Calling;
 use crate::client::reader::Reader;
 use crate::command::{Command, SCRIPT_FROM};
-use crate::error::{InputError, KafkaError};
+use crate::error::{InputError, KafkaError, reworded};
 use crate::event::{Event, EventKind, LinkState, Moment, NodeId, TopicPartition};
 use crate::outbox::Outbox;
 use crate::queue::Target;
@@ -149,6 +149,8 @@ impl Simulation {
     fn refuse(&mut self, number: u64, command: &Command, reason: String, trace: &mut Vec<Event>) {
         let mut outbox = self.post.open(self.moment, trace);
         outbox.emit_cause(EventKind::CommandApplied { number, command: Rc::new(command.clone()) });
+        // Event data keeps its released wording.
+        let reason = reworded::restore(&reason, reworded::REWORDED);
         outbox.finish(number, Err(KafkaError::new("NOT_APPLICABLE", "", reason)));
     }
 
@@ -205,8 +207,9 @@ impl Simulation {
         }
     }
 
-    /// A link is cut, healed or slowed down. Simplified: fetches of followers that waited across a cut link
-    /// are asked again as soon as it works; Kafka's connection may need up to `replica.socket.timeout.ms`.
+    /// A link is cut, healed or slowed down.
+    /// Simplified: followers fetch again as soon as a cut link is restored. In Kafka the connection can take up to
+    /// `replica.socket.timeout.ms` to recover.
     fn set_link(&mut self, from: &End, to: &End, state: LinkState, trace: &mut Vec<Event>) {
         let before = self.post.links.state(&from.node, &to.node);
         self.post.links.set(&from.node, &to.node, state);

@@ -40,7 +40,7 @@ impl Simulation {
                 let producers = self.producers.iter().map(|producer| &*producer.plan.name);
                 let names: Vec<&str> =
                     producers.chain(self.newest_readers().map(|reader| &*reader.plan.name)).collect();
-                let text = format!("There is no producer or reader \"{name}\".");
+                let text = format!("There is no producer or consumer \"{name}\".");
                 return Err(InputError::new("command.unknown_client", text).at("client").hint(known(&names)));
             }
         };
@@ -58,9 +58,9 @@ impl Simulation {
             return Ok(Act::Client(target, fault));
         }
         let (is, hint) = match process {
-            ClientProcess::Crashed => ("has died", "Start it again first."),
+            ClientProcess::Crashed => ("has crashed", "Start it again first."),
             _ if is_closed => ("is closed", "Start it again first."),
-            ClientProcess::Frozen => ("stands still", "Let it go on first."),
+            ClientProcess::Frozen => ("is frozen", "Thaw it first."),
             ClientProcess::Running => ("is running", "Freeze it first."),
         };
         Err(InputError::new("command.client_state", format!("\"{name}\" {is}.")).at("client").hint(hint))

@@ -1,8 +1,9 @@
 //! The processes of the brokers: starting, stopping, dying, standing still; and who of them is heard by the
 //! controller.
 //!
-//! What a broker does while its process runs is in `broker`. Simplified: every broker is a controller too,
-//! and the cluster has an active controller as long as one process runs; KRaft needs a majority of them.
+//! What a broker does while its process runs is in `broker`.
+//! Simplified: every broker is also a controller, and one running broker is enough for an active controller. KRaft
+//! needs a majority.
 
 use std::rc::Rc;
 
@@ -172,8 +173,9 @@ impl Simulation {
         self.leave_controller(id, trace);
     }
 
-    /// SIGSTOP. Simplified: fetches that wait at leaders are not answered any more, as if they had ended just
-    /// before; Kafka's may still be, for half a second.
+    /// SIGSTOP.
+    /// Simplified: when a broker is paused, its pending fetches get no response. In Kafka they may still get one for up
+    /// to 500 ms.
     pub(super) fn pause_process(&mut self, number: u32, trace: &mut Vec<Event>) {
         self.processes[number as usize].state = BrokerState::Paused;
         let id = self.brokers[number as usize].id;
@@ -321,8 +323,8 @@ impl Simulation {
 
     /// The controller has registered a process.
     ///
-    /// Simplified: a broker that was restarted accepts connections as soon as it is registered; Kafka's does once it
-    /// has read the metadata up to there.
+    /// Simplified: a restarted broker accepts connections as soon as it registers. Kafka's broker first catches up on
+    /// metadata.
     pub(super) fn registered(&mut self, number: u32, trace: &mut Vec<Event>) {
         self.processes[number as usize].is_registered = true;
         self.reach(number, trace);

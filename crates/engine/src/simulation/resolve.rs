@@ -88,7 +88,8 @@ impl Simulation {
     /// Resolves a command.
     pub(super) fn resolve(&self, number: u64, command: &Command) -> Result<Act, InputError> {
         if self.moment.time >= TIME_MAX {
-            return Err(InputError::new("command.too_late", "A simulation runs for at most 30 days."));
+            let text = "The simulation has reached its limit of 30 days. Go back in time or start a new run.";
+            return Err(InputError::new("command.too_late", text));
         }
         if let Some(act) = self.resolve_share(command) {
             return act;
@@ -159,7 +160,7 @@ impl Simulation {
         Ok(match command {
             Command::Producer(spec) => {
                 if self.producers.len() >= PRODUCERS_MAX as usize {
-                    let text = format!("A run holds {PRODUCERS_MAX} producer instances at most.");
+                    let text = format!("A run is limited to {PRODUCERS_MAX} producer instances.");
                     return Err(InputError::new("command.too_many", text));
                 }
                 Act::Start(Rc::new(ProducerPlan::new(spec, "producer")?))
@@ -169,7 +170,8 @@ impl Simulation {
                 let outgoing = outgoing(number, command)?;
                 // librdkafka leaves it to the broker to refuse a topic without a name.
                 if outgoing.topic.is_empty() && self.producers[producer as usize].librdkafka.is_none() {
-                    return Err(InputError::new("command.topic", "A record needs a topic.").at("topic"));
+                    let text = "The record has no topic. Name the topic to send it to.";
+                    return Err(InputError::new("command.topic", text).at("topic"));
                 }
                 Act::Call(producer, Calling::Send(outgoing))
             }
@@ -239,7 +241,7 @@ impl Simulation {
                 }
                 let partition = self.named_partition(topic, *partition)?;
                 if !self.readers[reader as usize].is_assigned(&partition) {
-                    let text = format!("The reader \"{consumer}\" does not read {partition}.");
+                    let text = format!("The consumer \"{consumer}\" is not assigned to partition {partition}.");
                     return Err(InputError::new("command.not_assigned", text).at("partition"));
                 }
                 Act::Seek(reader, partition, *offset)
@@ -282,7 +284,7 @@ impl Simulation {
     fn alive(&self, name: &str) -> Result<u32, InputError> {
         let number = self.producer(name)?;
         if self.producers[number as usize].process == ClientProcess::Crashed {
-            let text = format!("The process of the producer \"{name}\" has died.");
+            let text = format!("The process of producer \"{name}\" has crashed.");
             return Err(InputError::new("command.client_state", text).at("producer").hint("Start it again first."));
         }
         Ok(number)
@@ -308,8 +310,8 @@ impl Simulation {
     fn awake(&self, name: &str) -> Result<u32, InputError> {
         let number = self.running(name)?;
         if self.producers[number as usize].process == ClientProcess::Frozen {
-            let text = format!("The producer \"{name}\" stands still.");
-            return Err(InputError::new("command.client_state", text).at("producer").hint("Let it go on first."));
+            let text = format!("The producer \"{name}\" is frozen.");
+            return Err(InputError::new("command.client_state", text).at("producer").hint("Thaw it first."));
         }
         Ok(number)
     }
@@ -323,8 +325,8 @@ impl Simulation {
     fn polled(&self, name: &str) -> Result<u32, InputError> {
         let number = self.awake(name)?;
         if !self.producers[number as usize].is_polled() {
-            let text = format!("The library of the producer \"{name}\" has no such call.");
-            let hint = "It is a call of librdkafka and its bindings.";
+            let text = format!("The client library of producer \"{name}\" does not have this method.");
+            let hint = "Only librdkafka and its bindings have it.";
             return Err(InputError::new("command.no_such_call", text).at("producer").hint(hint));
         }
         Ok(number)
@@ -333,7 +335,7 @@ impl Simulation {
     pub(super) fn reader(&self, name: &str) -> Result<u32, InputError> {
         self.find_reader(name).ok_or_else(|| {
             let names: Vec<&str> = self.newest_readers().map(|reader| &*reader.plan.name).collect();
-            let text = format!("There is no reader \"{name}\".");
+            let text = format!("There is no consumer named \"{name}\".");
             InputError::new("command.unknown_consumer", text).at("consumer").hint(known(&names))
         })
     }
@@ -359,7 +361,7 @@ impl Simulation {
         let (is, hint) = match state {
             BrokerState::Running => ("is running", "Stop, kill or pause it first."),
             BrokerState::ShuttingDown => ("is shutting down", "Wait until it has stopped, or kill it."),
-            BrokerState::Paused => ("stands still", "Let it go on first."),
+            BrokerState::Paused => ("is paused", "Resume it first."),
             BrokerState::Stopped => ("is down", "Start it first."),
         };
         Err(InputError::new("command.broker_state", format!("Broker {id} {is}.")).at("broker").hint(hint))
@@ -369,7 +371,7 @@ impl Simulation {
     fn held_broker(&self, id: u32) -> Result<u32, InputError> {
         let number = self.broker_in(id, &[BrokerState::Running])?;
         if !self.brokers[number as usize].fetches_held {
-            let text = format!("Broker {id} fetches by itself.");
+            let text = format!("Broker {id} is already fetching normally.");
             return Err(InputError::new("command.fetches_not_held", text).at("broker").hint("Hold its fetches first."));
         }
         Ok(number)
@@ -395,7 +397,7 @@ impl Simulation {
     fn link(&self, from: &str, to: &str, state: LinkState) -> Result<Act, InputError> {
         let (one, other) = (self.end(from, "from")?, self.end(to, "to")?);
         if one.node == other.node {
-            let text = "A link has two different ends.";
+            let text = "Both ends of the link are the same node. Name two different nodes.";
             return Err(InputError::new("command.link", text).at("to"));
         }
         Ok(Act::SetLink(one, other, state))
@@ -422,7 +424,7 @@ impl Simulation {
         let text = format!("There is no node \"{name}\".");
         Err(InputError::new("command.unknown_node", text)
             .at(path)
-            .hint("Write controller, broker-1, or the name of a producer or reader."))
+            .hint("Write controller, broker-1, or the name of a producer or consumer."))
     }
 }
 
@@ -526,8 +528,10 @@ fn offsets_to_send(command: &Command) -> Result<OffsetsToSend, InputError> {
     let partition = |(name, offset): (&String, &u64)| match TopicPartition::split(name) {
         Some((topic, partition)) => Ok((named(topic, partition), *offset)),
         None => {
-            let text = format!("\"{name}\" is no partition.");
-            Err(InputError::new("command.partition", text).at("offsets").hint("Write a topic, a dash and a number."))
+            let text = format!("\"{name}\" is not a valid partition name.");
+            Err(InputError::new("command.partition", text)
+                .at("offsets")
+                .hint("Use the form topic-number, such as orders-0."))
         }
     };
     // ConsumerGroupMetadata without a member: generation -1, an empty id.
@@ -545,15 +549,21 @@ fn alter_configs(
 ) -> Result<AdminRequest, InputError> {
     let resource = match (topic, broker) {
         (Some(_), Some(_)) => {
-            let text = "Settings are those of a topic or of a broker, not of both.";
-            return Err(InputError::new("command.configs", text).at("broker").hint("Give one of the two."));
+            let text = "The command names both a topic and a broker.";
+            return Err(InputError::new("command.configs", text)
+                .at("broker")
+                .hint("Alter their configs in separate commands."));
         }
         (Some(topic), None) => ConfigResource::Topic(topic.as_str().into()),
         (None, Some(broker)) => ConfigResource::Broker(broker),
         (None, None) => ConfigResource::Brokers,
     };
     if set.is_empty() && delete.is_empty() {
-        return Err(InputError::new("command.configs", "There is no setting to change.").at("set"));
+        return Err(InputError::new(
+            "command.configs",
+            "No config is given. Name at least one config to set or delete.",
+        )
+        .at("set"));
     }
     Ok(AdminRequest::AlterConfigs { resource, changes: changes(set, delete) })
 }
@@ -575,8 +585,8 @@ fn by_name(name: &PartitionName) -> TopicPartition {
 /// Names that there are, as a hint.
 pub(super) fn known(names: &[&str]) -> String {
     match names {
-        [] => "There is none yet.".to_string(),
-        [one] => format!("There is {one}."),
-        many => format!("There are {}.", many.join(", ")),
+        [] => "None has been created yet.".to_string(),
+        [one] => format!("The only one is {one}."),
+        many => format!("Choose one of {}.", many.join(", ")),
     }
 }

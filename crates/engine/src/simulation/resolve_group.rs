@@ -20,11 +20,11 @@ impl Simulation {
         let before = self.find_reader(&spec.name).map(|number| &self.readers[number as usize]);
         let share = self.find_share(&spec.name).map(|number| &self.shares[number as usize]);
         if share.is_some_and(|share| !share.has_ended()) || before.is_some_and(|reader| !reader.has_ended()) {
-            let text = format!("There is a consumer \"{}\" already.", spec.name);
+            let text = format!("A consumer named \"{}\" is already running.", spec.name);
             return Err(InputError::new("command.consumer_state", text).at("name").hint("Close it first."));
         }
         if self.readers.len() >= CONSUMERS_MAX as usize {
-            let text = format!("A run holds {CONSUMERS_MAX} consumer instances at most.");
+            let text = format!("A run is limited to {CONSUMERS_MAX} consumer instances.");
             return Err(InputError::new("command.too_many", text).at("name"));
         }
         match ConsumerPlan::started(spec, "consumer", self.plan.seed) {
@@ -105,7 +105,7 @@ fn subscription(topics: &[String], pattern: Option<&str>, re2j: Option<&str>) ->
         ([], Some(pattern), None) => Ok(Topics::Pattern(pattern.into())),
         ([], None, Some(re2j)) => Ok(Topics::Re2j(re2j.into())),
         _ => {
-            let text = "A consumer subscribes to topics or by one pattern, not to several of these at once.";
+            let text = "A subscription takes only one of topics, pattern and re2j. Remove the others.";
             Err(InputError::new("command.subscription", text).at("topics"))
         }
     }
@@ -119,7 +119,9 @@ fn named(names: &[String]) -> Result<Vec<TopicPartition>, InputError> {
 fn partition(name: &str) -> Result<TopicPartition, InputError> {
     let (topic, partition) = TopicPartition::split(name).ok_or_else(|| {
         let text = format!("\"{name}\" is not the name of a partition.");
-        InputError::new("command.partition", text).at("partitions").hint("Write topic and number, such as orders-0.")
+        InputError::new("command.partition", text)
+            .at("partitions")
+            .hint("Write the topic and the partition number, such as orders-0.")
     })?;
     Ok(TopicPartition { topic: Rc::from(topic), partition })
 }

@@ -47,11 +47,11 @@ impl Simulation {
         let before = self.find_share(&spec.name).map(|number| &self.shares[number as usize]);
         let reader = self.find_reader(&spec.name).map(|number| &self.readers[number as usize]);
         if before.is_some_and(|share| !share.has_ended()) || reader.is_some_and(|reader| !reader.has_ended()) {
-            let text = format!("There is a consumer \"{}\" already.", spec.name);
+            let text = format!("A consumer named \"{}\" is already running.", spec.name);
             return Err(InputError::new("command.consumer_state", text).at("name").hint("Close it first."));
         }
         if self.shares.len() >= CONSUMERS_MAX as usize {
-            let text = format!("A run holds {CONSUMERS_MAX} share consumer instances at most.");
+            let text = format!("A run is limited to {CONSUMERS_MAX} share consumer instances.");
             return Err(InputError::new("command.too_many", text).at("name"));
         }
         match ShareConsumerPlan::new(spec, "share_consumer", self.plan.seed) {
@@ -88,7 +88,7 @@ impl Simulation {
             Command::Unsubscribe { consumer } => (consumer, Ok(ShareCall::Unsubscribe)),
             Command::Subscribe { consumer, topics, pattern, re2j } => {
                 let call = if pattern.is_some() || re2j.is_some() {
-                    let text = "A share consumer subscribes to topics by their names.";
+                    let text = "A share consumer cannot subscribe to a pattern. List the topics by name.";
                     Err(InputError::new("command.subscription", text).at("pattern"))
                 } else {
                     Ok(ShareCall::Subscribe(topics.iter().map(|topic| Name::from(topic.as_str())).collect()))
@@ -116,7 +116,7 @@ impl Simulation {
 
 fn without_offsets(has_offsets: bool, call: ShareCall) -> Result<ShareCall, InputError> {
     if has_offsets {
-        let text = "A share consumer commits what it has acknowledged, not offsets.";
+        let text = "A share consumer commits acknowledgements, not offsets. Leave out the offsets.";
         return Err(InputError::new("command.share_commit", text).at("offsets"));
     }
     Ok(call)

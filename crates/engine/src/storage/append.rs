@@ -138,8 +138,9 @@ impl Log {
     }
 
     /// Refuses the batch if a record is not to be taken. With one bad record the text is the record's own, as
-    /// the client shows it. Simplified: all records of the batch fail with this error; Kafka's client gives
-    /// the good ones an error of their own.
+    /// the client shows it.
+    /// Simplified: when a record is invalid, every record in its batch fails with the same error. Kafka's client gives
+    /// the valid records a different error.
     fn check_records(&self, view: &BatchView, now_ms: i64) -> Result<(), KafkaError> {
         let found = (0..).zip(view.records.iter()).filter_map(|(index, record)| {
             self.fault(view, index, record, now_ms).map(|(is_timestamp, text)| (index, is_timestamp, text))

@@ -1,7 +1,8 @@
 //! The log cleaner: which part of a compacted log is cleaned, when, and into which segments.
 //!
 //! Follows `LogCleanerManager`, `LogToClean` and `Cleaner` of Kafka 4.3.1. What becomes of a single batch is
-//! in `filter.rs`. Simplified: one pass takes the whole dirty part; Kafka stops when its buffer for keys is full.
+//! in `filter.rs`.
+//! Simplified: one cleaner pass covers the whole dirty section of a log. Kafka stops when its offset map is full.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -111,8 +111,8 @@ impl Log {
     }
 
     /// Appends a batch that a leader has numbered, in a new segment if it must be.
-    /// Simplified: a follower closes segments as if each batch came alone; Kafka looks once at all batches
-    /// of a fetch, so that a follower's segments may begin at other offsets than the leader's.
+    /// Simplified: a follower decides whether to roll a segment for each batch. Kafka decides once per fetch, so a real
+    /// follower's segments can start at different offsets than the leader's.
     pub fn append_as_follower(&mut self, batch: &Rc<Batch>, now: Time) -> Option<Roll> {
         let roll = self.roll_for(batch, now);
         self.push(Rc::clone(batch), now);

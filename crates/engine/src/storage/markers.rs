@@ -78,7 +78,7 @@ pub(super) fn marker_size(timestamp_delta_millis: i64) -> u32 {
     BATCH_OVERHEAD + record_size(0, timestamp_delta_millis, Some(KEY_BYTES), Some(VALUE_BYTES), &[])
 }
 
-/// Simplified: the key and the value of a marker are not built; what they say is in the batch.
+/// Simplified: the key and value of a transaction marker are not encoded. The batch holds that information instead.
 fn marker_record(number: u64, now_ms: i64) -> Record {
     Record {
         id: RecordId { producer: COORDINATOR, number },

@@ -1,7 +1,8 @@
 //! Tiered storage: closed segments copied to remote storage, and how long they stay there.
 //!
-//! Follows `RemoteLogManager` of Kafka 4.3.1. Simplified: remote segments keep their batches here, so a
-//! remote read costs nothing more than a local one; Kafka asks the plugin of the object store.
+//! Follows `RemoteLogManager` of Kafka 4.3.1.
+//! Simplified: reading from remote storage is as fast as reading locally. Kafka fetches remote segments through the
+//! object store's plugin.
 
 use std::rc::Rc;
 

@@ -1,7 +1,8 @@
 //! What the end and the start of a broker's process do to a log.
 //!
-//! Follows `LogManager.shutdown` and `LogLoader` of Kafka 4.3.1. Simplified: fsync is not modelled, so a
-//! killed process loses no records; with Kafka the machine may still lose what only the page cache held.
+//! Follows `LogManager.shutdown` and `LogLoader` of Kafka 4.3.1.
+//! Simplified: fsync is not modelled, so a killed broker loses no records. A real machine can lose whatever was only in
+//! the page cache.
 
 use std::rc::Rc;
 

@@ -61,7 +61,7 @@ fn a_choice_that_is_not_declared_is_refused() {
     let error = Simulation::new(&toml::from_str::<Scenario>(&text).unwrap()).unwrap_err();
     assert_eq!(
         error.to_string(),
-        "\"kee=never\" is no value of a choice of this scenario. Write NAME=VALUE, with NAME listed in choices. \
+        "\"kee=never\" does not match any of this scenario's choices. Write NAME=VALUE, with NAME listed in choices. \
          (producer[1].only)"
     );
 }

@@ -30,7 +30,8 @@ impl LoadTable {
 
     /// franz-go weighs a partition by 1 / (records waiting + 1).
     ///
-    /// Simplified: franz-go computes with floating point numbers; these are integers of 32 fractional bits.
+    /// Simplified: franz-go's adaptive partitioner is computed in fixed point with 32 fractional bits. The real library
+    /// uses floating point.
     pub(super) fn franz_go(view: &View) -> Option<Self> {
         let sizes = queue_of_every_partition(view)?;
         let partitions = eligible(view, sizes);

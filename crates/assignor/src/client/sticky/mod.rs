@@ -3,8 +3,8 @@
 //! `AbstractStickyAssignor`: one algorithm for members with equal subscriptions (`constrained`), one for all others
 //! (`general`). librdkafka has only the general one, which Java had for all members before 2.7, with an order of its own
 //! (`turns`). The cooperative one takes what changes hands out of the result, so that it is revoked first.
-//! Simplified: the sticky assignor of a leader remembers the highest generation of earlier rebalances; here the highest
-//! one in the input counts.
+//! Simplified: the sticky assignor uses the highest generation in its input. Kafka's group leader also remembers the
+//! highest generation from earlier rebalances.
 
 mod balance;
 mod claims;

@@ -3,7 +3,8 @@
 //! Follows `SharePartition` of Kafka 4.3.1. A pure state machine: it knows neither logs nor messages. A change that an
 //! acknowledgement or the end of a session makes counts once it is written; until then nobody else gets the record,
 //! and it is taken back if the write fails. The start offset moves only after a write, so what is written lags one
-//! write behind. Simplified: every record has a state of its own; Kafka keeps one for a batch as long as it can.
+//! write behind.
+//! Simplified: a share partition tracks the state of each record. Kafka tracks whole batches for as long as it can.
 
 use std::collections::VecDeque;
 use std::rc::Rc;

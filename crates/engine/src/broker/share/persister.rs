@@ -1,8 +1,9 @@
 //! Questions to share coordinators: by leaders for their share partitions, by group coordinators for their groups.
 //!
 //! Follows `PersisterStateManager` of Kafka 4.3.1. Who coordinates is the leader of the partition of
-//! `__share_group_state` that a share partition belongs to; the first question makes the topic. Simplified: a question
-//! is asked until it is answered; Kafka's gives up after some tries and leaves it to whoever asked to come again.
+//! `__share_group_state` that a share partition belongs to; the first question makes the topic.
+//! Simplified: requests to the share coordinator are retried until they get a response. Kafka gives up after a few
+//! attempts and leaves the retry to the caller.
 
 use std::rc::Rc;
 

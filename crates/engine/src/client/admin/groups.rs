@@ -1,8 +1,9 @@
 //! What the Admin client asks of a group's coordinator: other offsets, members that leave, groups and offsets that go.
 //!
 //! Follows the handlers of `KafkaAdminClient` in Kafka 4.3.1: the coordinator is found first, and found again when it
-//! turns out to be somebody else. Simplified: to remove all members, the Admin client lists them first; here the
-//! coordinator knows them.
+//! turns out to be somebody else.
+//! Simplified: to remove all members of a group, the Admin client sends one request to the coordinator. Kafka's client
+//! lists the members first.
 
 use std::rc::Rc;
 

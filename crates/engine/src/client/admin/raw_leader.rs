@@ -31,16 +31,16 @@ pub(crate) fn check_request(request: &RawRequest) -> Result<(), InputError> {
     let RawRequest::Produce { base_sequence, records, value_prefix, acks, .. } = request else { return Ok(()) };
     let refuse = |field: &str, text: &str| Err(InputError::new("command.impossible_request", text).at(field));
     if !(1..=RAW_RECORDS_MAX).contains(records) {
-        return refuse("records", "a batch has from 1 to 10,000 records");
+        return refuse("records", "A batch must have 1 to 10,000 records.");
     }
     if *base_sequence < 0 {
-        return refuse("base_sequence", "sequences begin at 0");
+        return refuse("base_sequence", "A sequence number must not be negative.");
     }
     if value_prefix.len() > RAW_PREFIX_MAX {
-        return refuse("value_prefix", "a prefix has at most 1,000 bytes");
+        return refuse("value_prefix", "The value prefix must be at most 1,000 bytes.");
     }
     if !(-1..=1).contains(acks) {
-        return refuse("acks", "acks is -1, 0 or 1");
+        return refuse("acks", "acks must be -1, 0 or 1.");
     }
     Ok(())
 }

@@ -59,7 +59,8 @@ impl Decimal {
     }
 
     /// As Java's `Double.toString` prints numbers from 0.001 to below 10 million: `2.0`, `0.25`.
-    /// Simplified: Java prints others with an exponent.
+    /// Simplified: decimal config values are always printed without an exponent. Java uses one below 0.001 and from 10
+    /// million up.
     pub(super) fn java_text(self) -> String {
         let text = self.shortest();
         if text.contains('.') { text } else { format!("{text}.0") }

@@ -93,7 +93,8 @@ pub fn group_definitions() -> &'static [Definition] {
 }
 
 /// Checks all settings of a group as they would be after a change; the text of the refusal. `broker` gives a number
-/// that is a setting of the brokers. Simplified: settings of streams groups are checked one by one only.
+/// that is a setting of the brokers.
+/// Simplified: the configs of a streams group are validated individually, not against each other.
 pub(crate) fn check_group(after: &BTreeMap<Name, Name>, broker: impl Fn(&str) -> i64) -> Result<(), String> {
     let find = |name: &str| GROUP.iter().find(|definition| definition.name == name);
     if let Some(unknown) = after.keys().find(|name| find(name).is_none()) {

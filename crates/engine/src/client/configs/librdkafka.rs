@@ -231,7 +231,8 @@ fn outside(
 }
 
 /// The number that C's `strtol` with base 0 reads: 0x is hexadecimal, a leading 0 octal, and what
-/// follows the digits is ignored. Simplified: a number beyond 64 bits is cut to them.
+/// follows the digits is ignored.
+/// Simplified: a librdkafka config value that does not fit in 64 bits is truncated.
 fn whole_prefix(text: &str) -> Option<i64> {
     let text = text.trim_start();
     let digits = text.strip_prefix(['-', '+']).unwrap_or(text);

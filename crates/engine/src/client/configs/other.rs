@@ -1,7 +1,8 @@
 //! The settings offered for libraries that are neither the Java client nor librdkafka.
 //!
-//! Simplified: each of these libraries has option names and defaults of its own (kafkajs says
-//! `metadataMaxAge`, sarama `Metadata.RefreshFrequency`); here they share the Java client's.
+//! Simplified: libraries other than the Java client and librdkafka share a short list of configs with the Java client's
+//! names and defaults. The real ones have their own, such as `metadataMaxAge` in kafkajs and
+//! `Metadata.RefreshFrequency` in sarama.
 
 use super::{ConfigRefusal, Definition, Kind, Valid};
 

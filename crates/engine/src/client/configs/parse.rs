@@ -28,7 +28,7 @@ pub(super) fn java(definition: &Definition, given: &str) -> Result<Value, Config
         Kind::Int => whole(definition, given, i64::from(i32::MIN), i64::from(i32::MAX), "INT")?,
         Kind::Short => whole(definition, given, i64::from(i16::MIN), i64::from(i16::MAX), "SHORT")?,
         Kind::Long => whole(definition, given, i64::MIN, i64::MAX, "LONG")?,
-        // Simplified: Java's doubles may also be written as NaN, Infinity or in hexadecimal.
+        // Simplified: decimal configs do not accept NaN, Infinity or hexadecimal notation. Java does.
         Kind::Double if Decimal::parse(text).is_some() => Value::Text(text.to_string()),
         Kind::Double => return Err(refuse(definition, given, "Not a number of type DOUBLE")),
         Kind::List if text.is_empty() => Value::List(Vec::new()),
@@ -102,7 +102,8 @@ fn is_offset_reset(text: &str) -> bool {
     matches!(text, "earliest" | "latest" | "none") || by_duration.is_some_and(|length| iso_duration(length).is_some())
 }
 
-/// `java.time.Duration.parse` of a length that is not negative: `PnDTnHnMn.nS`. Simplified: signs are not read.
+/// `java.time.Duration.parse` of a length that is not negative: `PnDTnHnMn.nS`.
+/// Simplified: ISO 8601 durations in configs cannot have a sign.
 pub(crate) fn iso_duration(text: &str) -> Option<Duration> {
     let upper = text.to_ascii_uppercase();
     let rest = upper.strip_prefix('P')?;

@@ -324,7 +324,8 @@ impl Reader {
             sender: Target::Consumer(self.number),
         });
         match &classic.join {
-            // Simplified: the LeaveGroup of `unsubscribe` does not wait behind a JoinGroup; in Kafka it does as well.
+            // Simplified: the LeaveGroup request of `unsubscribe()` is sent at once. In Kafka it waits behind a pending
+            // JoinGroup.
             Join::Sent(sent) if classic.waits_for_join() && self.is_closing() => {
                 self.classic_mut().leaving = Some((sent.request, sent.broker));
                 self.classic_mut().leave_behind_join = leave;

@@ -2,7 +2,8 @@
 //!
 //! Here the state machine of `protocol.rs` meets the consumer around it: what it wants done is done, and what
 //! happens is told to it. Follows `ConsumerNetworkThread`, `ApplicationEventProcessor` and `CommitRequestManager` of
-//! Kafka 4.3.1. Simplified: the thread takes no time, and is there at once when the application polls.
+//! Kafka 4.3.1.
+//! Simplified: the consumer's background thread takes no time, and reacts as soon as the application polls.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;

@@ -1,6 +1,7 @@
 //! Patterns of `java.util.regex` that the client evaluates against names of topics.
 //!
-//! Simplified: look-around, back references and possessive quantifiers are refused; names of topics are ASCII.
+//! Simplified: subscription patterns do not support lookaround, backreferences or possessive quantifiers, and match
+//! only ASCII topic names.
 
 use regex_lite::Regex;
 

@@ -231,8 +231,9 @@ impl Reader {
         returned
     }
 
-    /// A copier sends on what it read. Simplified: it does so as soon as it has the records, however long it works on
-    /// each, and what has no content of its own (filler that a log began with) is not sent.
+    /// A copier sends on what it read.
+    /// Simplified: a consumer that copies records to another topic sends them as soon as it has polled them, regardless
+    /// of its processing time. It skips preloaded filler records.
     fn copy(&self, records: &[(u64, Rc<Record>)], outbox: &mut Outbox) {
         let Some((producer, topic)) = &self.plan.copy_to else { return };
         let copies = records.iter().map(|(_, record)| Copied {

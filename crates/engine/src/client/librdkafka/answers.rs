@@ -172,7 +172,8 @@ impl Librdkafka {
             }
             return;
         }
-        // Simplified: librdkafka's text also tells the last error of the partition and its age.
+        // Simplified: the sequence desynchronization error omits the partition's last error and its age, which
+        // librdkafka includes.
         let text = format!(
             "ProduceRequest for {} [{}] with {} message(s) failed due to sequence desynchronization with broker {}",
             request.key.0,

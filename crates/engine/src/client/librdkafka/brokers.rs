@@ -1,7 +1,7 @@
 //! Connections to brokers: which are up, which broke, and what went over a connection that is gone.
 //!
-//! Simplified: a connection that never broke is up from the start. After a break the first request is one for
-//! metadata, and nothing else leaves before its answer; librdkafka asks for API versions first.
+//! Simplified: librdkafka's connections are established from the start. After a disconnect it sends a Metadata request
+//! and waits for the response; the real library sends ApiVersions first.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -275,7 +275,8 @@ impl Librdkafka {
                 {
                     offsets.coordinator = None;
                 }
-                // Simplified: the library's text names the broker's address as well.
+                // Simplified: the error for a failed transactional offset commit omits the broker's address, which
+                // librdkafka includes.
                 let text = format!(
                     "Failed to commit offsets to transaction on broker {}: {}((null))[{}]({}) (after 0ms)",
                     broker.unwrap_or(0),

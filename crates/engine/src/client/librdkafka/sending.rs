@@ -70,9 +70,9 @@ impl Librdkafka {
     }
 
     /// Partitions with messages that wait for a broker that is up, with that broker. Its partitions take turns
-    /// (`rkb_active_toppar_next`). Simplified: librdkafka begins one partition later whenever a broker's thread
-    /// wakes up, however often that is; here the next pass begins with the first partition that the limit of
-    /// requests in flight has left out.
+    /// (`rkb_active_toppar_next`).
+    /// Simplified: librdkafka's next send pass starts at the first partition that the in-flight limit skipped. The real
+    /// library advances by one partition each time its broker thread wakes up.
     fn waiting_keys(&mut self) -> Vec<(u32, Key)> {
         let mut waiting: Vec<(u32, Key)> = self.nonempty().filter_map(|key| self.up_for(key)).collect();
         for (broker, turn) in std::mem::take(&mut self.turns) {

@@ -14,8 +14,8 @@ use crate::client::named::compare;
 use crate::event::{Name, RefreshReason};
 use crate::time::Time;
 
-/// What compression leaves of records whose workload does not say it. Simplified: nothing is compressed, the
-/// size of a compressed batch is a share of its plain size; Kafka's depends on the bytes.
+/// What compression leaves of records whose workload does not say it.
+/// Simplified: compression shrinks a batch by a fixed ratio. In Kafka the ratio depends on the data.
 const COMPRESSED_PERCENT: u32 = 50;
 
 /// What the sender remembers of a broker between its passes.

@@ -48,7 +48,8 @@ fn is_timeout(error: &KafkaError) -> bool {
 }
 
 /// The error as the application of this library sees it. librdkafka has a producer of its own.
-/// Simplified: libraries other than these two show the protocol's name with the Java client's text.
+/// Simplified: libraries other than the Java client and librdkafka report errors with the protocol's error name and the
+/// Java client's message.
 pub(super) fn as_told_by(dialect: Dialect, error: KafkaError) -> KafkaError {
     match dialect {
         Dialect::Java => error,

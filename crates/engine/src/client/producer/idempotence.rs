@@ -183,9 +183,9 @@ impl Idempotence {
         true
     }
 
-    /// Whether a batch is tried again after UNKNOWN_PRODUCER_ID, which brokers before 4.0 sent. Simplified:
-    /// the answer's log start offset, by which Kafka's client tells retention from loss, is taken as known
-    /// and as nothing new.
+    /// Whether a batch is tried again after UNKNOWN_PRODUCER_ID, which brokers before 4.0 sent.
+    /// Simplified: after UNKNOWN_PRODUCER_ID, the producer assumes that the log start offset is known and unchanged.
+    /// Kafka's client uses that offset to distinguish retention from data loss.
     pub fn unknown_id(&mut self, key: &Key, batch: &Batch) -> bool {
         if batch.is_renumbered {
             return true;
@@ -389,8 +389,8 @@ impl Producer {
     ) {
         let Some(own) = &mut self.idempotence else { return };
         let Some(asked) = own.asked.take_if(|asked| asked.request == request) else { return };
-        // Simplified: whatever is refused is asked for again; Kafka's client gives up on what is not retriable,
-        // which no broker answers to a request without a transactional id.
+        // Simplified: an idempotent producer retries InitProducerId after any error. Kafka's client gives up on
+        // non-retriable errors, but brokers return none of those without a transactional id.
         own.not_before = outbox.now() + self.plan.settings.backoff;
         if let Ok(identity) = *result {
             self.take_identity(Some(identity), outbox);

@@ -1,7 +1,9 @@
 //! The metrics of a producer under their real names, over the client's own sample windows.
 //!
 //! Follows `SenderMetricsRegistry`, `BufferPool` and `metrics.stats` of Kafka 4.3.1 with their two samples of
-//! 30 s, in whole numbers. Simplified: only totals over all topics and brokers; Kafka counts each apart as well.
+//! 30 s, in whole numbers.
+//! Simplified: producer metrics are totals over all topics and brokers. Kafka also reports them per topic and per
+//! broker.
 
 use std::collections::BTreeMap;
 

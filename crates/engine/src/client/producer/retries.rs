@@ -1,8 +1,8 @@
 //! What happens to batches after they were sent: answers, retries, broken connections and timeouts.
 //!
-//! Follows `Sender.completeBatch` and `NetworkClient` of Kafka 4.3.1. Simplified: a broker that was lost is
-//! asked again with the next request itself; Kafka's client first sets up a connection and learns the API
-//! versions. librdkafka looks for messages that are too old once a second, here it is at once.
+//! Follows `Sender.completeBatch` and `NetworkClient` of Kafka 4.3.1.
+//! Simplified: after a disconnect, the producer sends its next request directly; Kafka's client first reconnects and
+//! sends ApiVersions. Messages expire exactly on time; librdkafka checks once a second.
 
 use std::rc::Rc;
 

@@ -19,7 +19,8 @@ pub(crate) enum Dialect {
     Java,
     /// librdkafka and its bindings: nothing blocks, one request for each partition.
     Librdkafka,
-    /// Every other library. Simplified: it batches like the Java client, but sends at once.
+    /// Every other library.
+    /// Simplified: libraries other than the Java client and librdkafka batch like the Java client, but send at once.
     Other,
 }
 

@@ -49,8 +49,8 @@ impl Reset {
 /// What a consumer goes by.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ReaderSettings {
-    /// Simplified: a reader without a group begins at the earliest offset by default, to show what there is; Kafka's
-    /// default is `latest`.
+    /// Simplified: a consumer without a group starts at the earliest offset by default, so that existing records are
+    /// shown. Kafka's default is `latest`.
     pub reset: Reset,
     pub rack: Option<Name>,
     pub limits: FetchLimits,
@@ -65,7 +65,8 @@ pub(crate) struct ReaderSettings {
 }
 
 /// How late librdkafka's main thread comes to its timers. Without it, refreshes and heartbeats of members that started
-/// together would fall on one instant for ever. Simplified: it is not always the same.
+/// together would fall on one instant for ever.
+/// Simplified: librdkafka's timers always fire 1 ms late. In the real library the delay varies.
 const MAIN_LOOP: Duration = Duration::from_millis(1);
 
 /// Settings that change nothing without a `group.id`.

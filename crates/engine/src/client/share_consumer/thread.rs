@@ -233,8 +233,9 @@ impl ShareConsumer {
         renewed.map(take).collect()
     }
 
-    /// What was fetched, `max.poll.records` of it and the rest of the last batch. Simplified: records of a partition that
-    /// follow each other count as one batch; Kafka's client goes by the batches of the log.
+    /// What was fetched, `max.poll.records` of it and the rest of the last batch.
+    /// Simplified: a share consumer treats consecutive records of a partition as one batch. Kafka's client uses the
+    /// batch boundaries in the log.
     fn take_fetched(&mut self, outbox: &Outbox) -> Vec<DeliveredRecord> {
         let is_border = |place: &usize| {
             let (last, next) = (&self.buffer[place - 1].1, &self.buffer[*place].1);

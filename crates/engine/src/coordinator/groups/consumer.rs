@@ -7,8 +7,8 @@
 //! `target.rs`, `leave.rs`, `regexes.rs`, `restore.rs`; `converting.rs` and `classic_members.rs` for members of the
 //! classic protocol.
 //!
-//! Simplified: topics are known by name. Kafka keeps ids, so that a topic that is deleted and made again between two
-//! heartbeats is another one to it.
+//! Simplified: the group coordinator identifies topics by name. Kafka uses topic ids, so it notices a topic that is
+//! deleted and recreated between two heartbeats.
 
 mod checks;
 mod classic_members;

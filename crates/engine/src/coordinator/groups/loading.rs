@@ -1,7 +1,8 @@
 //! A coordinator takes a partition of `__consumer_offsets` over: what its log says of groups, and timers anew.
 //!
-//! Follows `CoordinatorLoaderImpl`, `GroupMetadataManager.replay` and `onLoaded` of Kafka 4.3.1. Simplified: reading
-//! the log takes no time of its own; requests that come at the same instant are still refused.
+//! Follows `CoordinatorLoaderImpl`, `GroupMetadataManager.replay` and `onLoaded` of Kafka 4.3.1.
+//! Simplified: a group coordinator loads `__consumer_offsets` instantly, although it still rejects requests that arrive
+//! at that instant.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

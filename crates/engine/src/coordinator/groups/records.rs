@@ -1,7 +1,8 @@
 //! Records of `__consumer_offsets`: keys to the byte, texts for people, and sizes by their schemas.
 //!
 //! Follows `GroupCoordinatorRecordHelpers` and the coordinator's record schemas of Kafka 4.3.1. When one is written is
-//! not decided here. Simplified: sizes of the consumer protocol's values leave tagged fields out.
+//! not decided here.
+//! Simplified: the sizes of consumer protocol records in `__consumer_offsets` exclude tagged fields.
 
 use std::rc::Rc;
 

@@ -1,7 +1,8 @@
 //! Records of `__share_group_state`: keys to the byte, texts for people, and sizes by their schemas.
 //!
 //! Follows `ShareCoordinatorRecordHelpers` and the coordinator's record schemas of Kafka 4.3.1. When one is written is
-//! not decided here. Simplified: a topic id takes its 16 bytes, but they are those of its name.
+//! not decided here.
+//! Simplified: in `__share_group_state` records, the 16 bytes of a topic id are taken from the topic's name.
 
 use std::rc::Rc;
 

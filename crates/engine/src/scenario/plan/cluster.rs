@@ -62,7 +62,7 @@ pub(super) fn brokers(cluster: &Cluster) -> Result<Vec<BrokerPlan>, InputError> 
         Brokers::List(list) => list.clone(),
     };
     if specs.is_empty() || specs.len() > BROKERS_MAX as usize {
-        let text = format!("A cluster has 1 to {BROKERS_MAX} brokers.");
+        let text = format!("A cluster must have 1 to {BROKERS_MAX} brokers.");
         return Err(InputError::new("scenario.brokers", text).at("cluster.brokers"));
     }
     let mut ids = BTreeSet::new();
@@ -73,7 +73,7 @@ pub(super) fn brokers(cluster: &Cluster) -> Result<Vec<BrokerPlan>, InputError> 
             return Err(InputError::new("scenario.broker_id", text).at(format!("{path}.id")));
         }
         if spec.bandwidth.is_some_and(|bandwidth| bandwidth.0 == 0) {
-            let text = "A broker that sends nothing is a broken link.";
+            let text = "A broker's bandwidth must be greater than 0.";
             return Err(InputError::new("scenario.bandwidth", text)
                 .at(format!("{path}.bandwidth"))
                 .hint("Leave it out for no limit, or cut the broker's links."));
@@ -118,18 +118,18 @@ fn check(configs: &BTreeMap<String, String>, path: &str) -> Result<(), InputErro
     for (name, value) in configs {
         let path = format!("{path}.\"{name}\"");
         if dynamic_only_definitions().iter().any(|definition| definition.name == name) {
-            let text = format!("{name} exists only as a dynamic setting.");
+            let text = format!("{name} can only be set as a dynamic config.");
             return Err(InputError::new("scenario.config", text).at(path).hint("Set it with alter_configs."));
         }
         if ["broker.id", "broker.rack", "node.id"].contains(&name.as_str()) {
-            let text = format!("{name} follows from the list of brokers.");
+            let text = format!("{name} is set in the list of brokers, not in configs.");
             return Err(InputError::new("scenario.config", text)
                 .at(path)
                 .hint("Write brokers = [{ id = 1, rack = \"a\" }]."));
         }
         let found = validate_broker(name, value).map_err(|refusal| refused(&refusal, path.clone()))?;
         if TIMES.contains(&name.as_str()) && found.as_int().is_some_and(|millis| millis < 1) {
-            let text = format!("{name} is simulated from 1 ms up.");
+            let text = format!("{name} must be at least 1 ms in the simulator.");
             return Err(InputError::new("scenario.config", text).at(path));
         }
     }
@@ -142,11 +142,13 @@ pub(super) fn features(given: &BTreeMap<String, u16>) -> Result<Features, InputE
         let Some((_, least, most)) = FEATURES.iter().find(|(known, ..)| known == name) else {
             let known: Vec<&str> = FEATURES.iter().map(|(known, ..)| *known).collect();
             let text = format!("There is no feature \"{name}\".");
-            return Err(error(text).hint(format!("There are {}.", known.join(", "))));
+            return Err(error(text).hint(format!("Choose one of {}.", known.join(", "))));
         };
         if level < least || level > most {
             let levels = if least == most { format!("only {most}") } else { format!("{least} to {most}") };
-            return Err(error(format!("Level {level} of {name} is not simulated; {levels} can be.")));
+            return Err(error(format!(
+                "Level {level} of {name} is not simulated. The simulator supports {levels} for this feature."
+            )));
         }
     }
     let level = |name: &str| {
@@ -177,24 +179,24 @@ mod tests {
     fn what_a_cluster_cannot_be_is_refused_where_it_stands() {
         check("brokers = 3\nconfigs = { \"num.partitions\" = \"6\" }", "");
         check("brokers = [{ id = 1, bandwidth = \"60 MB\", configs = { \"log.retention.ms\" = \"1\" } }]", "");
-        check("brokers = 0", "cluster.brokers: A cluster has 1 to 64 brokers.");
+        check("brokers = 0", "cluster.brokers: A cluster must have 1 to 64 brokers.");
         check("brokers = [{ id = 1 }, { id = 1 }]", "cluster.brokers[1].id: Broker id 1 is used twice or too large.");
         check(
             "brokers = [{ id = 1, bandwidth = \"0 B\" }]",
-            "cluster.brokers[0].bandwidth: A broker that sends nothing is a broken link.",
+            "cluster.brokers[0].bandwidth: A broker's bandwidth must be greater than 0.",
         );
         check(
             "brokers = [{ id = 1, configs = { \"node.id\" = \"2\" } }]",
-            "cluster.brokers[0].configs.\"node.id\": node.id follows from the list of brokers.",
+            "cluster.brokers[0].configs.\"node.id\": node.id is set in the list of brokers, not in configs.",
         );
         check(
             "configs = { \"leader.replication.throttled.rate\" = \"1\" }",
-            "cluster.configs.\"leader.replication.throttled.rate\": leader.replication.throttled.rate exists only as a \
-             dynamic setting.",
+            "cluster.configs.\"leader.replication.throttled.rate\": leader.replication.throttled.rate can only be set as a \
+             dynamic config.",
         );
         check(
             "configs = { \"broker.heartbeat.interval.ms\" = \"0\" }",
-            "cluster.configs.\"broker.heartbeat.interval.ms\": broker.heartbeat.interval.ms is simulated from 1 ms up.",
+            "cluster.configs.\"broker.heartbeat.interval.ms\": broker.heartbeat.interval.ms must be at least 1 ms in the simulator.",
         );
         check(
             "configs = { \"replica.lag.time.max.ms\" = \"100\" }",
@@ -208,7 +210,7 @@ mod tests {
         check("features = { \"eligible.leader.replicas.version\" = 0, \"transaction.version\" = 1 }", "");
         check(
             "features = { \"transaction.version\" = 3 }",
-            "cluster.features.\"transaction.version\": Level 3 of transaction.version is not simulated; 0 to 2 can be.",
+            "cluster.features.\"transaction.version\": Level 3 of transaction.version is not simulated. The simulator supports 0 to 2 for this feature.",
         );
         check("features = { \"elr\" = 1 }", "cluster.features.\"elr\": There is no feature \"elr\".");
         let given = BTreeMap::from([("eligible.leader.replicas.version".to_string(), 0)]);

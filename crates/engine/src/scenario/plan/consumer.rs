@@ -152,7 +152,7 @@ fn is_librdkafka(spec: &ConsumerSpec, path: &str) -> Result<bool, InputError> {
 fn check_librdkafka(spec: &ConsumerSpec, path: &str) -> Result<(), InputError> {
     let field = [("pattern", &spec.pattern), ("re2j", &spec.re2j)].into_iter().find(|(_, given)| given.is_some());
     let Some((field, _)) = field else { return Ok(()) };
-    let text = "With librdkafka a pattern is a topic that begins with ^.";
+    let text = "librdkafka takes a pattern as a topic name that starts with ^.";
     let error = InputError::new("scenario.consumer", text).at(format!("{path}.{field}"));
     Err(error.hint("Write subscribe = [\"^orders-.*\"]."))
 }
@@ -172,11 +172,13 @@ fn topics(spec: &ConsumerSpec, is_member: bool, path: &str) -> Result<Option<Top
                 .at(format!("{path}.subscribe"))
                 .hint("Write subscribe = [\"events\"]."))
         }
-        0 => Err(InputError::new("scenario.consumer", "A reader needs topics or partitions to read.")
-            .at(format!("{path}.assign"))
-            .hint("Write assign = [\"events\"].")),
+        0 => {
+            Err(InputError::new("scenario.consumer", "A consumer without a group needs topics or partitions to read.")
+                .at(format!("{path}.assign"))
+                .hint("Write assign = [\"events\"]."))
+        }
         _ => {
-            let text = "A consumer has one of assign, subscribe, pattern and re2j, not several at once.";
+            let text = "A consumer takes only one of assign, subscribe, pattern and re2j. Remove the others.";
             Err(InputError::new("scenario.consumer", text).at(path))
         }
     }
@@ -192,16 +194,17 @@ fn check_membership(
     let error = |field: &str, text: &str| Err(InputError::new("scenario.consumer", text).at(format!("{path}.{field}")));
     let is_consumer_protocol = settings.member.is_consumer_protocol();
     if spec.behind.is_some() && settings.member.group.is_some() {
-        return error("behind", "Only a reader without a group stays behind.");
+        return error("behind", "behind only applies to a consumer without a group. Remove it or group.id.");
     }
     if !subscribes && spec.listener != Listener::default() {
-        return error("listener", "A listener belongs to a subscription; partitions assigned by hand have none.");
+        return error("listener", "A rebalance listener needs a subscription. Use subscribe instead of assign.");
     }
     match spec.member_id.as_deref() {
-        Some("") => error("member_id", "A member id is not empty."),
-        Some(_) if !is_consumer_protocol => {
-            error("member_id", "Only a client of the consumer protocol chooses its member id; set group.protocol.")
-        }
+        Some("") => error("member_id", "The member id must not be empty."),
+        Some(_) if !is_consumer_protocol => error(
+            "member_id",
+            "In the classic protocol the coordinator picks the member id. Set group.protocol to consumer.",
+        ),
         _ => Ok(()),
     }
 }
@@ -252,8 +255,8 @@ mod tests {
     #[test]
     fn what_makes_no_sense_is_refused() {
         let check = |text: String, part: &str| assert!(text.contains(part), "{text}");
-        check(refused(|spec| spec.pattern = Some("o.*".into())), "not several at once");
-        check(refused(|spec| spec.assign = vec!["orders".into()]), "not several at once");
+        check(refused(|spec| spec.pattern = Some("o.*".into())), "only one of");
+        check(refused(|spec| spec.assign = vec!["orders".into()]), "only one of");
         check(refused(|spec| spec.subscribe.clear()), "something to read");
         let with_bad_pattern = |spec: &mut ConsumerSpec| {
             spec.subscribe.clear();
@@ -261,20 +264,20 @@ mod tests {
         };
         check(refused(with_bad_pattern), "PatternSyntaxException");
         check(refused(|spec| spec.configs.clear()), "you must provide a valid group.id");
-        check(refused(|spec| spec.behind = Some(1)), "stays behind");
-        check(refused(|spec| spec.member_id = Some("m".into())), "set group.protocol");
+        check(refused(|spec| spec.behind = Some(1)), "without a group");
+        check(refused(|spec| spec.member_id = Some("m".into())), "Set group.protocol");
         check(refused(|spec| spec.client = Some("jaba".into())), "no client \"jaba\"");
         let by_pattern = |spec: &mut ConsumerSpec| {
             spec.client = Some("librdkafka".into());
             spec.subscribe.clear();
             spec.pattern = Some("o.*".into());
         };
-        check(refused(by_pattern), "a topic that begins with ^");
+        check(refused(by_pattern), "a topic name that starts with ^");
         let with_listener = |spec: &mut ConsumerSpec| {
             spec.assign = std::mem::take(&mut spec.subscribe);
             spec.listener.commit_in_lost = true;
         };
-        check(refused(with_listener), "A listener belongs to a subscription");
+        check(refused(with_listener), "listener needs a subscription");
     }
 
     #[test]

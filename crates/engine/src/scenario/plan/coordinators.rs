@@ -21,7 +21,7 @@ const FIRST_PRODUCER_ID_MAX: u64 = i64::MAX as u64 / 2;
 pub(super) fn first_producer_id(cluster: &Cluster) -> Result<u64, InputError> {
     let first = cluster.first_producer_id.unwrap_or(0);
     if first > FIRST_PRODUCER_ID_MAX {
-        let text = format!("A first producer id is at most {FIRST_PRODUCER_ID_MAX}.");
+        let text = format!("The first producer id must be at most {FIRST_PRODUCER_ID_MAX}.");
         return Err(InputError::new("scenario.producer_id", text).at("cluster.first_producer_id"));
     }
     Ok(first)
@@ -40,7 +40,7 @@ pub(super) fn wishes(
         let error =
             |text: String| InputError::new("scenario.coordinators", text).at(format!("cluster.coordinators.\"{id}\""));
         if id.is_empty() {
-            return Err(error("A transactional id or a group has a name.".to_string()));
+            return Err(error("The transactional id or group id must not be empty.".to_string()));
         }
         if !brokers.iter().any(|known| known.id == *broker) {
             return Err(error(format!("There is no broker {broker}.")));
@@ -101,7 +101,10 @@ mod tests {
     fn wishes_name_brokers_and_do_not_contradict_each_other() {
         check("coordinators = { x = 2, payment-tx-1 = 3 }\nfirst_producer_id = 4001", "");
         check("coordinators = { x = 4 }", "cluster.coordinators.\"x\": There is no broker 4.");
-        check("coordinators = { \"\" = 1 }", "cluster.coordinators.\"\": A transactional id or a group has a name.");
+        check(
+            "coordinators = { \"\" = 1 }",
+            "cluster.coordinators.\"\": The transactional id or group id must not be empty.",
+        );
         let twice = "[[topic]]\nname = \"__transaction_state\"\npartitions = 1";
         check(
             &format!("coordinators = {{ a = 1, b = 2 }}\n{twice}"),
@@ -110,7 +113,7 @@ mod tests {
         );
         check(
             "first_producer_id = 9223372036854775807",
-            "cluster.first_producer_id: A first producer id is at most 4611686018427387903.",
+            "cluster.first_producer_id: The first producer id must be at most 4611686018427387903.",
         );
     }
 

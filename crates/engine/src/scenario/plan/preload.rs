@@ -19,7 +19,8 @@ pub(super) fn check(spec: &TopicSpec, partitions: u32, path: &str) -> Result<(),
             return Err(InputError::new("scenario.preload", text).at(format!("{path}.partition")));
         }
         if !seen.insert(preload.partition) {
-            let text = format!("Partition {} of {} is filled twice.", preload.partition, spec.name);
+            let text =
+                format!("Partition {} of {} is preloaded twice. Merge the two entries.", preload.partition, spec.name);
             return Err(InputError::new("scenario.preload", text).at(format!("{path}.partition")));
         }
         content(preload, &path)?;
@@ -32,36 +33,43 @@ fn content(preload: &Preload, path: &str) -> Result<(), InputError> {
     let records = preload.records.unwrap_or(preload.keys.len() as u64);
     match preload.records {
         Some(_) if !preload.keys.is_empty() || !preload.values.is_empty() => {
-            return error("Records have either keys and values or no content at all.", "records");
+            return error("Give either keys and values or a number of records, not both.", "records");
         }
         None if preload.batch_records.is_some() || preload.batch_size.is_some() => {
-            return error("Records with keys are one batch each; give batches to records without content.", "keys");
+            return error(
+                "batch_records and batch_size only apply to a number of records. With keys, each record is its own batch.",
+                "keys",
+            );
         }
-        None if preload.keys.is_empty() => return error("There is nothing to fill the partition with.", "records"),
+        None if preload.keys.is_empty() => {
+            return error("The preload is empty. Give keys or a number of records.", "records");
+        }
         _ => {}
     }
     if records > PRELOAD_RECORDS_MAX {
-        return error(&format!("{records} records are more than {PRELOAD_RECORDS_MAX}, the most."), "records");
+        return error(
+            &format!("{records} records cannot be preloaded: that is more than {PRELOAD_RECORDS_MAX}, the maximum."),
+            "records",
+        );
     }
     let in_batch = u64::from(preload.batch_records.unwrap_or(1));
     if in_batch == 0 {
-        return error("A batch has at least one record.", "batch_records");
+        return error("A batch must have at least one record.", "batch_records");
     }
     if records.div_ceil(in_batch) > PRELOAD_BATCHES_MAX {
-        let text =
-            format!("More than {PRELOAD_BATCHES_MAX} batches take too long to lay out; put more records into each.");
+        let text = format!("More than {PRELOAD_BATCHES_MAX} batches cannot be preloaded. Increase batch_records.");
         return error(&text, "batch_records");
     }
     if let Some(size) = preload.batch_size
         && (size.0 <= BATCH_OVERHEAD || size.0 > i32::MAX as u64)
     {
-        return error("A batch has 62 bytes to 2 GiB.", "batch_size");
+        return error("The batch size must be between 62 bytes and 2 GiB.", "batch_size");
     }
     if preload.tombstones.iter().any(|place| *place >= preload.keys.len() as u64) {
-        return error("A tombstone is the place of a key, from 0.", "tombstones");
+        return error("Each tombstone must be an index into keys, starting at 0.", "tombstones");
     }
     if preload.segments.windows(2).any(|pair| pair[0] >= pair[1]) || preload.segments.iter().any(|at| *at > records) {
-        return error("Segments are first offsets in rising order, up to the number of records.", "segments");
+        return error("segments must list base offsets in increasing order, up to the number of records.", "segments");
     }
     Ok(())
 }

@@ -39,7 +39,7 @@ impl ShareConsumerPlan {
         let is_explicit = own("share.acknowledgement.mode").is_some_and(|mode| mode == "explicit");
         let is_limited = own("share.acquire.mode").is_some_and(|mode| mode == "record_limit");
         if !is_explicit && spec.acknowledge != Acknowledging::default() {
-            let text = "Only an application that acknowledges by itself says anything of its records.";
+            let text = "Acknowledgement rules need explicit acknowledgement.";
             return Err(InputError::new("scenario.share_consumer", text)
                 .at(format!("{path}.acknowledge"))
                 .hint("Set share.acknowledgement.mode to explicit.")
@@ -85,7 +85,7 @@ pub(crate) fn check_rules(rules: &Acknowledging, path: &str) -> Result<(), Input
     let none = counted.into_iter().find(|(_, every)| *every == Some(0)).map(|(name, _)| name);
     let none = none.or_else(|| (rules.renew_after == Some(Duration::ZERO)).then_some("renew_after"));
     match none {
-        Some(name) => Err(InputError::new("scenario.share_consumer", format!("{name} is at least 1."))
+        Some(name) => Err(InputError::new("scenario.share_consumer", format!("{name} must be greater than zero."))
             .at(format!("{path}.acknowledge.{name}"))),
         None => Ok(()),
     }
@@ -130,7 +130,7 @@ mod tests {
             spec.configs.insert("share.acknowledgement.mode".into(), "explicit".into());
             spec.acknowledge.release_every = Some(0);
         };
-        check(plan(explicit), "release_every is at least 1");
+        check(plan(explicit), "release_every must be greater than zero");
         let isolated = |spec: &mut ShareConsumerSpec| {
             spec.configs.insert("isolation.level".into(), "read_committed".into());
             spec.configs.insert("auto.offset.reset".into(), "earliest".into());

@@ -97,42 +97,42 @@ impl WorkloadPlan {
         let wrong =
             |field: &str, text: String| Err(InputError::new("scenario.workload", text).at(format!("{path}.{field}")));
         if workload.topic.is_empty() {
-            return wrong("topic", "A workload needs the topic that it writes to.".to_string());
+            return wrong("topic", "The workload has no topic. Name the topic to write to.".to_string());
         }
         let pace = match (workload.every, workload.rate) {
             (Some(_), Some(_)) => {
-                return wrong("rate", "Bursts come by `every` or by `rate`, not by both.".to_string());
+                return wrong("rate", "Set either `every` or `rate`, not both.".to_string());
             }
             (Some(Duration::ZERO), None) => {
-                return wrong("every", "The time between two bursts is more than 0.".to_string());
+                return wrong("every", "The time between bursts must be greater than 0.".to_string());
             }
             (None, Some(rate)) if !(1..=RATE_MAX).contains(&rate) => {
-                return wrong("rate", format!("There are 1 to {RATE_MAX} bursts a second."));
+                return wrong("rate", format!("The rate must be 1 to {RATE_MAX} bursts a second."));
             }
             (None, Some(rate)) => Pace::Rate(rate),
             (every, None) => Pace::Every(every.unwrap_or(Duration::from_millis(500))),
         };
         if workload.compressed_percent.is_some_and(|percent| !(1..=150).contains(&percent)) {
-            return wrong("compressed_percent", "Compressed records have 1 to 150 percent of their size.".to_string());
+            return wrong("compressed_percent", "The compressed size must be 1 to 150 percent.".to_string());
         }
         if workload.partition.is_some() && workload.partitions.is_some() {
-            return wrong("partitions", "Records go to one partition or round several, not both.".to_string());
+            return wrong("partitions", "Set either `partition` or `partitions`, not both.".to_string());
         }
         if workload.partitions == Some(0) {
-            return wrong("partitions", "Records go round at least one partition.".to_string());
+            return wrong("partitions", "Round-robin sending needs at least one partition.".to_string());
         }
         let burst = workload.burst.unwrap_or(1);
         if burst == 0 || burst > BURST_MAX {
-            return wrong("burst", format!("A burst has 1 to {BURST_MAX} records."));
+            return wrong("burst", format!("A burst must have 1 to {BURST_MAX} records."));
         }
         if workload.skew_percent.is_some_and(|percent| !(1..=100).contains(&percent)) {
-            return wrong("skew_percent", "The share of the first key is 1 to 100 percent.".to_string());
+            return wrong("skew_percent", "The first key's share must be 1 to 100 percent.".to_string());
         }
         if workload.records_per_transaction == Some(0) {
-            return wrong("records_per_transaction", "A transaction has at least one record.".to_string());
+            return wrong("records_per_transaction", "A transaction must have at least one record.".to_string());
         }
         if workload.init_on_fence && workload.records_per_transaction.is_none() {
-            let text = "Only a workload in transactions can be fenced.";
+            let text = "init_on_fence only applies to a transactional workload.";
             return Err(InputError::new("scenario.workload", text)
                 .at(format!("{path}.init_on_fence"))
                 .hint("Set records_per_transaction as well."));
@@ -196,11 +196,11 @@ fn keys(workload: &Workload, path: &str) -> Result<KeySource, InputError> {
     };
     match &workload.key_pattern {
         Some(_) if !workload.keys.is_empty() => {
-            Err(InputError::new("scenario.workload", "Keys come from a list or from a pattern, not from both.")
+            Err(InputError::new("scenario.workload", "Set either `keys` or `key_pattern`, not both.")
                 .at(format!("{path}.keys")))
         }
         Some(pattern) if pattern.count == 0 || pattern.count > KEYS_MAX => {
-            let text = format!("A pattern makes 1 to {KEYS_MAX} keys.");
+            let text = format!("A key pattern must generate 1 to {KEYS_MAX} keys.");
             Err(InputError::new("scenario.workload", text).at(format!("{path}.key_pattern.count")))
         }
         Some(pattern) if pattern.count <= SPELLED_OUT_MAX => {
@@ -230,7 +230,7 @@ pub(crate) fn encode_key(text: &str, name: Option<&str>, path: &str) -> Result<R
 fn encoded(encoding: Encoding, text: &str) -> Result<Rc<[u8]>, InputError> {
     let bytes = encoding.encode(text).map_err(|error| InputError::new("scenario.key", error.to_string()))?;
     if bytes.len() > KEY_BYTES_MAX {
-        return Err(InputError::new("scenario.key", format!("A key has at most {KEY_BYTES_MAX} bytes.")));
+        return Err(InputError::new("scenario.key", format!("A key must be at most {KEY_BYTES_MAX} bytes.")));
     }
     Ok(bytes.into())
 }

@@ -121,8 +121,9 @@ impl Reader {
     }
 
     /// The metadata of a leader have lost its topics: that is a change to it, so a group rebalances after its only
-    /// broker was away. Simplified: Kafka compares once the coordinator is found, and by then metadata that have come
-    /// back may hide it.
+    /// broker was away.
+    /// Simplified: a group leader that loses its metadata always triggers a rebalance. Kafka compares the metadata only
+    /// after finding the coordinator, and by then a refresh may have hidden the change.
     pub(in crate::client::consumer) fn classic_rebootstrapped(&mut self) {
         if self.classic().assignment_snapshot.is_some() {
             self.request_rejoin_if_necessary("cached metadata has changed");
@@ -352,8 +353,9 @@ impl Reader {
         Ok(())
     }
 
-    /// Whether a join that failed is tried again without a pause. Simplified: Kafka's client does so as often as it takes,
-    /// which a network slows down; here requests may take no time at all.
+    /// Whether a join that failed is tried again without a pause.
+    /// Simplified: a consumer retries a failed JoinGroup without backoff only a few times per instant, because
+    /// simulated requests can take no time. Kafka's client has no such limit.
     fn may_join_at_once(&mut self, now: Time) -> bool {
         let (last, count) = &mut self.classic_mut().failed_joins;
         *count = if *last == now { *count + 1 } else { 1 };

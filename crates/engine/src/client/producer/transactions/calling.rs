@@ -210,8 +210,9 @@ impl Transactions {
         Ok(true)
     }
 
-    /// `maybeUpdateTransactionV2Enabled`. Simplified: the client knows the cluster's finalized
-    /// `transaction.version` at once; Kafka's learns it with the next connection to a broker.
+    /// `maybeUpdateTransactionV2Enabled`.
+    /// Simplified: a producer learns the cluster's finalized `transaction.version` immediately. Kafka's client learns
+    /// it with its next connection to a broker.
     fn learn_version(&mut self, version: u16, is_first: bool) {
         let was_v2 = std::mem::replace(&mut self.is_v2, version >= 2);
         if !is_first && !was_v2 && self.is_v2 {

@@ -286,8 +286,8 @@ impl Producer {
 
     /// Sends a request to its coordinator, or asks first who that is. False: no broker can be asked now.
     ///
-    /// Simplified: a request whose coordinator was not known leaves as soon as it is; Kafka's client waits
-    /// `retry.backoff.ms` first, as before every second try.
+    /// Simplified: a transactional request is sent as soon as its coordinator is found. Kafka's client first waits
+    /// `retry.backoff.ms`, as it does before any retry.
     fn dispatch(&mut self, request: Request, outbox: &mut Outbox) -> bool {
         let now = outbox.now();
         let Some(own) = &mut self.transactions else { return false };

@@ -138,7 +138,8 @@ impl Producer {
     }
 
     /// The application closes a producer that was fenced and builds a new one with the same settings.
-    /// Simplified: the new one keeps what the old one knew of topics, and its connections.
+    /// Simplified: when a workload replaces a fenced producer, the new instance inherits the old one's metadata and
+    /// connections.
     fn build_again(&mut self, outbox: &mut Outbox) {
         let producer = Rc::clone(&self.plan.name);
         outbox.emit(EventKind::ProducerClosed { producer: Rc::clone(&producer) });

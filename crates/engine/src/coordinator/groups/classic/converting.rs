@@ -1,8 +1,9 @@
 //! A classic group becomes one of the consumer protocol, or comes out of one.
 //!
 //! Follows `ConsumerGroup.fromClassicGroup` and `ClassicGroup.fromConsumerGroup` of Kafka 4.3.1. When that happens is in
-//! `consumer/converting.rs`. Simplified: what a member told by its assignors is not kept in the other protocol; until it
-//! joins again it counts as having told its topics and what it owns.
+//! `consumer/converting.rs`.
+//! Simplified: a member's assignor metadata is lost when its group changes protocol. Until the member rejoins, only its
+//! subscription and owned partitions are known.
 
 use std::rc::Rc;
 

@@ -17,7 +17,7 @@ use crate::message::group::Subscription;
 use crate::snapshot::{GroupMemberSnapshot, GroupSnapshot};
 use crate::time::Time;
 
-/// Simplified: every client is on the brokers' own machine.
+/// Simplified: every group member reports 127.0.0.1 as its host.
 pub(in crate::coordinator::groups) const HOST: &str = "/127.0.0.1";
 
 impl ClassicGroup {

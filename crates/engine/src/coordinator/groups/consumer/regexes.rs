@@ -2,8 +2,9 @@
 //!
 //! Follows `maybeUpdateRegularExpressions`, `handleRegularExpressionsResult` and `TopicRegexResolver` of Kafka
 //! 4.3.1: every topic counts that the whole pattern matches, internal ones too. Kafka resolves in another thread;
-//! here it is done before the member that asked for it sends its next heartbeat. Simplified: everybody may see every
-//! topic; Kafka leaves out those that the member may not describe.
+//! here it is done before the member that asked for it sends its next heartbeat.
+//! Simplified: a pattern subscription can match any topic. Kafka excludes topics that the member is not authorized to
+//! describe.
 
 use std::rc::Rc;
 
