@@ -72,7 +72,7 @@ fn every_replica_has_its_own_high_watermark_and_end() {
     check(
         &replicas::high_watermark(),
         &[
-            "fetches held",
+            "fetching paused",
             "page-views-0, follower, log end offset 3, high watermark 2, in sync",
             "page-views-0, follower, log end offset 4, high watermark 3, in sync",
             "high watermark 3",
@@ -150,18 +150,14 @@ fn a_commit_between_its_markers_says_which_partition_has_none() {
 
 #[test]
 fn instances_of_one_id_show_who_is_fenced_frozen_and_crashed() {
-    check(&transactions::fenced(), &["stands still", "crashed", "ProducerFenced", "id 4001, epoch 2"]);
+    check(&transactions::fenced(), &["frozen", "crashed", "ProducerFenced", "id 4001, epoch 2"]);
 }
 
 #[test]
 fn a_full_pool_says_who_holds_it_and_who_waits() {
     check(
         &transactions::full_pool(),
-        &[
-            "2,048 of 2,048 buffers, full",
-            "events-11, 2,037 batches",
-            "send() waits for room in the buffer, 1 more behind it",
-        ],
+        &["2,048 of 2,048 buffers, full", "events-11, 2,037 batches", "send() waits for buffer memory, 1 more queued"],
     );
 }
 
@@ -236,18 +232,18 @@ fn a_barrier_shows_who_has_joined_and_who_is_missing() {
         &groups::eager(),
         &[
             "PreparingRebalance",
-            "members wait for each other",
+            "waiting for all members to join",
             "consumer-A has joined",
             "consumer-B has not joined yet",
             "consumer-C has joined",
-            "nobody of payments owns it",
-            "owns events-4 and may not read it",
+            "no owner in payments",
+            "owns events-4 but cannot fetch it",
             "owns nothing",
         ],
     );
     let mut completing = groups::eager();
     completing.groups[0].state = engine::group::GroupState::CompletingRebalance;
-    check(&completing, &["everybody has joined, the assignment is to come", "consumer-B has joined"]);
+    check(&completing, &["all members have joined and wait for the assignment", "consumer-B has joined"]);
     let consumer = words(&groups::consumer(), 1_180.0);
     assert!(!consumer.iter().any(|word| word.contains("joined")), "{consumer:#?}");
 }
@@ -262,7 +258,7 @@ fn lanes_tell_owners_pauses_positions_and_lag() {
             "paused for payments",
             "payments reads from offset 3",
             "lag 1 of payments",
-            "nobody of payments owns it",
+            "no owner in payments",
             "group coordinator",
         ],
     );
@@ -270,17 +266,17 @@ fn lanes_tell_owners_pauses_positions_and_lag() {
     let tree = stage.tree(&snapshot);
     let lanes: Vec<&str> = tree[0].children.iter().map(|lane| &*lane.label).collect();
     assert!(lanes[0].ends_with(", read by consumer-A of payments, position 3, committed 2, lag 1"), "{}", lanes[0]);
-    assert!(lanes[2].contains(", owned by consumer-A of payments and read by nobody, position 5"), "{}", lanes[2]);
-    assert!(lanes[5].ends_with(", read by nobody of payments, committed 2, lag 4"), "{}", lanes[5]);
+    assert!(lanes[2].contains(", owned by consumer-A of payments but not being consumed, position 5"), "{}", lanes[2]);
+    assert!(lanes[5].ends_with(", unassigned in payments, committed 2, lag 4"), "{}", lanes[5]);
     let group = tree.iter().find(|node| &*node.id == "group:payments").expect("the group is in the tree");
     assert_eq!(
         &*group.label,
         "group payments, classic protocol, Stable, generation 4, assignor cooperative-sticky, coordinated by broker 1, \
-         kept in __consumer_offsets-43, 3 members, 2 of 6 partitions paused"
+         stored in __consumer_offsets-43, 3 members, 2 of 6 partitions paused"
     );
     assert_eq!(
         &*group.children[0].label,
-        "consumer consumer-A, member of payments, stable, generation 3, owns p0, p1, p2, may not read p2, in \
+        "consumer consumer-A, member of payments, stable, generation 3, owns p0, p1, p2, cannot fetch p2, in \
          onPartitionsRevoked with p2, has read 12 records, lag 3"
     );
 }
@@ -298,7 +294,7 @@ fn a_commit_before_the_records_in_view_is_told_in_words() {
 
 #[test]
 fn members_tell_how_their_processes_are() {
-    check(&groups::failing(), &["crashed", "stands still", "owns events-4"]);
+    check(&groups::failing(), &["crashed", "frozen", "owns events-4"]);
     let wide = words(&groups::failing(), 1_180.0);
     assert!(wide.iter().any(|word| word == "5 twice"), "{wide:#?}");
     let mut idle = groups::failing();
@@ -338,9 +334,9 @@ fn records_of_a_share_group_tell_who_holds_them_and_how_often_they_were_delivere
     // On narrow stages the last records alone have room.
     let wide = words(&snapshot, 1_180.0);
     for sentence in [
-        "workers starts at offset 1, all before it is done",
+        "start offset 1 of workers; all earlier records are complete",
         "acknowledged by workers",
-        "archived: nobody of workers gets it any more, 5 deliveries",
+        "archived, no longer delivered to workers, 5 deliveries",
         "held by worker-1 of workers until 30.000 s, 2 deliveries",
         "held by worker-2 of workers until 30.000 s, 1 delivery",
         "available to workers again, 1 delivery",

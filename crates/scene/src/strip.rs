@@ -40,14 +40,14 @@ pub fn strip(decision: &Decision, key_text: Option<&str>, partition: u32) -> Vec
     match decision {
         Decision::Explicit => vec![
             part("key", key_text.unwrap_or("null"), Emphasis::Quiet),
-            part("not hashed", "the program named the partition", Emphasis::Quiet),
+            part("not hashed", "the partition was set explicitly", Emphasis::Quiet),
             result,
         ],
         Decision::Hashed { explanation } => explained(explanation, key_text),
         Decision::Keyless { partitions, produced_bytes, threshold_bytes } => {
             let mut parts = vec![
                 part("key", key_text.unwrap_or("null"), Emphasis::Value),
-                part("not hashed", "the rule for records without a key chooses", Emphasis::Quiet),
+                part("not hashed", "the partitioner picks a partition", Emphasis::Quiet),
                 part("of", format!("{partitions} partitions"), Emphasis::Quiet),
             ];
             if *threshold_bytes > 0 {

@@ -52,7 +52,7 @@ impl Stage {
         });
         let readers = self.readers.iter().filter_map(|card| {
             let reader = snapshot.consumers.get(card.index).filter(|reader| membership(reader).is_none())?;
-            Some(card_node(card, reader_words(snapshot, reader), "readers"))
+            Some(card_node(card, reader_words(snapshot, reader), "consumers"))
         });
         producers.chain(brokers).chain(group_nodes(self, snapshot, &groups)).chain(readers).collect()
     }

@@ -123,7 +123,7 @@ test.describe("transactions", () => {
     await openTransaction(page);
     await page.locator("svg.scene [data-id='transaction:fare-writer-7'] text").first().click();
     const inspector = page.getByRole("region", { name: "Inspector" });
-    await inspector.getByRole("region", { name: "Its records in the coordinator's log" }).waitFor();
+    await inspector.getByRole("region", { name: "Records in __transaction_state" }).waitFor();
     await inspector.getByText("fare-service: IN_TRANSACTION, epoch 0").waitFor();
   });
 

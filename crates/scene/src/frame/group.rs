@@ -216,7 +216,7 @@ fn removal(reason: RemovalReason) -> &'static str {
         RemovalReason::SessionExpired => "session expired",
         RemovalReason::RebalanceTimeout => "did not join in time",
         RemovalReason::RevocationTimeout => "did not revoke in time",
-        RemovalReason::NeverSynced => "never synced",
+        RemovalReason::NeverSynced => "no SyncGroup",
         RemovalReason::Replaced => "replaced",
         RemovalReason::ByAdmin => "removed",
     }
@@ -257,7 +257,7 @@ pub(super) fn notice(event: &GroupEvent) -> Option<(Rc<str>, bool)> {
             Some((format!("coordinates __consumer_offsets-{partition}").into(), false))
         }
         GroupEvent::RecordsReadAgain { count, .. } => {
-            Some((format!("read again × {}", text::count(*count)).into(), true))
+            Some((format!("reprocessed × {}", text::count(*count)).into(), true))
         }
         _ => None,
     }

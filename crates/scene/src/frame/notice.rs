@@ -126,7 +126,7 @@ fn of_transaction(event: &TransactionEvent) -> Option<(Rc<str>, bool)> {
         E::TransactionStateChanged { state: TransactionState::PrepareCommit, .. } => ("decided: commit".into(), false),
         E::TransactionStateChanged { state: TransactionState::PrepareAbort, .. } => ("decided: abort".into(), true),
         E::TransactionTimedOut { open_for, .. } => (format!("open for {open_for}: timed out"), true),
-        E::ProducerFenced { epoch, current, .. } => (format!("epoch {epoch} refused, now {current}"), true),
+        E::ProducerFenced { epoch, current, .. } => (format!("epoch {epoch} fenced, now {current}"), true),
         E::CoordinatorLoaded { transactional_ids: 0, .. } => return None,
         E::CoordinatorLoaded { partition, .. } => (format!("coordinates __transaction_state-{partition}"), false),
         E::MarkerSkipped { .. } => ("no marker: no leader".into(), true),
@@ -134,8 +134,8 @@ fn of_transaction(event: &TransactionEvent) -> Option<(Rc<str>, bool)> {
             (short_name(error).to_string(), true)
         }
         E::ClientCrashed { .. } => ("crashed".into(), true),
-        E::ClientFrozen { .. } => ("stands still".into(), true),
-        E::ClientThawed { .. } => ("goes on".into(), false),
+        E::ClientFrozen { .. } => ("frozen".into(), true),
+        E::ClientThawed { .. } => ("resumed".into(), false),
         _ => return None,
     };
     Some((word.into(), is_bad))
@@ -151,7 +151,7 @@ fn deleted(reason: DeleteReason) -> &'static str {
         DeleteReason::LogStart => "deleted: below log start",
         DeleteReason::Size => "deleted: retention.bytes",
         DeleteReason::Time => "deleted: retention.ms",
-        DeleteReason::Local => "left the local disk",
+        DeleteReason::Local => "deleted locally",
         DeleteReason::Truncated => "deleted: truncated",
     }
 }

@@ -77,7 +77,7 @@ pub(super) fn notice(event: &ShareEvent) -> Option<(Rc<str>, bool)> {
     let times = |range: &engine::share::RecordRange| text::count(range.last_offset - range.first_offset + 1);
     let (words, is_bad) = match event {
         ShareEvent::LocksExpired { range, .. } => (format!("lock expired × {}", times(range)), true),
-        ShareEvent::LocksReleased { range, .. } => (format!("given back × {}", times(range)), true),
+        ShareEvent::LocksReleased { range, .. } => (format!("released × {}", times(range)), true),
         ShareEvent::RecordsArchived { range, reason: ArchiveReason::DeliveryLimit } => {
             (format!("delivery limit × {}", times(range)), true)
         }

@@ -55,7 +55,7 @@ impl Draw<'_> {
                 reader_words(self.snapshot, reader),
             )),
             CardForm::More(count) if membership(reader).is_some() => Some(self.more_members(card, count)),
-            CardForm::More(count) => Some(more(card, count, "readers")),
+            CardForm::More(count) => Some(more(card, count, "consumers")),
             CardForm::Member | CardForm::MemberRow | CardForm::MemberTile => self.member(card),
         }
     }
@@ -167,7 +167,7 @@ fn waits_at(snapshot: &Snapshot, reader: &ConsumerSnapshot) -> Vec<(String, u64)
 
 /// A reader in one sentence.
 pub(crate) fn reader_words(snapshot: &Snapshot, reader: &ConsumerSnapshot) -> String {
-    let mut words = format!("reader {}, has read {}", reader.name, records(reader.read_count));
+    let mut words = format!("consumer {}, has read {}", reader.name, records(reader.read_count));
     if !is_transactional(snapshot) && !reader.is_read_committed {
         return words;
     }

@@ -80,7 +80,7 @@ impl Draw<'_> {
             let words = text::fit_middle(&one.topic, room + 0.1, 12.0, Face::Mono);
             let (x, anchor) = if one.is_beside { (area.x + room, Anchor::End) } else { (area.x, Anchor::Start) };
             line(Role::LaneName, (x, y), words, 12.0, Face::Mono, anchor)
-                .label(format!("{}, partitions without a record", one.topic))
+                .label(format!("{}, empty partitions", one.topic))
         };
         here.map(name).collect()
     }

@@ -88,8 +88,11 @@ impl Draw<'_> {
     /// The line that all wait at, and who stands at it already.
     fn gate(&self, at: &GroupBox, gate: GateLine, group: &Group<'_>, is_open: bool) -> Vec<Item> {
         let class = Class::new(Role::Gate).mark(Mark::Lit, !is_open);
-        let words =
-            if is_open { "everybody has joined, the assignment is to come" } else { "members wait for each other" };
+        let words = if is_open {
+            "all members have joined and wait for the assignment"
+        } else {
+            "waiting for all members to join"
+        };
         let mut items = vec![Item::new(class, Shape::Line { from: gate.from, to: gate.to }).label(words)];
         if !gate.has_places {
             return items;
@@ -163,11 +166,11 @@ fn told(group: &Group<'_>) -> (String, bool) {
         group.state.and_then(|state| state.due).map_or_else(String::new, |due| format!(", at most until {due}"));
     let strangers = match group.stranger_count {
         0 => String::new(),
-        count => format!(" · {count} without a process"),
+        count => format!(" · {count} no longer running"),
     };
     match group.barrier() {
         Some((joined, all)) if joined < all => (format!("{joined} of {all} have joined{until}"), true),
-        Some(_) => ("all joined, assignment to come".to_string(), true),
+        Some(_) => ("all joined, awaiting assignment".to_string(), true),
         None => {
             let assignor = group.state.map_or("", |state| &*state.assignor);
             (

@@ -53,7 +53,7 @@ pub(crate) fn group_words(group: &Group<'_>) -> String {
                 Some(broker) => words.push_str(&format!(", coordinated by broker {broker}")),
                 None => words.push_str(", no coordinator"),
             }
-            words.push_str(&format!(", kept in __consumer_offsets-{}", state.partition));
+            words.push_str(&format!(", stored in __consumer_offsets-{}", state.partition));
             words.push_str(&format!(", {}", counted(state.members.len() as u64, "member", "members")));
         }
     }
@@ -64,7 +64,7 @@ pub(crate) fn group_words(group: &Group<'_>) -> String {
         words.push_str(&format!(", {paused} of {all} partitions paused"));
     }
     if group.stranger_count > 0 {
-        words.push_str(&format!(", {} without a process", group.stranger_count));
+        words.push_str(&format!(", {} no longer running", group.stranger_count));
     }
     words
 }
@@ -96,14 +96,14 @@ pub(crate) fn member_words(group: &Group<'_>, member: &Member<'_>, lag: u64) -> 
     };
     if let Some(shared) = member.shared {
         let [accepted, released, rejected] = shared.acknowledged_counts;
-        words.push_str(&format!(", reads {owned}, holds {}", records(shared.held.len() as u64)));
+        words.push_str(&format!(", assigned {owned}, has acquired {}", records(shared.held.len() as u64)));
         words.push_str(&format!(", has read {}", records(member.consumer.read_count)));
         words.push_str(&format!(", accepted {accepted}, released {released}, rejected {rejected}"));
         return words;
     }
     words.push_str(&format!(", owns {owned}"));
     if !membership.held.is_empty() {
-        words.push_str(&format!(", may not read {}", partition_list(group, &membership.held)));
+        words.push_str(&format!(", cannot fetch {}", partition_list(group, &membership.held)));
     }
     if let Some((callback, partitions)) = &membership.callback {
         let name = callback.name_in(membership.is_librdkafka);
@@ -111,7 +111,7 @@ pub(crate) fn member_words(group: &Group<'_>, member: &Member<'_>, lag: u64) -> 
     }
     words.push_str(&format!(", has read {}, lag {}", records(member.consumer.read_count), text::count(lag)));
     if membership.repeated_count > 0 {
-        words.push_str(&format!(", {} twice", records(membership.repeated_count)));
+        words.push_str(&format!(", {} processed twice", records(membership.repeated_count)));
     }
     words
 }
@@ -120,10 +120,10 @@ pub(crate) fn member_words(group: &Group<'_>, member: &Member<'_>, lag: u64) -> 
 pub(super) fn process_word(member: &Member<'_>) -> Option<&'static str> {
     match member.consumer.process {
         ClientProcess::Crashed => Some("crashed"),
-        ClientProcess::Frozen => Some("stands still"),
+        ClientProcess::Frozen => Some("frozen"),
         ClientProcess::Running if member.membership.is_closed => Some("closed"),
         ClientProcess::Running if member.consumer.error.is_some() => Some("ended"),
-        ClientProcess::Running if member.consumer.is_paused => Some("does not poll"),
+        ClientProcess::Running if member.consumer.is_paused => Some("not polling"),
         ClientProcess::Running => None,
     }
 }
@@ -153,7 +153,7 @@ pub(super) fn telling_state(member: &Member<'_>, now: Time) -> Option<String> {
         (ClientMemberState::Stable, Some(MemberState::UnreleasedPartitions))
             if member.membership.protocol == GroupType::Consumer =>
         {
-            Some("waits for others".to_string())
+            Some("waiting for others".to_string())
         }
         (ClientMemberState::Stable, _) => None,
         (state, _) => Some(state_name(state).to_string()),
@@ -165,16 +165,16 @@ fn state_name(state: ClientMemberState) -> &'static str {
     match state {
         ClientMemberState::Unsubscribed => "not subscribed",
         ClientMemberState::Joining => "joining",
-        ClientMemberState::PreparingRebalance => "prepares to join again",
-        ClientMemberState::CompletingRebalance => "waits for its assignment",
+        ClientMemberState::PreparingRebalance => "preparing to rejoin",
+        ClientMemberState::CompletingRebalance => "awaiting assignment",
         ClientMemberState::Reconciling => "reconciling",
         ClientMemberState::Acknowledging => "acknowledging",
         ClientMemberState::Stable => "stable",
         ClientMemberState::Fenced => "fenced",
         ClientMemberState::PrepareLeaving => "about to leave",
         ClientMemberState::Leaving => "leaving",
-        ClientMemberState::Stale => "stale: polled too late",
-        ClientMemberState::Fatal => "failed for good",
+        ClientMemberState::Stale => "poll timeout expired",
+        ClientMemberState::Fatal => "fatal error",
     }
 }
 
@@ -186,10 +186,10 @@ pub(crate) fn places_words(groups: &Groups<'_>, topic: &str, partition: &Partiti
         let progress = groups.progress(*place, topic, partition);
         match groups.owner(*place) {
             Some(owner) if place.is_paused => {
-                words.push_str(&format!(", owned by {} of {group} and read by nobody", owner.consumer.name));
+                words.push_str(&format!(", owned by {} of {group} but not being consumed", owner.consumer.name));
             }
             Some(owner) => words.push_str(&format!(", read by {} of {group}", owner.consumer.name)),
-            None => words.push_str(&format!(", read by nobody of {group}")),
+            None => words.push_str(&format!(", unassigned in {group}")),
         }
         for (name, offset) in
             [("position", progress.position), ("committed", progress.committed), ("lag", progress.lag)]

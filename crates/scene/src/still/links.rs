@@ -84,7 +84,9 @@ impl Draw<'_> {
         let way = self.stage.way(&link.from, &link.to)?;
         let names = format!("{} and {}", node_words(&link.from), node_words(&link.to));
         Some(match link.link {
-            LinkState::Slow { delay } => slow(&way).label(format!("the link between {names} is slower by {delay}")),
+            LinkState::Slow { delay } => {
+                slow(&way).label(format!("the link between {names} has {delay} of extra latency"))
+            }
             _ => cut(&way).label(format!("the link between {names} is cut")),
         })
     }

@@ -262,7 +262,7 @@ fn socket(member: &Member<'_>, partition: &TopicPartition, is_owned: bool, word:
     let label = match (is_owned, is_held) {
         (true, false) if member.shared.is_some() => format!("reads {partition}"),
         (true, false) => format!("owns {partition}"),
-        (true, true) => format!("owns {partition} and may not read it"),
+        (true, true) => format!("owns {partition} but cannot fetch it"),
         (false, _) => format!("waits for {partition}"),
     };
     let at = (area.center().0, area.center().1 + 4.0);

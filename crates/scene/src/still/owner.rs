@@ -59,7 +59,7 @@ impl Draw<'_> {
         let group = self.groups.groups[place.group].name;
         let Some(owner) = self.groups.owner(place) else {
             let class = Class::new(Role::Owner).mark(Mark::Muted, true);
-            return vec![Item::new(class, rect(area, 5.0)).label(format!("nobody of {group} owns it"))];
+            return vec![Item::new(class, rect(area, 5.0)).label(format!("no owner in {group}"))];
         };
         let is_idle = place.is_paused || owner.is_still();
         let class = Class::new(Role::Owner).key(Some(owner.look.color)).mark(Mark::Muted, is_idle);

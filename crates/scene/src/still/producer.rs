@@ -180,7 +180,7 @@ pub(crate) fn state(producer: &ProducerSnapshot) -> (&'static str, Class) {
 fn process_tag(producer: &ProducerSnapshot) -> Option<Tag> {
     match producer.process {
         ClientProcess::Running => None,
-        ClientProcess::Frozen => Some(Tag::new("stands still", Some(Mark::Diff))),
+        ClientProcess::Frozen => Some(Tag::new("frozen", Some(Mark::Diff))),
         ClientProcess::Crashed => Some(Tag::new("crashed", Some(Mark::Bad))),
     }
 }
@@ -251,7 +251,7 @@ pub(crate) fn clock_end(at: Area) -> (f32, f32) {
 fn call(at: Area, producer: &ProducerSnapshot) -> Vec<Item> {
     let mut items = vec![Item::new(Role::Rule, Shape::Line { from: (at.x, at.y + 0.5), to: (at.right(), at.y + 0.5) })];
     let Some(waiting) = producer.calls.first() else {
-        let words = text::fit(&"no call waits".into(), at.width, 11.0, Face::Sans);
+        let words = text::fit(&"no blocked calls".into(), at.width, 11.0, Face::Sans);
         items.push(line(Role::LaneCount, (at.x, at.y + 17.0), words, 11.0, Face::Sans, Anchor::Start));
         return items;
     };
@@ -259,7 +259,7 @@ fn call(at: Area, producer: &ProducerSnapshot) -> Vec<Item> {
     let method = text::fit(&method, at.width * if is_tight(at) { 1.0 } else { 0.66 }, 11.0, Face::MonoBold);
     let reason = format!("waits for {}", super::words::reason_words(waiting.reason));
     let behind = producer.calls.len() - 1;
-    let whole = if behind > 0 { format!("{reason}, {behind} more behind it") } else { reason.clone() };
+    let whole = if behind > 0 { format!("{reason}, {behind} more queued") } else { reason.clone() };
     let fits = text::width(&whole, 11.0, Face::Sans) <= at.width;
     let label = format!("{method} {whole}");
     let reason: Rc<str> = if fits { whole } else { reason }.into();
@@ -374,7 +374,7 @@ fn is_gone(producer: &ProducerSnapshot) -> bool {
 fn row_words(producer: &ProducerSnapshot) -> String {
     match (producer.process, producer.client_state) {
         (ClientProcess::Crashed, _) => "crashed".to_string(),
-        (ClientProcess::Frozen, _) => "stands still".to_string(),
+        (ClientProcess::Frozen, _) => "frozen".to_string(),
         (ClientProcess::Running, Some(state)) => state.name().to_string(),
         (ClientProcess::Running, None) => client_words(producer),
     }
@@ -414,8 +414,8 @@ pub(crate) fn producer_words(producer: &ProducerSnapshot) -> String {
     let mut words = format!("producer {}, {}, {}", producer.name, client_words(producer), state(producer).0);
     match producer.process {
         ClientProcess::Running => {}
-        ClientProcess::Frozen => words.push_str(", its process stands still"),
-        ClientProcess::Crashed => words.push_str(", its process died"),
+        ClientProcess::Frozen => words.push_str(", frozen"),
+        ClientProcess::Crashed => words.push_str(", crashed"),
     }
     if let Some(id) = &producer.transactional_id {
         words.push_str(&format!(", transactional id {id}"));

@@ -75,7 +75,10 @@ impl Draw<'_> {
         let x = flags::boundary(lane, window, log, offset)?;
         let group = self.groups.groups[sharing.group].name;
         let shape = Shape::Line { from: (x, lane.area.y + 1.0), to: (x, lane.area.bottom() - 1.0) };
-        Some(Item::new(Role::Commit, shape).label(format!("{group} starts at offset {offset}, all before it is done")))
+        Some(
+            Item::new(Role::Commit, shape)
+                .label(format!("start offset {offset} of {group}; all earlier records are complete")),
+        )
     }
 
     /// The sign at a record's upper right corner, of a second group at the upper left, and below it how often it was
@@ -127,14 +130,14 @@ impl Draw<'_> {
         let readers: Vec<_> = sharing.members.iter().filter_map(|at| members.get(*at)).collect();
         if readers.is_empty() {
             let class = Class::new(Role::Owner).mark(Mark::Muted, true);
-            return vec![Item::new(class, rect(area, 5.0)).label(format!("nobody of {group} reads it"))];
+            return vec![Item::new(class, rect(area, 5.0)).label(format!("unassigned in {group}"))];
         }
         let height = area.height / readers.len() as f32;
         let band = |(number, member): (usize, &&crate::members::Member<'_>)| {
             let at = Area { y: area.y + number as f32 * height, height: (height - 1.0).max(1.0), ..area };
             let class = Class::new(Role::Owner).key(Some(member.look.color)).mark(Mark::Muted, member.is_still());
             let mut items =
-                vec![Item::new(class, rect(at, 4.0)).label(format!("{} of {group} reads it", member.consumer.name))];
+                vec![Item::new(class, rect(at, 4.0)).label(format!("assigned to {} of {group}", member.consumer.name))];
             if at.height >= 12.0 {
                 let letter = text::fit(&member.look.letter, at.width + 3.0, 11.0, Face::MonoBold);
                 let (x, y) = at.center();
@@ -174,7 +177,7 @@ fn record_words(group: &str, known: &InFlightRecord, holder: Option<&str>) -> St
         }
         RecordState::Available => format!("available to {group} again, {times}"),
         RecordState::Acknowledged => format!("acknowledged by {group}"),
-        RecordState::Archived => format!("archived: nobody of {group} gets it any more, {times}"),
+        RecordState::Archived => format!("archived, no longer delivered to {group}, {times}"),
     }
 }
 
@@ -186,7 +189,7 @@ pub(crate) fn shared_words(snapshot: &engine::Snapshot, groups: &Groups<'_>, top
         let names: Vec<&str> =
             sharing.members.iter().filter_map(|at| group.members.get(*at)).map(|one| &*one.consumer.name).collect();
         match names.as_slice() {
-            [] => words.push_str(&format!(", read by nobody of {}", group.name)),
+            [] => words.push_str(&format!(", unassigned in {}", group.name)),
             [one] => words.push_str(&format!(", read by {one} of {}", group.name)),
             [rest @ .., last] => {
                 words.push_str(&format!(", shared by {} and {last} of {}", rest.join(", "), group.name))

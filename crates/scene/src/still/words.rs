@@ -97,7 +97,7 @@ pub(crate) fn producer_state_words(state: &ProducerStateSnapshot) -> String {
 pub(crate) fn reason_words(reason: WaitReason) -> &'static str {
     match reason {
         WaitReason::Metadata => "the topic's metadata",
-        WaitReason::Buffer => "room in the buffer",
+        WaitReason::Buffer => "buffer memory",
         WaitReason::Coordinator => "the coordinator",
         WaitReason::Batches => "acknowledgments",
     }
@@ -240,7 +240,7 @@ pub(crate) fn broker_states(broker: &BrokerSnapshot) -> Vec<(&'static str, bool)
         states.push(("fenced", true));
     }
     if broker.fetches_held {
-        states.push(("fetches held", false));
+        states.push(("fetching paused", false));
     }
     states
 }

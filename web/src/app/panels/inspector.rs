@@ -39,8 +39,9 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         Callback::from(move |_| session.select(None))
     };
     let body = match &selection {
-        Some(selection) => describe(session, selection.side, &selection.id)
-            .unwrap_or_else(|| html! { <p class="empty">{ "It does not exist at this moment." }</p> }),
+        Some(selection) => describe(session, selection.side, &selection.id).unwrap_or_else(
+            || html! { <p class="empty">{ "The selected item does not exist at this point in time." }</p> },
+        ),
         None => {
             html! { <p class="empty">{ "Select anything in the picture: a record, a partition, a broker, a producer." }</p> }
         }
@@ -127,7 +128,7 @@ fn record(session: &Session, snapshot: &Snapshot, name: &str) -> Option<Html> {
 fn message(snapshot: &Snapshot, name: &str) -> Option<Html> {
     let id: u64 = name.parse().ok()?;
     let message = snapshot.in_flight.iter().find(|known| known.id == id)?;
-    let kind = if message.is_response { "answer" } else { "request" };
+    let kind = if message.is_response { "response" } else { "request" };
     let batches: Html = message.batches.iter().map(|batch| {
         html! { <li>{ format!("{}-{}: {} records, {} B", batch.partition.topic, batch.partition.partition, batch.records.len(), batch.size_bytes) }</li> }
     }).collect();

@@ -22,19 +22,19 @@ pub(super) fn producer(session: &Session, snapshot: &Snapshot, name: &str) -> Op
         .collect::<Vec<_>>()
         .join(", ");
     let refresh = match (found.metadata_refreshed, found.metadata_due) {
-        (Some(at), Some(due)) => format!("refreshed at {at}, due again at {due}"),
+        (Some(at), Some(due)) => format!("refreshed at {at}, next refresh at {due}"),
         (Some(at), None) => format!("refreshed at {at}"),
         _ => "not fetched yet".to_owned(),
     };
     let batches: Html = found.batches.iter().map(|batch| {
-        let way = if batch.is_in_flight { "on its way" } else { "open" };
+        let way = if batch.is_in_flight { "in flight" } else { "open" };
         html! { <li>{ format!("{}-{}: {} records, {} B, {way}", batch.topic, batch.partition, batch.record_count, batch.size_bytes) }</li> }
     }).collect();
     let last = found.last.as_ref().map_or_else(|| text("nothing yet"), |last| {
         let why = match &last.decision {
-            Decision::Explicit => "the partition was named".to_owned(),
+            Decision::Explicit => "the partition was set explicitly".to_owned(),
             Decision::Hashed { explanation } => explanation.sentence(),
-            Decision::Keyless { partitions, .. } => format!("the keyless rule chose among {partitions} partitions"),
+            Decision::Keyless { partitions, .. } => format!("chosen from {partitions} partitions without hashing a key"),
         };
         html! { <>{ key_chip(&session.palette(), &last.record) }{ format!(" to {}-{}: {why}", last.topic, last.partition) }</> }
     });
@@ -48,7 +48,7 @@ pub(super) fn producer(session: &Session, snapshot: &Snapshot, name: &str) -> Op
         (
             "records",
             text(format!(
-                "{} sent, {} acknowledged, {} failed, {} wait for metadata",
+                "{} sent, {} acknowledged, {} failed, {} waiting for metadata",
                 found.sent_count, found.acknowledged_count, found.failed_count, found.waiting_count
             )),
         ),
@@ -63,12 +63,12 @@ pub(super) fn producer(session: &Session, snapshot: &Snapshot, name: &str) -> Op
             },
         ),
         ("buffer", text(buffer::words(&found.buffer))),
-        ("held by", items(&held(found), "no batch")),
+        ("buffered batches", items(&held(found), "none")),
         (
-            "calls that wait",
+            "blocked calls",
             items(&found.calls.iter().map(|call| buffer::waits(&found.client, call, now)).collect::<Vec<_>>(), "none"),
         ),
-        ("configs set", items(&configs, "none: all defaults")),
+        ("config overrides", items(&configs, "none")),
     ]);
     Some(facts(text(format!("Producer {name}")), rows))
 }
@@ -76,9 +76,9 @@ pub(super) fn producer(session: &Session, snapshot: &Snapshot, name: &str) -> Op
 /// Its process, its ids, and its transaction manager.
 fn identity(found: &ProducerSnapshot) -> Vec<(&'static str, Html)> {
     let process = match found.process {
-        ClientProcess::Running => "runs",
-        ClientProcess::Frozen => "stands still",
-        ClientProcess::Crashed => "died",
+        ClientProcess::Running => "running",
+        ClientProcess::Frozen => "frozen",
+        ClientProcess::Crashed => "crashed",
     };
     let mut rows = vec![("process", text(process))];
     if let Some((id, epoch)) = found.producer_id.zip(found.producer_epoch) {
@@ -91,8 +91,8 @@ fn identity(found: &ProducerSnapshot) -> Vec<(&'static str, Html)> {
     rows.extend([
         ("transactional.id", text(found.transactional_id.as_deref().unwrap_or("none"))),
         ("transaction manager", text(state.name())),
-        ("its error", error),
-        ("partitions in it", items(&partitions, "none")),
+        ("transaction error", error),
+        ("partitions in transaction", items(&partitions, "none")),
     ]);
     rows
 }
@@ -111,17 +111,16 @@ pub(super) fn consumer(snapshot: &Snapshot, name: &str) -> Option<Html> {
     }
     let reader = snapshot.consumers.iter().find(|known| &*known.name == name)?;
     let position = |at: &PositionSnapshot| {
-        let from = at.read_from.map_or_else(String::new, |broker| format!(", read from broker {broker}"));
-        format!("{}-{} at {}{from}", at.topic, at.partition, at.position)
+        let from = at.read_from.map_or_else(String::new, |broker| format!(", fetching from broker {broker}"));
+        format!("{}-{} at offset {}{from}", at.topic, at.partition, at.position)
     };
     let positions: Vec<String> = reader.positions.iter().map(position).collect();
     let state = match (&reader.error, reader.is_paused) {
-        (Some(error), _) => format!("ended by {error}"),
-        (None, true) => "does not poll".to_owned(),
-        (None, false) => "polls".to_owned(),
+        (Some(error), _) => format!("failed with {error}"),
+        (None, true) => "not polling".to_owned(),
+        (None, false) => "polling".to_owned(),
     };
     let (near, far) = reader.read_bytes;
-    let what = if reader.membership.is_some() { "Consumer" } else { "Reader" };
     let mut rows = vec![("state", text(state))];
     rows.extend(groups::membership(snapshot, reader));
     rows.extend([
@@ -129,8 +128,8 @@ pub(super) fn consumer(snapshot: &Snapshot, name: &str) -> Option<Html> {
         ("aborted records skipped", text(reader.skipped_count)),
         ("client.rack", text(reader.rack.as_deref().unwrap_or("none"))),
         ("records read", text(reader.read_count)),
-        ("bytes read", text(format!("{near} B in its own rack, {far} B from others"))),
+        ("bytes read", text(format!("{near} B from its own rack, {far} B from other racks"))),
         ("positions", items(&positions, "none")),
     ]);
-    Some(facts(text(format!("{what} {name}")), rows))
+    Some(facts(text(format!("Consumer {name}")), rows))
 }

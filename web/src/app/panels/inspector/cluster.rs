@@ -27,15 +27,15 @@ pub(super) fn broker(session: &Session, side: usize, name: &str) -> Option<Html>
         vec![
             ("process", text(process_state(broker.state))),
             ("broker epoch", text(broker.broker_epoch)),
-            ("fenced", is(broker.is_fenced, "yes: it leads nothing and is in no in-sync set", "no")),
-            ("controller", is(broker.is_controller, "yes, it is the active one", "no")),
+            ("fenced", is(broker.is_fenced, "yes: it cannot lead a partition or join an ISR", "no")),
+            ("controller", is(broker.is_controller, "active controller", "no")),
             ("rack", text(broker.rack.as_deref().unwrap_or("none"))),
-            ("leads", text(format!("{} partitions", broker.leader_count))),
-            ("holds", text(format!("{count} replicas, {bytes} B"))),
-            ("produce requests in work", text(broker.queue_size)),
-            ("time for one of them", text(broker.produce_time)),
-            ("its followers", is(broker.fetches_held, "fetch only when they are told to", "fetch by themselves")),
-            ("configs in force", items(&in_force(session, side, &ConfigsOf::Broker(id)), "all defaults")),
+            ("leader of", text(format!("{} partitions", broker.leader_count))),
+            ("stores", text(format!("{count} replicas, {bytes} B"))),
+            ("queued Produce requests", text(broker.queue_size)),
+            ("time per Produce request", text(broker.produce_time)),
+            ("replica fetching", is(broker.fetches_held, "paused", "running")),
+            ("effective configs", items(&in_force(session, side, &ConfigsOf::Broker(id)), "all defaults")),
         ],
     ))
 }
@@ -53,7 +53,7 @@ pub(super) fn partition(session: &Session, side: usize, name: &str) -> Option<Ht
         ("records", text(found.record_count)),
         ("size", text(format!("{} B", found.size_bytes))),
         (
-            "configs in force",
+            "effective configs",
             items(&in_force(session, side, &ConfigsOf::Topic(topic.name.to_string())), "all defaults"),
         ),
     ]);
@@ -84,17 +84,20 @@ pub(super) fn replica(session: &Session, side: usize, name: &str) -> Option<Html
     let mut rows = vec![
         ("role", text(role)),
         ("log start offset", text(log.log_start_offset)),
-        ("first offset on its disk", text(log.local_log_start_offset)),
+        ("local log start offset", text(log.local_log_start_offset)),
         ("high watermark", text(format!("{}, checkpointed {}", log.high_watermark, log.checkpointed_high_watermark))),
         ("log end offset", text(log.log_end_offset)),
-        ("segments", text(format!("{}, the active one from offset {}", log.segment_count, log.active_base_offset))),
+        (
+            "segments",
+            text(format!("{}, active segment starts at offset {}", log.segment_count, log.active_base_offset)),
+        ),
         ("size", text(format!("{} B", log.size_bytes))),
-        ("clean until", text(log.clean_until)),
+        ("compacted up to offset", text(log.clean_until)),
         ("leader epochs", items(&epochs, "none yet")),
     ];
     rows.extend(leadership(found));
     rows.push((
-        "configs in force",
+        "effective configs",
         items(&in_force(session, side, &ConfigsOf::Topic(topic.name.to_string())), "all defaults"),
     ));
     Some(html! {
@@ -114,7 +117,7 @@ fn leadership(found: &PartitionSnapshot) -> Vec<(&'static str, Html)> {
         ("leader epoch", text(found.leader_epoch)),
         ("partition epoch", text(found.partition_epoch)),
         ("replicas", text(list(&found.replicas))),
-        ("in-sync replicas", text(format!("{}; at least {} for acks=all", list(&found.isr), found.min_isr))),
+        ("in-sync replicas", text(format!("{} (acks=all needs {})", list(&found.isr), found.min_isr))),
         ("eligible leader replicas", text(list(&found.elr))),
     ];
     let rare = [

@@ -31,7 +31,7 @@ pub(super) fn group(session: &Session, side: usize, snapshot: &Snapshot, name: &
     rows.push((
         "paused",
         text(format!(
-            "{} partitions now, {} partition-seconds so far",
+            "{} partitions now, {} partition-seconds in total",
             stood.now,
             scene::text::tenths(stood.partition_time)
         )),
@@ -49,7 +49,7 @@ fn coordinated(known: &GroupSnapshot) -> Vec<(&'static str, Html)> {
         ("state", text(known.state.name())),
         ("assignor", text(if known.assignor.is_empty() { "none" } else { &known.assignor })),
         ("coordinator", text(coordinator)),
-        ("kept in", text(format!("__consumer_offsets-{}", known.partition))),
+        ("stored in", text(format!("__consumer_offsets-{}", known.partition))),
     ];
     if is_classic {
         rows.push(("generation", text(known.epoch)));
@@ -58,13 +58,13 @@ fn coordinated(known: &GroupSnapshot) -> Vec<(&'static str, Html)> {
         rows.push(("group epoch", text(known.epoch)));
         rows.push(("assignment epoch", text(known.assignment_epoch)));
     }
-    rows.extend(known.due.map(|due| ("its timer ends", text(due))));
+    rows.extend(known.due.map(|due| ("next timeout", text(due))));
     rows
 }
 
 fn member(member: &GroupMemberSnapshot) -> String {
     let instance = member.instance.as_ref().map_or_else(String::new, |instance| format!(", instance {instance}"));
-    let joining = if member.is_joining { ", waits for the others" } else { "" };
+    let joining = if member.is_joining { ", waiting for the other members" } else { "" };
     let owned = list(&member.assigned);
     format!("{}: {owned}{instance}{joining}, id {}", member.client, member.member)
 }
@@ -74,7 +74,7 @@ fn offsets(snapshot: &Snapshot, group: &str) -> Vec<String> {
     let committed = snapshot.group_offsets.iter().filter(|one| &*one.group == group).flat_map(|one| &one.committed);
     let told = committed.map(|(at, offset)| {
         let lag = partition(snapshot, at).map_or(0, |found| found.high_watermark.saturating_sub(*offset));
-        format!("{at}: committed {offset}, {lag} behind the high watermark")
+        format!("{at}: committed offset {offset}, lag {lag}")
     });
     told.collect()
 }
@@ -97,19 +97,19 @@ pub(super) fn membership(snapshot: &Snapshot, reader: &ConsumerSnapshot) -> Vec<
         ("group.protocol", text(known.protocol.name().to_ascii_lowercase())),
         ("member id", none_if_empty(&known.member)),
         ("group.instance.id", none_if_empty(known.instance.as_deref().unwrap_or_default())),
-        ("member state", text(format!("{:?}", known.state))),
+        ("member state", text(known.state.name())),
         (if known.protocol == GroupType::Classic { "generation" } else { "member epoch" }, text(known.generation)),
         ("subscription", text(known.topics.join(", "))),
         ("assignment()", text(list(&known.owned))),
         ("paused()", text(list(&known.paused))),
-        ("may not read", text(list(&known.held))),
+        ("not fetchable", text(list(&known.held))),
         ("lag", text(lag(snapshot, reader, known))),
         ("fetched, not polled yet", text(known.buffered_count)),
         ("records processed twice", text(known.repeated_count)),
     ];
     if let Some((callback, partitions)) = &known.callback {
         rows.push((
-            "callback that runs",
+            "running callback",
             text(format!("{}({})", callback.name_in(known.is_librdkafka), list(partitions))),
         ));
     }

@@ -12,18 +12,18 @@ use super::{facts, groups, items, text};
 
 /// Columns of the table of records, and whether numbers stand in them.
 const HEADS: [(&str, bool); 5] =
-    [("Offset", true), ("State", false), ("Held by", false), ("Delivery", true), ("Lock until", true)];
+    [("Offset", true), ("State", false), ("Held by", false), ("Delivery", true), ("Locked until", true)];
 /// Records that are listed; more are counted.
 const RECORDS_MAX: usize = 100;
 
 /// A member: its process, its place in the group, and the records in its hands.
 pub(super) fn member(snapshot: &Snapshot, found: &ShareConsumerSnapshot) -> Html {
     let state = match (&found.error, found.is_closed, found.is_manual, found.is_paused) {
-        (Some(error), ..) => format!("ended by {error}"),
-        (None, true, ..) => "is closed".to_owned(),
-        (None, false, true, _) => "does what you call".to_owned(),
-        (None, false, false, true) => "does not poll".to_owned(),
-        (None, false, false, false) => "polls".to_owned(),
+        (Some(error), ..) => format!("failed with {error}"),
+        (None, true, ..) => "closed".to_owned(),
+        (None, false, true, _) => "waiting for your calls".to_owned(),
+        (None, false, false, true) => "not polling".to_owned(),
+        (None, false, false, false) => "polling".to_owned(),
     };
     let mut held: Vec<String> = found.held.iter().take(RECORDS_MAX).map(|one| holds(snapshot, found, one)).collect();
     if found.held.len() > RECORDS_MAX {
@@ -35,17 +35,17 @@ pub(super) fn member(snapshot: &Snapshot, found: &ShareConsumerSnapshot) -> Html
         ("group.id", text(&found.group)),
         ("acknowledgement", text(if found.is_explicit { "explicit" } else { "implicit" })),
         ("member id", text(if found.member.is_empty() { "none" } else { &found.member })),
-        ("member state", text(format!("{:?}", found.state))),
+        ("member state", text(found.state.name())),
         ("member epoch", text(found.epoch)),
         ("subscription", text(found.topics.join(", "))),
-        ("reads", text(groups::list(&found.assigned))),
-        ("holds", items(&held, "no record")),
+        ("assignment", text(groups::list(&found.assigned))),
+        ("acquired records", items(&held, "none")),
     ];
     rows.extend(
         found
             .working_on
             .as_ref()
-            .map(|work| ("works on", text(format!("{}@{} until {}", work.partition, work.offset, work.until)))),
+            .map(|work| ("processing", text(format!("{}@{} until {}", work.partition, work.offset, work.until)))),
     );
     rows.extend([
         ("records polled", text(found.read_count)),
@@ -55,15 +55,15 @@ pub(super) fn member(snapshot: &Snapshot, found: &ShareConsumerSnapshot) -> Html
     facts(text(format!("Share consumer {}", found.name)), rows)
 }
 
-/// "tasks-0@3, delivery 2, said RENEW, locked until 34.500 s".
+/// "tasks-0@3, delivery 2, acknowledged with RENEW, locked until 34.500 s".
 fn holds(snapshot: &Snapshot, member: &ShareConsumerSnapshot, held: &HeldRecord) -> String {
-    let said = held.acknowledgement.map_or_else(String::new, |said| format!(", said {}", said.name()));
+    let said = held.acknowledgement.map_or_else(String::new, |said| format!(", acknowledged with {}", said.name()));
     let at_leader = of_partition(snapshot, &held.partition)
         .filter(|state| state.group == member.group)
         .find_map(|state| record(state, held.offset));
     let lock = match at_leader.filter(|known| known.member.as_ref() == Some(&member.member)) {
         Some(known) => known.locked_until.map_or_else(String::new, |until| format!(", locked until {until}")),
-        None => ", its lock is lost".to_owned(),
+        None => ", lock lost".to_owned(),
     };
     format!("{}@{}, delivery {}{said}{lock}", held.partition, held.offset, held.delivery_count)
 }
@@ -71,7 +71,9 @@ fn holds(snapshot: &Snapshot, member: &ShareConsumerSnapshot, held: &HeldRecord)
 /// What a share group does with each of its partitions, in a line each.
 pub(super) fn of_group(snapshot: &Snapshot, group: &str) -> Vec<String> {
     let line = |state: &SharePartitionSnapshot| {
-        let Some(start) = state.start_offset else { return format!("{}: not opened by its leader", state.partition) };
+        let Some(start) = state.start_offset else {
+            return format!("{}: not loaded by its leader yet", state.partition);
+        };
         let held = state.in_flight.iter().filter(|record| record.state == RecordState::Acquired).count();
         let lag =
             state.persisted.and_then(|persisted| persisted.lag).map_or_else(String::new, |lag| format!(", lag {lag}"));
@@ -87,19 +89,19 @@ pub(super) fn shared(snapshot: &Snapshot, partition: &TopicPartition) -> Html {
 
 fn share_partition(snapshot: &Snapshot, state: &SharePartitionSnapshot) -> Html {
     let broker = |id: Option<u32>| id.map_or_else(|| "no broker".to_owned(), |id| format!("broker {id}"));
-    let offset = |offset: Option<u64>| offset.map_or_else(|| text("not opened yet"), text);
+    let offset = |offset: Option<u64>| offset.map_or_else(|| text("not loaded yet"), text);
     let mut rows = vec![
         ("start offset", offset(state.start_offset)),
         ("end offset", offset(state.end_offset)),
         ("share coordinator", text(broker(state.coordinator))),
-        ("kept in", text(format!("__share_group_state-{}", state.state_partition))),
+        ("stored in", text(format!("__share_group_state-{}", state.state_partition))),
     ];
     rows.push(match state.persisted {
-        None => ("written", text("nothing yet")),
+        None => ("persisted state", text("nothing yet")),
         Some(written) => (
-            "written",
+            "persisted state",
             text(format!(
-                "start offset {}, {} done above it, leader epoch {}",
+                "start offset {}, delivery complete count {}, leader epoch {}",
                 written.start_offset, written.delivery_complete_count, written.leader_epoch
             )),
         ),
@@ -116,7 +118,7 @@ fn share_partition(snapshot: &Snapshot, state: &SharePartitionSnapshot) -> Html 
 /// A row for each record between start and end offset.
 fn records(snapshot: &Snapshot, state: &SharePartitionSnapshot) -> Html {
     if state.in_flight.is_empty() {
-        return html! { <p class="empty">{ "No record is in flight: each is done, or was never delivered." }</p> };
+        return html! { <p class="empty">{ "No records are in flight." }</p> };
     }
     let row = |known: &InFlightRecord| {
         html! {
@@ -154,7 +156,7 @@ fn fate(snapshot: &Snapshot, state: &SharePartitionSnapshot, offset: u64) -> Str
             let until = known.locked_until.map_or_else(String::new, |until| format!(" until {until}"));
             format!("{}{by}{until}, delivery {}", known.state.name(), known.delivery_count)
         }
-        None if state.start_offset.is_some_and(|start| offset < start) => "done, below the start offset".to_owned(),
+        None if state.start_offset.is_some_and(|start| offset < start) => "complete, below the start offset".to_owned(),
         None => "not delivered yet".to_owned(),
     }
 }
@@ -229,7 +231,7 @@ mod tests {
 
     #[test]
     fn the_fate_of_a_record_is_told() {
-        check(2, "done, below the start offset");
+        check(2, "complete, below the start offset");
         check(3, "ACQUIRED by worker-1 until 34.500 s, delivery 2");
         check(4, "AVAILABLE, delivery 2");
         check(5, "not delivered yet");
@@ -242,8 +244,8 @@ mod tests {
         let held =
             |offset, acknowledgement| HeldRecord { partition: tasks(), offset, delivery_count: 2, acknowledgement };
         let renewed = holds(&snapshot, member, &held(3, Some(AcknowledgeType::Renew)));
-        assert_eq!(renewed, "tasks-0@3, delivery 2, said RENEW, locked until 34.500 s");
-        assert_eq!(holds(&snapshot, member, &held(4, None)), "tasks-0@4, delivery 2, its lock is lost");
+        assert_eq!(renewed, "tasks-0@3, delivery 2, acknowledged with RENEW, locked until 34.500 s");
+        assert_eq!(holds(&snapshot, member, &held(4, None)), "tasks-0@4, delivery 2, lock lost");
     }
 
     #[test]

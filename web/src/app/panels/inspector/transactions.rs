@@ -64,7 +64,7 @@ fn log(log: &[TransactionLogSnapshot]) -> Html {
         }
     };
     html! {
-        <div class="table-frame" tabindex="0" role="region" aria-label="Its records in the coordinator's log">
+        <div class="table-frame" tabindex="0" role="region" aria-label="Records in __transaction_state">
             <table class="table">
                 <thead><tr>{ for ["Offset", "State", "Epoch", "Partitions"].map(|name| html! { <th key={name} scope="col">{ name }</th> }) }</tr></thead>
                 <tbody>{ for log.iter().map(row) }</tbody>
@@ -89,7 +89,7 @@ pub(super) fn marker(snapshot: &Snapshot, name: &str) -> Option<Html> {
         ("epoch", text(origin.epoch)),
     ];
     rows.extend(origin.coordinator_epoch.map(|epoch| ("coordinator epoch", text(epoch))));
-    rows.push(("readers", text("get no record for it: their position jumps over it")));
+    rows.push(("consumers", text("never receive it; they skip its offset")));
     Some(facts(text(format!("{name} marker")), rows))
 }
 
@@ -103,7 +103,7 @@ pub(super) fn origin(origin: &RecordOrigin, offset: u64, partition: &PartitionSn
         ("batch", text(format!("offsets {first} to {last}"))),
     ];
     let fate = match origin.fate {
-        None => "not part of one",
+        None => "none",
         Some(Fate::Open) => "open: no marker yet",
         Some(Fate::Committed) => "committed",
         Some(Fate::Aborted) => "aborted",
@@ -111,10 +111,10 @@ pub(super) fn origin(origin: &RecordOrigin, offset: u64, partition: &PartitionSn
     rows.push(("transaction", text(fate)));
     let is_seen = match origin.fate {
         Some(Fate::Aborted) => "skip it",
-        _ if offset < partition.last_stable_offset => "get it",
-        _ => "wait: it is not below the last stable offset",
+        _ if offset < partition.last_stable_offset => "can read it",
+        _ => "cannot read it until the last stable offset passes it",
     };
-    rows.push(("read_committed readers", text(is_seen)));
+    rows.push(("read_committed consumers", text(is_seen)));
     rows
 }
 
@@ -163,7 +163,7 @@ fn aborted(entries: &[AbortedTransaction]) -> Html {
     html! {
         <div class="table-frame" tabindex="0" role="region" aria-label="Index of aborted transactions">
             <table class="table">
-                <thead><tr>{ for ["Aborted: id", "First offset", "Last offset", "LSO then"].map(|name| html! { <th key={name} scope="col">{ name }</th> }) }</tr></thead>
+                <thead><tr>{ for ["Aborted producer id", "First offset", "Last offset", "LSO at abort"].map(|name| html! { <th key={name} scope="col">{ name }</th> }) }</tr></thead>
                 <tbody>{ for entries.iter().map(row) }</tbody>
             </table>
         </div>
