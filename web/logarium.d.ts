@@ -1629,7 +1629,7 @@ export type Event = Moment & {
   index: number;
   /** The event that led to it. */
   cause?: number;
-  /** The fact in plain words. */
+  /** The fact in words. This text is stable, and lesson files match it; the event log may word it differently. */
   sentence: string;
 } & EventKind;
 

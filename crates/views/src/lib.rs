@@ -5,6 +5,7 @@
 
 mod beat;
 mod buffer;
+mod describe;
 mod disks;
 mod group;
 mod input;
@@ -24,6 +25,7 @@ pub mod words;
 
 pub use beat::{Beat, Cue, Trace};
 pub use buffer::{Sample, grouped};
+pub use describe::describe;
 pub use disks::Disks;
 pub use group::assignments;
 pub use input::{Archive, Baseline, Input, Run, Subject};

@@ -81,9 +81,9 @@ test.describe("groups", () => {
     const { page } = await running();
     const before = await page.locator(".act-form .hint").first().textContent();
     const sentences = {
-      commitSync: "You asked worker to commit, and it waits for that.",
-      commitAsync: "You asked worker to commit without waiting.",
-      enforceRebalance: "You called enforceRebalance() of worker.",
+      commitSync: "You asked worker to commit synchronously.",
+      commitAsync: "You asked worker to commit asynchronously.",
+      enforceRebalance: "You called enforceRebalance() on worker.",
     };
     for (const [call, sentence] of Object.entries(sentences)) {
       await page.getByRole("button", { name: call, exact: true }).click();
@@ -116,15 +116,15 @@ test.describe("groups", () => {
     await page.locator(".act-form .field-error").waitFor();
     await t.eventually(async () => assert.equal(await offset.inputValue(), "soon"));
     await fill(page, "Its next offset", "2");
-    await said(page, "You sent worker to offset 2 of orders-1.");
+    await said(page, "You made worker seek to offset 2 of orders-1.");
     await page.getByRole("button", { name: "seekToBeginning" }).click();
-    await said(page, "You sent worker to the beginning.");
+    await said(page, "You made worker seek to the beginning.");
     await page.getByRole("button", { name: "seekToEnd" }).click();
-    await said(page, "You sent worker to the end.");
+    await said(page, "You made worker seek to the end.");
     await page.getByRole("button", { name: "pause", exact: true }).click();
-    await said(page, "You paused orders-1 at worker.");
+    await said(page, "You paused orders-1 on worker.");
     await page.getByRole("button", { name: "resume", exact: true }).click();
-    await said(page, "You resumed orders-1 at worker.");
+    await said(page, "You resumed orders-1 on worker.");
   });
 
   test("subscribes to something else, to what is not there, and to nothing", async () => {
@@ -213,7 +213,7 @@ test.describe("groups", () => {
     const commit = page.getByRole("button", { name: "commitSync", exact: true });
     for (let presses = 0; presses < 12 && !(await isFocused(commit)); presses += 1) await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
-    await said(page, "You asked worker to commit, and it waits for that.");
+    await said(page, "You asked worker to commit synchronously.");
     await t.eventually(async () => assert.ok(await isFocused(commit), "the focus stays"));
     await page.keyboard.press("Escape");
     await t.eventually(async () => assert.ok(await isFocused(button), "Escape gives the focus back"));

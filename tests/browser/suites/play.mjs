@@ -154,7 +154,7 @@ test.describe("playground", () => {
   test("shares what was built as a link that opens again", async () => {
     const opened = await open("#/play?scenario=one-key-two-libraries");
     await opened.page.getByRole("button", { name: "Grow events to 6" }).click();
-    await opened.page.locator(".said", { hasText: "You asked for 6 partitions of events." }).waitFor();
+    await opened.page.locator(".said", { hasText: "You asked to grow events to 6 partitions." }).waitFor();
     await opened.page.evaluate(() => {
       Object.defineProperty(navigator, "clipboard", { value: { writeText: async (text) => { globalThis.copied = text; } } });
     });
@@ -288,7 +288,7 @@ test.describe("playground", () => {
     await page.getByRole("button", { name: "Fetch once" }).click();
     await page.getByRole("button", { name: "Release its fetches" }).click();
     await fill(page, "Its disk needs, for one Produce request", "20 ms");
-    await said(page, "Broker 1 now needs 20 ms");
+    await said(page, "You made broker 1 take 20 ms");
   });
 
   test("cuts, slows and heals a link between any two nodes", async () => {
@@ -318,7 +318,7 @@ test.describe("playground", () => {
     await fill(page, "Delete records below offset (-1: all)", "9999");
     await said(page, "OFFSET_OUT_OF_RANGE");
     await page.getByRole("button", { name: "Close the active segment" }).click();
-    await said(page, "You closed the active segment of events-0.");
+    await said(page, "You rolled the active segment of events-0.");
   });
 
   test("changes settings at run time, with the broker's own words for what it does not take", async () => {
@@ -337,11 +337,11 @@ test.describe("playground", () => {
     const { page } = await cluster(open);
     await act(page, "Readers");
     await page.getByRole("button", { name: "Stop polling" }).click();
-    await said(page, "You stopped console.");
+    await said(page, "You made console stop polling.");
     await page.getByRole("button", { name: "Poll again" }).click();
     await choose(page, "Partition", "events-2");
     await fill(page, "Its next offset", "1");
-    await said(page, "You sent console to offset 1 of events-2.");
+    await said(page, "You made console seek to offset 1 of events-2.");
   });
 
   test("builds the cluster of pasted output and names the lines that it cannot read", async () => {

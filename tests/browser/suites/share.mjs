@@ -55,16 +55,16 @@ test.describe("share", () => {
     for (const kind of ["RENEW", "RELEASE", "ACCEPT"]) {
       const record = await offered(page);
       await kindOf(page, kind).click();
-      await said(page, `You had by-hand say ${kind} of ${record}.`);
+      await said(page, `You made by-hand acknowledge ${record} with ${kind}.`);
       await call(page, "commitSync");
       await stepUntil(page, page.locator(".said", { hasText: /: done/ }));
       if (kind !== "RENEW") await hold(page);
     }
     const last = await offered(page);
     await kindOf(page, "REJECT").click();
-    await said(page, `You had by-hand say REJECT of ${last}.`);
+    await said(page, `You made by-hand acknowledge ${last} with REJECT.`);
     await call(page, "commitAsync");
-    await said(page, "You asked by-hand to commit without waiting.");
+    await said(page, "You asked by-hand to commit asynchronously.");
   });
 
   test("polls what was said away and gets the next records", async () => {
@@ -73,7 +73,7 @@ test.describe("share", () => {
     await page.locator(".act-form .field-error", { hasText: "All records must be acknowledged in explicit acknowledgement mode." }).first().waitFor();
     for (let records = await heldCount(page); records > 0; records -= 1) await kindOf(page, "ACCEPT").click();
     await call(page, "poll");
-    await said(page, "You called poll() of by-hand.");
+    await said(page, "You called poll() on by-hand.");
   });
 
   test("an implicit consumer is refused an acknowledgement in the client's words", async () => {
@@ -97,7 +97,7 @@ test.describe("share", () => {
     await condition(page, /^by-hand stands still/).waitFor();
     await t.goToEnd(page);
     await page.getByRole("combobox", { name: "Kind of event", exact: true }).selectOption({ label: "Groups" });
-    const expired = page.locator(".log li", { hasText: "the lock of by-hand expired." });
+    const expired = page.locator(".log li", { hasText: /The lock of by-hand on .* expired/ });
     for (let pages = 0; pages < 20 && (await expired.count()) === 0; pages += 1) {
       await page.getByRole("button", { name: "Earlier events" }).click();
       await drawn(page);
@@ -147,11 +147,11 @@ test.describe("share", () => {
       await t.eventually(async () => assert.equal(await release.inputValue(), text));
     }
     await fill(page, "RELEASE of every n-th record", "1");
-    await said(page, "You changed what worker says of its records.");
+    await said(page, "You changed how worker acknowledges records.");
     await fill(page, "Works on each record for", "200 ms");
     await said(page, "worker");
     await t.goToEnd(page);
-    await page.locator(".log li", { hasText: "worker says RELEASE of tasks-" }).first().waitFor();
+    await page.locator(".log li", { hasText: /worker acknowledges tasks-\S+ with RELEASE/ }).first().waitFor();
   });
 
   test("a refused timeout holds poll back, keeps what was typed and gets the focus", async () => {
@@ -165,7 +165,7 @@ test.describe("share", () => {
     assert.ok(await isFocused(timeout));
     await timeout.fill("300");
     await call(page, "poll");
-    await said(page, "You called poll() of by-hand.");
+    await said(page, "You called poll() on by-hand.");
   });
 
   test("is set up: name, group, topics, mode, work and rules, and says what does not fit", async () => {
@@ -254,7 +254,7 @@ test.describe("share", () => {
     await tabTo(kindOf(page, "ACCEPT"));
     const record = await offered(page);
     await page.keyboard.press("Enter");
-    await said(page, `You had by-hand say ACCEPT of ${record}.`);
+    await said(page, `You made by-hand acknowledge ${record} with ACCEPT.`);
     await t.eventually(async () => assert.ok(await isFocused(kindOf(page, "ACCEPT")), "the focus stays"));
     await page.keyboard.press("Escape");
     await t.eventually(async () => assert.ok(await isFocused(button), "Escape gives the focus back"));

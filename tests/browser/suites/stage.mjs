@@ -89,7 +89,7 @@ test.describe("stage", () => {
   test("an event of the log is a place to go to", async () => {
     const { page } = await open(t);
     await t.goToEnd(page);
-    const event = page.locator(".log li", { hasText: "orders-1 offset 1: cust-2" });
+    const event = page.locator(".log li", { hasText: "orders-1 at offset 1: cust-2" });
     await event.getByTitle("Go to this moment").click();
     await page.locator(".readout", { hasText: "t = 0.505 s" }).waitFor();
     await t.eventually(async () => {

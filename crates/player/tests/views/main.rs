@@ -18,3 +18,4 @@ mod timeline;
 mod topic;
 mod topic_marks;
 mod transaction;
+mod wording;

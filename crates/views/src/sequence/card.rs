@@ -78,7 +78,8 @@ impl<'a> Card<'a> {
     fn draw_causes(&self, picture: &mut Picture, mut rest: Area) {
         let causes = self.causes.as_deref().unwrap_or_default();
         for (nth, event) in [self.event].into_iter().chain(causes).enumerate() {
-            let lines = font::wrap(&event.to_string(), 12.0, Face::Sans, rest.width - 16.0, 4);
+            let sentence = crate::describe(&event.kind);
+            let lines = font::wrap(&sentence, 12.0, Face::Sans, rest.width - 16.0, 4);
             let height = LINE * (lines.len() + 1) as f32;
             if height + LINE > rest.height {
                 return picture
@@ -97,7 +98,7 @@ impl<'a> Card<'a> {
                 .with(text(at(0), &when).size(12.0).bold().fit(area.width - 16.0))
                 .with_all(lines.iter().enumerate().map(|(line, words)| text(at(line + 1), words).size(12.0).dim()))
                 .on_click(Action::Seek(event.moment.time.0, event.moment.sequence));
-            picture.add(item.label(format!("{when}: {event}")).inside("card"));
+            picture.add(item.label(format!("{when}: {sentence}")).inside("card"));
         }
         if causes.is_empty() && rest.height >= LINE {
             picture.add(remark(rest, "No earlier event caused it."));

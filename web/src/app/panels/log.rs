@@ -1,5 +1,4 @@
 //! The event log in plain sentences; a click goes to the moment, and "Why?" lists the causes.
-//! The sentences are the engine's own.
 
 use std::rc::Rc;
 
@@ -160,7 +159,7 @@ fn row(session: &Session, side: usize, event: &Event, snapshot: &Snapshot, is_no
 
 /// The sentence of an event. A broker knows members by ids that are random; here they have their names.
 pub fn sentence(event: &Event, snapshot: &Snapshot) -> String {
-    let mut words = event.to_string();
+    let mut words = views::describe(&event.kind);
     let names_members = match &event.kind {
         EventKind::Group(event) => !matches!(event, GroupEvent::MemberIdAssigned { .. }),
         kind => matches!(kind, EventKind::Share(_)),
@@ -259,7 +258,7 @@ mod tests {
         let partition = engine::event::TopicPartition { topic: "tasks".into(), partition: 0 };
         let range = RecordRange { broker: 1, group: "workers".into(), partition, first_offset: 3, last_offset: 3 };
         let expired = ShareEvent::LocksExpired { range, member: "Xyz".into() };
-        check(EventKind::Share(expired), "workers, tasks-0@3: the lock of worker expired.");
+        check(EventKind::Share(expired), "The lock of worker on tasks-0@3 expired.");
         let assigned = GroupEvent::MemberIdAssigned { consumer: "worker".into(), member: "Xyz".into() };
         check(EventKind::Group(assigned), "worker has the member id Xyz.");
     }

@@ -35,7 +35,7 @@ pub fn CrashHere(props: &OneProducerProps) -> Html {
                 { step("Next event", true) }
             </div>
             if let Some(event) = &last {
-                <p class="hint"><span class="mono">{ event.moment.time.to_string() }</span>{ " " }{ event.to_string() }</p>
+                <p class="hint"><span class="mono">{ event.moment.time.to_string() }</span>{ " " }{ views::describe(&event.kind) }</p>
             }
             <div class="form-row" role="group" aria-label="Crash here">
                 { for targets(&snapshot, &props.name).into_iter().map(|target| target.button(&doing)) }

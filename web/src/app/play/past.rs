@@ -47,7 +47,7 @@ fn act(bench: &Workbench, number: usize, timed: &TimedCommand) -> Html {
         Callback::from(move |_| session.queue(move |player| player.seek(time)))
     };
     html! {
-        <li key={number}><button title="Go to this moment" {onclick}><time>{ timed.moment.time.to_string() }</time><span>{ kind.to_string() }</span></button></li>
+        <li key={number}><button title="Go to this moment" {onclick}><time>{ timed.moment.time.to_string() }</time><span>{ views::describe(&kind) }</span></button></li>
     }
 }
 

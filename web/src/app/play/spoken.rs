@@ -51,7 +51,7 @@ pub fn LastSaid(props: &SetUpProps) -> Html {
 fn acted(bench: &Workbench, number: u64) -> Option<Spoken> {
     bench.session().read(|player| {
         let timed = player.timeline(0).commands().get(usize::try_from(number).ok()?)?.clone();
-        let sentence = EventKind::CommandApplied { number, command: Rc::clone(&timed.command) }.to_string();
+        let sentence = views::describe(&EventKind::CommandApplied { number, command: Rc::clone(&timed.command) });
         let is_due = player.timeline(0).moment() >= timed.moment;
         let outcomes: Vec<Option<Outcome>> =
             (0..player.sides()).map(|side| player.timeline(side).outcome(number)).collect();

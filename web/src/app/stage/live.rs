@@ -39,7 +39,7 @@ fn news(session: &Session, last: &Rc<Cell<Option<u64>>>) -> String {
     let Some(before) = before else { return String::new() };
     events.retain(|event| event.index > before);
     let skipped = events.len().saturating_sub(SENTENCES_MAX);
-    let sentences: Vec<String> = events[skipped..].iter().map(ToString::to_string).collect();
+    let sentences: Vec<String> = events[skipped..].iter().map(|event| views::describe(&event.kind)).collect();
     match skipped {
         0 => sentences.join(" "),
         _ => format!("{skipped} more events. {}", sentences.join(" ")),
