@@ -111,7 +111,7 @@ fn links_say_how_they_are() {
         &replicas::faults(),
         &[
             "the link between broker 3 and the controller is cut",
-            "the link between broker 1 and broker 2 is slower by 200 ms",
+            "the link between broker 1 and broker 2 has 200 ms of extra latency",
             "ISR 2 < min 2",
             "paused",
             "shutting down",
@@ -340,8 +340,8 @@ fn records_of_a_share_group_tell_who_holds_them_and_how_often_they_were_delivere
         "held by worker-1 of workers until 30.000 s, 2 deliveries",
         "held by worker-2 of workers until 30.000 s, 1 delivery",
         "available to workers again, 1 delivery",
-        "worker-1 of workers reads it",
-        "worker-2 of workers reads it",
+        "assigned to worker-1 of workers",
+        "assigned to worker-2 of workers",
         "reads jobs-0",
     ] {
         assert!(wide.iter().any(|word| word == sentence), "{sentence:?} in {wide:#?}");
@@ -354,8 +354,8 @@ fn records_of_a_share_group_tell_who_holds_them_and_how_often_they_were_delivere
     let group = tree.iter().find(|node| &*node.id == "group:workers").expect("the group is in the tree");
     assert_eq!(
         &*group.children[0].label,
-        "share consumer worker-1, member of workers, stable, epoch 2, reads p0, holds 0 records, has read 4 records, \
-         accepted 1, released 0, rejected 0"
+        "share consumer worker-1, member of workers, stable, epoch 2, assigned p0, has acquired 0 records, \
+         has read 4 records, accepted 1, released 0, rejected 0"
     );
 }
 
