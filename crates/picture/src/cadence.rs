@@ -1,28 +1,52 @@
-//! Which frames of a motion are worth painting. A repaint costs a browser several times what computing the frame does.
+//! How much of a frame is worth painting. A changed shape costs a browser several times what computing it does.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use crate::geometry::{Point, point};
 use crate::item::Item;
 use crate::part::{Part, Shape};
 use crate::picture::Picture;
 
-/// A frame is painted at once if anything has moved this many pixels since the last painted one.
+/// An item is painted at once if it has moved this many pixels from where it is on screen.
 const STEP_MIN: f32 = 3.0;
 /// Slower changes, such as growing bars, fades and counters, wait for this long: three frames at 60 Hz.
 const WAIT_MS_MAX: f64 = 45.0;
 
-/// Whether to paint `next`, when `painted` has been on screen for `waited_ms`.
-pub fn is_due(painted: &Picture, next: &Picture, waited_ms: f64) -> bool {
-    if waited_ms >= WAIT_MS_MAX {
-        return true;
-    }
-    let changed = next.items.iter().filter(|item| item.is_moving && !item.motion.is_level);
-    let changed: BTreeMap<&str, &Item> = changed.map(|item| (&*item.id, &**item)).collect();
-    painted.items.iter().any(|old| changed.get(&*old.id).is_some_and(|new| has_stepped(old, new)))
+/// Paces the frames of one figure.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Cadence {
+    /// When slow changes were last painted.
+    whole_ms: f64,
 }
 
-fn has_stepped(old: &Item, new: &Item) -> bool {
+impl Cadence {
+    /// What to paint of `next` while `painted` is on screen: all of it, only its fast items, or nothing.
+    pub fn frame(&mut self, painted: &Picture, next: Rc<Picture>, now_ms: f64) -> Option<Rc<Picture>> {
+        if now_ms - self.whole_ms >= WAIT_MS_MAX {
+            self.whole_ms = now_ms;
+            return Some(next);
+        }
+        let moving = next.items.iter().enumerate().filter(|(_, item)| item.is_moving);
+        let places: BTreeMap<&str, usize> = moving.map(|(place, item)| (&*item.id, place)).collect();
+        let pairs = painted.items.iter().filter_map(|old| Some((old, *places.get(&*old.id)?)));
+        let (fast, slow): (Vec<_>, Vec<_>) = pairs.partition(|(old, place)| is_fast(old, &next.items[*place]));
+        if fast.is_empty() {
+            return None;
+        }
+        if slow.is_empty() {
+            return Some(next);
+        }
+        let mut partial = Picture::clone(&next);
+        slow.into_iter().for_each(|(old, place)| partial.items[place] = Rc::clone(old));
+        Some(Rc::new(partial))
+    }
+}
+
+fn is_fast(old: &Item, new: &Item) -> bool {
+    if new.motion.is_level {
+        return false;
+    }
     let is_far = |(one, other): (Point, Point)| one.distance(other) >= STEP_MIN;
     old.parts
         .iter()
@@ -46,24 +70,30 @@ mod tests {
     use super::*;
     use crate::{Area, Size, tween};
 
-    fn bar(x: f32, width: f32) -> Picture {
+    /// A chip at `x` and a bar of this width.
+    fn picture(x: f32, width: f32) -> Picture {
         let mut picture = Picture::new(Size::new(400.0, 300.0));
-        picture.add(Item::new("bar").with(Part::rect(Area::new(x, 0.0, width, 10.0), 0.0)));
+        picture.add(Item::new("chip").with(Part::rect(Area::new(x, 0.0, 10.0, 10.0), 0.0)));
+        picture.add(Item::new("bar").with(Part::rect(Area::new(0.0, 20.0, width, 10.0), 0.0)));
         picture
     }
 
+    /// Which items are painted anew in a frame on the way to `to`.
+    fn repainted(to: &Picture, now_ms: f64) -> Option<Vec<String>> {
+        let [painted, next] = [0.5, 0.52].map(|share| tween(&picture(0.0, 10.0), to, share));
+        let frame = Cadence::default().frame(&painted, Rc::new(next), now_ms)?;
+        let changed = frame.items.iter().zip(&painted.items).filter(|(new, old)| new != old);
+        Some(changed.map(|(item, _)| item.id.clone()).collect())
+    }
+
     #[test]
-    fn fast_motion_is_painted_in_every_frame_and_slow_motion_a_little_later() {
-        let due = |to: Picture, waited_ms| {
-            let [one, other] = [0.5, 0.52].map(|share| tween(&bar(0.0, 10.0), &to, share));
-            is_due(&one, &other, waited_ms)
-        };
-        assert!(due(bar(300.0, 10.0), 16.0));
-        assert!(due(bar(0.0, 300.0), 16.0));
-        assert!(!due(bar(0.0, 30.0), 16.0));
-        let mut level = bar(0.0, 300.0);
-        level.items[0] = Item::clone(&level.items[0]).level().cause().into();
-        assert!(!due(level, 16.0));
-        assert!(due(bar(0.0, 30.0), 50.0));
+    fn fast_items_are_painted_in_every_frame_and_slow_ones_a_little_later() {
+        assert_eq!(repainted(&picture(300.0, 30.0), 16.0).unwrap(), ["chip"]);
+        assert_eq!(repainted(&picture(20.0, 300.0), 16.0).unwrap(), ["bar"]);
+        assert_eq!(repainted(&picture(20.0, 30.0), 16.0), None);
+        assert_eq!(repainted(&picture(20.0, 30.0), 50.0).unwrap(), ["chip", "bar"]);
+        let mut level = picture(20.0, 300.0);
+        level.items[1] = Item::clone(&level.items[1]).level().cause().into();
+        assert_eq!(repainted(&level, 16.0), None);
     }
 }

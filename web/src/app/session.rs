@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use engine::event::{Event, EventKind};
 use engine::{Scenario, Snapshot};
+use picture::cadence::Cadence;
 use picture::{Picture, Size};
 pub use player::ConsoleEntry;
 use player::Player;
@@ -103,7 +104,7 @@ struct Inner {
     /// The size of the figure that shows this session.
     size: Cell<Option<Size>>,
     picture: RefCell<Option<Rc<Picture>>>,
-    painted_ms: Cell<f64>,
+    cadence: RefCell<Cadence>,
     reduces_motion: Cell<bool>,
     motion_watch: RefCell<Option<theme::Watch>>,
     membership: RefCell<Option<Membership>>,
@@ -159,7 +160,7 @@ impl Session {
             palette: RefCell::default(),
             size: Cell::new(None),
             picture: RefCell::default(),
-            painted_ms: Cell::new(0.0),
+            cadence: RefCell::default(),
             reduces_motion: Cell::new(reduces_motion),
             motion_watch: RefCell::default(),
             membership: RefCell::default(),
@@ -501,10 +502,21 @@ impl Inner {
         picture
     }
 
-    /// Whether this frame of a motion differs too little from the one on screen to be painted yet.
-    fn can_wait(&self, next: Option<&Picture>, now_ms: f64) -> bool {
-        let is_due = |(painted, next)| picture::cadence::is_due(painted, next, now_ms - self.painted_ms.get());
-        self.player.borrow().is_animating() && !self.picture.borrow().as_deref().zip(next).is_none_or(is_due)
+    /// Shows as much of a new frame as is due. All of it is due after an action and when the motion has ended.
+    fn present(self: Rc<Self>, is_forced: bool, now_ms: f64) {
+        let mut picture = self.draw();
+        let is_paced = !is_forced && self.player.borrow().is_animating();
+        let painted = self.picture.borrow().clone();
+        if is_paced && let (Some(painted), Some(next)) = (painted, picture.clone()) {
+            picture = self.cadence.borrow_mut().frame(&painted, next, now_ms);
+            if picture.is_none() {
+                return;
+            }
+        }
+        self.tell(now_ms);
+        // A listener may have changed the player.
+        let picture = if self.is_dirty.get() { self.draw() } else { picture };
+        Session(self).paint(picture);
     }
 
     /// Tells the listeners whose time has come; all of them once nothing plays.
@@ -540,16 +552,10 @@ impl Animated for Inner {
     fn frame(self: Rc<Self>, now_ms: f64) {
         let elapsed_ms = self.last_frame_ms.replace(Some(now_ms)).map_or(0.0, |last| now_ms - last);
         let is_forced = self.is_dirty.get();
-        let has_moved = self.advance(elapsed_ms.clamp(0.0, FRAME_MS_MAX));
-        let picture = has_moved.then(|| self.draw());
-        if is_forced || !picture.as_ref().is_some_and(|picture| self.can_wait(picture.as_deref(), now_ms)) {
+        if self.advance(elapsed_ms.clamp(0.0, FRAME_MS_MAX)) {
+            self.present(is_forced, now_ms);
+        } else {
             self.tell(now_ms);
-            if let Some(picture) = picture {
-                self.painted_ms.set(now_ms);
-                // A listener may have changed the player.
-                let picture = if self.is_dirty.get() { self.draw() } else { picture };
-                Session(Rc::clone(&self)).paint(picture);
-            }
         }
         statistics::frame_ended(now_ms);
     }

@@ -3,6 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use picture::cadence::Cadence;
 use picture::{Picture, Size, tween};
 use yew::{
     AttrValue, Callback, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_state_eq,
@@ -84,6 +85,7 @@ struct Travel {
     to: Rc<Picture>,
     elapsed_ms: f64,
     last_frame_ms: Option<f64>,
+    cadence: Cadence,
 }
 
 impl Motion {
@@ -114,7 +116,13 @@ impl Motion {
         } else {
             // The controls must not wait for a frame: the next click may come first.
             self.surface.show(&Rc::new(Picture { controls: to.controls.clone(), ..Picture::clone(&from) }), true);
-            self.travel.replace(Some(Travel { from, to, elapsed_ms: 0.0, last_frame_ms: None }));
+            self.travel.replace(Some(Travel {
+                from,
+                to,
+                elapsed_ms: 0.0,
+                last_frame_ms: None,
+                cadence: Cadence::default(),
+            }));
             frame_loop::wake();
         }
         (!is_first).then_some(summary)
@@ -133,7 +141,10 @@ impl Animated for Motion {
         if travel.elapsed_ms >= TRAVEL_MS {
             self.jump(&travel.to);
         } else {
-            self.surface.show(&Rc::new(tween(&travel.from, &travel.to, (travel.elapsed_ms / TRAVEL_MS) as f32)), true);
+            let next = Rc::new(tween(&travel.from, &travel.to, (travel.elapsed_ms / TRAVEL_MS) as f32));
+            if let Some(frame) = travel.cadence.frame(&self.surface.picture(), next, now_ms) {
+                self.surface.show(&frame, true);
+            }
             self.travel.replace(Some(travel));
         }
         statistics::frame_ended(now_ms);

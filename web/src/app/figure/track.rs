@@ -15,6 +15,8 @@ use crate::app::session::{Rate, Session, use_selector};
 
 /// Of dots that are closer than this share of the track, only the first is drawn.
 const DOT_PITCH_MIN: f32 = 0.012;
+/// While playing, the playhead moves in steps of this share of the track: one or two pixels.
+const PROGRESS_STEP: f32 = 0.002;
 /// A pointer this many pixels from a dot means that dot.
 const REACH: f64 = 8.0;
 
@@ -95,6 +97,7 @@ struct Slider {
     label: NodeRef,
     readout: NodeRef,
     shown_text: RefCell<String>,
+    shown_progress: Cell<f32>,
     /// While the playhead is held: whether it was playing before.
     held: Cell<Option<bool>>,
     /// Where the drag has got to. Only the last place before a frame is sought.
@@ -105,9 +108,12 @@ impl Slider {
     fn show(&self, session: &Session) {
         let (progress, now, horizon, is_playing) =
             session.query(|player| (player.progress(), player.shown_time(), player.horizon(), player.is_playing()));
-        let place = percent(progress);
-        set(&self.fill, "width", &place);
-        set(&self.head, "x", &place);
+        if !is_playing || (progress - self.shown_progress.get()).abs() >= PROGRESS_STEP {
+            self.shown_progress.set(progress);
+            let place = percent(progress);
+            set(&self.fill, "width", &place);
+            set(&self.head, "x", &place);
+        }
         let text = format!("t = {}", seconds(now, is_playing));
         if is_playing && *self.shown_text.borrow() == text {
             return;
