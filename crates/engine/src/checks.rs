@@ -1,4 +1,4 @@
-//! Invariants of the world, run after every entry in debug builds and by the fuzz program.
+//! Invariants of the world, run after every entry in tests and debug builds, and by the fuzz program.
 //!
 //! A broken one is a bug of ours, so it panics with what is wrong.
 

@@ -161,7 +161,7 @@ impl Simulation {
         let is_of_client = matches!(entry.target, Target::Producer(_) | Target::Consumer(_) | Target::Share(_));
         self.handle(entry, trace);
         self.send_copies(trace);
-        if cfg!(debug_assertions) {
+        if cfg!(any(debug_assertions, feature = "invariants")) {
             // What a client handles reaches no log.
             if is_of_client { self.check_clients() } else { self.check() }
         }
