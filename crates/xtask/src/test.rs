@@ -11,6 +11,7 @@ mod report;
 mod scripts;
 mod stages;
 mod trunk;
+mod views;
 
 use std::process::ExitCode;
 use std::sync::OnceLock;

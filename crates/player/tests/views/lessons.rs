@@ -4,7 +4,7 @@ use course::Index;
 use player::{FORMATS, LessonRunner, Opening, review};
 use views::View;
 
-use crate::support::{LAPTOP, opening, shipped};
+use crate::support::{LAPTOP, is_chosen, opening, shipped};
 
 fn is_skipped(slug: &str) -> bool {
     std::env::var("LESSON").is_ok_and(|only| only != slug)
@@ -32,11 +32,15 @@ fn steps_are_legible(opening: &Opening) {
 }
 
 /// Under the last choice of each visible control, a step's text either gives way or names only what is there.
+///
+/// Every change replays the act, so of the steps whose text always gives way, only the last of each act is tried.
 fn settings_never_leave_a_false_text(opening: &Opening) {
     let mut flaws = Vec::new();
-    for step in opening.lesson.acts.iter().flat_map(|act| &act.steps) {
+    let steps = opening.lesson.acts.iter().flat_map(|act| act.steps.iter().rev().enumerate());
+    for (from_end, step) in steps.filter(|(from_end, step)| *from_end == 0 || !step.follows.is_empty()) {
         let opened = LessonRunner::open(Opening { step: Some(step.id.clone()), ..opening.clone() }).expect("it opens");
-        for control in opened.0.controls().into_iter().take(2) {
+        let visible = opened.0.controls().into_iter().take(2);
+        for control in visible.filter(|control| from_end == 0 || step.follows.contains(&control.setting)) {
             let (mut runner, mut player) = opened.clone();
             let Some(choice) = control.choices.last() else { continue };
             if let Err(error) = runner.set(&mut player, &control.setting, &choice.value) {
@@ -60,7 +64,9 @@ fn chapter(number: usize) {
     assert_eq!(index.groups.len(), 8, "every chapter has a test");
     for entry in index.groups[number - 1].lessons.iter().filter(|entry| !is_skipped(&entry.slug)) {
         let opening = opening(&entry.slug);
-        if opening.lesson.acts.iter().flat_map(|act| &act.steps).any(|step| step.heading.is_some()) {
+        let acts = opening.lesson.acts.iter();
+        let mut views = acts.flat_map(|act| act.steps.iter().map(|step| step.view.as_ref().or(act.view.as_ref())));
+        if views.any(|view| view.is_none_or(|id| is_chosen(id))) {
             steps_are_legible(&opening);
             settings_never_leave_a_false_text(&opening);
         }

@@ -50,3 +50,8 @@ pub fn frames(player: &mut Player, size: Size) -> Vec<Rc<Picture>> {
     }
     frames
 }
+
+/// Whether the slow tests draw this view. `VIEW=topic,group` limits them.
+pub fn is_chosen(id: &str) -> bool {
+    std::env::var("VIEW").map_or(true, |ids| ids.split(',').any(|chosen| chosen == id))
+}

@@ -31,6 +31,7 @@ pub fn run(options: &Options) -> Result<Count> {
     for program in programs.iter().filter(|program| packages.contains(&program.package)) {
         let mut test = command::new(&program.executable);
         test.envs(options.lesson.iter().map(|slug| ("LESSON", slug)));
+        test.envs(options.views.iter().map(|ids| ("VIEW", ids)));
         if program.package == "tests" {
             test.args(options.skipped.iter().flat_map(|name| ["--skip", name]));
         }

@@ -28,6 +28,8 @@ pub struct Options {
     pub skipped: Vec<String>,
     /// Set by `--quick`: the only lesson that the native tests play.
     pub lesson: Option<String>,
+    /// Set by `--quick`: the only views that the native tests draw, separated by commas.
+    pub views: Option<String>,
     /// Set by `--quick`: whether the documentation tests run as well as `packages`.
     pub doc_tests: bool,
 }

@@ -6,6 +6,7 @@ use anyhow::Result;
 
 use super::options::Options;
 use super::packages::{Graph, dependents, graph};
+use super::views::Modules;
 use super::{Job, stages};
 use crate::{site, workspace};
 
@@ -61,6 +62,8 @@ struct Plan {
     lesson: Option<String>,
     /// The views whose modules have changed.
     views: BTreeSet<String>,
+    /// The views that can look different, if nothing but the code of views has changed.
+    only_views: Option<BTreeSet<String>>,
     wasm: Selection,
     released: Selection,
     browser: Selection,
@@ -75,6 +78,7 @@ pub fn jobs(changed: &BTreeSet<String>) -> Result<Vec<Job>> {
         count => println!("untested changes: {} and {} more", shown.join(", "), count - shown.len()),
     }
     let mut plan = Plan::new(&changed.iter().map(String::as_str).collect::<Vec<_>>(), &graph()?);
+    plan.only_views = Modules::read()?.redrawn_by(changed);
     for file in site::relative_files(&workspace::root().join("static"))? {
         if let Some(slug) = lesson_slug(&format!("static/{file}")) {
             plan.add_lesson_if_redrawn(slug, &site::read_text(&workspace::root().join("static").join(&file))?);
@@ -193,6 +197,7 @@ impl Plan {
                     packages: Some(self.packages.iter().cloned().collect()),
                     skipped: skipped.map(|name| (*name).to_owned()).collect(),
                     lesson: self.lesson.clone(),
+                    views: self.only_views.clone().map(|views| Vec::from_iter(views).join(",")),
                     doc_tests: self.rust,
                     ..all
                 })
