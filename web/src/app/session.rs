@@ -1,6 +1,8 @@
 //! A player and everything that shows it: the bridge between the frame loop and Yew.
 
 mod hooks;
+mod listeners;
+mod places;
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -16,8 +18,11 @@ use scene::Palette;
 use web_sys::Element;
 
 pub use self::hooks::{use_selector, use_session};
+use self::listeners::Listeners;
+pub use self::listeners::Rate;
+use self::places::Places;
+pub use self::places::View;
 use super::frame_loop::{self, Animated, Membership};
-use super::reveal::reveal;
 use super::{statistics, theme};
 
 /// Queue entries that one frame may process; at 60 frames a second that is 1.2 million a second.
@@ -35,27 +40,6 @@ const BLEND_US_MAX: u64 = 10_000_000;
 /// Events that the moving layer can look back on.
 const RECENT_EVENTS: usize = 400;
 
-/// How often a listener wants to hear of changes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Rate {
-    /// In every frame that changed something.
-    Frame,
-    /// At most ten times a second while playing: tables and lists.
-    Table,
-    /// At most every two seconds while playing: what is spoken.
-    Speech,
-}
-
-impl Rate {
-    fn interval_ms(self) -> f64 {
-        match self {
-            Rate::Frame => 0.0,
-            Rate::Table => 100.0,
-            Rate::Speech => 2_000.0,
-        }
-    }
-}
-
 /// What is selected on a stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Selection {
@@ -70,13 +54,6 @@ type Painter = Rc<dyn Fn(&Session)>;
 /// By side: what was made from the state, with the revision of the state.
 type Cache<T> = RefCell<BTreeMap<usize, (u64, Rc<T>)>>;
 
-struct Listener {
-    rate: Rate,
-    heard_ms: Cell<f64>,
-    is_pending: Cell<bool>,
-    tell: Box<dyn Fn(u64)>,
-}
-
 /// A shared handle; two handles are equal if they are of the same session.
 #[derive(Clone)]
 pub struct Session(Rc<Inner>);
@@ -84,20 +61,15 @@ pub struct Session(Rc<Inner>);
 struct Inner {
     player: RefCell<Player>,
     jobs: RefCell<Vec<Job>>,
-    listeners: RefCell<BTreeMap<u32, Rc<Listener>>>,
+    listeners: Listeners,
     painters: RefCell<BTreeMap<u32, Painter>>,
     next_id: Cell<u32>,
-    views: RefCell<BTreeMap<u32, Place>>,
-    /// The reader has asked for something that is to be watched, and it is not known yet whether it can be seen.
-    wants_show: Cell<bool>,
+    places: Rc<Places>,
     selection: RefCell<Option<Selection>>,
     revision: Cell<u64>,
-    told_revision: Cell<u64>,
     is_dirty: Cell<bool>,
     is_dead: Cell<bool>,
     last_frame_ms: Cell<Option<f64>>,
-    /// The user has acted, so every listener hears of it in the next frame, whatever its rate.
-    is_urgent: Cell<bool>,
     snapshots: Cache<Snapshot>,
     recent: Cache<[Event]>,
     palette: RefCell<Option<Rc<Palette>>>,
@@ -143,18 +115,15 @@ impl Session {
         let session = Session(Rc::new(Inner {
             player: RefCell::new(player),
             jobs: RefCell::default(),
-            listeners: RefCell::default(),
+            listeners: Listeners::default(),
             painters: RefCell::default(),
             next_id: Cell::new(0),
-            views: RefCell::default(),
-            wants_show: Cell::new(false),
+            places: Rc::default(),
             selection: RefCell::default(),
             revision: Cell::new(1),
-            told_revision: Cell::new(0),
             is_dirty: Cell::new(true),
             is_dead: Cell::new(false),
             last_frame_ms: Cell::new(None),
-            is_urgent: Cell::new(false),
             snapshots: RefCell::default(),
             recent: RefCell::default(),
             palette: RefCell::default(),
@@ -181,7 +150,7 @@ impl Session {
     pub fn close(&self) {
         self.0.is_dead.set(true);
         drop((self.0.membership.take(), self.0.motion_watch.take()));
-        self.0.listeners.borrow_mut().clear();
+        self.0.listeners.clear();
         self.0.painters.borrow_mut().clear();
     }
 
@@ -372,10 +341,9 @@ impl Session {
     /// `tell` hears of changes at a rate, with the revision.
     pub fn listen(&self, rate: Rate, tell: impl Fn(u64) + 'static) -> Subscription {
         let id = self.0.take_id();
-        let listener = Listener { rate, heard_ms: Cell::new(0.0), is_pending: Cell::new(false), tell: Box::new(tell) };
-        self.0.listeners.borrow_mut().insert(id, Rc::new(listener));
+        self.0.listeners.add(id, rate, Box::new(tell));
         let inner = Rc::clone(&self.0);
-        Subscription { end: Some(Box::new(move || drop(inner.listeners.borrow_mut().remove(&id)))) }
+        Subscription { end: Some(Box::new(move || inner.listeners.remove(id))) }
     }
 
     /// `paint` is called in every frame in which the playhead moved or something changed.
@@ -389,47 +357,13 @@ impl Session {
 
     /// A view of this session, to tell whether it can be seen; a session that nobody sees does not play on.
     pub fn view(&self, element: Option<Element>) -> View {
-        let id = self.0.take_id();
-        self.0.views.borrow_mut().insert(id, Place { is_seen: true, element });
-        View { session: self.clone(), id }
+        self.0.places.add(self.0.take_id(), element)
     }
 
     /// Brings the stage onto the screen if it is off it, now or as soon as it is there: what a reader has started
     /// would wait for ever below the edge of a small window.
     pub fn show(&self) {
-        self.0.wants_show.set(true);
-        if !self.0.views.borrow().is_empty() {
-            self.0.reveal();
-        }
-    }
-}
-
-/// Where a session is shown.
-struct Place {
-    is_seen: bool,
-    element: Option<Element>,
-}
-
-/// One place on the page where a session is shown.
-pub struct View {
-    session: Session,
-    id: u32,
-}
-
-impl View {
-    /// Says whether it is on the screen.
-    pub fn set_seen(&self, is_seen: bool) {
-        if let Some(place) = self.session.0.views.borrow_mut().get_mut(&self.id) {
-            place.is_seen = is_seen;
-        }
-        self.session.0.reveal();
-        frame_loop::wake();
-    }
-}
-
-impl Drop for View {
-    fn drop(&mut self) {
-        self.session.0.views.borrow_mut().remove(&self.id);
+        self.0.places.show();
     }
 }
 
@@ -441,23 +375,9 @@ impl Inner {
     fn changed(&self) {
         self.revision.set(self.revision.get() + 1);
         self.palette.replace(None);
-        self.is_urgent.set(true);
+        self.listeners.hurry();
         self.is_dirty.set(true);
         frame_loop::wake();
-    }
-
-    fn is_seen(&self) -> bool {
-        self.views.borrow().values().any(|place| place.is_seen)
-    }
-
-    /// Does what `show` asked for, once.
-    fn reveal(&self) {
-        if !self.wants_show.replace(false) || self.is_seen() {
-            return;
-        }
-        if let Some(element) = self.views.borrow().values().find_map(|place| place.element.as_ref()) {
-            reveal(element);
-        }
     }
 
     /// Applies what was queued, then advances the clock. Whether anything has to be painted.
@@ -468,7 +388,7 @@ impl Inner {
         let before = player.revision();
         let had_jobs = !jobs.is_empty();
         jobs.into_iter().for_each(|job| job(&mut player));
-        if player.is_animating() && self.is_seen() {
+        if player.is_animating() && self.places.is_seen() {
             let sequence = player.timeline(0).moment().sequence;
             let changed = player.tick((elapsed_ms * 1_000.0) as u64, ENTRIES_PER_FRAME);
             statistics::entries_processed(player.timeline(0).moment().sequence.saturating_sub(sequence));
@@ -484,7 +404,7 @@ impl Inner {
         if had_jobs {
             player.set_reduced_motion(self.reduces_motion.get());
             self.palette.replace(None);
-            self.is_urgent.set(true);
+            self.listeners.hurry();
         }
         has_moved
     }
@@ -495,7 +415,7 @@ impl Inner {
         let mut player = self.player.borrow_mut();
         let mut picture = player.picture(size);
         // Off screen there are no further frames, and a printout must not show the start of a blend.
-        if player.is_animating() && !player.is_playing() && !self.is_seen() {
+        if player.is_animating() && !player.is_playing() && !self.places.is_seen() {
             player.tick(BLEND_US_MAX, ENTRIES_PER_FRAME);
             picture = player.picture(size);
         }
@@ -519,21 +439,9 @@ impl Inner {
         Session(self).paint(picture);
     }
 
-    /// Tells the listeners whose time has come; all of them once nothing plays.
     fn tell(&self, now_ms: f64) {
-        let revision = self.revision.get();
-        let is_new = self.told_revision.replace(revision) != revision;
-        let is_urgent = self.is_urgent.replace(false) || !self.player.borrow().is_playing();
-        let listeners: Vec<_> = self.listeners.borrow().values().cloned().collect();
-        for listener in listeners {
-            listener.is_pending.set(listener.is_pending.get() || is_new);
-            let is_due = is_urgent || now_ms - listener.heard_ms.get() >= listener.rate.interval_ms();
-            if listener.is_pending.get() && is_due {
-                listener.is_pending.set(false);
-                listener.heard_ms.set(now_ms);
-                (listener.tell)(revision);
-            }
-        }
+        let is_playing = self.player.borrow().is_playing();
+        self.listeners.tell(self.revision.get(), is_playing, now_ms);
     }
 }
 
@@ -542,7 +450,7 @@ impl Animated for Inner {
         if self.is_dead.get() {
             return false;
         }
-        let is_running = self.player.try_borrow().is_ok_and(|player| player.is_animating()) && self.is_seen();
+        let is_running = self.player.try_borrow().is_ok_and(|player| player.is_animating()) && self.places.is_seen();
         if !is_running {
             self.last_frame_ms.set(None);
         }

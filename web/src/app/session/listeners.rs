@@ -1,0 +1,77 @@
+//! The listeners of a session, each notified of changes at its own rate.
+
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// How often a listener wants to hear of changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Rate {
+    /// In every frame that changed something.
+    Frame,
+    /// At most ten times a second while playing: tables and lists.
+    Table,
+    /// At most every two seconds while playing: what is spoken.
+    Speech,
+}
+
+impl Rate {
+    fn interval_ms(self) -> f64 {
+        match self {
+            Rate::Frame => 0.0,
+            Rate::Table => 100.0,
+            Rate::Speech => 2_000.0,
+        }
+    }
+}
+
+struct Listener {
+    rate: Rate,
+    heard_ms: Cell<f64>,
+    is_pending: Cell<bool>,
+    tell: Box<dyn Fn(u64)>,
+}
+
+#[derive(Default)]
+pub(super) struct Listeners {
+    all: RefCell<BTreeMap<u32, Rc<Listener>>>,
+    told_revision: Cell<u64>,
+    is_urgent: Cell<bool>,
+}
+
+impl Listeners {
+    pub fn add(&self, id: u32, rate: Rate, tell: Box<dyn Fn(u64)>) {
+        let listener = Listener { rate, heard_ms: Cell::new(0.0), is_pending: Cell::new(false), tell };
+        self.all.borrow_mut().insert(id, Rc::new(listener));
+    }
+
+    pub fn remove(&self, id: u32) {
+        self.all.borrow_mut().remove(&id);
+    }
+
+    pub fn clear(&self) {
+        self.all.borrow_mut().clear();
+    }
+
+    /// The user has acted, so every listener is notified in the next frame, whatever its rate.
+    pub fn hurry(&self) {
+        self.is_urgent.set(true);
+    }
+
+    /// Notifies the listeners that have missed a revision and are due. While nothing plays, all are due.
+    pub fn tell(&self, revision: u64, is_playing: bool, now_ms: f64) {
+        let is_new = self.told_revision.replace(revision) != revision;
+        let is_urgent = self.is_urgent.replace(false) || !is_playing;
+        // A listener may add or remove others.
+        let listeners: Vec<_> = self.all.borrow().values().cloned().collect();
+        for listener in listeners {
+            listener.is_pending.set(listener.is_pending.get() || is_new);
+            let is_due = is_urgent || now_ms - listener.heard_ms.get() >= listener.rate.interval_ms();
+            if listener.is_pending.get() && is_due {
+                listener.is_pending.set(false);
+                listener.heard_ms.set(now_ms);
+                (listener.tell)(revision);
+            }
+        }
+    }
+}
