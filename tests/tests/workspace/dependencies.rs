@@ -133,7 +133,8 @@ fn packages_see_only_what_they_may() {
             broken.push(format!("{} has no rule: say here what it may see", package.name));
             continue;
         };
-        for dependency in &package.dependencies {
+        // A package names itself to enable one of its features in tests.
+        for dependency in package.dependencies.iter().filter(|dependency| dependency.name != rule.package) {
             let name = dependency.name.as_str();
             if !rule.allows(name, ours.contains(name), dependency.kind) {
                 broken.push(format!("{} must not see {name}", rule.package));
