@@ -6,6 +6,9 @@ export const LESSONS = [
   "zombie-fencing", "eager-rebalance", "consumer-protocol-rebalance", "protocol-race",
 ];
 
+/** One lesson for each view that those leave out. */
+export const MORE_LESSONS = ["crash-anywhere", "high-watermark", "segments-and-index", "fill-the-buffer"];
+
 /** Milliseconds of work and the number of frames, for `limit` ms or for as long as `selector` matches. */
 export async function frameTimes(page, limit, selector = "body") {
   const devtools = await page.context().newCDPSession(page);

@@ -3,7 +3,7 @@
 import { setting } from "../node/report.mjs";
 import { launch } from "../browser/chromium.mjs";
 import { serveSite } from "../browser/server.mjs";
-import { LESSONS, frameTimes, lessonTimes } from "./frames.mjs";
+import { LESSONS, MORE_LESSONS, frameTimes, lessonTimes } from "./frames.mjs";
 
 const site = await serveSite(setting("LOGARIUM_DIST"));
 const browser = await launch();
@@ -96,7 +96,7 @@ async function frames(what, scenario, view, most) {
   await context.close();
 }
 
-for (const slug of LESSONS) {
+for (const slug of [...LESSONS, ...MORE_LESSONS]) {
   const { worst, idleRenders } = await lessonTimes(browser, site.base, slug);
   judge(`main-thread ms a frame, ${slug}, step ${worst.number}`, worst.ms, 4);
   judge(`Yew renders at rest, ${slug}`, idleRenders, 0);

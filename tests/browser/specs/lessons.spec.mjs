@@ -8,7 +8,7 @@ import { LAPTOP, PHONE, layoutFlaws, nextButton, openLesson, painted, pictureFla
 const read = (file) => readFileSync(new URL(`../../../static/lessons/${file}`, import.meta.url), "utf8");
 const GROUPS = JSON.parse(read("index.json")).groups.map((group) => ({ ...group, lessons: group.lessons.filter((lesson) => !lesson.later) }));
 // These are played to their end. The others only take their first step, to keep the suite short.
-const isPlayed = ({ slug }) => LESSONS.includes(slug);
+const isPlayed = ({ slug }) => process.env.LOGARIUM_LESSONS === "all" || LESSONS.includes(slug);
 const PLAYED = GROUPS.flatMap((group) => group.lessons).filter(isPlayed);
 const PRESSES_MAX = 60;
 
