@@ -2,6 +2,8 @@
 //!
 //! They are thinned under a bound of memory; log chunks are shared between them.
 
+use std::rc::Rc;
+
 use super::{Observer, Timeline};
 use crate::event::Moment;
 use crate::limits::{CHECKPOINT_BYTES_MAX, CHECKPOINT_ENTRIES};
@@ -22,10 +24,10 @@ impl<O> Checkpoint<O> {
     }
 }
 
-/// Checkpoints in time order; the first is at time 0 and stays.
+/// Checkpoints in time order; the first is at time 0 and stays. Clones of a timeline share them.
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoints<O> {
-    pub list: Vec<Checkpoint<O>>,
+    pub list: Vec<Rc<Checkpoint<O>>>,
     spacing: u64,
     bytes: u64,
 }
@@ -34,14 +36,14 @@ impl<O> Checkpoints<O> {
     /// Only the start.
     pub fn new(simulation: Simulation, observer: O) -> Checkpoints<O> {
         let first = Checkpoint { simulation, observer, applied: 0, bytes: 0 };
-        Checkpoints { list: vec![first], spacing: CHECKPOINT_ENTRIES, bytes: 0 }
+        Checkpoints { list: vec![Rc::new(first)], spacing: CHECKPOINT_ENTRIES, bytes: 0 }
     }
 
     /// Adds a checkpoint at the end.
     pub fn push(&mut self, simulation: Simulation, observer: O, applied: usize) {
         let bytes = simulation.own_bytes();
         self.bytes += bytes;
-        self.list.push(Checkpoint { simulation, observer, applied, bytes });
+        self.list.push(Rc::new(Checkpoint { simulation, observer, applied, bytes }));
     }
 
     /// Drops every second checkpoint once they take too much memory; true if it did.
@@ -76,7 +78,7 @@ impl<O> Checkpoints<O> {
 
     /// The last checkpoint at or before a moment.
     pub fn at_or_before(&self, moment: Moment) -> &Checkpoint<O> {
-        let is_before = |checkpoint: &Checkpoint<O>| match moment.sequence {
+        let is_before = |checkpoint: &Rc<Checkpoint<O>>| match moment.sequence {
             u64::MAX => checkpoint.moment().time <= moment.time,
             sequence => checkpoint.moment().sequence <= sequence,
         };
