@@ -80,8 +80,6 @@ pub enum Role {
     Bar,
     /// The ground of a bar.
     BarTrack,
-    /// Words and numbers around a chart.
-    ChartText,
     /// A cell of a matrix.
     Cell,
     /// The number in a cell.
@@ -134,7 +132,7 @@ pub enum Role {
 
 impl Role {
     /// Every role, in the order of the definition.
-    pub const ALL: [Role; 60] = [
+    pub const ALL: [Role; 59] = [
         Role::Card,
         Role::CardTitle,
         Role::CardSub,
@@ -170,7 +168,6 @@ impl Role {
         Role::Note,
         Role::Bar,
         Role::BarTrack,
-        Role::ChartText,
         Role::Cell,
         Role::CellText,
         Role::Follower,
@@ -238,7 +235,6 @@ impl Role {
             Role::Note => "note",
             Role::Bar => "bar",
             Role::BarTrack => "bar-track",
-            Role::ChartText => "chart-text",
             Role::Cell => "cell",
             Role::CellText => "cell-text",
             Role::Follower => "follower",

@@ -1,6 +1,6 @@
 //! What differs between two sides, counted: keys that land elsewhere, keys that moved, and what that breaks.
 //!
-//! Draws nothing; `still.rs` marks the records, `chart.rs` draws the counts.
+//! Draws nothing; `still.rs` marks the records.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

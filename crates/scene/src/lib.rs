@@ -43,8 +43,6 @@ pub mod code;
 
 pub mod comparison;
 
-pub mod chart;
-
 pub mod pool;
 
 #[cfg(test)]

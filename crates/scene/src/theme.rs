@@ -269,7 +269,7 @@ fn by_role(class: Class) -> Rule {
             ..edged(Tint::Mix(Token::Warn, 6, Token::Panel), Token::Warn)
         },
         Role::Lane => edged(Tint::Of(Token::Panel), Token::Line2),
-        Role::LaneCount | Role::Offset | Role::Note | Role::ChartText | Role::Older => written(Token::Ink2),
+        Role::LaneCount | Role::Offset | Role::Note | Role::Older => written(Token::Ink2),
         Role::OffsetNext => written(Token::Ink3),
         Role::FlagLine if muted => Rule { fill: Tint::Of(Token::Ink3), ..lined(Token::Ink3, 1.5) },
         Role::FlagLine if class.has(Mark::Diff) => Rule { fill: Tint::Of(Token::Warn), ..lined(Token::Warn, 1.5) },
