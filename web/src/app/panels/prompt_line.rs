@@ -82,12 +82,7 @@ pub fn PromptLine(props: &PromptLineProps) -> Html {
     };
     html! {
         <>
-            if let Some(reading) = &prompt.reading {
-                <div class="console-reading">
-                    <p class="prompt"><u>{ "$" }</u>{ " " }{ &reading.command }</p>
-                    { for reading.lines.iter().enumerate().map(|(index, line)| html! { <p key={index}>{ ">" }{ line }</p> }) }
-                </div>
-            }
+            { lines_read(&prompt) }
             <div class="console-line">
                 <label>
                     <u aria-hidden="true">{ sign }</u>
@@ -99,6 +94,18 @@ pub fn PromptLine(props: &PromptLineProps) -> Html {
             </div>
             <p class="console-choices" role="status">{ prompt.choices.join("  ") }</p>
         </>
+    }
+}
+
+/// The command that is reading its input, and the lines typed so far.
+fn lines_read(prompt: &Prompt) -> Html {
+    html! {
+        if let Some(reading) = &prompt.reading {
+            <div class="console-reading">
+                <p class="prompt"><u>{ "$" }</u>{ " " }{ &reading.command }</p>
+                { for reading.lines.iter().enumerate().map(|(index, line)| html! { <p key={index}>{ ">" }{ line }</p> }) }
+            </div>
+        }
     }
 }
 
