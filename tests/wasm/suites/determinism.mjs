@@ -28,8 +28,11 @@ export async function run(t) {
   await door.default({ wasm: t.bytes });
   const scripts = JSON.parse(await readFile(`${root}/tests/determinism/scripts.json`, "utf8"));
   let expected = [];
+  // Beside the other stages, playing every scenario can take longer than one case may.
+  const traces = nativeTraces();
+  await Promise.allSettled([traces]);
   await t.test("the native program runs the scripts", async () => {
-    expected = await nativeTraces();
+    expected = await traces;
   });
 
   for (const script of scripts) {
@@ -92,6 +95,6 @@ function repeat(count, body) {
 
 // What the native program prints; `cargo xtask test` has built it.
 async function nativeTraces() {
-  const { stdout } = await promisify(execFile)(setting("LOGARIUM_TRACE"), { maxBuffer: 64 * 1024 * 1024 });
+  const { stdout } = await promisify(execFile)(setting("LOGARIUM_TRACE"), { maxBuffer: 64 * 1024 * 1024, timeout: 900_000 });
   return stdout.trim().split("\n").map((line) => JSON.parse(line));
 }
