@@ -92,10 +92,10 @@ test.describe("playground", () => {
   test("grows a topic with one click, and an act in the past sets the future aside", async () => {
     const { page } = await open("#/play?scenario=one-key-two-libraries");
     for (let step = 0; step < 12; step += 1) await page.keyboard.press("ArrowRight");
-    await page.getByRole("button", { name: "Grow events to 6" }).click();
+    await page.getByRole("button", { name: "Grow events to 6", exact: true }).click();
     await page.locator("svg.scene", { hasText: "events-5" }).waitFor();
     await page.getByRole("button", { name: "Rewind" }).click();
-    await page.getByRole("button", { name: "Grow events to 6" }).click();
+    await page.getByRole("button", { name: "Grow events to 6", exact: true }).click();
     await page.getByRole("heading", { name: "Futures set aside" }).waitFor();
     await page.getByRole("button", { name: /^Reopen/ }).click();
     await page.getByRole("button", { name: "Undo" }).click();
@@ -153,7 +153,7 @@ test.describe("playground", () => {
 
   test("shares what was built as a link that opens again", async () => {
     const opened = await open("#/play?scenario=one-key-two-libraries");
-    await opened.page.getByRole("button", { name: "Grow events to 6" }).click();
+    await opened.page.getByRole("button", { name: "Grow events to 6", exact: true }).click();
     await opened.page.locator(".said", { hasText: "You asked to grow events to 6 partitions." }).waitFor();
     await opened.page.evaluate(() => {
       Object.defineProperty(navigator, "clipboard", { value: { writeText: async (text) => { globalThis.copied = text; } } });
