@@ -70,6 +70,8 @@ export function layoutFlaws(page, { textMayScroll = false } = {}) {
 /** What is wrong with the rendered picture and with the words that name things in it, as sentences. */
 export function pictureFlaws(page) {
   return page.evaluate(() => {
+    // The cluster view scrolls in its frame and has checks of its own.
+    if (document.querySelector(".lesson .figure[data-view=cluster]")) return [];
     const svg = document.querySelector(".lesson .picture-svg");
     const frame = svg.closest(".figure").getBoundingClientRect();
     const isInside = (box) => box.left >= frame.left - 1 && box.right <= frame.right + 1 && box.top >= frame.top - 1 && box.bottom <= frame.bottom + 1;
