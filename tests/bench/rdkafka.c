@@ -1,5 +1,5 @@
 /* Times librdkafka's own crc32 partitioner on fixed keys: a name and nanoseconds a line.
- * The keys are those of tests/src/bench.rs. */
+ * The keys are those of tests/bench/src/lib.rs. */
 #include <librdkafka/rdkafka.h>
 #include <stdio.h>
 #include <stdlib.h>

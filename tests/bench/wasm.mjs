@@ -1,5 +1,5 @@
 // Times the bench's wasm module in Node: `node wasm.mjs MODULE.wasm`. Prints a name and a number a line.
-// The same work is timed natively by tests/src/bin/bench/.
+// The same work is timed natively by tests/bench/src/bin/bench/.
 import { readFile } from "node:fs/promises";
 
 const { instance } = await WebAssembly.instantiate(await readFile(process.argv[2]), {});

@@ -1,6 +1,6 @@
 //! `bench`: starts the measurements, native first, then in Node and in the browser.
 //!
-//! The measurements and their targets are in `tests/src/bin/bench/` and `tests/bench/`.
+//! The measurements and their targets are in `tests/bench/`.
 
 use std::process::ExitCode;
 
@@ -26,7 +26,7 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
     }
     let module = wasm::bench_module(toolchain)?;
     let mut native = command::cargo();
-    native.args(["run", "--quiet", "--release", "--package", "tests", "--bin", "bench", "--"]).args(arguments);
+    native.args(["run", "--quiet", "--release", "--package", "bench", "--"]).args(arguments);
     // A Java machine compiles for the processor that it runs on; so does this.
     native.env("LOGARIUM_BENCH_WASM", module).env("RUSTFLAGS", "-C target-cpu=native");
     let mut held = command::status(&mut native)?.success();

@@ -1,6 +1,6 @@
 //! `conform PATH...`: runs recordings of real brokers and clients and counts what agrees.
 //!
-//! The runner is a program of the `tests` package; this builds and starts it.
+//! The runner is the `conform` package; this builds and starts it.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -21,7 +21,7 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
     // Paths are the caller's: cargo finds the workspace by its manifest, the runner starts where the caller is.
     runner
         .current_dir(here)
-        .args(["run", "--quiet", "--release", "--package", "tests", "--bin", "conform", "--manifest-path"])
+        .args(["run", "--quiet", "--release", "--package", "conform", "--manifest-path"])
         .arg(PathBuf::from(crate::workspace::root()).join("Cargo.toml"))
         .arg("--")
         .args(arguments);

@@ -1,6 +1,6 @@
 //! `fuzz [--seeds N]`: random clusters, transactions, groups and faults, many seeds.
 //!
-//! The runner is a program of the `tests` package; this builds and starts it.
+//! The runner is the `fuzz` package; this builds and starts it.
 
 use std::process::ExitCode;
 
@@ -21,7 +21,7 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
     };
     println!("running {seeds} seeds (about 4 min per 1000)");
     let mut runner = command::cargo();
-    runner.args(["run", "--quiet", "--release", "--package", "tests", "--bin", "fuzz", "--", "--seeds"]);
+    runner.args(["run", "--quiet", "--release", "--package", "fuzz", "--", "--seeds"]);
     let status = command::status(runner.arg(seeds.to_string()))?;
     Ok(if status.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

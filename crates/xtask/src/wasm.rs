@@ -125,7 +125,7 @@ pub fn bench_module(toolchain: Toolchain) -> Result<PathBuf> {
     println!("compiling the bench's module (about 3 min)");
     let mut cargo = toolchain.cargo();
     cargo
-        .args(["build", "--quiet", "--package", "tests", "--example", "bench_wasm", "--target", &target])
+        .args(["build", "--quiet", "--package", "bench", "--example", "bench_wasm", "--target", &target])
         .args(["--profile", "web", "--target-dir"])
         .arg(workspace::web_target());
     command::run(&mut cargo)?;

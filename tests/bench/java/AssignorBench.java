@@ -1,5 +1,5 @@
 // Times the Java client's own assignors on groups of fixed sizes: a name and milliseconds a line.
-// The groups are those of tests/src/bench/assign.rs.
+// The groups are those of tests/bench/src/assign.rs.
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,7 +29,7 @@ public class AssignorBench {
     };
     static final int[][] SMALL_SIZES = {{100, 10, 12}, {100, 100, 10}, {500, 100, 10}};
     static final List<String> ASSIGNORS = List.of("range", "roundrobin", "sticky", "cooperative-sticky");
-    // As in tests/src/bin/bench/main.rs.
+    // As in tests/bench/src/bin/bench/main.rs.
     static final int PASSES = 5;
     static volatile long sink;
 

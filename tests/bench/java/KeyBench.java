@@ -1,5 +1,5 @@
 // Times the Java client's own key placement on fixed keys: a name and nanoseconds a line.
-// The keys are those of tests/src/bench.rs.
+// The keys are those of tests/bench/src/lib.rs.
 import java.util.Arrays;
 import java.util.Locale;
 import org.apache.kafka.common.utils.Utils;

@@ -1,7 +1,7 @@
 //! Groups at a real coordinator: what Admin and the tools ask of it, also through a failover, and what Kafka says to
 //! input that is wrong.
 //!
-//! Deliberately not here: random runs (`fuzz.rs`), and what is recorded (`conformance.rs`).
+//! Deliberately not here: random runs (the `fuzz` package) and recordings (`conform`).
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on says so by a panic")]
 

@@ -1,14 +1,9 @@
-//! What runs the crates together: recordings, lessons, links, random seeds and faults.
+//! What runs the crates together: scenarios, lessons and links.
 //!
 //! Deliberately not one program for each file: each would compile the same generic code, and they would run one after
 //! the other.
 
-mod assignors;
-mod conformance;
-mod crash_matrix;
 mod damaged_scenarios;
-mod fuzz;
-mod group_faults;
 mod groups;
 mod lessons;
 mod link_replay;

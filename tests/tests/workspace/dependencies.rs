@@ -16,7 +16,7 @@ struct Rule {
     third_party: Option<&'static [&'static str]>,
 }
 
-const RULES: [Rule; 20] = [
+const RULES: &[Rule] = &[
     Rule { package: "partitioner", ours: &[], third_party: Some(&[]) },
     Rule { package: "assignor", ours: &[], third_party: Some(&[]) },
     Rule {
@@ -139,6 +139,9 @@ const RULES: [Rule; 20] = [
         ],
         third_party: None,
     },
+    Rule { package: "conform", ours: &["assignor", "console", "engine", "partitioner"], third_party: None },
+    Rule { package: "fuzz", ours: &["engine", "partitioner"], third_party: None },
+    Rule { package: "bench", ours: &["assignor", "engine", "partitioner"], third_party: None },
     // xtask starts programs of the workspace and links none of them.
     Rule { package: "xtask", ours: &[], third_party: None },
     Rule { package: "bindgen", ours: &[], third_party: None },

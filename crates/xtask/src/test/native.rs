@@ -31,9 +31,6 @@ pub fn run(options: &Options) -> Result<Count> {
         let mut test = command::new(&program.executable);
         test.envs(options.lesson.iter().map(|slug| ("LESSON", slug)));
         test.envs(options.views.iter().map(|ids| ("VIEW", ids)));
-        if program.package == "tests" {
-            test.args(options.skipped.iter().flat_map(|name| ["--skip", name]));
-        }
         total += count(test.current_dir(&program.folder).env("CARGO_MANIFEST_DIR", &program.folder))?;
     }
     if options.doc_tests {
@@ -42,7 +39,7 @@ pub fn run(options: &Options) -> Result<Count> {
     Ok(total)
 }
 
-/// Compiles every test, and with them the programs of the `tests` package.
+/// Compiles every test, and with them the programs that the tests start.
 pub fn compile() -> Result<Vec<Program>> {
     let output =
         command::watch(cargo_test().args(["--no-run", "--message-format=json-render-diagnostics"]), |_| false)?;

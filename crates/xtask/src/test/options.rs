@@ -24,8 +24,6 @@ pub struct Options {
     pub passed_on: Vec<String>,
     /// Set by `--quick`: the packages whose native tests run. `None` runs all, with their documentation tests.
     pub packages: Option<Vec<String>>,
-    /// Set by `--quick`: parts of the names of tests in the `tests` package that do not run.
-    pub skipped: Vec<String>,
     /// Set by `--quick`: the only lesson that the native tests play.
     pub lesson: Option<String>,
     /// Set by `--quick`: the only views that the native tests draw, separated by commas.

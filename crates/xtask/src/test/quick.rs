@@ -10,17 +10,21 @@ use super::views::Modules;
 use super::{Job, stages};
 use crate::{site, workspace};
 
-/// Packages whose tests read nothing from `static/` or `web/`.
-const SELF_CONTAINED: [&str; 8] =
-    ["partitioner", "assignor", "engine", "console", "keylab", "assignlab", "xtask", "bindgen"];
-/// Packages that only draw and play what the simulator did.
-const PRESENTATION: [&str; 8] = ["picture", "keymap", "scene", "views", "player", "playground", "practice", "web"];
+/// Packages whose tests read nothing from `static/` or `web/`, besides the engine and what it uses.
+const SELF_CONTAINED: [&str; 7] = ["console", "keylab", "assignlab", "conform", "bench", "xtask", "bindgen"];
 /// Packages that hold views and what they are drawn with.
 const VIEWS: [&str; 4] = ["picture", "keymap", "scene", "views"];
-/// The slow tests of the `tests` package, by a part of their names. They need the simulator but no view or lesson.
-const SIMULATOR_TESTS: [&str; 5] = ["conform", "crash_matrix::", "fuzz::", "group_faults::", "assignors::"];
 /// Parts of the paths of files that the `types` stage depends on.
-const TYPED: [&str; 6] = ["engine/src/", "course/src/", "views/src/registry", "tests/types/", ".d.ts", "schema"];
+const TYPED: [&str; 8] = [
+    "engine/src/",
+    "protocol/src/",
+    "config/src/",
+    "course/src/",
+    "views/src/registry",
+    "tests/types/",
+    ".d.ts",
+    "schema",
+];
 /// The browser tests that an edit to a view or a lesson runs, besides those that name an affected lesson.
 const SMOKE_TAG: &str = "@smoke";
 
@@ -59,7 +63,6 @@ struct Plan {
     rust: bool,
     scripts: bool,
     types: bool,
-    simulator_tests: bool,
     packages: BTreeSet<String>,
     /// The lesson whose file is the only change.
     lesson: Option<String>,
@@ -154,12 +157,12 @@ impl Plan {
                 self.add_whole_site();
             }
             ["tests", "types", ..] => {}
-            ["tests", "tests", "workspace", ..] | ["tests", "tests", "runs", "lessons" | "lessons.rs", ..] => {}
-            ["tests", ..] => self.simulator_tests = true,
+            ["tests", "conformance" | "gaps", ..] => drop(self.packages.insert("conform".into())),
+            ["tests", package, ..] if graph.contains_key(package) => self.packages.extend(dependents(package, graph)),
             ["tsconfig.json"] => self.scripts = true,
             ["clippy.toml" | "rustfmt.toml"] => self.rust = true,
             ["Cargo.toml" | "Cargo.lock"] | [".cargo", ..] => {
-                (self.rust, self.simulator_tests) = (true, true);
+                self.rust = true;
                 self.packages.extend(graph.keys().cloned());
                 self.add_whole_site();
             }
@@ -171,10 +174,9 @@ impl Plan {
     fn add_package(&mut self, package: &str, parts: &[&str], graph: &Graph) {
         self.rust = true;
         self.packages.extend(dependents(package, graph));
-        if ["engine", "console"].contains(&package) {
+        if package == "console" || is_simulator(package, graph) {
             self.outside = Selection::All;
         }
-        self.simulator_tests |= !PRESENTATION.contains(&package) && dependents(package, graph).contains("tests");
         if VIEWS.contains(&package) {
             // The native tests check the layout of every view. The browser confirms that pages show the changed one.
             self.wasm.add(&["api"]);
@@ -191,7 +193,8 @@ impl Plan {
     }
 
     fn add_site_readers(&mut self, graph: &Graph) {
-        self.packages.extend(graph.keys().filter(|package| !SELF_CONTAINED.contains(&package.as_str())).cloned());
+        let reads = |package: &&String| !SELF_CONTAINED.contains(&package.as_str()) && !is_simulator(package, graph);
+        self.packages.extend(graph.keys().filter(reads).cloned());
     }
 
     fn add_whole_site(&mut self) {
@@ -207,17 +210,13 @@ impl Plan {
             "scripts" => self.scripts.then_some(all),
             "types" => self.types.then_some(all),
             "web lints" => self.packages.contains("partitioner").then_some(all),
-            "native" => {
-                let skipped = SIMULATOR_TESTS.iter().filter(|_| !self.simulator_tests);
-                Some(Options {
-                    packages: Some(self.packages.iter().cloned().collect()),
-                    skipped: skipped.map(|name| (*name).to_owned()).collect(),
-                    lesson: self.lesson.clone(),
-                    views: self.only_views.clone().map(|views| Vec::from_iter(views).join(",")),
-                    doc_tests: self.rust,
-                    ..all
-                })
-            }
+            "native" => Some(Options {
+                packages: Some(self.packages.iter().cloned().collect()),
+                lesson: self.lesson.clone(),
+                views: self.only_views.clone().map(|views| Vec::from_iter(views).join(",")),
+                doc_tests: self.rust,
+                ..all
+            }),
             "site" => [&self.wasm, &self.outside, &self.released, &self.package, &self.browser]
                 .into_iter()
                 .find_map(selected)
@@ -231,6 +230,11 @@ impl Plan {
             _ => None,
         }
     }
+}
+
+/// Whether a package is the engine or a part of it.
+fn is_simulator(package: &str, graph: &Graph) -> bool {
+    dependents(package, graph).contains("engine")
 }
 
 fn lesson_slug(file: &str) -> Option<&str> {
@@ -249,6 +253,7 @@ mod tests {
             ("player", &["views", "course"]),
             ("web", &["player"]),
             ("tests", &["engine", "course", "player"]),
+            ("conform", &["engine"]),
             ("xtask", &[]),
         ]
         .map(|(package, uses)| (package.to_owned(), uses.iter().map(|name| (*name).to_owned()).collect()))
@@ -268,7 +273,6 @@ mod tests {
         assert_eq!(Vec::from_iter(&plan.packages), ["player", "tests", "views", "web"]);
         assert_eq!(stage_names(&plan), ["format", "native", "site", "wasm", "browser", "lints", "docs"]);
         assert_eq!(plan.browser.filters().unwrap(), ["@smoke", "grow-the-topic"]);
-        assert!(!plan.simulator_tests);
     }
 
     #[test]
@@ -284,7 +288,7 @@ mod tests {
     fn the_engine_affects_everything_whatever_else_has_changed() {
         let plan = plan(&["crates/engine/src/lib.rs", "static/lessons/a.toml"]);
         assert_eq!(plan.lesson, None);
-        assert!(plan.simulator_tests && plan.packages.contains("engine") && !plan.packages.contains("xtask"));
+        assert!(plan.packages.contains("conform") && !plan.packages.contains("xtask"));
         assert_eq!([&plan.wasm, &plan.released, &plan.browser], [&Selection::All; 3]);
     }
 

@@ -1,0 +1,4 @@
+//! The recordings, and the runner that replays them.
+
+mod assignors;
+mod conformance;

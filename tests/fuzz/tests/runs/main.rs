@@ -1,0 +1,5 @@
+//! Seeded random runs, the crash matrix, and the smallest inputs that once failed.
+
+mod crash_matrix;
+mod group_faults;
+mod seeds;
