@@ -5,13 +5,14 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::broker::Broker;
-use crate::broker::replica::Replica;
-use crate::event::{Name, TopicPartition};
-use crate::message::PartitionImage;
+use broker::Broker;
+use broker::replica::Replica;
+use protocol::ids::{Name, TopicPartition};
+use protocol::message::PartitionImage;
+use protocol::snapshot::ProducerState;
+use storage::Log;
+
 use crate::simulation::Simulation;
-use crate::snapshot::ProducerState;
-use crate::storage::Log;
 
 /// With more replicas than this, logs are looked at after every 64th entry only.
 const REPLICAS_OFTEN: usize = 64;
@@ -105,7 +106,7 @@ impl Simulation {
                 .map(|(_, batch, _)| batch.records.len())
                 .sum();
             let is_destroyed = producer.librdkafka.is_some() && producer.state == ProducerState::Closed;
-            if producer.process == crate::snapshot::ClientProcess::Crashed || is_destroyed {
+            if producer.process == protocol::snapshot::ClientProcess::Crashed || is_destroyed {
                 // Nobody is told what became of its records.
                 continue;
             }

@@ -1,77 +1,58 @@
-//! The simulator: time, network, brokers, controller and clients of one Kafka cluster.
+//! The simulator of one Kafka cluster, and the public API of the crates that it is made of.
 //!
-//! Truth is a scenario, its seed and the commands given to it; everything else is derived. Nothing
-//! here knows a clock, a browser or a thread. Read the modules in this order.
-
-pub mod time;
-
-pub mod size;
-
-pub mod error;
-
-pub mod scenario;
-
-pub mod command;
-
-pub mod event;
-
-pub mod transaction;
-
-pub mod group;
-
-pub mod share;
-
-pub mod standstill;
-
-pub mod snapshot;
-
-pub mod log_view;
-
-pub mod config_view;
-
-pub mod internal_partition;
-
-pub mod quota;
-
-pub mod pipeline;
-
-mod commit_epochs;
-mod digest;
-mod message;
-mod outbox;
-mod processed;
-mod queue;
-pub mod re2j;
-pub mod rng;
-
-mod broker;
-mod controller;
-mod coordinator;
-mod storage;
-
-pub mod client;
-
-pub mod simulation;
-
-pub mod timeline;
+//! A run is determined by its scenario, its seed and its commands. [`Simulation`] runs one forward, and [`Timeline`]
+//! adds seeking and branches.
 
 mod checks;
-
-pub mod limits;
-
 pub mod order;
+mod plan;
+pub mod simulation;
+pub mod standstill;
+pub mod timeline;
 
-pub mod version;
+pub use config::pipeline;
+pub use protocol::command::{self, Command, Outcome, RecordMetadata, Status};
+pub use protocol::error::{self, InputError, KafkaError};
+pub use protocol::message::MessageDetails;
+pub use protocol::snapshot::{self, Snapshot};
+pub use protocol::time::{self, Duration, Time};
+pub use protocol::{group, internal_partition, limits, log_view, quota, re2j, size, transaction, version};
+pub use runtime::rng;
 
-#[cfg(feature = "schema")]
-mod schema;
-
-pub use command::{Command, Outcome, RecordMetadata, Status};
-pub use error::{InputError, KafkaError};
 pub use event::{Event, EventKind, Moment, NodeId};
-pub use message::MessageDetails;
 pub use scenario::Scenario;
 pub use simulation::Simulation;
-pub use snapshot::Snapshot;
-pub use time::{Duration, Time};
 pub use timeline::{Observer, Timeline};
+
+/// The configs and error codes of the client libraries.
+pub mod client {
+    pub use clients::librdkafka;
+    pub use config::definitions as configs;
+}
+
+/// Configs as DescribeConfigs lists them.
+pub mod config_view {
+    pub use config::view::{ConfigEntry, ConfigSource, ConfigSynonym, ConfigsOf};
+}
+
+/// What happened in a run, and the names and records that events mention.
+pub mod event {
+    pub use protocol::event::*;
+    pub use protocol::ids::{Moment, Name, NodeId, TopicPartition};
+    pub use protocol::record::{Decision, Record, RecordId, internal};
+}
+
+/// What exists at time 0, as data and after validation.
+pub mod scenario {
+    pub use clients::producer::plan::{ProducerPlan, WorkloadPlan};
+    pub use protocol::scenario::*;
+    pub use protocol::spec::*;
+
+    pub use crate::plan::Plan;
+}
+
+/// The events of share groups and the states of their records.
+pub mod share {
+    pub use protocol::record::internal::RecordState;
+    pub use protocol::share::*;
+}

@@ -3,9 +3,9 @@
 //! It cannot go back; the timeline does that with clones of it.
 
 mod act;
-mod clients;
+mod client_processes;
+mod configs;
 mod drain;
-pub(crate) mod links;
 mod lookup;
 mod pipelines;
 mod processes;
@@ -17,23 +17,26 @@ mod shares;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::broker::{Broker, Preloads};
-use crate::client::admin::Admin;
-use crate::client::pipeline::Pipeline;
-use crate::client::producer::Producer;
-use crate::client::reader::Reader;
-use crate::client::share_consumer::ShareConsumer;
-use crate::command::Outcome;
-use crate::controller::Controller;
-use crate::error::InputError;
-use crate::event::{Event, EventKind, MessageView, Moment, Name, TopicPartition};
-use crate::limits;
-use crate::message::Payload;
-use crate::outbox::Post;
-use crate::queue::{Body, Entry, Target, Timer};
-use crate::scenario::{Plan, Preload, Scenario};
-use crate::storage::preload::batches;
-use crate::time::{Duration, Time};
+use broker::{Broker, Preloads};
+use controller::Controller;
+use protocol::command::Outcome;
+use protocol::error::InputError;
+use protocol::event::{Event, EventKind, MessageView};
+use protocol::ids::{Moment, Name, Target, TopicPartition};
+use protocol::limits;
+use protocol::message::Payload;
+use protocol::scenario::{Preload, Scenario};
+use protocol::time::{Duration, Time};
+use runtime::outbox::Post;
+use runtime::queue::{Body, Entry, Timer};
+use storage::preload::batches;
+
+use crate::plan::Plan;
+use clients::admin::Admin;
+use clients::consumer::reader::Reader;
+use clients::pipeline::Pipeline;
+use clients::producer::Producer;
+use clients::share_consumer::ShareConsumer;
 use drain::Drain;
 use processes::{Hosting, Process};
 
@@ -82,10 +85,10 @@ impl Simulation {
     pub fn new(scenario: &Scenario) -> Result<Simulation, InputError> {
         let plan = Rc::new(Plan::new(scenario)?);
         let mut post = Post {
-            delay: plan.delay,
-            transaction_version: plan.features.transaction_version,
-            brokers: plan.brokers.iter().map(|broker| broker.id).collect(),
-            producer_ids: plan.first_producer_id,
+            delay: plan.cluster.delay,
+            transaction_version: plan.cluster.features.transaction_version,
+            brokers: plan.cluster.brokers.iter().map(|broker| broker.id).collect(),
+            producer_ids: plan.cluster.first_producer_id,
             ..Post::default()
         };
         post.queue.push(Time::ZERO, Target::Controller, Body::Timer(Timer::Start));
@@ -93,14 +96,14 @@ impl Simulation {
         let mut simulation = Simulation {
             moment: Moment::default(),
             at_this_time: 0,
-            controller: Controller::new(&plan),
+            controller: Controller::new(&plan.cluster),
             brokers: (0..)
-                .zip(&plan.brokers)
-                .map(|(number, broker)| Broker::new(number, broker, &plan, Rc::clone(&preloads)))
+                .zip(&plan.cluster.brokers)
+                .map(|(number, broker)| Broker::new(number, broker, &plan.cluster, Rc::clone(&preloads)))
                 .collect(),
-            processes: vec![Process::default(); plan.brokers.len()],
+            processes: vec![Process::default(); plan.cluster.brokers.len()],
             hosting: Hosting::default(),
-            drain: Drain::new(plan.batch_time),
+            drain: Drain::new(plan.cluster.batch_time),
             producers: Vec::new(),
             readers: Vec::new(),
             shares: Vec::new(),
@@ -253,7 +256,7 @@ impl Simulation {
         match (target, timer) {
             (Target::Producer(number), timer)
                 if self.producers[number as usize].wake_librdkafka(timer, &mut outbox) => {}
-            (Target::Controller, Timer::Start) => self.controller.start(&self.plan.topics, &mut outbox),
+            (Target::Controller, Timer::Start) => self.controller.start(&self.plan.cluster.topics, &mut outbox),
             (Target::Controller, Timer::Failover { generation }) => self.failover(generation, trace),
             (Target::Controller, Timer::BatchDue { generation }) => self.drained(generation, trace),
             (Target::Controller, timer) => self.controller.wake(timer, &mut outbox),
@@ -371,7 +374,7 @@ impl Simulation {
         let mut post = self.post.clone();
         let mut trace = Vec::new();
         let mut outbox = post.open(self.moment, &mut trace);
-        for (index, topic) in self.plan.topics.iter().enumerate() {
+        for (index, topic) in self.plan.cluster.topics.iter().enumerate() {
             controller.create_topic(topic, &mut outbox).map_err(|error| {
                 InputError::new("scenario.topic_refused", format!("Kafka rejects the topic: {}", error.message))
                     .at(format!("topic[{index}]"))
@@ -388,7 +391,7 @@ fn preloads(plan: &Plan) -> Preloads {
         let partition = TopicPartition { topic: Rc::clone(topic), partition: preload.partition };
         (partition, (batches(preload, &mut number), preload.segments.clone()))
     };
-    BTreeMap::from_iter(plan.preloads.iter().map(filled))
+    BTreeMap::from_iter(plan.cluster.preloads.iter().map(filled))
 }
 
 /// The producer at one end of a message, if one is.

@@ -8,14 +8,18 @@ mod spans;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::event::{Event, EventKind, Name, NodeId, TopicPartition};
-use crate::group::{Callback, GroupEvent, GroupState};
-use crate::scenario::ConsumerSpec;
-use crate::time::{Duration, Time};
-use crate::transaction::TransactionEvent;
-use crate::{Command, Scenario};
-pub use spans::OwnershipSpan;
+use protocol::command::Command;
+use protocol::event::{Event, EventKind};
+use protocol::group::{Callback, GroupEvent, GroupState};
+use protocol::ids::{Name, NodeId, TopicPartition};
+use protocol::scenario::Scenario;
+use protocol::spec::ConsumerSpec;
+use protocol::time::{Duration, Time};
+use protocol::transaction::TransactionEvent;
+
 use spans::{Origin, Spans};
+
+pub use spans::OwnershipSpan;
 
 /// The counter of all groups of a run.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -273,8 +277,8 @@ impl Group {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::event::Moment;
-    use crate::group::GroupType;
+    use protocol::group::GroupType;
+    use protocol::ids::Moment;
 
     /// Steps such as `17600 A revoked 0,1` or `17700 A owns 0,1`, from the start of the count at `restart` on.
     fn check(steps: &str, restart: u64, until: u64, expected: (u32, u64, u32, u32)) {

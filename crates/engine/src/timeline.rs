@@ -10,25 +10,26 @@ mod trace;
 
 use std::rc::Rc;
 
+use config::view::{ConfigEntry, ConfigsOf};
+use protocol::command::{Command, Outcome};
+use protocol::error::InputError;
+use protocol::event::Event;
+use protocol::ids::{Moment, Name};
+use protocol::limits::COMMANDS_MAX;
+use protocol::message::MessageDetails;
+use protocol::scenario::Scenario;
+use protocol::snapshot::Snapshot;
+use protocol::time::Time;
 use serde::{Deserialize, Serialize};
 
-pub use bar::{Mark, MarkKind};
-pub use branches::BranchInfo;
-
-use crate::command::{Command, Outcome};
-use crate::config_view::{ConfigEntry, ConfigsOf};
-use crate::error::InputError;
-use crate::event::{Event, Moment, Name};
-use crate::limits::COMMANDS_MAX;
-use crate::message::MessageDetails;
-use crate::scenario::Scenario;
 use crate::simulation::{NextEntry, Simulation};
-use crate::snapshot::Snapshot;
-use crate::time::Time;
 use bar::Bar;
 use branches::Branches;
 use checkpoints::Checkpoints;
 use trace::Chunks;
+
+pub use bar::{Mark, MarkKind};
+pub use branches::BranchInfo;
 
 /// Something derived from the trace while it is made, kept with every checkpoint, so that it has the
 /// same value at a moment however the moment was reached. The picture's pace is one; `()` is none.
@@ -142,7 +143,7 @@ impl<O: Observer> Timeline<O> {
     }
 
     /// Client quotas at the present moment; see [`Simulation::quotas`].
-    pub fn quotas(&self) -> Vec<crate::quota::Quotas> {
+    pub fn quotas(&self) -> Vec<protocol::quota::Quotas> {
         self.simulation.quotas()
     }
 

@@ -4,6 +4,10 @@
 
 use crate::sources::{self, assert_none};
 
+/// The crates of the simulator.
+pub const SIMULATOR: [&str; 9] =
+    ["protocol", "config", "runtime", "storage", "controller", "coordinator", "broker", "clients", "engine"];
+
 /// Words that would make two runs of one seed differ, and what to use instead.
 const FORBIDDEN: [(&str, &str); 11] = [
     ("HashMap", "BTreeMap"),
@@ -22,7 +26,7 @@ const FORBIDDEN: [(&str, &str); 11] = [
 /// Where a forbidden word is right after all.
 const EXCEPTIONS: [(&str, &str); 1] = [
     // Outside the engine an instant is a number of milliseconds; the conversion is exact.
-    ("crates/engine/src/time.rs", "f64"),
+    ("crates/protocol/src/time.rs", "f64"),
 ];
 
 #[test]
@@ -47,7 +51,7 @@ fn the_engine_stores_no_number_whose_size_differs_between_machines() {
 fn engine_sources() -> Vec<(String, String)> {
     sources::with_extension(&["rs"])
         .into_iter()
-        .filter(|source| source.path.starts_with("crates/engine/src/"))
+        .filter(|source| SIMULATOR.iter().any(|name| source.path.starts_with(&format!("crates/{name}/src/"))))
         .map(|source| (source.path, source.text))
         .collect()
 }

@@ -4,19 +4,21 @@
 
 use std::rc::Rc;
 
+use clients::consumer::plan::ConsumerPlan;
+use clients::consumer::reader::Reader;
+use clients::producer::Producer;
+use clients::producer::calls::Calling;
+use clients::producer::plan::ProducerPlan;
+use protocol::command::{Command, SCRIPT_FROM};
+use protocol::error::{InputError, KafkaError, reworded};
+use protocol::event::{Event, EventKind, LinkState};
+use protocol::ids::{Moment, NodeId, Target, TopicPartition};
+use protocol::snapshot::ClientProcess;
+use runtime::outbox::Outbox;
+
 use super::Simulation;
-use super::clients::ProcessFault;
+use super::client_processes::ProcessFault;
 use super::resolve::{Act, End};
-use crate::client::producer::Producer;
-use crate::client::producer::calls::Calling;
-use crate::client::reader::Reader;
-use crate::command::{Command, SCRIPT_FROM};
-use crate::error::{InputError, KafkaError, reworded};
-use crate::event::{Event, EventKind, LinkState, Moment, NodeId, TopicPartition};
-use crate::outbox::Outbox;
-use crate::queue::Target;
-use crate::scenario::{ConsumerPlan, ProducerPlan};
-use crate::snapshot::ClientProcess;
 
 impl Simulation {
     /// Applies a command now. A command that makes no sense is refused and nothing changes; what Kafka
@@ -162,7 +164,7 @@ impl Simulation {
     /// Adds a producer that starts at this instant.
     pub(super) fn add_producer(&mut self, plan: Rc<ProducerPlan>) -> u32 {
         let number = self.producers.len() as u32;
-        self.producers.push(Producer::new(number, plan, self.plan.seed));
+        self.producers.push(Producer::new(number, plan, self.plan.cluster.seed));
         self.post.start(self.moment.time, Target::Producer(number));
         number
     }
@@ -203,7 +205,7 @@ impl Simulation {
         &mut self,
         partition: &TopicPartition,
         trace: &mut Vec<Event>,
-        mut does: impl FnMut(&mut crate::broker::Broker, &TopicPartition, &mut Outbox),
+        mut does: impl FnMut(&mut broker::Broker, &TopicPartition, &mut Outbox),
     ) {
         let mut outbox = self.post.open(self.moment, trace);
         for (broker, process) in self.brokers.iter_mut().zip(&self.processes) {

@@ -5,11 +5,13 @@
 
 use std::collections::VecDeque;
 
+use protocol::event::Event;
+use protocol::ids::Target;
+use protocol::message::Payload;
+use protocol::time::{Duration, Time};
+use runtime::queue::{Body, Entry, Timer};
+
 use super::Simulation;
-use crate::event::Event;
-use crate::message::Payload;
-use crate::queue::{Body, Entry, Target, Timer};
-use crate::time::{Duration, Time};
 
 /// The queue.
 #[derive(Clone, Debug, Default)]

@@ -2,10 +2,11 @@
 //!
 //! Reading changes nothing and takes no simulated time.
 
+use protocol::ids::TopicPartition;
+use protocol::log_view::{BatchInSegment, LogView, Lookup, TimestampLookup};
+use storage::Log;
+
 use super::Simulation;
-use crate::event::TopicPartition;
-use crate::log_view::{BatchInSegment, LogView, Lookup, TimestampLookup};
-use crate::storage::Log;
 
 impl Simulation {
     /// A replica's log directory; none if the broker has no replica of the partition.

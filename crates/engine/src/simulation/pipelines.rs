@@ -4,23 +4,24 @@
 
 use std::rc::Rc;
 
+use clients::consumer::plan::{ConsumerPlan, PipelinePlan};
+use clients::pipeline::Pipeline;
+use clients::producer::Producer;
+use protocol::error::InputError;
+use protocol::event::Event;
+use protocol::ids::Target;
+use protocol::limits::PRODUCERS_MAX;
+use protocol::snapshot::ProducerState;
+
 use super::Simulation;
 use super::resolve::Act;
-use crate::client::pipeline::Pipeline;
-use crate::client::producer::Producer;
-use crate::error::InputError;
-use crate::event::Event;
-use crate::limits::PRODUCERS_MAX;
-use crate::queue::Target;
-use crate::scenario::{ConsumerPlan, PipelinePlan};
-use crate::snapshot::ProducerState;
 
 impl Simulation {
     /// Adds the application of the consumer that is added next, if it has one. Its producer starts just before it.
     pub(super) fn add_pipeline(&mut self, consumer: &ConsumerPlan) {
         let Some(plan) = &consumer.pipeline else { return };
         let producer = self.producers.len() as u32;
-        self.producers.push(Producer::new(producer, Rc::clone(&plan.producer), self.plan.seed));
+        self.producers.push(Producer::new(producer, Rc::clone(&plan.producer), self.plan.cluster.seed));
         self.post.start(self.moment.time + consumer.start, Target::Producer(producer));
         self.pipelines.push(Pipeline::new(self.readers.len() as u32, producer, plan.clone()));
     }

@@ -7,14 +7,16 @@
 
 use std::rc::Rc;
 
+use broker::Broker;
+use protocol::event::{Api, Event, EventKind};
+use protocol::ids::{NodeId, Target};
+use protocol::message::Payload;
+use protocol::snapshot::BrokerState;
+use protocol::time::{Duration, Time};
+use runtime::outbox::{Outbox, Parcel};
+use runtime::queue::{Body, Entry, Timer};
+
 use super::Simulation;
-use crate::broker::Broker;
-use crate::event::{Api, Event, EventKind, NodeId};
-use crate::message::Payload;
-use crate::outbox::{Outbox, Parcel};
-use crate::queue::{Body, Entry, Target, Timer};
-use crate::snapshot::BrokerState;
-use crate::time::{Duration, Time};
 
 /// The process of one broker.
 #[derive(Clone, Debug)]
@@ -348,7 +350,7 @@ impl Simulation {
 
     fn begin_failover(&mut self, trace: &mut Vec<Event>) {
         self.hosting.generation += 1;
-        let wait = self.plan.controller_failover;
+        let wait = self.plan.cluster.controller_failover;
         if wait == Duration::ZERO {
             self.finish_failover(trace);
             return;

@@ -5,25 +5,25 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::Simulation;
-use crate::broker::Broker;
-use crate::broker::replica::Replica;
-use crate::broker::share::share_partitions;
-use crate::client::producer::Producer;
-use crate::client::reader::Reader;
-use crate::client::share_consumer::ShareConsumer;
-use crate::controller::topic_names::INTERNAL_TOPICS;
-use crate::coordinator;
-use crate::event::{Name, TopicPartition};
-use crate::limits::{FOLLOWER_RECORDS_MAX, SNAPSHOT_RECORDS_MAX};
-use crate::message::{MessageDetails, PartitionImage, TopicImage};
-use crate::queue::{Body, Target};
-use crate::snapshot::{
+use broker::replica::Replica;
+use broker::share::share_partitions;
+use broker::{Broker, coordination as coordinator};
+use clients::consumer::reader::Reader;
+use clients::producer::Producer;
+use clients::share_consumer::ShareConsumer;
+use protocol::ids::{Name, Target, TopicPartition};
+use protocol::limits::{FOLLOWER_RECORDS_MAX, SNAPSHOT_RECORDS_MAX};
+use protocol::message::{MessageDetails, PartitionImage, TopicImage};
+use protocol::snapshot::{
     BatchSnapshot, BrokerSnapshot, LinkSnapshot, PartitionSnapshot, ProducerSnapshot, ReplicaSnapshot, Snapshot,
     StickySnapshot, TopicSnapshot,
 };
-use crate::storage::Log;
-use crate::time::Time;
+use protocol::time::Time;
+use protocol::topic_names::INTERNAL_TOPICS;
+use runtime::queue::Body;
+use storage::Log;
+
+use super::Simulation;
 
 impl Simulation {
     /// What a message says, while it is on its way: from the moment it is sent until it arrives.
@@ -40,14 +40,14 @@ impl Simulation {
         let image = self.controller.image();
         let mut topics: Vec<_> = image.topics.iter().collect();
         topics.sort_by_key(|(_, topic)| topic.number);
-        let link = |(from, to, link): (&crate::event::NodeId, &crate::event::NodeId, _)| LinkSnapshot {
+        let link = |(from, to, link): (&protocol::ids::NodeId, &protocol::ids::NodeId, _)| LinkSnapshot {
             from: from.clone(),
             to: to.clone(),
             link,
         };
         Snapshot {
             moment: self.moment,
-            kafka: crate::version::KAFKA.into(),
+            kafka: protocol::version::KAFKA.into(),
             brokers: (0..).zip(&self.brokers).map(|(number, broker)| self.broker(number, broker)).collect(),
             topics: topics.into_iter().map(|(name, topic)| self.topic(name, topic, records_max)).collect(),
             producers: self.newest_producers().map(|each| producer(each, self.moment.time)).collect(),
@@ -105,7 +105,7 @@ impl Simulation {
             state: self.processes[number].state,
             is_fenced: registered.is_none_or(|registered| registered.is_fenced),
             fetches_held: broker.fetches_held,
-            static_configs: self.plan.fixed.brokers.get(&broker.id).cloned().unwrap_or_default(),
+            static_configs: self.plan.cluster.fixed.brokers.get(&broker.id).cloned().unwrap_or_default(),
             configs: image.broker_configs.get(&broker.id).cloned().unwrap_or_default(),
             produce_time: broker.produce_time,
             broker_epoch: registered.map_or(0, |registered| registered.epoch),

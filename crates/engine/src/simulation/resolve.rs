@@ -5,26 +5,28 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use clients::admin::{GroupAct, check_request};
+use clients::consumer::plan::ConsumerPlan;
+use clients::consumer_call::ConsumerCall;
+use clients::producer::Outgoing;
+use clients::producer::calls::{Calling, OffsetsToSend};
+use clients::producer::plan::{ProducerPlan, WorkloadPlan, encode_key};
+use clients::producer::serializing::java_class;
+use clients::share_consumer::ShareCall;
+use clients::share_consumer::plan::ShareConsumerPlan;
+use config::definitions::Dialect;
+use config::view::shared_configs;
+use protocol::command::{Command, PartitionName, RawRequest};
+use protocol::error::{InputError, KafkaError};
+use protocol::event::LinkState;
+use protocol::ids::{Name, NodeId, Target, TopicPartition};
+use protocol::limits::{PRODUCERS_MAX, TIME_MAX};
+use protocol::message::{AdminRequest, ConfigResource, NewTopic};
+use protocol::snapshot::{BrokerState, ClientProcess, ProducerState};
+use protocol::time::Duration;
+
 use super::Simulation;
-use super::clients::ProcessFault;
-use crate::client::admin::check_request;
-use crate::client::consumer_call::ConsumerCall;
-use crate::client::producer::Outgoing;
-use crate::client::producer::calls::{Calling, OffsetsToSend};
-use crate::client::producer::serializing::java_class;
-use crate::client::producer::settings::Dialect;
-use crate::client::share_consumer::ShareCall;
-use crate::command::{Command, PartitionName, RawRequest};
-use crate::controller::shared_configs;
-use crate::error::{InputError, KafkaError};
-use crate::event::{LinkState, Name, NodeId, TopicPartition};
-use crate::limits::{PRODUCERS_MAX, TIME_MAX};
-use crate::message::{AdminRequest, ConfigResource, NewTopic};
-use crate::queue::Target;
-use crate::scenario::plan::encode_key;
-use crate::scenario::{ConsumerPlan, ProducerPlan, ShareConsumerPlan, WorkloadPlan};
-use crate::snapshot::{BrokerState, ClientProcess, ProducerState};
-use crate::time::Duration;
+use super::client_processes::ProcessFault;
 
 /// A command with its names resolved: producers and brokers by their numbers.
 pub(super) enum Act {
@@ -64,17 +66,6 @@ pub(super) enum Act {
     StopShare(u32),
     ResumeShare(u32),
     Group(GroupAct),
-}
-
-/// What an Admin client asks of a group's coordinator.
-#[derive(Clone, Debug)]
-pub(crate) enum GroupAct {
-    AlterOffsets { group: Name, offsets: Vec<(TopicPartition, u64)> },
-    DeleteOffsets { group: Name, partitions: Vec<TopicPartition> },
-    Delete { group: Name },
-    AlterShareOffsets { group: Name, offsets: Vec<(TopicPartition, u64)> },
-    DeleteShareOffsets { group: Name, topics: Vec<Name> },
-    RemoveMembers { group: Name, instances: Vec<Name> },
 }
 
 /// One end of a link.
@@ -457,7 +448,7 @@ fn resolve_admin(command: &Command) -> Result<AdminRequest, InputError> {
         }
         Command::Reassign { partitions, allow_replication_factor_change } => {
             let change =
-                |it: &crate::command::Reassignment| (named(&it.topic, it.partition), Some(it.replicas.clone()));
+                |it: &protocol::command::Reassignment| (named(&it.topic, it.partition), Some(it.replicas.clone()));
             AdminRequest::AlterReassignments {
                 changes: partitions.iter().map(change).collect(),
                 allow_factor_change: allow_replication_factor_change.unwrap_or(true),
@@ -511,7 +502,7 @@ fn outgoing(number: u64, command: &Command) -> Result<Outgoing, InputError> {
         // A value of a given size without text is still a value, not a tombstone.
         value: match value_bytes {
             Some(size) => Some(format!("{size} bytes").into()),
-            None => value.as_ref().map(|value| crate::scenario::plan::shown(value)),
+            None => value.as_ref().map(|value| clients::producer::plan::shown(value)),
         },
         partition: *partition,
         timestamp: *timestamp_ms,
@@ -556,7 +547,7 @@ fn alter_configs(
         }
         (Some(topic), None) => ConfigResource::Topic(topic.as_str().into()),
         (None, Some(broker)) => ConfigResource::Broker(broker),
-        (None, None) if crate::quota::has_quota_keys(set, delete) => ConfigResource::Quotas,
+        (None, None) if protocol::quota::has_quota_keys(set, delete) => ConfigResource::Quotas,
         (None, None) => ConfigResource::Brokers,
     };
     if set.is_empty() && delete.is_empty() {

@@ -5,14 +5,17 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use clients::admin::GroupAct;
+use clients::consumer::plan::{ConsumerPlan, Refusal};
+use clients::consumer_call::{ConsumerCall, Membership, Topics};
+use protocol::command::Command;
+use protocol::error::InputError;
+use protocol::ids::{Name, TopicPartition};
+use protocol::limits::CONSUMERS_MAX;
+use protocol::spec::ConsumerSpec;
+
 use super::Simulation;
-use super::resolve::{Act, GroupAct};
-use crate::client::consumer_call::{ConsumerCall, Membership, Topics};
-use crate::command::Command;
-use crate::error::InputError;
-use crate::event::{Name, TopicPartition};
-use crate::limits::CONSUMERS_MAX;
-use crate::scenario::{ConsumerPlan, ConsumerSpec, Refusal};
+use super::resolve::Act;
 
 impl Simulation {
     /// A consumer that is to start. One of its name must have ended. What Kafka's constructor throws is data.
@@ -27,7 +30,7 @@ impl Simulation {
             let text = format!("A run is limited to {CONSUMERS_MAX} consumer instances.");
             return Err(InputError::new("command.too_many", text).at("name"));
         }
-        match ConsumerPlan::started(spec, "consumer", self.plan.seed) {
+        match ConsumerPlan::started(spec, "consumer", self.plan.cluster.seed) {
             Ok((plan, thrown)) => {
                 plan.pipeline.iter().try_for_each(|pipeline| self.check_pipeline(pipeline))?;
                 Ok(Act::StartConsumer(Rc::new(plan), thrown))

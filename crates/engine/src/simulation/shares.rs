@@ -4,16 +4,18 @@
 
 use std::rc::Rc;
 
+use clients::consumer::plan::Refusal;
+use clients::share_consumer::plan::{ShareConsumerPlan, check_rules};
+use clients::share_consumer::{ShareCall, ShareConsumer};
+use protocol::command::Command;
+use protocol::error::InputError;
+use protocol::ids::{Name, Target, TopicPartition};
+use protocol::limits::CONSUMERS_MAX;
+use protocol::spec::ShareConsumerSpec;
+use protocol::time::Duration;
+
 use super::Simulation;
 use super::resolve::Act;
-use crate::client::share_consumer::{ShareCall, ShareConsumer};
-use crate::command::Command;
-use crate::error::InputError;
-use crate::event::{Name, TopicPartition};
-use crate::limits::CONSUMERS_MAX;
-use crate::queue::Target;
-use crate::scenario::{Refusal, ShareConsumerPlan, ShareConsumerSpec, check_rules};
-use crate::time::Duration;
 
 /// `poll` waits that long unless it is said.
 const POLL_TIMEOUT_MS: u32 = 1_000;
@@ -54,7 +56,7 @@ impl Simulation {
             let text = format!("A run is limited to {CONSUMERS_MAX} share consumer instances.");
             return Err(InputError::new("command.too_many", text).at("name"));
         }
-        match ShareConsumerPlan::new(spec, "share_consumer", self.plan.seed) {
+        match ShareConsumerPlan::new(spec, "share_consumer", self.plan.cluster.seed) {
             Ok(plan) => Ok(Act::StartShare(Rc::new(plan))),
             Err(Refusal::Constructor(error, _)) => Ok(Act::RefuseConsumer(*error)),
             Err(Refusal::Input(error)) => Err(error),

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::event::{Name, TopicPartition};
-use crate::time::{Duration, Time};
+use protocol::ids::{Name, TopicPartition};
+use protocol::time::{Duration, Time};
 
 /// Finished spans are shared between checkpoints in chunks of this size.
 const CHUNK: usize = 128;

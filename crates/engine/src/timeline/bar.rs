@@ -2,13 +2,13 @@
 //!
 //! Both are collected while a branch is run for the first time.
 
+use protocol::event::{Event, EventKind, RefreshReason};
+use protocol::group::{GroupEvent, RemovalReason};
+use protocol::ids::Moment;
+use protocol::limits::MARKS_MAX;
+use protocol::time::Time;
+use protocol::transaction::{TransactionEvent, TransactionState};
 use serde::Serialize;
-
-use crate::event::{Event, EventKind, Moment, RefreshReason};
-use crate::group::{GroupEvent, RemovalReason};
-use crate::limits::MARKS_MAX;
-use crate::time::Time;
-use crate::transaction::{TransactionEvent, TransactionState};
 
 /// A point worth a mark on the time bar.
 #[derive(Clone, Debug, PartialEq, Serialize)]

@@ -1,10 +1,10 @@
 //! Branches: futures that were set aside by acting in the past.
 
+use protocol::ids::Moment;
+use protocol::limits::BRANCHES_MAX;
 use serde::Serialize;
 
 use super::{Observer, TimedCommand, Timeline, by_time};
-use crate::event::Moment;
-use crate::limits::BRANCHES_MAX;
 
 /// A future that was set aside.
 #[derive(Clone, Debug, PartialEq, Serialize)]

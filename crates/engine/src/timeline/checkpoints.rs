@@ -4,9 +4,10 @@
 
 use std::rc::Rc;
 
+use protocol::ids::Moment;
+use protocol::limits::{CHECKPOINT_BYTES_MAX, CHECKPOINT_ENTRIES};
+
 use super::{Observer, Timeline};
-use crate::event::Moment;
-use crate::limits::{CHECKPOINT_BYTES_MAX, CHECKPOINT_ENTRIES};
 use crate::simulation::Simulation;
 
 #[derive(Clone, Debug)]

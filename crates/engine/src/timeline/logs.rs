@@ -2,8 +2,9 @@
 //!
 //! The reading itself is the simulation's.
 
+use protocol::log_view::{BatchInSegment, LogView, Lookup, TimestampLookup};
+
 use super::{Observer, Timeline};
-use crate::log_view::{BatchInSegment, LogView, Lookup, TimestampLookup};
 
 impl<O: Observer> Timeline<O> {
     /// A replica's log directory at the present moment; see [`crate::Simulation::log_view`].

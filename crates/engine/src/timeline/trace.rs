@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use protocol::event::Event;
+use protocol::limits::TRACE_EVENTS_MAX;
+use protocol::time::Time;
+
 use super::{Observer, Timeline};
-use crate::event::Event;
-use crate::limits::TRACE_EVENTS_MAX;
-use crate::time::Time;
 
 /// Whole chunks by the sequence of the checkpoint that they start at.
 #[derive(Clone, Debug, Default)]
@@ -117,7 +118,7 @@ impl<O: Observer> Timeline<O> {
             blank: self.blank.clone(),
             trace: Vec::new(),
             chunks: Chunks::default(),
-            end: crate::event::Moment { time: Time::MAX, sequence: u64::MAX },
+            end: protocol::ids::Moment { time: Time::MAX, sequence: u64::MAX },
             bar: super::Bar::default(),
             branches: super::Branches::default(),
             revision: 0,

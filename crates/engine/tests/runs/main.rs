@@ -11,6 +11,7 @@ mod consumer_protocol;
 mod consumers;
 mod partitions_and_time;
 mod pipeline;
+mod released_paths;
 mod replication;
 mod scripts;
 mod share_groups;

@@ -1,0 +1,19 @@
+//! Kafka's clients: producers, consumers, share consumers and the Admin client.
+
+#![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
+
+pub mod admin;
+mod alarm;
+mod connections;
+pub mod consumer;
+pub mod consumer_call;
+mod coordinator;
+pub mod librdkafka;
+mod metadata;
+mod named;
+pub mod pipeline;
+pub mod producer;
+pub mod share_consumer;
+
+#[cfg(test)]
+mod stand;

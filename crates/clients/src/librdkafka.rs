@@ -1,0 +1,5 @@
+//! What librdkafka's producer and consumer share.
+
+pub(crate) mod errors;
+
+pub use errors::error_code;

@@ -1,0 +1,192 @@
+//! The loop of a consume-transform-produce application: one thread that drives a consumer and a producer.
+//!
+//! With transactions it follows Kafka's example `ExactlyOnceMessageProcessor`: poll, begin, send, send the offsets,
+//! commit. After an error it aborts and rewinds; once it is fenced it stops. Without transactions it polls, sends,
+//! flushes and commits, which is at-least-once. Its configs are in `pipeline.rs` at the root of the crate.
+//! Simplified: a consume-transform-produce application passes key, value and headers on unchanged, and adds a header
+//! that names the input record. It retries a failed poll without limit; Kafka's example skips it after five retries.
+
+use std::rc::Rc;
+
+use config::pipeline::SOURCE_HEADER;
+use protocol::error::KafkaError;
+use protocol::event::EventKind;
+use protocol::ids::{Name, Target};
+use protocol::snapshot::ClientProcess;
+use protocol::time::{Duration, Time};
+use runtime::outbox::Outbox;
+use runtime::queue::Timer;
+
+use super::consumer::output::{Input, Poll};
+use super::producer::calls::Calling;
+use super::producer::{Outgoing, Producer};
+use crate::consumer::plan::PipelinePlan;
+use crate::consumer::reader::Reader;
+
+/// The pause after a failure. It doubles with each failure in a row, at most [`DOUBLINGS_MAX`] times.
+const PAUSE: Duration = Duration::from_millis(100);
+const DOUBLINGS_MAX: u32 = 6;
+
+/// What the application does next, once its producer's call has returned.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Step {
+    Init,
+    /// Hands the thread to the consumer.
+    Resume,
+    /// Waits for `poll` to return records.
+    Poll,
+    Send,
+    Commit,
+    /// Without transactions: `flush` has returned.
+    Flushed,
+    Abort,
+    /// The transaction is aborted, or a record could not be written.
+    BackOff,
+    Rewind,
+    Ended,
+}
+
+/// One running application.
+#[derive(Clone, Debug)]
+pub struct Pipeline {
+    /// The numbers of its clients.
+    pub consumer: u32,
+    pub producer: u32,
+    plan: PipelinePlan,
+    step: Step,
+    /// The step that made the last call.
+    caller: Step,
+    poll: Poll,
+    /// The producer's count of failed records when `poll` returned.
+    failed_before: u64,
+    /// Failures since the last poll that went through.
+    failures: u32,
+    not_before: Time,
+}
+
+impl Pipeline {
+    /// An application that has not started.
+    pub fn new(consumer: u32, producer: u32, plan: PipelinePlan) -> Pipeline {
+        let step = if plan.is_transactional() { Step::Init } else { Step::Resume };
+        let (poll, not_before) = (Poll::default(), Time::ZERO);
+        Pipeline { consumer, producer, plan, step, caller: step, poll, failed_before: 0, failures: 0, not_before }
+    }
+
+    /// Rough size in bytes.
+    pub fn own_bytes(&self) -> usize {
+        128 + self.poll.records.len() * 48
+    }
+
+    /// Goes on until it has to wait: for a call, for records, or for time to pass.
+    pub fn run(&mut self, reader: &mut Reader, producer: &mut Producer, outbox: &mut Outbox) {
+        if reader.process != ClientProcess::Running || !reader.has_started() {
+            return;
+        }
+        while self.step != Step::Ended && self.not_before <= outbox.now() && !producer.is_in_call() {
+            if let Some(error) = producer.take_thrown() {
+                self.recover(error, reader, producer, outbox);
+            } else if !self.take_step(reader, producer, outbox) {
+                return;
+            }
+        }
+    }
+
+    /// Whether it got on.
+    fn take_step(&mut self, reader: &mut Reader, producer: &mut Producer, outbox: &mut Outbox) -> bool {
+        let has_failed = producer.failed_count > self.failed_before;
+        match self.step {
+            Step::Init => self.call(Calling::InitTransactions, Step::Resume, producer, outbox),
+            Step::Resume => {
+                (self.step, self.failures) = (Step::Poll, 0);
+                reader.poll_again(outbox);
+            }
+            Step::Poll if reader.has_ended() => self.call(Calling::Close(None), Step::Ended, producer, outbox),
+            Step::Poll => {
+                let Some(poll) = reader.take_poll() else { return false };
+                (self.poll, self.failed_before, self.step) = (poll, producer.failed_count, Step::Send);
+                if self.plan.is_transactional() {
+                    self.call(Calling::BeginTransaction, Step::Send, producer, outbox);
+                }
+            }
+            Step::Send if has_failed && self.plan.is_transactional() => self.step = Step::Abort,
+            Step::Send if has_failed => self.call(Calling::Flush, Step::Flushed, producer, outbox),
+            Step::Send => self.send(reader, producer, outbox),
+            Step::Commit => self.call(Calling::CommitTransaction, Step::Resume, producer, outbox),
+            Step::Flushed if has_failed => self.step = Step::BackOff,
+            Step::Flushed => {
+                reader.commit_poll(&self.poll, outbox);
+                self.step = Step::Resume;
+            }
+            Step::Abort => self.call(Calling::AbortTransaction, Step::BackOff, producer, outbox),
+            Step::BackOff => self.back_off(Step::Rewind, outbox),
+            Step::Rewind => {
+                reader.rewind(&std::mem::take(&mut self.poll));
+                self.step = Step::Poll;
+                reader.poll_again(outbox);
+            }
+            Step::Ended => return false,
+        }
+        true
+    }
+
+    /// Sends the next record once it is transformed. After the last one come the offsets, or a flush.
+    fn send(&mut self, reader: &Reader, producer: &mut Producer, outbox: &mut Outbox) {
+        let due = self.poll.records.front().map_or(self.poll.until, |(due, _)| *due);
+        if due > outbox.now() {
+            return self.wait_until(due, outbox);
+        }
+        let (calling, next) = match self.poll.records.pop_front() {
+            Some((_, input)) => (Calling::Send(self.transform(&input, reader)), Step::Send),
+            None if self.plan.is_transactional() => {
+                (Calling::SendOffsets(reader.offsets_to_send(&self.poll)), Step::Commit)
+            }
+            None => (Calling::Flush, Step::Flushed),
+        };
+        self.call(calling, next, producer, outbox);
+    }
+
+    fn transform(&self, input: &Input, reader: &Reader) -> Outgoing {
+        let group = reader.plan.settings.member.group.as_deref().unwrap_or_default();
+        let source = (Name::from(SOURCE_HEADER), Name::from(format!("{group}:{}@{}", input.partition, input.offset)));
+        let headers = input.record.headers.iter().flat_map(|headers| headers.iter());
+        let headers = headers.filter(|(name, _)| &**name != SOURCE_HEADER).cloned().chain([source]);
+        Outgoing { headers: Some(headers.collect()), ..Outgoing::copy(&input.record, Rc::clone(&self.plan.topic)) }
+    }
+
+    fn call(&mut self, calling: Calling, next: Step, producer: &mut Producer, outbox: &mut Outbox) {
+        self.caller = std::mem::replace(&mut self.step, next);
+        producer.call(calling, None, outbox);
+        producer.run(outbox);
+    }
+
+    /// A call threw. One that timed out must be made again; any other error aborts the transaction, if that is possible.
+    fn recover(&mut self, error: KafkaError, reader: &mut Reader, producer: &mut Producer, outbox: &mut Outbox) {
+        let is_retriable = error.exception == "TimeoutException" || error.flags.is_some_and(|flags| flags.is_retriable);
+        match self.caller {
+            _ if producer.has_fatal_error() => self.stop(error, reader, producer, outbox),
+            Step::Init | Step::Commit | Step::Abort if is_retriable => self.back_off(self.caller, outbox),
+            Step::Init | Step::Abort => self.stop(error, reader, producer, outbox),
+            _ => self.step = Step::Abort,
+        }
+    }
+
+    /// Closes both clients. The rewind keeps a listener from committing what was not written.
+    fn stop(&mut self, error: KafkaError, reader: &mut Reader, producer: &mut Producer, outbox: &mut Outbox) {
+        let text = format!("The application stops because its producer cannot continue. {error}");
+        outbox.emit_cause(EventKind::Warned { client: reader.node(), text: text.into() });
+        reader.rewind(&std::mem::take(&mut self.poll));
+        reader.give_up(error, outbox);
+        self.call(Calling::Close(None), Step::Ended, producer, outbox);
+    }
+
+    fn back_off(&mut self, next: Step, outbox: &mut Outbox) {
+        let pause = Duration(PAUSE.0 << self.failures.min(DOUBLINGS_MAX));
+        (self.step, self.failures) = (next, self.failures.saturating_add(1));
+        self.wait_until(outbox.now() + pause, outbox);
+    }
+
+    fn wait_until(&mut self, time: Time, outbox: &mut Outbox) {
+        self.not_before = time;
+        outbox.wake(Target::Consumer(self.consumer), time, Timer::Wake);
+    }
+}

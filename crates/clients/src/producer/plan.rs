@@ -1,0 +1,82 @@
+//! A validated producer.
+
+mod workload;
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use config::definitions::{ConfigRefusal, Dialect, Effective, Warning, check_together};
+use config::input::{check_label, refused, unknown_client};
+use config::view::shared_configs;
+use partitioner::Client;
+use protocol::error::InputError;
+use protocol::ids::Name;
+use protocol::spec::{ProducerSpec, Workload};
+use protocol::time::Duration;
+
+use super::settings::Settings;
+
+pub use workload::WorkloadPlan;
+pub use workload::{KeySource, Pace, encode_key, shown};
+
+/// A validated producer.
+#[derive(Clone, Debug)]
+pub struct ProducerPlan {
+    pub name: Name,
+    /// The entry that was asked for.
+    pub(crate) client: &'static Client,
+    /// The entry whose rules apply once `partitioner` or `partitioner.class` is taken into account.
+    pub rules: &'static Client,
+    pub dialect: Dialect,
+    pub settings: Settings,
+    pub configs: BTreeMap<Name, Name>,
+    pub(crate) warnings: Vec<Warning>,
+    pub workload: Option<Rc<WorkloadPlan>>,
+    pub(crate) metadata_age: Duration,
+    pub(crate) random_start: Option<u32>,
+}
+
+impl ProducerPlan {
+    /// Validates a producer; `path` is where it stands in the input.
+    pub fn new(spec: &ProducerSpec, path: &str) -> Result<ProducerPlan, InputError> {
+        check_label(&spec.name, &format!("{path}.name"))?;
+        let client = partitioner::client(&spec.client)
+            .ok_or_else(|| unknown_client(&spec.client).at(format!("{path}.client")))?;
+        let dialect = Dialect::of(client);
+        let rejected = |refusal: ConfigRefusal| refused(&refusal, format!("{path}.configs.\"{}\"", refusal.name));
+        let Effective { mut configs, ignored: mut warnings } =
+            Effective::producer(dialect.configs(), &spec.configs).map_err(rejected)?;
+        let used = shared_configs(&configs);
+        let adjusted = check_together(dialect.configs(), &configs).map_err(rejected)?;
+        configs.extend(adjusted.iter().map(|warning| (warning.name.to_string(), warning.value.clone())));
+        warnings.extend(adjusted);
+        let settings = Settings::new(client, dialect, &configs);
+        let metadata_age = spec.metadata_age.unwrap_or_default();
+        if metadata_age > settings.metadata_age_max {
+            let text = format!(
+                "The metadata cannot be older than {}, the interval at which the client refreshes it.",
+                settings.metadata_age_max
+            );
+            return Err(InputError::new("scenario.metadata_age", text).at(format!("{path}.metadata_age")));
+        }
+        let workload = |workload: &Workload| {
+            let path = format!("{path}.workload");
+            let plan = WorkloadPlan::new(workload, &path)?;
+            plan.check_producer(settings.transactional_id.is_some(), &path)?;
+            Ok(Rc::new(plan))
+        };
+        let workload = spec.workload.as_ref().map(workload).transpose()?;
+        Ok(ProducerPlan {
+            name: spec.name.as_str().into(),
+            client,
+            rules: client.with_configs(|name| configs.get(name).map(String::as_str)),
+            dialect,
+            settings,
+            configs: used,
+            warnings,
+            workload,
+            metadata_age,
+            random_start: spec.random_start,
+        })
+    }
+}

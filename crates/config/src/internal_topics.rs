@@ -1,0 +1,58 @@
+//! The partitions, replicas and configs of Kafka's internal topics.
+
+use std::collections::BTreeMap;
+
+use protocol::ids::Name;
+use protocol::message::NewTopic;
+use protocol::topic_names::{SHARE_GROUP_STATE, TRANSACTION_STATE};
+
+use crate::view::ConfigView;
+
+/// An internal topic as a broker asks for it (`AutoTopicCreationManager.creatableTopic`).
+pub fn internal_topic(topic: &str, view: &ConfigView) -> NewTopic {
+    let (partitions, factor) = match topic {
+        TRANSACTION_STATE => ("transaction.state.log.num.partitions", "transaction.state.log.replication.factor"),
+        SHARE_GROUP_STATE => {
+            ("share.coordinator.state.topic.num.partitions", "share.coordinator.state.topic.replication.factor")
+        }
+        _ => ("offsets.topic.num.partitions", "offsets.topic.replication.factor"),
+    };
+    let number = |name| i32::try_from(view.broker_number(name)).unwrap_or(i32::MAX);
+    NewTopic {
+        name: topic.into(),
+        partitions: number(partitions),
+        replication_factor: number(factor),
+        assignment: None,
+        topic_id: None,
+        configs: BTreeMap::from_iter(
+            internal_configs(topic, view).into_iter().map(|(name, value)| (name.into(), value)),
+        ),
+    }
+}
+
+/// The settings of an internal topic.
+fn internal_configs(topic: &str, view: &ConfigView) -> Vec<(&'static str, Name)> {
+    if topic == SHARE_GROUP_STATE {
+        vec![
+            ("cleanup.policy", "delete".into()),
+            ("compression.type", "producer".into()),
+            ("min.insync.replicas", view.broker("share.coordinator.state.topic.min.isr").into()),
+            ("retention.ms", "-1".into()),
+            ("segment.bytes", view.broker("share.coordinator.state.topic.segment.bytes").into()),
+        ]
+    } else if topic == TRANSACTION_STATE {
+        vec![
+            ("cleanup.policy", "compact".into()),
+            ("compression.type", "uncompressed".into()),
+            ("min.insync.replicas", view.broker("transaction.state.log.min.isr").into()),
+            ("segment.bytes", view.broker("transaction.state.log.segment.bytes").into()),
+            ("unclean.leader.election.enable", "false".into()),
+        ]
+    } else {
+        vec![
+            ("cleanup.policy", "compact".into()),
+            ("compression.type", "producer".into()),
+            ("segment.bytes", view.broker("offsets.topic.segment.bytes").into()),
+        ]
+    }
+}

@@ -1,0 +1,11 @@
+//! Kafka's configs: their definitions, how values are parsed and resolved, and the validated cluster of a scenario.
+
+#![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
+
+pub mod definitions;
+pub mod input;
+pub mod internal_topics;
+pub mod pipeline;
+pub mod plan;
+pub mod reset;
+pub mod view;

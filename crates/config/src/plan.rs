@@ -1,0 +1,73 @@
+//! The validated cluster of a scenario: what the controller and the brokers start from.
+
+mod brokers;
+mod coordinators;
+mod preload;
+mod topics;
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use protocol::error::InputError;
+use protocol::ids::Name;
+use protocol::message::{ClusterImage, NewTopic};
+use protocol::scenario::{Preload, Scenario};
+use protocol::time::Duration;
+
+use crate::view::{ConfigView, StaticConfigs};
+
+pub use brokers::{BrokerPlan, Features};
+
+/// Everything in a scenario but its clients and its script.
+#[derive(Clone, Debug)]
+pub struct ClusterPlan {
+    pub seed: u64,
+    pub brokers: Vec<BrokerPlan>,
+    pub placement: u64,
+    pub partitions_default: u32,
+    pub replication_default: u32,
+    /// What the `server.properties` files hold.
+    pub fixed: Rc<StaticConfigs>,
+    pub features: Features,
+    /// How long the cluster is without a controller when the active one is lost.
+    pub controller_failover: Duration,
+    /// Time that the brokers together need for a batch.
+    pub batch_time: Duration,
+    /// Who shall coordinate which transactional id or group.
+    pub coordinators: Rc<BTreeMap<Name, u32>>,
+    pub first_producer_id: u64,
+    pub topics: Vec<NewTopic>,
+    /// What partitions hold at time 0, with their topics.
+    pub preloads: Vec<(Name, Preload)>,
+    pub delay: Duration,
+}
+
+impl ClusterPlan {
+    /// Validates the cluster, the topics and the network.
+    pub fn new(scenario: &Scenario) -> Result<ClusterPlan, InputError> {
+        let cluster = &scenario.cluster;
+        let brokers = brokers::brokers(cluster)?;
+        let fixed = brokers::static_configs(cluster)?;
+        let view = ConfigView { fixed: &fixed, image: &ClusterImage::default(), broker: brokers[0].id };
+        let count = |name: &str| u32::try_from(view.broker_number(name)).unwrap_or(1);
+        let partitions_default = count("num.partitions");
+        let mut topics = topics::topics(&scenario.topics, partitions_default)?;
+        topics.iter_mut().for_each(|topic| coordinators::complete(topic, &view));
+        Ok(ClusterPlan {
+            seed: scenario.seed,
+            placement: cluster.placement.unwrap_or(scenario.seed ^ 0x9e37_79b9_7f4a_7c15),
+            partitions_default,
+            replication_default: count("default.replication.factor"),
+            features: brokers::features(&cluster.features)?,
+            controller_failover: cluster.controller_failover.unwrap_or_default(),
+            batch_time: cluster.batch_time.unwrap_or_default(),
+            coordinators: Rc::new(coordinators::wishes(cluster, &brokers, &topics, &view)?),
+            first_producer_id: coordinators::first_producer_id(cluster)?,
+            topics,
+            preloads: topics::preloads(&scenario.topics),
+            delay: scenario.network.delay,
+            fixed: Rc::new(fixed),
+            brokers,
+        })
+    }
+}

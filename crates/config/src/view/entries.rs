@@ -1,0 +1,150 @@
+//! Settings as DescribeConfigs lists them: value, source and everything that stands behind it.
+//!
+//! How a tool prints them is the console's business.
+
+use std::collections::BTreeSet;
+
+use protocol::message::TopicImage;
+
+use super::{ConfigEntry, ConfigSource, ConfigSynonym, ConfigView, broker_definition, default_of, topic_definition};
+use crate::definitions;
+use crate::definitions::{Definition, Kind, SYNONYMS};
+
+/// Broker settings that stand in for each other, the strongest first.
+const FAMILIES: [&[&str]; 4] = [
+    &["log.roll.ms", "log.roll.hours"],
+    &["log.roll.jitter.ms", "log.roll.jitter.hours"],
+    &["log.flush.interval.ms", "log.flush.scheduler.interval.ms"],
+    &["log.retention.ms", "log.retention.minutes", "log.retention.hours"],
+];
+
+impl<'a> ConfigView<'a> {
+    /// Every setting of a topic that is public or was given.
+    pub fn topic_entries(&self, topic: &'a TopicImage) -> Vec<ConfigEntry> {
+        let public = definitions::topic_definitions().iter().map(|definition| definition.name);
+        let public = public.filter(|name| !name.starts_with("internal."));
+        let names: BTreeSet<&str> = BTreeSet::from_iter(public.chain(topic.configs.keys().map(|name| &**name)));
+        names.into_iter().map(|name| self.topic_entry(topic, name)).collect()
+    }
+
+    fn topic_entry(&self, topic: &'a TopicImage, name: &str) -> ConfigEntry {
+        let value = text(topic_definition(name), &self.topic(topic, name));
+        let mut synonyms = Vec::new();
+        if topic.configs.contains_key(name) {
+            synonyms.push(ConfigSynonym {
+                source: ConfigSource::DynamicTopicConfig,
+                name: name.to_string(),
+                value: value.clone(),
+            });
+        }
+        if let Some((_, names)) = SYNONYMS.iter().find(|(known, _)| *known == name) {
+            synonyms.extend(self.broker_synonyms(names[0].0));
+        }
+        ConfigEntry {
+            name: name.to_string(),
+            value,
+            source: source_of(&synonyms),
+            is_sensitive: false,
+            is_read_only: false,
+            synonyms,
+        }
+    }
+
+    /// Every setting of a group.
+    pub fn group_entries(&self, group: &str) -> Vec<ConfigEntry> {
+        let own = self.image.group_configs.get(group);
+        let entry = |definition: &'static Definition| {
+            let name = definition.name;
+            let value = text(Some(definition), &self.group(group, name));
+            let mut synonyms = Vec::new();
+            if own.is_some_and(|own| own.contains_key(name)) {
+                let (source, name) = (ConfigSource::DynamicGroupConfig, name.to_string());
+                synonyms.push(ConfigSynonym { source, name, value: value.clone() });
+            }
+            let of_broker = format!("group.{name}");
+            if broker_definition(&of_broker).is_some() {
+                synonyms.extend(self.broker_synonyms(&of_broker));
+            }
+            ConfigEntry {
+                name: name.to_string(),
+                value,
+                source: source_of(&synonyms),
+                is_sensitive: false,
+                is_read_only: false,
+                synonyms,
+            }
+        };
+        definitions::group_definitions().iter().map(entry).collect()
+    }
+
+    /// Every setting of this broker that exists or was given.
+    pub fn broker_entries(&self) -> Vec<ConfigEntry> {
+        let known = definitions::broker_definitions().iter().map(|definition| definition.name);
+        let own = self.image.broker_configs.get(&self.broker).into_iter().flatten();
+        let given = own.chain(&*self.image.broker_defaults).map(|(name, _)| &**name);
+        let names: BTreeSet<&str> = BTreeSet::from_iter(known.chain(given));
+        names.into_iter().map(|name| self.broker_entry(name, self.broker(name), |_| true)).collect()
+    }
+
+    /// The dynamic defaults of all brokers.
+    pub fn default_entries(&self) -> Vec<ConfigEntry> {
+        let is_default = |source| source == ConfigSource::DynamicDefaultBrokerConfig;
+        let defaults = self.image.broker_defaults.iter();
+        defaults.map(|(name, value)| self.broker_entry(name, value, is_default)).collect()
+    }
+
+    fn broker_entry(&self, name: &str, value: &str, shows: impl Fn(ConfigSource) -> bool) -> ConfigEntry {
+        let definition = broker_definition(name);
+        // A setting that Kafka does not know may be a secret of a plug-in.
+        let is_sensitive = definition.is_none_or(|definition| definition.kind == Kind::Password);
+        let mut synonyms = self.broker_synonyms(name);
+        synonyms.retain(|synonym| shows(synonym.source));
+        if is_sensitive {
+            synonyms.iter_mut().for_each(|synonym| synonym.value = None);
+        }
+        let id = ["broker.id", "node.id"].contains(&name).then(|| self.broker.to_string());
+        ConfigEntry {
+            name: name.to_string(),
+            value: id.or_else(|| text(definition, value)).filter(|_| !is_sensitive),
+            source: source_of(&synonyms),
+            is_sensitive,
+            is_read_only: !definitions::is_dynamic(name),
+            synonyms,
+        }
+    }
+
+    /// `ConfigHelper.configSynonyms`: by source and then by name, and only from the first one that is set
+    /// under the very name. So `log.retention.hours` alone does not show up behind `retention.ms`.
+    fn broker_synonyms(&self, name: &str) -> Vec<ConfigSynonym> {
+        let family = FAMILIES.iter().find(|family| family.contains(&name)).copied();
+        let names = family.unwrap_or(std::slice::from_ref(&name));
+        let mut synonyms = Vec::new();
+        for synonym in names {
+            for (source, value) in self.given(synonym) {
+                synonyms.push((source, *synonym, value.to_string()));
+            }
+            let default = default_of(broker_definition(synonym));
+            if !default.is_empty() {
+                synonyms.push((ConfigSource::DefaultConfig, *synonym, default.to_string()));
+            }
+        }
+        synonyms.sort_by_key(|(source, ..)| *source);
+        let shown = synonyms.into_iter().skip_while(|(_, synonym, _)| *synonym != name);
+        shown
+            .map(|(source, synonym, value)| ConfigSynonym { source, name: synonym.to_string(), value: Some(value) })
+            .collect()
+    }
+}
+
+fn source_of(synonyms: &[ConfigSynonym]) -> ConfigSource {
+    synonyms.first().map_or(ConfigSource::DefaultConfig, |synonym| synonym.source)
+}
+
+/// The value as Kafka prints it after parsing; none for none.
+fn text(definition: Option<&'static Definition>, value: &str) -> Option<String> {
+    match definition {
+        Some(definition) if value.is_empty() && !matches!(definition.kind, Kind::List | Kind::String) => None,
+        Some(definition) => Some(definitions::printed(definition, value)),
+        None => Some(value.to_string()),
+    }
+}

@@ -1,0 +1,66 @@
+//! A share group out of its records: what a new coordinator does, and what deletes a group.
+//!
+//! Follows the `replay` methods of `GroupMetadataManager` of Kafka 4.3.1.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use protocol::record::internal::{GroupRecord, ShareGroupRecord};
+
+use super::{FIRST_EPOCH, ShareGroup, new_member};
+use crate::groups::effects::GroupContext;
+
+impl ShareGroup {
+    /// Takes in a record of this group when the log is read; its end, an epoch without a value, does not come.
+    pub fn replay(&mut self, record: &ShareGroupRecord) {
+        match record {
+            ShareGroupRecord::Epoch(value) => {
+                if let Some(value) = value {
+                    self.epoch = value.epoch;
+                    self.metadata_hash = value.metadata_hash;
+                }
+            }
+            ShareGroupRecord::Target(value) => {
+                self.assignment_epoch = value.map_or(FIRST_EPOCH, |value| value.epoch);
+                self.computed = value.and_then(|value| value.computed);
+            }
+            ShareGroupRecord::Member { member, value: Some(value) } => {
+                self.member_mut(member).value = Rc::clone(value);
+            }
+            ShareGroupRecord::Member { member, value: None } => self.remove(member),
+            ShareGroupRecord::TargetMember { member, value } => {
+                if let Some(value) = value {
+                    self.member_mut(member).target = Rc::clone(value);
+                } else if let Some(known) = self.members.get_mut(member) {
+                    known.target = Rc::default();
+                }
+            }
+            ShareGroupRecord::Current { member, value } => {
+                if let Some(value) = value {
+                    self.member_mut(member).current = Rc::clone(value);
+                } else if let Some(known) = self.members.get_mut(member) {
+                    known.current = new_member().current;
+                }
+            }
+            ShareGroupRecord::Initialized(value) => {
+                self.initialized = BTreeSet::from_iter(value.iter().flat_map(|all| all.iter()).cloned());
+            }
+        }
+    }
+
+    /// Every record was read: timers start anew.
+    pub fn loaded(&mut self, context: &GroupContext<'_>) {
+        self.told = Some(self.state());
+        for member in self.members.values_mut() {
+            member.session = Some(context.now + context.settings.share_session_timeout);
+        }
+    }
+
+    /// The group is deleted.
+    pub fn tombstones(&self) -> Vec<GroupRecord> {
+        let members = self.members.keys().flat_map(ShareGroupRecord::tombstones_of);
+        let ends = [ShareGroupRecord::Target(None), ShareGroupRecord::Initialized(None), ShareGroupRecord::Epoch(None)];
+        let record = |record| GroupRecord::Share { group: Rc::clone(&self.name), record };
+        members.chain(ends).map(record).collect()
+    }
+}

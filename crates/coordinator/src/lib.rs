@@ -1,0 +1,10 @@
+//! The state machines of Kafka's coordinators. A request goes in; records, events and responses come out.
+//!
+//! The `broker` crate appends the records and sends the responses.
+
+#![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
+
+pub mod groups;
+pub mod requester;
+pub mod shares;
+pub mod transactions;

@@ -1,0 +1,40 @@
+//! Drops the batches of aborted transactions from what a fetch returned.
+
+use std::collections::BTreeSet;
+
+use crate::batch::{Batch, Control};
+use crate::transaction::MarkerKind;
+
+/// Which batches of an answer were aborted (`CompletedFetch.consumeAbortedTransactionsUpTo`). Empty for readers
+/// of everything.
+pub struct AbortedFilter {
+    /// Producer ids and first offsets, the nearest last.
+    ahead: Vec<(u64, u64)>,
+    /// Producers whose transaction was aborted, as far as the batches have come.
+    ids: BTreeSet<u64>,
+}
+
+impl AbortedFilter {
+    /// From the producer ids and first offsets that a fetch response lists as aborted.
+    pub fn new(aborted: &[(u64, u64)]) -> AbortedFilter {
+        let mut ahead = aborted.to_vec();
+        ahead.sort_by_key(|(_, first)| std::cmp::Reverse(*first));
+        AbortedFilter { ahead, ids: BTreeSet::new() }
+    }
+
+    /// Whether the next batch belongs to an aborted transaction.
+    pub fn drops(&mut self, batch: &Batch) -> bool {
+        let Some(stamp) = batch.stamp else { return false };
+        while let Some((id, _)) = self.ahead.pop_if(|(_, first)| *first <= batch.last_offset) {
+            self.ids.insert(id);
+        }
+        match batch.control {
+            Some(Control { marker: MarkerKind::Abort, .. }) => {
+                self.ids.remove(&stamp.producer_id);
+                false
+            }
+            Some(_) => false,
+            None => batch.is_transactional && self.ids.contains(&stamp.producer_id),
+        }
+    }
+}

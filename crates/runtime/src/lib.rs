@@ -1,0 +1,11 @@
+//! What connects the nodes of a run: the queue of messages and timers, the network, and random streams.
+
+#![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
+
+mod commit_epochs;
+mod digest;
+pub mod links;
+pub mod outbox;
+mod processed;
+pub mod queue;
+pub mod rng;
