@@ -108,7 +108,7 @@ impl Fetcher {
 impl Broker {
     /// Follows a leader in a partition from now on.
     pub(super) fn follow(&mut self, partition: &TopicPartition, leader: u32, outbox: &Outbox) {
-        self.fetchers.entry(leader).or_default().follow(partition, outbox.post.messages);
+        self.fetchers.entry(leader).or_default().follow(partition, outbox.next_message_id());
     }
 
     /// Follows nobody in a partition any more.

@@ -23,6 +23,7 @@ use runtime::queue::Timer;
 use runtime::rng::Stream;
 
 use super::connections::{Backoff, Connections};
+use crate::Bootstrap;
 
 pub use raw_leader::check_request;
 
@@ -91,20 +92,18 @@ pub struct Admin {
     jitter: Stream,
 }
 
-impl Default for Admin {
-    fn default() -> Admin {
+impl Admin {
+    pub fn new(bootstrap: &Bootstrap) -> Admin {
         let (first, longest) = (Duration::from_millis(50), Duration::from_secs(1));
         let reconnect = Backoff { first, longest };
         Admin {
             calls: BTreeMap::new(),
-            connections: Connections::new(reconnect, Stream::new(0, "reconnect", "admin")),
+            connections: Connections::new(bootstrap, reconnect, Stream::new(0, "reconnect", "admin")),
             backoff: Backoff { first: Duration::from_millis(100), longest },
             jitter: Stream::new(0, "backoff", "admin"),
         }
     }
-}
 
-impl Admin {
     /// Makes a call for a command.
     pub fn request(&mut self, request: AdminRequest, command: u64, outbox: &mut Outbox) {
         self.call(Asked::Admin(request), command, outbox);
@@ -165,7 +164,7 @@ impl Admin {
 
     /// Asks a broker that can be reached; with none the call waits.
     fn ask_any(&mut self, command: u64, sent: fn(u32) -> Sent, api: Api, payload: Payload, outbox: &mut Outbox) {
-        match self.connections.choose(&outbox.post.brokers, outbox.now()) {
+        match self.connections.choose(outbox.now()) {
             Some(broker) => self.send(command, sent(broker), api, payload, outbox),
             None => {
                 let call = self.calls.get_mut(&command).expect("the caller has it");

@@ -7,13 +7,18 @@
 //! client starts at a random broker and prefers the one with the fewest requests in flight.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
+use crate::Bootstrap;
 use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
 
 /// The connections of one client.
 #[derive(Clone, Debug)]
 pub(crate) struct Connections {
+    bootstrap: Rc<[u32]>,
+    /// Brokers whose link drops every packet, so that an attempt to connect gets no response.
+    unreachable: BTreeSet<u32>,
     /// The broker that was chosen last.
     current: u32,
     /// Brokers that something was sent to since their connection broke.
@@ -55,8 +60,10 @@ impl Backoff {
 
 impl Connections {
     /// No connections yet.
-    pub fn new(backoff: Backoff, jitter: Stream) -> Connections {
+    pub fn new(bootstrap: &Bootstrap, backoff: Backoff, jitter: Stream) -> Connections {
         Connections {
+            bootstrap: Rc::clone(&bootstrap.brokers),
+            unreachable: BTreeSet::new(),
             current: 0,
             open: BTreeSet::new(),
             broken: BTreeMap::new(),
@@ -72,11 +79,27 @@ impl Connections {
         !is_left_alone && !self.silent.contains_key(&broker)
     }
 
-    /// Tries to set up a connection over a link that is cut or not.
+    /// Whether no broker can be tried now.
+    pub fn all_unavailable(&self, now: Time) -> bool {
+        self.bootstrap.iter().all(|broker| !self.may_send(*broker, now))
+    }
+
+    /// The network reports which brokers it cannot reach.
+    pub fn set_unreachable(&mut self, brokers: BTreeSet<u32>) {
+        self.unreachable = brokers;
+    }
+
+    /// Tries to connect to each broker.
     /// Simplified: connecting to a broker succeeds or fails without a handshake, so
     /// `socket.connection.setup.timeout.ms` has no effect.
-    pub fn set_up(&mut self, broker: u32, is_cut: bool, now: Time) {
-        if !is_cut || self.open.contains(&broker) {
+    pub fn connect_all(&mut self, now: Time) {
+        if !self.unreachable.is_empty() || !self.silent.is_empty() {
+            Rc::clone(&self.bootstrap).iter().for_each(|broker| self.connect(*broker, now));
+        }
+    }
+
+    fn connect(&mut self, broker: u32, now: Time) {
+        if !self.unreachable.contains(&broker) || self.open.contains(&broker) {
             self.silent.remove(&broker);
             return;
         }
@@ -88,8 +111,8 @@ impl Connections {
     }
 
     /// A broker to ask: the one asked last, else the next id that is not left alone.
-    pub fn choose(&mut self, brokers: &[u32], now: Time) -> Option<u32> {
-        let usable = brokers.iter().copied().filter(|broker| self.may_send(*broker, now));
+    pub fn choose(&mut self, now: Time) -> Option<u32> {
+        let usable = self.bootstrap.iter().copied().filter(|broker| self.may_send(*broker, now));
         let chosen = usable.min_by_key(|broker| (*broker < self.current, *broker))?;
         self.current = chosen;
         Some(chosen)
@@ -99,11 +122,6 @@ impl Connections {
     pub fn next_attempt(&self, now: Time) -> Option<Time> {
         let left_alone = self.broken.values().map(|broken| broken.not_before);
         left_alone.chain(self.silent.values().map(|(next, _)| *next)).filter(|at| *at > now).min()
-    }
-
-    /// Whether some broker does not answer.
-    pub fn has_silent(&self) -> bool {
-        !self.silent.is_empty()
     }
 
     /// Whether the connection could break.
@@ -141,21 +159,24 @@ mod tests {
 
     fn connections() -> Connections {
         let backoff = Backoff { first: Duration::from_millis(50), longest: Duration::from_secs(1) };
-        Connections::new(backoff, Stream::new(1, "test", ""))
+        Connections::new(
+            &Bootstrap { brokers: [3, 1, 2].into(), transaction_version: 2 },
+            backoff,
+            Stream::new(1, "test", ""),
+        )
     }
 
     #[test]
     fn brokers_are_tried_in_the_order_of_their_ids() {
         let mut connections = connections();
-        let brokers = [3, 1, 2];
         let mut chosen = Vec::new();
         for _ in 0..4 {
-            let broker = connections.choose(&brokers, Time::ZERO);
+            let broker = connections.choose(Time::ZERO);
             chosen.push(broker);
             broker.into_iter().for_each(|broker| connections.broke(broker, Time::ZERO));
         }
         assert_eq!(chosen, [Some(1), Some(2), Some(3), None]);
-        assert_eq!(connections.choose(&brokers, Time::from_millis(60)), Some(3), "the one asked last comes first");
+        assert_eq!(connections.choose(Time::from_millis(60)), Some(3), "the one asked last comes first");
     }
 
     #[test]

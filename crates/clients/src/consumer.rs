@@ -202,7 +202,9 @@ impl Reader {
         match answer {
             Payload::FindCoordinatorAnswer { request, result } => self.coordinator_found(*request, result, outbox),
             Payload::OffsetCommitAnswer { request, results } => self.committed(*request, results, outbox),
-            Payload::OffsetFetchAnswer { request, result } => self.offsets_fetched(*request, result, outbox),
+            Payload::OffsetFetchAnswer { request, result, leader_epochs } => {
+                self.offsets_fetched(*request, result, leader_epochs, outbox)
+            }
             other => self.membership_answer(other, outbox),
         }
     }

@@ -4,6 +4,7 @@
 
 pub mod admin;
 mod alarm;
+mod bootstrap;
 mod connections;
 pub mod consumer;
 pub mod consumer_call;
@@ -17,3 +18,5 @@ pub mod share_consumer;
 
 #[cfg(test)]
 mod stand;
+
+pub use bootstrap::Bootstrap;

@@ -25,7 +25,7 @@ mod tests;
 pub(crate) mod transactions;
 pub(crate) mod workload;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
@@ -41,6 +41,7 @@ use runtime::rng::{PartitionerSource, Stream};
 
 use super::alarm::Alarm;
 use super::connections::{Backoff, Connections};
+use crate::Bootstrap;
 use crate::metadata::Metadata;
 use crate::producer::librdkafka::Librdkafka;
 use crate::producer::plan::ProducerPlan;
@@ -114,6 +115,8 @@ pub struct Producer {
     pub number: u32,
     pub plan: Rc<ProducerPlan>,
     pub state: ProducerState,
+    /// The cluster's `transaction.version`.
+    transaction_version: u16,
     /// librdkafka's producer is another client; all calls and answers are its own.
     pub librdkafka: Option<Box<Librdkafka>>,
     pub process: ClientProcess,
@@ -161,7 +164,7 @@ pub struct Producer {
 
 impl Producer {
     /// A producer that has not started.
-    pub fn new(number: u32, plan: Rc<ProducerPlan>, seed: u64) -> Producer {
+    pub fn new(number: u32, plan: Rc<ProducerPlan>, bootstrap: &Bootstrap, seed: u64) -> Producer {
         let settings = &plan.settings;
         let random = match plan.random_start {
             Some(start) => PartitionerSource::Counting(start),
@@ -174,7 +177,7 @@ impl Producer {
             number,
             state: ProducerState::Ready,
             librdkafka: (plan.dialect == Dialect::Librdkafka)
-                .then(|| Box::new(Librdkafka::new(number, Rc::clone(&plan), seed))),
+                .then(|| Box::new(Librdkafka::new(number, Rc::clone(&plan), bootstrap, seed))),
             process: ClientProcess::Running,
             connected_since: 0,
             breaks_next: false,
@@ -185,7 +188,8 @@ impl Producer {
                 settings.backoff,
                 settings.backoff_max,
             ),
-            connections: Connections::new(backoff, Stream::new(seed, "reconnect", &plan.name)),
+            transaction_version: bootstrap.transaction_version,
+            connections: Connections::new(bootstrap, backoff, Stream::new(seed, "reconnect", &plan.name)),
             idempotence: settings.is_idempotent.then(|| Idempotence::new(transactions.is_some())),
             transactions,
             waiting: VecDeque::new(),
@@ -342,7 +346,7 @@ impl Producer {
             return;
         }
         self.ran_at = outbox.now();
-        self.set_up_connections(outbox);
+        self.connections.connect_all(outbox.now());
         self.resolve_sequences(outbox);
         self.expire(outbox);
         self.work_off_waiting(outbox);
@@ -362,17 +366,9 @@ impl Producer {
         self.set_next_wake(outbox);
     }
 
-    /// A connection is only used once it stands.
-    fn set_up_connections(&mut self, outbox: &mut Outbox) {
-        let is_needed = !outbox.post.links.is_whole() || self.connections.has_silent();
-        if !is_needed {
-            return;
-        }
-        let node = self.node();
-        for id in outbox.post.brokers.clone() {
-            let is_cut = outbox.post.links.is_cut(&node, &NodeId::Broker { id });
-            self.connections.set_up(id, is_cut, outbox.now());
-        }
+    /// The network reports which brokers it cannot reach.
+    pub fn set_unreachable(&mut self, brokers: BTreeSet<u32>) {
+        self.connections.set_unreachable(brokers);
     }
 
     /// Whether every record is either acknowledged or given up.

@@ -36,6 +36,7 @@ use super::connections::Connections;
 use super::consumer::consumer_protocol::Member;
 use super::coordinator::Coordinator;
 use super::metadata::Metadata;
+use crate::Bootstrap;
 use crate::consumer::reader::{NEVER_IDLE, RECONNECT, REQUEST_TIMEOUT, RETRY};
 use crate::share_consumer::plan::ShareConsumerPlan;
 use application::Application;
@@ -121,7 +122,7 @@ impl Held {
 
 impl ShareConsumer {
     /// A share consumer that has not started.
-    pub fn new(number: u32, plan: Rc<ShareConsumerPlan>) -> ShareConsumer {
+    pub fn new(number: u32, plan: Rc<ShareConsumerPlan>, bootstrap: &Bootstrap) -> ShareConsumer {
         let base = &plan.member;
         let age = base.settings.metadata_age_max;
         let owner = format!("{}/share", base.name);
@@ -129,7 +130,7 @@ impl ShareConsumer {
             number,
             process: ClientProcess::Running,
             metadata: Metadata::new(age, Duration::ZERO, NEVER_IDLE, RETRY.first, RETRY.longest),
-            connections: Connections::new(RECONNECT, Stream::new(base.seed, "reconnect", &owner)),
+            connections: Connections::new(bootstrap, RECONNECT, Stream::new(base.seed, "reconnect", &owner)),
             jitter: Stream::new(base.seed, "backoff", &owner),
             alarm: Alarm::default(),
             silent: BTreeSet::new(),
@@ -257,7 +258,7 @@ impl ShareConsumer {
             return;
         }
         let Some((_, reason)) = self.metadata.due().filter(|(at, _)| *at <= outbox.now()) else { return };
-        let Some(broker) = self.connections.choose(&outbox.post.brokers, outbox.now()) else { return };
+        let Some(broker) = self.connections.choose(outbox.now()) else { return };
         let creates =
             if self.plan.member.settings.member.allows_auto_create { self.topics.clone() } else { Vec::new() };
         let payload = Payload::Metadata { creates, sender: self.target() };
@@ -353,9 +354,8 @@ impl ShareConsumer {
             ClientProcess::Crashed => {
                 // The brokers see the connections break.
                 for broker in self.connections.open() {
-                    let at = outbox.now() + outbox.post.delay;
                     let timer = Timer::ShareClientLost { consumer: self.number };
-                    outbox.wake(outbox.broker_target(broker), at, timer);
+                    outbox.disconnect(outbox.broker_target(broker), timer);
                 }
             }
         }

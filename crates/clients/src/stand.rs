@@ -30,6 +30,11 @@ pub(super) fn producer_plan(client: &str, configs: &[(&str, &str)]) -> Rc<Produc
     Rc::new(ProducerPlan::new(&spec, "producer").expect("a test gives settings that make sense"))
 }
 
+/// Three brokers with the default features.
+pub(super) fn bootstrap() -> crate::Bootstrap {
+    crate::Bootstrap { brokers: [1, 2, 3].into(), transaction_version: 2 }
+}
+
 /// A client on the stand.
 pub(super) trait Client {
     fn wake(&mut self, timer: Timer, outbox: &mut Outbox);
@@ -66,14 +71,14 @@ pub(super) struct Stand<C> {
 impl<C: Client> Stand<C> {
     /// A client in a cluster of the brokers 1, 2 and 3.
     pub fn new(client: C) -> Stand<C> {
-        let post = Post { brokers: vec![1, 2, 3], transaction_version: 2, ..Post::default() };
+        let post = Post { brokers: vec![1, 2, 3], ..Post::default() };
         Stand { client, trace: Vec::new(), post, moment: Moment::default() }
     }
 
     /// Lets the client do something now.
     pub fn act<T>(&mut self, act: impl FnOnce(&mut C, &mut Outbox) -> T) -> T {
         self.moment.sequence += 1;
-        let mut outbox = Outbox { moment: self.moment, cause: None, post: &mut self.post, trace: &mut self.trace };
+        let mut outbox = self.post.open(self.moment, &mut self.trace);
         act(&mut self.client, &mut outbox)
     }
 
@@ -100,11 +105,6 @@ impl<C: Client> Stand<C> {
             }
         }
         self.moment.time = until;
-    }
-
-    /// Queue, counters and the features of the cluster.
-    pub fn post_mut(&mut self) -> &mut Post {
-        &mut self.post
     }
 
     /// Entries that lie ahead.

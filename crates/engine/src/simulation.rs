@@ -32,6 +32,7 @@ use runtime::queue::{Body, Entry, Timer};
 use storage::preload::batches;
 
 use crate::plan::Plan;
+use clients::Bootstrap;
 use clients::admin::Admin;
 use clients::consumer::reader::Reader;
 use clients::pipeline::Pipeline;
@@ -60,6 +61,7 @@ pub struct Simulation {
     /// What has reached clients whose process stands still, in order.
     frozen: Vec<Entry>,
     admin: Admin,
+    bootstrap: Bootstrap,
     post: Post,
 }
 
@@ -86,12 +88,15 @@ impl Simulation {
         let plan = Rc::new(Plan::new(scenario)?);
         let mut post = Post {
             delay: plan.cluster.delay,
-            transaction_version: plan.cluster.features.transaction_version,
             brokers: plan.cluster.brokers.iter().map(|broker| broker.id).collect(),
             producer_ids: plan.cluster.first_producer_id,
             ..Post::default()
         };
         post.queue.push(Time::ZERO, Target::Controller, Body::Timer(Timer::Start));
+        let bootstrap = Bootstrap {
+            brokers: post.brokers.as_slice().into(),
+            transaction_version: plan.cluster.features.transaction_version,
+        };
         let preloads = Rc::new(preloads(&plan));
         let mut simulation = Simulation {
             moment: Moment::default(),
@@ -109,7 +114,8 @@ impl Simulation {
             shares: Vec::new(),
             pipelines: Vec::new(),
             frozen: Vec::new(),
-            admin: Admin::default(),
+            admin: Admin::new(&bootstrap),
+            bootstrap,
             post,
             plan,
         };
@@ -120,7 +126,7 @@ impl Simulation {
         }
         for (number, consumer) in (0..).zip(&plan.consumers) {
             simulation.add_pipeline(consumer);
-            simulation.readers.push(Reader::new(number, consumer.clone()));
+            simulation.readers.push(Reader::new(number, consumer.clone(), &simulation.bootstrap));
             let start = Time::ZERO + consumer.start;
             simulation.post.queue.push(start, Target::Consumer(number), Body::Timer(Timer::Start));
         }

@@ -25,8 +25,8 @@ use crate::transaction::MarkerKind;
 
 pub use details::MessageDetails;
 pub use group::{
-    ConsumerGroupHeartbeat, DeleteGroup, FetchedOffsets, Heartbeat, JoinGroup, JoinGroupAnswer, LeaveGroup,
-    MemberHeartbeat, OffsetCommit, OffsetDelete, OffsetFetch, SyncGroup,
+    ConsumerGroupHeartbeat, DeleteGroup, FetchedOffsets, Heartbeat, JoinGroup, JoinGroupAnswer, LeaderEpochs,
+    LeaveGroup, MemberHeartbeat, OffsetCommit, OffsetDelete, OffsetFetch, SyncGroup,
 };
 pub use share::{
     Acknowledgements, AlterShareOffsets, DeleteShareOffsets, ShareAcknowledge, ShareFetch, ShareFetched,
@@ -99,7 +99,7 @@ pub enum Payload {
     /// Asks for the offsets of a group.
     OffsetFetch(OffsetFetch),
     /// The offsets.
-    OffsetFetchAnswer { request: u64, result: Result<FetchedOffsets, KafkaError> },
+    OffsetFetchAnswer { request: u64, result: Result<FetchedOffsets, KafkaError>, leader_epochs: LeaderEpochs },
     /// A member of the consumer protocol tells what changed.
     ConsumerGroupHeartbeat(ConsumerGroupHeartbeat),
     /// Its epoch, and what it shall own.

@@ -2,7 +2,6 @@
 
 #![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
-mod commit_epochs;
 mod digest;
 pub mod links;
 pub mod outbox;

@@ -11,11 +11,11 @@ use protocol::message::{Payload, ProducerIdentity};
 use protocol::record::Record;
 use protocol::time::{Duration, Time};
 
-use crate::commit_epochs::CommitEpochs;
 use crate::digest::Digest;
 use crate::links::Links;
 use crate::processed::Processed;
 use crate::queue::{Body, Queue, Timer};
+use protocol::ids::TopicPartition;
 
 /// Counters and queue of the world, behind the outbox.
 #[derive(Clone, Debug, Default)]
@@ -32,12 +32,9 @@ pub struct Post {
     pub brokers: Vec<u32>,
     /// The next producer id.
     pub producer_ids: u64,
-    /// The finalized level of the feature `transaction.version`.
-    pub transaction_version: u16,
     pub outcomes: std::collections::BTreeMap<u64, Outcome>,
     /// What groups have processed, for the picture; nothing in Kafka knows it.
     pub processed: Processed,
-    pub commit_epochs: CommitEpochs,
     /// Records that consumers read and hand to a producer of their own application, in order. The simulation takes
     /// them at once: one process needs no message for it.
     pub copied: Vec<Copied>,
@@ -173,8 +170,48 @@ impl Outbox<'_> {
     /// A request reached a broker whose process does not know the connection: the sender learns that it is
     /// broken.
     pub fn refuse(&mut self, broker: u32, sender: Target) {
-        let at = self.now() + self.post.delay;
-        self.wake(sender, at, Timer::Disconnected { broker });
+        self.disconnect(sender, Timer::Disconnected { broker });
+    }
+
+    /// Closes a connection. The peer's timer fires one network delay later.
+    pub fn disconnect(&mut self, peer: Target, timer: Timer) {
+        self.wake(peer, self.now() + self.post.delay, timer);
+    }
+
+    /// The correlation id that the next message will get. Ids only grow, so a node can tell the requests of an old
+    /// connection from those of a new one.
+    pub fn next_message_id(&self) -> u64 {
+        self.post.messages
+    }
+
+    /// A producer id that was never used.
+    /// Simplified: producer ids come from one cluster-wide counter. Kafka's brokers get them from the controller in
+    /// blocks of 1,000.
+    pub fn allocate_producer_id(&mut self) -> u64 {
+        self.post.producer_ids += 1;
+        self.post.producer_ids - 1
+    }
+
+    /// Hands records to a producer in the consumer's own process.
+    pub fn copy(&mut self, records: impl IntoIterator<Item = Copied>) {
+        self.post.copied.extend(records);
+    }
+
+    /// Notes that a group's application has processed the offsets from `first` up to `end`.
+    pub fn mark_processed(&mut self, group: &Name, partition: &TopicPartition, first: u64, end: u64) {
+        self.post.processed.mark(group, partition, first, end);
+    }
+
+    /// The ranges between `first` and `end` that were processed before. No Kafka client knows this, so use it only
+    /// for events and counters, never to decide anything.
+    pub fn already_processed(&self, group: &Name, partition: &TopicPartition, first: u64, end: u64) -> Vec<(u64, u64)> {
+        self.post.processed.overlap(group, partition, first, end)
+    }
+
+    /// Stores a command's outcome and emits it.
+    pub fn finish_with(&mut self, outcome: Outcome) {
+        self.post.outcomes.insert(outcome.command, outcome.clone());
+        self.emit(EventKind::CommandFinished { outcome: outcome.into() });
     }
 
     /// Sets a timer for a node.
@@ -199,8 +236,7 @@ impl Outbox<'_> {
             surfaced: Some(surface),
             ..Outcome::pending(command)
         };
-        self.post.outcomes.insert(command, outcome.clone());
-        self.emit(EventKind::CommandFinished { outcome: outcome.into() });
+        self.finish_with(outcome);
     }
 
     /// A command is finished.
@@ -218,8 +254,7 @@ impl Outbox<'_> {
             },
             Err(error) => Outcome { status: Status::Failed, error: Some(error), ..Outcome::pending(command) },
         };
-        self.post.outcomes.insert(command, outcome.clone());
-        self.emit(EventKind::CommandFinished { outcome: outcome.into() });
+        self.finish_with(outcome);
     }
 
     /// A command is finished, with what it came to for each partition.
@@ -234,7 +269,6 @@ impl Outbox<'_> {
             Err(error) => (Status::Failed, None, Some(error)),
         };
         let outcome = Outcome { status, record, error, partitions, ..Outcome::pending(command) };
-        self.post.outcomes.insert(command, outcome.clone());
-        self.emit(EventKind::CommandFinished { outcome: outcome.into() });
+        self.finish_with(outcome);
     }
 }

@@ -13,7 +13,7 @@ use protocol::message::{EndTxn, Payload, ProducerIdentity};
 use protocol::transaction::TransactionState;
 use runtime::outbox::Outbox;
 
-use super::requests::{error_for, next_producer_id, send_answer};
+use super::requests::{error_for, send_answer};
 use super::writing::Then;
 use crate::Broker;
 use coordinator::requester::Asker;
@@ -60,7 +60,7 @@ impl Broker {
         let now = outbox.now();
         let known = self.coordinator.find_in_epoch(partition, id, epoch).expect("it was just there");
         let current = ProducerIdentity { producer_id: known.producer_id, epoch: known.epoch.unwrap_or(0) };
-        let (decision, is_fence) = decision::end(known, ending.asked, now, || next_producer_id(outbox));
+        let (decision, is_fence) = decision::end(known, ending.asked, now, || outbox.allocate_producer_id());
         match decision {
             Decision::Write(step) => {
                 let then = Then::Markers(Ending { is_fence, ..ending });

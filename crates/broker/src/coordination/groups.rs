@@ -236,7 +236,7 @@ impl Broker {
     /// Writes the records, tells the events, and answers when everything written so far is committed. False if the
     /// records could not be written and the change has to be taken back.
     pub(super) fn carry_out(&mut self, partition: u32, effects: Effects, outbox: &mut Outbox) -> bool {
-        let Effects { records, events, replies, at_once, assignment, .. } = effects;
+        let Effects { records, leader_epochs, events, replies, at_once, assignment, .. } = effects;
         if records.is_empty() {
             tell(events, outbox);
             at_once.into_iter().for_each(|reply| give(reply, outbox));
@@ -250,7 +250,7 @@ impl Broker {
         let mut written = Vec::with_capacity(records.len());
         for record in records {
             let number = self.coordinator.ticket() & !TICKET;
-            written.push(records::record(record, self.writer(number, now)));
+            written.push(records::record(record, &leader_epochs, self.writer(number, now)));
         }
         let ticket = self.coordinator.ticket();
         let appended = self.append_own(&offsets_partition(partition), written, None, ticket, outbox);

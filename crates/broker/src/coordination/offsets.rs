@@ -69,7 +69,7 @@ impl Broker {
             let writer = self.writer(number, outbox.now());
             let content =
                 OffsetRecord { group: Rc::clone(&asked.group), partition: partition.clone(), offset: *offset };
-            records.push(record(InternalRecord::Offset(content), writer));
+            records.push(record(InternalRecord::Offset(content), &Default::default(), writer));
         }
         let stamp =
             ProducerStamp { producer_id: asked.identity.producer_id, epoch: asked.identity.epoch, base_sequence: -1 };

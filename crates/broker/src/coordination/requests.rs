@@ -27,21 +27,12 @@ use coordinator::requester::Asker;
 /// From this version of AddPartitionsToTxn on a partition's leader asks.
 const ADDED_BY_LEADERS: u16 = 4;
 
-/// The next producer id of the cluster.
-/// Simplified: producer ids come from one cluster-wide counter. Kafka's brokers get them from the controller in blocks
-/// of 1,000.
-pub(crate) fn next_producer_id(outbox: &mut Outbox) -> u64 {
-    let id = outbox.post.producer_ids;
-    outbox.post.producer_ids += 1;
-    id
-}
-
 impl Broker {
     /// InitProducerId.
     pub(crate) fn init_producer_id(&mut self, message: &Rc<MessageView>, asked: &InitProducerId, outbox: &mut Outbox) {
         let asker = Asker { message: Rc::clone(message), sender: asked.sender };
         let Some(id) = &asked.transactional_id else {
-            let identity = ProducerIdentity { producer_id: next_producer_id(outbox), epoch: 0 };
+            let identity = ProducerIdentity { producer_id: outbox.allocate_producer_id(), epoch: 0 };
             return self.answer_identity(&asker, Ok(identity), outbox);
         };
         let timeout = if asked.enable_two_phase_commit { NO_TIMEOUT } else { asked.timeout };
@@ -56,7 +47,7 @@ impl Broker {
         };
         let known = self.coordinator.find_in_epoch(partition, id, epoch).expect("it is known by now");
         let current = known.epoch;
-        match decision::init(known, timeout, expected, now, || next_producer_id(outbox)) {
+        match decision::init(known, timeout, expected, now, || outbox.allocate_producer_id()) {
             Decision::Write(step) => self.write_step(id, epoch, step, Then::Identity(asker), outbox),
             Decision::Fence(identity) => {
                 let (version, waiting) = (self.transaction_version, Waiting::Init(asker));
@@ -94,7 +85,7 @@ impl Broker {
         if let Some((epoch, _)) = self.coordinator.find(partition, id)? {
             return Ok(epoch);
         }
-        let new = TransactionMetadata::new(Rc::clone(id), next_producer_id(outbox), timeout, outbox.now());
+        let new = TransactionMetadata::new(Rc::clone(id), outbox.allocate_producer_id(), timeout, outbox.now());
         let coordinated = self.coordinator.partitions.get_mut(&partition).ok_or(Refusal::NotCoordinator)?;
         let ids = coordinated.ids.as_mut().ok_or(Refusal::LoadInProgress)?;
         ids.insert(Rc::clone(id), Rc::new(new));

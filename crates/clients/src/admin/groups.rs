@@ -23,11 +23,6 @@ use protocol::ids::TopicPartition;
 impl Admin {
     /// Makes a call for a command.
     pub fn group_request(&mut self, asked: GroupAct, command: u64, outbox: &mut Outbox) {
-        if let GroupAct::AlterOffsets { group, offsets } = &asked {
-            for (partition, offset) in offsets {
-                outbox.post.commit_epochs.set(group, partition, *offset, None);
-            }
-        }
         self.call(Asked::Group(asked), command, outbox);
     }
 
@@ -99,7 +94,15 @@ pub(super) fn wire(asked: &GroupAct) -> (Api, Payload) {
         GroupAct::AlterOffsets { group, offsets } => {
             // As somebody who is no member.
             let (group, offsets, member) = (Rc::clone(group), offsets.clone(), "".into());
-            let asked = OffsetCommit { group, generation: -1, member, instance: None, offsets, sender };
+            let asked = OffsetCommit {
+                group,
+                generation: -1,
+                member,
+                instance: None,
+                offsets,
+                leader_epochs: Default::default(),
+                sender,
+            };
             (Api::OffsetCommit, Payload::OffsetCommit(asked))
         }
         GroupAct::DeleteOffsets { group, partitions } => {

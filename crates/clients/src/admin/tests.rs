@@ -40,7 +40,7 @@ fn outcome_of(name: Option<&str>) -> PartitionOutcome {
 
 #[test]
 fn a_call_without_a_controller_times_out_after_a_minute() {
-    let mut stand = Stand::new(Admin::default());
+    let mut stand = Stand::new(Admin::new(&crate::stand::bootstrap()));
     let request = AdminRequest::DeleteTopic { topic: "t".into() };
     stand.act(|admin, outbox| admin.request(request, 0, outbox));
     stand.run(59_999, |_| Reply::Silence);
@@ -52,7 +52,7 @@ fn a_call_without_a_controller_times_out_after_a_minute() {
 
 #[test]
 fn records_are_deleted_by_the_leader_once_there_is_one() {
-    let mut stand = Stand::new(Admin::default());
+    let mut stand = Stand::new(Admin::new(&crate::stand::bootstrap()));
     stand.act(|admin, outbox| admin.request(delete_records(), 0, outbox));
     let mut leaders = vec![None, Some(2), Some(3)].into_iter();
     let mut asked_leaders = Vec::new();
@@ -77,7 +77,7 @@ fn records_are_deleted_by_the_leader_once_there_is_one() {
 #[test]
 fn a_request_fails_if_all_its_partitions_do() {
     let check = |refused: &[Option<&str>], status: Status| {
-        let mut stand = Stand::new(Admin::default());
+        let mut stand = Stand::new(Admin::new(&crate::stand::bootstrap()));
         let request =
             AdminRequest::ElectLeaders { election: protocol::command::ElectionKind::Preferred, partitions: None };
         stand.act(|admin, outbox| admin.request(request, 0, outbox));

@@ -9,7 +9,7 @@ use protocol::error::KafkaError;
 use protocol::event::Api;
 use protocol::group::{CommitKind, GroupEvent};
 use protocol::ids::{Target, TopicPartition};
-use protocol::message::{OffsetCommit, Payload};
+use protocol::message::{LeaderEpochs, OffsetCommit, Payload};
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 
@@ -376,9 +376,10 @@ impl Reader {
     ) -> Result<u64, Failure> {
         let broker = self.coordinator(outbox).ok_or_else(Failure::not_available)?;
         let group = self.group();
+        let mut leader_epochs = LeaderEpochs::new();
         for (partition, offset) in &offsets {
             let reading = self.partitions.get(partition).filter(|reading| reading.position == Some(*offset));
-            outbox.post.commit_epochs.set(&group, partition, *offset, reading.and_then(|reading| reading.epoch));
+            leader_epochs.extend(reading.and_then(|reading| Some((partition.clone(), reading.epoch?))));
         }
         let payload = Payload::OffsetCommit(OffsetCommit {
             group,
@@ -386,6 +387,7 @@ impl Reader {
             member: identity.member.clone(),
             instance: identity.instance.clone(),
             offsets: offsets.clone(),
+            leader_epochs,
             sender: Target::Consumer(self.number),
         });
         let request = self.send(Api::OffsetCommit, broker, payload, true, outbox);

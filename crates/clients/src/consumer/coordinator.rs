@@ -45,7 +45,7 @@ impl Reader {
         if !self.inner().coordinator.may_ask(now) {
             return;
         }
-        let Some(broker) = self.connections.choose(&outbox.post.brokers, now) else { return };
+        let Some(broker) = self.connections.choose(now) else { return };
         let (kind, key, sender) = (CoordinatorKind::Group, self.group(), Target::Consumer(self.number));
         let payload = Payload::FindCoordinator(FindCoordinator { kind, key, sender });
         let request = self.send(Api::FindCoordinator, broker, payload, true, outbox);

@@ -242,13 +242,13 @@ impl Reader {
             topic: Rc::clone(topic),
             record: Rc::clone(record),
         });
-        outbox.post.copied.extend(copies);
+        outbox.copy(copies);
     }
 
     /// Records that the group had processed before.
     fn tell_repeated(&mut self, partition: &TopicPartition, part: &Polled, outbox: &mut Outbox) {
         let Some(group) = self.plan.settings.member.group.clone() else { return };
-        for (first_offset, end) in outbox.post.processed.overlap(&group, partition, part.first, part.end) {
+        for (first_offset, end) in outbox.already_processed(&group, partition, part.first, part.end) {
             let is_inside = |(offset, _): &&(u64, Rc<Record>)| *offset >= first_offset && *offset < end;
             let count = match part.records.is_empty() {
                 true => end - first_offset,

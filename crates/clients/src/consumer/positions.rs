@@ -5,7 +5,7 @@
 use protocol::error::KafkaError;
 use protocol::event::Api;
 use protocol::ids::{Target, TopicPartition};
-use protocol::message::{FetchedOffsets, OffsetFetch, Payload};
+use protocol::message::{FetchedOffsets, LeaderEpochs, OffsetFetch, Payload};
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 
@@ -103,6 +103,7 @@ impl Reader {
         &mut self,
         request: u64,
         result: &Result<FetchedOffsets, KafkaError>,
+        leader_epochs: &LeaderEpochs,
         outbox: &mut Outbox,
     ) {
         let is_ours = |lookup: &mut Lookup| lookup.request == Some(request);
@@ -111,7 +112,7 @@ impl Reader {
         match result {
             Ok(offsets) => {
                 for (partition, found) in offsets {
-                    self.offset_fetched(partition, found, outbox);
+                    self.offset_fetched(partition, found, leader_epochs.get(partition).copied(), outbox);
                 }
             }
             Err(error) => self.offset_fetch_failed(error, outbox),
@@ -122,15 +123,15 @@ impl Reader {
         &mut self,
         partition: &TopicPartition,
         found: &Result<Option<u64>, KafkaError>,
+        leader_epoch: Option<u32>,
         outbox: &mut Outbox,
     ) {
-        let group = self.group();
         let Some(reading) = self.partitions.get_mut(partition) else { return };
         match found {
             Ok(Some(offset)) => {
                 if reading.position.is_none() && reading.reset.is_none() {
                     reading.position = Some(*offset);
-                    reading.epoch = outbox.post.commit_epochs.get(&group, partition, *offset);
+                    reading.epoch = leader_epoch;
                 }
                 self.inner_mut().commits.known.insert(partition.clone(), *offset);
             }

@@ -26,6 +26,7 @@ use runtime::queue::Timer;
 use runtime::rng::Stream;
 
 use super::Consumer;
+use crate::Bootstrap;
 use crate::alarm::Alarm;
 use crate::connections::{Backoff, Connections};
 use crate::consumer::plan::ConsumerPlan;
@@ -131,7 +132,7 @@ impl Reading {
 
 impl Reader {
     /// A reader that has not started.
-    pub fn new(number: u32, plan: ConsumerPlan) -> Reader {
+    pub fn new(number: u32, plan: ConsumerPlan, bootstrap: &Bootstrap) -> Reader {
         let age = plan.settings.metadata_age_max;
         let mut metadata = Metadata::new(age, Duration::ZERO, NEVER_IDLE, RETRY.first, RETRY.longest);
         metadata.tries_missing = plan.settings.member.library == Library::Java;
@@ -139,7 +140,7 @@ impl Reader {
             number,
             process: ClientProcess::Running,
             metadata,
-            connections: Connections::new(RECONNECT, Stream::new(plan.seed, "reconnect", &plan.name)),
+            connections: Connections::new(bootstrap, RECONNECT, Stream::new(plan.seed, "reconnect", &plan.name)),
             jitter: Stream::new(plan.seed, "backoff", &plan.name),
             partitions: BTreeMap::new(),
             fetching: BTreeMap::new(),
@@ -233,7 +234,7 @@ impl Reader {
 
     pub(super) fn refresh_metadata(&mut self, outbox: &mut Outbox) {
         let Some((_, reason)) = self.metadata.due().filter(|(at, _)| *at <= outbox.now()) else { return };
-        let Some(broker) = self.connections.choose(&outbox.post.brokers, outbox.now()) else { return };
+        let Some(broker) = self.connections.choose(outbox.now()) else { return };
         let payload = Payload::Metadata { creates: self.topics_to_create(), sender: Target::Consumer(self.number) };
         let id = self.send(Api::Metadata, broker, payload, true, outbox);
         self.metadata.sent(id, reason, broker, outbox.now() + REQUEST_TIMEOUT);
@@ -413,7 +414,7 @@ impl Reader {
         }
         if self.consumer.is_some() {
             self.coordinator_disconnected(broker, outbox);
-            if outbox.post.brokers.iter().all(|broker| !self.connections.may_send(*broker, outbox.now())) {
+            if self.connections.all_unavailable(outbox.now()) {
                 self.membership_rebootstrapped();
             }
         }

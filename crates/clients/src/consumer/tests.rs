@@ -52,7 +52,7 @@ fn member_of(topic: &str, more: &str) -> Stand<Member> {
     );
     let scenario: Scenario = toml::from_str(&text).unwrap();
     let plan = ConsumerPlan::new(&scenario.consumers[0], "consumer", scenario.seed).unwrap();
-    let mut stand = Stand::new(Member(Reader::new(0, plan)));
+    let mut stand = Stand::new(Member(Reader::new(0, plan, &crate::stand::bootstrap())));
     stand.act(|member, outbox| member.0.wake(Timer::Start, outbox));
     stand
 }
@@ -111,7 +111,7 @@ impl Coordinator {
             Payload::OffsetFetch(fetch) => {
                 let partitions = fetch.partitions.clone().unwrap_or_default();
                 let offsets = partitions.into_iter().map(|partition| (partition, Ok(Some(7)))).collect();
-                Payload::OffsetFetchAnswer { request, result: Ok(offsets) }
+                Payload::OffsetFetchAnswer { request, result: Ok(offsets), leader_epochs: Default::default() }
             }
             Payload::OffsetCommit(commit) => {
                 let results = commit.offsets.iter().map(|(partition, _)| (partition.clone(), Ok(()))).collect();

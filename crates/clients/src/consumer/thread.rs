@@ -320,7 +320,7 @@ impl Reader {
         let mut done = if work.until <= now { u64::MAX } else { now.since(work.started).0 / each.max(1) };
         for (partition, first, end, count) in work.parts {
             let until = if done >= count { end } else { first + done };
-            outbox.post.processed.mark(&group, &partition, first, until);
+            outbox.mark_processed(&group, &partition, first, until);
             done = done.saturating_sub(count);
         }
     }

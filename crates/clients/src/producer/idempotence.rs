@@ -363,7 +363,7 @@ impl Producer {
         let now = outbox.now();
         let needs_one = |own: &&mut Idempotence| own.identity.is_none() && own.asked.is_none() && own.not_before <= now;
         let Some(own) = self.idempotence.as_mut().filter(needs_one) else { return };
-        let Some(broker) = self.connections.choose(&outbox.post.brokers, outbox.now()) else { return };
+        let Some(broker) = self.connections.choose(outbox.now()) else { return };
         let payload = Payload::InitProducerId(InitProducerId {
             transactional_id: None,
             timeout: Duration::ZERO,

@@ -37,6 +37,7 @@ use runtime::rng::{PartitionerSource, Stream};
 
 use super::Outgoing;
 use super::partitioning::KeyMemories;
+use crate::Bootstrap;
 use crate::alarm::Alarm;
 use crate::connections::Backoff;
 use crate::librdkafka::errors;
@@ -105,7 +106,7 @@ pub struct Librdkafka {
 
 impl Librdkafka {
     /// A producer that has not started.
-    pub fn new(number: u32, plan: Rc<ProducerPlan>, seed: u64) -> Librdkafka {
+    pub fn new(number: u32, plan: Rc<ProducerPlan>, bootstrap: &Bootstrap, seed: u64) -> Librdkafka {
         let shared = &plan.settings;
         let settings = Settings::new(shared, &plan.configs);
         let random = match plan.random_start {
@@ -117,7 +118,7 @@ impl Librdkafka {
             number,
             state: ProducerState::Ready,
             started: Time::ZERO,
-            brokers: Brokers::new(backoff, Stream::new(seed, "reconnect", &plan.name)),
+            brokers: Brokers::new(Rc::clone(&bootstrap.brokers), backoff, Stream::new(seed, "reconnect", &plan.name)),
             probes: BTreeMap::new(),
             topics: BTreeMap::new(),
             query: Query::new(plan.metadata_age),

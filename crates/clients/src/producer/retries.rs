@@ -207,7 +207,7 @@ impl Producer {
 
     fn disconnected(&mut self, outbox: &mut Outbox) {
         // What was sent behind the request that found the break has gone the same way.
-        self.connected_since = outbox.post.messages;
+        self.connected_since = outbox.next_message_id();
         for broker in self.connections.open() {
             self.lose_connection(broker, None, outbox);
         }

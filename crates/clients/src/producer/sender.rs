@@ -40,7 +40,7 @@ impl Producer {
     /// Asks for metadata if a refresh is due and a broker can be asked.
     pub(super) fn refresh_metadata(&mut self, outbox: &mut Outbox) {
         let Some((_, reason)) = self.metadata.due().filter(|(at, _)| *at <= outbox.now()) else { return };
-        let Some(broker) = self.connections.choose(&outbox.post.brokers, outbox.now()) else { return };
+        let Some(broker) = self.connections.choose(outbox.now()) else { return };
         let payload = Payload::Metadata { creates: self.metadata.wanted(), sender: Target::Producer(self.number) };
         let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
         let id = outbox.send(Parcel::request(Api::Metadata, self.node(), to, target, payload, true));

@@ -42,7 +42,7 @@ impl Client for Producer {
 }
 
 fn producer(client: &str, configs: &[(&str, &str)]) -> Stand<Producer> {
-    let mut stand = Stand::new(Producer::new(0, producer_plan(client, configs), 1));
+    let mut stand = Stand::new(Producer::new(0, producer_plan(client, configs), &crate::stand::bootstrap(), 1));
     stand.act(|producer, outbox| producer.start(outbox));
     stand.act(|producer, outbox| producer.run(outbox));
     stand

@@ -144,7 +144,7 @@ impl ShareConsumer {
         if !self.coordinator.may_ask(now) || self.topics.is_empty() {
             return false;
         }
-        let Some(broker) = self.connections.choose(&outbox.post.brokers, now) else { return false };
+        let Some(broker) = self.connections.choose(now) else { return false };
         let key = self.plan.member.settings.member.group.clone().unwrap_or_default();
         let asked = FindCoordinator { kind: CoordinatorKind::Group, key, sender: self.target() };
         let request = self.send(Api::FindCoordinator, broker, Payload::FindCoordinator(asked), outbox);

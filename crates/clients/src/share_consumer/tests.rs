@@ -48,7 +48,7 @@ fn started(mode: &str, line: &str) -> Stand<Member> {
     );
     let scenario: Scenario = toml::from_str(&text).unwrap();
     let plan = Rc::new(ShareConsumerPlan::new(&scenario.share_consumers[0], "consumer", scenario.seed).unwrap());
-    let mut stand = Stand::new(Member(ShareConsumer::new(0, plan)));
+    let mut stand = Stand::new(Member(ShareConsumer::new(0, plan, &crate::stand::bootstrap())));
     stand.act(|member, outbox| member.0.wake(Timer::Start, outbox));
     stand
 }

@@ -8,7 +8,6 @@ use std::rc::Rc;
 
 use protocol::command::{Outcome, PartitionName, PartitionOutcome, Status};
 use protocol::error::KafkaError;
-use protocol::event::EventKind;
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
 use protocol::share::{AcknowledgeType, DeliveredRecord, ShareEvent};
@@ -205,8 +204,7 @@ impl ShareConsumer {
         }
         if let Some(command) = command {
             let outcome = Outcome { status: Status::Done, delivered: records, ..Outcome::pending(command) };
-            outbox.post.outcomes.insert(command, outcome.clone());
-            outbox.emit(EventKind::CommandFinished { outcome: outcome.into() });
+            outbox.finish_with(outcome);
         }
         Turn::GoesOn
     }

@@ -47,7 +47,9 @@ pub fn refused(request: &Payload, id: u64, error: &KafkaError) -> Payload {
             let all = asked.offsets.iter().map(|(partition, _)| partition);
             Payload::OffsetCommitAnswer { request: id, results: all_failed(all, &error) }
         }
-        Payload::OffsetFetch(_) => Payload::OffsetFetchAnswer { request: id, result: Err(error) },
+        Payload::OffsetFetch(_) => {
+            Payload::OffsetFetchAnswer { request: id, result: Err(error), leader_epochs: Default::default() }
+        }
         Payload::ConsumerGroupHeartbeat(_) => Payload::ConsumerGroupHeartbeatAnswer { request: id, result: Err(error) },
         Payload::DeleteGroup(_) => Payload::DeleteGroupAnswer { request: id, result: Err(error) },
         Payload::OffsetDelete(_) => Payload::OffsetDeleteAnswer { request: id, result: Err(error) },

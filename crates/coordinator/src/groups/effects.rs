@@ -13,7 +13,7 @@ use config::view::ConfigView;
 use protocol::error::KafkaError;
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
-use protocol::message::{ClusterImage, Payload};
+use protocol::message::{ClusterImage, LeaderEpochs, Payload};
 use protocol::record::internal::InternalRecord;
 use protocol::time::{Duration, Time};
 
@@ -22,6 +22,8 @@ use protocol::time::{Duration, Time};
 pub struct Effects {
     /// Records in the order in which they are written; none writes nothing. Offsets are `InternalRecord::Offset`.
     pub records: Vec<InternalRecord>,
+    /// Leader epochs for the offsets among the records.
+    pub leader_epochs: LeaderEpochs,
     /// What happened.
     pub events: Vec<GroupEvent>,
     /// Who is answered, with what, once the records are committed.

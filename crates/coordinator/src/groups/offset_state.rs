@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use super::records;
 use protocol::batch::Batch;
 use protocol::ids::{Name, TopicPartition};
 use protocol::record::internal::{GroupRecord, InternalRecord, OffsetRecord};
@@ -24,6 +25,7 @@ type OffsetKey = (Name, TopicPartition);
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Committed {
     pub offset: u64,
+    pub leader_epoch: Option<u32>,
     written: u64,
     /// When it was committed.
     pub at: Time,
@@ -78,7 +80,7 @@ impl OffsetState {
                     match record.internal.as_deref() {
                         Some(InternalRecord::Offset(content)) => {
                             groups.insert(Rc::clone(&content.group));
-                            self.take(content, offset, record.timestamp, producer);
+                            self.take(content, records::leader_epoch(record), offset, record.timestamp, producer);
                         }
                         Some(InternalRecord::Group(GroupRecord::OffsetRemoved { group, partition })) => {
                             self.remove(group, partition);
@@ -91,9 +93,16 @@ impl OffsetState {
         groups
     }
 
-    fn take(&mut self, record: &OffsetRecord, written: u64, at: Time, producer: Option<u64>) {
+    fn take(
+        &mut self,
+        record: &OffsetRecord,
+        leader_epoch: Option<u32>,
+        written: u64,
+        at: Time,
+        producer: Option<u64>,
+    ) {
         let key = (Rc::clone(&record.group), record.partition.clone());
-        let committed = Committed { offset: record.offset, written, at };
+        let committed = Committed { offset: record.offset, leader_epoch, written, at };
         match producer {
             Some(producer) => self.pending.entry(producer).or_default().insert(key, committed),
             None => self.committed.insert(key, committed),
@@ -148,7 +157,7 @@ mod tests {
                 "w" => {
                     let offset = words[2].parse().unwrap();
                     let record = OffsetRecord { group: "g".into(), partition: partition.clone(), offset };
-                    state.take(&record, written, Time::ZERO, Some(producer));
+                    state.take(&record, None, written, Time::ZERO, Some(producer));
                 }
                 "c" => state.end(producer, MarkerKind::Commit),
                 _ => state.end(producer, MarkerKind::Abort),

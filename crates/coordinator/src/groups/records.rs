@@ -14,15 +14,25 @@ use protocol::record::internal::{
 };
 
 use crate::transactions::state_record::Writer;
+use protocol::message::LeaderEpochs;
+
+/// Precedes the leader epoch in the value of an offset's record. `OffsetRecord` is released and cannot get a field.
+const LEADER_EPOCH: &str = ", leader epoch ";
+
+/// The leader epoch in the record of a committed offset.
+pub(super) fn leader_epoch(record: &Record) -> Option<u32> {
+    record.value.as_ref()?.split_once(LEADER_EPOCH)?.1.parse().ok()
+}
 
 /// A record with its content.
-pub fn record(content: InternalRecord, writer: Writer) -> Rc<Record> {
+pub fn record(content: InternalRecord, leader_epochs: &LeaderEpochs, writer: Writer) -> Rc<Record> {
     let (key, key_text, value) = match &content {
         InternalRecord::Offset(offset) => {
             // Version, offset, leader epoch, empty metadata, timestamp, no tags.
             let size = 2 + 8 + 4 + 1 + 8 + 1;
             let (key, text) = offset_key(&offset.group, &offset.partition);
-            (key, text, Some((format!("offset {}", offset.offset), size)))
+            let epoch = leader_epochs.get(&offset.partition).map(|epoch| format!("{LEADER_EPOCH}{epoch}"));
+            (key, text, Some((format!("offset {}{}", offset.offset, epoch.unwrap_or_default()), size)))
         }
         InternalRecord::Group(group) => {
             let (key, text) = group_key(group);

@@ -137,6 +137,7 @@ fn commit(slot: &mut Slot, asker: Asker, asked: &OffsetCommit, context: &GroupCo
             InternalRecord::Offset(OffsetRecord { group, partition, offset: *offset })
         };
         effects.records.extend(known.iter().map(record));
+        effects.leader_epochs.clone_from(&asked.leader_epochs);
         let (broker, group) = (context.broker, Rc::clone(&asked.group));
         effects.events.push(GroupEvent::OffsetsCommitted { broker, group, offsets: known });
     }

@@ -55,7 +55,7 @@ impl Simulation {
         self.post.cause = None;
         let mut outbox = self.post.open(self.moment, trace);
         outbox.emit_cause(EventKind::CommandApplied { number, command: Rc::new(command.clone()) });
-        outbox.post.cause = outbox.cause;
+        self.post.cause = outbox.cause;
         match act {
             Act::Admin(request) => self.admin.request(request, number, &mut outbox),
             Act::Raw(request) => self.admin.raw_request(request, number, &mut outbox),
@@ -164,7 +164,8 @@ impl Simulation {
     /// Adds a producer that starts at this instant.
     pub(super) fn add_producer(&mut self, plan: Rc<ProducerPlan>) -> u32 {
         let number = self.producers.len() as u32;
-        self.producers.push(Producer::new(number, plan, self.plan.cluster.seed));
+        self.producers.push(Producer::new(number, plan, &self.bootstrap, self.plan.cluster.seed));
+        self.report_cut_links();
         self.post.start(self.moment.time, Target::Producer(number));
         number
     }
@@ -173,7 +174,7 @@ impl Simulation {
     pub(super) fn add_consumer(&mut self, plan: Rc<ConsumerPlan>) {
         self.add_pipeline(&plan);
         let number = self.readers.len() as u32;
-        self.readers.push(Reader::new(number, (*plan).clone()));
+        self.readers.push(Reader::new(number, (*plan).clone(), &self.bootstrap));
         let start = self.moment.time + plan.start;
         self.post.start(start, Target::Consumer(number));
     }
@@ -215,12 +216,22 @@ impl Simulation {
         }
     }
 
+    /// Lets each producer know which brokers would not respond to an attempt to connect.
+    pub(super) fn report_cut_links(&mut self) {
+        for producer in &mut self.producers {
+            let node = producer.node();
+            let is_cut = |id: &u32| self.post.links.is_cut(&node, &NodeId::Broker { id: *id });
+            producer.set_unreachable(self.post.brokers.iter().copied().filter(is_cut).collect());
+        }
+    }
+
     /// A link is cut, healed or slowed down.
     /// Simplified: followers fetch again as soon as a cut link is restored. In Kafka the connection can take up to
     /// `replica.socket.timeout.ms` to recover.
     fn set_link(&mut self, from: &End, to: &End, state: LinkState, trace: &mut Vec<Event>) {
         let before = self.post.links.state(&from.node, &to.node);
         self.post.links.set(&from.node, &to.node, state);
+        self.report_cut_links();
         let mut outbox = self.post.open(self.moment, trace);
         if before != state {
             let (from, to) = (from.node.clone(), to.node.clone());

@@ -21,7 +21,13 @@ impl Simulation {
     pub(super) fn add_pipeline(&mut self, consumer: &ConsumerPlan) {
         let Some(plan) = &consumer.pipeline else { return };
         let producer = self.producers.len() as u32;
-        self.producers.push(Producer::new(producer, Rc::clone(&plan.producer), self.plan.cluster.seed));
+        self.producers.push(Producer::new(
+            producer,
+            Rc::clone(&plan.producer),
+            &self.bootstrap,
+            self.plan.cluster.seed,
+        ));
+        self.report_cut_links();
         self.post.start(self.moment.time + consumer.start, Target::Producer(producer));
         self.pipelines.push(Pipeline::new(self.readers.len() as u32, producer, plan.clone()));
     }

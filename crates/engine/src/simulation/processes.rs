@@ -224,7 +224,7 @@ impl Simulation {
         }
         let mut outbox = self.post.open(self.moment, trace);
         if self.admin.waits_for(id) {
-            let at = now + outbox.post.delay;
+            let at = now + self.plan.cluster.delay;
             outbox.wake(Target::Admin, at, Timer::Disconnected { broker: id });
         }
         for broker in &mut self.brokers {

@@ -25,7 +25,7 @@ impl Simulation {
     pub(super) fn add_share_consumer(&mut self, plan: Rc<ShareConsumerPlan>) {
         let number = self.shares.len() as u32;
         let start = self.moment.time + plan.start;
-        self.shares.push(ShareConsumer::new(number, plan));
+        self.shares.push(ShareConsumer::new(number, plan, &self.bootstrap));
         self.post.start(start, Target::Share(number));
     }
 

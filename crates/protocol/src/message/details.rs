@@ -282,7 +282,7 @@ impl MessageDetails {
                         .optional("assignment", member.assignment.as_ref().map(listed));
                 }
             }
-            Payload::OffsetFetchAnswer { request, result: Ok(offsets) } => {
+            Payload::OffsetFetchAnswer { request, result: Ok(offsets), .. } => {
                 self.partitions(*request, offsets.iter(), |offset| offset.map_or("-1".to_owned(), |it| it.to_string()));
             }
             _ => {}
@@ -316,7 +316,7 @@ impl MessageDetails {
             Payload::ShareAcknowledgeAnswer { request, result }
             | Payload::ShareOffsetsAnswer { request, result }
             | Payload::OffsetDeleteAnswer { request, result } => _ = self.result(*request, result),
-            Payload::OffsetFetchAnswer { request, result: result @ Err(_) } => _ = self.result(*request, result),
+            Payload::OffsetFetchAnswer { request, result: result @ Err(_), .. } => _ = self.result(*request, result),
             Payload::LeaveGroupAnswer { request, result } => _ = self.result(*request, result),
             Payload::ShareFetchAnswer { request, result } => _ = self.result(*request, result),
             Payload::ShareStateAnswer { request, result } => _ = self.result(*request, result),

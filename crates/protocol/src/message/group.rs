@@ -3,6 +3,7 @@
 //! Generations, member epochs and sizes are Kafka's own. Follows the request schemas of Kafka 4.3.1; where
 //! Kafka sends opaque bytes between members, their content is here as it is.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::error::KafkaError;
@@ -116,8 +117,13 @@ pub struct OffsetCommit {
     pub member: Name,
     pub instance: Option<Name>,
     pub offsets: Vec<(TopicPartition, u64)>,
+    pub leader_epochs: LeaderEpochs,
     pub sender: Target,
 }
+
+/// The leader epochs of committed offsets, with which the next owner of a partition detects log truncation (KIP-320).
+/// An offset that the application or an operator chose has none.
+pub type LeaderEpochs = BTreeMap<TopicPartition, u32>;
 
 /// OffsetFetch.
 #[derive(Clone, Debug)]

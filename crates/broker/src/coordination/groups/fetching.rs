@@ -9,7 +9,7 @@ use coordinator::groups::group::Group;
 use coordinator::groups::serving;
 use protocol::error::KafkaError;
 use protocol::ids::TopicPartition;
-use protocol::message::{FetchedOffsets, OffsetFetch, Payload};
+use protocol::message::{FetchedOffsets, LeaderEpochs, OffsetFetch, Payload};
 use runtime::outbox::Outbox;
 
 use crate::Broker;
@@ -26,7 +26,16 @@ impl Broker {
         match self.fetched(partition, asked) {
             Ok(offsets) => {
                 let error = offsets.iter().find_map(|(_, offset)| offset.as_ref().err().cloned());
-                send_answer(&asker, Payload::OffsetFetchAnswer { request, result: Ok(offsets) }, error, outbox);
+                let mut leader_epochs = LeaderEpochs::new();
+                for (known, committed) in self.groups.partitions[&partition].offsets.of(&asked.group) {
+                    leader_epochs.extend(committed.leader_epoch.map(|epoch| (known.clone(), epoch)));
+                }
+                send_answer(
+                    &asker,
+                    Payload::OffsetFetchAnswer { request, result: Ok(offsets), leader_epochs },
+                    error,
+                    outbox,
+                );
             }
             Err(error) => {
                 let payload = refused(&Payload::OffsetFetch(asked.clone()), request, &error);

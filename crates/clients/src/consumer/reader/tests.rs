@@ -35,7 +35,7 @@ fn reader(more: &str) -> Stand<Reader> {
     let text = format!("name = \"r\"\n[[consumer]]\nname = \"r\"\nassign = [\"t\"]\n{more}");
     let scenario: Scenario = toml::from_str(&text).unwrap();
     let plan = ConsumerPlan::new(&scenario.consumers[0], "consumer", scenario.seed).unwrap();
-    let mut stand = Stand::new(Reader::new(0, plan));
+    let mut stand = Stand::new(Reader::new(0, plan, &crate::stand::bootstrap()));
     stand.act(|reader, outbox| reader.wake(Timer::Start, outbox));
     stand
 }

@@ -4,6 +4,7 @@
 //! and waits for the response; the real library sends ApiVersions first.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use protocol::event::MessageView;
 use protocol::ids::NodeId;
@@ -41,6 +42,7 @@ struct Broker {
 /// All connections of one client.
 #[derive(Clone, Debug)]
 pub(super) struct Brokers {
+    bootstrap: Rc<[u32]>,
     known: BTreeMap<u32, Broker>,
     /// Requests of closed connections that brokers still read.
     readable: BTreeSet<u64>,
@@ -50,8 +52,8 @@ pub(super) struct Brokers {
 }
 
 impl Brokers {
-    pub fn new(backoff: Backoff, jitter: Stream) -> Brokers {
-        Brokers { known: BTreeMap::new(), readable: BTreeSet::new(), backoff, jitter, current: 0 }
+    pub fn new(bootstrap: Rc<[u32]>, backoff: Backoff, jitter: Stream) -> Brokers {
+        Brokers { bootstrap, known: BTreeMap::new(), readable: BTreeSet::new(), backoff, jitter, current: 0 }
     }
 
     /// Whether requests may leave for the broker.
@@ -60,8 +62,8 @@ impl Brokers {
     }
 
     /// A broker that is up: the one asked last, else the next id.
-    pub fn choose(&mut self, brokers: &[u32]) -> Option<u32> {
-        let up = brokers.iter().copied().filter(|broker| self.is_up(*broker));
+    pub fn choose(&mut self) -> Option<u32> {
+        let up = self.bootstrap.iter().copied().filter(|broker| self.is_up(*broker));
         let chosen = up.min_by_key(|broker| (*broker < self.current, *broker))?;
         self.current = chosen;
         Some(chosen)

@@ -63,7 +63,7 @@ impl Librdkafka {
         if self.is_asked(what) || self.txn.as_ref().is_some_and(|txn| txn.not_before > outbox.now()) {
             return;
         }
-        let Some(broker) = self.brokers.choose(&outbox.post.brokers) else { return };
+        let Some(broker) = self.brokers.choose() else { return };
         let payload = Payload::FindCoordinator(FindCoordinator { kind, key, sender: Target::Producer(self.number) });
         self.ask(what, Api::FindCoordinator, broker, None, payload, outbox);
     }

@@ -98,7 +98,7 @@ impl Librdkafka {
         let transactional_id = self.settings.transactional_id.clone();
         let broker = match &transactional_id {
             Some(_) => self.coordinator(outbox),
-            None => self.brokers.choose(&outbox.post.brokers),
+            None => self.brokers.choose(),
         };
         let Some(broker) = broker else { return };
         let timeout = match transactional_id {

@@ -30,7 +30,7 @@ impl Client for Librdkafka {
 }
 
 fn producer(configs: &[(&str, &str)]) -> Stand<Librdkafka> {
-    let mut stand = Stand::new(Librdkafka::new(0, producer_plan("librdkafka", configs), 1));
+    let mut stand = Stand::new(Librdkafka::new(0, producer_plan("librdkafka", configs), &crate::stand::bootstrap(), 1));
     stand.act(|producer, outbox| producer.start(outbox));
     stand
 }

@@ -91,7 +91,7 @@ impl Librdkafka {
     pub(super) fn lose_connection(&mut self, broker: u32, reason: &str, is_read: bool, outbox: &mut Outbox) {
         let lost = self.requests.ids_at(broker);
         let unread: &[u64] = if is_read { &lost } else { &[] };
-        self.brokers.broke(broker, unread, outbox.post.messages, outbox.now());
+        self.brokers.broke(broker, unread, outbox.next_message_id(), outbox.now());
         self.query.lost(broker);
         self.query.want(RefreshReason::Error);
         self.probes.retain(|_, (other, _)| *other != broker);

@@ -145,7 +145,7 @@ impl Librdkafka {
             return;
         }
         let Some((_, reason)) = self.query.due().filter(|(at, _)| *at <= now) else { return };
-        let Some(broker) = self.brokers.choose(&outbox.post.brokers) else { return };
+        let Some(broker) = self.brokers.choose() else { return };
         let request = self.send_metadata(broker, outbox);
         let deadline = now + self.settings.socket_timeout;
         let query = &mut self.query;

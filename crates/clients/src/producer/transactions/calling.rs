@@ -80,7 +80,7 @@ impl Producer {
         let took = outbox.now().since(began);
         let total = match call {
             Call::InitTransactions => {
-                own.learn_version(outbox.post.transaction_version, true);
+                own.learn_version(self.transaction_version, true);
                 &mut own.times.init
             }
             Call::SendOffsetsToTransaction => &mut own.times.send_offsets,
@@ -171,7 +171,7 @@ impl Producer {
         let named = identity.unwrap_or(NO_IDENTITY);
         own.add_new_partitions(named);
         let ask = Ask::EndTxn { end, identity: named, is_v2: own.is_v2 };
-        own.learn_version(outbox.post.transaction_version, false);
+        own.learn_version(self.transaction_version, false);
         let waiter = (!own.needs_bump).then_some(Waiter::Transition);
         own.requests.add(Request::new(ask, waiter));
         let mut operation = match end {

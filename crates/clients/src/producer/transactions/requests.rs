@@ -307,7 +307,7 @@ impl Producer {
                 own.has_met_coordinator |= kind == CoordinatorKind::Transaction;
                 broker
             }
-            None => match self.connections.choose(&outbox.post.brokers, now) {
+            None => match self.connections.choose(now) {
                 Some(broker) => broker,
                 None => {
                     own.requests.add(request);

@@ -23,7 +23,7 @@ use crate::stand::{Asked, Reply, Stand, error, image, producer_plan};
 
 fn producer(configs: &[(&str, &str)]) -> Stand<Producer> {
     let given: Vec<_> = [("transactional.id", "pay-1"), ("linger.ms", "0")].iter().chain(configs).copied().collect();
-    let mut stand = Stand::new(Producer::new(0, producer_plan("java", &given), 1));
+    let mut stand = Stand::new(Producer::new(0, producer_plan("java", &given), &crate::stand::bootstrap(), 1));
     stand.act(|producer, outbox| producer.start(outbox));
     stand
 }
@@ -187,7 +187,7 @@ fn in_version_2_leaders_add_partitions_and_every_end_raises_the_epoch() {
 #[test]
 fn in_version_1_the_client_adds_partitions_first_and_keeps_its_epoch() {
     let mut stand = producer(&[]);
-    stand.post_mut().transaction_version = 1;
+    stand.client.transaction_version = 1;
     let mut cluster = Cluster::new(false);
     call(&mut stand, 0, Calling::InitTransactions);
     stand.run(10, |asked| cluster.answer(&asked));
@@ -331,7 +331,7 @@ fn only_a_call_that_timed_out_may_be_made_again() {
 #[test]
 fn the_first_partition_is_added_again_after_20_ms() {
     let mut stand = producer(&[]);
-    stand.post_mut().transaction_version = 0;
+    stand.client.transaction_version = 0;
     let mut cluster = Cluster::new(false);
     call(&mut stand, 0, Calling::InitTransactions);
     call(&mut stand, 1, Calling::BeginTransaction);
@@ -486,7 +486,7 @@ fn a_coordinator_that_is_lost_is_looked_up_again() {
 #[test]
 fn in_version_1_an_error_costs_an_epoch() {
     let mut stand = producer(&[]);
-    stand.post_mut().transaction_version = 1;
+    stand.client.transaction_version = 1;
     let mut cluster = Cluster::new(false);
     call(&mut stand, 0, Calling::InitTransactions);
     call(&mut stand, 1, Calling::BeginTransaction);

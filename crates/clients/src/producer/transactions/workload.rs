@@ -144,7 +144,7 @@ impl Producer {
     fn build_again(&mut self, outbox: &mut Outbox) {
         let producer = Rc::clone(&self.plan.name);
         outbox.emit(EventKind::ProducerClosed { producer: Rc::clone(&producer) });
-        self.connected_since = outbox.post.messages;
+        self.connected_since = outbox.next_message_id();
         self.forget_sent();
         self.idempotence = Some(Idempotence::new(true));
         if let Some(id) = self.transactions.take().map(|own| Rc::clone(&own.id)) {

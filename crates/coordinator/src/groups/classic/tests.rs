@@ -222,7 +222,15 @@ fn request(verb: &str, words: &[&str], group: Option<&Group>) -> Payload {
         }
         "commit" => {
             let offsets = vec![(TopicPartition { topic: "t".into(), partition: 0 }, 5)];
-            Payload::OffsetCommit(OffsetCommit { group: group_name, generation, member, instance, offsets, sender })
+            Payload::OffsetCommit(OffsetCommit {
+                group: group_name,
+                generation,
+                member,
+                instance,
+                offsets,
+                leader_epochs: Default::default(),
+                sender,
+            })
         }
         other => panic!("{other}"),
     }
