@@ -10,7 +10,7 @@ use protocol::event::{EventKind, MessageView, RollReason};
 use protocol::ids::{Target, TopicPartition};
 use protocol::message::Payload;
 use protocol::time::Time;
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::rng::Stream;
 use storage::{Log, Roll};
 
@@ -73,9 +73,9 @@ impl Broker {
             low_watermark: result.as_ref().ok().copied(),
         };
         let payload =
-            Payload::AdminAnswer { request: message.id, result: result.map(|_| ()), partitions: vec![outcome] };
-        let parcel = Parcel::answer(message, Target::Admin, payload, true);
-        outbox.send(Parcel { error, ..parcel });
+            Payload::AdminResponse { request: message.id, result: result.map(|_| ()), partitions: vec![outcome] };
+        let outgoing = OutgoingMessage::response(message, Target::Admin, payload, true);
+        outbox.send(OutgoingMessage { error, ..outgoing });
     }
 
     fn delete_below(

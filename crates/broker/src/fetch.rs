@@ -10,7 +10,7 @@ use protocol::error::KafkaError;
 use protocol::event::{Api, BatchView, MessageView};
 use protocol::ids::{Name, NodeId, Target, TopicPartition};
 use protocol::message::{AdminRequest, EpochOffset, FetchedPartition, NewTopic, OffsetSpec, Payload};
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 
 use super::Broker;
@@ -187,12 +187,12 @@ impl Broker {
         let batches: Vec<BatchView> = found.iter().flat_map(views).collect();
         let bytes = batches.iter().map(|batch| u64::from(batch.size_bytes)).sum();
         let error = found.iter().find_map(|part| part.error.clone());
-        let answer = Payload::FetchAnswer { request: message.id, partitions: found };
-        let mut parcel = Parcel::answer(message, Target::Consumer(*sender), answer, true);
-        parcel.batches = batches;
-        parcel.error = error;
-        parcel.held_until = self.uplink.take(outbox.now(), outbox.now(), bytes);
-        outbox.send(parcel);
+        let answer = Payload::FetchResponse { request: message.id, partitions: found };
+        let mut outgoing = OutgoingMessage::response(message, Target::Consumer(*sender), answer, true);
+        outgoing.batches = batches;
+        outgoing.error = error;
+        outgoing.held_until = self.uplink.take(outbox.now(), outbox.now(), bytes);
+        outbox.send(outgoing);
     }
 
     /// A reader asks where logs begin or end.
@@ -219,9 +219,9 @@ impl Broker {
         };
         let offsets: Vec<_> = partitions.iter().map(|partition| (partition.clone(), offset(partition))).collect();
         let error = offsets.iter().find_map(|(_, offset)| offset.as_ref().err().cloned());
-        let payload = Payload::ListOffsetsAnswer { request: message.id, offsets };
-        let parcel = Parcel::answer(message, Target::Consumer(sender), payload, true);
-        outbox.send(Parcel { error, ..parcel });
+        let payload = Payload::ListOffsetsResponse { request: message.id, offsets };
+        let outgoing = OutgoingMessage::response(message, Target::Consumer(sender), payload, true);
+        outbox.send(OutgoingMessage { error, ..outgoing });
     }
 
     /// A client asks for topics and leaders.
@@ -231,8 +231,8 @@ impl Broker {
                 self.create_automatically(topic, outbox);
             }
         }
-        let payload = Payload::MetadataAnswer { request: message.id, image: Rc::clone(&self.image) };
-        outbox.send(Parcel::answer(message, sender, payload, true));
+        let payload = Payload::MetadataResponse { request: message.id, image: Rc::clone(&self.image) };
+        outbox.send(OutgoingMessage::response(message, sender, payload, true));
     }
 
     /// `auto.create.topics.enable`: the answer still says that the topic is unknown; the client asks again.
@@ -247,7 +247,7 @@ impl Broker {
         };
         let payload = Payload::Admin(AdminRequest::CreateTopic(topic));
         let (to, target) = (NodeId::Controller, Target::Controller);
-        outbox.send(Parcel::request(Api::CreateTopics, self.node(), to, target, payload, true));
+        outbox.send(OutgoingMessage::request(Api::CreateTopics, self.node(), to, target, payload, true));
     }
 }
 

@@ -10,9 +10,11 @@ use std::rc::Rc;
 use protocol::batch::Batch;
 use protocol::event::{Api, EventKind, MessageView};
 use protocol::ids::{NodeId, Target, TopicPartition};
-use protocol::message::{Payload, RemoteMetadata, ReplicaAnswer, ReplicaFetch, ReplicaFetchPartition, ReplicaFetched};
+use protocol::message::{
+    Payload, RemoteMetadata, ReplicaFetch, ReplicaFetchPartition, ReplicaFetched, ReplicaResponse,
+};
 use protocol::time::Time;
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 
 use super::Broker;
@@ -167,7 +169,7 @@ impl Broker {
         fetcher.sent = now;
         let (from, to) = (NodeId::Broker { id: self.id }, NodeId::Broker { id: leader });
         let target = outbox.broker_target(leader);
-        let id = outbox.send(Parcel::request(Api::Fetch, from, to, target, payload, is_once));
+        let id = outbox.send(OutgoingMessage::request(Api::Fetch, from, to, target, payload, is_once));
         fetcher.in_flight = Some(id);
     }
 
@@ -193,7 +195,7 @@ impl Broker {
                 continue;
             }
             let before = self.replicas.get(partition).map(|replica| replica.log.high_watermark);
-            let next = self.take_answer(partition, &fetched.answer, outbox);
+            let next = self.take_response(partition, &fetched.answer, outbox);
             if self.replicas.get(partition).map(|replica| replica.log.high_watermark) > before {
                 readable.push(partition.clone());
             }
@@ -224,13 +226,13 @@ impl Broker {
     }
 
     /// What a leader says about one partition.
-    fn take_answer(&mut self, partition: &TopicPartition, answer: &ReplicaAnswer, outbox: &mut Outbox) -> Next {
+    fn take_response(&mut self, partition: &TopicPartition, answer: &ReplicaResponse, outbox: &mut Outbox) -> Next {
         match answer {
-            ReplicaAnswer::Records { batches, high_watermark, log_start_offset, remote } => {
+            ReplicaResponse::Records { batches, high_watermark, log_start_offset, remote } => {
                 self.learn_remote(partition, remote, outbox);
                 self.append_fetched(partition, batches, *high_watermark, *log_start_offset, outbox)
             }
-            ReplicaAnswer::Diverging { epoch, end_offset } => {
+            ReplicaResponse::Diverging { epoch, end_offset } => {
                 let log = &self.replicas.get(partition).expect("what is followed is a replica").log;
                 let end = log.log_end_offset;
                 let to = match log.end_offset_for_epoch(*epoch) {
@@ -240,7 +242,7 @@ impl Broker {
                 };
                 self.truncate(partition, to, outbox)
             }
-            ReplicaAnswer::OutOfRange { log_start_offset, log_end_offset } => {
+            ReplicaResponse::OutOfRange { log_start_offset, log_end_offset } => {
                 let log = &self.replicas.get(partition).expect("what is followed is a replica").log;
                 if log.log_end_offset > *log_end_offset {
                     self.truncate(partition, *log_end_offset, outbox)
@@ -251,8 +253,8 @@ impl Broker {
                     Next::Later
                 }
             }
-            ReplicaAnswer::Failed(error) if error.error == "FENCED_LEADER_EPOCH" => Next::Never,
-            ReplicaAnswer::Failed(_) => Next::Later,
+            ReplicaResponse::Failed(error) if error.error == "FENCED_LEADER_EPOCH" => Next::Never,
+            ReplicaResponse::Failed(_) => Next::Later,
         }
     }
 

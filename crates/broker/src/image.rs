@@ -10,7 +10,7 @@ use runtime::outbox::Outbox;
 
 use super::Broker;
 use super::replica::{Leadership, Replica, Role};
-use super::settings::TopicSettings;
+use super::settings::TopicConfig;
 
 impl Broker {
     /// Takes over an image.
@@ -185,7 +185,7 @@ impl Broker {
     }
 
     fn configure_topic(&mut self, topic: &Name, image: &TopicImage) {
-        let settings = TopicSettings::new(&self.view(), image);
+        let settings = TopicConfig::new(&self.view(), image);
         self.topics.insert(Rc::clone(topic), settings);
     }
 

@@ -11,7 +11,7 @@ use protocol::ids::{NodeId, Target, TopicPartition};
 use protocol::message::{AlterPartition, ClusterImage, PartitionImage, Payload};
 use protocol::time::Duration;
 use protocol::transaction::TransactionEvent;
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 
 use super::Broker;
@@ -157,7 +157,8 @@ impl Broker {
             is_recovered: true,
         });
         let (from, to) = (self.node(), NodeId::Controller);
-        let id = outbox.send(Parcel::request(Api::AlterPartition, from, to, Target::Controller, payload, true));
+        let id =
+            outbox.send(OutgoingMessage::request(Api::AlterPartition, from, to, Target::Controller, payload, true));
         let replica = self.replicas.get_mut(partition).map(Rc::make_mut);
         let leadership = replica.and_then(|replica| replica.leadership_mut());
         if let Some(pending) = leadership.and_then(|leadership| leadership.pending.as_mut()) {
@@ -174,7 +175,7 @@ impl Broker {
 
     /// The controller's answer to a proposal. After most refusals the leader waits for the controller's next
     /// image, which tells why.
-    pub(super) fn alter_partition_answer(
+    pub(super) fn alter_partition_response(
         &mut self,
         request: u64,
         partition: &TopicPartition,

@@ -45,7 +45,7 @@ use partitions::PartitionMap;
 use produce::DelayedProduce;
 use replica::Replica;
 use session::Session;
-use settings::{BrokerSettings, TopicSettings};
+use settings::{BrokerConfig, TopicConfig};
 use share::Shares;
 use throttle::Throttle;
 use verification::Verifications;
@@ -68,8 +68,8 @@ pub struct Broker {
     preloads: Rc<Preloads>,
     /// When the first image of the cluster has arrived: a topic of the scenario that is made again later is empty.
     preloads_until: Time,
-    pub settings: Rc<BrokerSettings>,
-    topics: BTreeMap<Name, TopicSettings>,
+    pub settings: Rc<BrokerConfig>,
+    topics: BTreeMap<Name, TopicConfig>,
     /// Raised by the controller with every registration.
     pub broker_epoch: u64,
     /// A process that was started again has no epoch before the controller has registered it, and fetches nothing.
@@ -128,7 +128,7 @@ impl Broker {
     pub fn new(number: u32, broker: &BrokerPlan, plan: &ClusterPlan, preloads: Rc<Preloads>) -> Broker {
         let image = Rc::<ClusterImage>::default();
         let view = ConfigView { fixed: &plan.fixed, image: &image, broker: broker.id };
-        let settings = Rc::new(BrokerSettings::new(&view));
+        let settings = Rc::new(BrokerConfig::new(&view));
         Broker {
             id: broker.id,
             rack: broker.rack.as_deref().map(Name::from),
@@ -202,20 +202,20 @@ impl Broker {
             Payload::FindCoordinator(asked) => self.find_coordinator(message, asked, outbox),
             Payload::InitProducerId(asked) => self.init_producer_id(message, asked, outbox),
             Payload::WriteTxnMarkers { markers, sender } => self.write_markers(message, markers, *sender, outbox),
-            Payload::AddPartitionsToTxnAnswer { request, results } => {
+            Payload::AddPartitionsToTxnResponse { request, results } => {
                 self.partitions_added(message, *request, results, outbox);
             }
             Payload::AddPartitionsToTxn(asked) => self.add_partitions(message, asked, outbox),
             Payload::AddOffsetsToTxn(asked) => self.add_offsets(message, asked, outbox),
             Payload::TxnOffsetCommit(asked) => self.commit_offsets(message, asked, outbox),
             Payload::EndTxn(asked) => self.end_txn(message, asked, outbox),
-            Payload::WriteTxnMarkersAnswer { request, results } => self.markers_answered(*request, results, outbox),
+            Payload::WriteTxnMarkersResponse { request, results } => self.markers_answered(*request, results, outbox),
             Payload::Fetch { .. } => self.fetch(message, payload, outbox),
             Payload::ListOffsets { partitions, at, sender } => {
                 self.list_offsets(message, partitions, *at, *sender, outbox);
             }
             Payload::ReplicaFetch(fetch) => self.replica_fetch(message, fetch, outbox),
-            Payload::ReplicaFetchAnswer { request, partitions } => {
+            Payload::ReplicaFetchResponse { request, partitions } => {
                 self.replica_fetched(message, *request, partitions, outbox);
             }
             Payload::JoinGroup(_)
@@ -233,11 +233,11 @@ impl Broker {
             Payload::ShareFetch(asked) => self.share_fetch(message, asked, outbox),
             Payload::ShareAcknowledge(asked) => self.share_acknowledge(message, asked, outbox),
             Payload::ShareState(asked) => self.share_state_request(message, asked, outbox),
-            Payload::ShareStateAnswer { request, result } => self.share_state_answered(*request, result, outbox),
-            Payload::AlterPartitionAnswer { request, partition, result } => {
-                self.alter_partition_answer(*request, partition, result, outbox);
+            Payload::ShareStateResponse { request, result } => self.share_state_answered(*request, result, outbox),
+            Payload::AlterPartitionResponse { request, partition, result } => {
+                self.alter_partition_response(*request, partition, result, outbox);
             }
-            Payload::BrokerRegistrationAnswer { broker_epoch } => {
+            Payload::BrokerRegistrationResponse { broker_epoch } => {
                 self.broker_epoch = *broker_epoch;
                 self.awaits_epoch = false;
                 self.send_fetches(outbox);
@@ -305,7 +305,7 @@ impl Broker {
 
     /// Settings may have changed.
     fn resolve_settings(&mut self, now: Time) {
-        let settings = BrokerSettings::new(&self.view());
+        let settings = BrokerConfig::new(&self.view());
         let (after, every) = (settings.producer_expiration, settings.producer_check_interval);
         let is_new = (after, every) != (self.settings.producer_expiration, self.settings.producer_check_interval);
         for replica in self.replicas.values_mut().filter(|_| is_new) {

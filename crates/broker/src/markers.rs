@@ -15,7 +15,7 @@ use runtime::outbox::Outbox;
 use storage::markers::Marker;
 
 use super::Broker;
-use super::produce::{ProduceResult, WaitingAnswer, not_leader};
+use super::produce::{ProduceResult, WaitingResponse, not_leader};
 
 /// Markers of one run in one request that are told apart.
 const MARKERS_PER_REQUEST: u64 = 1 << 16;
@@ -55,7 +55,15 @@ impl Broker {
         self.complete_fetches(&readable, outbox);
         let asked = markers.iter().map(|markers| markers.partitions.clone()).collect();
         let timeout = self.settings.request_timeout;
-        self.answer_when_replicated(message, sender, WaitingAnswer::Markers(asked), results, waiting, timeout, outbox);
+        self.answer_when_replicated(
+            message,
+            sender,
+            WaitingResponse::Markers(asked),
+            results,
+            waiting,
+            timeout,
+            outbox,
+        );
     }
 
     /// Appends one marker; its offset.

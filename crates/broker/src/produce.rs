@@ -13,7 +13,7 @@ use protocol::message::{Acks, Payload, Produce, ProduceBatch, ProducerIdentity};
 use protocol::record::Record;
 use protocol::time::{Duration, Time};
 use protocol::transaction::TransactionEvent;
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 use storage::Verified;
 
@@ -31,7 +31,7 @@ pub(super) type ProduceResult = Result<Option<u64>, KafkaError>;
 pub(crate) struct DelayedProduce {
     message: Rc<MessageView>,
     sender: Target,
-    answer: WaitingAnswer,
+    answer: WaitingResponse,
     results: Vec<ProduceResult>,
     /// Batches that still wait: their place in the request, and where they belong.
     waiting: Vec<(u32, TopicPartition)>,
@@ -40,7 +40,7 @@ pub(crate) struct DelayedProduce {
 
 /// Which answer a request waits for.
 #[derive(Clone, Debug)]
-pub(super) enum WaitingAnswer {
+pub(super) enum WaitingResponse {
     /// Of Produce.
     Produce,
     /// Of WriteTxnMarkers, with the partitions of each transaction.
@@ -91,7 +91,7 @@ impl Broker {
         if *acks == Acks::None {
             return;
         }
-        self.answer_when_replicated(message, *sender, WaitingAnswer::Produce, results, waiting, *timeout, outbox);
+        self.answer_when_replicated(message, *sender, WaitingResponse::Produce, results, waiting, *timeout, outbox);
     }
 
     /// Answers a request once nothing of it waits for the high watermark any more.
@@ -100,7 +100,7 @@ impl Broker {
         &mut self,
         message: &Rc<MessageView>,
         sender: Target,
-        kind: WaitingAnswer,
+        kind: WaitingResponse,
         results: Vec<ProduceResult>,
         waiting: Vec<(u32, TopicPartition)>,
         timeout: Duration,
@@ -312,18 +312,18 @@ pub(super) fn not_leader() -> KafkaError {
 fn answer(
     message: &MessageView,
     sender: Target,
-    kind: WaitingAnswer,
+    kind: WaitingResponse,
     results: Vec<ProduceResult>,
     outbox: &mut Outbox,
 ) {
     let error = results.iter().find_map(|result| result.as_ref().err().cloned());
     let request = message.id;
     let payload = match kind {
-        WaitingAnswer::Produce => Payload::ProduceAnswer { request, results },
-        WaitingAnswer::Markers(asked) => {
-            Payload::WriteTxnMarkersAnswer { request, results: by_transaction(asked, results) }
+        WaitingResponse::Produce => Payload::ProduceResponse { request, results },
+        WaitingResponse::Markers(asked) => {
+            Payload::WriteTxnMarkersResponse { request, results: by_transaction(asked, results) }
         }
     };
-    let parcel = Parcel::answer(message, sender, payload, true);
-    outbox.send(Parcel { error, ..parcel });
+    let outgoing = OutgoingMessage::response(message, sender, payload, true);
+    outbox.send(OutgoingMessage { error, ..outgoing });
 }

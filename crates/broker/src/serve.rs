@@ -8,8 +8,8 @@ use std::rc::Rc;
 use protocol::batch::Batch;
 use protocol::event::{BatchView, MessageView};
 use protocol::ids::{Target, TopicPartition};
-use protocol::message::{Payload, ReplicaAnswer, ReplicaFetched};
-use runtime::outbox::{Outbox, Parcel};
+use protocol::message::{Payload, ReplicaFetched, ReplicaResponse};
+use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 
 use super::Broker;
@@ -129,18 +129,18 @@ impl Broker {
     ) {
         let mut views: Vec<BatchView> = Vec::new();
         for fetched in &told {
-            if let ReplicaAnswer::Records { batches, .. } = &fetched.answer {
+            if let ReplicaResponse::Records { batches, .. } = &fetched.answer {
                 views.extend(batches.iter().map(|batch| batch.view(&fetched.partition)));
             }
         }
         let bytes = views.iter().map(|view| u64::from(view.size_bytes)).sum();
         let protocol::ids::NodeId::Broker { id } = message.from else { panic!("followers are brokers") };
         let is_notable = is_once || !views.is_empty();
-        let payload = Payload::ReplicaFetchAnswer { request: message.id, partitions: told };
-        let mut parcel = Parcel::answer(message, outbox.broker_target(id), payload, is_notable);
-        parcel.batches = views;
-        parcel.held_until = self.uplink.take(outbox.now(), outbox.now(), bytes);
-        outbox.send(parcel);
+        let payload = Payload::ReplicaFetchResponse { request: message.id, partitions: told };
+        let mut outgoing = OutgoingMessage::response(message, outbox.broker_target(id), payload, is_notable);
+        outgoing.batches = views;
+        outgoing.held_until = self.uplink.take(outbox.now(), outbox.now(), bytes);
+        outbox.send(outgoing);
     }
 }
 
@@ -188,5 +188,5 @@ fn tell(
     followed.told_log_start = log_start_offset;
     let remote = replica.log.remote();
     followed.told_remote_end = replica.log.remote_end();
-    ReplicaFetched { partition, answer: ReplicaAnswer::Records { batches, high_watermark, log_start_offset, remote } }
+    ReplicaFetched { partition, answer: ReplicaResponse::Records { batches, high_watermark, log_start_offset, remote } }
 }

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use protocol::error::KafkaError;
 use protocol::event::MessageView;
 use protocol::ids::{Target, TopicPartition};
-use protocol::message::{ReplicaAnswer, ReplicaFetch, ReplicaFetchPartition, ReplicaFetched};
+use protocol::message::{ReplicaFetch, ReplicaFetchPartition, ReplicaFetched, ReplicaResponse};
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
@@ -164,8 +164,8 @@ impl Broker {
         self.serve(fetch.replica, occasion, outbox);
     }
 
-    fn check_replica_fetch(&self, follower: u32, asked: &ReplicaFetchPartition) -> Result<(), ReplicaAnswer> {
-        let failed = |error: KafkaError| Err(ReplicaAnswer::Failed(error));
+    fn check_replica_fetch(&self, follower: u32, asked: &ReplicaFetchPartition) -> Result<(), ReplicaResponse> {
+        let failed = |error: KafkaError| Err(ReplicaResponse::Failed(error));
         let Some(replica) = self.replicas.get(&asked.partition) else {
             return failed(self.not_hosted(&asked.partition));
         };
@@ -186,11 +186,11 @@ impl Broker {
             && let Some((known, end_offset)) = log.end_offset_for_epoch(epoch)
             && (known < epoch || end_offset < asked.fetch_offset)
         {
-            return Err(ReplicaAnswer::Diverging { epoch: known, end_offset });
+            return Err(ReplicaResponse::Diverging { epoch: known, end_offset });
         }
         if asked.fetch_offset < log.log_start_offset || asked.fetch_offset > log.log_end_offset {
             let (log_start_offset, log_end_offset) = (log.log_start_offset, log.log_end_offset);
-            return Err(ReplicaAnswer::OutOfRange { log_start_offset, log_end_offset });
+            return Err(ReplicaResponse::OutOfRange { log_start_offset, log_end_offset });
         }
         Ok(())
     }

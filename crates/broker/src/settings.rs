@@ -5,14 +5,14 @@
 use std::rc::Rc;
 
 use config::view::ConfigView;
-use coordinator::groups::effects::GroupSettings;
+use coordinator::groups::effects::GroupConfig;
 use protocol::message::TopicImage;
 use protocol::time::Duration;
-use storage::LogSettings;
+use storage::LogConfig;
 
 /// Settings of one broker.
 #[derive(Clone, Debug, PartialEq)]
-pub struct BrokerSettings {
+pub struct BrokerConfig {
     pub auto_create_topics: bool,
     /// `replica.lag.time.max.ms`.
     pub lag_max: Duration,
@@ -63,13 +63,13 @@ pub struct BrokerSettings {
     /// `offsets.retention.check.interval.ms`.
     pub offsets_check_interval: Duration,
     /// For groups without settings of their own.
-    pub groups: GroupSettings,
+    pub groups: GroupConfig,
 }
 
 /// Settings of one topic.
 #[derive(Clone, Debug)]
-pub(crate) struct TopicSettings {
-    pub log: Rc<LogSettings>,
+pub(crate) struct TopicConfig {
+    pub log: Rc<LogConfig>,
     pub min_isr: u32,
     pub leader_throttled: Throttled,
     pub follower_throttled: Throttled,
@@ -84,9 +84,9 @@ pub(crate) enum Throttled {
     Listed(Vec<(u32, u32)>),
 }
 
-impl BrokerSettings {
+impl BrokerConfig {
     /// Reads the settings.
-    pub fn new(view: &ConfigView) -> BrokerSettings {
+    pub fn new(view: &ConfigView) -> BrokerConfig {
         let millis = |name| view.broker_millis(name);
         let count = |name| view.broker_number(name).clamp(0, i64::from(u32::MAX)) as u32;
         // Without a throttle the rate is Long.MAX_VALUE.
@@ -94,7 +94,7 @@ impl BrokerSettings {
             "" => None,
             text => text.trim().parse::<u64>().ok().filter(|rate| *rate < i64::MAX as u64),
         };
-        BrokerSettings {
+        BrokerConfig {
             auto_create_topics: view.broker_flag("auto.create.topics.enable"),
             lag_max: millis("replica.lag.time.max.ms"),
             fetch_wait: millis("replica.fetch.wait.max.ms"),
@@ -125,17 +125,17 @@ impl BrokerSettings {
             offsets_partitions: count("offsets.topic.num.partitions"),
             offsets_commit_timeout: millis("offsets.commit.timeout.ms"),
             offsets_check_interval: millis("offsets.retention.check.interval.ms"),
-            groups: GroupSettings::new(view),
+            groups: GroupConfig::new(view),
         }
     }
 }
 
-impl TopicSettings {
+impl TopicConfig {
     /// Reads the settings.
-    pub fn new(view: &ConfigView, topic: &TopicImage) -> TopicSettings {
+    pub fn new(view: &ConfigView, topic: &TopicImage) -> TopicConfig {
         let value = |name: &str| view.topic(topic, name).into_owned();
-        TopicSettings {
-            log: Rc::new(LogSettings::new(value)),
+        TopicConfig {
+            log: Rc::new(LogConfig::new(value)),
             min_isr: u32::try_from(view.topic_number(topic, "min.insync.replicas")).unwrap_or(u32::MAX),
             leader_throttled: Throttled::new(&value("leader.replication.throttled.replicas")),
             follower_throttled: Throttled::new(&value("follower.replication.throttled.replicas")),

@@ -30,7 +30,7 @@ use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
 use super::Broker;
-use coordinator::requester::Asker;
+use coordinator::requester::Requester;
 use fetching::Serving;
 use partition::{SharePartition, ShareRules};
 use persister::{Call, CallFor};
@@ -104,7 +104,7 @@ impl Broker {
     /// The epoch of a share session, checked and counted on. Acknowledgements alone do not open one.
     fn share_session(
         &mut self,
-        asker: &Asker,
+        requester: &Requester,
         group: &Name,
         member: &Name,
         epoch: i32,
@@ -115,7 +115,7 @@ impl Broker {
             if !may_open {
                 return Err(KafkaError::protocol("INVALID_SHARE_SESSION_EPOCH"));
             }
-            self.shares.sessions.insert(key, Session { epoch: 1, owner: asker.sender });
+            self.shares.sessions.insert(key, Session { epoch: 1, owner: requester.sender });
             return Ok(());
         }
         let session = self.shares.sessions.get_mut(&key);
@@ -158,7 +158,7 @@ impl Broker {
 
     /// The connection of a client broke: its sessions end, and nobody waits for answers.
     pub(crate) fn share_client_lost(&mut self, client: Target, outbox: &mut Outbox) {
-        self.shares.requests.retain(|_, serving| serving.asker.sender != client);
+        self.shares.requests.retain(|_, serving| serving.requester.sender != client);
         let owned = self.shares.sessions.iter().filter(|(_, session)| session.owner == client);
         let owned: Vec<(Name, Name)> = owned.map(|(key, _)| key.clone()).collect();
         for (group, member) in owned {

@@ -16,7 +16,7 @@ use protocol::internal_partition::coordinator_of;
 use protocol::message::{AddPartitionsToTxn, PartitionResults, Payload, Produce, ProducerIdentity};
 use protocol::time::Time;
 use protocol::topic_names::TRANSACTION_STATE;
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 
 use super::Broker;
@@ -203,7 +203,7 @@ impl Broker {
                 sender: Target::Broker(self.number),
             });
             let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
-            let request = Parcel::request(Api::AddPartitionsToTxn, self.node(), to, target, payload, true);
+            let request = OutgoingMessage::request(Api::AddPartitionsToTxn, self.node(), to, target, payload, true);
             questions.insert(outbox.send(request), question);
         }
         let deadline = outbox.now() + self.settings.request_timeout;

@@ -18,7 +18,7 @@ use protocol::event::Api;
 use protocol::ids::{NodeId, Target, TopicPartition};
 use protocol::message::{AdminRequest, ClusterImage, Payload};
 use protocol::time::{Duration, Time};
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 use runtime::rng::Stream;
 
@@ -182,7 +182,7 @@ impl Admin {
                 (NodeId::Broker { id: broker }, outbox.broker_target(broker))
             }
         };
-        let id = outbox.send(Parcel::request(api, NodeId::Admin, to, target, payload, true));
+        let id = outbox.send(OutgoingMessage::request(api, NodeId::Admin, to, target, payload, true));
         let call = self.calls.get_mut(&command).expect("the caller has it");
         let lost = if sent == Sent::Controller { call.deadline } else { outbox.now() + REQUEST_TIMEOUT };
         call.sent = Some((id, sent, lost));
@@ -217,7 +217,7 @@ impl Admin {
     }
 
     /// Metadata arrived: the request can go to the leader.
-    pub fn metadata_answer(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
+    pub fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
         let Some((command, sent)) = self.take(request) else { return };
         self.heard(sent);
         let call = &self.calls[&command];

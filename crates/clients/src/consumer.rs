@@ -182,9 +182,9 @@ impl Reader {
     }
 
     /// An answer of a coordinator arrived. It waits if no thread looks at the network.
-    pub(super) fn consumer_answer(&mut self, answer: &Rc<Payload>, outbox: &mut Outbox) {
+    pub(super) fn consumer_response(&mut self, answer: &Rc<Payload>, outbox: &mut Outbox) {
         if self.is_network_polled(outbox.now()) {
-            self.take_answer(answer, outbox);
+            self.take_response(answer, outbox);
         } else {
             self.inner_mut().inbox.push_back(Rc::clone(answer));
         }
@@ -194,18 +194,18 @@ impl Reader {
     /// Takes answers that have waited.
     pub(super) fn take_inbox(&mut self, outbox: &mut Outbox) {
         while let Some(answer) = self.inner_mut().inbox.pop_front() {
-            self.take_answer(&answer, outbox);
+            self.take_response(&answer, outbox);
         }
     }
 
-    fn take_answer(&mut self, answer: &Payload, outbox: &mut Outbox) {
+    fn take_response(&mut self, answer: &Payload, outbox: &mut Outbox) {
         match answer {
-            Payload::FindCoordinatorAnswer { request, result } => self.coordinator_found(*request, result, outbox),
-            Payload::OffsetCommitAnswer { request, results } => self.committed(*request, results, outbox),
-            Payload::OffsetFetchAnswer { request, result, leader_epochs } => {
+            Payload::FindCoordinatorResponse { request, result } => self.coordinator_found(*request, result, outbox),
+            Payload::OffsetCommitResponse { request, results } => self.committed(*request, results, outbox),
+            Payload::OffsetFetchResponse { request, result, leader_epochs } => {
                 self.offsets_fetched(*request, result, leader_epochs, outbox)
             }
-            other => self.membership_answer(other, outbox),
+            other => self.membership_response(other, outbox),
         }
     }
 

@@ -17,6 +17,6 @@ pub mod producer;
 pub mod share_consumer;
 
 #[cfg(test)]
-mod stand;
+mod harness;
 
 pub use bootstrap::Bootstrap;

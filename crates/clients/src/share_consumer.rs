@@ -27,7 +27,7 @@ use protocol::share::{AcknowledgeType, DeliveredRecord, ShareEvent};
 use protocol::snapshot::{ClientProcess, ReadRecord};
 use protocol::spec::Acknowledging;
 use protocol::time::{Duration, Time};
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 use runtime::rng::Stream;
 
@@ -269,17 +269,19 @@ impl ShareConsumer {
     fn send(&mut self, api: Api, broker: u32, payload: Payload, outbox: &mut Outbox) -> u64 {
         let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
         self.connections.sent(broker);
-        outbox.send(Parcel::request(api, self.node(), to, target, payload, true))
+        outbox.send(OutgoingMessage::request(api, self.node(), to, target, payload, true))
     }
 
     /// An answer arrived.
     pub fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
         match answer {
-            Payload::MetadataAnswer { request, image } => self.metadata_answered(*request, image, outbox),
-            Payload::FindCoordinatorAnswer { request, result } => self.coordinator_found(*request, result, outbox),
-            Payload::ShareGroupHeartbeatAnswer { request, result } => self.heartbeat_answered(*request, result, outbox),
-            Payload::ShareFetchAnswer { request, result } => self.fetch_answered(*request, result, outbox),
-            Payload::ShareAcknowledgeAnswer { request, result } => {
+            Payload::MetadataResponse { request, image } => self.metadata_answered(*request, image, outbox),
+            Payload::FindCoordinatorResponse { request, result } => self.coordinator_found(*request, result, outbox),
+            Payload::ShareGroupHeartbeatResponse { request, result } => {
+                self.heartbeat_answered(*request, result, outbox)
+            }
+            Payload::ShareFetchResponse { request, result } => self.fetch_answered(*request, result, outbox),
+            Payload::ShareAcknowledgeResponse { request, result } => {
                 self.acknowledge_answered(*request, result, outbox);
             }
             other => panic!("a share consumer does not handle {other:?}"),

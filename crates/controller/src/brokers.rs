@@ -11,7 +11,7 @@ use protocol::event::{EventKind, MessageView};
 use protocol::ids::{Name, Target};
 use protocol::message::{BrokerImage, ClusterImage, Payload};
 use protocol::time::{Duration, Time};
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 
 use super::Controller;
@@ -175,8 +175,8 @@ impl Controller {
             self.after_loss(Loss::Unclean(broker), outbox);
         }
         let target = outbox.broker_target(broker);
-        let payload = Payload::BrokerRegistrationAnswer { broker_epoch: epoch };
-        outbox.send(Parcel::answer(message, target, payload, message.is_notable));
+        let payload = Payload::BrokerRegistrationResponse { broker_epoch: epoch };
+        outbox.send(OutgoingMessage::response(message, target, payload, message.is_notable));
         self.unfence(broker, outbox);
     }
 
@@ -190,7 +190,12 @@ impl Controller {
         self.fence(broker, outbox);
         self.publish(outbox);
         let target = outbox.broker_target(broker);
-        outbox.send(Parcel::answer(message, target, Payload::ControlledShutdownAnswer, message.is_notable));
+        outbox.send(OutgoingMessage::response(
+            message,
+            target,
+            Payload::ControlledShutdownResponse,
+            message.is_notable,
+        ));
     }
 
     fn fence(&mut self, broker: u32, outbox: &mut Outbox) {

@@ -6,7 +6,7 @@
 use protocol::error::KafkaError;
 use protocol::event::{EventKind, MessageView};
 use protocol::message::{AlterPartition, PartitionImage, Payload};
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::Controller;
 use super::change::Election;
@@ -19,9 +19,9 @@ impl Controller {
         let target = outbox.broker_target(request.broker);
         let error = result.as_ref().err().cloned();
         let payload =
-            Payload::AlterPartitionAnswer { request: message.id, partition: request.partition.clone(), result };
-        let parcel = Parcel::answer(message, target, payload, message.is_notable);
-        outbox.send(Parcel { error, ..parcel });
+            Payload::AlterPartitionResponse { request: message.id, partition: request.partition.clone(), result };
+        let outgoing = OutgoingMessage::response(message, target, payload, message.is_notable);
+        outbox.send(OutgoingMessage { error, ..outgoing });
     }
 
     fn change_isr(&mut self, request: &AlterPartition, outbox: &mut Outbox) -> Result<PartitionImage, KafkaError> {

@@ -30,7 +30,7 @@ use protocol::event::{Api, EventKind, MessageView};
 use protocol::ids::{Name, NodeId, Target, TopicPartition};
 use protocol::message::{AdminRequest, ClusterImage, NewTopic, Payload};
 use protocol::time::{Duration, Time};
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 use runtime::rng::{JavaRandom, Stream};
 
@@ -70,7 +70,7 @@ pub struct Controller {
 }
 
 /// An answer to the Admin client: as a whole, and for each partition that was named.
-type Answer = Result<Vec<PartitionOutcome>, KafkaError>;
+type Response = Result<Vec<PartitionOutcome>, KafkaError>;
 
 impl Controller {
     /// The controller of a cluster before anything is registered; the first broker hosts it.
@@ -177,7 +177,7 @@ impl Controller {
     }
 
     fn administer(&mut self, message: &MessageView, request: &AdminRequest, outbox: &mut Outbox) {
-        let answer: Answer = match request {
+        let answer: Response = match request {
             AdminRequest::CreateTopic(topic) => self.create_topic(topic, outbox).map(|()| Vec::new()),
             AdminRequest::CreatePartitions { topic, partitions, assignment } => {
                 self.create_partitions(topic, *partitions, assignment.as_deref(), outbox).map(|()| Vec::new())
@@ -202,9 +202,9 @@ impl Controller {
                 Err(error) => (Err(error), Vec::new()),
             };
             let error = result.as_ref().err().cloned();
-            let payload = Payload::AdminAnswer { request: message.id, result, partitions };
-            let parcel = Parcel::answer(message, Target::Admin, payload, true);
-            outbox.send(Parcel { error, ..parcel });
+            let payload = Payload::AdminResponse { request: message.id, result, partitions };
+            let outgoing = OutgoingMessage::response(message, Target::Admin, payload, true);
+            outbox.send(OutgoingMessage { error, ..outgoing });
         }
     }
 
@@ -228,7 +228,7 @@ impl Controller {
     fn send_image_to(&self, broker: u32, outbox: &mut Outbox) {
         let payload = Payload::Image(Rc::clone(&self.image));
         let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
-        outbox.send(Parcel::request(Api::Metadata, NodeId::Controller, to, target, payload, false));
+        outbox.send(OutgoingMessage::request(Api::Metadata, NodeId::Controller, to, target, payload, false));
     }
 
     /// The next point of a periodic check's grid.

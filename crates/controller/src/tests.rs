@@ -7,7 +7,7 @@ use protocol::event::Event;
 use protocol::ids::Moment;
 use protocol::message::{AlterPartition, ConfigResource};
 use protocol::scenario::Scenario;
-use runtime::outbox::Post;
+use runtime::outbox::Runtime;
 use runtime::queue::Body;
 
 use super::brokers::UNFENCING;
@@ -16,7 +16,7 @@ use super::*;
 /// A controller and what it has sent.
 struct World {
     controller: Controller,
-    post: Post,
+    runtime: Runtime,
     trace: Vec<Event>,
     now: Time,
 }
@@ -32,8 +32,8 @@ struct World {
 fn check(cluster: &str, steps: &[(&str, &str)]) {
     let scenario: Scenario = toml::from_str(&format!("name = \"test\"\n{cluster}")).unwrap();
     let plan = ClusterPlan::new(&scenario).unwrap();
-    let post = Post { brokers: plan.brokers.iter().map(|broker| broker.id).collect(), ..Post::default() };
-    let mut world = World { controller: Controller::new(&plan), post, trace: Vec::new(), now: Time::ZERO };
+    let runtime = Runtime { brokers: plan.brokers.iter().map(|broker| broker.id).collect(), ..Runtime::default() };
+    let mut world = World { controller: Controller::new(&plan), runtime, trace: Vec::new(), now: Time::ZERO };
     world.act(|controller, outbox| controller.start(&plan.topics, outbox));
     world.trace.clear();
     for (step, expected) in steps {
@@ -49,7 +49,7 @@ fn check(cluster: &str, steps: &[(&str, &str)]) {
 impl World {
     fn act<T>(&mut self, act: impl FnOnce(&mut Controller, &mut Outbox) -> T) -> T {
         let moment = Moment { time: self.now, sequence: 0 };
-        let mut outbox = Outbox { moment, cause: None, post: &mut self.post, trace: &mut self.trace };
+        let mut outbox = Outbox { moment, cause: None, runtime: &mut self.runtime, trace: &mut self.trace };
         act(&mut self.controller, &mut outbox)
     }
 
@@ -83,8 +83,8 @@ impl World {
 
     fn wait(&mut self, time: Duration) {
         let until = self.now + time;
-        while self.post.queue.peek().is_some_and(|entry| entry.time <= until) {
-            let entry = self.post.queue.pop().unwrap();
+        while self.runtime.queue.peek().is_some_and(|entry| entry.time <= until) {
+            let entry = self.runtime.queue.pop().unwrap();
             self.now = entry.time;
             if let (Target::Controller, Body::Timer(timer)) = (entry.target, entry.body) {
                 self.act(|controller, outbox| controller.wake(timer, outbox));
@@ -96,7 +96,7 @@ impl World {
     /// Sends a message and says what the answer is; empty for a good one or none.
     fn send(&mut self, from: NodeId, payload: Payload) -> String {
         let view = MessageView {
-            id: self.post.messages,
+            id: self.runtime.messages,
             api: Api::Metadata,
             version: None,
             is_response: false,
@@ -113,14 +113,14 @@ impl World {
         self.act(|controller, outbox| controller.handle(&view, &payload, outbox));
         let mut answer = String::new();
         let mut timers = Vec::new();
-        while let Some(entry) = self.post.queue.pop() {
+        while let Some(entry) = self.runtime.queue.pop() {
             match entry.body {
                 Body::Message(_, payload) => answer += &answered(&payload),
                 Body::Timer(timer) => timers.push((entry.time, entry.target, timer)),
             }
         }
         for (time, target, timer) in timers {
-            self.post.queue.push(time, target, Body::Timer(timer));
+            self.runtime.queue.push(time, target, Body::Timer(timer));
         }
         answer
     }
@@ -168,14 +168,14 @@ impl World {
 
 fn answered(payload: &Payload) -> String {
     match payload {
-        Payload::AdminAnswer { result: Err(error), .. } => error.to_string(),
-        Payload::AdminAnswer { partitions, .. } => {
+        Payload::AdminResponse { result: Err(error), .. } => error.to_string(),
+        Payload::AdminResponse { partitions, .. } => {
             let errors = partitions.iter().filter_map(|outcome| outcome.error.as_ref());
             errors.map(|error| error.to_string()).collect::<Vec<_>>().join(" | ")
         }
-        Payload::AlterPartitionAnswer { result: Err(error), .. } => error.error.clone(),
-        Payload::BrokerRegistrationAnswer { broker_epoch } => format!("epoch {broker_epoch}"),
-        Payload::ControlledShutdownAnswer => "may stop".to_string(),
+        Payload::AlterPartitionResponse { result: Err(error), .. } => error.error.clone(),
+        Payload::BrokerRegistrationResponse { broker_epoch } => format!("epoch {broker_epoch}"),
+        Payload::ControlledShutdownResponse => "may stop".to_string(),
         _ => String::new(),
     }
 }

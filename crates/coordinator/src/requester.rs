@@ -7,7 +7,7 @@ use protocol::ids::Target;
 
 /// Where the response to a request goes.
 #[derive(Clone, Debug)]
-pub struct Asker {
+pub struct Requester {
     pub message: Rc<MessageView>,
     pub sender: Target,
 }

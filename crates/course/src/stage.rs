@@ -3,7 +3,7 @@
 //! Deliberately not here: time travel. What the reader moves through is the engine's timeline.
 
 use engine::command::Outcome;
-use engine::standstill::{Standstill, Stood};
+use engine::standstill::{DowntimeTracker, Stood};
 use engine::{Command, Duration, Event, EventKind, InputError, Scenario, Simulation, Snapshot, Time};
 use partitioner::encoding::Encoding;
 use serde::Deserialize;
@@ -32,7 +32,7 @@ pub struct StageRun {
     /// Everything that happened.
     pub events: Vec<Event>,
     simulation: Simulation,
-    standstill: Standstill,
+    standstill: DowntimeTracker,
 }
 
 impl StageRun {
@@ -46,7 +46,7 @@ impl StageRun {
         }
         simulation.run_until(Time::ZERO + until, &mut events);
         let snapshot = simulation.snapshot(engine::limits::SNAPSHOT_RECORDS_MAX);
-        Ok(StageRun { snapshot, events, simulation, standstill: Standstill::new(scenario) })
+        Ok(StageRun { snapshot, events, simulation, standstill: DowntimeTracker::new(scenario) })
     }
 
     /// Runs on to a later instant, everything at it included.

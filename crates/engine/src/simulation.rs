@@ -27,7 +27,7 @@ use protocol::limits;
 use protocol::message::Payload;
 use protocol::scenario::{Preload, Scenario};
 use protocol::time::{Duration, Time};
-use runtime::outbox::Post;
+use runtime::outbox::Runtime;
 use runtime::queue::{Body, Entry, Timer};
 use storage::preload::batches;
 
@@ -62,7 +62,7 @@ pub struct Simulation {
     frozen: Vec<Entry>,
     admin: Admin,
     bootstrap: Bootstrap,
-    post: Post,
+    runtime: Runtime,
 }
 
 /// The entry that will be processed next.
@@ -86,15 +86,15 @@ impl Simulation {
     /// ```
     pub fn new(scenario: &Scenario) -> Result<Simulation, InputError> {
         let plan = Rc::new(Plan::new(scenario)?);
-        let mut post = Post {
+        let mut runtime = Runtime {
             delay: plan.cluster.delay,
             brokers: plan.cluster.brokers.iter().map(|broker| broker.id).collect(),
             producer_ids: plan.cluster.first_producer_id,
-            ..Post::default()
+            ..Runtime::default()
         };
-        post.queue.push(Time::ZERO, Target::Controller, Body::Timer(Timer::Start));
+        runtime.queue.push(Time::ZERO, Target::Controller, Body::Timer(Timer::Start));
         let bootstrap = Bootstrap {
-            brokers: post.brokers.as_slice().into(),
+            brokers: runtime.brokers.as_slice().into(),
             transaction_version: plan.cluster.features.transaction_version,
         };
         let preloads = Rc::new(preloads(&plan));
@@ -116,7 +116,7 @@ impl Simulation {
             frozen: Vec::new(),
             admin: Admin::new(&bootstrap),
             bootstrap,
-            post,
+            runtime,
             plan,
         };
         simulation.try_topics()?;
@@ -128,13 +128,17 @@ impl Simulation {
             simulation.add_pipeline(consumer);
             simulation.readers.push(Reader::new(number, consumer.clone(), &simulation.bootstrap));
             let start = Time::ZERO + consumer.start;
-            simulation.post.queue.push(start, Target::Consumer(number), Body::Timer(Timer::Start));
+            simulation.runtime.queue.push(start, Target::Consumer(number), Body::Timer(Timer::Start));
         }
         for consumer in &plan.share_consumers {
             simulation.add_share_consumer(Rc::clone(consumer));
         }
         for (index, scripted) in (0..).zip(&plan.script) {
-            simulation.post.queue.push(Time::ZERO + scripted.at, Target::Admin, Body::Timer(Timer::Scripted { index }));
+            simulation.runtime.queue.push(
+                Time::ZERO + scripted.at,
+                Target::Admin,
+                Body::Timer(Timer::Scripted { index }),
+            );
         }
         Ok(simulation)
     }
@@ -151,7 +155,7 @@ impl Simulation {
 
     /// The entry that comes next, without processing it.
     pub fn peek(&self) -> Option<NextEntry> {
-        self.post.queue.peek().map(|entry| NextEntry {
+        self.runtime.queue.peek().map(|entry| NextEntry {
             time: entry.time,
             message: match &entry.body {
                 Body::Message(view, _) => Some(Rc::clone(view)),
@@ -162,12 +166,12 @@ impl Simulation {
 
     /// Time of the entry that comes next.
     pub fn next_time(&self) -> Option<Time> {
-        self.post.queue.peek().map(|entry| entry.time)
+        self.runtime.queue.peek().map(|entry| entry.time)
     }
 
     /// Processes one entry and appends what happened to the trace; false if nothing is left.
     pub fn step(&mut self, trace: &mut Vec<Event>) -> bool {
-        let Some(entry) = self.post.queue.pop() else { return false };
+        let Some(entry) = self.runtime.queue.pop() else { return false };
         let time = entry.time.max(self.moment.time);
         self.at_this_time = if time == self.moment.time { self.at_this_time + 1 } else { 0 };
         assert!(self.at_this_time < limits::ENTRIES_AT_ONCE_MAX, "time stands still at {time}: {:?}", entry.target);
@@ -213,12 +217,12 @@ impl Simulation {
 
     /// What came of a command so far.
     pub fn outcome(&self, number: u64) -> Option<&Outcome> {
-        self.post.outcomes.get(&number)
+        self.runtime.outcomes.get(&number)
     }
 
     /// A digest of everything that has happened.
     pub fn trace_hash(&self) -> u64 {
-        self.post.digest.value()
+        self.runtime.digest.value()
     }
 
     /// Rough size of what a clone copies, in bytes.
@@ -228,20 +232,21 @@ impl Simulation {
         let producers: u64 = self.producers.iter().map(Producer::own_bytes).sum();
         let pipelines: usize = self.pipelines.iter().map(Pipeline::own_bytes).sum();
         let readers = (self.readers.len() + self.shares.len()) * 6_144 + pipelines;
-        let queue =
-            (self.post.queue.len() + self.frozen.len()) * 64 + self.post.outcomes.len() * 96 + self.drain.own_bytes();
+        let queue = (self.runtime.queue.len() + self.frozen.len()) * 64
+            + self.runtime.outcomes.len() * 96
+            + self.drain.own_bytes();
         brokers + processes + producers + (2_048 + readers + queue) as u64
     }
 
     fn handle(&mut self, entry: Entry, trace: &mut Vec<Event>) {
-        self.post.cause = entry.cause;
+        self.runtime.cause = entry.cause;
         let Some(mut entry) = self.intercept(entry, trace) else { return };
         match &entry.body {
             Body::Timer(Timer::Scripted { index }) => self.act_scripted(*index, trace),
             Body::Timer(timer) => self.wake(entry.target, *timer, trace),
             Body::Message(view, payload) => {
                 let sender = producer_of(entry.target, payload);
-                let mut outbox = self.post.open(self.moment, trace);
+                let mut outbox = self.runtime.open(self.moment, trace);
                 if let Some(number) = sender.filter(|number| self.producers[*number as usize].has_lost(view)) {
                     self.producers[number as usize].lose(view, &mut outbox);
                     return;
@@ -258,7 +263,7 @@ impl Simulation {
     }
 
     fn wake(&mut self, target: Target, timer: Timer, trace: &mut Vec<Event>) {
-        let mut outbox = self.post.open(self.moment, trace);
+        let mut outbox = self.runtime.open(self.moment, trace);
         match (target, timer) {
             (Target::Producer(number), timer)
                 if self.producers[number as usize].wake_librdkafka(timer, &mut outbox) => {}
@@ -294,47 +299,47 @@ impl Simulation {
 
     fn deliver(&mut self, entry: &Entry, trace: &mut Vec<Event>) {
         let Body::Message(view, payload) = &entry.body else { return };
-        self.post.cause = entry.cause;
-        let mut outbox = self.post.open(self.moment, trace);
+        self.runtime.cause = entry.cause;
+        let mut outbox = self.runtime.open(self.moment, trace);
         match (entry.target, &**payload) {
             (Target::Producer(number), payload)
                 if self.producers[number as usize].answer_librdkafka(payload, &mut outbox) => {}
             (Target::Controller, payload) => self.controller.handle(view, payload, &mut outbox),
-            (Target::Broker(number), Payload::ControlledShutdownAnswer) => self.stop_process(number, true, trace),
+            (Target::Broker(number), Payload::ControlledShutdownResponse) => self.stop_process(number, true, trace),
             (Target::Broker(number), payload_of_broker) => {
                 self.brokers[number as usize].handle(view, payload, &mut outbox);
-                if matches!(payload_of_broker, Payload::BrokerRegistrationAnswer { .. }) {
+                if matches!(payload_of_broker, Payload::BrokerRegistrationResponse { .. }) {
                     self.registered(number, trace);
                 }
             }
-            (Target::Producer(number), Payload::MetadataAnswer { request, image }) => {
-                self.producers[number as usize].metadata_answer(*request, image, &mut outbox);
+            (Target::Producer(number), Payload::MetadataResponse { request, image }) => {
+                self.producers[number as usize].metadata_response(*request, image, &mut outbox);
             }
-            (Target::Producer(number), Payload::ProduceAnswer { request, results }) => {
-                self.producers[number as usize].produce_answer(*request, results, &mut outbox);
+            (Target::Producer(number), Payload::ProduceResponse { request, results }) => {
+                self.producers[number as usize].produce_response(*request, results, &mut outbox);
             }
-            (Target::Producer(number), Payload::InitProducerIdAnswer { request, result }) => {
-                self.producers[number as usize].producer_id_answer(*request, result, &mut outbox);
-                self.producers[number as usize].transaction_answer(payload, &mut outbox);
+            (Target::Producer(number), Payload::InitProducerIdResponse { request, result }) => {
+                self.producers[number as usize].producer_id_response(*request, result, &mut outbox);
+                self.producers[number as usize].transaction_response(payload, &mut outbox);
             }
             (
                 Target::Producer(number),
-                Payload::FindCoordinatorAnswer { .. }
-                | Payload::AddPartitionsToTxnAnswer { .. }
-                | Payload::AddOffsetsToTxnAnswer { .. }
-                | Payload::EndTxnAnswer { .. }
-                | Payload::TxnOffsetCommitAnswer { .. },
-            ) => self.producers[number as usize].transaction_answer(payload, &mut outbox),
-            (Target::Consumer(number), Payload::MetadataAnswer { request, image }) => {
-                self.readers[number as usize].metadata_answer(*request, image, &mut outbox);
+                Payload::FindCoordinatorResponse { .. }
+                | Payload::AddPartitionsToTxnResponse { .. }
+                | Payload::AddOffsetsToTxnResponse { .. }
+                | Payload::EndTxnResponse { .. }
+                | Payload::TxnOffsetCommitResponse { .. },
+            ) => self.producers[number as usize].transaction_response(payload, &mut outbox),
+            (Target::Consumer(number), Payload::MetadataResponse { request, image }) => {
+                self.readers[number as usize].metadata_response(*request, image, &mut outbox);
             }
-            (Target::Consumer(number), Payload::FetchAnswer { request, partitions }) => {
-                self.readers[number as usize].fetch_answer(*request, partitions, &mut outbox);
+            (Target::Consumer(number), Payload::FetchResponse { request, partitions }) => {
+                self.readers[number as usize].fetch_response(*request, partitions, &mut outbox);
             }
-            (Target::Consumer(number), Payload::ListOffsetsAnswer { request, offsets }) => {
-                self.readers[number as usize].offsets_answer(*request, offsets, &mut outbox);
+            (Target::Consumer(number), Payload::ListOffsetsResponse { request, offsets }) => {
+                self.readers[number as usize].offsets_response(*request, offsets, &mut outbox);
             }
-            (Target::Consumer(number), _) => self.readers[number as usize].group_answer(payload, &mut outbox),
+            (Target::Consumer(number), _) => self.readers[number as usize].group_response(payload, &mut outbox),
             (Target::Share(number), payload) => self.shares[number as usize].receive(payload, &mut outbox),
             (Target::Admin, payload) => self.deliver_to_admin(payload, trace),
             (target, payload) => panic!("{target:?} does not handle {payload:?}"),
@@ -342,32 +347,32 @@ impl Simulation {
     }
 
     fn deliver_to_admin(&mut self, payload: &Payload, trace: &mut Vec<Event>) {
-        let mut outbox = self.post.open(self.moment, trace);
+        let mut outbox = self.runtime.open(self.moment, trace);
         match payload {
-            Payload::OffsetCommitAnswer { .. }
-            | Payload::LeaveGroupAnswer { .. }
-            | Payload::DeleteGroupAnswer { .. }
-            | Payload::ShareOffsetsAnswer { .. }
-            | Payload::OffsetDeleteAnswer { .. } => self.admin.group_answer(payload, &mut outbox),
-            Payload::MetadataAnswer { request, image } => {
-                self.admin.metadata_answer(*request, image, &mut outbox);
+            Payload::OffsetCommitResponse { .. }
+            | Payload::LeaveGroupResponse { .. }
+            | Payload::DeleteGroupResponse { .. }
+            | Payload::ShareOffsetsResponse { .. }
+            | Payload::OffsetDeleteResponse { .. } => self.admin.group_response(payload, &mut outbox),
+            Payload::MetadataResponse { request, image } => {
+                self.admin.metadata_response(*request, image, &mut outbox);
             }
-            Payload::FindCoordinatorAnswer { request, result } => {
-                self.admin.coordinator_answer(*request, result, &mut outbox);
+            Payload::FindCoordinatorResponse { request, result } => {
+                self.admin.coordinator_response(*request, result, &mut outbox);
             }
-            Payload::InitProducerIdAnswer { request, result } | Payload::EndTxnAnswer { request, result } => {
-                self.admin.raw_answer(*request, result.clone().map(Some), &mut outbox);
+            Payload::InitProducerIdResponse { request, result } | Payload::EndTxnResponse { request, result } => {
+                self.admin.raw_response(*request, result.clone().map(Some), &mut outbox);
             }
-            Payload::AddPartitionsToTxnAnswer { request, results } => {
-                self.admin.raw_partitions_answer(*request, results, &mut outbox);
+            Payload::AddPartitionsToTxnResponse { request, results } => {
+                self.admin.raw_partitions_response(*request, results, &mut outbox);
             }
-            Payload::ProduceAnswer { request, results } => {
-                self.admin.produce_answer(*request, results, &mut outbox);
+            Payload::ProduceResponse { request, results } => {
+                self.admin.produce_response(*request, results, &mut outbox);
             }
-            Payload::WriteTxnMarkersAnswer { request, results } => {
-                self.admin.markers_answer(*request, results, &mut outbox);
+            Payload::WriteTxnMarkersResponse { request, results } => {
+                self.admin.markers_response(*request, results, &mut outbox);
             }
-            Payload::AdminAnswer { request, result, partitions } => {
+            Payload::AdminResponse { request, result, partitions } => {
                 self.admin.answer(*request, result, partitions, &mut outbox);
             }
             other => panic!("the Admin client does not handle {other:?}"),
@@ -377,9 +382,9 @@ impl Simulation {
     /// Creates the scenario's topics on a copy of the controller, to refuse what Kafka would refuse.
     fn try_topics(&self) -> Result<(), InputError> {
         let mut controller = self.controller.clone();
-        let mut post = self.post.clone();
+        let mut runtime = self.runtime.clone();
         let mut trace = Vec::new();
-        let mut outbox = post.open(self.moment, &mut trace);
+        let mut outbox = runtime.open(self.moment, &mut trace);
         for (index, topic) in self.plan.cluster.topics.iter().enumerate() {
             controller.create_topic(topic, &mut outbox).map_err(|error| {
                 InputError::new("scenario.topic_refused", format!("Kafka rejects the topic: {}", error.message))

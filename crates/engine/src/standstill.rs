@@ -21,9 +21,12 @@ use spans::{Origin, Spans};
 
 pub use spans::OwnershipSpan;
 
+/// The released name of [`DowntimeTracker`].
+pub type Standstill = DowntimeTracker;
+
 /// The counter of all groups of a run.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Standstill {
+pub struct DowntimeTracker {
     /// The group of each consumer.
     groups_of: BTreeMap<Name, Name>,
     groups: BTreeMap<Name, Group>,
@@ -64,10 +67,10 @@ struct Group {
     wanted: Option<Vec<Name>>,
 }
 
-impl Standstill {
+impl DowntimeTracker {
     /// A counter that knows the consumers of a scenario; others are learned from commands.
-    pub fn new(scenario: &Scenario) -> Standstill {
-        let mut standstill = Standstill::default();
+    pub fn new(scenario: &Scenario) -> DowntimeTracker {
+        let mut standstill = DowntimeTracker::default();
         scenario.consumers.iter().for_each(|consumer| standstill.learn(consumer));
         standstill
     }
@@ -102,7 +105,7 @@ impl Standstill {
     pub fn take(&mut self, event: &Event) {
         self.now = event.moment.time;
         // The picture hands over nothing else, and has to count what a check counts.
-        if !Standstill::concerns(&event.kind) {
+        if !DowntimeTracker::concerns(&event.kind) {
             return;
         }
         match &event.kind {
@@ -282,7 +285,7 @@ mod tests {
 
     /// Steps such as `17600 A revoked 0,1` or `17700 A owns 0,1`, from the start of the count at `restart` on.
     fn check(steps: &str, restart: u64, until: u64, expected: (u32, u64, u32, u32)) {
-        let mut standstill = Standstill::default();
+        let mut standstill = DowntimeTracker::default();
         for name in ["A", "B", "C"] {
             standstill.groups_of.insert(name.into(), "g".into());
         }

@@ -22,7 +22,7 @@ pub use lesson::{
     Verdict, Verdicts, check_lesson, check_opened, review, shown_names,
 };
 pub use player::{
-    Changed, ConsoleEntry, Drag, Hurry, Interpreter, Player, SPEED_MAX, SPEED_MIN, TerminalScreen, TerminalTab,
+    Changed, ConsoleEntry, Drag, FastForward, Interpreter, Player, SPEED_MAX, SPEED_MIN, TerminalScreen, TerminalTab,
     seek_start,
 };
 pub use position::Position;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use engine::event::MessageView;
-use engine::standstill::Standstill;
+use engine::standstill::DowntimeTracker;
 use engine::{Event, MessageDetails, Moment, Snapshot, Time, Timeline};
 use scene::{Pace, with_share_members};
 use views::{KeyStyles, Run, Sample, Subject, Trace};
@@ -33,7 +33,7 @@ pub struct LookAhead {
     archive: Archive,
     events: Vec<Event>,
     last: Snapshot,
-    ownership: Standstill,
+    ownership: DowntimeTracker,
     keys: KeyStyles,
     /// Empty unless the view is sampled.
     pub samples: Rc<[Sample]>,

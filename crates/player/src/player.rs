@@ -13,7 +13,7 @@ mod transport;
 mod viewing;
 
 pub use drag::Drag;
-pub use hurry::Hurry;
+pub use hurry::FastForward;
 pub use start::seek_start;
 pub use terminal::{ConsoleEntry, Interpreter, TerminalScreen, TerminalTab};
 
@@ -68,7 +68,7 @@ pub struct Player {
     /// Real time that was too short for a microsecond of display, in thousandths.
     rest: u64,
     /// In a run that gets faster the longer it takes.
-    hurry: Option<Hurry>,
+    hurry: Option<FastForward>,
     /// Where playing ends, if not at the horizon.
     stop: Option<Position>,
     subject: Subject,
@@ -237,7 +237,7 @@ impl Player {
     /// faster. The time bar reaches that far from now on. Pausing ends the hurry.
     pub fn hurry_to(&mut self, until: Time) {
         self.horizon = self.horizon.max(until);
-        self.hurry = Some(Hurry::default());
+        self.hurry = Some(FastForward::default());
         self.is_playing = true;
     }
 

@@ -1,7 +1,7 @@
 //! Runs a scenario in one go, off screen, to take readings from it.
 
 use engine::scenario::Scripted;
-use engine::standstill::Standstill;
+use engine::standstill::DowntimeTracker;
 use engine::{Command, Duration, Event, EventKind, InputError, Scenario, Simulation, Snapshot, Time, limits};
 
 /// Queue entries after which a run is given up, so that the page stays responsive.
@@ -21,14 +21,14 @@ pub struct Run {
     /// From time 0 on, without messages.
     pub events: Vec<Event>,
     /// Counted from `start`.
-    pub ownership: Standstill,
+    pub ownership: DowntimeTracker,
     pub simulation: Simulation,
 }
 
 impl Run {
     pub fn new(scenario: &Scenario, from: Duration, until: Duration) -> Result<Run, InputError> {
         let (start, mut simulation, mut events) = (Time(from.0), Simulation::new(scenario)?, Vec::new());
-        let mut ownership = Standstill::new(scenario);
+        let mut ownership = DowntimeTracker::new(scenario);
         advance(&mut simulation, start, &mut events)?;
         let (first, earlier) = (simulation.snapshot(0), events.len());
         advance(&mut simulation, Time(until.0), &mut events)?;

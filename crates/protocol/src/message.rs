@@ -25,7 +25,7 @@ use crate::transaction::MarkerKind;
 
 pub use details::MessageDetails;
 pub use group::{
-    ConsumerGroupHeartbeat, DeleteGroup, FetchedOffsets, Heartbeat, JoinGroup, JoinGroupAnswer, LeaderEpochs,
+    ConsumerGroupHeartbeat, DeleteGroup, FetchedOffsets, Heartbeat, JoinGroup, JoinGroupResponse, LeaderEpochs,
     LeaveGroup, MemberHeartbeat, OffsetCommit, OffsetDelete, OffsetFetch, SyncGroup,
 };
 pub use share::{
@@ -43,97 +43,97 @@ pub enum Payload {
     /// Asks for topics, partitions and leaders. Of `creates` the broker may create what does not exist.
     Metadata { creates: Vec<Name>, sender: Target },
     /// The part of the cluster image that was asked for.
-    MetadataAnswer { request: u64, image: Rc<ClusterImage> },
+    MetadataResponse { request: u64, image: Rc<ClusterImage> },
     /// Batches to append, at most one for a partition.
     Produce(Produce),
     /// What became of each batch, in the same order.
-    ProduceAnswer { request: u64, results: Vec<Result<Option<u64>, KafkaError>> },
+    ProduceResponse { request: u64, results: Vec<Result<Option<u64>, KafkaError>> },
     /// Asks for a producer id, or for a newer epoch of one.
     InitProducerId(InitProducerId),
     /// The producer id and its epoch.
-    InitProducerIdAnswer { request: u64, result: Result<ProducerIdentity, KafkaError> },
+    InitProducerIdResponse { request: u64, result: Result<ProducerIdentity, KafkaError> },
     /// Asks any broker who coordinates a transactional id or a group.
     FindCoordinator(FindCoordinator),
     /// The coordinator's broker id.
-    FindCoordinatorAnswer { request: u64, result: Result<u32, KafkaError> },
+    FindCoordinatorResponse { request: u64, result: Result<u32, KafkaError> },
     /// Adds partitions to a transaction, or asks whether they are in it.
     AddPartitionsToTxn(AddPartitionsToTxn),
     /// What came of each.
-    AddPartitionsToTxnAnswer { request: u64, results: PartitionResults },
+    AddPartitionsToTxnResponse { request: u64, results: PartitionResults },
     /// Adds a group's offsets to a transaction.
     AddOffsetsToTxn(AddOffsetsToTxn),
     /// Whether they were added.
-    AddOffsetsToTxnAnswer { request: u64, result: Result<(), KafkaError> },
+    AddOffsetsToTxnResponse { request: u64, result: Result<(), KafkaError> },
     /// Commits or aborts a transaction.
     EndTxn(EndTxn),
     /// The identity for the next transaction.
-    EndTxnAnswer { request: u64, result: Result<ProducerIdentity, KafkaError> },
+    EndTxnResponse { request: u64, result: Result<ProducerIdentity, KafkaError> },
     /// A coordinator's markers for partitions of one leader. `sender` is a broker or the Admin client.
     WriteTxnMarkers { markers: Vec<TxnMarkers>, sender: Target },
     /// For each transaction of the request, what came of each partition.
-    WriteTxnMarkersAnswer { request: u64, results: Vec<PartitionResults> },
+    WriteTxnMarkersResponse { request: u64, results: Vec<PartitionResults> },
     /// Offsets of a group inside a transaction.
     TxnOffsetCommit(TxnOffsetCommit),
     /// What came of each.
-    TxnOffsetCommitAnswer { request: u64, results: PartitionResults },
+    TxnOffsetCommitResponse { request: u64, results: PartitionResults },
     /// A member joins a classic group.
     JoinGroup(JoinGroup),
     /// The generation that it belongs to.
-    JoinGroupAnswer(JoinGroupAnswer),
+    JoinGroupResponse(JoinGroupResponse),
     /// A member brings the assignment, or asks for its own.
     SyncGroup(SyncGroup),
     /// Its own assignment.
-    SyncGroupAnswer { request: u64, result: Result<Vec<TopicPartition>, KafkaError> },
+    SyncGroupResponse { request: u64, result: Result<Vec<TopicPartition>, KafkaError> },
     /// A member of a classic group is alive.
     Heartbeat(Heartbeat),
     /// Whether it is still one.
-    HeartbeatAnswer { request: u64, result: Result<(), KafkaError> },
+    HeartbeatResponse { request: u64, result: Result<(), KafkaError> },
     /// Members leave a classic group.
     LeaveGroup(LeaveGroup),
     /// Whether they were members, by place.
-    LeaveGroupAnswer { request: u64, result: Result<Vec<Result<(), KafkaError>>, KafkaError> },
+    LeaveGroupResponse { request: u64, result: Result<Vec<Result<(), KafkaError>>, KafkaError> },
     /// Offsets of a group.
     OffsetCommit(OffsetCommit),
     /// What came of each.
-    OffsetCommitAnswer { request: u64, results: PartitionResults },
+    OffsetCommitResponse { request: u64, results: PartitionResults },
     /// Asks for the offsets of a group.
     OffsetFetch(OffsetFetch),
     /// The offsets.
-    OffsetFetchAnswer { request: u64, result: Result<FetchedOffsets, KafkaError>, leader_epochs: LeaderEpochs },
+    OffsetFetchResponse { request: u64, result: Result<FetchedOffsets, KafkaError>, leader_epochs: LeaderEpochs },
     /// A member of the consumer protocol tells what changed.
     ConsumerGroupHeartbeat(ConsumerGroupHeartbeat),
     /// Its epoch, and what it shall own.
-    ConsumerGroupHeartbeatAnswer { request: u64, result: Result<MemberHeartbeat, KafkaError> },
+    ConsumerGroupHeartbeatResponse { request: u64, result: Result<MemberHeartbeat, KafkaError> },
     /// A member of a share group is alive.
     ShareGroupHeartbeat(ShareGroupHeartbeat),
     /// Its epoch, and what it may fetch from.
-    ShareGroupHeartbeatAnswer { request: u64, result: Result<MemberHeartbeat, KafkaError> },
+    ShareGroupHeartbeatResponse { request: u64, result: Result<MemberHeartbeat, KafkaError> },
     /// A member of a share group fetches.
     ShareFetch(ShareFetch),
     /// Records that are locked for it.
-    ShareFetchAnswer { request: u64, result: Result<ShareFetched, KafkaError> },
+    ShareFetchResponse { request: u64, result: Result<ShareFetched, KafkaError> },
     /// A member of a share group acknowledges.
     ShareAcknowledge(ShareAcknowledge),
     /// What came of it.
-    ShareAcknowledgeAnswer { request: u64, result: Result<PartitionResults, KafkaError> },
+    ShareAcknowledgeResponse { request: u64, result: Result<PartitionResults, KafkaError> },
     /// The state of a share partition is asked for, or given.
     ShareState(ShareStateRequest),
     /// The state, where it was asked for.
-    ShareStateAnswer { request: u64, result: Result<Option<Rc<ShareState>>, KafkaError> },
+    ShareStateResponse { request: u64, result: Result<Option<Rc<ShareState>>, KafkaError> },
     /// The Admin client sets start offsets of a share group.
     AlterShareOffsets(AlterShareOffsets),
     /// The Admin client deletes the states of a share group in topics.
     DeleteShareOffsets(DeleteShareOffsets),
     /// What came of either.
-    ShareOffsetsAnswer { request: u64, result: Result<PartitionResults, KafkaError> },
+    ShareOffsetsResponse { request: u64, result: Result<PartitionResults, KafkaError> },
     /// The Admin client deletes a group.
     DeleteGroup(DeleteGroup),
     /// Whether it is deleted.
-    DeleteGroupAnswer { request: u64, result: Result<(), KafkaError> },
+    DeleteGroupResponse { request: u64, result: Result<(), KafkaError> },
     /// The Admin client deletes offsets of a group.
     OffsetDelete(OffsetDelete),
     /// What came of each.
-    OffsetDeleteAnswer { request: u64, result: Result<PartitionResults, KafkaError> },
+    OffsetDeleteResponse { request: u64, result: Result<PartitionResults, KafkaError> },
     /// A reader asks for records from these offsets on. A new request of a reader replaces the one that
     /// may still wait at the broker.
     Fetch {
@@ -147,31 +147,31 @@ pub enum Payload {
         is_committed_only: bool,
     },
     /// Batches and high watermarks, or errors.
-    FetchAnswer { request: u64, partitions: Vec<FetchedPartition> },
+    FetchResponse { request: u64, partitions: Vec<FetchedPartition> },
     /// A reader asks where a log begins or ends.
     ListOffsets { partitions: Vec<TopicPartition>, at: OffsetSpec, sender: u32 },
     /// The offsets.
-    ListOffsetsAnswer { request: u64, offsets: Vec<(TopicPartition, Result<u64, KafkaError>)> },
+    ListOffsetsResponse { request: u64, offsets: Vec<(TopicPartition, Result<u64, KafkaError>)> },
     /// A follower asks its leader for what comes next.
     ReplicaFetch(ReplicaFetch),
     /// What comes next, for the partitions that have something to tell.
-    ReplicaFetchAnswer { request: u64, partitions: Vec<ReplicaFetched> },
+    ReplicaFetchResponse { request: u64, partitions: Vec<ReplicaFetched> },
     /// A leader proposes a new in-sync set.
     AlterPartition(AlterPartition),
     /// The controller took it, or did not.
-    AlterPartitionAnswer { request: u64, partition: TopicPartition, result: Result<PartitionImage, KafkaError> },
+    AlterPartitionResponse { request: u64, partition: TopicPartition, result: Result<PartitionImage, KafkaError> },
     /// A broker's process has started and joins. `is_clean`: it found its clean-shutdown marker.
     BrokerRegistration { broker: u32, is_clean: bool },
     /// The controller's answer: the broker's epoch.
-    BrokerRegistrationAnswer { broker_epoch: u64 },
+    BrokerRegistrationResponse { broker_epoch: u64 },
     /// A broker wants to shut down in order.
     ControlledShutdown { broker: u32 },
     /// It leads nothing any more and may stop.
-    ControlledShutdownAnswer,
+    ControlledShutdownResponse,
     /// A change of the cluster by the Admin client.
     Admin(AdminRequest),
     /// Whether it was accepted, as a whole and for each partition.
-    AdminAnswer { request: u64, result: Result<(), KafkaError>, partitions: Vec<PartitionOutcome> },
+    AdminResponse { request: u64, result: Result<(), KafkaError>, partitions: Vec<PartitionOutcome> },
     /// The controller's latest image for the brokers.
     Image(Rc<ClusterImage>),
 }
@@ -293,11 +293,11 @@ pub struct ReplicaFetchPartition {
 #[derive(Clone, Debug)]
 pub struct ReplicaFetched {
     pub partition: TopicPartition,
-    pub answer: ReplicaAnswer,
+    pub answer: ReplicaResponse,
 }
 
 #[derive(Clone, Debug)]
-pub enum ReplicaAnswer {
+pub enum ReplicaResponse {
     /// Batches (perhaps none), the leader's offsets, and what it has copied to remote storage.
     Records { batches: Vec<Rc<Batch>>, high_watermark: u64, log_start_offset: u64, remote: RemoteMetadata },
     /// The follower's log parts from the leader's after the end of this epoch.

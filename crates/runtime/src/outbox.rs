@@ -17,9 +17,9 @@ use crate::processed::Processed;
 use crate::queue::{Body, Queue, Timer};
 use protocol::ids::TopicPartition;
 
-/// Counters and queue of the world, behind the outbox.
+/// The queue, the network and the counters of a run. Nodes reach it only through an [`Outbox`].
 #[derive(Clone, Debug, Default)]
-pub struct Post {
+pub struct Runtime {
     pub queue: Queue,
     pub digest: Digest,
     pub events: u64,
@@ -50,7 +50,7 @@ pub struct Copied {
 }
 
 /// A message that is about to leave.
-pub struct Parcel {
+pub struct OutgoingMessage {
     pub api: Api,
     /// The request's API version, where it is worth telling.
     pub version: Option<u16>,
@@ -66,10 +66,10 @@ pub struct Parcel {
     pub held_until: Time,
 }
 
-impl Post {
+impl Runtime {
     /// An outbox for an entry.
     pub fn open<'a>(&'a mut self, moment: Moment, trace: &'a mut Vec<Event>) -> Outbox<'a> {
-        Outbox { moment, cause: self.cause, post: self, trace }
+        Outbox { moment, cause: self.cause, runtime: self, trace }
     }
 
     /// Starts a client at a time.
@@ -78,10 +78,17 @@ impl Post {
     }
 }
 
-impl Parcel {
+impl OutgoingMessage {
     /// A request.
-    pub fn request(api: Api, from: NodeId, to: NodeId, target: Target, payload: Payload, is_notable: bool) -> Parcel {
-        Parcel {
+    pub fn request(
+        api: Api,
+        from: NodeId,
+        to: NodeId,
+        target: Target,
+        payload: Payload,
+        is_notable: bool,
+    ) -> OutgoingMessage {
+        OutgoingMessage {
             api,
             version: payload.version(),
             from,
@@ -96,10 +103,13 @@ impl Parcel {
         }
     }
 
-    /// The answer to a request.
-    pub fn answer(request: &MessageView, target: Target, payload: Payload, is_notable: bool) -> Parcel {
+    /// The response to a request.
+    pub fn response(request: &MessageView, target: Target, payload: Payload, is_notable: bool) -> OutgoingMessage {
         let (from, to) = (request.to.clone(), request.from.clone());
-        Parcel { is_response: true, ..Parcel::request(request.api, from, to, target, payload, is_notable) }
+        OutgoingMessage {
+            is_response: true,
+            ..OutgoingMessage::request(request.api, from, to, target, payload, is_notable)
+        }
     }
 }
 
@@ -107,7 +117,7 @@ impl Parcel {
 pub struct Outbox<'a> {
     pub moment: Moment,
     pub cause: Option<u64>,
-    pub post: &'a mut Post,
+    pub runtime: &'a mut Runtime,
     pub trace: &'a mut Vec<Event>,
 }
 
@@ -119,15 +129,15 @@ impl Outbox<'_> {
 
     /// Who handles what is sent to a broker.
     pub fn broker_target(&self, id: u32) -> Target {
-        let number = self.post.brokers.iter().position(|broker| *broker == id);
+        let number = self.runtime.brokers.iter().position(|broker| *broker == id);
         Target::Broker(number.expect("leaders are brokers of the plan") as u32)
     }
 
     /// Tells what happened.
     pub fn emit(&mut self, kind: EventKind) -> u64 {
-        let index = self.post.events;
-        self.post.events += 1;
-        self.post.digest.event(self.moment, &kind);
+        let index = self.runtime.events;
+        self.runtime.events += 1;
+        self.runtime.digest.event(self.moment, &kind);
         self.trace.push(Event { moment: self.moment, index, cause: self.cause, kind });
         index
     }
@@ -137,33 +147,38 @@ impl Outbox<'_> {
         self.cause = Some(self.emit(kind));
     }
 
+    /// Lets later outboxes of this queue entry start from the present cause.
+    pub fn keep_cause(&mut self) {
+        self.runtime.cause = self.cause;
+    }
+
     /// Sends a message; returns its id.
-    pub fn send(&mut self, parcel: Parcel) -> u64 {
-        let id = self.post.messages;
-        self.post.messages += 1;
-        let leaves = self.now().max(parcel.held_until);
+    pub fn send(&mut self, outgoing: OutgoingMessage) -> u64 {
+        let id = self.runtime.messages;
+        self.runtime.messages += 1;
+        let leaves = self.now().max(outgoing.held_until);
         // What a broker sends to itself takes no time.
-        let is_far = parcel.from != parcel.to;
-        let delay = if is_far { self.post.delay } else { Duration::ZERO };
-        let arrives = leaves + delay + self.post.links.delay(&parcel.from, &parcel.to);
+        let is_far = outgoing.from != outgoing.to;
+        let delay = if is_far { self.runtime.delay } else { Duration::ZERO };
+        let arrives = leaves + delay + self.runtime.links.delay(&outgoing.from, &outgoing.to);
         let view = Rc::new(MessageView {
             id,
-            api: parcel.api,
-            version: parcel.version,
-            is_response: parcel.is_response,
-            from: parcel.from,
-            to: parcel.to,
+            api: outgoing.api,
+            version: outgoing.version,
+            is_response: outgoing.is_response,
+            from: outgoing.from,
+            to: outgoing.to,
             sent: self.moment,
             arrives,
-            batches: parcel.batches,
-            is_notable: parcel.is_notable,
-            error: parcel.error,
-            end: parcel.payload.end(),
-            markers: parcel.payload.markers(),
+            batches: outgoing.batches,
+            is_notable: outgoing.is_notable,
+            error: outgoing.error,
+            end: outgoing.payload.end(),
+            markers: outgoing.payload.markers(),
         });
         let sent = view.is_notable.then(|| self.emit(EventKind::MessageSent { message: Rc::clone(&view) }));
-        let body = Body::Message(view, Rc::new(parcel.payload));
-        self.post.queue.push_caused(arrives, parcel.target, body, sent.or(self.cause));
+        let body = Body::Message(view, Rc::new(outgoing.payload));
+        self.runtime.queue.push_caused(arrives, outgoing.target, body, sent.or(self.cause));
         id
     }
 
@@ -175,48 +190,48 @@ impl Outbox<'_> {
 
     /// Closes a connection. The peer's timer fires one network delay later.
     pub fn disconnect(&mut self, peer: Target, timer: Timer) {
-        self.wake(peer, self.now() + self.post.delay, timer);
+        self.wake(peer, self.now() + self.runtime.delay, timer);
     }
 
     /// The correlation id that the next message will get. Ids only grow, so a node can tell the requests of an old
     /// connection from those of a new one.
     pub fn next_message_id(&self) -> u64 {
-        self.post.messages
+        self.runtime.messages
     }
 
     /// A producer id that was never used.
     /// Simplified: producer ids come from one cluster-wide counter. Kafka's brokers get them from the controller in
     /// blocks of 1,000.
     pub fn allocate_producer_id(&mut self) -> u64 {
-        self.post.producer_ids += 1;
-        self.post.producer_ids - 1
+        self.runtime.producer_ids += 1;
+        self.runtime.producer_ids - 1
     }
 
     /// Hands records to a producer in the consumer's own process.
     pub fn copy(&mut self, records: impl IntoIterator<Item = Copied>) {
-        self.post.copied.extend(records);
+        self.runtime.copied.extend(records);
     }
 
     /// Notes that a group's application has processed the offsets from `first` up to `end`.
     pub fn mark_processed(&mut self, group: &Name, partition: &TopicPartition, first: u64, end: u64) {
-        self.post.processed.mark(group, partition, first, end);
+        self.runtime.processed.mark(group, partition, first, end);
     }
 
     /// The ranges between `first` and `end` that were processed before. No Kafka client knows this, so use it only
     /// for events and counters, never to decide anything.
     pub fn already_processed(&self, group: &Name, partition: &TopicPartition, first: u64, end: u64) -> Vec<(u64, u64)> {
-        self.post.processed.overlap(group, partition, first, end)
+        self.runtime.processed.overlap(group, partition, first, end)
     }
 
     /// Stores a command's outcome and emits it.
     pub fn finish_with(&mut self, outcome: Outcome) {
-        self.post.outcomes.insert(outcome.command, outcome.clone());
+        self.runtime.outcomes.insert(outcome.command, outcome.clone());
         self.emit(EventKind::CommandFinished { outcome: outcome.into() });
     }
 
     /// Sets a timer for a node.
     pub fn wake(&mut self, target: Target, time: Time, timer: Timer) {
-        self.post.queue.push_caused(time.max(self.now()), target, Body::Timer(timer), self.cause);
+        self.runtime.queue.push_caused(time.max(self.now()), target, Body::Timer(timer), self.cause);
     }
 
     /// A call of a client threw.

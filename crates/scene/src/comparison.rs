@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use engine::event::Name;
-use engine::standstill::Standstill;
+use engine::standstill::DowntimeTracker;
 use engine::time::Duration;
 use engine::{Snapshot, Time};
 
@@ -95,8 +95,8 @@ impl Comparison {
 /// use engine::standstill::Standstill;
 /// assert_eq!(scene::comparison::paused_sentence([(&Standstill::default(), engine::Time(0))]), None);
 /// ```
-pub fn paused_sentence<'a>(sides: impl IntoIterator<Item = (&'a Standstill, Time)>) -> Option<String> {
-    let seconds = |(standstill, now): (&Standstill, Time)| {
+pub fn paused_sentence<'a>(sides: impl IntoIterator<Item = (&'a DowntimeTracker, Time)>) -> Option<String> {
+    let seconds = |(standstill, now): (&DowntimeTracker, Time)| {
         let groups: Vec<&Name> = standstill.groups().collect();
         let all = groups.iter().map(|group| standstill.of(group, now).since_change.0).sum();
         (!groups.is_empty()).then(|| text::tenths(Duration(all)))
@@ -308,7 +308,7 @@ mod tests {
 
     #[test]
     fn pauses_are_told_side_by_side() {
-        let mut sides = [Standstill::default(), Standstill::default()];
+        let mut sides = [DowntimeTracker::default(), DowntimeTracker::default()];
         for (side, until) in sides.iter_mut().zip([600_000, 6_049_999]) {
             let at = |time: u64, fact: GroupEvent| {
                 let moment = Moment { time: Time(time), sequence: 0 };

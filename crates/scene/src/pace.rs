@@ -10,7 +10,7 @@ use engine::event::{Api, Event, EventKind, MessageView, Moment, RefreshReason};
 use engine::group::{CommitKind, GroupEvent};
 use engine::share::ShareEvent;
 use engine::simulation::NextEntry;
-use engine::standstill::Standstill;
+use engine::standstill::DowntimeTracker;
 use engine::transaction::{TransactionEvent, TransactionState};
 use engine::{Observer, Time};
 
@@ -83,7 +83,7 @@ pub struct Pace {
     weighty: Density,
     event_count: u64,
     tally: Tally,
-    standstill: Rc<Standstill>,
+    standstill: Rc<DowntimeTracker>,
     /// The last entry that was more than what members of groups do at intervals.
     eventful: Time,
     instants: Instants,
@@ -153,7 +153,7 @@ impl Observer for Pace {
         self.event_count += events.len() as u64;
         for event in events {
             self.tally.count(&event.kind);
-            if Standstill::concerns(&event.kind) {
+            if DowntimeTracker::concerns(&event.kind) {
                 Rc::make_mut(&mut self.standstill).take(event);
             }
         }
@@ -280,7 +280,7 @@ impl Pace {
     }
 
     /// How long partitions of groups have stood still up to now.
-    pub fn standstill(&self) -> &Standstill {
+    pub fn standstill(&self) -> &DowntimeTracker {
         &self.standstill
     }
 

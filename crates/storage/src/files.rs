@@ -6,7 +6,7 @@ use protocol::time::Time;
 
 use super::producers::ProducerStates;
 use super::segment::Segment;
-use super::settings::{LogSettings, OFFSET_ENTRY_BYTES, TIME_ENTRY_BYTES};
+use super::settings::{LogConfig, OFFSET_ENTRY_BYTES, TIME_ENTRY_BYTES};
 
 /// Bytes of a snapshot file without producers: version, checksum, count.
 const SNAPSHOT_OVERHEAD: u64 = 10;
@@ -27,7 +27,7 @@ pub(crate) struct Files {
 impl Files {
     /// The files of a segment that are there, with their sizes. Indexes of the active segment are made in
     /// full size and cut when it is closed.
-    pub fn of_segment(segment: &Segment, settings: Option<&LogSettings>) -> Vec<(String, u64)> {
+    pub fn of_segment(segment: &Segment, settings: Option<&LogConfig>) -> Vec<(String, u64)> {
         let base = segment.base_offset;
         let whole = |entry: u64| settings.map(|settings| settings.index_bytes / entry * entry);
         let offset_index = OFFSET_ENTRY_BYTES * segment.offset_index.len() as u64;

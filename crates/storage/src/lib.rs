@@ -33,4 +33,4 @@ mod tests;
 pub use append::Verified;
 pub use log::{Log, Roll};
 pub use retention::RetentionOutcome;
-pub use settings::LogSettings;
+pub use settings::LogConfig;

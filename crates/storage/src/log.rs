@@ -16,7 +16,7 @@ use super::files::Files;
 use super::producers::{ProducerExpiry, ProducerState, ProducerStates};
 use super::remote::RemoteSegments;
 use super::segment::Segment;
-use super::settings::LogSettings;
+use super::settings::LogConfig;
 use super::transactions::Transactions;
 
 /// A new segment was opened.
@@ -30,7 +30,7 @@ pub struct Roll {
 /// One replica's log.
 #[derive(Clone, Debug)]
 pub struct Log {
-    pub(super) settings: Rc<LogSettings>,
+    pub(super) settings: Rc<LogConfig>,
     /// Draws the jitter of each new segment.
     pub(super) jitter: Stream,
     /// Oldest first, never empty; the last one is active.
@@ -58,7 +58,7 @@ pub struct Log {
 
 impl Log {
     /// An empty log with one segment.
-    pub fn new(settings: Rc<LogSettings>, now: Time, mut jitter: Stream) -> Log {
+    pub fn new(settings: Rc<LogConfig>, now: Time, mut jitter: Stream) -> Log {
         let mut first = Segment::new(0, now, draw_jitter(&settings, &mut jitter));
         // Loading a log opens the index of its active segment.
         first.has_index_file = true;
@@ -83,12 +83,12 @@ impl Log {
     }
 
     /// Obeys other settings from now on.
-    pub fn set_settings(&mut self, settings: Rc<LogSettings>) {
+    pub fn set_settings(&mut self, settings: Rc<LogConfig>) {
         self.settings = settings;
     }
 
     /// The settings that it obeys.
-    pub fn settings(&self) -> &LogSettings {
+    pub fn settings(&self) -> &LogConfig {
         &self.settings
     }
 
@@ -246,7 +246,7 @@ impl Log {
 }
 
 /// How much earlier than `segment.ms` a new segment may be closed, in milliseconds.
-pub(super) fn draw_jitter(settings: &LogSettings, source: &mut Stream) -> i64 {
+pub(super) fn draw_jitter(settings: &LogConfig, source: &mut Stream) -> i64 {
     match settings.segment_jitter_ms.min(settings.segment_ms) {
         0 => 0,
         bound => source.below(bound as u64) as i64,

@@ -10,7 +10,7 @@ use protocol::event::RollReason;
 use protocol::snapshot::AbortedTransaction;
 use protocol::time::Time;
 
-use super::settings::LogSettings;
+use super::settings::LogConfig;
 use super::shelves::Shelves;
 
 /// A batch and its position in the file.
@@ -70,7 +70,7 @@ impl Segment {
     }
 
     /// Why it must be closed before this batch, if it must.
-    pub fn roll_reason(&self, settings: &LogSettings, batch: &Batch, now: Time) -> Option<RollReason> {
+    pub fn roll_reason(&self, settings: &LogConfig, batch: &Batch, now: Time) -> Option<RollReason> {
         let has_content = self.size_bytes > 0;
         let waited = match self.batches.first() {
             Some(first) => batch.max_timestamp.saturating_sub(first.batch.max_timestamp),

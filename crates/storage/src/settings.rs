@@ -12,7 +12,7 @@ pub(crate) const TIME_ENTRY_BYTES: u64 = 12;
 
 /// Settings of one topic's logs. Times in milliseconds; sizes in bytes; absent limits are unlimited.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LogSettings {
+pub struct LogConfig {
     /// `cleanup.policy` contains `compact`.
     pub is_compacted: bool,
     /// `cleanup.policy` contains `delete`.
@@ -44,9 +44,9 @@ pub struct LogSettings {
     pub is_copy_disabled: bool,
 }
 
-impl LogSettings {
+impl LogConfig {
     /// Reads the settings; `value` gives the value in force of a topic setting, by its name.
-    pub fn new(value: impl Fn(&str) -> String) -> LogSettings {
+    pub fn new(value: impl Fn(&str) -> String) -> LogConfig {
         let parsed = |name: &str| validate_topic(name, &value(name)).expect("values are validated when they are set");
         let int = |name: &str| parsed(name).as_int().expect("a whole number");
         let bytes = |name: &str| u64::try_from(int(name)).expect("a size is not negative");
@@ -61,7 +61,7 @@ impl LogSettings {
         let segment_ms = int("segment.ms");
         // The internal name is for segments below the public minimum, as in Kafka's own tests.
         let is_internal_size_set = !value("internal.segment.bytes").is_empty();
-        LogSettings {
+        LogConfig {
             is_compacted,
             is_deleted: has_policy("delete"),
             segment_bytes: bytes(if is_internal_size_set { "internal.segment.bytes" } else { "segment.bytes" }),
@@ -109,10 +109,10 @@ impl LogSettings {
     }
 }
 
-impl Default for LogSettings {
+impl Default for LogConfig {
     /// Kafka's defaults.
-    fn default() -> LogSettings {
-        LogSettings::new(default_value)
+    fn default() -> LogConfig {
+        LogConfig::new(default_value)
     }
 }
 
@@ -127,20 +127,20 @@ pub(crate) mod tests {
     use super::*;
 
     /// Defaults, but for some settings.
-    pub(crate) fn settings(changes: &[(&str, &str)]) -> LogSettings {
-        LogSettings::new(|name| match changes.iter().find(|(changed, _)| *changed == name) {
+    pub(crate) fn settings(changes: &[(&str, &str)]) -> LogConfig {
+        LogConfig::new(|name| match changes.iter().find(|(changed, _)| *changed == name) {
             Some((_, value)) => value.to_string(),
             None => default_value(name),
         })
     }
 
-    fn check<T: PartialEq + std::fmt::Debug>(changes: &[(&str, &str)], read: impl Fn(&LogSettings) -> T, expected: T) {
+    fn check<T: PartialEq + std::fmt::Debug>(changes: &[(&str, &str)], read: impl Fn(&LogConfig) -> T, expected: T) {
         assert_eq!(read(&settings(changes)), expected, "{changes:?}");
     }
 
     #[test]
     fn limits_depend_on_each_other_as_in_kafka() {
-        let segment_ms = |settings: &LogSettings| settings.segment_ms;
+        let segment_ms = |settings: &LogConfig| settings.segment_ms;
         check(&[("max.compaction.lag.ms", "5000")], segment_ms, 604_800_000);
         check(&[("max.compaction.lag.ms", "5000"), ("cleanup.policy", "compact")], segment_ms, 5_000);
         check(&[("retention.ms", "-1")], |settings| settings.retention_ms, None);

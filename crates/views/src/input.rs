@@ -5,7 +5,7 @@ use std::fmt;
 use std::rc::Rc;
 
 use engine::event::MessageView;
-use engine::standstill::Standstill;
+use engine::standstill::DowntimeTracker;
 use engine::{Event, MessageDetails, Scenario, Snapshot, Time};
 use picture::Size;
 
@@ -54,7 +54,7 @@ pub struct Run<'a> {
     /// The state at the end of the look-ahead: reserve room for it.
     pub last: &'a Snapshot,
     /// Ownership intervals up to the end of the look-ahead. Clip them to `now`.
-    pub ownership: &'a Standstill,
+    pub ownership: &'a DowntimeTracker,
     /// The color and sign of each key.
     pub keys: &'a KeyStyles,
     /// From the start of the run to the end of the look-ahead. Empty unless the view [is sampled](crate::View::is_sampled).

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use engine::rng::Stream;
 use engine::scenario::ConsumerSpec;
 use engine::snapshot::ClientProcess;
-use engine::standstill::Standstill;
+use engine::standstill::DowntimeTracker;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Event, Scenario, Simulation, Timeline};
 
@@ -33,7 +33,7 @@ struct Run {
     simulation: Simulation,
     trace: Vec<Event>,
     watch: Watch,
-    standstill: Standstill,
+    standstill: DowntimeTracker,
     plans: Vec<Plan>,
     scenario: Scenario,
     /// Every command with its moment, refused ones left out.
@@ -52,7 +52,7 @@ impl Run {
             simulation: Simulation::new(&scenario).map_err(|error| error.to_string())?,
             trace: Vec::new(),
             watch: Watch::new(has_resets),
-            standstill: Standstill::new(&scenario),
+            standstill: DowntimeTracker::new(&scenario),
             plans,
             scenario,
             commands: Vec::new(),

@@ -13,10 +13,10 @@ use protocol::message::{EndTxn, Payload, ProducerIdentity};
 use protocol::transaction::TransactionState;
 use runtime::outbox::Outbox;
 
-use super::requests::{error_for, send_answer};
+use super::requests::{error_for, send_response};
 use super::writing::Then;
 use crate::Broker;
-use coordinator::requester::Asker;
+use coordinator::requester::Requester;
 
 /// From this version of EndTxn on every end raises the epoch.
 const RAISES_EPOCHS: u16 = 5;
@@ -34,9 +34,9 @@ pub(crate) struct Ending {
 #[derive(Clone, Debug)]
 pub(crate) enum Waiting {
     /// A client, for EndTxn.
-    Client(Asker),
+    Client(Requester),
     /// A new instance, for InitProducerId: it has to come again.
-    Init(Asker),
+    Init(Requester),
     /// Nobody: the transaction timed out.
     Nobody,
 }
@@ -44,7 +44,7 @@ pub(crate) enum Waiting {
 impl Broker {
     /// EndTxn.
     pub(crate) fn end_txn(&mut self, message: &Rc<MessageView>, asked: &EndTxn, outbox: &mut Outbox) {
-        let waiting = Waiting::Client(Asker { message: Rc::clone(message), sender: asked.sender });
+        let waiting = Waiting::Client(Requester { message: Rc::clone(message), sender: asked.sender });
         let version = if asked.version >= RAISES_EPOCHS { 2 } else { 0 };
         let end = End { identity: asked.identity, end: asked.end, is_from_client: true, version };
         self.end_transaction(&asked.transactional_id, Ending { asked: end, is_fence: false, waiting }, outbox);
@@ -123,16 +123,16 @@ impl Broker {
 
     fn answer_end(&self, waiting: &Waiting, result: Result<ProducerIdentity, Refusal>, outbox: &mut Outbox) {
         match waiting {
-            Waiting::Client(asker) => {
-                let result = result.map_err(|refusal| error_for(asker, refusal));
+            Waiting::Client(requester) => {
+                let result = result.map_err(|refusal| error_for(requester, refusal));
                 let error = result.as_ref().err().cloned();
-                let payload = Payload::EndTxnAnswer { request: asker.message.id, result };
-                send_answer(asker, payload, error, outbox);
+                let payload = Payload::EndTxnResponse { request: requester.message.id, result };
+                send_response(requester, payload, error, outbox);
             }
             // The new instance comes again when the abort is over.
-            Waiting::Init(asker) => {
+            Waiting::Init(requester) => {
                 let refusal = result.err().unwrap_or(Refusal::ConcurrentTransactions);
-                self.answer_identity(asker, Err(refusal), outbox);
+                self.answer_identity(requester, Err(refusal), outbox);
             }
             Waiting::Nobody => {}
         }

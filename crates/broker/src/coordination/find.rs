@@ -10,7 +10,7 @@ use protocol::ids::{NodeId, Target};
 use protocol::internal_partition::coordinator_of;
 use protocol::message::{AdminRequest, CoordinatorKind, FindCoordinator, Payload};
 use protocol::topic_names::{CONSUMER_OFFSETS, TRANSACTION_STATE};
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 
 use crate::Broker;
 
@@ -33,15 +33,15 @@ impl Broker {
         };
         let result = result.map_err(Refusal::error);
         let error = result.as_ref().err().cloned();
-        let payload = Payload::FindCoordinatorAnswer { request: message.id, result };
-        let parcel = Parcel::answer(message, asked.sender, payload, message.is_notable);
-        outbox.send(Parcel { error, ..parcel });
+        let payload = Payload::FindCoordinatorResponse { request: message.id, result };
+        let outgoing = OutgoingMessage::response(message, asked.sender, payload, message.is_notable);
+        outbox.send(OutgoingMessage { error, ..outgoing });
     }
 
     /// Has Kafka's own topic made.
     pub(crate) fn create_internal(&self, topic: &str, outbox: &mut Outbox) {
         let payload = Payload::Admin(AdminRequest::CreateTopic(internal_topic(topic, &self.view())));
         let (to, target) = (NodeId::Controller, Target::Controller);
-        outbox.send(Parcel::request(Api::CreateTopics, self.node(), to, target, payload, true));
+        outbox.send(OutgoingMessage::request(Api::CreateTopics, self.node(), to, target, payload, true));
     }
 }

@@ -13,10 +13,10 @@ mod view;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use coordinator::groups::answers::{failed, refused, whose};
-use coordinator::groups::effects::{Effects, GroupContext, GroupSettings, LeaderAssignment, Reply};
+use coordinator::groups::effects::{Effects, GroupConfig, GroupContext, LeaderAssignment, Reply};
 use coordinator::groups::group::{Group, Slot};
 use coordinator::groups::offset_state::OffsetState;
+use coordinator::groups::responses::{failed, refused, whose};
 use protocol::error::KafkaError;
 use protocol::event::{EventKind, MessageView};
 use protocol::group::GroupEvent;
@@ -29,12 +29,12 @@ use runtime::outbox::Outbox;
 use runtime::rng::Stream;
 
 use super::offsets::told_to_client;
-use super::requests::send_answer;
+use super::requests::send_response;
 use super::writing::{Append, Appending};
 use super::{TICKET, partition_count};
 use crate::Broker;
 use coordinator::groups::{classic, records, serving};
-use coordinator::requester::Asker;
+use coordinator::requester::Requester;
 
 pub use self::view::{group_offsets, groups};
 
@@ -44,7 +44,7 @@ pub struct GroupCoordinator {
     /// Partitions of `__consumer_offsets` that it leads, by number.
     pub(super) partitions: BTreeMap<u32, GroupPartition>,
     /// Requests whose transaction is being verified, by the id of the message.
-    pub(super) held: BTreeMap<u64, (Asker, TxnOffsetCommit)>,
+    pub(super) held: BTreeMap<u64, (Requester, TxnOffsetCommit)>,
     /// Where ids of members come from.
     member_ids: Stream,
     /// Requests about offsets of share groups, by the id of the message.
@@ -117,27 +117,27 @@ impl Broker {
     /// A request of a group arrived.
     pub(crate) fn group_request(&mut self, message: &Rc<MessageView>, payload: &Rc<Payload>, outbox: &mut Outbox) {
         let (group, sender) = whose(payload);
-        let asker = Asker { message: Rc::clone(message), sender };
+        let requester = Requester { message: Rc::clone(message), sender };
         let partition = match self.coordinated(&group) {
             Ok(partition) => partition,
             // `GroupCoordinatorService.heartbeat`: while the group is loaded, heartbeats are answered blindly.
             Err(error)
                 if error.error == "COORDINATOR_LOAD_IN_PROGRESS" && matches!(&**payload, Payload::Heartbeat(_)) =>
             {
-                let answer = Payload::HeartbeatAnswer { request: message.id, result: Ok(()) };
-                return send_answer(&asker, answer, None, outbox);
+                let answer = Payload::HeartbeatResponse { request: message.id, result: Ok(()) };
+                return send_response(&requester, answer, None, outbox);
             }
-            Err(error) => return send_answer(&asker, refused(payload, message.id, &error), Some(error), outbox),
+            Err(error) => return send_response(&requester, refused(payload, message.id, &error), Some(error), outbox),
         };
         if let Payload::OffsetFetch(asked) = &**payload {
-            return self.fetch_offsets(partition, asker, asked, outbox);
+            return self.fetch_offsets(partition, requester, asked, outbox);
         }
         if let Payload::AlterShareOffsets(_) | Payload::DeleteShareOffsets(_) = &**payload {
-            return self.change_share_offsets(partition, asker, payload, outbox);
+            return self.change_share_offsets(partition, requester, payload, outbox);
         }
         let uuid = if serving::needs_id(payload) { self.groups.uuid() } else { String::new() };
         self.change_group(&Place { partition, group }, outbox, |slot, offsets, context, effects| {
-            serving::serve(slot, &serving::Request { asker, payload, uuid: &uuid, offsets }, context, effects);
+            serving::serve(slot, &serving::Request { requester, payload, uuid: &uuid, offsets }, context, effects);
         });
     }
 
@@ -161,7 +161,7 @@ impl Broker {
     }
 
     /// The settings of a group: its own over those of the broker.
-    pub(super) fn group_settings(&self, group: &str) -> GroupSettings {
+    pub(super) fn group_settings(&self, group: &str) -> GroupConfig {
         let settings = self.settings.groups.clone();
         match self.image.group_configs.get(group) {
             Some(own) => settings.with(own),
@@ -314,14 +314,14 @@ impl Broker {
     }
 
     /// A question for offsets waits until everything written so far is committed; false if nothing waits.
-    pub(super) fn wait_to_fetch(&mut self, partition: u32, asker: &Asker, asked: &OffsetFetch) -> bool {
+    pub(super) fn wait_to_fetch(&mut self, partition: u32, requester: &Requester, asked: &OffsetFetch) -> bool {
         let appends = self.coordinator.appends.values_mut().rev().filter(|append| append.partition == partition);
         let waiting = appends.into_iter().find_map(|append| match &mut append.what {
             Appending::Group { fetches, .. } => Some(fetches),
             _ => None,
         });
         let is_waiting = waiting.is_some();
-        waiting.into_iter().for_each(|fetches| fetches.push((asker.clone(), asked.clone())));
+        waiting.into_iter().for_each(|fetches| fetches.push((requester.clone(), asked.clone())));
         is_waiting
     }
 
@@ -344,7 +344,7 @@ impl Broker {
         &mut self,
         partition: u32,
         replies: Vec<Reply>,
-        fetches: Vec<(Asker, OffsetFetch)>,
+        fetches: Vec<(Requester, OffsetFetch)>,
         error: Option<&KafkaError>,
         outbox: &mut Outbox,
     ) {
@@ -352,12 +352,12 @@ impl Broker {
         for reply in replies {
             give(error.as_ref().map_or_else(|| reply.clone(), |error| failed(reply.clone(), error)), outbox);
         }
-        for (asker, asked) in fetches {
+        for (requester, asked) in fetches {
             match &error {
-                None => self.fetch_offsets(partition, asker, &asked, outbox),
+                None => self.fetch_offsets(partition, requester, &asked, outbox),
                 Some(error) => {
-                    let payload = refused(&Payload::OffsetFetch(asked), asker.message.id, error);
-                    send_answer(&asker, payload, Some(error.clone()), outbox);
+                    let payload = refused(&Payload::OffsetFetch(asked), requester.message.id, error);
+                    send_response(&requester, payload, Some(error.clone()), outbox);
                 }
             }
         }
@@ -366,7 +366,7 @@ impl Broker {
 
 /// Sends an answer.
 fn give(reply: Reply, outbox: &mut Outbox) {
-    send_answer(&reply.asker, reply.payload, reply.error, outbox);
+    send_response(&reply.requester, reply.payload, reply.error, outbox);
 }
 
 fn tell(events: Vec<GroupEvent>, outbox: &mut Outbox) {

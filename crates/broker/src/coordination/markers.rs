@@ -12,7 +12,7 @@ use protocol::ids::{Name, NodeId, TopicPartition};
 use protocol::message::{ClusterImage, PartitionResults, Payload, ProducerIdentity, TxnMarkers};
 use protocol::time::{Duration, Time};
 use protocol::transaction::{MarkerKind, TransactionEvent};
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 
 use super::writing::Then;
@@ -171,7 +171,7 @@ impl Broker {
             let is_notable = entries.iter().any(|entry| !entry.is_again);
             let payload = Payload::WriteTxnMarkers { markers, sender: self.target() };
             let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
-            let request = Parcel::request(Api::WriteTxnMarkers, self.node(), to, target, payload, is_notable);
+            let request = OutgoingMessage::request(Api::WriteTxnMarkers, self.node(), to, target, payload, is_notable);
             let id = outbox.send(request);
             let deadline = outbox.now() + timeout;
             self.coordinator.markers.in_flight.insert(id, InFlight { broker, entries, deadline });

@@ -18,10 +18,10 @@ use runtime::outbox::Outbox;
 
 use super::TICKET;
 use super::groups::offsets_partition;
-use super::requests::send_answer;
+use super::requests::send_response;
 use super::writing::{Append, Appending};
 use crate::Broker;
-use coordinator::requester::Asker;
+use coordinator::requester::Requester;
 
 /// From this version of TxnOffsetCommit on the coordinator adds its partition to the transaction itself.
 const ADDS_PARTITION: u16 = 5;
@@ -31,13 +31,13 @@ const COMMIT_TIMEOUT: Duration = Duration::from_secs(5);
 impl Broker {
     /// TxnOffsetCommit: the transaction is verified first, then the group, then offsets are written.
     pub(crate) fn commit_offsets(&mut self, message: &Rc<MessageView>, asked: &TxnOffsetCommit, outbox: &mut Outbox) {
-        let asker = Asker { message: Rc::clone(message), sender: asked.sender };
+        let requester = Requester { message: Rc::clone(message), sender: asked.sender };
         let number = match self.coordinated(&asked.group) {
             Ok(number) => number,
-            Err(error) => return answer_all(&asker, asked, &error, outbox),
+            Err(error) => return answer_all(&requester, asked, &error, outbox),
         };
         let id = message.id;
-        self.groups.held.insert(id, (asker, asked.clone()));
+        self.groups.held.insert(id, (requester, asked.clone()));
         let is_added = asked.version >= ADDS_PARTITION;
         let partition = offsets_partition(number);
         self.verify_offsets(id, &asked.transactional_id, asked.identity, partition, is_added, outbox);
@@ -50,18 +50,18 @@ impl Broker {
         verified: Result<Option<u64>, KafkaError>,
         outbox: &mut Outbox,
     ) {
-        let Some((asker, asked)) = self.groups.held.remove(&request) else { return };
+        let Some((requester, asked)) = self.groups.held.remove(&request) else { return };
         let number = self.group_partition(&asked.group);
         let written = verified
             .and_then(|guard| self.check_group(number, &asked).map(|()| guard))
             .map_err(|error| told_to_client(&error));
         let guard = match written {
             Ok(guard) => guard,
-            Err(error) => return answer_all(&asker, &asked, &error, outbox),
+            Err(error) => return answer_all(&requester, &asked, &error, outbox),
         };
         let known: Vec<_> = asked.offsets.iter().filter(|(partition, _)| self.image.has_partition(partition)).collect();
         if known.is_empty() {
-            return answer_results(&asker, results(&self.image, &asked, &Ok(())), outbox);
+            return answer_results(&requester, results(&self.image, &asked, &Ok(())), outbox);
         }
         let mut records = Vec::new();
         for (partition, offset) in known {
@@ -76,7 +76,7 @@ impl Broker {
         let ticket = self.coordinator.ticket();
         let deadline = outbox.now() + COMMIT_TIMEOUT;
         let appended = self.append_own(&offsets_partition(number), records, Some((stamp, guard)), ticket, outbox);
-        let what = Appending::Offsets { asker, asked };
+        let what = Appending::Offsets { requester, asked };
         self.coordinator.appends.insert(ticket, Append { partition: number, epoch: 0, deadline, what });
         match appended {
             Ok(_) => self.arm_appends(outbox),
@@ -98,13 +98,13 @@ impl Broker {
     /// Offsets are replicated, or are not going to be.
     pub(super) fn offsets_settled(
         &self,
-        asker: &Asker,
+        requester: &Requester,
         asked: &TxnOffsetCommit,
         error: Option<&KafkaError>,
         outbox: &mut Outbox,
     ) {
         let result = error.map_or(Ok(()), |error| Err(told_to_client(error)));
-        answer_results(asker, results(&self.image, asked, &result), outbox);
+        answer_results(requester, results(&self.image, asked, &result), outbox);
     }
 }
 
@@ -132,13 +132,13 @@ fn results(image: &ClusterImage, asked: &TxnOffsetCommit, result: &Result<(), Ka
     asked.offsets.iter().map(of).collect()
 }
 
-fn answer_all(asker: &Asker, asked: &TxnOffsetCommit, error: &KafkaError, outbox: &mut Outbox) {
+fn answer_all(requester: &Requester, asked: &TxnOffsetCommit, error: &KafkaError, outbox: &mut Outbox) {
     let results = asked.offsets.iter().map(|(partition, _)| (partition.clone(), Err(error.clone()))).collect();
-    answer_results(asker, results, outbox);
+    answer_results(requester, results, outbox);
 }
 
-fn answer_results(asker: &Asker, results: PartitionResults, outbox: &mut Outbox) {
+fn answer_results(requester: &Requester, results: PartitionResults, outbox: &mut Outbox) {
     let error = results.iter().find_map(|(_, result)| result.as_ref().err().cloned());
-    let payload = Payload::TxnOffsetCommitAnswer { request: asker.message.id, results };
-    send_answer(asker, payload, error, outbox);
+    let payload = Payload::TxnOffsetCommitResponse { request: requester.message.id, results };
+    send_response(requester, payload, error, outbox);
 }

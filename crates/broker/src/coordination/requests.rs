@@ -16,13 +16,13 @@ use protocol::message::{AddOffsetsToTxn, AddPartitionsToTxn, InitProducerId, Pay
 use protocol::time::Duration;
 use protocol::topic_names::CONSUMER_OFFSETS;
 use protocol::transaction::{MarkerKind, TransactionEvent};
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::end::{Ending, Waiting};
 use super::partition_count;
 use super::writing::Then;
 use crate::Broker;
-use coordinator::requester::Asker;
+use coordinator::requester::Requester;
 
 /// From this version of AddPartitionsToTxn on a partition's leader asks.
 const ADDED_BY_LEADERS: u16 = 4;
@@ -30,27 +30,27 @@ const ADDED_BY_LEADERS: u16 = 4;
 impl Broker {
     /// InitProducerId.
     pub(crate) fn init_producer_id(&mut self, message: &Rc<MessageView>, asked: &InitProducerId, outbox: &mut Outbox) {
-        let asker = Asker { message: Rc::clone(message), sender: asked.sender };
+        let requester = Requester { message: Rc::clone(message), sender: asked.sender };
         let Some(id) = &asked.transactional_id else {
             let identity = ProducerIdentity { producer_id: outbox.allocate_producer_id(), epoch: 0 };
-            return self.answer_identity(&asker, Ok(identity), outbox);
+            return self.answer_identity(&requester, Ok(identity), outbox);
         };
         let timeout = if asked.enable_two_phase_commit { NO_TIMEOUT } else { asked.timeout };
         if let Err(refusal) = self.check_init(id, asked) {
-            return self.answer_identity(&asker, Err(refusal), outbox);
+            return self.answer_identity(&requester, Err(refusal), outbox);
         }
         let partition = self.partition_of(id);
         let (now, expected) = (outbox.now(), asked.expected);
         let epoch = match self.known(partition, id, timeout, outbox) {
             Ok(epoch) => epoch,
-            Err(refusal) => return self.answer_identity(&asker, Err(refusal), outbox),
+            Err(refusal) => return self.answer_identity(&requester, Err(refusal), outbox),
         };
         let known = self.coordinator.find_in_epoch(partition, id, epoch).expect("it is known by now");
         let current = known.epoch;
         match decision::init(known, timeout, expected, now, || outbox.allocate_producer_id()) {
-            Decision::Write(step) => self.write_step(id, epoch, step, Then::Identity(asker), outbox),
+            Decision::Write(step) => self.write_step(id, epoch, step, Then::Identity(requester), outbox),
             Decision::Fence(identity) => {
-                let (version, waiting) = (self.transaction_version, Waiting::Init(asker));
+                let (version, waiting) = (self.transaction_version, Waiting::Init(requester));
                 let end = End { identity, end: MarkerKind::Abort, is_from_client: false, version };
                 self.end_transaction(id, Ending { asked: end, is_fence: false, waiting }, outbox);
             }
@@ -58,7 +58,7 @@ impl Broker {
                 if let Some(identity) = expected {
                     self.tell_fenced(id, identity, current, refusal, outbox);
                 }
-                self.answer_identity(&asker, Err(refusal), outbox);
+                self.answer_identity(&requester, Err(refusal), outbox);
             }
             Decision::Done => unreachable!("an instance that starts always changes something"),
         }
@@ -99,11 +99,11 @@ impl Broker {
         asked: &AddPartitionsToTxn,
         outbox: &mut Outbox,
     ) {
-        let asker = Asker { message: Rc::clone(message), sender: asked.sender };
+        let requester = Requester { message: Rc::clone(message), sender: asked.sender };
         let (id, partitions, identity) = (&asked.transactional_id, &asked.partitions, asked.identity);
         if asked.is_verify_only {
             let results = self.verify_partitions(id, identity, partitions);
-            return send_partition_results(&asker, results, outbox);
+            return send_partition_results(&requester, results, outbox);
         }
         let image = &self.image;
         let exists = |partition: &TopicPartition| {
@@ -115,17 +115,17 @@ impl Broker {
                 let refusal = if exists(partition) { Refusal::NotAttempted } else { Refusal::UnknownPartition };
                 (partition.clone(), Err(refusal.error()))
             };
-            return send_partition_results(&asker, partitions.iter().map(result).collect(), outbox);
+            return send_partition_results(&requester, partitions.iter().map(result).collect(), outbox);
         }
         let version = if asked.version >= ADDED_BY_LEADERS { 2 } else { 0 };
-        let then = Then::Partitions(asker, partitions.clone());
+        let then = Then::Partitions(requester, partitions.clone());
         self.add(id, identity, partitions, version, then, outbox);
     }
 
     /// AddOffsetsToTxn: the group's partition of `__consumer_offsets` takes part.
     pub(crate) fn add_offsets(&mut self, message: &Rc<MessageView>, asked: &AddOffsetsToTxn, outbox: &mut Outbox) {
-        let asker = Asker { message: Rc::clone(message), sender: asked.sender };
-        let then = Then::Offsets(asker);
+        let requester = Requester { message: Rc::clone(message), sender: asked.sender };
+        let then = Then::Offsets(requester);
         // The client finds the group's coordinator first, which creates the topic.
         let count = partition_count(&self.image, CONSUMER_OFFSETS).unwrap_or(self.settings.offsets_partitions);
         let partition = partition_for(&asked.group, count);
@@ -192,41 +192,41 @@ impl Broker {
 
     fn answer_added(&self, then: Then, result: Result<(), Refusal>, outbox: &mut Outbox) {
         match then {
-            Then::Partitions(asker, partitions) => self.answer_partitions(&asker, &partitions, result, outbox),
-            Then::Offsets(asker) => self.answer_offsets_added(&asker, result, outbox),
+            Then::Partitions(requester, partitions) => self.answer_partitions(&requester, &partitions, result, outbox),
+            Then::Offsets(requester) => self.answer_offsets_added(&requester, result, outbox),
             _ => unreachable!("no other request adds anything"),
         }
     }
 
     pub(super) fn answer_identity(
         &self,
-        asker: &Asker,
+        requester: &Requester,
         result: Result<ProducerIdentity, Refusal>,
         outbox: &mut Outbox,
     ) {
         let result = result.map_err(Refusal::error);
         let error = result.as_ref().err().cloned();
-        let payload = Payload::InitProducerIdAnswer { request: asker.message.id, result };
-        send_answer(asker, payload, error, outbox);
+        let payload = Payload::InitProducerIdResponse { request: requester.message.id, result };
+        send_response(requester, payload, error, outbox);
     }
 
     pub(super) fn answer_partitions(
         &self,
-        asker: &Asker,
+        requester: &Requester,
         partitions: &[TopicPartition],
         result: Result<(), Refusal>,
         outbox: &mut Outbox,
     ) {
-        let result = result.map_err(|refusal| error_for(asker, refusal));
+        let result = result.map_err(|refusal| error_for(requester, refusal));
         let results = partitions.iter().map(|partition| (partition.clone(), result.clone())).collect();
-        send_partition_results(asker, results, outbox);
+        send_partition_results(requester, results, outbox);
     }
 
-    pub(super) fn answer_offsets_added(&self, asker: &Asker, result: Result<(), Refusal>, outbox: &mut Outbox) {
-        let result = result.map_err(|refusal| error_for(asker, refusal));
+    pub(super) fn answer_offsets_added(&self, requester: &Requester, result: Result<(), Refusal>, outbox: &mut Outbox) {
+        let result = result.map_err(|refusal| error_for(requester, refusal));
         let error = result.as_ref().err().cloned();
-        let payload = Payload::AddOffsetsToTxnAnswer { request: asker.message.id, result };
-        send_answer(asker, payload, error, outbox);
+        let payload = Payload::AddOffsetsToTxnResponse { request: requester.message.id, result };
+        send_response(requester, payload, error, outbox);
     }
 
     /// An older instance was refused.
@@ -250,18 +250,22 @@ impl Broker {
     }
 }
 
-fn send_partition_results(asker: &Asker, results: Vec<(TopicPartition, Result<(), KafkaError>)>, outbox: &mut Outbox) {
+fn send_partition_results(
+    requester: &Requester,
+    results: Vec<(TopicPartition, Result<(), KafkaError>)>,
+    outbox: &mut Outbox,
+) {
     let error = results.iter().find_map(|(_, result)| result.as_ref().err().cloned());
-    let payload = Payload::AddPartitionsToTxnAnswer { request: asker.message.id, results };
-    send_answer(asker, payload, error, outbox);
+    let payload = Payload::AddPartitionsToTxnResponse { request: requester.message.id, results };
+    send_response(requester, payload, error, outbox);
 }
 
 /// The first versions of AddPartitionsToTxn, AddOffsetsToTxn and EndTxn do not know PRODUCER_FENCED.
 const KNOWS_FENCED: u16 = 2;
 
 /// A refusal as the version of a request can tell it.
-pub(super) fn error_for(asker: &Asker, refusal: Refusal) -> KafkaError {
-    match (refusal, asker.message.version) {
+pub(super) fn error_for(requester: &Requester, refusal: Refusal) -> KafkaError {
+    match (refusal, requester.message.version) {
         (Refusal::ProducerFenced, Some(version)) if version < KNOWS_FENCED => {
             KafkaError::protocol("INVALID_PRODUCER_EPOCH")
         }
@@ -270,7 +274,8 @@ pub(super) fn error_for(asker: &Asker, refusal: Refusal) -> KafkaError {
 }
 
 /// Answers whoever asked.
-pub(crate) fn send_answer(asker: &Asker, payload: Payload, error: Option<KafkaError>, outbox: &mut Outbox) {
-    let parcel = Parcel::answer(&asker.message, asker.sender, payload, asker.message.is_notable);
-    outbox.send(Parcel { error, ..parcel });
+pub(crate) fn send_response(requester: &Requester, payload: Payload, error: Option<KafkaError>, outbox: &mut Outbox) {
+    let outgoing =
+        OutgoingMessage::response(&requester.message, requester.sender, payload, requester.message.is_notable);
+    outbox.send(OutgoingMessage { error, ..outgoing });
 }

@@ -22,12 +22,12 @@ use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
 use super::offsets::told_to_client;
-use super::requests::send_answer;
+use super::requests::send_response;
 use super::writing::{Append, Appending};
 use super::{TICKET, partition_count};
 use crate::Broker;
 use crate::share::persister::coordinator_key;
-use coordinator::requester::Asker;
+use coordinator::requester::Requester;
 use coordinator::shares::{records, state};
 
 /// The states of share partitions, by whose they are.
@@ -74,12 +74,16 @@ impl Broker {
         asked: &ShareStateRequest,
         outbox: &mut Outbox,
     ) {
-        let asker = Asker { message: Rc::clone(message), sender: asked.sender };
+        let requester = Requester { message: Rc::clone(message), sender: asked.sender };
         let count = partition_count(&self.image, SHARE_GROUP_STATE).unwrap_or(1);
         let number = partition_for(&coordinator_key(&self.image, &asked.key), count);
         let answer = |result: Result<_, KafkaError>| {
             let error = result.as_ref().err().cloned();
-            Reply { asker: asker.clone(), payload: Payload::ShareStateAnswer { request: message.id, result }, error }
+            Reply {
+                requester: requester.clone(),
+                payload: Payload::ShareStateResponse { request: message.id, result },
+                error,
+            }
         };
         let states = match self.share_coordinator.partitions.get(&number).map(|led| &led.states) {
             None => return give(answer(Err(KafkaError::protocol("NOT_COORDINATOR"))), outbox),
@@ -214,12 +218,14 @@ fn replay(states: &mut States, record: &ShareStateRecord) {
 }
 
 fn give(reply: Reply, outbox: &mut Outbox) {
-    send_answer(&reply.asker, reply.payload, reply.error, outbox);
+    send_response(&reply.requester, reply.payload, reply.error, outbox);
 }
 
 fn failed(reply: Reply, error: &KafkaError) -> Reply {
     let payload = match reply.payload {
-        Payload::ShareStateAnswer { request, .. } => Payload::ShareStateAnswer { request, result: Err(error.clone()) },
+        Payload::ShareStateResponse { request, .. } => {
+            Payload::ShareStateResponse { request, result: Err(error.clone()) }
+        }
         other => other,
     };
     Reply { payload, error: Some(error.clone()), ..reply }

@@ -21,7 +21,7 @@ use runtime::queue::Timer;
 
 use super::{end, state_partition};
 use crate::Broker;
-use coordinator::requester::Asker;
+use coordinator::requester::Requester;
 
 /// Records on their way into the log.
 #[derive(Clone, Debug)]
@@ -42,9 +42,9 @@ pub(crate) enum Appending {
     /// Tombstones of ids that expired.
     Tombstones { ids: Vec<Name> },
     /// Offsets of a group, in `__consumer_offsets`.
-    Offsets { asker: Asker, asked: TxnOffsetCommit },
+    Offsets { requester: Requester, asked: TxnOffsetCommit },
     /// Records of groups, with the answers, the questions for offsets and the assignment that wait for them.
-    Group { replies: Vec<Reply>, fetches: Vec<(Asker, OffsetFetch)>, assignment: Option<LeaderAssignment> },
+    Group { replies: Vec<Reply>, fetches: Vec<(Requester, OffsetFetch)>, assignment: Option<LeaderAssignment> },
     /// A state of a share partition, with the answer that waits for it.
     Share { reply: Box<Reply> },
 }
@@ -72,11 +72,11 @@ struct Place {
 #[derive(Clone, Debug)]
 pub(crate) enum Then {
     /// InitProducerId is answered with the identity.
-    Identity(Asker),
+    Identity(Requester),
     /// AddPartitionsToTxn is answered for these partitions.
-    Partitions(Asker, Vec<TopicPartition>),
+    Partitions(Requester, Vec<TopicPartition>),
     /// AddOffsetsToTxn is answered.
-    Offsets(Asker),
+    Offsets(Requester),
     /// The end is decided: whoever asked is answered, and markers leave.
     Markers(end::Ending),
     /// The transaction is over.
@@ -126,7 +126,7 @@ impl Broker {
                 self.after_step(place, &id, &step, then, refusal, outbox);
             }
             Appending::Tombstones { ids } => self.tombstones_settled(partition, epoch, &ids, error.is_none(), outbox),
-            Appending::Offsets { asker, asked } => self.offsets_settled(&asker, &asked, error.as_ref(), outbox),
+            Appending::Offsets { requester, asked } => self.offsets_settled(&requester, &asked, error.as_ref(), outbox),
             Appending::Group { replies, fetches, assignment } => {
                 if let Some(assignment) = assignment {
                     self.assignment_settled(partition, &assignment, error.as_ref(), outbox);
@@ -188,14 +188,14 @@ impl Broker {
         outbox: &mut Outbox,
     ) {
         match then {
-            Then::Identity(asker) => {
+            Then::Identity(requester) => {
                 let result = refusal.map_or(Ok(step.identity()), Err);
-                self.answer_identity(&asker, result, outbox);
+                self.answer_identity(&requester, result, outbox);
             }
-            Then::Partitions(asker, partitions) => {
-                self.answer_partitions(&asker, &partitions, refusal.map_or(Ok(()), Err), outbox);
+            Then::Partitions(requester, partitions) => {
+                self.answer_partitions(&requester, &partitions, refusal.map_or(Ok(()), Err), outbox);
             }
-            Then::Offsets(asker) => self.answer_offsets_added(&asker, refusal.map_or(Ok(()), Err), outbox),
+            Then::Offsets(requester) => self.answer_offsets_added(&requester, refusal.map_or(Ok(()), Err), outbox),
             Then::Markers(ending) => self.end_written(place.partition, place.epoch, id, ending, refusal, outbox),
             Then::Nothing if refusal == Some(Refusal::NotAvailable) => {
                 self.complete_later(id, place.epoch, step.clone(), outbox);

@@ -16,8 +16,8 @@ use runtime::outbox::Outbox;
 use super::fetching::Serving;
 use super::persister::FINAL_EPOCH;
 use super::{Broker, tell};
-use crate::coordination::requests::send_answer;
-use coordinator::requester::Asker;
+use crate::coordination::requests::send_response;
+use coordinator::requester::Requester;
 
 impl Broker {
     /// ShareAcknowledge.
@@ -27,14 +27,14 @@ impl Broker {
         asked: &ShareAcknowledge,
         outbox: &mut Outbox,
     ) {
-        let asker = Asker { message: Rc::clone(message), sender: asked.sender };
+        let requester = Requester { message: Rc::clone(message), sender: asked.sender };
         let ShareAcknowledge { group, member, epoch, .. } = asked;
-        if let Err(error) = self.share_session(&asker, group, member, *epoch, false) {
-            let payload = Payload::ShareAcknowledgeAnswer { request: message.id, result: Err(error.clone()) };
-            return send_answer(&asker, payload, Some(error), outbox);
+        if let Err(error) = self.share_session(&requester, group, member, *epoch, false) {
+            let payload = Payload::ShareAcknowledgeResponse { request: message.id, result: Err(error.clone()) };
+            return send_response(&requester, payload, Some(error), outbox);
         }
         let serving = Serving {
-            asker,
+            requester,
             fetch: None,
             acknowledged: Vec::new(),
             waiting: BTreeSet::new(),
@@ -48,7 +48,7 @@ impl Broker {
         self.take_acknowledgements(message.id, group, member, &asked.acknowledgements, outbox);
         if *epoch == FINAL_EPOCH {
             // A fetch that still waits would lock records for somebody who is gone.
-            self.shares.requests.retain(|_, other| other.fetch.is_none() || other.asker.sender != asked.sender);
+            self.shares.requests.retain(|_, other| other.fetch.is_none() || other.requester.sender != asked.sender);
         }
         self.answer_share_request(message.id, outbox);
     }

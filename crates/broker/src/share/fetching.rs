@@ -13,12 +13,12 @@ use protocol::message::{PartitionResults, Payload, ShareFetch, ShareFetched};
 use protocol::record::internal::ShareKey;
 use protocol::share::DeliveredRecord;
 use protocol::time::Time;
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::acquiring::Wanted;
 use super::{Broker, tell};
-use crate::coordination::requests::send_answer;
-use coordinator::requester::Asker;
+use crate::coordination::requests::send_response;
+use coordinator::requester::Requester;
 
 /// What came of the partitions that records were wanted from.
 type Records = Vec<(TopicPartition, Result<Vec<DeliveredRecord>, KafkaError>)>;
@@ -26,7 +26,7 @@ type Records = Vec<(TopicPartition, Result<Vec<DeliveredRecord>, KafkaError>)>;
 /// A request that is being served.
 #[derive(Clone, Debug)]
 pub(super) struct Serving {
-    pub asker: Asker,
+    pub requester: Requester,
     /// The fetch; none for acknowledgements alone.
     pub fetch: Option<Rc<ShareFetch>>,
     pub acknowledged: PartitionResults,
@@ -45,17 +45,17 @@ pub(super) struct Serving {
 impl Broker {
     /// ShareFetch.
     pub(crate) fn share_fetch(&mut self, message: &Rc<MessageView>, asked: &ShareFetch, outbox: &mut Outbox) {
-        let asker = Asker { message: Rc::clone(message), sender: asked.sender };
-        if let Err(error) = self.share_session(&asker, &asked.group, &asked.member, asked.epoch, true) {
-            let payload = Payload::ShareFetchAnswer { request: message.id, result: Err(error.clone()) };
-            return send_answer(&asker, payload, Some(error), outbox);
+        let requester = Requester { message: Rc::clone(message), sender: asked.sender };
+        if let Err(error) = self.share_session(&requester, &asked.group, &asked.member, asked.epoch, true) {
+            let payload = Payload::ShareFetchResponse { request: message.id, result: Err(error.clone()) };
+            return send_response(&requester, payload, Some(error), outbox);
         }
         // A newer fetch of a member takes the place of one that still waits.
-        self.shares.requests.retain(|_, serving| serving.fetch.is_none() || serving.asker.sender != asked.sender);
+        self.shares.requests.retain(|_, serving| serving.fetch.is_none() || serving.requester.sender != asked.sender);
         let has_said_something = !asked.acknowledgements.is_empty();
         let deadline = has_said_something.then(|| outbox.now() + asked.wait_max);
         let serving = Serving {
-            asker,
+            requester,
             fetch: Some(Rc::new(asked.clone())),
             acknowledged: Vec::new(),
             waiting: BTreeSet::new(),
@@ -211,24 +211,24 @@ impl Broker {
                 && (serving.fetch.is_none() || serving.records.is_some())
         };
         let Some(serving) = self.shares.requests.get(&id).filter(|serving| is_ready(serving)) else { return };
-        let Serving { asker, fetch, acknowledged, records, .. } = serving.clone();
+        let Serving { requester, fetch, acknowledged, records, .. } = serving.clone();
         self.shares.requests.remove(&id);
         let error = acknowledged.iter().find_map(|(_, result)| result.as_ref().err().cloned());
         if fetch.is_none() {
-            let payload = Payload::ShareAcknowledgeAnswer { request: id, result: Ok(acknowledged) };
-            return send_answer(&asker, payload, error, outbox);
+            let payload = Payload::ShareAcknowledgeResponse { request: id, result: Ok(acknowledged) };
+            return send_response(&requester, payload, error, outbox);
         }
         let records = records.unwrap_or_default();
         let views: Vec<BatchView> = records.iter().filter_map(view).collect();
         let error = error.or_else(|| records.iter().find_map(|(_, result)| result.as_ref().err().cloned()));
         let bytes = views.iter().map(|view| u64::from(view.size_bytes)).sum();
         let is_notable = !views.is_empty() || !acknowledged.is_empty() || error.is_some();
-        let payload = Payload::ShareFetchAnswer { request: id, result: Ok(ShareFetched { acknowledged, records }) };
-        let mut parcel = Parcel::answer(&asker.message, asker.sender, payload, is_notable);
-        parcel.batches = views;
-        parcel.error = error;
-        parcel.held_until = self.uplink.take(outbox.now(), outbox.now(), bytes);
-        outbox.send(parcel);
+        let payload = Payload::ShareFetchResponse { request: id, result: Ok(ShareFetched { acknowledged, records }) };
+        let mut outgoing = OutgoingMessage::response(&requester.message, requester.sender, payload, is_notable);
+        outgoing.batches = views;
+        outgoing.error = error;
+        outgoing.held_until = self.uplink.take(outbox.now(), outbox.now(), bytes);
+        outbox.send(outgoing);
     }
 }
 

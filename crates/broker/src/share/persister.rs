@@ -15,7 +15,7 @@ use protocol::message::{Payload, ShareStateAsked, ShareStateRequest};
 use protocol::record::internal::{ShareKey, ShareState};
 use protocol::time::{Duration, Time};
 use protocol::topic_names::SHARE_GROUP_STATE;
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::Broker;
 
@@ -103,8 +103,8 @@ impl Broker {
         let (api, asked) = call.asked();
         let request = ShareStateRequest { key: call.key.clone(), asked, sender: self.target() };
         let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
-        let parcel = Parcel::request(api, self.node(), to, target, Payload::ShareState(request), true);
-        let id = outbox.send(parcel);
+        let outgoing = OutgoingMessage::request(api, self.node(), to, target, Payload::ShareState(request), true);
+        let id = outbox.send(outgoing);
         let deadline = outbox.now() + self.settings.request_timeout;
         if let Some(call) = self.shares.calls.get_mut(&number) {
             call.sent = Some((id, broker, deadline));

@@ -35,13 +35,13 @@ impl Admin {
     }
 
     /// The coordinator answered.
-    pub fn group_answer(&mut self, answer: &Payload, outbox: &mut Outbox) {
+    pub fn group_response(&mut self, answer: &Payload, outbox: &mut Outbox) {
         let (request, result) = match answer {
-            Payload::OffsetCommitAnswer { request, results } => (*request, Ok(results.clone())),
-            Payload::OffsetDeleteAnswer { request, result } => (*request, result.clone()),
-            Payload::DeleteGroupAnswer { request, result } => (*request, result.clone().map(|()| Vec::new())),
-            Payload::LeaveGroupAnswer { request, result } => (*request, left(result)),
-            Payload::ShareOffsetsAnswer { request, result } => (*request, result.clone()),
+            Payload::OffsetCommitResponse { request, results } => (*request, Ok(results.clone())),
+            Payload::OffsetDeleteResponse { request, result } => (*request, result.clone()),
+            Payload::DeleteGroupResponse { request, result } => (*request, result.clone().map(|()| Vec::new())),
+            Payload::LeaveGroupResponse { request, result } => (*request, left(result)),
+            Payload::ShareOffsetsResponse { request, result } => (*request, result.clone()),
             other => panic!("a coordinator does not answer {other:?}"),
         };
         let Some((command, sent)) = self.take(request) else { return };

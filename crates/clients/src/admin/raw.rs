@@ -50,7 +50,7 @@ impl Admin {
     }
 
     /// A broker told who coordinates.
-    pub fn coordinator_answer(&mut self, request: u64, result: &Result<u32, KafkaError>, outbox: &mut Outbox) {
+    pub fn coordinator_response(&mut self, request: u64, result: &Result<u32, KafkaError>, outbox: &mut Outbox) {
         let Some((command, sent)) = self.take(request) else { return };
         self.heard(sent);
         let (api, payload) = match &self.calls[&command].request {
@@ -68,7 +68,7 @@ impl Admin {
     }
 
     /// A coordinator answered with an identity or with nothing but success.
-    pub fn raw_answer(
+    pub fn raw_response(
         &mut self,
         request: u64,
         result: Result<Option<ProducerIdentity>, KafkaError>,
@@ -85,9 +85,9 @@ impl Admin {
     }
 
     /// A coordinator answered for partitions.
-    pub fn raw_partitions_answer(&mut self, request: u64, results: &PartitionResults, outbox: &mut Outbox) {
+    pub fn raw_partitions_response(&mut self, request: u64, results: &PartitionResults, outbox: &mut Outbox) {
         let error = results.iter().find_map(|(_, result)| result.as_ref().err().cloned());
-        self.raw_answer(request, error.map_or(Ok(None), Err), outbox);
+        self.raw_response(request, error.map_or(Ok(None), Err), outbox);
     }
 }
 

@@ -135,7 +135,7 @@ impl Admin {
     }
 
     /// What became of a batch.
-    pub fn produce_answer(&mut self, request: u64, results: &[Result<Option<u64>, KafkaError>], outbox: &mut Outbox) {
+    pub fn produce_response(&mut self, request: u64, results: &[Result<Option<u64>, KafkaError>], outbox: &mut Outbox) {
         let Some((command, sent)) = self.take(request) else { return };
         self.heard(sent);
         let result = results.first().cloned().unwrap_or(Ok(None));
@@ -151,7 +151,7 @@ impl Admin {
     }
 
     /// What became of a marker.
-    pub fn markers_answer(&mut self, request: u64, results: &[PartitionResults], outbox: &mut Outbox) {
+    pub fn markers_response(&mut self, request: u64, results: &[PartitionResults], outbox: &mut Outbox) {
         let Some((command, sent)) = self.take(request) else { return };
         self.heard(sent);
         self.calls.remove(&command);

@@ -5,7 +5,7 @@
 use protocol::command::{PartitionName, Status};
 
 use super::*;
-use crate::stand::{Client, Reply, Stand, error, image};
+use crate::harness::{Client, Harness, Reply, error, image};
 
 impl Client for Admin {
     fn wake(&mut self, _: Timer, outbox: &mut Outbox) {
@@ -14,8 +14,8 @@ impl Client for Admin {
 
     fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
         match answer {
-            Payload::MetadataAnswer { request, image } => self.metadata_answer(*request, image, outbox),
-            Payload::AdminAnswer { request, result, partitions } => self.answer(*request, result, partitions, outbox),
+            Payload::MetadataResponse { request, image } => self.metadata_response(*request, image, outbox),
+            Payload::AdminResponse { request, result, partitions } => self.answer(*request, result, partitions, outbox),
             other => panic!("{other:?}"),
         }
     }
@@ -40,53 +40,53 @@ fn outcome_of(name: Option<&str>) -> PartitionOutcome {
 
 #[test]
 fn a_call_without_a_controller_times_out_after_a_minute() {
-    let mut stand = Stand::new(Admin::new(&crate::stand::bootstrap()));
+    let mut harness = Harness::new(Admin::new(&crate::harness::bootstrap()));
     let request = AdminRequest::DeleteTopic { topic: "t".into() };
-    stand.act(|admin, outbox| admin.request(request, 0, outbox));
-    stand.run(59_999, |_| Reply::Silence);
-    assert_eq!(stand.outcome(0), None);
-    stand.run(60_000, |_| Reply::Silence);
+    harness.act(|admin, outbox| admin.request(request, 0, outbox));
+    harness.run(59_999, |_| Reply::Silence);
+    assert_eq!(harness.outcome(0), None);
+    harness.run(60_000, |_| Reply::Silence);
     let text = "TimeoutException: Timed out waiting for a node assignment. Call: deleteTopics";
-    assert_eq!(stand.outcome(0).unwrap().error.unwrap().to_string(), text);
+    assert_eq!(harness.outcome(0).unwrap().error.unwrap().to_string(), text);
 }
 
 #[test]
 fn records_are_deleted_by_the_leader_once_there_is_one() {
-    let mut stand = Stand::new(Admin::new(&crate::stand::bootstrap()));
-    stand.act(|admin, outbox| admin.request(delete_records(), 0, outbox));
+    let mut harness = Harness::new(Admin::new(&crate::harness::bootstrap()));
+    harness.act(|admin, outbox| admin.request(delete_records(), 0, outbox));
     let mut leaders = vec![None, Some(2), Some(3)].into_iter();
     let mut asked_leaders = Vec::new();
-    stand.run(5_000, |asked| match asked.payload {
+    harness.run(5_000, |asked| match asked.payload {
         Payload::Metadata { .. } if asked.broker == 1 => Reply::Refuse,
         Payload::Metadata { .. } => {
             let leader = leaders.next().flatten();
-            Reply::Answer(Payload::MetadataAnswer { request: asked.request, image: image(&[(leader, 0)]) })
+            Reply::Response(Payload::MetadataResponse { request: asked.request, image: image(&[(leader, 0)]) })
         }
         _ => {
             asked_leaders.push(asked.broker);
             let stale = (asked.broker == 2).then_some("NOT_LEADER_OR_FOLLOWER");
             let partitions = vec![outcome_of(stale)];
-            Reply::Answer(Payload::AdminAnswer { request: asked.request, result: Ok(()), partitions })
+            Reply::Response(Payload::AdminResponse { request: asked.request, result: Ok(()), partitions })
         }
     });
     assert_eq!(asked_leaders, [2, 3]);
-    let outcome = stand.outcome(0).unwrap();
+    let outcome = harness.outcome(0).unwrap();
     assert_eq!((outcome.status, outcome.partitions[0].low_watermark), (Status::Done, Some(3)));
 }
 
 #[test]
 fn a_request_fails_if_all_its_partitions_do() {
     let check = |refused: &[Option<&str>], status: Status| {
-        let mut stand = Stand::new(Admin::new(&crate::stand::bootstrap()));
+        let mut harness = Harness::new(Admin::new(&crate::harness::bootstrap()));
         let request =
             AdminRequest::ElectLeaders { election: protocol::command::ElectionKind::Preferred, partitions: None };
-        stand.act(|admin, outbox| admin.request(request, 0, outbox));
+        harness.act(|admin, outbox| admin.request(request, 0, outbox));
         let partitions: Vec<_> = refused.iter().map(|name| outcome_of(*name)).collect();
-        stand.run(10, |asked| {
+        harness.run(10, |asked| {
             let partitions = partitions.clone();
-            Reply::Answer(Payload::AdminAnswer { request: asked.request, result: Ok(()), partitions })
+            Reply::Response(Payload::AdminResponse { request: asked.request, result: Ok(()), partitions })
         });
-        let outcome = stand.outcome(0).unwrap();
+        let outcome = harness.outcome(0).unwrap();
         assert_eq!((outcome.status, outcome.partitions.len()), (status, refused.len()));
     };
     check(&[Some("ELECTION_NOT_NEEDED"), None], Status::Done);

@@ -4,10 +4,10 @@
 //! `answers.rs` what answers of the coordinator mean, `assigning.rs` the leader's part, `heartbeat.rs` the heartbeat
 //! thread.
 
-mod answers;
 mod assigning;
 mod heartbeat;
 mod joining;
+mod responses;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

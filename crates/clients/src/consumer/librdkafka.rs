@@ -11,7 +11,7 @@ use assignor::client::Library;
 use protocol::error::KafkaError;
 use protocol::group::{Callback, GroupEvent};
 use protocol::ids::{Name, TopicPartition};
-use protocol::message::JoinGroupAnswer;
+use protocol::message::JoinGroupResponse;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 
@@ -110,7 +110,7 @@ impl Reader {
     }
 
     /// Tells of the answer to a JoinGroup.
-    pub(super) fn tell_join(&mut self, answer: &JoinGroupAnswer, outbox: &mut Outbox) {
+    pub(super) fn tell_join(&mut self, answer: &JoinGroupResponse, outbox: &mut Outbox) {
         if !self.is_librdkafka() {
             return;
         }

@@ -134,10 +134,10 @@ impl Reader {
     }
 
     /// An answer that belongs to the membership.
-    pub(super) fn membership_answer(&mut self, answer: &Payload, outbox: &mut Outbox) {
+    pub(super) fn membership_response(&mut self, answer: &Payload, outbox: &mut Outbox) {
         match self.inner().membership {
-            Membership::Classic(_) => self.classic_answer(answer, outbox),
-            Membership::Consumer(_) => self.network_answer(answer, outbox),
+            Membership::Classic(_) => self.classic_response(answer, outbox),
+            Membership::Consumer(_) => self.network_response(answer, outbox),
             Membership::None => {}
         }
     }

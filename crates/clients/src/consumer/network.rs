@@ -235,8 +235,8 @@ impl Reader {
     }
 
     /// The coordinator's answer to a heartbeat.
-    pub(super) fn network_answer(&mut self, answer: &Payload, outbox: &mut Outbox) {
-        let Payload::ConsumerGroupHeartbeatAnswer { request, result } = answer else { return };
+    pub(super) fn network_response(&mut self, answer: &Payload, outbox: &mut Outbox) {
+        let Payload::ConsumerGroupHeartbeatResponse { request, result } = answer else { return };
         let is_ours = |sent: &mut (u64, u32, Time)| sent.0 == *request;
         if let Some((_, broker, _)) = self.network_mut().sent.take_if(is_ours) {
             self.connections.answered(broker);

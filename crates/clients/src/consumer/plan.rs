@@ -10,7 +10,7 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::spec::{ConsumerSpec, Listener};
 use protocol::time::Duration;
 
-use crate::consumer::reader::settings::ReaderSettings;
+use crate::consumer::reader::settings::ConsumerConfig;
 use crate::consumer_call::Topics;
 use pipeline::library_configs;
 
@@ -23,7 +23,7 @@ pub struct ConsumerPlan {
     /// Absent for a consumer with partitions by hand, and where `subscribe` throws.
     pub subscription: Option<Topics>,
     pub behind: u64,
-    pub settings: ReaderSettings,
+    pub settings: ConsumerConfig,
     /// What the library logs of the settings when it starts.
     pub warnings: Vec<String>,
     /// `client.id`; the name by default.
@@ -91,7 +91,7 @@ impl ConsumerPlan {
     pub fn started(spec: &ConsumerSpec, path: &str, seed: u64) -> Result<(ConsumerPlan, Option<KafkaError>), Refusal> {
         check_label(&spec.name, &format!("{path}.name"))?;
         let is_librdkafka = is_librdkafka(spec, path)?;
-        let read = if is_librdkafka { ReaderSettings::librdkafka } else { ReaderSettings::new };
+        let read = if is_librdkafka { ConsumerConfig::librdkafka } else { ConsumerConfig::new };
         let library = if is_librdkafka { ConfigLibrary::Librdkafka } else { ConfigLibrary::Java };
         let rejected = |refusal: ConfigRefusal| {
             let error = refused(&refusal, format!("{path}.configs.\"{}\"", refusal.name));
@@ -199,7 +199,7 @@ fn topics(spec: &ConsumerSpec, is_member: bool, path: &str) -> Result<Option<Top
 /// What only members have, and what only readers have.
 fn check_membership(
     spec: &ConsumerSpec,
-    settings: &ReaderSettings,
+    settings: &ConsumerConfig,
     subscribes: bool,
     path: &str,
 ) -> Result<(), InputError> {

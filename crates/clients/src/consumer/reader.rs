@@ -21,7 +21,7 @@ use protocol::ids::{Name, NodeId, Target, TopicPartition};
 use protocol::message::{ClusterImage, EpochOffset, OffsetSpec, Payload};
 use protocol::snapshot::{ClientProcess, ConsumerSnapshot, PositionSnapshot, ReadRecord};
 use protocol::time::{Duration, Time};
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 use runtime::rng::Stream;
 
@@ -269,11 +269,11 @@ impl Reader {
     ) -> u64 {
         let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
         self.connections.sent(broker);
-        outbox.send(Parcel::request(api, self.node(), to, target, payload, is_notable))
+        outbox.send(OutgoingMessage::request(api, self.node(), to, target, payload, is_notable))
     }
 
     /// A metadata answer arrived: new partitions get their positions, new leaders are asked at once.
-    pub fn metadata_answer(&mut self, request: u64, image: &Rc<ClusterImage>, outbox: &mut Outbox) {
+    pub fn metadata_response(&mut self, request: u64, image: &Rc<ClusterImage>, outbox: &mut Outbox) {
         if self.consumer.is_some() {
             self.see_topics(image, outbox);
         }
@@ -345,8 +345,8 @@ impl Reader {
     }
 
     /// A coordinator answered.
-    pub fn group_answer(&mut self, answer: &Rc<Payload>, outbox: &mut Outbox) {
-        self.consumer_answer(answer, outbox);
+    pub fn group_response(&mut self, answer: &Rc<Payload>, outbox: &mut Outbox) {
+        self.consumer_response(answer, outbox);
     }
 
     /// Its process stands still, goes on, or has died.

@@ -15,7 +15,7 @@ use crate::consumer_call::Topics;
 
 /// What a member goes by.
 #[derive(Clone, Debug, PartialEq)]
-pub struct MemberSettings {
+pub struct MemberConfig {
     /// Whose client it is.
     pub library: Library,
     /// `group.id`; absent for a reader.
@@ -50,14 +50,14 @@ pub struct MemberSettings {
     pub allows_auto_create: bool,
 }
 
-impl MemberSettings {
+impl MemberConfig {
     /// Reads them from values that go together.
-    pub fn new(values: &ConsumerValues) -> Result<MemberSettings, ConfigRefusal> {
+    pub fn new(values: &ConsumerValues) -> Result<MemberConfig, ConfigRefusal> {
         let protocol = if values.is_consumer_protocol() { GroupType::Consumer } else { GroupType::Classic };
         let group = values.text("group.id").map(Name::from);
         // `ConsumerConfig.maybeOverrideEnableAutoCommit`: off without a group.
         let commits = group.is_some() && values.boolean("enable.auto.commit");
-        Ok(MemberSettings {
+        Ok(MemberConfig {
             library: Library::Java,
             protocol,
             instance: values.text("group.instance.id").map(Name::from),
@@ -78,13 +78,13 @@ impl MemberSettings {
     }
 
     /// The same of a consumer of librdkafka.
-    pub fn librdkafka(values: &ConsumerValues) -> MemberSettings {
+    pub fn librdkafka(values: &ConsumerValues) -> MemberConfig {
         let protocol = if values.is_consumer_protocol() { GroupType::Consumer } else { GroupType::Classic };
         let strategy = values.shown("partition.assignment.strategy");
         let assignor = |entry: &str| Assignor::ALL.into_iter().find(|one| one.name() == entry.trim());
         let is_classic = protocol == GroupType::Classic;
         let present = |name: &str| values.text(name).filter(|text| !text.is_empty()).map(Name::from);
-        MemberSettings {
+        MemberConfig {
             library: Library::Librdkafka,
             group: present("group.id"),
             protocol,

@@ -13,7 +13,7 @@ use protocol::ids::{NodeId, Target};
 use protocol::message::{InitProducerId, Payload, ProducerIdentity};
 use protocol::time::{Duration, Time};
 use protocol::transaction::TransactionEvent;
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::Producer;
 use super::accumulator::{Batch, Key};
@@ -374,14 +374,14 @@ impl Producer {
         });
         let from = NodeId::Producer { name: Rc::clone(&self.plan.name) };
         let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
-        let request = outbox.send(Parcel::request(Api::InitProducerId, from, to, target, payload, true));
+        let request = outbox.send(OutgoingMessage::request(Api::InitProducerId, from, to, target, payload, true));
         let deadline = outbox.now() + self.plan.settings.answer_timeout;
         own.asked = Some(IdRequest { request, broker, deadline });
         self.connections.sent(broker);
     }
 
     /// A producer id arrived.
-    pub fn producer_id_answer(
+    pub fn producer_id_response(
         &mut self,
         request: u64,
         result: &Result<ProducerIdentity, KafkaError>,

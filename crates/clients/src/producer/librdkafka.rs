@@ -5,7 +5,6 @@
 //! `run`, whenever something is due.
 //! Simplified: the librdkafka producer has no compression, statistics callback or TLS.
 
-mod answers;
 mod brokers;
 mod coordinator;
 mod identity;
@@ -13,6 +12,7 @@ mod message;
 mod partitioning;
 mod reports;
 mod requests;
+mod responses;
 mod sending;
 mod settings;
 #[cfg(test)]

@@ -18,7 +18,7 @@ use crate::connections::Backoff;
 
 impl Producer {
     /// A Produce answer arrived.
-    pub fn produce_answer(&mut self, request: u64, results: &[Result<Option<u64>, KafkaError>], outbox: &mut Outbox) {
+    pub fn produce_response(&mut self, request: u64, results: &[Result<Option<u64>, KafkaError>], outbox: &mut Outbox) {
         let Some(in_flight) = self.in_flight.remove(&request) else { return };
         self.connections.answered(in_flight.broker);
         self.metrics.answered(outbox.now().since(in_flight.sent), outbox.now());

@@ -10,7 +10,7 @@ use protocol::ids::{NodeId, Target, TopicPartition};
 use protocol::message::{Acks, ClusterImage, Payload, Produce, ProduceBatch};
 use protocol::snapshot::ProducerState;
 use protocol::time::Time;
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::Producer;
 use super::accumulator::{Batch, Key};
@@ -43,14 +43,14 @@ impl Producer {
         let Some(broker) = self.connections.choose(outbox.now()) else { return };
         let payload = Payload::Metadata { creates: self.metadata.wanted(), sender: Target::Producer(self.number) };
         let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
-        let id = outbox.send(Parcel::request(Api::Metadata, self.node(), to, target, payload, true));
+        let id = outbox.send(OutgoingMessage::request(Api::Metadata, self.node(), to, target, payload, true));
         let deadline = outbox.now() + self.plan.settings.answer_timeout;
         self.metadata.sent(id, reason, broker, deadline);
         self.connections.sent(broker);
     }
 
     /// A metadata answer arrived.
-    pub fn metadata_answer(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
+    pub fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
         let Some((broker, reason)) = self.metadata.update(request, image, outbox.now()) else { return };
         self.connections.answered(broker);
         let topics =
@@ -103,8 +103,8 @@ impl Producer {
         });
         let target = outbox.broker_target(broker);
         let to = NodeId::Broker { id: broker };
-        let parcel = Parcel::request(Api::Produce, self.node(), to, target, payload, true);
-        let id = outbox.send(Parcel { batches: views, ..parcel });
+        let outgoing = OutgoingMessage::request(Api::Produce, self.node(), to, target, payload, true);
+        let id = outbox.send(OutgoingMessage { batches: views, ..outgoing });
         self.connections.sent(broker);
         if std::mem::take(&mut self.breaks_next) {
             self.connected_since = id + 1;

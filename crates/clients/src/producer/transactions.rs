@@ -3,10 +3,10 @@
 //! Follows `TransactionManager` of Kafka 4.3.1. Its requests are in `transactions/requests.rs`; sequences are
 //! in `idempotence.rs`.
 
-mod answers;
 mod batches;
 mod calling;
 mod requests;
+mod responses;
 #[cfg(test)]
 mod tests;
 pub(crate) mod workload;

@@ -12,8 +12,8 @@ use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
 use super::{ShareCall, ShareConsumer};
+use crate::harness::{Asked, Client, Harness, Reply, image};
 use crate::share_consumer::plan::ShareConsumerPlan;
-use crate::stand::{Asked, Client, Reply, Stand, image};
 
 struct Member(ShareConsumer);
 
@@ -36,21 +36,21 @@ fn partition() -> TopicPartition {
 }
 
 /// A manual member of a group; broker 1 coordinates and leads.
-fn member(mode: &str) -> Stand<Member> {
+fn member(mode: &str) -> Harness<Member> {
     started(mode, "is_manual = true")
 }
 
 /// A member with a line of its own in the scenario.
-fn started(mode: &str, line: &str) -> Stand<Member> {
+fn started(mode: &str, line: &str) -> Harness<Member> {
     let text = format!(
         "name = \"s\"\n[[share_consumer]]\nname = \"c\"\nsubscribe = [\"t\"]\n{line}\n\
          configs = {{ \"group.id\" = \"g\", \"share.acknowledgement.mode\" = \"{mode}\" }}\n"
     );
     let scenario: Scenario = toml::from_str(&text).unwrap();
     let plan = Rc::new(ShareConsumerPlan::new(&scenario.share_consumers[0], "consumer", scenario.seed).unwrap());
-    let mut stand = Stand::new(Member(ShareConsumer::new(0, plan, &crate::stand::bootstrap())));
-    stand.act(|member, outbox| member.0.wake(Timer::Start, outbox));
-    stand
+    let mut harness = Harness::new(Member(ShareConsumer::new(0, plan, &crate::harness::bootstrap())));
+    harness.act(|member, outbox| member.0.wake(Timer::Start, outbox));
+    harness
 }
 
 /// Brokers that have these records, and what they were asked besides metadata.
@@ -74,9 +74,9 @@ impl Brokers {
             list.iter().map(|(partition, _)| (partition.clone(), Ok(()))).collect()
         };
         let mut note = |name: &str, epoch: i32, said: String| self.asked.push(format!("{name} {epoch}{said}"));
-        Reply::Answer(match asked.payload {
-            Payload::Metadata { .. } => Payload::MetadataAnswer { request, image: image(&[(Some(1), 0)]) },
-            Payload::FindCoordinator(_) => Payload::FindCoordinatorAnswer { request, result: Ok(1) },
+        Reply::Response(match asked.payload {
+            Payload::Metadata { .. } => Payload::MetadataResponse { request, image: image(&[(Some(1), 0)]) },
+            Payload::FindCoordinator(_) => Payload::FindCoordinatorResponse { request, result: Ok(1) },
             Payload::ShareGroupHeartbeat(heartbeat) => {
                 note("heartbeat", heartbeat.epoch, String::new());
                 let (epoch, assignment) = match heartbeat.epoch {
@@ -87,7 +87,7 @@ impl Brokers {
                 let interval = Duration::from_secs(5);
                 let member = Rc::clone(&heartbeat.member);
                 let result = Ok(MemberHeartbeat { member, epoch, interval, assignment });
-                Payload::ShareGroupHeartbeatAnswer { request, result }
+                Payload::ShareGroupHeartbeatResponse { request, result }
             }
             Payload::ShareFetch(fetch) => {
                 note("fetch", fetch.epoch, said(&fetch.acknowledgements));
@@ -99,21 +99,27 @@ impl Brokers {
                 let records = self.fetches.remove(0).into_iter().map(record).collect();
                 let acknowledged = taken(&fetch.acknowledgements);
                 let result = Ok(ShareFetched { acknowledged, records: vec![(partition(), Ok(records))] });
-                Payload::ShareFetchAnswer { request, result }
+                Payload::ShareFetchResponse { request, result }
             }
             Payload::ShareAcknowledge(asked) => {
                 note("acknowledge", asked.epoch, said(&asked.acknowledgements));
-                Payload::ShareAcknowledgeAnswer { request, result: Ok(taken(&asked.acknowledgements)) }
+                Payload::ShareAcknowledgeResponse { request, result: Ok(taken(&asked.acknowledgements)) }
             }
             other => panic!("{other:?}"),
         })
     }
 }
 
-fn call(stand: &mut Stand<Member>, brokers: &mut Brokers, call: ShareCall, command: u64, until: u64) -> Option<String> {
-    stand.act(|member, outbox| member.0.call(call, command, outbox));
-    stand.run(until, |asked| brokers.reply(&asked));
-    stand.outcome(command).and_then(|outcome| outcome.error).map(|error| error.message)
+fn call(
+    harness: &mut Harness<Member>,
+    brokers: &mut Brokers,
+    call: ShareCall,
+    command: u64,
+    until: u64,
+) -> Option<String> {
+    harness.act(|member, outbox| member.0.call(call, command, outbox));
+    harness.run(until, |asked| brokers.reply(&asked));
+    harness.outcome(command).and_then(|outcome| outcome.error).map(|error| error.message)
 }
 
 fn poll() -> ShareCall {
@@ -122,48 +128,48 @@ fn poll() -> ShareCall {
 
 #[test]
 fn acknowledgements_leave_with_the_next_fetch() {
-    let mut stand = member("implicit");
+    let mut harness = member("implicit");
     let mut brokers = Brokers { fetches: vec![vec![0, 1], vec![2]], ..Brokers::default() };
-    stand.run(500, |asked| brokers.reply(&asked));
+    harness.run(500, |asked| brokers.reply(&asked));
     assert!(brokers.asked.is_empty(), "it joins with its first poll: {:?}", brokers.asked);
-    call(&mut stand, &mut brokers, poll(), 1, 1_000);
-    call(&mut stand, &mut brokers, poll(), 2, 2_000);
+    call(&mut harness, &mut brokers, poll(), 1, 1_000);
+    call(&mut harness, &mut brokers, poll(), 2, 2_000);
     assert_eq!(brokers.asked, ["heartbeat 0", "heartbeat 2", "fetch 0", "fetch 1 0AC 1AC"]);
-    call(&mut stand, &mut brokers, ShareCall::Close, 3, 3_000);
+    call(&mut harness, &mut brokers, ShareCall::Close, 3, 3_000);
     // What it has polled last is not accepted, but goes back.
     assert_eq!(brokers.asked[4..], ["acknowledge -1", "heartbeat -1"]);
-    assert!(stand.client.0.has_ended());
+    assert!(harness.client.0.has_ended());
 }
 
 #[test]
 fn an_explicit_member_has_to_say_something_of_every_record() {
-    let mut stand = member("explicit");
+    let mut harness = member("explicit");
     let mut brokers = Brokers { fetches: vec![vec![0, 1]], ..Brokers::default() };
-    call(&mut stand, &mut brokers, poll(), 1, 1_000);
+    call(&mut harness, &mut brokers, poll(), 1, 1_000);
     let say = |offset, said| ShareCall::Acknowledge(partition(), offset, said);
-    assert_eq!(call(&mut stand, &mut brokers, say(0, AcknowledgeType::Accept), 2, 1_000), None);
+    assert_eq!(call(&mut harness, &mut brokers, say(0, AcknowledgeType::Accept), 2, 1_000), None);
     let all = "All records must be acknowledged in explicit acknowledgement mode.";
-    assert_eq!(call(&mut stand, &mut brokers, poll(), 3, 1_000).as_deref(), Some(all));
-    assert_eq!(call(&mut stand, &mut brokers, say(1, AcknowledgeType::Accept), 4, 1_000), None);
-    assert_eq!(call(&mut stand, &mut brokers, say(1, AcknowledgeType::Reject), 5, 1_000), None, "it thinks again");
+    assert_eq!(call(&mut harness, &mut brokers, poll(), 3, 1_000).as_deref(), Some(all));
+    assert_eq!(call(&mut harness, &mut brokers, say(1, AcknowledgeType::Accept), 4, 1_000), None);
+    assert_eq!(call(&mut harness, &mut brokers, say(1, AcknowledgeType::Reject), 5, 1_000), None, "it thinks again");
     let unknown = "The record cannot be acknowledged.";
-    assert_eq!(call(&mut stand, &mut brokers, say(7, AcknowledgeType::Accept), 6, 1_000).as_deref(), Some(unknown));
-    assert_eq!(call(&mut stand, &mut brokers, ShareCall::CommitSync, 7, 1_000), None);
+    assert_eq!(call(&mut harness, &mut brokers, say(7, AcknowledgeType::Accept), 6, 1_000).as_deref(), Some(unknown));
+    assert_eq!(call(&mut harness, &mut brokers, ShareCall::CommitSync, 7, 1_000), None);
     assert_eq!(brokers.asked.last().map(String::as_str), Some("acknowledge 1 0AC 1RE"));
-    assert_eq!(call(&mut stand, &mut brokers, say(1, AcknowledgeType::Accept), 8, 1_000).as_deref(), Some(unknown));
+    assert_eq!(call(&mut harness, &mut brokers, say(1, AcknowledgeType::Accept), 8, 1_000).as_deref(), Some(unknown));
 }
 
 #[test]
 fn an_application_that_goes_on_leaves_out_what_was_acknowledged_by_hand() {
-    let mut stand = started("explicit", "processing = \"1 s\"");
+    let mut harness = started("explicit", "processing = \"1 s\"");
     let mut brokers = Brokers { fetches: vec![vec![0, 1]], ..Brokers::default() };
-    stand.act(|member, outbox| member.0.stop_poll(outbox));
-    call(&mut stand, &mut brokers, poll(), 1, 1_000);
+    harness.act(|member, outbox| member.0.stop_poll(outbox));
+    call(&mut harness, &mut brokers, poll(), 1, 1_000);
     let said = ShareCall::Acknowledge(partition(), 0, AcknowledgeType::Release);
-    assert_eq!(call(&mut stand, &mut brokers, said, 2, 1_000), None);
-    stand.act(|member, outbox| member.0.resume_poll(outbox));
-    stand.run(3_000, |asked| brokers.reply(&asked));
-    let worked = stand.trace.iter().filter_map(|event| match &event.kind {
+    assert_eq!(call(&mut harness, &mut brokers, said, 2, 1_000), None);
+    harness.act(|member, outbox| member.0.resume_poll(outbox));
+    harness.run(3_000, |asked| brokers.reply(&asked));
+    let worked = harness.trace.iter().filter_map(|event| match &event.kind {
         EventKind::Share(ShareEvent::RecordWorkStarted { offset, .. }) => Some(*offset),
         _ => None,
     });
@@ -173,9 +179,9 @@ fn an_application_that_goes_on_leaves_out_what_was_acknowledged_by_hand() {
 
 #[test]
 fn heartbeats_keep_the_pace_of_the_coordinator() {
-    let mut stand = member("implicit");
+    let mut harness = member("implicit");
     let mut brokers = Brokers::default();
-    call(&mut stand, &mut brokers, poll(), 1, 21_000);
+    call(&mut harness, &mut brokers, poll(), 1, 21_000);
     let beats = brokers.asked.iter().filter(|asked| asked.starts_with("heartbeat")).count();
     // One joins, one tells that the assignment was taken, and then one every five seconds.
     assert_eq!(beats, 2 + 4, "{:?}", brokers.asked);
@@ -183,18 +189,18 @@ fn heartbeats_keep_the_pace_of_the_coordinator() {
 
 #[test]
 fn a_session_that_the_broker_does_not_know_is_opened_anew() {
-    let mut stand = member("explicit");
+    let mut harness = member("explicit");
     let mut brokers = Brokers { fetches: vec![vec![0]], ..Brokers::default() };
-    call(&mut stand, &mut brokers, poll(), 1, 1_000);
-    stand.act(|member, outbox| member.0.broker_disconnected(1, outbox));
+    call(&mut harness, &mut brokers, poll(), 1, 1_000);
+    harness.act(|member, outbox| member.0.broker_disconnected(1, outbox));
     let said = ShareCall::Acknowledge(partition(), 0, AcknowledgeType::Accept);
-    assert_eq!(call(&mut stand, &mut brokers, said, 2, 3_000), None);
-    call(&mut stand, &mut brokers, ShareCall::CommitSync, 3, 4_000);
-    let results = stand.trace.iter().filter_map(|event| match &event.kind {
+    assert_eq!(call(&mut harness, &mut brokers, said, 2, 3_000), None);
+    call(&mut harness, &mut brokers, ShareCall::CommitSync, 3, 4_000);
+    let results = harness.trace.iter().filter_map(|event| match &event.kind {
         EventKind::Share(ShareEvent::AcknowledgementsReturned { results, .. }) => results[0].error.clone(),
         _ => None,
     });
     assert_eq!(results.map(|error| error.error).collect::<Vec<_>>(), ["SHARE_SESSION_NOT_FOUND"]);
-    call(&mut stand, &mut brokers, poll(), 4, 4_500);
+    call(&mut harness, &mut brokers, poll(), 4, 4_500);
     assert_eq!(brokers.asked.last().map(String::as_str), Some("fetch 0"));
 }

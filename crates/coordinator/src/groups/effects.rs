@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::requester::Asker;
+use crate::requester::Requester;
 use config::view::ConfigView;
 use protocol::error::KafkaError;
 use protocol::group::GroupEvent;
@@ -50,7 +50,7 @@ pub struct LeaderAssignment {
 /// An answer.
 #[derive(Clone, Debug)]
 pub struct Reply {
-    pub asker: Asker,
+    pub requester: Requester,
     pub payload: Payload,
     /// The error in it, for the picture.
     pub error: Option<KafkaError>,
@@ -63,12 +63,12 @@ pub struct GroupContext<'a> {
     pub now: Time,
     /// The cluster as the coordinator knows it.
     pub image: &'a Rc<ClusterImage>,
-    pub settings: &'a GroupSettings,
+    pub settings: &'a GroupConfig,
 }
 
 /// Settings of the broker for one group, with the group's own on top.
 #[derive(Clone, Debug, PartialEq)]
-pub struct GroupSettings {
+pub struct GroupConfig {
     /// `group.initial.rebalance.delay.ms`.
     pub initial_delay: Duration,
     /// `group.min.session.timeout.ms` and `group.max.session.timeout.ms`.
@@ -101,22 +101,22 @@ pub struct GroupSettings {
 
 impl Effects {
     /// Answers somebody.
-    pub fn answer(&mut self, asker: Asker, payload: Payload, error: Option<KafkaError>) {
-        self.replies.push(Reply { asker, payload, error });
+    pub fn answer(&mut self, requester: Requester, payload: Payload, error: Option<KafkaError>) {
+        self.replies.push(Reply { requester, payload, error });
     }
 
     /// Answers without waiting for the log.
-    pub fn answer_at_once(&mut self, asker: Asker, payload: Payload, error: Option<KafkaError>) {
-        self.at_once.push(Reply { asker, payload, error });
+    pub fn answer_at_once(&mut self, requester: Requester, payload: Payload, error: Option<KafkaError>) {
+        self.at_once.push(Reply { requester, payload, error });
     }
 }
 
-impl GroupSettings {
+impl GroupConfig {
     /// The settings of a broker.
-    pub fn new(view: &ConfigView) -> GroupSettings {
+    pub fn new(view: &ConfigView) -> GroupConfig {
         let millis = |name| view.broker_millis(name);
         let count = |name| u32::try_from(view.broker_number(name)).unwrap_or(0);
-        GroupSettings {
+        GroupConfig {
             initial_delay: millis("group.initial.rebalance.delay.ms"),
             session_timeouts: (millis("group.min.session.timeout.ms"), millis("group.max.session.timeout.ms")),
             size_max: count("group.max.size"),
@@ -136,7 +136,7 @@ impl GroupSettings {
 
     /// The same with a group's own settings on top.
     #[must_use]
-    pub fn with(mut self, own: &BTreeMap<Name, Name>) -> GroupSettings {
+    pub fn with(mut self, own: &BTreeMap<Name, Name>) -> GroupConfig {
         let set = |name: &str, setting: &mut Duration| {
             if let Some(millis) = own.get(name).and_then(|text| text.trim().parse().ok()) {
                 *setting = Duration::from_millis(millis);

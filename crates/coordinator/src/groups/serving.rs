@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use crate::requester::Asker;
+use crate::requester::Requester;
 use protocol::error::KafkaError;
 use protocol::group::{GroupEvent, GroupState};
 use protocol::ids::{Name, TopicPartition};
@@ -13,15 +13,15 @@ use protocol::message::{DeleteGroup, LeaveGroup, OffsetCommit, OffsetDelete, Pay
 use protocol::record::internal::{GroupRecord, InternalRecord, OffsetRecord};
 use protocol::time::Time;
 
-use super::answers::refused;
 use super::effects::{Effects, GroupContext};
 use super::group::{Group, Slot, group_mut};
 use super::offset_state::OffsetState;
+use super::responses::refused;
 use super::{classic, consumer, share};
 
 /// A request of a group, and what its broker adds.
 pub struct Request<'a> {
-    pub asker: Asker,
+    pub requester: Requester,
     pub payload: &'a Payload,
     /// For a new member's id.
     pub uuid: &'a str,
@@ -36,34 +36,36 @@ pub fn needs_id(payload: &Payload) -> bool {
 
 /// Serves a request. OffsetFetch changes nothing and does not come here.
 pub fn serve(slot: &mut Slot, request: &Request, context: &GroupContext, effects: &mut Effects) {
-    let asker = request.asker.clone();
+    let requester = request.requester.clone();
     let is_consumer = matches!(slot.as_deref(), Some(Group::Consumer(_)));
     if let Some(error) = not_of_share_groups(slot.as_deref(), request.payload) {
-        let payload = refused(request.payload, asker.message.id, &error);
-        return effects.answer(asker, payload, Some(error));
+        let payload = refused(request.payload, requester.message.id, &error);
+        return effects.answer(requester, payload, Some(error));
     }
     match request.payload {
-        Payload::ConsumerGroupHeartbeat(asked) => consumer::heartbeat(slot, asker, asked, context, effects),
-        Payload::ShareGroupHeartbeat(asked) => share::heartbeat(slot, asker, asked, context, effects),
+        Payload::ConsumerGroupHeartbeat(asked) => consumer::heartbeat(slot, requester, asked, context, effects),
+        Payload::ShareGroupHeartbeat(asked) => share::heartbeat(slot, requester, asked, context, effects),
         Payload::JoinGroup(asked) if is_consumer => {
-            consumer::classic_join(slot, asker, asked, request.uuid, context, effects);
+            consumer::classic_join(slot, requester, asked, request.uuid, context, effects);
         }
-        Payload::JoinGroup(asked) => classic::join(slot, asker, asked, request.uuid, context, effects),
-        Payload::SyncGroup(asked) if is_consumer => consumer::classic_sync(slot, asker, asked, context, effects),
-        Payload::SyncGroup(asked) => classic::sync(slot, asker, asked, context, effects),
-        Payload::Heartbeat(asked) if is_consumer => consumer::classic_heartbeat(slot, asker, asked, context, effects),
-        Payload::Heartbeat(asked) => classic::heartbeat(slot, asker, asked, context, effects),
+        Payload::JoinGroup(asked) => classic::join(slot, requester, asked, request.uuid, context, effects),
+        Payload::SyncGroup(asked) if is_consumer => consumer::classic_sync(slot, requester, asked, context, effects),
+        Payload::SyncGroup(asked) => classic::sync(slot, requester, asked, context, effects),
+        Payload::Heartbeat(asked) if is_consumer => {
+            consumer::classic_heartbeat(slot, requester, asked, context, effects)
+        }
+        Payload::Heartbeat(asked) => classic::heartbeat(slot, requester, asked, context, effects),
         Payload::LeaveGroup(asked) => {
             let asked = &all_of(slot.as_deref(), asked);
             if is_consumer {
-                consumer::leave(slot, asker, asked, context, effects);
+                consumer::leave(slot, requester, asked, context, effects);
             } else {
-                classic::leave(slot, asker, asked, context, effects);
+                classic::leave(slot, requester, asked, context, effects);
             }
         }
-        Payload::OffsetCommit(asked) => commit(slot, asker, asked, context, effects),
-        Payload::DeleteGroup(asked) => delete_group(slot, asker, asked, request.offsets, context, effects),
-        Payload::OffsetDelete(asked) => delete_offsets(slot, asker, asked, request.offsets, context, effects),
+        Payload::OffsetCommit(asked) => commit(slot, requester, asked, context, effects),
+        Payload::DeleteGroup(asked) => delete_group(slot, requester, asked, request.offsets, context, effects),
+        Payload::OffsetDelete(asked) => delete_offsets(slot, requester, asked, request.offsets, context, effects),
         other => panic!("{other:?} is not for a group"),
     }
 }
@@ -120,7 +122,7 @@ pub fn expire(slot: &mut Slot, context: &GroupContext, effects: &mut Effects) {
 }
 
 /// OffsetCommit.
-fn commit(slot: &mut Slot, asker: Asker, asked: &OffsetCommit, context: &GroupContext, effects: &mut Effects) {
+fn commit(slot: &mut Slot, requester: Requester, asked: &OffsetCommit, context: &GroupContext, effects: &mut Effects) {
     let (known, unknown): (Vec<_>, Vec<_>) =
         asked.offsets.iter().cloned().partition(|(partition, _)| context.image.has_partition(partition));
     let checked = if known.is_empty() { Ok(()) } else { check_commit(slot.as_deref(), asked, &known) };
@@ -149,7 +151,7 @@ fn commit(slot: &mut Slot, asker: Asker, asked: &OffsetCommit, context: &GroupCo
     };
     let results: Vec<_> = asked.offsets.iter().map(result).collect();
     let error = results.iter().find_map(|(_, result)| result.as_ref().err().cloned());
-    effects.answer(asker.clone(), Payload::OffsetCommitAnswer { request: asker.message.id, results }, error);
+    effects.answer(requester.clone(), Payload::OffsetCommitResponse { request: requester.message.id, results }, error);
 }
 
 /// `validateOffsetCommit`.
@@ -193,7 +195,7 @@ pub fn check_transactional(
 /// DeleteGroups.
 fn delete_group(
     slot: &mut Slot,
-    asker: Asker,
+    requester: Requester,
     asked: &DeleteGroup,
     offsets: &OffsetState,
     context: &GroupContext,
@@ -214,13 +216,13 @@ fn delete_group(
         bury(slot, context, effects);
     }
     let error = result.as_ref().err().cloned();
-    effects.answer(asker.clone(), Payload::DeleteGroupAnswer { request: asker.message.id, result }, error);
+    effects.answer(requester.clone(), Payload::DeleteGroupResponse { request: requester.message.id, result }, error);
 }
 
 /// OffsetDelete.
 fn delete_offsets(
     slot: &mut Slot,
-    asker: Asker,
+    requester: Requester,
     asked: &OffsetDelete,
     offsets: &OffsetState,
     context: &GroupContext,
@@ -256,7 +258,7 @@ fn delete_offsets(
         Ok(results) => results.iter().find_map(|(_, result)| result.as_ref().err().cloned()),
         Err(error) => Some(error.clone()),
     };
-    effects.answer(asker.clone(), Payload::OffsetDeleteAnswer { request: asker.message.id, result }, error);
+    effects.answer(requester.clone(), Payload::OffsetDeleteResponse { request: requester.message.id, result }, error);
 }
 
 /// From when the retention of an offset counts; none while it may not expire.

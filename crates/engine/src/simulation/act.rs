@@ -52,10 +52,10 @@ impl Simulation {
     }
 
     fn apply(&mut self, number: u64, command: &Command, act: Act, trace: &mut Vec<Event>) {
-        self.post.cause = None;
-        let mut outbox = self.post.open(self.moment, trace);
+        self.runtime.cause = None;
+        let mut outbox = self.runtime.open(self.moment, trace);
         outbox.emit_cause(EventKind::CommandApplied { number, command: Rc::new(command.clone()) });
-        self.post.cause = outbox.cause;
+        outbox.keep_cause();
         match act {
             Act::Admin(request) => self.admin.request(request, number, &mut outbox),
             Act::Raw(request) => self.admin.raw_request(request, number, &mut outbox),
@@ -71,24 +71,24 @@ impl Simulation {
             }
             Act::StartConsumer(plan, thrown) => {
                 self.add_consumer(plan);
-                self.post.open(self.moment, trace).finish(number, thrown.map_or(Ok(None), Err));
+                self.runtime.open(self.moment, trace).finish(number, thrown.map_or(Ok(None), Err));
             }
             Act::StartShare(plan) => {
                 self.add_share_consumer(plan);
-                self.post.open(self.moment, trace).finish(number, Ok(None));
+                self.runtime.open(self.moment, trace).finish(number, Ok(None));
             }
             Act::Share(share, call) => self.shares[share as usize].call(call, number, &mut outbox),
             Act::RefuseConsumer(error) => outbox.finish(number, Err(error)),
             at_once => {
                 self.act_at_once(at_once, trace);
-                self.post.open(self.moment, trace).finish(number, Ok(None));
+                self.runtime.open(self.moment, trace).finish(number, Ok(None));
             }
         }
     }
 
     /// What is done as soon as it is said.
     fn act_at_once(&mut self, act: Act, trace: &mut Vec<Event>) {
-        let mut outbox = self.post.open(self.moment, trace);
+        let mut outbox = self.runtime.open(self.moment, trace);
         match act {
             Act::SetWorkload(producer, workload) => {
                 self.producers[producer as usize].set_workload(workload, &mut outbox);
@@ -154,7 +154,7 @@ impl Simulation {
     }
 
     fn refuse(&mut self, number: u64, command: &Command, reason: String, trace: &mut Vec<Event>) {
-        let mut outbox = self.post.open(self.moment, trace);
+        let mut outbox = self.runtime.open(self.moment, trace);
         outbox.emit_cause(EventKind::CommandApplied { number, command: Rc::new(command.clone()) });
         // Event data keeps its released wording.
         let reason = reworded::restore(&reason, reworded::REWORDED);
@@ -166,7 +166,7 @@ impl Simulation {
         let number = self.producers.len() as u32;
         self.producers.push(Producer::new(number, plan, &self.bootstrap, self.plan.cluster.seed));
         self.report_cut_links();
-        self.post.start(self.moment.time, Target::Producer(number));
+        self.runtime.start(self.moment.time, Target::Producer(number));
         number
     }
 
@@ -176,7 +176,7 @@ impl Simulation {
         let number = self.readers.len() as u32;
         self.readers.push(Reader::new(number, (*plan).clone(), &self.bootstrap));
         let start = self.moment.time + plan.start;
-        self.post.start(start, Target::Consumer(number));
+        self.runtime.start(start, Target::Consumer(number));
     }
 
     /// A service is deployed again: its old instance closes, the new one remembers where keys went.
@@ -194,7 +194,7 @@ impl Simulation {
                     return self.strike_client(Target::Producer(before), ProcessFault::Crash, trace);
                 }
             }
-            let mut outbox = self.post.open(self.moment, trace);
+            let mut outbox = self.runtime.open(self.moment, trace);
             self.producers[before as usize].end_workload();
             self.producers[before as usize].call(Calling::Close(None), None, &mut outbox);
             self.producers[before as usize].run(&mut outbox);
@@ -208,7 +208,7 @@ impl Simulation {
         trace: &mut Vec<Event>,
         mut does: impl FnMut(&mut broker::Broker, &TopicPartition, &mut Outbox),
     ) {
-        let mut outbox = self.post.open(self.moment, trace);
+        let mut outbox = self.runtime.open(self.moment, trace);
         for (broker, process) in self.brokers.iter_mut().zip(&self.processes) {
             if process.is_running() {
                 does(broker, partition, &mut outbox);
@@ -220,8 +220,8 @@ impl Simulation {
     pub(super) fn report_cut_links(&mut self) {
         for producer in &mut self.producers {
             let node = producer.node();
-            let is_cut = |id: &u32| self.post.links.is_cut(&node, &NodeId::Broker { id: *id });
-            producer.set_unreachable(self.post.brokers.iter().copied().filter(is_cut).collect());
+            let is_cut = |id: &u32| self.runtime.links.is_cut(&node, &NodeId::Broker { id: *id });
+            producer.set_unreachable(self.runtime.brokers.iter().copied().filter(is_cut).collect());
         }
     }
 
@@ -229,10 +229,10 @@ impl Simulation {
     /// Simplified: followers fetch again as soon as a cut link is restored. In Kafka the connection can take up to
     /// `replica.socket.timeout.ms` to recover.
     fn set_link(&mut self, from: &End, to: &End, state: LinkState, trace: &mut Vec<Event>) {
-        let before = self.post.links.state(&from.node, &to.node);
-        self.post.links.set(&from.node, &to.node, state);
+        let before = self.runtime.links.state(&from.node, &to.node);
+        self.runtime.links.set(&from.node, &to.node, state);
         self.report_cut_links();
-        let mut outbox = self.post.open(self.moment, trace);
+        let mut outbox = self.runtime.open(self.moment, trace);
         if before != state {
             let (from, to) = (from.node.clone(), to.node.clone());
             outbox.emit_cause(EventKind::LinkChanged { from, to, link: state });

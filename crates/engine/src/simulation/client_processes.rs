@@ -88,17 +88,17 @@ impl Simulation {
 
     /// Calls `send` for what copiers have read. A producer that is not there, or has died, sends nothing.
     pub(super) fn send_copies(&mut self, trace: &mut Vec<Event>) {
-        if self.post.copied.is_empty() {
+        if self.runtime.copied.is_empty() {
             return;
         }
-        for Copied { producer, topic, record } in std::mem::take(&mut self.post.copied) {
+        for Copied { producer, topic, record } in std::mem::take(&mut self.runtime.copied) {
             let Some(number) = self.find_producer(&producer) else { continue };
             let producer = &mut self.producers[number as usize];
             if producer.state == ProducerState::Closed || producer.process == ClientProcess::Crashed {
                 continue;
             }
             let cause = trace.last().map(|event| event.index);
-            let mut outbox = Outbox { cause, ..self.post.open(self.moment, trace) };
+            let mut outbox = Outbox { cause, ..self.runtime.open(self.moment, trace) };
             producer.call_send(Outgoing::copy(&record, topic), &mut outbox);
             producer.run(&mut outbox);
         }
@@ -118,7 +118,7 @@ impl Simulation {
                 if let Body::Message(view, _) = &entry.body
                     && view.is_notable
                 {
-                    let mut outbox = self.post.open(self.moment, outbox_of);
+                    let mut outbox = self.runtime.open(self.moment, outbox_of);
                     outbox.emit_cause(EventKind::MessageLost { message: Rc::clone(view) });
                 }
                 None
@@ -134,7 +134,7 @@ impl Simulation {
             ProcessFault::Thaw => (ClientProcess::Running, TransactionEvent::ClientThawed { client }),
             ProcessFault::Crash => (ClientProcess::Crashed, TransactionEvent::ClientCrashed { client }),
         };
-        let mut outbox = self.post.open(self.moment, trace);
+        let mut outbox = self.runtime.open(self.moment, trace);
         outbox.emit_cause(EventKind::Transaction(event));
         match target {
             Target::Consumer(number) => self.readers[number as usize].set_process(process, &mut outbox),
@@ -153,11 +153,11 @@ impl Simulation {
         let now = self.moment.time;
         for entry in self.frozen.extract_if(.., |entry| entry.target == target).collect::<Vec<_>>() {
             if fault == ProcessFault::Thaw {
-                self.post.queue.push_again(now, entry);
+                self.runtime.queue.push_again(now, entry);
             }
         }
         if fault == ProcessFault::Thaw {
-            self.post.queue.push_caused(now, target, Body::Timer(Timer::Wake), self.post.cause);
+            self.runtime.queue.push_caused(now, target, Body::Timer(Timer::Wake), self.runtime.cause);
         }
     }
 }

@@ -116,7 +116,7 @@ impl Simulation {
         }
         if let Some(next) = self.drain.next() {
             let timer = Timer::BatchDue { generation: self.drain.generation };
-            self.post.queue.push(next, Target::Controller, Body::Timer(timer));
+            self.runtime.queue.push(next, Target::Controller, Body::Timer(timer));
         }
     }
 }

@@ -28,7 +28,7 @@ impl Simulation {
             self.plan.cluster.seed,
         ));
         self.report_cut_links();
-        self.post.start(self.moment.time + consumer.start, Target::Producer(producer));
+        self.runtime.start(self.moment.time + consumer.start, Target::Producer(producer));
         self.pipelines.push(Pipeline::new(self.readers.len() as u32, producer, plan.clone()));
     }
 
@@ -38,7 +38,7 @@ impl Simulation {
         for pipeline in &mut self.pipelines {
             let reader = &mut self.readers[pipeline.consumer as usize];
             let producer = &mut self.producers[pipeline.producer as usize];
-            pipeline.run(reader, producer, &mut self.post.open(self.moment, trace));
+            pipeline.run(reader, producer, &mut self.runtime.open(self.moment, trace));
         }
     }
 

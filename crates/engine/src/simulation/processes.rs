@@ -13,7 +13,7 @@ use protocol::ids::{NodeId, Target};
 use protocol::message::Payload;
 use protocol::snapshot::BrokerState;
 use protocol::time::{Duration, Time};
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::{Body, Entry, Timer};
 
 use super::Simulation;
@@ -73,7 +73,7 @@ impl Simulation {
     #[inline]
     pub(super) fn intercept(&mut self, entry: Entry, trace: &mut Vec<Event>) -> Option<Entry> {
         if let Body::Message(view, _) = &entry.body
-            && self.post.links.is_cut(&view.from, &view.to)
+            && self.runtime.links.is_cut(&view.from, &view.to)
         {
             self.lose(&entry, trace);
             return None;
@@ -89,7 +89,7 @@ impl Simulation {
                 let process = &mut self.processes[number as usize];
                 if process.state == BrokerState::Stopped
                     || (!process.is_registered && is_of_client(&entry.body))
-                    || entry.incarnation != self.post.queue.incarnation(entry.target)
+                    || entry.incarnation != self.runtime.queue.incarnation(entry.target)
                 {
                     self.lose(&entry, trace);
                     return None;
@@ -113,8 +113,8 @@ impl Simulation {
     /// nobody learns anything.
     fn lose(&mut self, entry: &Entry, trace: &mut Vec<Event>) {
         let Body::Message(view, payload) = &entry.body else { return };
-        let is_cut = self.post.links.is_cut(&view.from, &view.to);
-        let mut outbox = self.post.open(self.moment, trace);
+        let is_cut = self.runtime.links.is_cut(&view.from, &view.to);
+        let mut outbox = self.runtime.open(self.moment, trace);
         if view.is_notable {
             outbox.emit_cause(EventKind::MessageLost { message: Rc::clone(view) });
         }
@@ -134,7 +134,7 @@ impl Simulation {
         let broker = &mut self.brokers[number as usize];
         let id = broker.id;
         broker.started(is_clean, now);
-        self.post.open(self.moment, trace).emit_cause(EventKind::BrokerStarted { broker: id });
+        self.runtime.open(self.moment, trace).emit_cause(EventKind::BrokerStarted { broker: id });
         self.silence(&NodeId::Broker { id }, None, false, trace);
         if self.controller.host().is_none() {
             self.begin_failover(trace);
@@ -154,8 +154,8 @@ impl Simulation {
         let broker = self.brokers[number as usize].id;
         let payload = Payload::ControlledShutdown { broker };
         let (from, to) = (NodeId::Broker { id: broker }, NodeId::Controller);
-        let parcel = Parcel::request(Api::BrokerHeartbeat, from, to, Target::Controller, payload, true);
-        self.post.open(self.moment, trace).send(parcel);
+        let outgoing = OutgoingMessage::request(Api::BrokerHeartbeat, from, to, Target::Controller, payload, true);
+        self.runtime.open(self.moment, trace).send(outgoing);
     }
 
     /// A process ends.
@@ -165,11 +165,11 @@ impl Simulation {
         process.state = BrokerState::Stopped;
         process.is_clean = is_clean;
         process.kept.clear();
-        self.post.queue.end_incarnation(number);
+        self.runtime.queue.end_incarnation(number);
         let broker = &mut self.brokers[number as usize];
         let id = broker.id;
         broker.stopped(is_clean, now);
-        self.post.open(self.moment, trace).emit_cause(EventKind::BrokerStopped { broker: id, is_clean });
+        self.runtime.open(self.moment, trace).emit_cause(EventKind::BrokerStopped { broker: id, is_clean });
         self.break_connections(number, trace);
         self.look_at_contact(number, trace);
         self.leave_controller(id, trace);
@@ -181,7 +181,7 @@ impl Simulation {
     pub(super) fn pause_process(&mut self, number: u32, trace: &mut Vec<Event>) {
         self.processes[number as usize].state = BrokerState::Paused;
         let id = self.brokers[number as usize].id;
-        self.post.open(self.moment, trace).emit_cause(EventKind::BrokerPaused { broker: id });
+        self.runtime.open(self.moment, trace).emit_cause(EventKind::BrokerPaused { broker: id });
         self.withdraw_fetches(id);
         self.silence(&NodeId::Broker { id }, None, true, trace);
         self.look_at_contact(number, trace);
@@ -195,11 +195,11 @@ impl Simulation {
         process.state = BrokerState::Running;
         let kept = std::mem::take(&mut process.kept);
         let id = self.brokers[number as usize].id;
-        self.post.open(self.moment, trace).emit_cause(EventKind::BrokerResumed { broker: id });
+        self.runtime.open(self.moment, trace).emit_cause(EventKind::BrokerResumed { broker: id });
         for entry in kept {
-            self.post.queue.push_again(now, entry);
+            self.runtime.queue.push_again(now, entry);
         }
-        self.post.queue.push(now, Target::Broker(number), Body::Timer(Timer::Resumed));
+        self.runtime.queue.push(now, Target::Broker(number), Body::Timer(Timer::Resumed));
         self.silence(&NodeId::Broker { id }, None, false, trace);
         if self.controller.host().is_none() {
             self.begin_failover(trace);
@@ -216,13 +216,16 @@ impl Simulation {
         let clients = (0..).zip(&self.producers).map(|(number, it)| (Target::Producer(number), it.node()));
         let readers = (0..).zip(&self.readers).map(|(number, it)| (Target::Consumer(number), it.node()));
         let shares = (0..).zip(&self.shares).map(|(number, it)| (Target::Share(number), it.node()));
-        let ends: Vec<_> =
-            clients.chain(readers).chain(shares).filter(|(_, other)| !self.post.links.is_cut(&node, other)).collect();
+        let ends: Vec<_> = clients
+            .chain(readers)
+            .chain(shares)
+            .filter(|(_, other)| !self.runtime.links.is_cut(&node, other))
+            .collect();
         for (target, other) in ends {
-            let at = now + self.post.delay + self.post.links.delay(&node, &other);
-            self.post.open(self.moment, trace).wake(target, at, Timer::Disconnected { broker: id });
+            let at = now + self.runtime.delay + self.runtime.links.delay(&node, &other);
+            self.runtime.open(self.moment, trace).wake(target, at, Timer::Disconnected { broker: id });
         }
-        let mut outbox = self.post.open(self.moment, trace);
+        let mut outbox = self.runtime.open(self.moment, trace);
         if self.admin.waits_for(id) {
             let at = now + self.plan.cluster.delay;
             outbox.wake(Target::Admin, at, Timer::Disconnected { broker: id });
@@ -235,18 +238,18 @@ impl Simulation {
         let waiting: Vec<Target> = (0..)
             .zip(&self.brokers)
             .filter(|(_, other)| other.verifications.waits_for(id) || other.waits_for_share_coordinator(id))
-            .filter(|(_, other)| !self.post.links.is_cut(&node, &other.node()))
+            .filter(|(_, other)| !self.runtime.links.is_cut(&node, &other.node()))
             .map(|(other, _)| Target::Broker(other))
             .collect();
-        let at = now + self.post.delay;
-        let mut outbox = self.post.open(self.moment, trace);
+        let at = now + self.runtime.delay;
+        let mut outbox = self.runtime.open(self.moment, trace);
         waiting.into_iter().for_each(|target| outbox.wake(target, at, Timer::Disconnected { broker: id }));
     }
 
     /// A broker does not answer readers any more, or does again: all, or the one at the other end of a link.
     pub(super) fn silence(&mut self, broker: &NodeId, reader: Option<&NodeId>, begins: bool, trace: &mut Vec<Event>) {
         let NodeId::Broker { id } = *broker else { return };
-        let mut outbox = self.post.open(self.moment, trace);
+        let mut outbox = self.runtime.open(self.moment, trace);
         for other in self.readers.iter_mut().filter(|other| reader.is_none_or(|reader| other.node() == *reader)) {
             if begins {
                 other.answers_stopped(id, &mut outbox);
@@ -273,7 +276,7 @@ impl Simulation {
     /// A process that was away can be reached: others find out with their next try.
     fn reach(&mut self, number: u32, trace: &mut Vec<Event>) {
         let id = self.brokers[number as usize].id;
-        let mut outbox = self.post.open(self.moment, trace);
+        let mut outbox = self.runtime.open(self.moment, trace);
         self.brokers.iter_mut().for_each(|broker| broker.leader_reachable(id, &mut outbox));
     }
 
@@ -283,7 +286,7 @@ impl Simulation {
             broker.id == other && process.state != BrokerState::Stopped && process.is_registered
         };
         if self.brokers.iter().zip(&self.processes).any(is_up) {
-            let mut outbox = self.post.open(self.moment, trace);
+            let mut outbox = self.runtime.open(self.moment, trace);
             self.brokers[number as usize].leader_reachable(other, &mut outbox);
         }
     }
@@ -292,7 +295,7 @@ impl Simulation {
     pub(super) fn look_at_contact(&mut self, number: u32, trace: &mut Vec<Event>) {
         let id = self.brokers[number as usize].id;
         let process = &self.processes[number as usize];
-        let is_linked = !self.post.links.is_cut(&NodeId::Broker { id }, &NodeId::Controller);
+        let is_linked = !self.runtime.links.is_cut(&NodeId::Broker { id }, &NodeId::Controller);
         let is_heard = process.is_running() && is_linked;
         if is_heard == process.is_heard {
             return;
@@ -300,7 +303,7 @@ impl Simulation {
         if !is_heard {
             let last = self.last_heartbeat(number);
             self.processes[number as usize].is_heard = false;
-            let mut outbox = self.post.open(self.moment, trace);
+            let mut outbox = self.runtime.open(self.moment, trace);
             self.controller.contact_lost(id, last, &mut outbox);
         } else {
             self.processes[number as usize].is_heard = true;
@@ -312,7 +315,7 @@ impl Simulation {
     fn hear(&mut self, number: u32, trace: &mut Vec<Event>) {
         let id = self.brokers[number as usize].id;
         let process = &self.processes[number as usize];
-        let mut outbox = self.post.open(self.moment, trace);
+        let mut outbox = self.runtime.open(self.moment, trace);
         if process.is_registered {
             self.controller.contact_restored(id, &mut outbox);
             self.brokers[number as usize].resend_proposals(&mut outbox);
@@ -320,7 +323,7 @@ impl Simulation {
         }
         let payload = Payload::BrokerRegistration { broker: id, is_clean: process.is_clean };
         let (from, to) = (NodeId::Broker { id }, NodeId::Controller);
-        outbox.send(Parcel::request(Api::BrokerRegistration, from, to, Target::Controller, payload, true));
+        outbox.send(OutgoingMessage::request(Api::BrokerRegistration, from, to, Target::Controller, payload, true));
     }
 
     /// The controller has registered a process.
@@ -355,7 +358,7 @@ impl Simulation {
             self.finish_failover(trace);
             return;
         }
-        let mut outbox = self.post.open(self.moment, trace);
+        let mut outbox = self.runtime.open(self.moment, trace);
         if self.controller.host().is_some() {
             self.controller.activate(None, &mut outbox);
         }
@@ -377,11 +380,11 @@ impl Simulation {
         if host.is_none() && self.controller.host().is_none() {
             return;
         }
-        let mut outbox = self.post.open(self.moment, trace);
+        let mut outbox = self.runtime.open(self.moment, trace);
         self.controller.activate(host, &mut outbox);
         if host.is_some() {
             for entry in std::mem::take(&mut self.hosting.kept) {
-                self.post.queue.push_again(self.moment.time, entry);
+                self.runtime.queue.push_again(self.moment.time, entry);
             }
         }
     }

@@ -28,7 +28,7 @@ use super::Simulation;
 impl Simulation {
     /// What a message says, while it is on its way: from the moment it is sent until it arrives.
     pub fn message_details(&self, id: u64) -> Option<MessageDetails> {
-        self.post.queue.entries().find_map(|entry| match &entry.body {
+        self.runtime.queue.entries().find_map(|entry| match &entry.body {
             Body::Message(view, payload) if view.id == id => Some(MessageDetails::of(payload)),
             _ => None,
         })
@@ -53,9 +53,9 @@ impl Simulation {
             producers: self.newest_producers().map(|each| producer(each, self.moment.time)).collect(),
             consumers: self.newest_readers().map(Reader::snapshot).collect(),
             controller: self.controller.host(),
-            links: self.post.links.iter().map(link).collect(),
+            links: self.runtime.links.iter().map(link).collect(),
             broker_defaults: (*image.broker_defaults).clone(),
-            in_flight: self.post.queue.messages().into_iter().filter(|message| message.is_notable).collect(),
+            in_flight: self.runtime.queue.messages().into_iter().filter(|message| message.is_notable).collect(),
             transactions: coordinator::view::transactions(image, &self.brokers, records_max),
             group_offsets: coordinator::groups::group_offsets(image, &self.brokers),
             groups: coordinator::groups::groups(image, &self.brokers),

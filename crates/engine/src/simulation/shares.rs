@@ -26,7 +26,7 @@ impl Simulation {
         let number = self.shares.len() as u32;
         let start = self.moment.time + plan.start;
         self.shares.push(ShareConsumer::new(number, plan, &self.bootstrap));
-        self.post.start(start, Target::Share(number));
+        self.runtime.start(start, Target::Share(number));
     }
 
     /// The newest share consumer of that name.

@@ -4,7 +4,7 @@
 
 use engine::event::{EventKind, TopicPartition};
 use engine::group::{Callback, GroupEvent};
-use engine::standstill::Standstill;
+use engine::standstill::DowntimeTracker;
 use engine::{Scenario, Simulation, Time};
 
 fn scenario(assignor: &str, script: &str, members: &[(&str, &str)]) -> Scenario {
@@ -136,7 +136,7 @@ fn partitions_that_nobody_subscribes_to_any_more_do_not_stand_still() {
         );
         let scenario: Scenario = toml::from_str(&text).unwrap();
         let mut simulation = Simulation::new(&scenario).unwrap();
-        let mut standstill = Standstill::new(&scenario);
+        let mut standstill = DowntimeTracker::new(&scenario);
         let mut run = |until: u64| {
             let mut trace = Vec::new();
             simulation.run_until(Time::from_millis(until), &mut trace);

@@ -10,9 +10,9 @@ const DOUBLINGS_MAX: u64 = 16;
 
 /// How long a run has been watched, in microseconds of real time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Hurry(u64);
+pub struct FastForward(u64);
 
-impl Hurry {
+impl FastForward {
     /// The speed of the run now, at a chosen speed in thousandths, when `elapsed_us` more have passed.
     pub fn speed(&mut self, chosen: u64, elapsed_us: u64) -> u64 {
         let over = self.0.saturating_sub(PLAIN).min(DOUBLINGS_MAX * DOUBLING);
@@ -26,7 +26,7 @@ mod tests {
     use super::*;
 
     fn check(watched: u64, speed: u64) {
-        assert_eq!(Hurry(watched).speed(1_000, 16_000), speed, "after {watched} us");
+        assert_eq!(FastForward(watched).speed(1_000, 16_000), speed, "after {watched} us");
     }
 
     #[test]
@@ -41,7 +41,7 @@ mod tests {
 
     #[test]
     fn time_that_passes_counts() {
-        let mut hurry = Hurry::default();
+        let mut hurry = FastForward::default();
         for _ in 0..5 {
             assert_eq!(hurry.speed(2_000, 1_000_000), 2_000);
         }

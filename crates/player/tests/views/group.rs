@@ -4,7 +4,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use course::StageRun;
-use engine::standstill::{Standstill, Stood};
+use engine::standstill::{DowntimeTracker, Stood};
 use engine::{Duration, Scenario, Time};
 use picture::{Action, ControlKind, Item, Picture, Point, Shape, Size, Tone, check};
 use player::{FORMATS, Player};
@@ -59,7 +59,7 @@ pub fn crowd(members: usize, partitions: usize) -> Scenario {
 
 /// What the engine counts for a group, from the start of a run to its end.
 pub fn stood(scenario: &Scenario, run: &StageRun, group: &str) -> Stood {
-    let mut standstill = Standstill::new(scenario);
+    let mut standstill = DowntimeTracker::new(scenario);
     run.events.iter().for_each(|event| standstill.take(event));
     standstill.of(group, run.snapshot.moment.time)
 }

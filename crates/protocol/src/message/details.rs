@@ -6,7 +6,7 @@ use std::fmt::Display;
 
 use serde::Serialize;
 
-use super::{Acks, CoordinatorKind, Payload, ProducerIdentity, ReplicaAnswer};
+use super::{Acks, CoordinatorKind, Payload, ProducerIdentity, ReplicaResponse};
 use crate::error::KafkaError;
 use crate::ids::TopicPartition;
 
@@ -123,15 +123,15 @@ impl MessageDetails {
 
     fn data_response(&mut self, payload: &Payload) {
         match payload {
-            Payload::MetadataAnswer { request, image } => {
+            Payload::MetadataResponse { request, image } => {
                 self.request = Some(*request);
                 self.list("brokers", image.brokers.keys()).list("topics", image.topics.keys());
             }
-            Payload::ProduceAnswer { request, results } => {
+            Payload::ProduceResponse { request, results } => {
                 self.result(*request, results.iter().find(|result| result.is_err()).unwrap_or(&Ok(None)));
                 self.list("base_offset", results.iter().flatten().flatten());
             }
-            Payload::FetchAnswer { request, partitions } => {
+            Payload::FetchResponse { request, partitions } => {
                 self.result(*request, &partitions.iter().find_map(|it| it.error.clone()).map_or(Ok(()), Err));
                 let watermarks = partitions.iter().map(|it| format!("{}: {}", it.partition, it.high_watermark));
                 let stable = partitions.iter().map(|it| format!("{}: {}", it.partition, it.last_stable_offset));
@@ -140,15 +140,15 @@ impl MessageDetails {
                     self.add("diverging_epoch", format!("{}: {} ends at {}", it.partition, end.epoch, end.offset));
                 }
             }
-            Payload::ListOffsetsAnswer { request, offsets } => {
+            Payload::ListOffsetsResponse { request, offsets } => {
                 self.partitions(*request, offsets.iter(), u64::to_string)
             }
-            Payload::ReplicaFetchAnswer { request, partitions } => {
+            Payload::ReplicaFetchResponse { request, partitions } => {
                 self.request = Some(*request);
                 let lines = partitions.iter().map(|it| format!("{}: {}", it.partition, replica_text(&it.answer)));
                 self.list("partitions", lines);
             }
-            Payload::AlterPartitionAnswer { request, partition, result } => {
+            Payload::AlterPartitionResponse { request, partition, result } => {
                 if let Some(image) = self.result(*request, result) {
                     self.add("partition", partition).list("isr", &image.isr);
                 }
@@ -198,19 +198,19 @@ impl MessageDetails {
 
     fn transaction_response(&mut self, payload: &Payload) {
         match payload {
-            Payload::FindCoordinatorAnswer { request, result } => {
+            Payload::FindCoordinatorResponse { request, result } => {
                 let node = self.result(*request, result);
                 self.optional("node_id", node);
             }
-            Payload::InitProducerIdAnswer { request, result } | Payload::EndTxnAnswer { request, result } => {
+            Payload::InitProducerIdResponse { request, result } | Payload::EndTxnResponse { request, result } => {
                 if let Some(identity) = self.result(*request, result) {
                     self.identity(*identity);
                 }
             }
-            Payload::AddPartitionsToTxnAnswer { request, results }
-            | Payload::TxnOffsetCommitAnswer { request, results }
-            | Payload::OffsetCommitAnswer { request, results } => self.partitions(*request, results.iter(), no_error),
-            Payload::WriteTxnMarkersAnswer { request, results } => {
+            Payload::AddPartitionsToTxnResponse { request, results }
+            | Payload::TxnOffsetCommitResponse { request, results }
+            | Payload::OffsetCommitResponse { request, results } => self.partitions(*request, results.iter(), no_error),
+            Payload::WriteTxnMarkersResponse { request, results } => {
                 self.partitions(*request, results.iter().flatten(), no_error);
             }
             _ => {}
@@ -262,7 +262,7 @@ impl MessageDetails {
 
     fn group_response(&mut self, payload: &Payload) {
         match payload {
-            Payload::JoinGroupAnswer(response) => {
+            Payload::JoinGroupResponse(response) => {
                 if let Some(joined) = self.result(response.request, &response.result) {
                     self.add("generation_id", joined.generation)
                         .add("protocol_name", &joined.protocol)
@@ -270,19 +270,19 @@ impl MessageDetails {
                 }
                 self.add("member_id", &response.member);
             }
-            Payload::SyncGroupAnswer { request, result } => {
+            Payload::SyncGroupResponse { request, result } => {
                 let assignment = self.result(*request, result).map(listed);
                 self.optional("assignment", assignment);
             }
-            Payload::ConsumerGroupHeartbeatAnswer { request, result }
-            | Payload::ShareGroupHeartbeatAnswer { request, result } => {
+            Payload::ConsumerGroupHeartbeatResponse { request, result }
+            | Payload::ShareGroupHeartbeatResponse { request, result } => {
                 if let Some(member) = self.result(*request, result) {
                     self.add("member_epoch", member.epoch)
                         .add("heartbeat_interval_ms", member.interval.millis())
                         .optional("assignment", member.assignment.as_ref().map(listed));
                 }
             }
-            Payload::OffsetFetchAnswer { request, result: Ok(offsets), .. } => {
+            Payload::OffsetFetchResponse { request, result: Ok(offsets), .. } => {
                 self.partitions(*request, offsets.iter(), |offset| offset.map_or("-1".to_owned(), |it| it.to_string()));
             }
             _ => {}
@@ -309,17 +309,17 @@ impl MessageDetails {
     /// Responses of which only the error code is worth showing.
     fn other_response(&mut self, payload: &Payload) {
         match payload {
-            Payload::HeartbeatAnswer { request, result }
-            | Payload::AddOffsetsToTxnAnswer { request, result }
-            | Payload::DeleteGroupAnswer { request, result }
-            | Payload::AdminAnswer { request, result, .. } => _ = self.result(*request, result),
-            Payload::ShareAcknowledgeAnswer { request, result }
-            | Payload::ShareOffsetsAnswer { request, result }
-            | Payload::OffsetDeleteAnswer { request, result } => _ = self.result(*request, result),
-            Payload::OffsetFetchAnswer { request, result: result @ Err(_), .. } => _ = self.result(*request, result),
-            Payload::LeaveGroupAnswer { request, result } => _ = self.result(*request, result),
-            Payload::ShareFetchAnswer { request, result } => _ = self.result(*request, result),
-            Payload::ShareStateAnswer { request, result } => _ = self.result(*request, result),
+            Payload::HeartbeatResponse { request, result }
+            | Payload::AddOffsetsToTxnResponse { request, result }
+            | Payload::DeleteGroupResponse { request, result }
+            | Payload::AdminResponse { request, result, .. } => _ = self.result(*request, result),
+            Payload::ShareAcknowledgeResponse { request, result }
+            | Payload::ShareOffsetsResponse { request, result }
+            | Payload::OffsetDeleteResponse { request, result } => _ = self.result(*request, result),
+            Payload::OffsetFetchResponse { request, result: result @ Err(_), .. } => _ = self.result(*request, result),
+            Payload::LeaveGroupResponse { request, result } => _ = self.result(*request, result),
+            Payload::ShareFetchResponse { request, result } => _ = self.result(*request, result),
+            Payload::ShareStateResponse { request, result } => _ = self.result(*request, result),
             _ => {}
         }
     }
@@ -333,12 +333,12 @@ fn no_error((): &()) -> String {
     "NONE".to_owned()
 }
 
-fn replica_text(answer: &ReplicaAnswer) -> String {
+fn replica_text(answer: &ReplicaResponse) -> String {
     match answer {
-        ReplicaAnswer::Records { high_watermark, .. } => format!("high watermark {high_watermark}"),
-        ReplicaAnswer::Diverging { epoch, end_offset } => format!("diverging epoch {epoch} ends at {end_offset}"),
-        ReplicaAnswer::OutOfRange { .. } => "OFFSET_OUT_OF_RANGE".to_owned(),
-        ReplicaAnswer::Failed(error) => error.error.clone(),
+        ReplicaResponse::Records { high_watermark, .. } => format!("high watermark {high_watermark}"),
+        ReplicaResponse::Diverging { epoch, end_offset } => format!("diverging epoch {epoch} ends at {end_offset}"),
+        ReplicaResponse::OutOfRange { .. } => "OFFSET_OUT_OF_RANGE".to_owned(),
+        ReplicaResponse::Failed(error) => error.error.clone(),
     }
 }
 

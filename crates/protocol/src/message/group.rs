@@ -47,7 +47,7 @@ pub struct Subscription {
 
 /// JoinGroup's answer. MEMBER_ID_REQUIRED comes with the id to join with.
 #[derive(Clone, Debug)]
-pub struct JoinGroupAnswer {
+pub struct JoinGroupResponse {
     pub request: u64,
     pub member: Name,
     pub result: Result<Joined, KafkaError>,

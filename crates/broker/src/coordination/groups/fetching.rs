@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
-use coordinator::groups::answers::refused;
 use coordinator::groups::group::Group;
+use coordinator::groups::responses::refused;
 use coordinator::groups::serving;
 use protocol::error::KafkaError;
 use protocol::ids::TopicPartition;
@@ -13,16 +13,22 @@ use protocol::message::{FetchedOffsets, LeaderEpochs, OffsetFetch, Payload};
 use runtime::outbox::Outbox;
 
 use crate::Broker;
-use crate::coordination::requests::send_answer;
-use coordinator::requester::Asker;
+use crate::coordination::requests::send_response;
+use coordinator::requester::Requester;
 
 impl Broker {
     /// OffsetFetch. Whoever needs stable offsets waits for what is being written.
-    pub(super) fn fetch_offsets(&mut self, partition: u32, asker: Asker, asked: &OffsetFetch, outbox: &mut Outbox) {
-        if asked.require_stable && self.wait_to_fetch(partition, &asker, asked) {
+    pub(super) fn fetch_offsets(
+        &mut self,
+        partition: u32,
+        requester: Requester,
+        asked: &OffsetFetch,
+        outbox: &mut Outbox,
+    ) {
+        if asked.require_stable && self.wait_to_fetch(partition, &requester, asked) {
             return;
         }
-        let request = asker.message.id;
+        let request = requester.message.id;
         match self.fetched(partition, asked) {
             Ok(offsets) => {
                 let error = offsets.iter().find_map(|(_, offset)| offset.as_ref().err().cloned());
@@ -30,16 +36,16 @@ impl Broker {
                 for (known, committed) in self.groups.partitions[&partition].offsets.of(&asked.group) {
                     leader_epochs.extend(committed.leader_epoch.map(|epoch| (known.clone(), epoch)));
                 }
-                send_answer(
-                    &asker,
-                    Payload::OffsetFetchAnswer { request, result: Ok(offsets), leader_epochs },
+                send_response(
+                    &requester,
+                    Payload::OffsetFetchResponse { request, result: Ok(offsets), leader_epochs },
                     error,
                     outbox,
                 );
             }
             Err(error) => {
                 let payload = refused(&Payload::OffsetFetch(asked.clone()), request, &error);
-                send_answer(&asker, payload, Some(error), outbox);
+                send_response(&requester, payload, Some(error), outbox);
             }
         }
     }

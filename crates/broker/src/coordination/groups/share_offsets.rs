@@ -20,14 +20,14 @@ use runtime::outbox::Outbox;
 
 use crate::Broker;
 use crate::coordination::groups::Place;
-use crate::coordination::requests::send_answer;
+use crate::coordination::requests::send_response;
 use crate::share::persister::CallFor;
-use coordinator::requester::Asker;
+use coordinator::requester::Requester;
 
 /// A request whose partitions are with their share coordinators.
 #[derive(Clone, Debug)]
 pub(in crate::coordination::groups) struct Changing {
-    asker: Asker,
+    requester: Requester,
     group: Name,
     /// The start offset is set, or the state deleted.
     is_deletion: bool,
@@ -51,11 +51,11 @@ impl Broker {
     pub(in crate::coordination::groups) fn change_share_offsets(
         &mut self,
         partition: u32,
-        asker: Asker,
+        requester: Requester,
         asked: &Payload,
         outbox: &mut Outbox,
     ) {
-        let request = asker.message.id;
+        let request = requester.message.id;
         let (group, is_deletion) = match asked {
             Payload::AlterShareOffsets(asked) => (Rc::clone(&asked.group), false),
             Payload::DeleteShareOffsets(asked) => (Rc::clone(&asked.group), true),
@@ -69,8 +69,8 @@ impl Broker {
         }
         let known = self.groups.partitions.get(&partition).and_then(|own| own.groups.get(&group));
         if let Err(error) = changeable(known.map(|group| &**group), &group) {
-            let payload = Payload::ShareOffsetsAnswer { request, result: Err(error.clone()) };
-            return send_answer(&asker, payload, Some(error), outbox);
+            let payload = Payload::ShareOffsetsResponse { request, result: Err(error.clone()) };
+            return send_response(&requester, payload, Some(error), outbox);
         }
         let share = match known.map(|group| &**group) {
             Some(Group::Share(share)) => share.clone(),
@@ -82,7 +82,7 @@ impl Broker {
             _ => unreachable!("it was looked at above"),
         };
         let left = BTreeSet::from_iter(calls.iter().map(|(partition, _)| partition.clone()));
-        let changing = Changing { asker, group: Rc::clone(&group), is_deletion, left, results };
+        let changing = Changing { requester, group: Rc::clone(&group), is_deletion, left, results };
         self.groups.changing.insert(request, changing);
         for (partition, call) in calls {
             self.call_share_coordinator(ShareKey { group: Rc::clone(&group), partition }, call, outbox);
@@ -126,13 +126,13 @@ impl Broker {
             self.groups.changing.insert(request, changing);
             return;
         }
-        let Changing { asker, group, is_deletion, mut results, .. } = changing;
+        let Changing { requester, group, is_deletion, mut results, .. } = changing;
         results.sort_by(|one, other| one.0.cmp(&other.0));
         let done: Vec<TopicPartition> =
             results.iter().filter(|(_, result)| result.is_ok()).map(|(partition, _)| partition.clone()).collect();
         let place = Place { partition: self.group_partition(&group), group };
         let error = results.iter().find_map(|(_, result)| result.as_ref().err().cloned());
-        let payload = Payload::ShareOffsetsAnswer { request, result: Ok(results) };
+        let payload = Payload::ShareOffsetsResponse { request, result: Ok(results) };
         self.change_group(&place, outbox, |slot: &mut Slot, _, _, effects| {
             if let Some(Group::Share(group)) = group_mut(slot) {
                 let before = group.initialized.clone();
@@ -144,7 +144,7 @@ impl Broker {
                     group.write_initialized(effects);
                 }
             }
-            effects.answer(asker, payload, error);
+            effects.answer(requester, payload, error);
         });
     }
 

@@ -150,7 +150,7 @@ impl Reader {
     }
 
     /// `HeartbeatResponseHandler`.
-    pub(super) fn heartbeat_answer(&mut self, request: u64, result: &Result<(), KafkaError>, outbox: &mut Outbox) {
+    pub(super) fn heartbeat_response(&mut self, request: u64, result: &Result<(), KafkaError>, outbox: &mut Outbox) {
         let Some(sent) = self.classic_mut().heartbeats.sent.remove(&request) else { return };
         self.connections.answered(sent.broker);
         let now = outbox.now();

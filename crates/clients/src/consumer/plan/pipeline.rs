@@ -12,7 +12,7 @@ use protocol::ids::Name;
 use protocol::spec::{ConsumerSpec, ProducerSpec};
 use protocol::topic_names::check_name;
 
-use crate::consumer::settings::MemberSettings;
+use crate::consumer::settings::MemberConfig;
 use crate::producer::plan::ProducerPlan;
 
 const AUTO_COMMIT: &str = "enable.auto.commit";
@@ -42,7 +42,7 @@ pub(crate) fn invalid(path: &str, name: &str, text: impl Into<String>) -> InputE
 
 impl PipelinePlan {
     /// The application of a consumer, if it has one; `path` is the consumer's place in the input.
-    pub fn new(spec: &ConsumerSpec, member: &MemberSettings, path: &str) -> Result<Option<PipelinePlan>, InputError> {
+    pub fn new(spec: &ConsumerSpec, member: &MemberConfig, path: &str) -> Result<Option<PipelinePlan>, InputError> {
         let Some(topic) = spec.configs.get(OUTPUT_TOPIC).map(|topic| topic.trim()) else {
             let Some(name) = spec.configs.keys().find(|name| is_config(name)) else { return Ok(None) };
             let text = format!("{name} has no effect without {OUTPUT_TOPIC}.");

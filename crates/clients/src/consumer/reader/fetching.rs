@@ -80,7 +80,7 @@ impl Reader {
     }
 
     /// A fetch answer arrived.
-    pub fn fetch_answer(&mut self, request: u64, partitions: &[FetchedPartition], outbox: &mut Outbox) {
+    pub fn fetch_response(&mut self, request: u64, partitions: &[FetchedPartition], outbox: &mut Outbox) {
         let found = self.fetching.iter().find(|(_, fetching)| fetching.request == request);
         let Some(broker) = found.map(|(broker, _)| *broker) else { return };
         self.fetching.remove(&broker);

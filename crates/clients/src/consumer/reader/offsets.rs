@@ -70,7 +70,7 @@ impl Reader {
     }
 
     /// Offsets arrived.
-    pub fn offsets_answer(
+    pub fn offsets_response(
         &mut self,
         request: u64,
         offsets: &[(TopicPartition, Result<u64, KafkaError>)],

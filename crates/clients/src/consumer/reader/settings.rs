@@ -10,11 +10,11 @@ use protocol::ids::Name;
 use protocol::message::FetchLimits;
 use protocol::time::Duration;
 
-use crate::consumer::settings::MemberSettings;
+use crate::consumer::settings::MemberConfig;
 
 /// What a consumer goes by.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ReaderSettings {
+pub struct ConsumerConfig {
     /// Simplified: a consumer without a group starts at the earliest offset by default, so that existing records are
     /// shown. Kafka's default is `latest`.
     pub reset: Reset,
@@ -27,7 +27,7 @@ pub struct ReaderSettings {
     /// `client.id`, if it was given.
     pub client_id: Option<Name>,
     /// What it goes by as a member of a group.
-    pub member: MemberSettings,
+    pub member: MemberConfig,
 }
 
 /// How late librdkafka's main thread comes to its timers. Without it, refreshes and heartbeats of members that started
@@ -35,18 +35,18 @@ pub struct ReaderSettings {
 /// Simplified: librdkafka's timers always fire 1 ms late. In the real library the delay varies.
 const MAIN_LOOP: Duration = Duration::from_millis(1);
 
-impl Default for ReaderSettings {
-    fn default() -> ReaderSettings {
-        ReaderSettings::new(&BTreeMap::new()).expect("defaults are good values")
+impl Default for ConsumerConfig {
+    fn default() -> ConsumerConfig {
+        ConsumerConfig::new(&BTreeMap::new()).expect("defaults are good values")
     }
 }
 
-impl ReaderSettings {
+impl ConsumerConfig {
     /// Defaults of the Java consumer with the given configs on top, or the first one that is not taken.
-    pub fn new(configs: &BTreeMap<String, String>) -> Result<ReaderSettings, ConfigRefusal> {
+    pub fn new(configs: &BTreeMap<String, String>) -> Result<ConsumerConfig, ConfigRefusal> {
         let values = ConsumerValues::read(ConfigLibrary::Java, configs)?;
         let is_member = values.is_given("group.id");
-        Ok(ReaderSettings {
+        Ok(ConsumerConfig {
             reset: reset(&values, is_member),
             rack: values.text("client.rack").filter(|rack| !rack.is_empty()).map(Name::from),
             limits: FetchLimits {
@@ -59,16 +59,16 @@ impl ReaderSettings {
             metadata_age_max: values.millis("metadata.max.age.ms"),
             is_committed_only: values.text("isolation.level").is_some_and(|level| level == "read_committed"),
             client_id: values.text("client.id").filter(|id| !id.is_empty()).map(Name::from),
-            member: MemberSettings::new(&values)?,
+            member: MemberConfig::new(&values)?,
         })
     }
 }
 
-impl ReaderSettings {
+impl ConsumerConfig {
     /// The same for a consumer of librdkafka, which always has a group.
-    pub fn librdkafka(configs: &BTreeMap<String, String>) -> Result<ReaderSettings, ConfigRefusal> {
+    pub fn librdkafka(configs: &BTreeMap<String, String>) -> Result<ConsumerConfig, ConfigRefusal> {
         let values = ConsumerValues::read(ConfigLibrary::Librdkafka, configs)?;
-        Ok(ReaderSettings {
+        Ok(ConsumerConfig {
             reset: match values.shown("auto.offset.reset").as_str() {
                 "smallest" | "earliest" | "beginning" => Reset::Earliest,
                 "error" => Reset::None,
@@ -86,7 +86,7 @@ impl ReaderSettings {
             metadata_age_max: refresh_interval(&values),
             is_committed_only: values.shown("isolation.level") == "read_committed",
             client_id: values.text("client.id").filter(|id| !id.is_empty()).map(Name::from),
-            member: MemberSettings::librdkafka(&values),
+            member: MemberConfig::librdkafka(&values),
         })
     }
 }
@@ -118,8 +118,8 @@ mod tests {
     use crate::consumer_call::Topics;
     use protocol::group::GroupType;
 
-    fn settings(name: &str, value: &str) -> Result<ReaderSettings, ConfigRefusal> {
-        ReaderSettings::new(&BTreeMap::from([(name.to_string(), value.to_string())]))
+    fn settings(name: &str, value: &str) -> Result<ConsumerConfig, ConfigRefusal> {
+        ConsumerConfig::new(&BTreeMap::from([(name.to_string(), value.to_string())]))
     }
 
     #[test]
@@ -133,9 +133,9 @@ mod tests {
         assert_eq!(settings("metadata.max.age.ms", "1000").unwrap().metadata_age_max, Duration::from_secs(1));
     }
 
-    fn member(pairs: &[(&str, &str)]) -> Result<ReaderSettings, ConfigRefusal> {
+    fn member(pairs: &[(&str, &str)]) -> Result<ConsumerConfig, ConfigRefusal> {
         let pairs = pairs.iter().chain(&[("group.id", "g")]);
-        ReaderSettings::new(&pairs.map(|(name, value)| (name.to_string(), value.to_string())).collect())
+        ConsumerConfig::new(&pairs.map(|(name, value)| (name.to_string(), value.to_string())).collect())
     }
 
     #[test]
@@ -150,7 +150,7 @@ mod tests {
         assert_eq!(group.heartbeat_interval, Duration::from_secs(3));
         assert_eq!(group.poll_interval_max, Duration::from_secs(300));
         assert_eq!(group.auto_commit, Some(Duration::from_secs(5)));
-        let reader = ReaderSettings::default().member;
+        let reader = ConsumerConfig::default().member;
         assert_eq!((reader.group, reader.auto_commit), (None, None));
     }
 
@@ -196,7 +196,7 @@ mod tests {
     fn librdkafka_refuses_in_its_own_words() {
         let read = |pairs: &[(&str, &str)]| {
             let pairs = pairs.iter().map(|(name, value)| (name.to_string(), value.to_string()));
-            ReaderSettings::librdkafka(&pairs.collect())
+            ConsumerConfig::librdkafka(&pairs.collect())
         };
         let check = |pairs: &[(&str, &str)], text: &str| {
             let all: Vec<_> = [("group.id", "g")].iter().chain(pairs).copied().collect();

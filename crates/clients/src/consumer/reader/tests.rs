@@ -10,7 +10,7 @@ use protocol::scenario::Scenario;
 
 use super::*;
 use crate::consumer::plan::ConsumerPlan;
-use crate::stand::{Asked, Client, Reply, Stand, error, image};
+use crate::harness::{Asked, Client, Harness, Reply, error, image};
 
 impl Client for Reader {
     fn wake(&mut self, timer: Timer, outbox: &mut Outbox) {
@@ -19,9 +19,9 @@ impl Client for Reader {
 
     fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
         match answer {
-            Payload::MetadataAnswer { request, image } => self.metadata_answer(*request, image, outbox),
-            Payload::ListOffsetsAnswer { request, offsets } => self.offsets_answer(*request, offsets, outbox),
-            Payload::FetchAnswer { request, partitions } => self.fetch_answer(*request, partitions, outbox),
+            Payload::MetadataResponse { request, image } => self.metadata_response(*request, image, outbox),
+            Payload::ListOffsetsResponse { request, offsets } => self.offsets_response(*request, offsets, outbox),
+            Payload::FetchResponse { request, partitions } => self.fetch_response(*request, partitions, outbox),
             other => panic!("{other:?}"),
         }
     }
@@ -31,13 +31,13 @@ impl Client for Reader {
     }
 }
 
-fn reader(more: &str) -> Stand<Reader> {
+fn reader(more: &str) -> Harness<Reader> {
     let text = format!("name = \"r\"\n[[consumer]]\nname = \"r\"\nassign = [\"t\"]\n{more}");
     let scenario: Scenario = toml::from_str(&text).unwrap();
     let plan = ConsumerPlan::new(&scenario.consumers[0], "consumer", scenario.seed).unwrap();
-    let mut stand = Stand::new(Reader::new(0, plan, &crate::stand::bootstrap()));
-    stand.act(|reader, outbox| reader.wake(Timer::Start, outbox));
-    stand
+    let mut harness = Harness::new(Reader::new(0, plan, &crate::harness::bootstrap()));
+    harness.act(|reader, outbox| reader.wake(Timer::Start, outbox));
+    harness
 }
 
 fn partition() -> TopicPartition {
@@ -88,29 +88,31 @@ fn failed(name: &str) -> FetchedPartition {
 fn healthy(asked: &Asked, fetch: impl FnOnce(u64, u32) -> Option<FetchedPartition>) -> Reply {
     let request = asked.request;
     match asked.payload {
-        Payload::Metadata { .. } => Reply::Answer(Payload::MetadataAnswer { request, image: image(&[(Some(1), 4)]) }),
+        Payload::Metadata { .. } => {
+            Reply::Response(Payload::MetadataResponse { request, image: image(&[(Some(1), 4)]) })
+        }
         Payload::ListOffsets { at, .. } => {
             let offset = if *at == OffsetSpec::Earliest { 5 } else { 8 };
-            Reply::Answer(Payload::ListOffsetsAnswer { request, offsets: vec![(partition(), Ok(offset))] })
+            Reply::Response(Payload::ListOffsetsResponse { request, offsets: vec![(partition(), Ok(offset))] })
         }
         Payload::Fetch { from, .. } => match fetch(from[0].1, asked.broker) {
-            Some(fetched) => Reply::Answer(Payload::FetchAnswer { request, partitions: vec![fetched] }),
+            Some(fetched) => Reply::Response(Payload::FetchResponse { request, partitions: vec![fetched] }),
             None => Reply::Silence,
         },
         other => panic!("{other:?}"),
     }
 }
 
-fn position(stand: &Stand<Reader>) -> u64 {
-    stand.client.snapshot().positions[0].position
+fn position(harness: &Harness<Reader>) -> u64 {
+    harness.client.snapshot().positions[0].position
 }
 
 #[test]
 fn a_reader_begins_where_its_policy_says() {
     let check = |configs: &str, begins: u64| {
-        let mut stand = reader(configs);
-        stand.run(100, |asked| healthy(&asked, |_, _| None));
-        assert_eq!(position(&stand), begins, "{configs}");
+        let mut harness = reader(configs);
+        harness.run(100, |asked| healthy(&asked, |_, _| None));
+        assert_eq!(position(&harness), begins, "{configs}");
     };
     check("", 5);
     check("configs = { \"auto.offset.reset\" = \"earliest\" }", 5);
@@ -119,26 +121,26 @@ fn a_reader_begins_where_its_policy_says() {
 
 #[test]
 fn without_a_policy_a_reader_fails_until_the_application_seeks() {
-    let mut stand = reader("configs = { \"auto.offset.reset\" = \"none\" }");
-    stand.run(100, |asked| healthy(&asked, |_, _| None));
+    let mut harness = reader("configs = { \"auto.offset.reset\" = \"none\" }");
+    harness.run(100, |asked| healthy(&asked, |_, _| None));
     let text = "NoOffsetForPartitionException: Undefined offset with no reset policy for partitions: [t-0]";
-    assert_eq!(stand.client.snapshot().error.unwrap().to_string(), text);
-    stand.act(|reader, outbox| reader.seek(&partition(), 2, outbox));
-    assert_eq!(stand.client.snapshot().error, None);
-    stand.run(200, |asked| healthy(&asked, |_, _| Some(failed("OFFSET_OUT_OF_RANGE"))));
+    assert_eq!(harness.client.snapshot().error.unwrap().to_string(), text);
+    harness.act(|reader, outbox| reader.seek(&partition(), 2, outbox));
+    assert_eq!(harness.client.snapshot().error, None);
+    harness.run(200, |asked| healthy(&asked, |_, _| Some(failed("OFFSET_OUT_OF_RANGE"))));
     let text = "OffsetOutOfRangeException: Fetch position FetchPosition{offset=2, offsetEpoch=Optional.empty, \
                 currentLeader=LeaderAndEpoch{leader=Optional[broker1:9092 (id: 1 rack: null isFenced: false)], \
                 epoch=4}} is out of range for partition t-0";
-    assert_eq!(stand.client.snapshot().error.unwrap().to_string(), text);
+    assert_eq!(harness.client.snapshot().error.unwrap().to_string(), text);
 }
 
 #[test]
 fn a_position_that_is_gone_is_reset_and_told() {
-    let mut stand = reader("");
-    stand.run(10, |asked| healthy(&asked, |_, _| None));
-    stand.act(|reader, outbox| reader.seek(&partition(), 2, outbox));
-    stand.run(100, |asked| healthy(&asked, |offset, _| (offset < 5).then(|| failed("OFFSET_OUT_OF_RANGE"))));
-    let resets: Vec<_> = stand
+    let mut harness = reader("");
+    harness.run(10, |asked| healthy(&asked, |_, _| None));
+    harness.act(|reader, outbox| reader.seek(&partition(), 2, outbox));
+    harness.run(100, |asked| healthy(&asked, |offset, _| (offset < 5).then(|| failed("OFFSET_OUT_OF_RANGE"))));
+    let resets: Vec<_> = harness
         .trace
         .iter()
         .filter_map(|event| match &event.kind {
@@ -151,48 +153,48 @@ fn a_position_that_is_gone_is_reset_and_told() {
 
 #[test]
 fn batches_without_content_move_the_position_and_count() {
-    let mut stand = reader("");
-    stand.run(100, |asked| {
+    let mut harness = reader("");
+    harness.run(100, |asked| {
         healthy(&asked, |offset, _| (offset == 5).then(|| fetched(8, vec![batch(4, 3), batch(7, 1)])))
     });
-    let snapshot = stand.client.snapshot();
-    assert_eq!((position(&stand), snapshot.read_count, snapshot.read_bytes), (8, 3, (0, 200)));
+    let snapshot = harness.client.snapshot();
+    assert_eq!((position(&harness), snapshot.read_count, snapshot.read_bytes), (8, 3, (0, 200)));
 }
 
 #[test]
 fn an_idle_reader_leaves_its_fetch_where_it_is() {
-    let mut stand = reader("");
+    let mut harness = reader("");
     let mut fetches = 0;
-    stand.run(8 * 86_400_000, |asked| {
+    harness.run(8 * 86_400_000, |asked| {
         healthy(&asked, |_, _| {
             fetches += 1;
             None
         })
     });
     assert_eq!(fetches, 1);
-    assert!(stand.ahead() <= 2, "only the next metadata refresh lies ahead: {}", stand.ahead());
+    assert!(harness.ahead() <= 2, "only the next metadata refresh lies ahead: {}", harness.ahead());
 }
 
 #[test]
 fn a_reader_that_stays_behind_asks_again_when_there_is_more() {
-    let mut stand = reader("behind = 1");
+    let mut harness = reader("behind = 1");
     let mut asked_for = Vec::new();
-    stand.run(60_000, |asked| {
+    harness.run(60_000, |asked| {
         healthy(&asked, |offset, _| {
             asked_for.push(offset);
             (offset < 8).then(|| fetched(8, vec![batch(5, 3)]))
         })
     });
     assert_eq!(asked_for, [5, 8], "at 7, one behind the high watermark, it waits for what comes after 8");
-    assert_eq!(position(&stand), 7);
+    assert_eq!(position(&harness), 7);
 }
 
 #[test]
 fn a_preferred_replica_is_kept_until_it_fails_or_its_time_is_over() {
-    let mut stand = reader("configs = { \"client.rack\" = \"a\", \"metadata.max.age.ms\" = \"10000\" }");
+    let mut harness = reader("configs = { \"client.rack\" = \"a\", \"metadata.max.age.ms\" = \"10000\" }");
     let mut brokers = Vec::new();
-    let mut fetch = |from_follower: Option<FetchedPartition>, until: u64, stand: &mut Stand<Reader>| {
-        stand.run(until, |asked| {
+    let mut fetch = |from_follower: Option<FetchedPartition>, until: u64, harness: &mut Harness<Reader>| {
+        harness.run(until, |asked| {
             healthy(&asked, |_, broker| {
                 brokers.push(broker);
                 let redirect = FetchedPartition { preferred_read_replica: Some(3), ..fetched(5, Vec::new()) };
@@ -201,25 +203,25 @@ fn a_preferred_replica_is_kept_until_it_fails_or_its_time_is_over() {
         });
         std::mem::take(&mut brokers)
     };
-    assert_eq!(fetch(None, 9_000, &mut stand), [1, 3]);
-    assert_eq!(stand.client.snapshot().positions[0].read_from, Some(3));
-    assert_eq!(fetch(None, 12_000, &mut stand), [1, 3], "the leader is asked again");
-    stand.act(|reader, outbox| reader.broker_disconnected(3, outbox));
-    assert_eq!(fetch(None, 12_001, &mut stand), [1], "back to the leader");
+    assert_eq!(fetch(None, 9_000, &mut harness), [1, 3]);
+    assert_eq!(harness.client.snapshot().positions[0].read_from, Some(3));
+    assert_eq!(fetch(None, 12_000, &mut harness), [1, 3], "the leader is asked again");
+    harness.act(|reader, outbox| reader.broker_disconnected(3, outbox));
+    assert_eq!(fetch(None, 12_001, &mut harness), [1], "back to the leader");
 }
 
 #[test]
 fn a_broker_that_stops_answering_is_given_up_after_the_request_timeout() {
-    let mut stand = reader("");
-    stand.run(1_000, |asked| healthy(&asked, |_, _| None));
-    stand.act(|reader, outbox| reader.answers_stopped(1, outbox));
+    let mut harness = reader("");
+    harness.run(1_000, |asked| healthy(&asked, |_, _| None));
+    harness.act(|reader, outbox| reader.answers_stopped(1, outbox));
     let mut fetches = Vec::new();
-    stand.run(40_000, |asked| {
+    harness.run(40_000, |asked| {
         let now = asked.now.millis();
         match (asked.payload, asked.broker) {
             (Payload::Metadata { .. }, 1) => Reply::Silence,
             (Payload::Metadata { .. }, _) => {
-                Reply::Answer(Payload::MetadataAnswer { request: asked.request, image: image(&[(Some(2), 5)]) })
+                Reply::Response(Payload::MetadataResponse { request: asked.request, image: image(&[(Some(2), 5)]) })
             }
             _ => healthy(&asked, |_, broker| {
                 fetches.push((now, broker));
@@ -232,14 +234,14 @@ fn a_broker_that_stops_answering_is_given_up_after_the_request_timeout() {
 
 #[test]
 fn a_reader_that_does_not_poll_reads_nothing() {
-    let mut stand = reader("");
-    stand.run(10, |asked| healthy(&asked, |_, _| None));
-    stand.act(|reader, _| reader.stop_poll(Time::ZERO));
-    let request = stand.client.fetching[&1].request;
-    let late = Payload::FetchAnswer { request, partitions: vec![fetched(8, vec![batch(5, 3)])] };
-    stand.act(|reader, outbox| reader.receive(&late, outbox));
-    assert_eq!((position(&stand), stand.client.snapshot().is_paused), (5, true));
-    stand.act(Reader::resume_poll);
-    stand.run(20, |asked| healthy(&asked, |offset, _| (offset < 8).then(|| fetched(8, vec![batch(5, 3)]))));
-    assert_eq!(position(&stand), 8);
+    let mut harness = reader("");
+    harness.run(10, |asked| healthy(&asked, |_, _| None));
+    harness.act(|reader, _| reader.stop_poll(Time::ZERO));
+    let request = harness.client.fetching[&1].request;
+    let late = Payload::FetchResponse { request, partitions: vec![fetched(8, vec![batch(5, 3)])] };
+    harness.act(|reader, outbox| reader.receive(&late, outbox));
+    assert_eq!((position(&harness), harness.client.snapshot().is_paused), (5, true));
+    harness.act(Reader::resume_poll);
+    harness.run(20, |asked| healthy(&asked, |offset, _| (offset < 8).then(|| fetched(8, vec![batch(5, 3)]))));
+    assert_eq!(position(&harness), 8);
 }

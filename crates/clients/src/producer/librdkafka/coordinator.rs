@@ -177,7 +177,7 @@ impl Librdkafka {
     }
 
     /// A coordinator was named, or not.
-    pub fn coordinator_answer(&mut self, request: u64, result: &Result<u32, KafkaError>, outbox: &mut Outbox) {
+    pub fn coordinator_response(&mut self, request: u64, result: &Result<u32, KafkaError>, outbox: &mut Outbox) {
         let Some(what) = self.answered(request, outbox) else { return };
         let Some(txn) = &mut self.txn else { return };
         match (what, result) {
@@ -197,7 +197,7 @@ impl Librdkafka {
     }
 
     /// Whether partitions were added.
-    pub fn add_partitions_answer(&mut self, request: u64, results: &PartitionResults, outbox: &mut Outbox) {
+    pub fn add_partitions_response(&mut self, request: u64, results: &PartitionResults, outbox: &mut Outbox) {
         if self.answered(request, outbox).is_none() {
             return;
         }
@@ -221,7 +221,7 @@ impl Librdkafka {
     }
 
     /// Whether the end is decided.
-    pub fn end_answer(&mut self, request: u64, result: &Result<ProducerIdentity, KafkaError>, outbox: &mut Outbox) {
+    pub fn end_response(&mut self, request: u64, result: &Result<ProducerIdentity, KafkaError>, outbox: &mut Outbox) {
         if self.answered(request, outbox).is_none() {
             return;
         }
@@ -238,7 +238,7 @@ impl Librdkafka {
     }
 
     /// Whether the group became part of the transaction.
-    pub fn add_offsets_answer(&mut self, request: u64, result: &Result<(), KafkaError>, outbox: &mut Outbox) {
+    pub fn add_offsets_response(&mut self, request: u64, result: &Result<(), KafkaError>, outbox: &mut Outbox) {
         if self.answered(request, outbox).is_none() {
             return;
         }
@@ -260,7 +260,7 @@ impl Librdkafka {
     }
 
     /// Whether the offsets were taken.
-    pub fn offsets_answer(&mut self, request: u64, results: &PartitionResults, outbox: &mut Outbox) {
+    pub fn offsets_response(&mut self, request: u64, results: &PartitionResults, outbox: &mut Outbox) {
         if self.answered(request, outbox).is_none() {
             return;
         }

@@ -123,7 +123,7 @@ impl Librdkafka {
     }
 
     /// A producer id arrived, or did not.
-    pub fn producer_id_answer(
+    pub fn producer_id_response(
         &mut self,
         request: u64,
         result: &Result<ProducerIdentity, KafkaError>,

@@ -13,7 +13,7 @@ use protocol::ids::{Target, TopicPartition};
 use protocol::message::{Acks, Payload, Produce, ProduceBatch, ProducerIdentity};
 use protocol::snapshot::ProducerState;
 use protocol::time::Time;
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::Librdkafka;
 use super::identity::Numbering;
@@ -173,8 +173,8 @@ impl Librdkafka {
             version: PRODUCE_VERSION,
         });
         let (to, target) = (protocol::ids::NodeId::Broker { id: broker }, outbox.broker_target(broker));
-        let parcel = Parcel::request(Api::Produce, self.node(), to, target, payload, true);
-        let id = outbox.send(Parcel { batches: vec![view.clone()], ..parcel });
+        let outgoing = OutgoingMessage::request(Api::Produce, self.node(), to, target, payload, true);
+        let id = outbox.send(OutgoingMessage { batches: vec![view.clone()], ..outgoing });
         self.brokers.sent(broker);
         if std::mem::take(&mut self.breaks_next) {
             self.brokers.cut(broker, id + 1);

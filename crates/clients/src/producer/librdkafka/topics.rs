@@ -11,7 +11,7 @@ use protocol::ids::{Name, Target};
 use protocol::message::{ClusterImage, Payload};
 use protocol::time::{Duration, Time};
 use protocol::topic_names::check_name;
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::Librdkafka;
 use super::identity::Numbering;
@@ -176,14 +176,14 @@ impl Librdkafka {
         outbox: &mut Outbox,
     ) -> u64 {
         let (to, target) = (protocol::ids::NodeId::Broker { id: broker }, outbox.broker_target(broker));
-        let parcel = Parcel::request(api, self.node(), to, target, payload, true);
-        let version = version.or(parcel.version);
+        let outgoing = OutgoingMessage::request(api, self.node(), to, target, payload, true);
+        let version = version.or(outgoing.version);
         self.brokers.sent(broker);
-        outbox.send(Parcel { version, ..parcel })
+        outbox.send(OutgoingMessage { version, ..outgoing })
     }
 
     /// A metadata answer arrived.
-    pub fn metadata_answer(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
+    pub fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
         let reason = match self.query.asked.take_if(|asked| asked.request == request) {
             Some(asked) => {
                 self.brokers.answered(asked.broker);

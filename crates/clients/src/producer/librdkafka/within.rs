@@ -43,18 +43,18 @@ impl Librdkafka {
     /// An answer of a broker.
     pub(super) fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
         match answer {
-            Payload::MetadataAnswer { request, image } => self.metadata_answer(*request, image, outbox),
-            Payload::ProduceAnswer { request, results } => self.produce_answer(*request, results, outbox),
-            Payload::InitProducerIdAnswer { request, result } => self.producer_id_answer(*request, result, outbox),
-            Payload::FindCoordinatorAnswer { request, result } => {
-                self.coordinator_answer(*request, result, outbox);
+            Payload::MetadataResponse { request, image } => self.metadata_response(*request, image, outbox),
+            Payload::ProduceResponse { request, results } => self.produce_response(*request, results, outbox),
+            Payload::InitProducerIdResponse { request, result } => self.producer_id_response(*request, result, outbox),
+            Payload::FindCoordinatorResponse { request, result } => {
+                self.coordinator_response(*request, result, outbox);
             }
-            Payload::AddPartitionsToTxnAnswer { request, results } => {
-                self.add_partitions_answer(*request, results, outbox);
+            Payload::AddPartitionsToTxnResponse { request, results } => {
+                self.add_partitions_response(*request, results, outbox);
             }
-            Payload::AddOffsetsToTxnAnswer { request, result } => self.add_offsets_answer(*request, result, outbox),
-            Payload::EndTxnAnswer { request, result } => self.end_answer(*request, result, outbox),
-            Payload::TxnOffsetCommitAnswer { request, results } => self.offsets_answer(*request, results, outbox),
+            Payload::AddOffsetsToTxnResponse { request, result } => self.add_offsets_response(*request, result, outbox),
+            Payload::EndTxnResponse { request, result } => self.end_response(*request, result, outbox),
+            Payload::TxnOffsetCommitResponse { request, results } => self.offsets_response(*request, results, outbox),
             other => panic!("a producer does not handle {other:?}"),
         }
     }

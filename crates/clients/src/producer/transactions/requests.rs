@@ -14,7 +14,7 @@ use protocol::message::{
 };
 use protocol::time::{Duration, Time};
 use protocol::transaction::{ClientState, MarkerKind};
-use runtime::outbox::{Outbox, Parcel};
+use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::Transactions;
 use crate::producer::Producer;
@@ -317,7 +317,7 @@ impl Producer {
         };
         let (api, payload) = self.payload(&request.ask);
         let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
-        let id = outbox.send(Parcel::request(api, self.node(), to, target, payload, true));
+        let id = outbox.send(OutgoingMessage::request(api, self.node(), to, target, payload, true));
         self.connections.sent(broker);
         let deadline = now + self.plan.settings.answer_timeout;
         if let Some(own) = &mut self.transactions {

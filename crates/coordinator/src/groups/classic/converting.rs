@@ -36,10 +36,10 @@ impl ClassicGroup {
     pub fn give_up_waiting(&self, effects: &mut Effects) {
         let error = || KafkaError::protocol("REBALANCE_IN_PROGRESS");
         for member in self.in_map_order() {
-            member.joining.iter().for_each(|asker| answer(effects, asker, &member.id, Err(error())));
+            member.joining.iter().for_each(|requester| answer(effects, requester, &member.id, Err(error())));
         }
         for member in self.in_map_order() {
-            member.syncing.iter().for_each(|asker| answer_sync(effects, asker, Err(error())));
+            member.syncing.iter().for_each(|requester| answer_sync(effects, requester, Err(error())));
         }
     }
 

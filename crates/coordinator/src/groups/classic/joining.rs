@@ -4,12 +4,12 @@
 
 use std::rc::Rc;
 
-use crate::requester::Asker;
+use crate::requester::Requester;
 use protocol::error::KafkaError;
 use protocol::group::{GroupEvent, GroupState, GroupType, RemovalReason};
 use protocol::ids::Name;
 use protocol::message::group::{Joined, JoinedMember};
-use protocol::message::{JoinGroup, JoinGroupAnswer, Payload};
+use protocol::message::{JoinGroup, JoinGroupResponse, Payload};
 use protocol::record::internal::InternalRecord;
 
 use super::member::Member;
@@ -21,7 +21,7 @@ use crate::groups::serving::bury;
 /// JoinGroup. `uuid` is for the id of a member that has none.
 pub(crate) fn join(
     slot: &mut Slot,
-    asker: Asker,
+    requester: Requester,
     asked: &JoinGroup,
     uuid: &str,
     context: &GroupContext,
@@ -30,7 +30,7 @@ pub(crate) fn join(
     let (shortest, longest) = context.settings.session_timeouts;
     if asked.session_timeout < shortest || asked.session_timeout > longest {
         let nobody = Name::from("");
-        return answer(effects, &asker, &nobody, Err(KafkaError::protocol("INVALID_SESSION_TIMEOUT")));
+        return answer(effects, &requester, &nobody, Err(KafkaError::protocol("INVALID_SESSION_TIMEOUT")));
     }
     // An empty group of the other protocol makes way.
     if matches!(slot.as_deref(), Some(Group::Consumer(_))) {
@@ -39,7 +39,7 @@ pub(crate) fn join(
     let is_new = slot.is_none();
     if is_new {
         if !asked.member.is_empty() {
-            return answer(effects, &asker, &asked.member, Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")));
+            return answer(effects, &requester, &asked.member, Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")));
         }
         *slot = Some(Rc::new(Group::Classic(ClassicGroup::empty(Rc::clone(&asked.group), context.now))));
         effects.events.push(GroupEvent::GroupStateChanged {
@@ -52,7 +52,7 @@ pub(crate) fn join(
         });
     }
     let Some(Group::Classic(group)) = group_mut(slot) else { return };
-    group.join(asker, asked, uuid, context, effects);
+    group.join(requester, asked, uuid, context, effects);
     // A new group is written down even if nothing else is.
     if is_new && effects.records.is_empty() {
         effects.records.push(InternalRecord::Group(group.record()));
@@ -60,30 +60,37 @@ pub(crate) fn join(
 }
 
 /// Answers a JoinGroup.
-pub(super) fn answer(effects: &mut Effects, asker: &Asker, member: &Name, result: Result<Joined, KafkaError>) {
+pub(super) fn answer(effects: &mut Effects, requester: &Requester, member: &Name, result: Result<Joined, KafkaError>) {
     let error = result.as_ref().err().cloned();
-    let answer = JoinGroupAnswer { request: asker.message.id, member: Rc::clone(member), result };
-    effects.answer_at_once(asker.clone(), Payload::JoinGroupAnswer(answer), error);
+    let answer = JoinGroupResponse { request: requester.message.id, member: Rc::clone(member), result };
+    effects.answer_at_once(requester.clone(), Payload::JoinGroupResponse(answer), error);
 }
 
 impl ClassicGroup {
-    fn join(&mut self, asker: Asker, asked: &JoinGroup, uuid: &str, context: &GroupContext, effects: &mut Effects) {
+    fn join(
+        &mut self,
+        requester: Requester,
+        asked: &JoinGroup,
+        uuid: &str,
+        context: &GroupContext,
+        effects: &mut Effects,
+    ) {
         let refusal = if !self.has_room(&asked.member, context) {
             self.remove(&asked.member, RemovalReason::Left, context, effects);
             "GROUP_MAX_SIZE_REACHED"
         } else if !self.fits(&asked.protocol_type, &asked.protocols) {
             "INCONSISTENT_GROUP_PROTOCOL"
         } else if asked.member.is_empty() {
-            return self.join_without_id(asker, asked, uuid, context, effects);
+            return self.join_without_id(requester, asked, uuid, context, effects);
         } else if self.is_pending(&asked.member) {
-            return self.add(Rc::clone(&asked.member), asker, asked, context, effects);
+            return self.add(Rc::clone(&asked.member), requester, asked, context, effects);
         } else {
             match self.check_member(&asked.member, asked.instance.as_ref()) {
-                Ok(()) => return self.join_again(asker, asked, context, effects),
-                Err(error) => return answer(effects, &asker, &asked.member, Err(error)),
+                Ok(()) => return self.join_again(requester, asked, context, effects),
+                Err(error) => return answer(effects, &requester, &asked.member, Err(error)),
             }
         };
-        answer(effects, &asker, &asked.member, Err(KafkaError::protocol(refusal)));
+        answer(effects, &requester, &asked.member, Err(KafkaError::protocol(refusal)));
     }
 
     /// `acceptJoiningMember`.
@@ -103,7 +110,7 @@ impl ClassicGroup {
     /// A member without an id: a dynamic one is told to come again with the id that it gets, a static one is in.
     fn join_without_id(
         &mut self,
-        asker: Asker,
+        requester: Requester,
         asked: &JoinGroup,
         uuid: &str,
         context: &GroupContext,
@@ -112,17 +119,24 @@ impl ClassicGroup {
         let Some(instance) = &asked.instance else {
             let id: Name = format!("{}-{uuid}", asked.client_id).into();
             self.pending.push((Rc::clone(&id), context.now + asked.session_timeout));
-            return answer(effects, &asker, &id, Err(KafkaError::protocol("MEMBER_ID_REQUIRED")));
+            return answer(effects, &requester, &id, Err(KafkaError::protocol("MEMBER_ID_REQUIRED")));
         };
         let id: Name = format!("{instance}-{uuid}").into();
         match self.static_member(instance).map(|known| Rc::clone(&known.id)) {
-            Some(before) => self.replace(&before, id, asker, asked, context, effects),
-            None => self.add(id, asker, asked, context, effects),
+            Some(before) => self.replace(&before, id, requester, asked, context, effects),
+            None => self.add(id, requester, asked, context, effects),
         }
     }
 
     /// `addMemberThenRebalanceOrCompleteJoin`.
-    fn add(&mut self, id: Name, asker: Asker, asked: &JoinGroup, context: &GroupContext, effects: &mut Effects) {
+    fn add(
+        &mut self,
+        id: Name,
+        requester: Requester,
+        asked: &JoinGroup,
+        context: &GroupContext,
+        effects: &mut Effects,
+    ) {
         if self.state == GroupState::PreparingRebalance && self.previous == GroupState::Empty {
             self.has_newcomer = true;
         }
@@ -131,7 +145,7 @@ impl ClassicGroup {
         }
         self.leader.get_or_insert_with(|| Rc::clone(&id));
         self.pending.retain(|(pending, _)| *pending != id);
-        let member = Member::new(Rc::clone(&id), asked, asker, context.now + NEW_MEMBER_TIMEOUT);
+        let member = Member::new(Rc::clone(&id), asked, requester, context.now + NEW_MEMBER_TIMEOUT);
         self.members.push(Rc::new(member));
         effects.events.push(GroupEvent::MemberJoined {
             broker: context.broker,
@@ -144,7 +158,7 @@ impl ClassicGroup {
     }
 
     /// A member that is known joins again.
-    fn join_again(&mut self, asker: Asker, asked: &JoinGroup, context: &GroupContext, effects: &mut Effects) {
+    fn join_again(&mut self, requester: Requester, asked: &JoinGroup, context: &GroupContext, effects: &mut Effects) {
         let id = &asked.member;
         let member = self.member_mut(id).expect("it was just checked");
         let is_same = member.protocols == asked.protocols;
@@ -153,13 +167,13 @@ impl ClassicGroup {
             // The leader's JoinGroup always makes the group rebalance: it may know of changes that no member tells.
             GroupState::Stable => is_same && !self.is_leader(id),
             GroupState::PreparingRebalance => false,
-            _ => return answer(effects, &asker, id, Err(KafkaError::protocol("UNKNOWN_MEMBER_ID"))),
+            _ => return answer(effects, &requester, id, Err(KafkaError::protocol("UNKNOWN_MEMBER_ID"))),
         };
         if is_current {
             let joined = self.joined(id, false);
-            return answer(effects, &asker, id, Ok(joined));
+            return answer(effects, &requester, id, Ok(joined));
         }
-        self.member_mut(id).expect("it was just checked").update(asked, asker);
+        self.member_mut(id).expect("it was just checked").update(asked, requester);
         self.rebalance_or_complete(context, effects);
     }
 
@@ -168,7 +182,7 @@ impl ClassicGroup {
         &mut self,
         before: &Name,
         id: Name,
-        asker: Asker,
+        requester: Requester,
         asked: &JoinGroup,
         context: &GroupContext,
         effects: &mut Effects,
@@ -176,8 +190,8 @@ impl ClassicGroup {
         let index = self.members.iter().position(|member| member.id == *before).expect("it was just found");
         let old = Rc::unwrap_or_clone(self.members.remove(index));
         let fenced = || KafkaError::protocol("FENCED_INSTANCE_ID");
-        old.joining.iter().for_each(|asker| answer(effects, asker, before, Err(fenced())));
-        old.syncing.iter().for_each(|asker| super::requests::answer_sync(effects, asker, Err(fenced())));
+        old.joining.iter().for_each(|requester| answer(effects, requester, before, Err(fenced())));
+        old.syncing.iter().for_each(|requester| super::requests::answer_sync(effects, requester, Err(fenced())));
         if self.is_leader(before) {
             self.leader = Some(Rc::clone(&id));
         }
@@ -189,7 +203,7 @@ impl ClassicGroup {
         effects.events.push(GroupEvent::MemberJoined { broker, group, member: Rc::clone(&id), client, instance });
         let session_ends = Some(context.now + old.session_timeout);
         let mut member = Member { id: Rc::clone(&id), joining: None, syncing: None, session_ends, ..old };
-        member.update(asked, asker);
+        member.update(asked, requester);
         self.members.push(Rc::new(member));
         match self.state {
             GroupState::Stable if self.protocol == self.select_protocol() => {
@@ -210,12 +224,12 @@ impl ClassicGroup {
             // An older client that leads would deal anew: nobody is there to deal to, and what it sends is not taken.
             joined.members.clear();
         }
-        let asker = self.member_mut(id).and_then(|member| member.joining.take());
+        let requester = self.member_mut(id).and_then(|member| member.joining.take());
         // This one waits for its record.
-        asker.iter().for_each(|asker| {
+        requester.iter().for_each(|requester| {
             let answer =
-                JoinGroupAnswer { request: asker.message.id, member: Rc::clone(id), result: Ok(joined.clone()) };
-            effects.answer(asker.clone(), Payload::JoinGroupAnswer(answer), None);
+                JoinGroupResponse { request: requester.message.id, member: Rc::clone(id), result: Ok(joined.clone()) };
+            effects.answer(requester.clone(), Payload::JoinGroupResponse(answer), None);
         });
     }
 

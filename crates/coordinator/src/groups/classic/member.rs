@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use crate::requester::Asker;
+use crate::requester::Requester;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::JoinGroup;
 use protocol::message::group::Subscription;
@@ -26,16 +26,16 @@ pub(super) struct Member {
     /// It has not been in a generation yet.
     pub is_new: bool,
     /// Its JoinGroup, while that waits.
-    pub joining: Option<Asker>,
+    pub joining: Option<Requester>,
     /// Its SyncGroup, while that waits.
-    pub syncing: Option<Asker>,
+    pub syncing: Option<Requester>,
     /// When it is removed if nothing is heard of it.
     pub session_ends: Option<Time>,
 }
 
 impl Member {
     /// A member that joins.
-    pub fn new(id: Name, asked: &JoinGroup, asker: Asker, session_ends: Time) -> Member {
+    pub fn new(id: Name, asked: &JoinGroup, requester: Requester, session_ends: Time) -> Member {
         Member {
             id,
             instance: asked.instance.clone(),
@@ -45,18 +45,18 @@ impl Member {
             protocols: asked.protocols.clone(),
             assigned: Rc::new([]),
             is_new: true,
-            joining: Some(asker),
+            joining: Some(requester),
             syncing: None,
             session_ends: Some(session_ends),
         }
     }
 
     /// Takes what a new JoinGroup says.
-    pub fn update(&mut self, asked: &JoinGroup, asker: Asker) {
+    pub fn update(&mut self, asked: &JoinGroup, requester: Requester) {
         self.protocols = asked.protocols.clone();
         self.session_timeout = asked.session_timeout;
         self.rebalance_timeout = asked.rebalance_timeout;
-        self.joining = Some(asker);
+        self.joining = Some(requester);
     }
 
     pub fn supports(&self, protocol: &Name) -> bool {

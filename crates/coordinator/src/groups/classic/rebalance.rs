@@ -116,8 +116,8 @@ impl ClassicGroup {
             let member = self.member_mut(id).expect("it was just listed");
             member.is_new = false;
             member.session_ends = Some(context.now + member.session_timeout);
-            let asker = member.joining.take();
-            asker.iter().for_each(|asker| answer(effects, asker, id, Ok(joined.clone())));
+            let requester = member.joining.take();
+            requester.iter().for_each(|requester| answer(effects, requester, id, Ok(joined.clone())));
         }
         self.unsynced = ids;
         self.sync_due = Some(context.now + self.rebalance_timeout());
@@ -143,8 +143,8 @@ impl ClassicGroup {
         let Some(index) = self.members.iter().position(|member| *member.id == *id) else { return };
         let member = self.members.remove(index);
         let unknown = || KafkaError::protocol("UNKNOWN_MEMBER_ID");
-        member.joining.iter().for_each(|asker| answer(effects, asker, &member.id, Err(unknown())));
-        member.syncing.iter().for_each(|asker| answer_sync(effects, asker, Err(unknown())));
+        member.joining.iter().for_each(|requester| answer(effects, requester, &member.id, Err(unknown())));
+        member.syncing.iter().for_each(|requester| answer_sync(effects, requester, Err(unknown())));
         self.unsynced.retain(|unsynced| **unsynced != *id);
         if self.is_leader(id) {
             self.leader = self.in_map_order().first().map(|member| Rc::clone(&member.id));

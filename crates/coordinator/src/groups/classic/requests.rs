@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::requester::Asker;
+use crate::requester::Requester;
 use protocol::error::KafkaError;
 use protocol::group::{GroupEvent, GroupState, RemovalReason};
 use protocol::ids::{Name, TopicPartition};
@@ -25,20 +25,28 @@ fn classic(slot: &mut Slot) -> Option<&mut ClassicGroup> {
 }
 
 /// Answers a SyncGroup.
-pub(super) fn answer_sync(effects: &mut Effects, asker: &Asker, result: Result<Vec<TopicPartition>, KafkaError>) {
+pub(super) fn answer_sync(
+    effects: &mut Effects,
+    requester: &Requester,
+    result: Result<Vec<TopicPartition>, KafkaError>,
+) {
     let error = result.as_ref().err().cloned();
-    effects.answer_at_once(asker.clone(), Payload::SyncGroupAnswer { request: asker.message.id, result }, error);
+    effects.answer_at_once(
+        requester.clone(),
+        Payload::SyncGroupResponse { request: requester.message.id, result },
+        error,
+    );
 }
 
 /// SyncGroup.
-pub fn sync(slot: &mut Slot, asker: Asker, asked: &SyncGroup, context: &GroupContext, effects: &mut Effects) {
+pub fn sync(slot: &mut Slot, requester: Requester, asked: &SyncGroup, context: &GroupContext, effects: &mut Effects) {
     let checked = match classic(slot) {
         None => Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")),
         Some(group) => group.check_sync(asked).map(|()| group),
     };
     match checked {
-        Ok(group) => group.sync(asker, asked, context, effects),
-        Err(error) => answer_sync(effects, &asker, Err(error)),
+        Ok(group) => group.sync(requester, asked, context, effects),
+        Err(error) => answer_sync(effects, &requester, Err(error)),
     }
 }
 
@@ -63,17 +71,23 @@ pub fn assignment_settled(
 }
 
 /// Heartbeat.
-pub fn heartbeat(slot: &mut Slot, asker: Asker, asked: &Heartbeat, context: &GroupContext, effects: &mut Effects) {
+pub fn heartbeat(
+    slot: &mut Slot,
+    requester: Requester,
+    asked: &Heartbeat,
+    context: &GroupContext,
+    effects: &mut Effects,
+) {
     let result = match classic(slot) {
         None => Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")),
         Some(group) => group.heartbeat(asked, context),
     };
     let error = result.as_ref().err().cloned();
-    effects.answer(asker.clone(), Payload::HeartbeatAnswer { request: asker.message.id, result }, error);
+    effects.answer(requester.clone(), Payload::HeartbeatResponse { request: requester.message.id, result }, error);
 }
 
 /// LeaveGroup.
-pub fn leave(slot: &mut Slot, asker: Asker, asked: &LeaveGroup, context: &GroupContext, effects: &mut Effects) {
+pub fn leave(slot: &mut Slot, requester: Requester, asked: &LeaveGroup, context: &GroupContext, effects: &mut Effects) {
     let result = match classic(slot) {
         None => Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")),
         Some(group) => Ok(group.leave(asked, context, effects)),
@@ -82,7 +96,7 @@ pub fn leave(slot: &mut Slot, asker: Asker, asked: &LeaveGroup, context: &GroupC
         Err(error) => Some(error.clone()),
         Ok(results) => results.iter().find_map(|result| result.as_ref().err().cloned()),
     };
-    effects.answer(asker.clone(), Payload::LeaveGroupAnswer { request: asker.message.id, result }, error);
+    effects.answer(requester.clone(), Payload::LeaveGroupResponse { request: requester.message.id, result }, error);
 }
 
 /// A timer is due.
@@ -111,19 +125,19 @@ impl ClassicGroup {
         Ok(())
     }
 
-    fn sync(&mut self, asker: Asker, asked: &SyncGroup, context: &GroupContext, effects: &mut Effects) {
+    fn sync(&mut self, requester: Requester, asked: &SyncGroup, context: &GroupContext, effects: &mut Effects) {
         let refusal = match self.state {
             GroupState::PreparingRebalance => "REBALANCE_IN_PROGRESS",
-            GroupState::CompletingRebalance => return self.await_assignment(asker, asked, context, effects),
+            GroupState::CompletingRebalance => return self.await_assignment(requester, asked, context, effects),
             GroupState::Stable => {
                 self.has_synced(&asked.member);
                 self.keep_alive(&asked.member, context.now);
                 let assigned = self.member(&asked.member).map(|member| member.assigned.to_vec());
-                return answer_sync(effects, &asker, Ok(assigned.unwrap_or_default()));
+                return answer_sync(effects, &requester, Ok(assigned.unwrap_or_default()));
             }
             _ => "UNKNOWN_MEMBER_ID",
         };
-        answer_sync(effects, &asker, Err(KafkaError::protocol(refusal)));
+        answer_sync(effects, &requester, Err(KafkaError::protocol(refusal)));
     }
 
     fn has_synced(&mut self, member: &str) {
@@ -134,9 +148,15 @@ impl ClassicGroup {
     }
 
     /// Waits for the leader; what it brings is written, and counts once it is committed.
-    fn await_assignment(&mut self, asker: Asker, asked: &SyncGroup, context: &GroupContext, effects: &mut Effects) {
+    fn await_assignment(
+        &mut self,
+        requester: Requester,
+        asked: &SyncGroup,
+        context: &GroupContext,
+        effects: &mut Effects,
+    ) {
         if let Some(member) = self.member_mut(&asked.member) {
-            member.syncing = Some(asker);
+            member.syncing = Some(requester);
         }
         self.has_synced(&asked.member);
         if !self.is_leader(&asked.member) {
@@ -175,9 +195,9 @@ impl ClassicGroup {
         for member in self.members.iter_mut().filter(|member| member.syncing.is_some()) {
             let member = Rc::make_mut(member);
             member.session_ends = Some(context.now + member.session_timeout);
-            let asker = member.syncing.take();
+            let requester = member.syncing.take();
             let result = || error.cloned().map_or_else(|| Ok(member.assigned.to_vec()), Err);
-            asker.iter().for_each(|asker| answer_sync(effects, asker, result()));
+            requester.iter().for_each(|requester| answer_sync(effects, requester, result()));
         }
     }
 

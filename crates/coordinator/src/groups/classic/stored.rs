@@ -110,8 +110,8 @@ impl ClassicGroup {
     pub fn unload(&self, effects: &mut Effects) {
         let elsewhere = || KafkaError::protocol("NOT_COORDINATOR");
         for member in &self.members {
-            member.joining.iter().for_each(|asker| answer(effects, asker, &member.id, Err(elsewhere())));
-            member.syncing.iter().for_each(|asker| answer_sync(effects, asker, Err(elsewhere())));
+            member.joining.iter().for_each(|requester| answer(effects, requester, &member.id, Err(elsewhere())));
+            member.syncing.iter().for_each(|requester| answer_sync(effects, requester, Err(elsewhere())));
         }
     }
 

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 use std::rc::Rc;
 
-use crate::requester::Asker;
+use crate::requester::Requester;
 use protocol::event::{Api, MessageView};
 use protocol::group::{GroupEvent, GroupState};
 use protocol::ids::{Moment, Name, NodeId, Target, TopicPartition};
@@ -13,7 +13,7 @@ use protocol::record::internal::{GroupRecord, InternalRecord};
 use protocol::time::{Duration, Time};
 
 use super::ClassicGroup;
-use crate::groups::effects::{Effects, GroupContext, GroupSettings, MigrationPolicy};
+use crate::groups::effects::{Effects, GroupConfig, GroupContext, MigrationPolicy};
 use crate::groups::group::{Group, Slot};
 use crate::groups::offset_state::OffsetState;
 use crate::groups::serving::{self, Request};
@@ -23,7 +23,7 @@ struct Bench {
     slot: Slot,
     now: Time,
     ids: u32,
-    settings: GroupSettings,
+    settings: GroupConfig,
     image: Rc<ClusterImage>,
     /// Who asked, by message.
     askers: Vec<String>,
@@ -32,7 +32,7 @@ struct Bench {
 
 impl Bench {
     fn new() -> Bench {
-        let settings = GroupSettings {
+        let settings = GroupConfig {
             initial_delay: Duration::from_secs(3),
             session_timeouts: (Duration::from_secs(6), Duration::from_secs(1_800)),
             size_max: 3,
@@ -85,26 +85,26 @@ impl Bench {
             }
         }
         for reply in effects.at_once.into_iter().chain(effects.replies) {
-            let asker = &self.askers[reply.asker.message.id as usize];
+            let requester = &self.askers[reply.requester.message.id as usize];
             let answer = match (&reply.error, &reply.payload) {
-                (Some(error), Payload::JoinGroupAnswer(answer)) if error.error == "MEMBER_ID_REQUIRED" => {
+                (Some(error), Payload::JoinGroupResponse(answer)) if error.error == "MEMBER_ID_REQUIRED" => {
                     format!("is to be {}", answer.member)
                 }
                 (Some(error), _) => error.error.clone(),
-                (None, Payload::JoinGroupAnswer(answer)) => {
+                (None, Payload::JoinGroupResponse(answer)) => {
                     let joined = answer.result.as_ref().unwrap();
                     let members: Vec<&str> = joined.members.iter().map(|member| &*member.member).collect();
                     let skip = if joined.skip_assignment { " skips" } else { "" };
                     let (id, leader) = (&answer.member, &joined.leader);
                     format!("{id} in {} {} led by {leader} {members:?}{skip}", joined.generation, joined.protocol)
                 }
-                (None, Payload::SyncGroupAnswer { result, .. }) => {
+                (None, Payload::SyncGroupResponse { result, .. }) => {
                     let names: Vec<String> = result.as_ref().unwrap().iter().map(ToString::to_string).collect();
                     format!("has {names:?}")
                 }
                 (None, _) => "ok".to_string(),
             };
-            writeln!(self.log, "{} {asker} {answer}", self.now.millis()).unwrap();
+            writeln!(self.log, "{} {requester} {answer}", self.now.millis()).unwrap();
         }
         for record in effects.records {
             if let InternalRecord::Group(GroupRecord::Classic { value, .. }) = record {
@@ -128,13 +128,13 @@ impl Bench {
         self.ids += 1;
         let id = self.askers.len() as u64;
         self.askers.push(format!("{} {}:", words[1], words.get(2).copied().unwrap_or("")));
-        let asker = Asker { message: Rc::new(message(id)), sender: Target::Admin };
+        let requester = Requester { message: Rc::new(message(id)), sender: Target::Admin };
         let uuid = self.ids.to_string();
         let offsets = OffsetState::default();
         self.change(|slot, context, effects| {
             serving::serve(
                 slot,
-                &Request { asker, payload: &payload, uuid: &uuid, offsets: &offsets },
+                &Request { requester, payload: &payload, uuid: &uuid, offsets: &offsets },
                 context,
                 effects,
             );

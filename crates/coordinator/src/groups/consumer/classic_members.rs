@@ -5,13 +5,13 @@
 
 use std::rc::Rc;
 
-use crate::requester::Asker;
+use crate::requester::Requester;
 use assignor::Uuid;
 use protocol::error::KafkaError;
 use protocol::group::{MemberState, RemovalReason};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::group::Joined;
-use protocol::message::{Heartbeat, JoinGroup, JoinGroupAnswer, LeaveGroup, Payload, SyncGroup};
+use protocol::message::{Heartbeat, JoinGroup, JoinGroupResponse, LeaveGroup, Payload, SyncGroup};
 use protocol::record::internal::{InternalRecord, MemberValue};
 
 use super::checks::{full, unknown_member};
@@ -26,7 +26,7 @@ use crate::groups::group::{Group, Slot};
 /// JoinGroup. `uuid` is for the id of a member that has none. A group without members becomes a classic one.
 pub(crate) fn classic_join(
     slot: &mut Slot,
-    asker: Asker,
+    requester: Requester,
     asked: &JoinGroup,
     uuid: &str,
     context: &GroupContext<'_>,
@@ -34,7 +34,7 @@ pub(crate) fn classic_join(
 ) {
     let (shortest, longest) = context.settings.session_timeouts;
     let Some(group) = consumer(slot).filter(|group| !group.members.is_empty()) else {
-        return classic::join(slot, asker, asked, uuid, context, effects);
+        return classic::join(slot, requester, asked, uuid, context, effects);
     };
     let id = if asked.member.is_empty() { short(uuid) } else { Rc::clone(&asked.member) };
     let (member, result) = if asked.session_timeout < shortest || asked.session_timeout > longest {
@@ -45,8 +45,8 @@ pub(crate) fn classic_join(
     };
     downgrade_by_replacing(slot, context, effects);
     let error = result.as_ref().err().cloned();
-    let answer = JoinGroupAnswer { request: asker.message.id, member, result };
-    effects.answer(asker, Payload::JoinGroupAnswer(answer), error);
+    let answer = JoinGroupResponse { request: requester.message.id, member, result };
+    effects.answer(requester, Payload::JoinGroupResponse(answer), error);
 }
 
 /// A UUID as Kafka writes it.
@@ -73,7 +73,7 @@ fn downgrade_by_replacing(slot: &mut Slot, context: &GroupContext<'_>, effects: 
 /// SyncGroup.
 pub(crate) fn classic_sync(
     slot: &mut Slot,
-    asker: Asker,
+    requester: Requester,
     asked: &SyncGroup,
     context: &GroupContext<'_>,
     effects: &mut Effects,
@@ -83,14 +83,14 @@ pub(crate) fn classic_sync(
         None => Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")),
     };
     let error = result.as_ref().err().cloned();
-    let payload = Payload::SyncGroupAnswer { request: asker.message.id, result };
-    effects.answer(asker, payload, error);
+    let payload = Payload::SyncGroupResponse { request: requester.message.id, result };
+    effects.answer(requester, payload, error);
 }
 
 /// Heartbeat.
 pub(crate) fn classic_heartbeat(
     slot: &mut Slot,
-    asker: Asker,
+    requester: Requester,
     asked: &Heartbeat,
     context: &GroupContext<'_>,
     effects: &mut Effects,
@@ -100,17 +100,23 @@ pub(crate) fn classic_heartbeat(
         None => Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")),
     };
     let error = result.as_ref().err().cloned();
-    let payload = Payload::HeartbeatAnswer { request: asker.message.id, result };
-    effects.answer(asker, payload, error);
+    let payload = Payload::HeartbeatResponse { request: requester.message.id, result };
+    effects.answer(requester, payload, error);
 }
 
 /// LeaveGroup: of such members, or of members that the Admin client removes.
-pub fn leave(slot: &mut Slot, asker: Asker, asked: &LeaveGroup, context: &GroupContext<'_>, effects: &mut Effects) {
+pub fn leave(
+    slot: &mut Slot,
+    requester: Requester,
+    asked: &LeaveGroup,
+    context: &GroupContext<'_>,
+    effects: &mut Effects,
+) {
     let results = consumer(slot).map_or(Vec::new(), |group| group.classic_leave(asked, context, effects));
     downgrade_if_due(slot, context, effects);
     let error = results.iter().find_map(|result: &Result<(), KafkaError>| result.as_ref().err().cloned());
-    let payload = Payload::LeaveGroupAnswer { request: asker.message.id, result: Ok(results) };
-    effects.answer(asker, payload, error);
+    let payload = Payload::LeaveGroupResponse { request: requester.message.id, result: Ok(results) };
+    effects.answer(requester, payload, error);
 }
 
 impl ConsumerGroup {

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use crate::requester::Asker;
+use crate::requester::Requester;
 use protocol::error::KafkaError;
 use protocol::group::MemberState;
 use protocol::ids::Name;
@@ -23,7 +23,7 @@ use crate::groups::serving::bury;
 /// ConsumerGroupHeartbeat, to a group that may not exist or be of the other protocol.
 pub fn heartbeat(
     slot: &mut Slot,
-    asker: Asker,
+    requester: Requester,
     asked: &ConsumerGroupHeartbeat,
     context: &GroupContext<'_>,
     effects: &mut Effects,
@@ -31,8 +31,8 @@ pub fn heartbeat(
     let result = check_heartbeat(asked).and_then(|()| served(slot, asked, context, effects));
     downgrade_if_due(slot, context, effects);
     let error = result.as_ref().err().cloned();
-    let payload = Payload::ConsumerGroupHeartbeatAnswer { request: asker.message.id, result };
-    effects.answer(asker, payload, error);
+    let payload = Payload::ConsumerGroupHeartbeatResponse { request: requester.message.id, result };
+    effects.answer(requester, payload, error);
 }
 
 fn served(

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use crate::requester::Asker;
+use crate::requester::Requester;
 use protocol::error::KafkaError;
 use protocol::group::{GroupEvent, MemberState, RemovalReason};
 use protocol::ids::{Name, TopicPartition};
@@ -23,15 +23,15 @@ const LEAVE: i32 = -1;
 /// A heartbeat, which may make the group.
 pub fn heartbeat(
     slot: &mut Slot,
-    asker: Asker,
+    requester: Requester,
     asked: &ShareGroupHeartbeat,
     context: &GroupContext<'_>,
     effects: &mut Effects,
 ) {
     let result = check(asked).and_then(|()| serve(slot, asked, context, effects));
     let error = result.as_ref().err().cloned();
-    let payload = Payload::ShareGroupHeartbeatAnswer { request: asker.message.id, result };
-    effects.answer(asker, payload, error);
+    let payload = Payload::ShareGroupHeartbeatResponse { request: requester.message.id, result };
+    effects.answer(requester, payload, error);
 }
 
 /// `throwIfShareGroupHeartbeatRequestIsInvalid`.

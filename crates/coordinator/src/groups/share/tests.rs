@@ -10,8 +10,8 @@ use protocol::record::internal::{GroupRecord, InternalRecord};
 use protocol::time::{Duration, Time};
 
 use super::{ShareGroup, heartbeat as serve};
-use crate::groups::consumer::tests::bench::{asker, settings, texts};
-use crate::groups::effects::{Effects, GroupContext, GroupSettings};
+use crate::groups::consumer::tests::bench::{requester, settings, texts};
+use crate::groups::effects::{Effects, GroupConfig, GroupContext};
 use crate::groups::group::{Group, Slot, group_mut};
 
 /// A group by itself: requests in, answers out.
@@ -19,7 +19,7 @@ struct Bench {
     slot: Slot,
     now: Time,
     image: Rc<ClusterImage>,
-    settings: GroupSettings,
+    settings: GroupConfig,
     records: Vec<InternalRecord>,
 }
 
@@ -56,14 +56,15 @@ impl Bench {
             topics,
             sender: Target::Share(0),
         };
-        let ((), mut effects) = self.act(|slot, context, effects| serve(slot, asker(), &asked, context, effects));
+        let ((), mut effects) = self.act(|slot, context, effects| serve(slot, requester(), &asked, context, effects));
         for (partition, _) in effects.initialize.drain(..) {
             self.act(|slot, _, effects| {
                 let Some(Group::Share(group)) = group_mut(slot) else { panic!("it is a share group") };
                 group.take_initialized(&partition, true, effects)
             });
         }
-        let Some(Payload::ShareGroupHeartbeatAnswer { result, .. }) = effects.replies.pop().map(|reply| reply.payload)
+        let Some(Payload::ShareGroupHeartbeatResponse { result, .. }) =
+            effects.replies.pop().map(|reply| reply.payload)
         else {
             panic!("another answer")
         };

@@ -6,20 +6,20 @@ use super::*;
 
 #[test]
 fn close_aborts_what_is_open() {
-    let (mut stand, mut cluster) = begun(&[("linger.ms", "1000"), ("delivery.timeout.ms", "31000")]);
-    send(&mut stand, 2, 0);
-    call(&mut stand, 3, Calling::Close(None));
-    stand.run(20, |asked| cluster.answer(&asked));
+    let (mut harness, mut cluster) = begun(&[("linger.ms", "1000"), ("delivery.timeout.ms", "31000")]);
+    send(&mut harness, 2, 0);
+    call(&mut harness, 3, Calling::Close(None));
+    harness.run(20, |asked| cluster.answer(&asked));
     assert_eq!(cluster.asked, ["produce 0:0 v13", "end Abort v5"]);
-    assert_eq!((told(&stand, 2).as_str(), told(&stand, 3).as_str()), ("done", "done"));
+    assert_eq!((told(&harness, 2).as_str(), told(&harness, 3).as_str()), ("done", "done"));
 }
 
 /// How the producer ends when it is closed for 500 ms, in a transaction of one record that brokers answer or not:
 /// what becomes of the record, the client's state, and what the brokers are asked.
 fn check(what: &str, configs: &[(&str, &str)], mut reply: impl FnMut(&Asked) -> bool, expected: [&str; 3]) {
-    let (mut stand, mut cluster) = begun(configs);
-    send(&mut stand, 2, 0);
-    call(&mut stand, 3, Calling::Close(Some(Duration::from_millis(500))));
+    let (mut harness, mut cluster) = begun(configs);
+    send(&mut harness, 2, 0);
+    call(&mut harness, 3, Calling::Close(Some(Duration::from_millis(500))));
     let mut answer = |asked: Asked| match reply(&asked) {
         true => cluster.answer(&asked),
         false => {
@@ -27,11 +27,11 @@ fn check(what: &str, configs: &[(&str, &str)], mut reply: impl FnMut(&Asked) -> 
             Reply::Silence
         }
     };
-    stand.run(499, &mut answer);
-    assert_eq!(told(&stand, 3), "waits", "{what}");
-    stand.run(30_000, &mut answer);
-    assert_eq!((told(&stand, 3).as_str(), stand.client.state), ("done", ProducerState::Closed), "{what}");
-    assert_eq!([told(&stand, 2).as_str(), state(&stand).name(), &cluster.asked.join(", ")], expected, "{what}");
+    harness.run(499, &mut answer);
+    assert_eq!(told(&harness, 3), "waits", "{what}");
+    harness.run(30_000, &mut answer);
+    assert_eq!((told(&harness, 3).as_str(), harness.client.state), ("done", ProducerState::Closed), "{what}");
+    assert_eq!([told(&harness, 2).as_str(), state(&harness).name(), &cluster.asked.join(", ")], expected, "{what}");
 }
 
 #[test]
@@ -46,32 +46,34 @@ fn a_close_that_takes_too_long_leaves_the_transaction_to_its_coordinator() {
 
 #[test]
 fn a_close_without_time_asks_for_nothing() {
-    let (mut stand, mut cluster) = begun(&[("linger.ms", "1000"), ("delivery.timeout.ms", "31000")]);
-    send(&mut stand, 2, 0);
-    call(&mut stand, 3, Calling::Close(Some(Duration::ZERO)));
-    stand.run(5_000, |asked| cluster.answer(&asked));
-    assert_eq!(told(&stand, 2), "fails KafkaException: Producer is closed forcefully.");
-    assert_eq!((told(&stand, 3).as_str(), cluster.asked.len()), ("done", 0));
-    assert_eq!(state(&stand), ClientState::InTransaction);
-    send(&mut stand, 4, 0);
+    let (mut harness, mut cluster) = begun(&[("linger.ms", "1000"), ("delivery.timeout.ms", "31000")]);
+    send(&mut harness, 2, 0);
+    call(&mut harness, 3, Calling::Close(Some(Duration::ZERO)));
+    harness.run(5_000, |asked| cluster.answer(&asked));
+    assert_eq!(told(&harness, 2), "fails KafkaException: Producer is closed forcefully.");
+    assert_eq!((told(&harness, 3).as_str(), cluster.asked.len()), ("done", 0));
+    assert_eq!(state(&harness), ClientState::InTransaction);
+    send(&mut harness, 4, 0);
     let text = "throws IllegalStateException: Cannot perform operation after producer has been closed";
-    assert_eq!(told(&stand, 4), text);
+    assert_eq!(told(&harness, 4), text);
 }
 
 #[test]
 fn what_was_still_to_be_asked_for_ends_with_a_fatal_error() {
-    let (mut stand, mut cluster) = begun(&[("max.block.ms", "1000")]);
-    send(&mut stand, 2, 0);
-    call(&mut stand, 3, Calling::CommitTransaction);
+    let (mut harness, mut cluster) = begun(&[("max.block.ms", "1000")]);
+    send(&mut harness, 2, 0);
+    call(&mut harness, 3, Calling::CommitTransaction);
     // The leader does not answer, so the commit stays behind the record.
-    stand.run(1_100, |asked| match asked.payload {
+    harness.run(1_100, |asked| match asked.payload {
         Payload::Produce(_) => Reply::Silence,
         _ => cluster.answer(&asked),
     });
-    assert!(told(&stand, 3).starts_with("throws TimeoutException: Timeout expired after 1000ms while awaiting EndTxn"));
-    call(&mut stand, 4, Calling::Close(Some(Duration::ZERO)));
-    assert_eq!(told(&stand, 2), "fails KafkaException: Producer is closed forcefully.");
-    let error = stand.client.transactions.as_ref().unwrap().error.clone();
+    assert!(
+        told(&harness, 3).starts_with("throws TimeoutException: Timeout expired after 1000ms while awaiting EndTxn")
+    );
+    call(&mut harness, 4, Calling::Close(Some(Duration::ZERO)));
+    assert_eq!(told(&harness, 2), "fails KafkaException: Producer is closed forcefully.");
+    let error = harness.client.transactions.as_ref().unwrap().error.clone();
     assert_eq!(error.map(|error| error.message), Some("The producer closed forcefully".to_string()));
-    assert_eq!(state(&stand), ClientState::FatalError);
+    assert_eq!(state(&harness), ClientState::FatalError);
 }

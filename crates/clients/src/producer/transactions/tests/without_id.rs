@@ -10,7 +10,7 @@ fn busy(asked: &Asked, cluster: &mut Cluster) -> Reply {
     match asked.payload {
         Payload::InitProducerId { .. } => {
             let result = Err(KafkaError::new("CONCURRENT_TRANSACTIONS", "ConcurrentTransactionsException", "busy"));
-            Reply::Answer(Payload::InitProducerIdAnswer { request, result })
+            Reply::Response(Payload::InitProducerIdResponse { request, result })
         }
         _ => cluster.answer(asked),
     }
@@ -19,20 +19,20 @@ fn busy(asked: &Asked, cluster: &mut Cluster) -> Reply {
 #[test]
 fn an_abort_and_close_come_to_an_end_without_a_producer_id() {
     for last in [Calling::AbortTransaction, Calling::Close(None)] {
-        let mut stand = producer(&[("delivery.timeout.ms", "1500"), ("request.timeout.ms", "1000")]);
+        let mut harness = producer(&[("delivery.timeout.ms", "1500"), ("request.timeout.ms", "1000")]);
         let mut cluster = Cluster::new(true);
-        send(&mut stand, 0, 0);
-        stand.run(5, |asked| busy(&asked, &mut cluster));
-        assert!(told(&stand, 0).contains("before completing a call to initTransactions"), "{}", told(&stand, 0));
-        call(&mut stand, 1, Calling::InitTransactions);
-        stand.run(2_000, |asked| busy(&asked, &mut cluster));
-        assert!(told(&stand, 1).contains("Transaction Request was aborted"), "{}", told(&stand, 1));
-        assert_eq!(state(&stand), ClientState::AbortableError);
+        send(&mut harness, 0, 0);
+        harness.run(5, |asked| busy(&asked, &mut cluster));
+        assert!(told(&harness, 0).contains("before completing a call to initTransactions"), "{}", told(&harness, 0));
+        call(&mut harness, 1, Calling::InitTransactions);
+        harness.run(2_000, |asked| busy(&asked, &mut cluster));
+        assert!(told(&harness, 1).contains("Transaction Request was aborted"), "{}", told(&harness, 1));
+        assert_eq!(state(&harness), ClientState::AbortableError);
         cluster.asked.clear();
-        call(&mut stand, 2, last);
-        assert_eq!(told(&stand, 2), "waits", "the client asks for an epoch first, and the coordinator is busy");
-        stand.run(2_500, |asked| cluster.answer(&asked));
-        assert_eq!(told(&stand, 2), "done");
+        call(&mut harness, 2, last);
+        assert_eq!(told(&harness, 2), "waits", "the client asks for an epoch first, and the coordinator is busy");
+        harness.run(2_500, |asked| cluster.answer(&asked));
+        assert_eq!(told(&harness, 2), "done");
         assert!(!cluster.asked.iter().any(|asked| asked.starts_with("end")), "{:?}", cluster.asked);
     }
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::requester::Asker;
+use crate::requester::Requester;
 use protocol::error::KafkaError;
 use protocol::event::{Api, MessageView};
 use protocol::group::GroupEvent;
@@ -13,7 +13,7 @@ use protocol::time::{Duration, Time};
 
 use crate::groups::classic::assignment_settled;
 use crate::groups::consumer::{ConsumerGroup, expire, heartbeat as serve};
-use crate::groups::effects::{Effects, GroupContext, GroupSettings, MigrationPolicy};
+use crate::groups::effects::{Effects, GroupConfig, GroupContext, MigrationPolicy};
 use crate::groups::group::{Group, Slot};
 
 /// The session timeout of groups here.
@@ -25,7 +25,7 @@ pub(super) struct Bench {
     pub slot: Slot,
     pub now: Time,
     pub image: Rc<ClusterImage>,
-    pub settings: GroupSettings,
+    pub settings: GroupConfig,
     pub events: Vec<GroupEvent>,
     pub records: Vec<InternalRecord>,
 }
@@ -70,8 +70,8 @@ impl Bench {
 
     /// One request, and what it is answered.
     pub fn send(&mut self, asked: &ConsumerGroupHeartbeat) -> Result<MemberHeartbeat, KafkaError> {
-        let reply = self.act(|slot, context, effects| serve(slot, asker(), asked, context, effects));
-        let Some(Payload::ConsumerGroupHeartbeatAnswer { result, .. }) = reply else { panic!("another answer") };
+        let reply = self.act(|slot, context, effects| serve(slot, requester(), asked, context, effects));
+        let Some(Payload::ConsumerGroupHeartbeatResponse { result, .. }) = reply else { panic!("another answer") };
         result
     }
 
@@ -128,8 +128,8 @@ impl Bench {
     }
 }
 
-pub(crate) fn settings() -> GroupSettings {
-    GroupSettings {
+pub(crate) fn settings() -> GroupConfig {
+    GroupConfig {
         initial_delay: Duration::from_secs(3),
         session_timeouts: (Duration::from_secs(6), Duration::from_secs(1800)),
         size_max: u32::MAX,
@@ -175,7 +175,7 @@ pub(super) fn joining(member: &str, topics: &[&str]) -> ConsumerGroupHeartbeat {
     }
 }
 
-pub(crate) fn asker() -> Asker {
+pub(crate) fn requester() -> Requester {
     let at = Moment { time: Time::ZERO, sequence: 0 };
     let message = MessageView {
         id: 1,
@@ -192,7 +192,7 @@ pub(crate) fn asker() -> Asker {
         end: None,
         markers: Vec::new(),
     };
-    Asker { message: Rc::new(message), sender: Target::Consumer(0) }
+    Requester { message: Rc::new(message), sender: Target::Consumer(0) }
 }
 
 pub(super) fn partitions(names: &[&str]) -> Vec<TopicPartition> {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::requester::Asker;
+use crate::requester::Requester;
 use protocol::group::{GroupEvent, RemovalReason};
 use protocol::ids::{Name, Target};
 use protocol::message::group::Subscription;
@@ -21,10 +21,10 @@ type Told<T> = Result<T, String>;
 
 fn serve(bench: &mut Bench, payload: &Payload) -> Option<Payload> {
     let offsets = OffsetState::default();
-    let asker: Asker = super::bench::asker();
+    let requester: Requester = super::bench::requester();
     let uuid = "00000000-0000-0000-0000-000000000001";
     bench.act(|slot, context, effects| {
-        serving::serve(slot, &Request { asker, payload, uuid, offsets: &offsets }, context, effects);
+        serving::serve(slot, &Request { requester, payload, uuid, offsets: &offsets }, context, effects);
     })
 }
 
@@ -50,7 +50,7 @@ fn join_request(member: &str, protocols: &[&str], owned: &[&str]) -> JoinGroup {
 /// The member's id and generation.
 fn join_classic(bench: &mut Bench, asked: JoinGroup) -> (String, Told<i32>) {
     match serve(bench, &Payload::JoinGroup(asked)) {
-        Some(Payload::JoinGroupAnswer(answer)) => {
+        Some(Payload::JoinGroupResponse(answer)) => {
             let result = answer.result.map(|joined| joined.generation).map_err(|error| error.error);
             (answer.member.to_string(), result)
         }
@@ -70,7 +70,7 @@ fn sync(bench: &mut Bench, member: &str, generation: i32, given: &[&str]) -> Tol
         sender: Target::Consumer(0),
     };
     match serve(bench, &Payload::SyncGroup(asked)) {
-        Some(Payload::SyncGroupAnswer { result, .. }) => result.map(|own| texts(&own)).map_err(|error| error.error),
+        Some(Payload::SyncGroupResponse { result, .. }) => result.map(|own| texts(&own)).map_err(|error| error.error),
         other => panic!("{other:?}"),
     }
 }
@@ -79,7 +79,7 @@ fn beat_classic(bench: &mut Bench, member: &str, generation: i32) -> Told<()> {
     let asked =
         Heartbeat { group: "g".into(), generation, member: member.into(), instance: None, sender: Target::Consumer(0) };
     match serve(bench, &Payload::Heartbeat(asked)) {
-        Some(Payload::HeartbeatAnswer { result, .. }) => result.map_err(|error| error.error),
+        Some(Payload::HeartbeatResponse { result, .. }) => result.map_err(|error| error.error),
         other => panic!("{other:?}"),
     }
 }
@@ -162,7 +162,7 @@ fn a_classic_member_joins_a_group_of_the_consumer_protocol() {
         reason: "".into(),
         sender: Target::Consumer(0),
     };
-    let Some(Payload::LeaveGroupAnswer { result: Ok(results), .. }) = serve(&mut bench, &Payload::LeaveGroup(leave))
+    let Some(Payload::LeaveGroupResponse { result: Ok(results), .. }) = serve(&mut bench, &Payload::LeaveGroup(leave))
     else {
         panic!("another answer")
     };

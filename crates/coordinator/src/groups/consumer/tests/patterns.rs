@@ -14,7 +14,7 @@ fn join(bench: &mut Bench, member: &str, pattern: &str) -> (i32, Option<Vec<Stri
 }
 
 #[test]
-fn a_new_pattern_is_resolved_after_the_answer() {
+fn a_new_pattern_is_resolved_after_the_response() {
     let mut bench = Bench::new(&[("orders", 2), ("other", 1)]);
     assert_eq!(join(&mut bench, "A", "ord.*"), answer(1, Some(&[])));
     assert_eq!(bench.stands(), (2, 1, "Assigning"));

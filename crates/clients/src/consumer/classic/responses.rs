@@ -9,7 +9,7 @@ use protocol::event::Api;
 use protocol::group::{ClientMemberState, GroupEvent};
 use protocol::ids::{Target, TopicPartition};
 use protocol::message::group::Joined;
-use protocol::message::{JoinGroupAnswer, Payload, SyncGroup};
+use protocol::message::{JoinGroupResponse, Payload, SyncGroup};
 use runtime::outbox::Outbox;
 
 use super::{Join, Reader, Sent, State};
@@ -18,12 +18,12 @@ use crate::consumer::membership::Identity;
 
 impl Reader {
     /// An answer of the classic protocol.
-    pub(in crate::consumer) fn classic_answer(&mut self, answer: &Payload, outbox: &mut Outbox) {
+    pub(in crate::consumer) fn classic_response(&mut self, answer: &Payload, outbox: &mut Outbox) {
         match answer {
-            Payload::JoinGroupAnswer(answer) => self.join_answer(answer, outbox),
-            Payload::SyncGroupAnswer { request, result } => self.sync_answer(*request, result, outbox),
-            Payload::HeartbeatAnswer { request, result } => self.heartbeat_answer(*request, result, outbox),
-            Payload::LeaveGroupAnswer { request, .. } => {
+            Payload::JoinGroupResponse(answer) => self.join_response(answer, outbox),
+            Payload::SyncGroupResponse { request, result } => self.sync_response(*request, result, outbox),
+            Payload::HeartbeatResponse { request, result } => self.heartbeat_response(*request, result, outbox),
+            Payload::LeaveGroupResponse { request, .. } => {
                 self.classic_mut().leaving.take_if(|(id, _)| id == request);
             }
             _ => {}
@@ -43,7 +43,7 @@ impl Reader {
     }
 
     /// `JoinGroupResponseHandler`.
-    fn join_answer(&mut self, answer: &JoinGroupAnswer, outbox: &mut Outbox) {
+    fn join_response(&mut self, answer: &JoinGroupResponse, outbox: &mut Outbox) {
         if self.classic_mut().leaving.take_if(|(request, _)| *request == answer.request).is_some() {
             let leave = self.classic_mut().leave_behind_join.take();
             return self.send_leave(leave, outbox);
@@ -75,7 +75,7 @@ impl Reader {
         }
     }
 
-    fn take_member_id(&mut self, answer: &JoinGroupAnswer, outbox: &mut Outbox) {
+    fn take_member_id(&mut self, answer: &JoinGroupResponse, outbox: &mut Outbox) {
         if self.classic().member != answer.member {
             self.classic_mut().member = Rc::clone(&answer.member);
             let (consumer, member) = (self.name(), Rc::clone(&answer.member));
@@ -129,7 +129,7 @@ impl Reader {
     }
 
     /// `SyncGroupResponseHandler`.
-    fn sync_answer(&mut self, request: u64, result: &Result<Vec<TopicPartition>, KafkaError>, outbox: &mut Outbox) {
+    fn sync_response(&mut self, request: u64, result: &Result<Vec<TopicPartition>, KafkaError>, outbox: &mut Outbox) {
         let Some(sent) = self.sent_join(request) else { return };
         match result {
             Ok(assigned) => {

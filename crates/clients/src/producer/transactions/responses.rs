@@ -18,14 +18,14 @@ use crate::producer::{Producer, failures};
 
 impl Producer {
     /// A coordinator, or a broker that was asked for one, has answered.
-    pub fn transaction_answer(&mut self, answer: &Payload, outbox: &mut Outbox) {
+    pub fn transaction_response(&mut self, answer: &Payload, outbox: &mut Outbox) {
         let request = match answer {
-            Payload::FindCoordinatorAnswer { request, .. }
-            | Payload::InitProducerIdAnswer { request, .. }
-            | Payload::AddPartitionsToTxnAnswer { request, .. }
-            | Payload::AddOffsetsToTxnAnswer { request, .. }
-            | Payload::EndTxnAnswer { request, .. }
-            | Payload::TxnOffsetCommitAnswer { request, .. } => *request,
+            Payload::FindCoordinatorResponse { request, .. }
+            | Payload::InitProducerIdResponse { request, .. }
+            | Payload::AddPartitionsToTxnResponse { request, .. }
+            | Payload::AddOffsetsToTxnResponse { request, .. }
+            | Payload::EndTxnResponse { request, .. }
+            | Payload::TxnOffsetCommitResponse { request, .. } => *request,
             _ => return,
         };
         let Some(own) = &mut self.transactions else { return };
@@ -33,12 +33,12 @@ impl Producer {
         self.connections.answered(sent.broker);
         let request = sent.request;
         match answer {
-            Payload::FindCoordinatorAnswer { result, .. } => self.coordinator_found(request, result, outbox),
-            Payload::InitProducerIdAnswer { result, .. } => self.identity_came(request, result, outbox),
-            Payload::AddPartitionsToTxnAnswer { results, .. } => self.partitions_added(request, results, outbox),
-            Payload::AddOffsetsToTxnAnswer { result, .. } => self.offsets_added(request, result, outbox),
-            Payload::EndTxnAnswer { result, .. } => self.transaction_ended(request, result, outbox),
-            Payload::TxnOffsetCommitAnswer { results, .. } => self.offsets_committed(request, results, outbox),
+            Payload::FindCoordinatorResponse { result, .. } => self.coordinator_found(request, result, outbox),
+            Payload::InitProducerIdResponse { result, .. } => self.identity_came(request, result, outbox),
+            Payload::AddPartitionsToTxnResponse { results, .. } => self.partitions_added(request, results, outbox),
+            Payload::AddOffsetsToTxnResponse { result, .. } => self.offsets_added(request, result, outbox),
+            Payload::EndTxnResponse { result, .. } => self.transaction_ended(request, result, outbox),
+            Payload::TxnOffsetCommitResponse { results, .. } => self.offsets_committed(request, results, outbox),
             other => unreachable!("{other:?} answers no request of a transaction"),
         }
         self.run(outbox);

@@ -11,7 +11,7 @@ use protocol::ids::{Moment, NodeId};
 use protocol::message::{ClusterImage, PartitionImage, Payload, TopicImage};
 use protocol::spec::ProducerSpec;
 use protocol::time::Time;
-use runtime::outbox::{Outbox, Post};
+use runtime::outbox::{Outbox, Runtime};
 use runtime::queue::{Body, Timer};
 
 use crate::producer::plan::ProducerPlan;
@@ -53,7 +53,7 @@ pub(super) struct Asked<'a> {
 
 /// What becomes of a request.
 pub(super) enum Reply {
-    Answer(Payload),
+    Response(Payload),
     /// Nobody answers.
     Silence,
     /// The broker is down.
@@ -61,32 +61,32 @@ pub(super) enum Reply {
 }
 
 /// One client, its queue and its trace.
-pub(super) struct Stand<C> {
+pub(super) struct Harness<C> {
     pub client: C,
     pub trace: Vec<Event>,
-    post: Post,
+    runtime: Runtime,
     moment: Moment,
 }
 
-impl<C: Client> Stand<C> {
+impl<C: Client> Harness<C> {
     /// A client in a cluster of the brokers 1, 2 and 3.
-    pub fn new(client: C) -> Stand<C> {
-        let post = Post { brokers: vec![1, 2, 3], ..Post::default() };
-        Stand { client, trace: Vec::new(), post, moment: Moment::default() }
+    pub fn new(client: C) -> Harness<C> {
+        let runtime = Runtime { brokers: vec![1, 2, 3], ..Runtime::default() };
+        Harness { client, trace: Vec::new(), runtime, moment: Moment::default() }
     }
 
     /// Lets the client do something now.
     pub fn act<T>(&mut self, act: impl FnOnce(&mut C, &mut Outbox) -> T) -> T {
         self.moment.sequence += 1;
-        let mut outbox = self.post.open(self.moment, &mut self.trace);
+        let mut outbox = self.runtime.open(self.moment, &mut self.trace);
         act(&mut self.client, &mut outbox)
     }
 
     /// Runs up to and including a time in milliseconds.
     pub fn run(&mut self, until: u64, mut reply: impl FnMut(Asked) -> Reply) {
         let until = Time::from_millis(until);
-        while self.post.queue.peek().is_some_and(|entry| entry.time <= until) {
-            let entry = self.post.queue.pop().unwrap();
+        while self.runtime.queue.peek().is_some_and(|entry| entry.time <= until) {
+            let entry = self.runtime.queue.pop().unwrap();
             self.moment.time = entry.time.max(self.moment.time);
             match entry.body {
                 Body::Timer(timer) => self.act(|client, outbox| client.wake(timer, outbox)),
@@ -97,7 +97,7 @@ impl<C: Client> Stand<C> {
                     };
                     let asked = Asked { broker, request: view.id, payload: &payload, now: self.moment.time };
                     match reply(asked) {
-                        Reply::Answer(answer) => self.act(|client, outbox| client.receive(&answer, outbox)),
+                        Reply::Response(answer) => self.act(|client, outbox| client.receive(&answer, outbox)),
                         Reply::Refuse => self.act(|client, outbox| client.refused(broker, outbox)),
                         Reply::Silence => {}
                     }
@@ -109,12 +109,12 @@ impl<C: Client> Stand<C> {
 
     /// Entries that lie ahead.
     pub fn ahead(&self) -> usize {
-        self.post.queue.len()
+        self.runtime.queue.len()
     }
 
     /// The outcome of a command.
     pub fn outcome(&self, command: u64) -> Option<protocol::command::Outcome> {
-        self.post.outcomes.get(&command).cloned()
+        self.runtime.outcomes.get(&command).cloned()
     }
 }
 

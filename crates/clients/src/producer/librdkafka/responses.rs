@@ -38,7 +38,7 @@ const RETRIES: [&str; 6] = [
 
 impl Librdkafka {
     /// A Produce answer arrived.
-    pub fn produce_answer(&mut self, request: u64, results: &[Result<Option<u64>, KafkaError>], outbox: &mut Outbox) {
+    pub fn produce_response(&mut self, request: u64, results: &[Result<Option<u64>, KafkaError>], outbox: &mut Outbox) {
         let Some(in_flight) = self.requests.remove(request) else { return };
         self.brokers.answered(in_flight.broker);
         if let Some(result) = results.first() {

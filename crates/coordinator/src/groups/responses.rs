@@ -1,0 +1,116 @@
+//! Answers to requests of groups, when they fail as a whole.
+//!
+//! What an answer says when all went well is its group's business.
+
+use std::rc::Rc;
+
+use protocol::error::KafkaError;
+use protocol::ids::{Name, Target, TopicPartition};
+use protocol::message::{JoinGroupResponse, Payload};
+
+use super::effects::Reply;
+
+/// The group that a request is about, and who asks.
+pub fn whose(payload: &Payload) -> (Name, Target) {
+    let group = match payload {
+        Payload::JoinGroup(asked) => &asked.group,
+        Payload::SyncGroup(asked) => &asked.group,
+        Payload::Heartbeat(asked) => &asked.group,
+        Payload::LeaveGroup(asked) => &asked.group,
+        Payload::OffsetCommit(asked) => &asked.group,
+        Payload::OffsetFetch(asked) => &asked.group,
+        Payload::ConsumerGroupHeartbeat(asked) => &asked.group,
+        Payload::DeleteGroup(asked) => &asked.group,
+        Payload::OffsetDelete(asked) => &asked.group,
+        Payload::ShareGroupHeartbeat(asked) => &asked.group,
+        Payload::AlterShareOffsets(asked) => &asked.group,
+        Payload::DeleteShareOffsets(asked) => &asked.group,
+        other => panic!("{other:?} is not for a group"),
+    };
+    (Rc::clone(group), payload.sender().expect("requests of groups have a sender"))
+}
+
+/// The answer to a request that was not looked at.
+pub fn refused(request: &Payload, id: u64, error: &KafkaError) -> Payload {
+    let error = error.clone();
+    let request_id = id;
+    match request {
+        Payload::JoinGroup(asked) => Payload::JoinGroupResponse(JoinGroupResponse {
+            request: request_id,
+            member: Rc::clone(&asked.member),
+            result: Err(error),
+        }),
+        Payload::SyncGroup(_) => Payload::SyncGroupResponse { request: id, result: Err(error) },
+        Payload::Heartbeat(_) => Payload::HeartbeatResponse { request: id, result: Err(error) },
+        Payload::LeaveGroup(_) => Payload::LeaveGroupResponse { request: id, result: Err(error) },
+        Payload::OffsetCommit(asked) => {
+            let all = asked.offsets.iter().map(|(partition, _)| partition);
+            Payload::OffsetCommitResponse { request: id, results: all_failed(all, &error) }
+        }
+        Payload::OffsetFetch(_) => {
+            Payload::OffsetFetchResponse { request: id, result: Err(error), leader_epochs: Default::default() }
+        }
+        Payload::ConsumerGroupHeartbeat(_) => {
+            Payload::ConsumerGroupHeartbeatResponse { request: id, result: Err(error) }
+        }
+        Payload::DeleteGroup(_) => Payload::DeleteGroupResponse { request: id, result: Err(error) },
+        Payload::OffsetDelete(_) => Payload::OffsetDeleteResponse { request: id, result: Err(error) },
+        Payload::ShareGroupHeartbeat(_) => Payload::ShareGroupHeartbeatResponse { request: id, result: Err(error) },
+        Payload::AlterShareOffsets(_) | Payload::DeleteShareOffsets(_) => {
+            Payload::ShareOffsetsResponse { request: id, result: Err(error) }
+        }
+        other => panic!("{other:?} is not for a group"),
+    }
+}
+
+/// The same for an answer whose records could not be written. What failed anyway fails as it did.
+pub fn failed(reply: Reply, error: &KafkaError) -> Reply {
+    let Reply { requester, payload, error: before } = reply;
+    let payload = match payload {
+        Payload::JoinGroupResponse(answer) => {
+            let result = answer.result.and_then(|_| Err(error.clone()));
+            Payload::JoinGroupResponse(JoinGroupResponse { result, ..answer })
+        }
+        Payload::SyncGroupResponse { request, result } => {
+            Payload::SyncGroupResponse { request, result: result.and_then(|_| Err(error.clone())) }
+        }
+        Payload::HeartbeatResponse { request, result } => {
+            Payload::HeartbeatResponse { request, result: result.and_then(|()| Err(error.clone())) }
+        }
+        Payload::LeaveGroupResponse { request, result } => {
+            Payload::LeaveGroupResponse { request, result: result.and_then(|_| Err(error.clone())) }
+        }
+        Payload::OffsetCommitResponse { request, results } => {
+            let results = results.into_iter().map(|(partition, result)| (partition, failing(result, error)));
+            Payload::OffsetCommitResponse { request, results: results.collect() }
+        }
+        Payload::ConsumerGroupHeartbeatResponse { request, result } => {
+            Payload::ConsumerGroupHeartbeatResponse { request, result: result.and_then(|_| Err(error.clone())) }
+        }
+        Payload::ShareGroupHeartbeatResponse { request, result } => {
+            Payload::ShareGroupHeartbeatResponse { request, result: result.and_then(|_| Err(error.clone())) }
+        }
+        Payload::ShareOffsetsResponse { request, result } => {
+            Payload::ShareOffsetsResponse { request, result: result.and_then(|_| Err(error.clone())) }
+        }
+        Payload::DeleteGroupResponse { request, result } => {
+            Payload::DeleteGroupResponse { request, result: failing(result, error) }
+        }
+        Payload::OffsetDeleteResponse { request, result } => {
+            Payload::OffsetDeleteResponse { request, result: result.and_then(|_| Err(error.clone())) }
+        }
+        other => other,
+    };
+    Reply { requester, payload, error: before.or_else(|| Some(error.clone())) }
+}
+
+fn failing(result: Result<(), KafkaError>, error: &KafkaError) -> Result<(), KafkaError> {
+    result.and_then(|()| Err(error.clone()))
+}
+
+fn all_failed<'a>(
+    partitions: impl Iterator<Item = &'a TopicPartition>,
+    error: &KafkaError,
+) -> Vec<(TopicPartition, Result<(), KafkaError>)> {
+    partitions.map(|partition| (partition.clone(), Err(error.clone()))).collect()
+}
