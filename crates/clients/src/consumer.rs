@@ -27,7 +27,6 @@ mod librdkafka_partitions;
 mod membership;
 mod network;
 pub(crate) mod output;
-mod pattern;
 pub mod plan;
 mod polling;
 mod positions;

@@ -5,11 +5,7 @@
 //! Java turns crowded buckets into trees.
 
 use engine::command::PartitionName;
-
-/// The hash that Java's `String` has.
-pub(crate) fn string_hash(text: &str) -> i32 {
-    text.encode_utf16().fold(0_i32, |hash, unit| hash.wrapping_mul(31).wrapping_add(i32::from(unit)))
-}
+pub(crate) use partitioner::hash::java::string_hash_code as string_hash;
 
 /// The hash that Kafka's `TopicPartition` has.
 pub(crate) fn partition_hash(partition: &PartitionName) -> i32 {

@@ -2,6 +2,10 @@
 //!
 //! Deliberately not here: sentences about what was wrong; those belong to the callers.
 
+use engine::edit_distance::{Costs, LEVENSHTEIN};
+
+/// Swapped neighbors are one mistake.
+const TYPING: Costs = Costs { swap: Some(1), ..LEVENSHTEIN };
 /// At most this many names are listed in a hint.
 const LISTED_MAX: usize = 12;
 
@@ -30,31 +34,9 @@ pub(crate) fn nearest<'a>(given: &str, names: &[&'a str]) -> Option<&'a str> {
         return None;
     }
     let given = given.to_ascii_lowercase();
-    let distances = names.iter().map(|name| (distance(&given, &name.to_ascii_lowercase()), *name));
+    let distances = names.iter().map(|name| (TYPING.distance(&given, &name.to_ascii_lowercase()), *name));
     let (distance, name) = distances.min_by_key(|(distance, _)| *distance)?;
     (distance <= 1 + given.chars().count() / 4).then_some(name)
-}
-
-/// Insertions, deletions, replacements and swaps of neighbors that turn one into the other.
-fn distance(from: &str, to: &str) -> usize {
-    let (from, to): (Vec<char>, Vec<char>) = (from.chars().collect(), to.chars().collect());
-    let mut rows = vec![vec![0; to.len() + 1]; from.len() + 1];
-    for (row, cells) in rows.iter_mut().enumerate() {
-        cells[0] = row;
-    }
-    rows[0] = (0..=to.len()).collect();
-    for row in 1..=from.len() {
-        for column in 1..=to.len() {
-            let replaced = rows[row - 1][column - 1] + usize::from(from[row - 1] != to[column - 1]);
-            let mut best = replaced.min(rows[row - 1][column] + 1).min(rows[row][column - 1] + 1);
-            let swapped = row > 1 && column > 1 && from[row - 1] == to[column - 2] && from[row - 2] == to[column - 1];
-            if swapped {
-                best = best.min(rows[row - 2][column - 2] + 1);
-            }
-            rows[row][column] = best;
-        }
-    }
-    rows[from.len()][to.len()]
 }
 
 #[cfg(test)]

@@ -16,7 +16,9 @@ pub use protocol::error::{self, InputError, KafkaError};
 pub use protocol::message::MessageDetails;
 pub use protocol::snapshot::{self, Snapshot};
 pub use protocol::time::{self, Duration, Time};
-pub use protocol::{group, internal_partition, limits, log_view, quota, re2j, size, transaction, version};
+pub use protocol::{
+    edit_distance, group, internal_partition, limits, log_view, quota, re2j, size, transaction, version,
+};
 pub use runtime::rng;
 
 pub use event::{Event, EventKind, Moment, NodeId};

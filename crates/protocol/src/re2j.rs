@@ -1,13 +1,14 @@
-//! Patterns of topics that the broker evaluates, in the language of RE2/J.
+//! Parses the RE2/J patterns that the broker evaluates, and translates them for `regex_lite`.
 //!
 //! Follows the syntax of RE2/J 1.8, which Kafka 4.3.1 uses, and its words for what is wrong. A pattern has to match
 //! a whole name. Deliberately not here: groups and what they capture, greedy or not; nobody asks for that.
 
 mod parse;
 
-use crate::ids::Name;
-
 pub use parse::check;
+
+/// Characters in a topic name.
+const NAME_LENGTH_MAX: u32 = 249;
 
 /// One step of a pattern.
 #[derive(Clone, Debug, PartialEq)]
@@ -46,70 +47,31 @@ impl Set {
     }
 }
 
-/// A pattern that was read.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Pattern(Node);
-
-impl Pattern {
-    /// Reads a pattern; the error is RE2/J's description.
-    pub fn new(text: &str) -> Result<Pattern, &'static str> {
-        parse::parse(text).map(Pattern)
-    }
-
-    /// Whether the whole name matches.
-    pub fn matches(&self, name: &Name) -> bool {
-        let text: Vec<char> = name.chars().collect();
-        let ends = walk(&self.0, &text, &[0]);
-        ends.last().is_some_and(|end| *end as usize == text.len())
-    }
+/// The same pattern in the syntax of `regex_lite`, as far as topic names can tell them apart.
+pub(crate) fn translate(text: &str) -> Result<String, &'static str> {
+    parse::parse(text).map(|node| node.translate())
 }
 
-/// Where a node can end that begins at one of `starts`; places in `text`, ascending.
-fn walk(node: &Node, text: &[char], starts: &[u32]) -> Vec<u32> {
-    let at = |place: u32| text.get(place as usize).copied();
-    let keep = |is_kept: &dyn Fn(u32) -> bool| starts.iter().copied().filter(|place| is_kept(*place)).collect();
-    match node {
-        Node::One(set) => {
-            let is_in = |place: &&u32| at(**place).is_some_and(|character| set.contains(character));
-            starts.iter().filter(is_in).map(|place| place + 1).collect()
+impl Node {
+    fn translate(&self) -> String {
+        let join = |nodes: &[Node], separator| Vec::from_iter(nodes.iter().map(Node::translate)).join(separator);
+        match self {
+            Node::One(set) => {
+                let members = ('!'..='~').filter(|character| set.contains(*character));
+                let class: String = members.map(|character| format!("\\x{:02x}", u32::from(character))).collect();
+                // No name contains NUL, which keeps the class from being empty.
+                format!("[\\x00{class}]")
+            }
+            Node::Start => "^".into(),
+            Node::End => "$".into(),
+            Node::Boundary { is_one } => if *is_one { "\\b" } else { "\\B" }.into(),
+            Node::All(nodes) => join(nodes, ""),
+            Node::Any(nodes) => format!("(?:{})", join(nodes, "|")),
+            Node::Repeat { node, min, max } => {
+                // A bound that no name can reach would only make the matcher larger.
+                let max = max.filter(|max| *max < NAME_LENGTH_MAX).map(|max| max.to_string());
+                format!("(?:{}){{{min},{}}}", node.translate(), max.unwrap_or_default())
+            }
         }
-        Node::Start => keep(&|place| place == 0),
-        Node::End => keep(&|place| place as usize == text.len()),
-        Node::Boundary { is_one } => {
-            let is_word = |place: Option<u32>| {
-                place.and_then(at).is_some_and(|character| character.is_ascii_alphanumeric() || character == '_')
-            };
-            keep(&|place| (is_word(place.checked_sub(1)) != is_word(Some(place))) == *is_one)
-        }
-        Node::All(nodes) => nodes.iter().fold(starts.to_vec(), |places, node| walk(node, text, &places)),
-        Node::Any(nodes) => union(nodes.iter().flat_map(|node| walk(node, text, starts)).collect()),
-        Node::Repeat { node, min, max } => repeat(node, text, starts, *min, *max),
     }
-}
-
-fn repeat(node: &Node, text: &[char], starts: &[u32], min: u32, max: Option<u32>) -> Vec<u32> {
-    let mut places = starts.to_vec();
-    for _ in 0..min {
-        let next = walk(node, text, &places);
-        if next == places {
-            break;
-        }
-        places = next;
-    }
-    let mut found = places.clone();
-    for _ in min..max.unwrap_or(u32::MAX) {
-        places = walk(node, text, &places);
-        places.retain(|place| found.binary_search(place).is_err());
-        if places.is_empty() {
-            break;
-        }
-        found = union([found, places.clone()].concat());
-    }
-    found
-}
-
-fn union(mut places: Vec<u32>) -> Vec<u32> {
-    places.sort_unstable();
-    places.dedup();
-    places
 }

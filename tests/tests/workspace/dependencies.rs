@@ -18,7 +18,7 @@ struct Rule {
 
 const RULES: &[Rule] = &[
     Rule { package: "partitioner", ours: &[], third_party: Some(&[]) },
-    Rule { package: "assignor", ours: &[], third_party: Some(&[]) },
+    Rule { package: "assignor", ours: &["partitioner"], third_party: Some(&[]) },
     Rule {
         package: "protocol",
         ours: &["partitioner"],
@@ -37,7 +37,7 @@ const RULES: &[Rule] = &[
     Rule {
         package: "clients",
         ours: &["assignor", "config", "partitioner", "protocol", "runtime"],
-        third_party: Some(&["regex-lite"]),
+        third_party: Some(&[]),
     },
     Rule {
         package: "engine",

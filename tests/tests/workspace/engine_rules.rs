@@ -4,10 +4,6 @@
 
 use crate::sources::{self, assert_none};
 
-/// The crates of the simulator.
-pub const SIMULATOR: [&str; 9] =
-    ["protocol", "config", "runtime", "storage", "controller", "coordinator", "broker", "clients", "engine"];
-
 /// Words that would make two runs of one seed differ, and what to use instead.
 const FORBIDDEN: [(&str, &str); 11] = [
     ("HashMap", "BTreeMap"),
@@ -51,7 +47,7 @@ fn the_engine_stores_no_number_whose_size_differs_between_machines() {
 fn engine_sources() -> Vec<(String, String)> {
     sources::with_extension(&["rs"])
         .into_iter()
-        .filter(|source| SIMULATOR.iter().any(|name| source.path.starts_with(&format!("crates/{name}/src/"))))
+        .filter(|source| sources::SIMULATOR.iter().any(|name| source.path.starts_with(&format!("crates/{name}/src/"))))
         .map(|source| (source.path, source.text))
         .collect()
 }

@@ -7,6 +7,7 @@ mod engine_rules;
 mod ratchet;
 mod simplified;
 mod sources;
+mod structure;
 mod tidy;
 mod types;
 mod versions;

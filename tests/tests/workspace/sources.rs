@@ -8,6 +8,10 @@ use std::path::{Path, PathBuf};
 /// Folders that hold nothing written here.
 const SKIPPED: [&str; 6] = ["target", "dist", "artifacts", "conformance", "released", "node_modules"];
 
+/// The crates of the simulator.
+pub const SIMULATOR: [&str; 9] =
+    ["protocol", "config", "runtime", "storage", "controller", "coordinator", "broker", "clients", "engine"];
+
 /// One text file.
 pub struct Source {
     /// From the workspace's root, with `/`.

@@ -8,25 +8,11 @@ mod table;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
+pub use partitioner::hash::java::string_hash_code as string_hash;
 pub(crate) use table::{Table, capacity_for, capacity_of_copy};
 
 /// The capacity of a hash map that was made without one.
 pub(crate) const DEFAULT_CAPACITY: usize = 16;
-
-/// `String.hashCode`: the sum over UTF-16 units, each step `31 * hash + unit`, in 32 bits with wrap.
-pub fn string_hash(text: &str) -> i32 {
-    let step = |hash: i32, unit: i32| hash.wrapping_mul(31).wrapping_add(unit);
-    if !text.is_ascii() {
-        return text.encode_utf16().map(i32::from).fold(0, step);
-    }
-    // Four at once, because each step waits for the one before.
-    let (fours, rest) = text.as_bytes().as_chunks::<4>();
-    let hash = fours.iter().fold(0_i32, |hash, four| {
-        let [a, b, c, d] = four.map(i32::from);
-        hash.wrapping_mul(31 * 31 * 31 * 31).wrapping_add(((a * 31 + b) * 31 + c) * 31 + d)
-    });
-    rest.iter().map(|unit| i32::from(*unit)).fold(hash, step)
-}
 
 /// `String.compareTo`: UTF-16 units compared as numbers, then the length.
 pub fn compare_strings(one: &str, other: &str) -> Ordering {

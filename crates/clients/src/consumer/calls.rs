@@ -104,7 +104,7 @@ impl Reader {
     /// Topics that match a pattern that the client evaluates (`updatePatternSubscription`).
     pub(super) fn match_pattern(&mut self, outbox: &mut Outbox) {
         let Some(Topics::Pattern(pattern)) = self.inner().subscription.clone() else { return };
-        let Ok(pattern) = super::pattern::Pattern::new(&pattern) else { return };
+        let Ok(pattern) = protocol::pattern::Pattern::new(&pattern) else { return };
         let excludes_internal = self.plan.settings.member.excludes_internal;
         let is_wanted = |name: &Name| {
             let is_internal = protocol::topic_names::INTERNAL_TOPICS.contains(&&**name);

@@ -18,11 +18,11 @@ use runtime::outbox::Outbox;
 use super::Consumer;
 use super::commits::{Failure, Offsets};
 use super::membership::Membership;
-use super::pattern::Pattern;
 use super::thread::{Frame, Running};
 use crate::consumer::reader::Reader;
 use crate::consumer_call::Topics;
 use crate::librdkafka::errors;
+use protocol::pattern::Pattern;
 
 /// How often the main thread looks whether the application polls.
 const CHECKS: Duration = Duration::from_millis(500);

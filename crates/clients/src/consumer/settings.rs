@@ -10,8 +10,8 @@ use protocol::group::GroupType;
 use protocol::ids::Name;
 use protocol::time::Duration;
 
-use super::pattern::Pattern;
 use crate::consumer_call::Topics;
+use protocol::pattern::Pattern;
 
 /// What a member goes by.
 #[derive(Clone, Debug, PartialEq)]

@@ -5,6 +5,7 @@
 use super::{
     ConfigLibrary, ConfigRefusal, Definition, broker_definitions, consumer_definitions, definitions, topic_definitions,
 };
+use protocol::edit_distance::LEVENSHTEIN;
 
 /// The refusal of a producer setting that the library does not have.
 pub(super) fn unknown_producer_config(library: ConfigLibrary, name: &str) -> ConfigRefusal {
@@ -81,22 +82,6 @@ fn did_you_mean(name: &str, table: &[Definition]) -> Option<String> {
     let typed = plain(name);
     let allowed = (name.len() / 4).clamp(1, 3);
     let candidates = table.iter().filter(|known| known.name.len().abs_diff(name.len()) <= allowed);
-    let nearest = candidates.map(|known| (distance(&typed, &plain(known.name)), known.name)).min()?;
+    let nearest = candidates.map(|known| (LEVENSHTEIN.distance(&typed, &plain(known.name)), known.name)).min()?;
     (nearest.0 <= allowed).then(|| format!("Did you mean {}?", nearest.1))
-}
-
-/// Insertions, deletions and replacements that turn one text into the other.
-fn distance(from: &str, to: &str) -> usize {
-    let to: Vec<char> = to.chars().collect();
-    let mut row: Vec<usize> = (0..=to.len()).collect();
-    for (line, typed) in from.chars().enumerate() {
-        let mut diagonal = row[0];
-        row[0] = line + 1;
-        for (column, wanted) in to.iter().enumerate() {
-            let replaced = diagonal + usize::from(typed != *wanted);
-            diagonal = row[column + 1];
-            row[column + 1] = replaced.min(row[column] + 1).min(diagonal + 1);
-        }
-    }
-    row[to.len()]
 }

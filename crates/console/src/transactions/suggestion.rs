@@ -2,6 +2,10 @@
 //!
 //! kafka-features.sh uses the same library and prints in its own way.
 
+use engine::edit_distance::Costs;
+
+/// argparse4j's weights.
+const COSTS: Costs = Costs { insert: 1, delete: 4, replace: 2, swap: None };
 /// Columns of a line.
 const WIDTH: usize = 75;
 /// A word is suggested up to this distance.
@@ -44,26 +48,9 @@ fn filled(line: &str) -> String {
 /// The words closest to what was typed, if they are close enough; each with its prefix.
 pub(super) fn close_to<'a>(typed: &str, known: &[&'a str]) -> Vec<&'a str> {
     let bare = |word: &str| word.trim_start_matches('-').to_string();
-    let distances: Vec<usize> = known.iter().map(|word| distance(&bare(typed), &bare(word))).collect();
+    let distances: Vec<usize> = known.iter().map(|word| COSTS.distance(&bare(typed), &bare(word))).collect();
     let Some(least) = distances.iter().min().copied().filter(|least| *least <= CLOSE) else { return Vec::new() };
     known.iter().zip(distances).filter(|(_, distance)| *distance == least).map(|(word, _)| *word).collect()
-}
-
-/// What it costs to make one word out of the other: 2 for another letter, 1 for a new one, 4 for one too many.
-fn distance(typed: &str, word: &str) -> usize {
-    let word: Vec<char> = word.chars().collect();
-    let mut above: Vec<usize> = (0..=word.len()).collect();
-    for (row, letter) in typed.chars().enumerate() {
-        let mut current = vec![(row + 1) * 4];
-        for (column, other) in word.iter().enumerate() {
-            let changed = above[column] + if letter == *other { 0 } else { 2 };
-            let added = current[column] + 1;
-            let removed = above[column + 1] + 4;
-            current.push(changed.min(added).min(removed));
-        }
-        above = current;
-    }
-    above[word.len()]
 }
 
 #[cfg(test)]

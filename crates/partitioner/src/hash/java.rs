@@ -7,8 +7,19 @@
 /// ```
 /// assert_eq!(partitioner::hash::java::string_hash_code("42"), 1662);
 /// ```
+#[inline]
 pub fn string_hash_code(text: &str) -> i32 {
-    text.encode_utf16().fold(0i32, |h, unit| h.wrapping_mul(31).wrapping_add(i32::from(unit)))
+    let step = |hash: i32, unit: i32| hash.wrapping_mul(31).wrapping_add(unit);
+    if !text.is_ascii() {
+        return text.encode_utf16().map(i32::from).fold(0, step);
+    }
+    // Four at once, because each step waits for the one before.
+    let (fours, rest) = text.as_bytes().as_chunks::<4>();
+    let hash = fours.iter().fold(0_i32, |hash, four| {
+        let [a, b, c, d] = four.map(i32::from);
+        hash.wrapping_mul(31 * 31 * 31 * 31).wrapping_add(((a * 31 + b) * 31 + c) * 31 + d)
+    });
+    rest.iter().map(|unit| i32::from(*unit)).fold(hash, step)
 }
 
 /// `Arrays.hashCode(byte[])`: starts at 1 and reads each byte as signed.

@@ -445,12 +445,12 @@ fn others(ranges: Vec<(char, char)>) -> Vec<(char, char)> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::Pattern;
+    use crate::pattern::Pattern;
 
     fn check(pattern: &str, names: &[(&str, bool)]) {
-        let read = Pattern::new(pattern).expect(pattern);
+        let read = Pattern::re2j(pattern).expect(pattern);
         for (name, is_meant) in names {
-            assert_eq!(read.matches(&(*name).into()), *is_meant, "{pattern} {name}");
+            assert_eq!(read.matches(name), *is_meant, "{pattern} {name}");
         }
     }
 
@@ -507,7 +507,7 @@ mod tests {
             ("(?P<a-b>c)", "invalid named capture"),
             ("(?P<a>b)(?P<a>c)", "duplicate capture group name"),
         ] {
-            assert_eq!(Pattern::new(pattern).err(), Some(description), "{pattern}");
+            assert_eq!(super::check(pattern).err(), Some(description), "{pattern}");
         }
     }
 

@@ -19,9 +19,9 @@ use runtime::outbox::Outbox;
 
 use super::{Completing, Join, Preparing, Sent, State};
 use crate::consumer::commits::Failure;
-use crate::consumer::pattern::Pattern;
 use crate::consumer::reader::Reader;
 use crate::consumer_call::Topics;
+use protocol::pattern::Pattern;
 
 /// How long librdkafka waits after a JoinGroup that failed for good before it tries again, as recorded.
 const JOIN_PAUSE: Duration = Duration::from_secs(2);

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use protocol::ids::Name;
 use protocol::message::ClusterImage;
-use protocol::re2j::Pattern;
+use protocol::pattern::Pattern;
 use protocol::record::internal::{GroupRecord, RegexValue};
 use protocol::time::Duration;
 
@@ -70,8 +70,8 @@ impl ConsumerGroup {
         let mut is_changed = false;
         let patterns: Vec<Name> = self.patterns.keys().cloned().collect();
         for text in patterns {
-            let pattern = Pattern::new(&text);
-            let is_meant = |topic: &&Name| pattern.as_ref().is_ok_and(|pattern| pattern.matches(topic));
+            let pattern = Pattern::re2j(&text);
+            let is_meant = |topic: &&Name| pattern.as_ref().is_some_and(|pattern| pattern.matches(topic));
             let topics: Vec<Name> = context.image.topics.keys().filter(is_meant).cloned().collect();
             let known = self.resolved.get(&text);
             is_changed |= known.map_or(!topics.is_empty(), |known| known.topics != topics);
