@@ -46,6 +46,7 @@ const SCENARIOS: &[Family] = &[
     Family { name: "idempotence", kinds: &["idempotence"], run: super::cluster::run, rule: counts },
     Family { name: "producer", kinds: &["producer"], run: super::cluster::run, rule: counts },
     Family { name: "topics", kinds: &["topics"], run: super::cluster::run, rule: counts },
+    Family { name: "differential", kinds: &["differential"], run: super::cluster::run, rule: counts },
     Family { name: "storage", kinds: &["storage"], run: super::cluster::run, rule: counts },
     Family { name: "rebalances", kinds: &["rebalances"], run: super::groups::run, rule: counts },
     Family { name: "group-cli", kinds: &["group-cli", "cli"], run: super::groups::run, rule: counts },

@@ -43,6 +43,7 @@ impl Replay {
             }
             "delete_records" => self.delete_records(step)?,
             "move_leadership" => self.move_leadership(step)?,
+            "topic_id_changes" => self.recreate_topic()?,
             "partition_count" => {
                 let topic = text(step, "topic")?;
                 let snapshot = self.snapshot();
@@ -67,6 +68,21 @@ impl Replay {
         let outcome = self.act(Command::DeleteRecords { topic: topic.to_owned(), partition, before_offset })?;
         let low_watermark = outcome.partitions.first().and_then(|partition| partition.low_watermark);
         Ok(returned(&outcome, json!({ "ok": true, "low_watermark": low_watermark })))
+    }
+
+    /// Deletes the scenario's topic and creates it again with the same replicas.
+    fn recreate_topic(&mut self) -> Result<Value, String> {
+        let own = |replay: &Replay| {
+            let found = replay.snapshot().topics.into_iter().find(|topic| !topic.is_internal);
+            found.ok_or("the scenario has no topic")
+        };
+        let before = own(self)?;
+        let topic = before.name.to_string();
+        let assignment = Some(before.partitions.iter().map(|partition| partition.replicas.clone()).collect());
+        self.done(Command::DeleteTopic { topic: topic.clone() })?;
+        let configs = std::collections::BTreeMap::new();
+        self.done(Command::CreateTopic { topic, partitions: None, replication_factor: None, assignment, configs })?;
+        Ok(json!({ "same_topic_id": own(self)?.topic_id == before.topic_id }))
     }
 
     /// Puts another replica first and lets it lead.

@@ -2,6 +2,8 @@
 //!
 //! Deliberately not here: how a tool parses and prints. That is the console's; this only compares.
 
+use std::collections::BTreeMap;
+
 use console::{Input, Invocation, Printed, Tool};
 use engine::event::TopicPartition;
 use serde_json::Value;
@@ -11,7 +13,10 @@ use super::tables;
 use super::text::normalize;
 
 /// Files that a step may bring along, by the name that the arguments use.
-const FILES: &str = ".json";
+const FILES: [&str; 2] = [".json", ".properties"];
+
+/// What precedes a list of options or states whose order changes with every start of the JVM.
+const BEFORE_SETS: [&str; 4] = [" options: ", " scenarios: ", "Option combination ", "Valid states are: "];
 
 impl Replay {
     pub fn cli(&mut self, step: &Value) -> Result<(), String> {
@@ -26,13 +31,15 @@ impl Replay {
             arguments.extend(["--bootstrap-server".to_owned(), "broker:19091".to_owned()]);
         }
         arguments.extend(given.iter().map(|word| word.as_str().map_or_else(|| word.to_string(), str::to_owned)));
-        self.remember_placement(&arguments);
+        let is_assigned = arguments.iter().any(|word| word.starts_with("--replica-assignment"));
         self.settle_instant();
         let fields = step.as_object().into_iter().flatten();
-        let files = fields.filter(|(field, _)| field.ends_with(FILES));
+        let files = fields.filter(|(field, _)| FILES.iter().any(|ending| field.ends_with(ending)));
         let files = files.filter_map(|(field, content)| Some((field.clone(), content.as_str()?.to_owned())));
         let input = Input { lines: Vec::new(), files: files.collect() };
+        let before = self.all_leaders();
         let printed = console::invoke(&mut self.timeline, &Invocation { tool, arguments, input });
+        self.remember_placement(&before, is_assigned);
         self.compare_printed(&step["saw"], &printed)
     }
 
@@ -64,27 +71,36 @@ impl Replay {
         self.snapshot().brokers.iter().map(|broker| broker.id).collect()
     }
 
-    /// `--partitions` without an assignment leaves the choice of brokers to the controller.
-    fn remember_placement(&mut self, arguments: &[String]) {
-        let has = |option: &str| arguments.iter().any(|word| word == option);
-        let topic = arguments.iter().position(|word| word == "--topic").and_then(|at| arguments.get(at + 1));
-        if (has("--create") || has("--alter")) && has("--partitions") && !has("--replica-assignment") {
-            self.placed.extend(topic.cloned());
+    /// Without an assignment, the controller chooses the brokers of new partitions at random.
+    fn remember_placement(&mut self, before: &BTreeMap<String, Option<u32>>, is_assigned: bool) {
+        for name in self.all_leaders().keys().filter(|name| !before.contains_key(*name)) {
+            match TopicPartition::split(name) {
+                Some((topic, 0)) if is_assigned => drop(self.placed.remove(topic)),
+                Some((topic, _)) if !is_assigned => drop(self.placed.insert(topic.to_owned())),
+                _ => {}
+            }
         }
     }
 
     /// Without what differs between two runs of Kafka: the order of settings, of in-sync replicas and of
     /// partitions in a message, and brokers that the controller chose.
     fn comparable(&self, text: &str) -> String {
-        let text = tables::comparable(text);
+        let text = any_proposal(&entries_in_order(text));
+        let text = tables::comparable(&text, &self.names);
         text.split('\n').map(|line| self.comparable_line(line)).collect::<Vec<_>>().join("\n")
     }
 
     fn comparable_line(&self, line: &str) -> String {
+        if let Some((text, set)) =
+            BEFORE_SETS.iter().find_map(|words| Some(line.split_at(line.find(words)? + words.len())))
+        {
+            return format!("{text}{}", sorted(&set.replace(['[', ']', ',', '"'], ""), " "));
+        }
         if !line.contains("\tPartitionCount: ") && !line.contains("\tPartition: ") {
             return partitions_in_order(line);
         }
-        let is_placed = self.placed.iter().any(|topic| line.contains(&format!("Topic: {topic}\t")));
+        let is_internal = line.contains("Topic: __");
+        let is_placed = is_internal || self.placed.iter().any(|topic| line.contains(&format!("Topic: {topic}\t")));
         let fields = line.split('\t').map(|field| match field.split_once(": ") {
             Some(("Configs", settings)) => format!("Configs: {}", sorted(settings, ",")),
             Some((list @ ("Replicas" | "Isr"), brokers)) if is_placed => {
@@ -96,6 +112,30 @@ impl Replay {
         });
         fields.collect::<Vec<_>>().join("\t")
     }
+}
+
+/// Sorts the partitions that kafka-delete-records.sh and kafka-log-dirs.sh list. Their order varies between runs.
+fn entries_in_order(text: &str) -> String {
+    if let Some((start, lines)) = text.split_once("Records delete operation completed:\n") {
+        return format!("{start}Records delete operation completed:\n{}\n", sorted(lines.trim_end(), "\n"));
+    }
+    let directory = |part: &str| match part.split_once("}],\"error\"") {
+        Some((entries, rest)) => format!("{}}}],\"error\"{rest}", sorted(entries, "},{")),
+        None => part.to_owned(),
+    };
+    let start = "\"logDirs\":[{\"partitions\":[{";
+    text.split(start).map(directory).collect::<Vec<_>>().join(start)
+}
+
+/// `--generate` proposes a random placement, so only the number of distinct brokers in each replica list is compared.
+fn any_proposal(text: &str) -> String {
+    let Some(at) = text.find("Proposed partition reassignment configuration") else { return text.to_owned() };
+    let mut parts = text[at..].split("\"replicas\":[");
+    let start = format!("{}{}", &text[..at], parts.next().unwrap_or_default());
+    parts.filter_map(|part| part.split_once(']')).fold(start, |shown, (brokers, rest)| {
+        let count = brokers.split(',').collect::<std::collections::BTreeSet<_>>().len();
+        format!("{shown}\"replicas\":{count} brokers{rest}")
+    })
 }
 
 /// Puts the list of partitions that ends a message, such as `le-1, le-0`, in order.

@@ -36,6 +36,10 @@ impl Offstage {
     /// Reads the answers of a case in order.
     pub fn of(case: &Value) -> Offstage {
         let mut found = Offstage::default();
+        // The differential recorder starts from an empty cluster and leaves no step out.
+        if case["new_cluster"] == true {
+            return found;
+        }
         let mut seen = BTreeSet::new();
         for (number, step) in case["steps"].as_array().into_iter().flatten().enumerate() {
             found.stamped_back.extend(hanging(step));
@@ -146,6 +150,10 @@ fn shown(step: &Value) -> Vec<(String, Present)> {
     let is_topics = step["tool"].as_str().is_some_and(|tool| tool.starts_with("kafka-topics"));
     let args: Vec<&str> = step["args"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
     let stdout = step["saw"]["stdout"].as_str().unwrap_or_default();
+    let existing = stdout.split_once(" : Topic '").and_then(|(_, rest)| rest.strip_suffix("' already exists.\n"));
+    if let Some(topic) = existing.filter(|topic| is_topics && topic.starts_with("__")) {
+        return vec![(topic.to_owned(), Present::default())];
+    }
     if !is_topics || step["saw"]["exit"] != 0 {
         return Vec::new();
     }

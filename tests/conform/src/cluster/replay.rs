@@ -18,6 +18,9 @@ use super::{at_step, setup};
 /// metadata; a call without an answer after that has none.
 const CALL_PATIENCE: Duration = Duration::from_secs(300);
 
+/// A real call that waits for the broker takes time, so no two of them give their records the same timestamp.
+const CALL_TIME: Duration = Duration::from_millis(1);
+
 /// A case that is being replayed.
 pub(super) struct Replay {
     pub timeline: Timeline,
@@ -82,6 +85,9 @@ impl Replay {
             self.act(Command::DeleteTopic { topic: topic.to_owned() })?;
         }
         self.failed_before = self.failed.take();
+        if matches!(verb, "send" | "commit_transaction" | "abort_transaction") {
+            self.pass(CALL_TIME);
+        }
         self.run_verb(number, verb, step)?;
         self.remember_writer(step);
         Ok(())
@@ -102,9 +108,8 @@ impl Replay {
             "note" => Ok(()),
             "cli" => self.cli(step),
             "create_topic" | "delete_topic" | "create_partitions" | "alter_topic_config" | "delete_records"
-            | "move_leadership" | "partition_count" | "describe_partition" | "describe_producers" => {
-                self.admin(verb, step)
-            }
+            | "move_leadership" | "topic_id_changes" | "partition_count" | "describe_partition"
+            | "describe_producers" => self.admin(verb, step),
             "producer" => self.producer(step),
             "send" => self.send(step),
             "send_async" => self.send_async(number, step),

@@ -97,6 +97,11 @@ impl Replay {
                     one[field] = Value::from(format!("{prefix}{index}"));
                 }
             }
+            // "0 and 1": the partitions take turns.
+            let turns = step["partition"].as_str().into_iter().flat_map(|list| list.split(" and ")).cycle();
+            if let Some(partition) = turns.map(str::parse::<u32>).nth(index as usize) {
+                one["partition"] = Value::from(partition.map_err(|_| "partition must list numbers")?);
+            }
             commands.push(self.timeline.submit(record(&one)?).map_err(|error| error.to_string())?);
         }
         self.note_chance(step)?;

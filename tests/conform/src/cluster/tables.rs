@@ -2,6 +2,8 @@
 //!
 //! Deliberately not here: the table of kafka-topics.sh, whose cells have names in every line (`cli.rs`).
 
+use super::compare::Names;
+
 /// Columns of which only is compared whether they hold a number.
 const NUMBERS: [&str; 3] = ["Coordinator", "CoordinatorId", "TransactionDurationMs"];
 
@@ -9,14 +11,22 @@ const NUMBERS: [&str; 3] = ["Coordinator", "CoordinatorId", "TransactionDuration
 const EPOCHS: [&str; 2] = ["CoordinatorEpoch", "LatestCoordinatorEpoch"];
 
 /// A table with a column of producer ids, its cells made comparable; any other text is left as it is.
-pub(super) fn comparable(text: &str) -> String {
+pub(super) fn comparable(text: &str, names: &Names) -> String {
     let heading: Vec<&str> = text.lines().next().unwrap_or_default().split('\t').map(str::trim).collect();
     if !heading.contains(&"ProducerId") {
         return first_of_usage(text);
     }
     let cell = |(name, cell): (&&str, &str)| comparable_cell(name, cell);
     let line = |line: &str| heading.iter().zip(line.split('\t')).map(cell).collect::<Vec<_>>().join("\t");
-    text.split('\n').map(line).collect::<Vec<_>>().join("\n")
+    let mut lines: Vec<String> = text.split('\n').map(line).collect();
+    // The order of the rows follows from producer ids and coordinators, which differ between two runs of Kafka.
+    let named = |row: &String| {
+        let first = row.split('\t').next().unwrap_or_default();
+        first.parse().ok().and_then(|id| names.of(id)).unwrap_or(first).to_owned()
+    };
+    let end = lines.len() - 1;
+    lines[end.min(1)..end].sort_by_key(named);
+    lines.join("\n")
 }
 
 fn comparable_cell(column: &str, cell: &str) -> String {
@@ -53,7 +63,7 @@ mod tests {
     use super::comparable;
 
     fn check(text: &str, expected: &str) {
-        assert_eq!(comparable(text), expected);
+        assert_eq!(comparable(text, &super::Names::default()), expected);
     }
 
     #[test]
