@@ -10,6 +10,7 @@ mod clean;
 mod command;
 mod compress;
 mod conform;
+mod differential;
 mod fuzz;
 mod node_suite;
 mod npm;
@@ -50,6 +51,8 @@ Usage: cargo xtask COMMAND
                       --frames measures only frame times in the browser.
   fuzz [--seeds N]    Run random scenarios and faults (2000 seeds by default, about 4 minutes per 1000).
   conform PATH...     Replay recordings of real brokers and clients and count the matches.
+  differential [--sequences N] [--seed N] [--no-shrink]
+                      Compare the simulator with a real Kafka on random sequences. Needs Maven and a JDK.
   types               Regenerate web/logarium.d.ts and the JSON Schemas from the Rust types.
   setup               Install every tool now, so that later commands need no network.
   clean [--tools]     Delete build output. With --tools, also delete the installed tools.
@@ -78,7 +81,7 @@ fn run(arguments: &[String]) -> Result<ExitCode> {
         Some((name, rest)) => (name.as_str(), rest),
         None => ("help", &[][..]),
     };
-    if ["serve", "build", "shots", "test", "bench", "fuzz", "conform"].contains(&name) {
+    if ["serve", "build", "shots", "test", "bench", "fuzz", "conform", "differential"].contains(&name) {
         system::ensure_c_compiler()?;
     }
     match name {
@@ -89,6 +92,7 @@ fn run(arguments: &[String]) -> Result<ExitCode> {
         "bench" => return bench::run(rest),
         "fuzz" => return fuzz::run(rest),
         "conform" => return conform::run(rest),
+        "differential" => return differential::run(rest),
         "types" => types::run(rest)?,
         "setup" => setup::run(rest)?,
         "clean" => clean::run(rest)?,

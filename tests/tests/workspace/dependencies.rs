@@ -160,6 +160,7 @@ const RULES: &[Rule] = &[
         third_party: None,
     },
     Rule { package: "conform", ours: &["assignor", "console", "engine", "partitioner"], third_party: None },
+    Rule { package: "differential", ours: &["conform", "engine"], third_party: None },
     Rule { package: "fuzz", ours: &["engine", "partitioner"], third_party: None },
     Rule { package: "bench", ours: &["assignor", "engine", "partitioner"], third_party: None },
     // xtask starts programs of the workspace and links none of them.

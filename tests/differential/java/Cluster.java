@@ -1,0 +1,215 @@
+// Three brokers in this process, on free loopback ports. Broker 1 is also the controller.
+
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import kafka.server.BrokerServer;
+import kafka.server.KafkaConfig;
+import kafka.server.KafkaRaftServer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.metadata.storage.Formatter;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
+
+final class Cluster {
+    static final int BROKERS = 3;
+    private static final String HOST = "127.0.0.1";
+    private static final long PATIENCE_SECONDS = 60;
+
+    /** Configs that only make the cluster quick, small, and tolerant of a busy machine. */
+    private static final Map<String, String> TUNING = Map.ofEntries(
+        Map.entry("auto.leader.rebalance.enable", "false"),
+        Map.entry("broker.session.timeout.ms", "120000"),
+        Map.entry("controller.quorum.append.linger.ms", "0"),
+        Map.entry("controller.quorum.fetch.timeout.ms", "60000"),
+        Map.entry("group.coordinator.append.linger.ms", "0"),
+        Map.entry("group.initial.rebalance.delay.ms", "0"),
+        Map.entry("log.cleaner.dedupe.buffer.size", "2097152"),
+        Map.entry("metadata.max.idle.interval.ms", "0"),
+        Map.entry("replica.fetch.backoff.ms", "10"),
+        Map.entry("replica.fetch.wait.max.ms", "40"),
+        Map.entry("replica.lag.time.max.ms", "120000"));
+
+    final Admin admin;
+    private final Path folder;
+    /** The controller's port, then each broker's. */
+    private final int[] ports = freePorts();
+    private final List<BrokerServer> brokers = new ArrayList<>();
+
+    Cluster(Path folder, Map<String, String> configs) throws Exception {
+        this.folder = folder;
+        String clusterId = Uuid.randomUuid().toString();
+        List<CompletableFuture<Void>> starts = new ArrayList<>();
+        for (int id = 1; id <= BROKERS; id++) {
+            new Formatter().setPrintStream(new PrintStream(OutputStream.nullOutputStream())).setNodeId(id)
+                .setClusterId(clusterId).addDirectory(logDir(id)).setMetadataLogDirectory(logDir(id))
+                .setControllerListenerName("CONTROLLER").run();
+            var server = new KafkaRaftServer(KafkaConfig.fromProps(properties(id, configs), false), Time.SYSTEM);
+            brokers.add((BrokerServer) ((scala.Option<?>) Recorder.field(server, "broker")).get());
+            starts.add(CompletableFuture.runAsync(server::startup, task -> new Thread(task).start()));
+        }
+        for (var start : starts) {
+            start.get(3 * PATIENCE_SECONDS, TimeUnit.SECONDS);
+        }
+        admin = Admin.create(Map.of("bootstrap.servers", address(1)));
+        await("all brokers are unfenced", () -> admin.describeCluster().nodes().get().size() == BROKERS);
+        settle();
+    }
+
+    private Properties properties(int id, Map<String, String> configs) {
+        Properties properties = new Properties();
+        properties.putAll(TUNING);
+        properties.putAll(configs);
+        properties.put("node.id", String.valueOf(id));
+        properties.put("process.roles", id == 1 ? "broker,controller" : "broker");
+        properties.put("listeners", "PLAINTEXT://" + address(id) + (id == 1 ? ",CONTROLLER://" + address(0) : ""));
+        properties.put("controller.listener.names", "CONTROLLER");
+        properties.put("controller.quorum.voters", "1@" + address(0));
+        properties.put("log.dirs", logDir(id));
+        return properties;
+    }
+
+    private static int[] freePorts() throws Exception {
+        List<ServerSocket> sockets = new ArrayList<>();
+        for (int i = 0; i <= BROKERS; i++) {
+            sockets.add(new ServerSocket(0, 1, InetAddress.getByName(HOST)));
+        }
+        int[] ports = sockets.stream().mapToInt(ServerSocket::getLocalPort).toArray();
+        for (ServerSocket socket : sockets) {
+            socket.close();
+        }
+        return ports;
+    }
+
+    String address(int broker) {
+        return HOST + ":" + ports[broker];
+    }
+
+    String logDir(int broker) {
+        return folder.resolve("data-" + broker).toString();
+    }
+
+    private MetadataImage image() {
+        return brokers.get(0).metadataCache().currentImage();
+    }
+
+    Map<TopicPartition, PartitionRegistration> partitions() {
+        Map<TopicPartition, PartitionRegistration> partitions = new HashMap<>();
+        image().topics().topicsByName().forEach((name, topic) ->
+            topic.partitions().forEach((number, state) -> partitions.put(new TopicPartition(name, number), state)));
+        return partitions;
+    }
+
+    /** Null if the broker has no such log. */
+    UnifiedLog log(int broker, TopicPartition partition) {
+        var log = brokers.get(broker - 1).replicaManager().localLog(partition);
+        return log.isDefined() ? log.get() : null;
+    }
+
+    /** Waits until everything that the last step started is over, so that the next step does not race with it. */
+    void settle() throws Exception {
+        // The pause also gives each step's records a timestamp of their own.
+        Thread.sleep(2);
+        await("the cluster has settled", () -> hasMetadata() && hasNoEndingTransaction() && isReplicated() && hasMetadata());
+    }
+
+    private boolean hasMetadata() {
+        long end = brokers.get(0).sharedServer().raftManager().client().logEndOffset();
+        return brokers.stream().allMatch(broker -> broker.sharedServer().loader().lastAppliedOffset() >= end - 1);
+    }
+
+    private boolean hasNoEndingTransaction() {
+        var none = scala.collection.immutable.Set$.MODULE$;
+        return brokers.stream()
+            .map(broker -> broker.transactionCoordinator().handleListTransactions(none.empty(), none.empty(), -1, null))
+            .flatMap(response -> response.transactionStates().stream())
+            .noneMatch(transaction -> transaction.transactionState().startsWith("Prepare"));
+    }
+
+    private boolean isReplicated() {
+        return partitions().entrySet().stream().allMatch(entry -> {
+            PartitionRegistration state = entry.getValue();
+            UnifiedLog leader = log(state.leader, entry.getKey());
+            boolean isMoving = state.addingReplicas.length + state.removingReplicas.length > 0;
+            return leader != null && !isMoving && java.util.Arrays.stream(state.replicas).allMatch(broker -> {
+                UnifiedLog log = log(broker, entry.getKey());
+                return log != null && log.highWatermark() == leader.logEndOffset()
+                    && log.logStartOffset() == leader.logStartOffset();
+            });
+        });
+    }
+
+    static void await(String state, Callable<Boolean> holds) throws Exception {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        while (!holds.call()) {
+            if (System.nanoTime() > deadline) {
+                throw new TimeoutException("Waited " + PATIENCE_SECONDS + " s until " + state);
+            }
+            Thread.sleep(4);
+        }
+    }
+
+    /** Makes the cluster as good as new. Deleting the internal topics removes all groups and transactional ids. */
+    void reset() throws Exception {
+        settle();
+        admin.deleteTopics(List.copyOf(image().topics().topicsByName().keySet())).all().get();
+        settle();
+        deleteLogsNow();
+        for (var resource : image().configs().resourceData().entrySet()) {
+            boolean isClusterDefault = resource.getKey().equals(new ConfigResource(ConfigResource.Type.BROKER, ""));
+            List<AlterConfigOp> changes = new ArrayList<>();
+            for (String name : resource.getValue().data().keySet()) {
+                // A new cluster has this default, and it cannot be deleted.
+                boolean stays = isClusterDefault && name.equals("min.insync.replicas");
+                var kind = stays ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE;
+                changes.add(new AlterConfigOp(new ConfigEntry(name, stays ? "1" : null), kind));
+            }
+            admin.incrementalAlterConfigs(Map.of(resource.getKey(), changes)).all().get();
+        }
+        for (var quota : admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get().entrySet()) {
+            var removals = quota.getValue().keySet().stream().map(name -> new ClientQuotaAlteration.Op(name, null));
+            admin.alterClientQuotas(List.of(new ClientQuotaAlteration(quota.getKey(), removals.toList()))).all().get();
+        }
+        settle();
+    }
+
+    /** Kafka keeps the files of a deleted log open for a minute, and a run would reach the limit of open files. */
+    private void deleteLogsNow() throws Exception {
+        for (BrokerServer broker : brokers) {
+            var waiting = (java.util.Queue<?>) Recorder.field(broker.logManager(), "logsToBeDeleted");
+            for (Object entry = waiting.poll(); entry != null; entry = waiting.poll()) {
+                ((UnifiedLog) ((scala.Tuple2<?, ?>) entry)._1()).delete();
+            }
+        }
+    }
+
+    /** Moves the folder away first, because the brokers may still be writing to it. */
+    static void deleteFiles(Path folder) {
+        try {
+            Utils.delete(java.nio.file.Files.move(folder, Path.of(folder + "-deleted")).toFile());
+        } catch (java.io.IOException failure) {
+            System.err.println("Could not delete " + folder + ": " + failure);
+        }
+    }
+}
