@@ -13,6 +13,16 @@ use crate::Bootstrap;
 use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
 
+/// `request.timeout.ms` of consumers: the connection is closed if a response takes longer.
+pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
+/// `retry.backoff.ms` and `retry.backoff.max.ms` of consumers.
+pub const RETRY: Backoff = Backoff { first: Duration::from_millis(100), longest: Duration::from_secs(1) };
+/// `reconnect.backoff.ms` and `reconnect.backoff.max.ms` of consumers.
+pub const RECONNECT: Backoff = Backoff { first: Duration::from_millis(50), longest: Duration::from_secs(1) };
+
+/// A consumer keeps the metadata of its topics for as long as it lives.
+pub const NEVER_IDLE: Duration = Duration(u64::MAX / 4);
+
 /// The connections of one client.
 #[derive(Clone, Debug)]
 pub(crate) struct Connections {

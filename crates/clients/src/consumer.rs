@@ -1,300 +1,247 @@
-//! The consumer: an application that polls, positions that are committed, and a membership.
+//! The consumer: the owner of its parts, and the timer that runs them.
 //!
-//! Follows `ClassicKafkaConsumer`, `ConsumerCoordinator` and `SubscriptionState` of Kafka 4.3.1; where the consumer
-//! protocol differs, `AsyncKafkaConsumer`. It builds on the reader of `client/reader.rs`, which fetches and knows
-//! positions: a reader with `Reader::consumer` has an application around it.
+//! Follows `ClassicKafkaConsumer` of Kafka 4.3.1, and `AsyncKafkaConsumer` where the consumer protocol differs.
 //!
-//! Two threads are told apart. The **user thread** (`thread.rs`) runs the application: it is in `poll` all the time,
-//! works on records, runs callbacks, or waits in a call. The **other thread** is the heartbeat thread of the classic
-//! protocol, or the network thread of the consumer protocol; it runs while the user thread does not.
+//! Each part has its own state and shares only the immutable plan. A part's methods take the other parts that they need
+//! as arguments:
+//! * `NetworkClient`: connections, metadata and sending.
+//! * `SubscriptionState`: the subscription, the assignment and the position in each partition.
+//! * `Fetcher`: Fetch and ListOffsets requests, offset resets and truncation detection.
+//! * `ConsumerCoordinator`: the coordinator lookup, offset commits and committed offsets.
+//! * `Membership`: the classic protocol or the consumer protocol (KIP-848).
+//! * `ApplicationThread`: what the application is doing, and the calls and callbacks that wait for it.
 //!
-//! A protocol plugs in at `membership.rs`, which hands every question to the protocol in use: `classic.rs` has
-//! JoinGroup and SyncGroup, `network.rs` and `protocol.rs` have heartbeats that do all (KIP-848). A protocol
-//! * runs its own thread in `wake_membership`, its part of `poll` in `poll_membership`,
-//! * asks for callbacks with `Reader::call_back`: they run one after the other in the user thread, before anything
-//!   that comes after them; `called_back` tells when each has returned,
-//! * changes what is owned with `Reader::own`,
-//! * leaves in steps (`leave`) when the application unsubscribes or closes.
+//! `Consumer` routes responses (`responses.rs`) and the application's calls (`calls.rs`, `closing.rs`, `output.rs`) to
+//! them, and runs the application's thread (`poll_loop.rs`) and the membership (`membership.rs`).
+//!
+//! A consumer that has no group and gets no calls has no poll loop: it reads records as soon as they arrive.
+//!
+//! Like Java's consumer, it creates a missing topic that it names, even one that was just deleted, unless
+//! `allow.auto.create.topics` is off. Where Kafka iterates over a hash map, this code uses the same order.
 
+mod background;
 mod calls;
 mod classic;
 mod closing;
-mod commits;
-pub(crate) mod consumer_protocol;
 mod coordinator;
+mod fetcher;
 mod librdkafka;
-mod librdkafka_partitions;
 mod membership;
-mod network;
+mod network_client;
 pub(crate) mod output;
 pub mod plan;
-mod polling;
-mod positions;
-pub mod reader;
+mod poll_loop;
+mod responses;
 pub(crate) mod settings;
+mod subscriptions;
 #[cfg(test)]
 mod tests;
 mod thread;
 mod view;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
-use assignor::java::hash_map_order;
-use protocol::error::KafkaError;
 use protocol::event::EventKind;
-use protocol::group::{ClientMemberState, GroupEvent};
-use protocol::ids::{Name, TopicPartition};
-use protocol::message::{ClusterImage, Payload};
+use protocol::ids::{NodeId, Target, TopicPartition};
 use protocol::snapshot::ClientProcess;
 use protocol::time::Time;
-use protocol::topic_names::check_name;
 use runtime::outbox::Outbox;
+use runtime::queue::Timer;
 
-use super::consumer_call::{ConsumerCall, Topics};
-use super::coordinator::Coordinator;
-use super::metadata::invalid_topics;
-use crate::consumer::plan::ConsumerPlan;
-use crate::consumer::reader::Reader;
-use commits::Commits;
-use membership::Membership;
-use polling::Completed;
-use positions::Lookup;
-use thread::Thread;
+use self::coordinator::ConsumerCoordinator;
+use self::fetcher::Fetcher;
+use self::membership::Membership;
+use self::network_client::NetworkClient;
+use self::plan::ConsumerPlan;
+use self::subscriptions::SubscriptionState;
+use self::thread::ApplicationThread;
+use crate::Bootstrap;
+use crate::alarm::Alarm;
 
-/// What a reader has besides when an application polls it.
+/// A consumer and the application that calls it.
 #[derive(Clone, Debug)]
-pub(crate) struct Consumer {
-    /// What the application subscribes to.
-    pub subscription: Option<Topics>,
-    /// `assign` was called.
-    pub is_manual: bool,
-    /// `SubscriptionState.subscription`: the topics that were named, or that match the pattern.
-    pub topics: BTreeSet<Name>,
-    pub thread: Thread,
-    pub membership: Membership,
-    pub coordinator: Coordinator,
-    pub commits: Commits,
-    /// Fetched and not polled yet, in order of arrival.
-    pub buffer: VecDeque<Completed>,
-    /// The question for committed offsets that is on its way.
-    pub lookup: Option<Lookup>,
-    /// Errors of fetches that the next `poll` throws.
-    pub failures: VecDeque<KafkaError>,
-    /// Answers that wait for a thread that looks at the network.
-    pub inbox: VecDeque<Rc<Payload>>,
-    /// The cluster as the last metadata had it.
-    pub image: Rc<ClusterImage>,
-    /// Metadata answers so far.
-    pub metadata_version: u64,
-    /// Records that its group had processed before.
-    pub repeated_count: u64,
-    /// The state that was told last.
-    pub told_state: ClientMemberState,
-    /// What it owns has changed, and that was not told yet.
-    pub is_assignment_new: bool,
-    /// What only consumers of librdkafka have.
-    pub library: librdkafka::Own,
+pub struct Consumer {
+    pub plan: Rc<ConsumerPlan>,
+    pub process: ClientProcess,
+    client: NetworkClient,
+    subscriptions: SubscriptionState,
+    fetcher: Fetcher,
+    coordinator: ConsumerCoordinator,
+    membership: Membership,
+    thread: ApplicationThread,
+    alarm: Alarm,
 }
 
 impl Consumer {
     /// A consumer that has not started.
-    pub fn new(plan: &ConsumerPlan, instance: u32) -> Consumer {
+    pub fn new(number: u32, plan: ConsumerPlan, bootstrap: &Bootstrap) -> Consumer {
+        let plan = Rc::new(plan);
         Consumer {
-            subscription: None,
-            is_manual: !plan.assign.is_empty(),
-            topics: BTreeSet::new(),
-            thread: Thread::new(plan),
-            membership: Membership::new(plan, instance),
-            coordinator: Coordinator::default(),
-            commits: Commits::default(),
-            buffer: VecDeque::new(),
-            lookup: None,
-            failures: VecDeque::new(),
-            inbox: VecDeque::new(),
-            image: Rc::default(),
-            metadata_version: 0,
-            repeated_count: 0,
-            told_state: ClientMemberState::Unsubscribed,
-            is_assignment_new: false,
-            library: librdkafka::Own::default(),
+            process: ClientProcess::Running,
+            client: NetworkClient::new(number, &plan, bootstrap),
+            subscriptions: SubscriptionState::new(&plan),
+            fetcher: Fetcher::new(&plan),
+            coordinator: ConsumerCoordinator::new(&plan),
+            membership: Membership::new(&plan, number),
+            thread: ApplicationThread::new(&plan),
+            alarm: Alarm::default(),
+            plan,
         }
     }
-}
 
-impl Reader {
-    /// The consumer around this reader.
-    pub(super) fn inner(&self) -> &Consumer {
-        self.consumer.as_ref().expect("only consumers come here")
+    /// A timer fired.
+    pub fn wake(&mut self, timer: Timer, outbox: &mut Outbox) {
+        if matches!(timer, Timer::Start) {
+            for text in &self.plan.warnings {
+                outbox.emit(EventKind::Warned { client: self.plan.node(), text: text.as_str().into() });
+            }
+        }
+        match timer {
+            Timer::Start if self.thread.has_poll_loop => self.start_poll_loop(outbox),
+            Timer::Start => self.subscriptions.want_assigned(outbox.now(), &mut self.client),
+            _ => self.alarm.rang(outbox.now()),
+        }
+        self.run(outbox);
     }
 
-    /// The same to change it.
-    pub(super) fn inner_mut(&mut self) -> &mut Consumer {
-        self.consumer.as_mut().expect("only consumers come here")
+    /// Whether an application polls it.
+    pub fn has_poll_loop(&self) -> bool {
+        self.thread.has_poll_loop
+    }
+
+    /// Its process stands still, goes on, or has died.
+    pub fn set_process(&mut self, process: ClientProcess, outbox: &mut Outbox) {
+        self.process = process;
+        if self.thread.has_poll_loop {
+            self.process_changed(outbox);
+        }
+    }
+
+    /// Whether another consumer may take its name.
+    pub fn has_ended(&self) -> bool {
+        self.process == ClientProcess::Crashed || self.thread.is_closed
+    }
+
+    /// The application stops calling `poll`. What arrives meanwhile is fetched again later.
+    pub fn stop_poll(&mut self, now: Time) {
+        if self.thread.has_poll_loop {
+            self.thread.leave_poll(now);
+        }
+        self.thread.is_paused = true;
+    }
+
+    /// The application calls `poll` again.
+    pub fn resume_poll(&mut self, outbox: &mut Outbox) {
+        self.thread.is_paused = false;
+        self.run(outbox);
+    }
+
+    /// The consumer's name on the stage.
+    pub fn node(&self) -> NodeId {
+        self.plan.node()
+    }
+
+    /// Whether a partition is part of the manual assignment.
+    pub fn is_assigned(&self, partition: &TopicPartition) -> bool {
+        self.subscriptions.is_manually_assigned(partition)
     }
 
     /// The consumer's process starts: it subscribes and polls.
-    pub(super) fn start_consumer(&mut self, outbox: &mut Outbox) {
-        let thread = &mut self.inner_mut().thread;
-        thread.has_started = true;
-        if thread.is_producing {
+    fn start_poll_loop(&mut self, outbox: &mut Outbox) {
+        self.thread.has_started = true;
+        if self.thread.is_producing {
             // `max.poll.interval.ms` runs while the application waits in `initTransactions`.
-            thread.polled = outbox.now();
+            self.thread.polled = outbox.now();
         }
         match self.plan.subscription.clone() {
-            Some(topics) => self.subscribe(topics, outbox),
-            None => self.want_assigned(outbox.now()),
+            Some(topics) => self.apply_subscription(topics, outbox),
+            None => self.subscriptions.want_assigned(outbox.now(), &mut self.client),
         }
     }
 
-    /// Looks at everything once: timeouts, the other thread, the user thread, metadata.
-    pub(super) fn run_consumer(&mut self, outbox: &mut Outbox) {
+    /// Looks at everything once: timeouts, the other thread, the application's thread, metadata.
+    fn run_poll_loop(&mut self, outbox: &mut Outbox) {
         self.expire(outbox);
-        if self.inner().thread.is_closed {
+        if self.thread.is_closed {
             return;
         }
         self.expire_coordinator(outbox);
         self.watch_poll(outbox);
         self.wake_membership(outbox);
         self.advance(outbox);
-        self.tell_state(outbox);
-        if !self.inner().thread.is_closed {
-            self.refresh_metadata(outbox);
+        self.membership.emit_state(&self.subscriptions, outbox);
+        if !self.thread.is_closed {
+            self.client.refresh_metadata(|| self.subscriptions.topics_to_create(), outbox);
         }
     }
 
     /// When the consumer has to look again.
-    pub(super) fn consumer_due(&self, now: Time) -> Option<Time> {
-        let consumer = self.inner();
-        if consumer.thread.is_closed {
+    fn poll_loop_due(&self, now: Time) -> Option<Time> {
+        if self.thread.is_closed {
             return None;
         }
-        let due = [
-            consumer.thread.due(now),
-            consumer.coordinator.due(),
-            consumer.commits.due(self.plan.settings.member.auto_commit.is_some() && self.is_in_poll(now)),
-            consumer.lookup.as_ref().map(Lookup::due),
-            self.membership_due(now),
-            self.poll_limit_due(now),
-        ];
-        due.into_iter().flatten().filter(|at| *at > now).min()
-    }
-
-    /// An answer of a coordinator arrived. It waits if no thread looks at the network.
-    pub(super) fn consumer_response(&mut self, answer: &Rc<Payload>, outbox: &mut Outbox) {
-        if self.is_network_polled(outbox.now()) {
-            self.take_response(answer, outbox);
-        } else {
-            self.inner_mut().inbox.push_back(Rc::clone(answer));
-        }
-        self.run(outbox);
-    }
-
-    /// Takes answers that have waited.
-    pub(super) fn take_inbox(&mut self, outbox: &mut Outbox) {
-        while let Some(answer) = self.inner_mut().inbox.pop_front() {
-            self.take_response(&answer, outbox);
-        }
-    }
-
-    fn take_response(&mut self, answer: &Payload, outbox: &mut Outbox) {
-        match answer {
-            Payload::FindCoordinatorResponse { request, result } => self.coordinator_found(*request, result, outbox),
-            Payload::OffsetCommitResponse { request, results } => self.committed(*request, results, outbox),
-            Payload::OffsetFetchResponse { request, result, leader_epochs } => {
-                self.offsets_fetched(*request, result, leader_epochs, outbox)
-            }
-            other => self.membership_response(other, outbox),
-        }
-    }
-
-    /// Sets what is owned (`SubscriptionState.assignFromSubscribed`): kept partitions keep their positions.
-    pub(super) fn own(&mut self, partitions: &[TopicPartition], outbox: &mut Outbox) {
-        let owned: BTreeSet<TopicPartition> = BTreeSet::from_iter(partitions.iter().cloned());
-        let before: BTreeSet<TopicPartition> = BTreeSet::from_iter(self.partitions.keys().cloned());
-        if before == owned {
-            return;
-        }
-        self.partitions.retain(|partition, _| owned.contains(partition));
-        for partition in &owned {
-            if !before.contains(partition) {
-                let reading = self.new_reading(partition);
-                self.partitions.insert(partition.clone(), reading);
-            }
-        }
-        self.inner_mut().buffer.retain(|completed| owned.contains(&completed.partition));
-        self.inner_mut().is_assignment_new = true;
-        let _ = outbox;
-    }
-
-    /// Tells what it owns once the callbacks that belong to a change have returned.
-    pub(super) fn tell_assignment(&mut self, outbox: &mut Outbox) {
-        if std::mem::take(&mut self.inner_mut().is_assignment_new) {
-            self.tell(GroupEvent::AssignmentChanged { consumer: self.name(), owned: self.owned() }, outbox);
-        }
-    }
-
-    /// The application calls a method. A consumer that is closed throws.
-    pub(super) fn take_call(&mut self, call: ConsumerCall, command: u64, outbox: &mut Outbox) {
-        if self.inner().thread.is_closed {
-            return outbox.throw(command, closing::closed());
-        }
-        self.inner_mut().thread.calls.push_back((call, command));
-        self.run(outbox);
+        let due =
+            [self.thread.due(now), self.membership_due(now), self.thread.poll_limit_due(now, &self.subscriptions)];
+        due.into_iter()
+            .flatten()
+            .chain(self.coordinator.deadlines(self.thread.is_in_poll(now)))
+            .filter(|at| *at > now)
+            .min()
     }
 
     /// Its process stands still, goes on, or has died.
-    pub(super) fn process_changed(&mut self, outbox: &mut Outbox) {
+    fn process_changed(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
         match self.process {
             ClientProcess::Running => {}
             ClientProcess::Frozen => {
-                self.leave_poll(now);
-                self.inner_mut().thread.was_frozen = true;
+                self.thread.leave_poll(now);
+                self.thread.was_frozen = true;
             }
-            ClientProcess::Crashed => self.finish_work(now, outbox),
+            ClientProcess::Crashed => self.thread.finish_work(now, outbox),
         }
     }
 
-    /// Fresh metadata is about to be taken over: a pattern may match other topics, and a name may be refused.
-    pub(super) fn see_topics(&mut self, image: &Rc<ClusterImage>, outbox: &mut Outbox) {
-        let consumer = self.inner_mut();
-        consumer.image = Rc::clone(image);
-        consumer.metadata_version += 1;
-        self.match_pattern(outbox);
-        self.find_topics(outbox);
-        let invalid: Vec<&str> =
-            self.named_topics().map(|name| &**name).filter(|name| check_name(name).is_err()).collect();
-        if !invalid.is_empty() && !self.is_librdkafka() && self.inner().failures.is_empty() {
-            let names: Vec<&str> = hash_map_order(&invalid).into_iter().map(|place| invalid[place as usize]).collect();
-            let error = invalid_topics(&names.join(", "));
-            self.inner_mut().failures.push_back(error);
+    /// What `poll` does: timeouts, positions, metadata, fetches, then the next timer. A process that stands still does
+    /// nothing, whatever happens around it.
+    fn run(&mut self, outbox: &mut Outbox) {
+        if self.process != ClientProcess::Running {
+            return;
+        }
+        if self.thread.has_poll_loop {
+            self.run_poll_loop(outbox);
+            return self.set_alarm(outbox);
+        }
+        if self.thread.is_paused || self.thread.error.is_some() {
+            return;
+        }
+        self.expire(outbox);
+        if let Err(error) = self.subscriptions.demand_positions() {
+            self.fail(error, outbox);
+        }
+        if self.thread.error.is_some() {
+            return;
+        }
+        self.fetcher.request_offsets(&mut self.client, &self.subscriptions, outbox);
+        self.fetcher.fetch(&mut self.client, &mut self.subscriptions, outbox);
+        self.client.refresh_metadata(Vec::new, outbox);
+        self.set_alarm(outbox);
+    }
+
+    fn set_alarm(&mut self, outbox: &mut Outbox) {
+        let now = outbox.now();
+        let next = match self.thread.has_poll_loop {
+            false => self.next_due(now),
+            true if self.has_ended() => None,
+            true => self.next_due(now).into_iter().chain(self.poll_loop_due(now)).min(),
+        };
+        if let Some(next) = next {
+            self.alarm.set(Target::Consumer(self.client.number), next, outbox);
         }
     }
 
-    /// What it owns, in order of topic and number.
-    pub(super) fn owned(&self) -> Vec<TopicPartition> {
-        self.partitions.keys().cloned().collect()
-    }
-
-    /// Tells what happened to it.
-    pub(super) fn tell(&self, event: GroupEvent, outbox: &mut Outbox) {
-        outbox.emit(EventKind::Group(event));
-    }
-
-    /// Its name on the stage.
-    pub(super) fn name(&self) -> Name {
-        Rc::clone(&self.plan.name)
-    }
-
-    /// Partitions of a topic, as the metadata has it; none if it does not know the topic.
-    pub(super) fn partition_count(&self, topic: &Name) -> Option<u32> {
-        self.metadata.topics.get(topic).map(|known| known.leaders.len() as u32)
-    }
-
-    /// All topics that the last metadata had, with their partition counts.
-    pub(super) fn all_topics(&self) -> BTreeMap<Name, u32> {
-        let topics = self.inner().image.topics.iter();
-        BTreeMap::from_iter(topics.map(|(name, topic)| (Rc::clone(name), topic.partitions.len() as u32)))
+    fn next_due(&self, now: Time) -> Option<Time> {
+        let requests = self.fetcher.deadlines().map(|(_, deadline)| deadline);
+        self.client.deadlines(now).chain(requests).chain(self.subscriptions.deadlines()).filter(|at| *at > now).min()
     }
 }

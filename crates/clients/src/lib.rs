@@ -8,6 +8,7 @@ mod bootstrap;
 mod connections;
 pub mod consumer;
 pub mod consumer_call;
+mod consumer_protocol;
 mod coordinator;
 pub mod librdkafka;
 mod metadata;

@@ -1,7 +1,7 @@
 //! What a client knows about topics, and when it asks again.
 //!
 //! Follows `org.apache.kafka.clients.Metadata` of 4.3.1: first use, age, errors, backoff between tries.
-//! The broker that is asked is chosen in `client/connections.rs`.
+//! The broker that is asked is chosen in `connections.rs`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

@@ -2,7 +2,12 @@
 //!
 //! With transactions it follows Kafka's example `ExactlyOnceMessageProcessor`: poll, begin, send, send the offsets,
 //! commit. After an error it aborts and rewinds; once it is fenced it stops. Without transactions it polls, sends,
-//! flushes and commits, which is at-least-once. Its configs are in `pipeline.rs` at the root of the crate.
+//! flushes and commits, which is at-least-once. Its configs are in `config::pipeline`.
+//!
+//! After each entry of the event queue, the simulation lets the application make the calls that have become possible.
+//! It holds the consumer's thread from a `poll` that returns records until their offsets are committed, so no rebalance
+//! callback runs inside a transaction. It creates its own producer, so copying a member's configs gives a new member.
+//!
 //! Simplified: a consume-transform-produce application passes key, value and headers on unchanged, and adds a header
 //! that names the input record. It retries a failed poll without limit; Kafka's example skips it after five retries.
 
@@ -20,8 +25,8 @@ use runtime::queue::Timer;
 use super::consumer::output::{Input, Poll};
 use super::producer::calls::Calling;
 use super::producer::{Outgoing, Producer};
+use crate::consumer::Consumer;
 use crate::consumer::plan::PipelinePlan;
-use crate::consumer::reader::Reader;
 
 /// The pause after a failure. It doubles with each failure in a row, at most [`DOUBLINGS_MAX`] times.
 const PAUSE: Duration = Duration::from_millis(100);
@@ -78,31 +83,31 @@ impl Pipeline {
     }
 
     /// Goes on until it has to wait: for a call, for records, or for time to pass.
-    pub fn run(&mut self, reader: &mut Reader, producer: &mut Producer, outbox: &mut Outbox) {
-        if reader.process != ClientProcess::Running || !reader.has_started() {
+    pub fn run(&mut self, consumer: &mut Consumer, producer: &mut Producer, outbox: &mut Outbox) {
+        if consumer.process != ClientProcess::Running || !consumer.has_started() {
             return;
         }
         while self.step != Step::Ended && self.not_before <= outbox.now() && !producer.is_in_call() {
             if let Some(error) = producer.take_thrown() {
-                self.recover(error, reader, producer, outbox);
-            } else if !self.take_step(reader, producer, outbox) {
+                self.recover(error, consumer, producer, outbox);
+            } else if !self.take_step(consumer, producer, outbox) {
                 return;
             }
         }
     }
 
     /// Whether it got on.
-    fn take_step(&mut self, reader: &mut Reader, producer: &mut Producer, outbox: &mut Outbox) -> bool {
+    fn take_step(&mut self, consumer: &mut Consumer, producer: &mut Producer, outbox: &mut Outbox) -> bool {
         let has_failed = producer.failed_count > self.failed_before;
         match self.step {
             Step::Init => self.call(Calling::InitTransactions, Step::Resume, producer, outbox),
             Step::Resume => {
                 (self.step, self.failures) = (Step::Poll, 0);
-                reader.poll_again(outbox);
+                consumer.poll_again(outbox);
             }
-            Step::Poll if reader.has_ended() => self.call(Calling::Close(None), Step::Ended, producer, outbox),
+            Step::Poll if consumer.has_ended() => self.call(Calling::Close(None), Step::Ended, producer, outbox),
             Step::Poll => {
-                let Some(poll) = reader.take_poll() else { return false };
+                let Some(poll) = consumer.take_poll() else { return false };
                 (self.poll, self.failed_before, self.step) = (poll, producer.failed_count, Step::Send);
                 if self.plan.is_transactional() {
                     self.call(Calling::BeginTransaction, Step::Send, producer, outbox);
@@ -110,19 +115,19 @@ impl Pipeline {
             }
             Step::Send if has_failed && self.plan.is_transactional() => self.step = Step::Abort,
             Step::Send if has_failed => self.call(Calling::Flush, Step::Flushed, producer, outbox),
-            Step::Send => self.send(reader, producer, outbox),
+            Step::Send => self.send(consumer, producer, outbox),
             Step::Commit => self.call(Calling::CommitTransaction, Step::Resume, producer, outbox),
             Step::Flushed if has_failed => self.step = Step::BackOff,
             Step::Flushed => {
-                reader.commit_poll(&self.poll, outbox);
+                consumer.commit_poll(&self.poll, outbox);
                 self.step = Step::Resume;
             }
             Step::Abort => self.call(Calling::AbortTransaction, Step::BackOff, producer, outbox),
             Step::BackOff => self.back_off(Step::Rewind, outbox),
             Step::Rewind => {
-                reader.rewind(&std::mem::take(&mut self.poll));
+                consumer.rewind(&std::mem::take(&mut self.poll));
                 self.step = Step::Poll;
-                reader.poll_again(outbox);
+                consumer.poll_again(outbox);
             }
             Step::Ended => return false,
         }
@@ -130,23 +135,23 @@ impl Pipeline {
     }
 
     /// Sends the next record once it is transformed. After the last one come the offsets, or a flush.
-    fn send(&mut self, reader: &Reader, producer: &mut Producer, outbox: &mut Outbox) {
+    fn send(&mut self, consumer: &Consumer, producer: &mut Producer, outbox: &mut Outbox) {
         let due = self.poll.records.front().map_or(self.poll.until, |(due, _)| *due);
         if due > outbox.now() {
             return self.wait_until(due, outbox);
         }
         let (calling, next) = match self.poll.records.pop_front() {
-            Some((_, input)) => (Calling::Send(self.transform(&input, reader)), Step::Send),
+            Some((_, input)) => (Calling::Send(self.transform(&input, consumer)), Step::Send),
             None if self.plan.is_transactional() => {
-                (Calling::SendOffsets(reader.offsets_to_send(&self.poll)), Step::Commit)
+                (Calling::SendOffsets(consumer.offsets_to_send(&self.poll)), Step::Commit)
             }
             None => (Calling::Flush, Step::Flushed),
         };
         self.call(calling, next, producer, outbox);
     }
 
-    fn transform(&self, input: &Input, reader: &Reader) -> Outgoing {
-        let group = reader.plan.settings.member.group.as_deref().unwrap_or_default();
+    fn transform(&self, input: &Input, consumer: &Consumer) -> Outgoing {
+        let group = consumer.plan.settings.member.group.as_deref().unwrap_or_default();
         let source = (Name::from(SOURCE_HEADER), Name::from(format!("{group}:{}@{}", input.partition, input.offset)));
         let headers = input.record.headers.iter().flat_map(|headers| headers.iter());
         let headers = headers.filter(|(name, _)| &**name != SOURCE_HEADER).cloned().chain([source]);
@@ -159,23 +164,23 @@ impl Pipeline {
         producer.run(outbox);
     }
 
-    /// A call threw. One that timed out must be made again; any other error aborts the transaction, if that is possible.
-    fn recover(&mut self, error: KafkaError, reader: &mut Reader, producer: &mut Producer, outbox: &mut Outbox) {
+    /// A call threw. After a timeout it is repeated; any other error aborts the transaction, if that is possible.
+    fn recover(&mut self, error: KafkaError, consumer: &mut Consumer, producer: &mut Producer, outbox: &mut Outbox) {
         let is_retriable = error.exception == "TimeoutException" || error.flags.is_some_and(|flags| flags.is_retriable);
         match self.caller {
-            _ if producer.has_fatal_error() => self.stop(error, reader, producer, outbox),
+            _ if producer.has_fatal_error() => self.stop(error, consumer, producer, outbox),
             Step::Init | Step::Commit | Step::Abort if is_retriable => self.back_off(self.caller, outbox),
-            Step::Init | Step::Abort => self.stop(error, reader, producer, outbox),
+            Step::Init | Step::Abort => self.stop(error, consumer, producer, outbox),
             _ => self.step = Step::Abort,
         }
     }
 
     /// Closes both clients. The rewind keeps a listener from committing what was not written.
-    fn stop(&mut self, error: KafkaError, reader: &mut Reader, producer: &mut Producer, outbox: &mut Outbox) {
+    fn stop(&mut self, error: KafkaError, consumer: &mut Consumer, producer: &mut Producer, outbox: &mut Outbox) {
         let text = format!("The application stops because its producer cannot continue. {error}");
-        outbox.emit_cause(EventKind::Warned { client: reader.node(), text: text.into() });
-        reader.rewind(&std::mem::take(&mut self.poll));
-        reader.give_up(error, outbox);
+        outbox.emit_cause(EventKind::Warned { client: consumer.node(), text: text.into() });
+        consumer.rewind(&std::mem::take(&mut self.poll));
+        consumer.give_up(error, outbox);
         self.call(Calling::Close(None), Step::Ended, producer, outbox);
     }
 

@@ -2,6 +2,12 @@
 //!
 //! Follows `KafkaProducer` and `Sender` of Kafka 4.3.1, with the differences of other libraries in
 //! `settings.rs`.
+//!
+//! The client library decides what blocks, what a request holds, which configs exist and where an error surfaces. The
+//! crate `partitioner` chooses partitions; the producer gives it queue sizes, leaders, the time and a random source.
+//!
+//! A producer's application is one thread. Its calls are queued, so a call that blocks delays the later ones, and a
+//! frozen process makes no calls.
 
 pub(crate) mod accumulator;
 pub mod calls;

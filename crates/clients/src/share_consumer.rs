@@ -1,8 +1,12 @@
 //! The share consumer: a member of a share group, its share sessions, and the application that works on records.
 //!
-//! Follows `ShareConsumerImpl`, `ShareConsumeRequestManager` and `ShareMembershipManager` of Kafka 4.3.1. The user thread
-//! is in `thread.rs`, fetches and acknowledgements are in `sessions.rs`, the membership in `membership.rs`; it is the one
-//! of the consumer protocol without callbacks. Which records a member gets is not decided here.
+//! Follows `ShareConsumerImpl`, `ShareConsumeRequestManager` and `ShareMembershipManager` of Kafka 4.3.1. The
+//! application's thread is in `thread.rs`. The membership (`membership.rs`) is that of the consumer protocol without
+//! callbacks. The member has a share session with each leader, for fetches and acknowledgements (`sessions.rs`).
+//!
+//! The leader decides which records a member gets. A fetch that finds none waits there without a timer for as long as
+//! the member polls.
+//!
 //! Simplified: the share consumer's background thread takes no time.
 
 mod application;
@@ -33,11 +37,11 @@ use runtime::rng::Stream;
 
 use super::alarm::Alarm;
 use super::connections::Connections;
-use super::consumer::consumer_protocol::Member;
 use super::coordinator::Coordinator;
 use super::metadata::Metadata;
 use crate::Bootstrap;
-use crate::consumer::reader::{NEVER_IDLE, RECONNECT, REQUEST_TIMEOUT, RETRY};
+use crate::connections::{NEVER_IDLE, RECONNECT, REQUEST_TIMEOUT, RETRY};
+use crate::consumer_protocol::Member;
 use crate::share_consumer::plan::ShareConsumerPlan;
 use application::Application;
 use sessions::Session;
@@ -134,7 +138,7 @@ impl ShareConsumer {
             jitter: Stream::new(base.seed, "backoff", &owner),
             alarm: Alarm::default(),
             silent: BTreeSet::new(),
-            member: Member::new(base, number),
+            member: base.member(number),
             heartbeat: None,
             has_told_id: false,
             coordinator: Coordinator::default(),
@@ -315,7 +319,7 @@ impl ShareConsumer {
     }
 
     /// From now on a broker does not answer: what it owes is given up after the request timeout.
-    pub fn answers_stopped(&mut self, broker: u32, outbox: &mut Outbox) {
+    pub fn responses_stopped(&mut self, broker: u32, outbox: &mut Outbox) {
         self.silent.insert(broker);
         if let Some(session) = self.sessions.get_mut(&broker) {
             session.give_up_at(outbox.now() + REQUEST_TIMEOUT);
@@ -324,7 +328,7 @@ impl ShareConsumer {
     }
 
     /// A broker answers again. `keeps_requests`: it still has what it was sent, as after a pause.
-    pub fn answers_resumed(&mut self, broker: u32, keeps_requests: bool) {
+    pub fn responses_resumed(&mut self, broker: u32, keeps_requests: bool) {
         self.silent.remove(&broker);
         if let Some(session) = self.sessions.get_mut(&broker).filter(|_| keeps_requests) {
             session.wait_on();

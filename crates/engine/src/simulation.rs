@@ -34,7 +34,7 @@ use storage::preload::batches;
 use crate::plan::Plan;
 use clients::Bootstrap;
 use clients::admin::Admin;
-use clients::consumer::reader::Reader;
+use clients::consumer::Consumer;
 use clients::pipeline::Pipeline;
 use clients::producer::Producer;
 use clients::share_consumer::ShareConsumer;
@@ -55,7 +55,7 @@ pub struct Simulation {
     hosting: Hosting,
     drain: Drain,
     pub(crate) producers: Vec<Producer>,
-    readers: Vec<Reader>,
+    consumers: Vec<Consumer>,
     shares: Vec<ShareConsumer>,
     pipelines: Vec<Pipeline>,
     /// What has reached clients whose process stands still, in order.
@@ -110,7 +110,7 @@ impl Simulation {
             hosting: Hosting::default(),
             drain: Drain::new(plan.cluster.batch_time),
             producers: Vec::new(),
-            readers: Vec::new(),
+            consumers: Vec::new(),
             shares: Vec::new(),
             pipelines: Vec::new(),
             frozen: Vec::new(),
@@ -126,7 +126,7 @@ impl Simulation {
         }
         for (number, consumer) in (0..).zip(&plan.consumers) {
             simulation.add_pipeline(consumer);
-            simulation.readers.push(Reader::new(number, consumer.clone(), &simulation.bootstrap));
+            simulation.consumers.push(Consumer::new(number, consumer.clone(), &simulation.bootstrap));
             let start = Time::ZERO + consumer.start;
             simulation.runtime.queue.push(start, Target::Consumer(number), Body::Timer(Timer::Start));
         }
@@ -231,11 +231,11 @@ impl Simulation {
         let processes: u64 = self.processes.iter().map(Process::own_bytes).sum();
         let producers: u64 = self.producers.iter().map(Producer::own_bytes).sum();
         let pipelines: usize = self.pipelines.iter().map(Pipeline::own_bytes).sum();
-        let readers = (self.readers.len() + self.shares.len()) * 6_144 + pipelines;
+        let consumers = (self.consumers.len() + self.shares.len()) * 6_144 + pipelines;
         let queue = (self.runtime.queue.len() + self.frozen.len()) * 64
             + self.runtime.outcomes.len() * 96
             + self.drain.own_bytes();
-        brokers + processes + producers + (2_048 + readers + queue) as u64
+        brokers + processes + producers + (2_048 + consumers + queue) as u64
     }
 
     fn handle(&mut self, entry: Entry, trace: &mut Vec<Event>) {
@@ -284,7 +284,7 @@ impl Simulation {
                 self.producers[number as usize].broker_disconnected(broker, &mut outbox);
             }
             (Target::Consumer(number), Timer::Disconnected { broker }) => {
-                self.readers[number as usize].broker_disconnected(broker, &mut outbox);
+                self.consumers[number as usize].broker_disconnected(broker, &mut outbox);
             }
             (Target::Share(number), Timer::Disconnected { broker }) => {
                 self.shares[number as usize].broker_disconnected(broker, &mut outbox);
@@ -292,7 +292,7 @@ impl Simulation {
             (Target::Share(number), timer) => self.shares[number as usize].wake(timer, &mut outbox),
             (Target::Admin, Timer::Disconnected { broker }) => self.admin.broker_disconnected(broker, &mut outbox),
             (Target::Producer(number), timer) => self.producers[number as usize].wake(timer, &mut outbox),
-            (Target::Consumer(number), timer) => self.readers[number as usize].wake(timer, &mut outbox),
+            (Target::Consumer(number), timer) => self.consumers[number as usize].wake(timer, &mut outbox),
             (Target::Admin, _) => self.admin.wake(&mut outbox),
         }
     }
@@ -331,15 +331,15 @@ impl Simulation {
                 | Payload::TxnOffsetCommitResponse { .. },
             ) => self.producers[number as usize].transaction_response(payload, &mut outbox),
             (Target::Consumer(number), Payload::MetadataResponse { request, image }) => {
-                self.readers[number as usize].metadata_response(*request, image, &mut outbox);
+                self.consumers[number as usize].metadata_response(*request, image, &mut outbox);
             }
             (Target::Consumer(number), Payload::FetchResponse { request, partitions }) => {
-                self.readers[number as usize].fetch_response(*request, partitions, &mut outbox);
+                self.consumers[number as usize].fetch_response(*request, partitions, &mut outbox);
             }
             (Target::Consumer(number), Payload::ListOffsetsResponse { request, offsets }) => {
-                self.readers[number as usize].offsets_response(*request, offsets, &mut outbox);
+                self.consumers[number as usize].offsets_response(*request, offsets, &mut outbox);
             }
-            (Target::Consumer(number), _) => self.readers[number as usize].group_response(payload, &mut outbox),
+            (Target::Consumer(number), _) => self.consumers[number as usize].group_response(payload, &mut outbox),
             (Target::Share(number), payload) => self.shares[number as usize].receive(payload, &mut outbox),
             (Target::Admin, payload) => self.deliver_to_admin(payload, trace),
             (target, payload) => panic!("{target:?} does not handle {payload:?}"),

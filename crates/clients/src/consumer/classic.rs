@@ -1,8 +1,11 @@
-//! Membership by the classic protocol.
+//! Membership under the classic protocol.
 //!
 //! Follows `AbstractCoordinator` and `ConsumerCoordinator` of Kafka 4.3.1. `joining.rs` is what `poll` does,
-//! `answers.rs` what answers of the coordinator mean, `assigning.rs` the leader's part, `heartbeat.rs` the heartbeat
-//! thread.
+//! `responses.rs` handles the coordinator's responses, `assigning.rs` is the leader's part, and `heartbeat.rs` is the
+//! heartbeat thread.
+//!
+//! A group can seem to ignore the deletion of a topic. Its leader is then retrying the automatic commit that comes
+//! before a join, for up to `max.poll.interval.ms`.
 
 mod assigning;
 mod heartbeat;
@@ -15,27 +18,34 @@ use std::rc::Rc;
 use assignor::client::{Assignor, Library};
 use protocol::error::KafkaError;
 use protocol::event::Api;
-use protocol::group::{Callback, ClientMemberState};
+use protocol::group::{Callback, ClientMemberState, GroupEvent};
 use protocol::ids::{Name, Target, TopicPartition};
 use protocol::message::group::Joined;
 use protocol::message::{LeaveGroup, Payload};
-use protocol::time::Time;
+use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 
-use super::commits::Failure;
-use super::membership::{Identity, Membership};
-use crate::consumer::reader::Reader;
+use self::heartbeat::Heartbeats;
+use super::coordinator::commits::Failure;
+use super::coordinator::{ConsumerCoordinator, GroupMember};
+use super::membership::Identity;
+use super::network_client::NetworkClient;
+use super::plan::ConsumerPlan;
+use super::subscriptions::SubscriptionState;
+use super::thread::{ApplicationThread, emit};
 use crate::consumer_call::Membership as Operation;
-use heartbeat::Heartbeats;
 
 /// No generation yet.
 const NO_GENERATION: i32 = -1;
 /// `JOIN_GROUP_TIMEOUT_LAPSE`.
-const JOIN_LAPSE: protocol::time::Duration = protocol::time::Duration::from_secs(5);
+const JOIN_LAPSE: Duration = Duration::from_secs(5);
 
 /// A member of a classic group.
 #[derive(Clone, Debug)]
 pub(crate) struct Classic {
+    pub plan: Rc<ConsumerPlan>,
+    /// The state in the last event.
+    emitted_state: ClientMemberState,
     library: Library,
     state: State,
     generation: i32,
@@ -70,11 +80,11 @@ pub(crate) struct Classic {
     /// Metadata newer than this is waited for.
     awaited_version: Option<u64>,
     /// `groupMetadata()`.
-    told: (i32, Name),
+    reported: (i32, Name),
     /// What the sticky assignors remember: the assignment and its generation.
     sticky: Option<(Vec<TopicPartition>, i32)>,
     cooperative_generation: i32,
-    /// The request whose answer `close` waits for: its id and the broker.
+    /// The request whose response `close` waits for: its id and the broker.
     leaving: Option<(u64, u32)>,
     /// The coordinator reads this once it has answered the JoinGroup that came before on the same connection.
     leave_behind_join: Option<LeaveGroup>,
@@ -116,7 +126,7 @@ enum Completing {
 #[derive(Clone, Debug)]
 enum Join {
     None,
-    /// JoinGroup or SyncGroup is on its way.
+    /// JoinGroup or SyncGroup is in flight.
     Sent(Sent),
     /// It leads and has to assign.
     Leading(Rc<Joined>),
@@ -124,7 +134,7 @@ enum Join {
     Failed(Failure),
 }
 
-/// A request on its way, with the generation and member id in it.
+/// A request in flight, with the generation and member id in it.
 #[derive(Clone, Debug)]
 struct Sent {
     request: u64,
@@ -136,9 +146,12 @@ struct Sent {
 
 impl Classic {
     /// A membership that has not begun.
-    pub fn new(library: Library, assignors: &[Assignor]) -> Classic {
+    pub fn new(plan: &Rc<ConsumerPlan>) -> Classic {
+        let (library, assignors) = (plan.settings.member.library, &plan.settings.member.assignors);
         let is_cooperative = !assignors.is_empty() && assignors.iter().all(|one| *one == Assignor::CooperativeSticky);
         Classic {
+            plan: Rc::clone(plan),
+            emitted_state: ClientMemberState::Unsubscribed,
             library,
             state: State::Unjoined,
             generation: NO_GENERATION,
@@ -161,7 +174,7 @@ impl Classic {
             checked_version: 0,
             failed_joins: (Time::ZERO, 0),
             awaited_version: None,
-            told: (NO_GENERATION, "".into()),
+            reported: (NO_GENERATION, "".into()),
             sticky: None,
             cooperative_generation: NO_GENERATION,
             leaving: None,
@@ -170,19 +183,14 @@ impl Classic {
         }
     }
 
-    /// The generation of `groupMetadata()`.
-    pub fn told_generation(&self) -> i32 {
-        self.told.0
-    }
-
     /// The generation and the member id of `groupMetadata()`.
     pub fn group_metadata(&self) -> (i32, Name) {
-        self.told.clone()
+        self.reported.clone()
     }
 
     /// Whether the heartbeat thread looks at the network.
     pub fn polls_network(&self) -> bool {
-        self.heartbeats.is_enabled
+        self.heartbeats.is_enabled || self.library == Library::Librdkafka
     }
 
     /// Whether nothing is waited for any more.
@@ -193,12 +201,13 @@ impl Classic {
     /// Member id, the generation of `groupMetadata()`, and when the next heartbeat is due.
     pub fn view(&self) -> (Name, i32, Option<Time>) {
         let due = Some(self.heartbeats.next).filter(|_| self.heartbeats.is_enabled);
-        (Rc::clone(&self.member), self.told.0, due)
+        (Rc::clone(&self.member), self.reported.0, due)
     }
 
     /// The state to show.
-    pub fn shown_state(&self) -> ClientMemberState {
+    pub fn shown_state(&self, subscriptions: &SubscriptionState) -> ClientMemberState {
         match self.state {
+            _ if !subscriptions.is_auto_assigned() => ClientMemberState::Unsubscribed,
             _ if self.preparing.is_some() => ClientMemberState::PreparingRebalance,
             State::Unjoined => self.lost.unwrap_or(ClientMemberState::Joining),
             State::Preparing => ClientMemberState::Joining,
@@ -208,7 +217,7 @@ impl Classic {
     }
 
     /// In whose name it commits (`sendOffsetCommitRequest`).
-    pub fn commit_identity(&self, instance: Option<Name>) -> Result<Identity, Failure> {
+    fn member_identity(&self, instance: Option<Name>) -> Result<Identity, Failure> {
         if self.library == Library::Librdkafka {
             return Ok(Identity { generation: self.generation, member: Rc::clone(&self.member), instance });
         }
@@ -252,7 +261,8 @@ impl Classic {
         self.generation == NO_GENERATION || self.member.is_empty()
     }
 
-    fn request_rejoin(&mut self, reason: &str) {
+    /// `requestRejoin`.
+    pub fn request_rejoin(&mut self, reason: &str) {
         self.rejoin_needed = true;
         self.rejoin_reason = reason.into();
     }
@@ -268,93 +278,119 @@ impl Classic {
         self.request_rejoin(reason);
         self.needs_prepare = true;
     }
-}
-
-impl Reader {
-    fn classic(&self) -> &Classic {
-        match &self.inner().membership {
-            Membership::Classic(classic) => classic,
-            _ => unreachable!("only members of a classic group come here"),
-        }
-    }
-
-    fn classic_mut(&mut self) -> &mut Classic {
-        match &mut self.inner_mut().membership {
-            Membership::Classic(classic) => classic,
-            _ => unreachable!("only members of a classic group come here"),
-        }
-    }
-
-    /// `requestRejoin`.
-    pub(super) fn request_rejoin(&mut self, reason: &str) {
-        self.classic_mut().request_rejoin(reason);
-    }
 
     /// `onLeavePrepare`: the callback that gives up everything.
-    pub(super) fn prepare_classic_leave(&mut self) {
-        let owned = self.owned();
-        let classic = self.classic();
-        let is_idle = owned.is_empty() && self.is_librdkafka() && classic.state == State::Stable;
-        if is_idle && classic.is_cooperative && self.is_closing() {
-            // librdkafka leaves once partitions are given up. With none it ends without a word, and its session runs out.
-            self.classic_mut().state = State::Unjoined;
+    pub fn prepare_leave(&mut self, subscriptions: &SubscriptionState, thread: &mut ApplicationThread) {
+        let owned = subscriptions.owned();
+        let is_idle = owned.is_empty() && self.plan.is_librdkafka() && self.state == State::Stable;
+        if is_idle && self.is_cooperative && thread.is_closing() {
+            // librdkafka leaves once partitions are given up. With none it sends nothing, and its session expires.
+            self.state = State::Unjoined;
             return;
         }
         // An eager member of librdkafka is also called for an empty assignment.
-        let is_called = !owned.is_empty() || (is_idle && !classic.is_cooperative);
-        if !self.is_auto_assigned() || !is_called {
+        let is_called = !owned.is_empty() || (is_idle && !self.is_cooperative);
+        if !subscriptions.is_auto_assigned() || !is_called {
             return;
         }
-        let is_rebalancing = matches!(classic.state, State::Preparing | State::Completing);
-        let is_lost = classic.has_lost_all() || (is_rebalancing && classic.library == Library::Java);
+        let is_rebalancing = matches!(self.state, State::Preparing | State::Completing);
+        let is_lost = self.has_lost_all() || (is_rebalancing && self.library == Library::Java);
         let callback = if is_lost { Callback::Lost } else { Callback::Revoked };
-        self.call_back(callback, owned);
+        thread.call_back(callback, owned);
     }
 
     /// `maybeLeaveGroup`: static members stay until their session ends, unless the application says otherwise.
-    pub(super) fn leave_classic(&mut self, operation: Operation, reason: &str, outbox: &mut Outbox) {
+    pub fn leave(
+        &mut self,
+        operation: Operation,
+        reason: &str,
+        client: &mut NetworkClient,
+        coordinator: &ConsumerCoordinator,
+        thread: &ApplicationThread,
+        outbox: &mut Outbox,
+    ) {
         let is_dynamic = self.plan.settings.member.instance.is_none();
         let leaves = match operation {
             Operation::LeaveGroup => true,
             Operation::Default => is_dynamic,
             Operation::RemainInGroup => false,
         };
-        let classic = self.classic();
-        let is_member = classic.state != State::Unjoined && !classic.member.is_empty();
+        let is_member = self.state != State::Unjoined && !self.member.is_empty();
         let leave = (leaves && is_member).then(|| LeaveGroup {
-            group: self.group(),
-            members: vec![(Rc::clone(&classic.member), self.plan.settings.member.instance.clone())],
+            group: self.plan.group(),
+            members: vec![(Rc::clone(&self.member), self.plan.settings.member.instance.clone())],
             reason: reason.into(),
-            sender: Target::Consumer(self.number),
+            sender: Target::Consumer(client.number),
         });
-        match &classic.join {
+        match &self.join {
             // Simplified: the LeaveGroup request of `unsubscribe()` is sent at once. In Kafka it waits behind a pending
             // JoinGroup.
-            Join::Sent(sent) if classic.waits_for_join() && self.is_closing() => {
-                self.classic_mut().leaving = Some((sent.request, sent.broker));
-                self.classic_mut().leave_behind_join = leave;
+            Join::Sent(sent) if self.waits_for_join() && thread.is_closing() => {
+                self.leaving = Some((sent.request, sent.broker));
+                self.leave_behind_join = leave;
             }
-            _ => self.send_leave(leave, outbox),
+            _ => self.send_leave(leave, client, coordinator, outbox),
         }
-        let classic = self.classic_mut();
-        classic.reset("consumer pro-actively leaving the group", true);
+        self.reset("consumer pro-actively leaving the group", true);
         // A callback that runs returns first.
-        classic.preparing.take_if(|preparing| matches!(preparing, Preparing::Committing { .. }));
-        if classic.completing.is_none() {
-            classic.join = Join::None;
+        self.preparing.take_if(|preparing| matches!(preparing, Preparing::Committing { .. }));
+        if self.completing.is_none() {
+            self.join = Join::None;
         }
     }
 
-    fn send_leave(&mut self, leave: Option<LeaveGroup>, outbox: &mut Outbox) {
-        if let Some((leave, broker)) = leave.zip(self.inner().coordinator.broker) {
-            let request = self.send(Api::LeaveGroup, broker, Payload::LeaveGroup(leave), true, outbox);
-            self.classic_mut().leaving = Some((request, broker));
+    fn send_leave(
+        &mut self,
+        leave: Option<LeaveGroup>,
+        client: &mut NetworkClient,
+        coordinator: &ConsumerCoordinator,
+        outbox: &mut Outbox,
+    ) {
+        if let Some((leave, broker)) = leave.zip(coordinator.broker()) {
+            let request = client.send(Api::LeaveGroup, broker, Payload::LeaveGroup(leave), true, outbox);
+            self.leaving = Some((request, broker));
         }
     }
 
     /// How long JoinGroup may take: a rebalance and five seconds.
-    fn join_timeout(&self) -> protocol::time::Duration {
-        let rebalance = protocol::time::Duration(self.plan.settings.member.poll_interval_max.0 + JOIN_LAPSE.0);
+    fn join_timeout(&self) -> Duration {
+        let rebalance = Duration(self.plan.settings.member.poll_interval_max.0 + JOIN_LAPSE.0);
         rebalance.max(self.plan.settings.member.request_timeout)
+    }
+
+    /// Emits an event if the state has changed.
+    pub fn emit_state(&mut self, subscriptions: &SubscriptionState, outbox: &mut Outbox) {
+        let state = self.shown_state(subscriptions);
+        let before = std::mem::replace(&mut self.emitted_state, state);
+        if before != state {
+            emit(GroupEvent::ClientMemberStateChanged { consumer: self.plan.name.clone(), before, state }, outbox);
+        }
+    }
+}
+
+impl GroupMember for Classic {
+    fn commit_identity(&self, subscriptions: &SubscriptionState) -> Result<Identity, Failure> {
+        if !subscriptions.is_auto_assigned() {
+            return Ok(Identity::none());
+        }
+        self.member_identity(self.plan.settings.member.instance.clone())
+    }
+
+    /// librdkafka sends all requests to the coordinator on one connection.
+    fn is_behind_join(&self) -> bool {
+        self.waits_for_join() && self.library == Library::Librdkafka
+    }
+
+    /// The session timeout starts again (`Heartbeat.resetSessionTimeout`).
+    fn coordinator_found(&mut self, now: Time) {
+        self.heartbeat_received(now);
+    }
+
+    fn coordinator_lost(&mut self, broker: u32, now: Time) {
+        self.heartbeats_lost(broker, now);
+        self.leaving.take_if(|(_, other)| *other == broker);
+        if matches!(&self.join, Join::Sent(sent) if sent.broker == broker) {
+            self.fail_join(&KafkaError::new("", "DisconnectException", ""));
+        }
     }
 }

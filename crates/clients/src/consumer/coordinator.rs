@@ -1,74 +1,149 @@
-//! The coordinator of the consumer's group: finding it, losing it.
+//! The client side of the group coordinator: finding it, and failing requests when it is lost.
 //!
 //! Follows `AbstractCoordinator.ensureCoordinatorReady` and `markCoordinatorUnknown` of Kafka 4.3.1.
+
+pub(super) mod commits;
+mod positions;
+
+use std::rc::Rc;
 
 use protocol::error::KafkaError;
 use protocol::event::Api;
 use protocol::ids::{Name, Target};
 use protocol::message::{CoordinatorKind, FindCoordinator, Payload};
-use protocol::time::Duration;
+use protocol::time::Time;
 use runtime::outbox::Outbox;
 
-use crate::connections::Backoff;
-use crate::consumer::reader::Reader;
-use crate::coordinator::is_fatal;
+use self::commits::{Commits, Failure};
+use self::positions::Lookup;
+use super::membership::Identity;
+use super::network_client::NetworkClient;
+use super::plan::ConsumerPlan;
+use super::subscriptions::SubscriptionState;
+use super::thread::ApplicationThread;
+use crate::coordinator::{Coordinator, is_fatal};
 
-impl Reader {
-    /// `group.id`.
-    pub(super) fn group(&self) -> Name {
-        self.plan.settings.member.group.clone().unwrap_or_default()
+/// What the coordinator client needs from a membership protocol.
+pub(crate) trait GroupMember {
+    /// The member that commits offsets, or why it cannot commit now.
+    fn commit_identity(&self, subscriptions: &SubscriptionState) -> Result<Identity, Failure>;
+
+    /// The member id and epoch for OffsetFetch, which only the consumer protocol sends.
+    fn offset_fetch_identity(&self) -> Option<(Name, i32)> {
+        None
+    }
+
+    /// Whether a JoinGroup request blocks the connection, so that a commit has to wait.
+    fn is_behind_join(&self) -> bool {
+        false
+    }
+
+    /// The coordinator was found.
+    fn coordinator_found(&mut self, _now: Time) {}
+
+    /// The broker is no longer the coordinator, or is unreachable: requests in flight to it have failed.
+    fn coordinator_lost(&mut self, broker: u32, now: Time);
+}
+
+/// The client side of the group coordinator: which broker it is, and the offset requests to it.
+#[derive(Clone, Debug)]
+pub(crate) struct ConsumerCoordinator {
+    plan: Rc<ConsumerPlan>,
+    discovery: Coordinator,
+    pub commits: Commits,
+    /// The OffsetFetch request in flight, or the backoff after one.
+    lookup: Option<Lookup>,
+}
+
+impl ConsumerCoordinator {
+    pub fn new(plan: &Rc<ConsumerPlan>) -> ConsumerCoordinator {
+        ConsumerCoordinator {
+            plan: Rc::clone(plan),
+            discovery: Coordinator::default(),
+            commits: Commits::default(),
+            lookup: None,
+        }
+    }
+
+    /// The coordinator, if it is known.
+    pub fn broker(&self) -> Option<u32> {
+        self.discovery.broker
+    }
+
+    /// When a request times out or is due. Automatic commits only happen inside `poll`.
+    pub fn deadlines(&self, is_in_poll: bool) -> impl Iterator<Item = Time> {
+        let commits = self.commits.due(self.plan.settings.member.auto_commit.is_some() && is_in_poll);
+        [self.discovery.due(), commits, self.lookup.as_ref().map(Lookup::due)].into_iter().flatten()
+    }
+
+    /// The brokers whose FindCoordinator, OffsetFetch and OffsetCommit responses are overdue.
+    pub fn timed_out(&self, now: Time) -> [Option<u32>; 3] {
+        let lookup = self.lookup.as_ref().filter(|lookup| lookup.request.is_some() && lookup.deadline <= now);
+        [self.discovery.late(now), lookup.map(|lookup| lookup.broker), self.commits.late(now)]
+    }
+
+    /// Ends an OffsetFetch request and returns its broker, unless the request was given up.
+    pub fn complete_lookup(&mut self, request: u64) -> Option<u32> {
+        self.lookup.take_if(|lookup| lookup.request == Some(request)).map(|lookup| lookup.broker)
     }
 
     /// The coordinator, if it is known and can be reached; else it is looked for.
-    pub(super) fn coordinator(&mut self, outbox: &mut Outbox) -> Option<u32> {
-        match self.inner().coordinator.broker {
-            Some(broker) if self.connections.may_send(broker, outbox.now()) => Some(broker),
+    pub fn ensure_ready(
+        &mut self,
+        client: &mut NetworkClient,
+        membership: &mut dyn GroupMember,
+        outbox: &mut Outbox,
+    ) -> Option<u32> {
+        match self.broker() {
+            Some(broker) if client.connections.may_send(broker, outbox.now()) => Some(broker),
             Some(_) => {
-                self.coordinator_unknown(outbox);
+                self.mark_unknown(membership, outbox);
                 None
             }
             None => {
-                self.find_coordinator(outbox);
+                self.find_coordinator(client, outbox);
                 None
             }
         }
     }
 
-    /// The pause before a request is sent again, give or take 20 %.
-    pub(super) fn retry_pause(&mut self, failures: u32) -> Duration {
-        let (first, longest) = self.plan.settings.member.retry_backoff;
-        Backoff { first, longest }.pause(failures, &mut self.jitter)
-    }
-
-    fn find_coordinator(&mut self, outbox: &mut Outbox) {
+    fn find_coordinator(&mut self, client: &mut NetworkClient, outbox: &mut Outbox) {
         let now = outbox.now();
-        if !self.inner().coordinator.may_ask(now) {
+        if !self.discovery.may_ask(now) {
             return;
         }
-        let Some(broker) = self.connections.choose(now) else { return };
-        let (kind, key, sender) = (CoordinatorKind::Group, self.group(), Target::Consumer(self.number));
+        let Some(broker) = client.connections.choose(now) else { return };
+        let (kind, key, sender) = (CoordinatorKind::Group, self.plan.group(), Target::Consumer(client.number));
         let payload = Payload::FindCoordinator(FindCoordinator { kind, key, sender });
-        let request = self.send(Api::FindCoordinator, broker, payload, true, outbox);
+        let request = client.send(Api::FindCoordinator, broker, payload, true, outbox);
         let deadline = now + self.plan.settings.member.request_timeout;
-        self.inner_mut().coordinator.asked(request, broker, deadline);
+        self.discovery.asked(request, broker, deadline);
     }
 
-    /// The answer of the broker that was asked.
-    pub(super) fn coordinator_found(&mut self, request: u64, result: &Result<u32, KafkaError>, outbox: &mut Outbox) {
-        let Some(broker) = self.inner_mut().coordinator.answered(request) else { return };
-        self.connections.answered(broker);
+    /// The response of the broker that was asked.
+    pub fn find_response(
+        &mut self,
+        request: u64,
+        result: &Result<u32, KafkaError>,
+        client: &mut NetworkClient,
+        membership: &mut dyn GroupMember,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) {
+        let Some(broker) = self.discovery.answered(request) else { return };
+        client.connections.answered(broker);
         match result {
             Ok(found) => {
-                let coordinator = &mut self.inner_mut().coordinator;
+                let coordinator = &mut self.discovery;
                 coordinator.found(*found, outbox.now());
                 coordinator.failures = 0;
-                self.membership_found_coordinator(outbox.now());
+                membership.coordinator_found(outbox.now());
             }
-            Err(error) if is_fatal(error) => self.inner_mut().failures.push_back(error.clone()),
+            Err(error) if is_fatal(error) => thread.failures.push_back(error.clone()),
             Err(_) => {
-                let failures = self.inner().coordinator.failures;
-                let not_before = outbox.now() + self.retry_pause(failures);
-                self.inner_mut().coordinator.failed(not_before);
+                let failures = self.discovery.failures;
+                let not_before = outbox.now() + client.retry_pause(failures);
+                self.discovery.failed(not_before);
             }
         }
     }
@@ -76,38 +151,23 @@ impl Reader {
     /// The coordinator is another one, or cannot be reached: what it owes is not waited for. (`AbstractCoordinator`
     /// sleeps for `retry.backoff.ms`; a coordinator of the consumer protocol is looked for as fast as connections are
     /// tried.)
-    pub(super) fn coordinator_unknown(&mut self, outbox: &mut Outbox) {
+    pub fn mark_unknown(&mut self, membership: &mut dyn GroupMember, outbox: &mut Outbox) {
         let (pause, _) = self.plan.settings.member.retry_backoff;
-        if let Some(broker) = self.inner_mut().coordinator.forget(pause) {
-            self.coordinator_requests_lost(broker, outbox);
+        if let Some(broker) = self.discovery.forget(pause) {
+            self.fail_requests(broker, membership, outbox);
         }
     }
 
     /// The connection to a broker broke.
-    pub(crate) fn coordinator_disconnected(&mut self, broker: u32, outbox: &mut Outbox) {
+    pub fn disconnected(&mut self, broker: u32, membership: &mut dyn GroupMember, outbox: &mut Outbox) {
         let (pause, _) = self.plan.settings.member.retry_backoff;
-        self.inner_mut().coordinator.disconnected(broker, pause);
-        self.coordinator_requests_lost(broker, outbox);
+        self.discovery.disconnected(broker, pause);
+        self.fail_requests(broker, membership, outbox);
     }
 
-    fn coordinator_requests_lost(&mut self, broker: u32, outbox: &mut Outbox) {
-        self.inner_mut().lookup.take_if(|lookup| lookup.request.is_some() && lookup.broker == broker);
+    fn fail_requests(&mut self, broker: u32, membership: &mut dyn GroupMember, outbox: &mut Outbox) {
+        self.lookup.take_if(|lookup| lookup.request.is_some() && lookup.broker == broker);
         self.commits_lost(broker);
-        self.membership_lost_coordinator(broker, outbox);
-    }
-
-    /// A broker that owes an answer for too long counts as lost.
-    pub(super) fn expire_coordinator(&mut self, outbox: &mut Outbox) {
-        let now = outbox.now();
-        let consumer = self.inner();
-        let asked = consumer.coordinator.late(now);
-        let is_late = |lookup: &&super::Lookup| lookup.request.is_some() && lookup.deadline <= now;
-        let lookup = consumer.lookup.as_ref().filter(is_late).map(|lookup| lookup.broker);
-        let commit = consumer.commits.late(now);
-        for broker in [asked, lookup, commit].into_iter().flatten() {
-            if self.connections.is_open(broker) {
-                self.lose_connection(broker, outbox);
-            }
-        }
+        membership.coordinator_lost(broker, outbox.now());
     }
 }

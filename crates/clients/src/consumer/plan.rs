@@ -2,16 +2,19 @@
 
 pub mod pipeline;
 
+use assignor::client::Library;
 use config::definitions::{ConfigLibrary, ConfigRefusal, ConsumerValues, Effective};
 use config::input::{check_label, refused, unknown_client};
 pub use pipeline::PipelinePlan;
 use protocol::error::{InputError, KafkaError};
-use protocol::ids::{Name, TopicPartition};
+use protocol::ids::{Name, NodeId, TopicPartition};
 use protocol::spec::{ConsumerSpec, Listener};
 use protocol::time::Duration;
+use runtime::rng::Stream;
 
-use crate::consumer::reader::settings::ConsumerConfig;
+use crate::consumer::settings::ConsumerConfig;
 use crate::consumer_call::Topics;
+use crate::consumer_protocol::{Member, MemberSettings};
 use pipeline::library_configs;
 
 /// A validated consumer.
@@ -41,7 +44,7 @@ pub struct ConsumerPlan {
     pub listener: Listener,
     /// It goes on polling after that many exceptions.
     pub keep_on_error: u32,
-    /// The scenario's, for the reader's random pauses.
+    /// The scenario's, for the consumer's random pauses.
     pub seed: u64,
 }
 
@@ -77,6 +80,39 @@ impl Refusal {
 }
 
 impl ConsumerPlan {
+    pub(crate) fn node(&self) -> NodeId {
+        NodeId::Consumer { name: self.name.clone() }
+    }
+
+    /// `group.id`; empty without a group.
+    pub(crate) fn group(&self) -> Name {
+        self.settings.member.group.clone().unwrap_or_default()
+    }
+
+    /// Its member of the consumer protocol. `instance` numbers the consumers of one name.
+    pub(crate) fn member(&self, instance: u32) -> Member {
+        let config = &self.settings.member;
+        let owner = format!("{}/{instance}", self.name);
+        let settings = MemberSettings {
+            group: self.group(),
+            id: self.member_id.clone().unwrap_or_else(|| Stream::new(self.seed, "member id", &owner).uuid()),
+            instance: config.instance.clone(),
+            client_id: Name::clone(&self.client_id),
+            rack: self.settings.rack.clone(),
+            assignor: config.remote_assignor.clone(),
+            poll_interval: config.poll_interval_max,
+            library: config.library,
+            // librdkafka commits after its callback.
+            commits: config.auto_commit.is_some() && !self.is_librdkafka(),
+            retry_backoff: config.retry_backoff,
+        };
+        Member::new(settings, Stream::new(self.seed, "heartbeat backoff", &owner))
+    }
+
+    pub(crate) fn is_librdkafka(&self) -> bool {
+        self.settings.member.library == Library::Librdkafka
+    }
+
     /// Validates a consumer of a scenario; `path` is its place in the input. What `subscribe` would throw is an
     /// error too.
     pub fn new(spec: &ConsumerSpec, path: &str, seed: u64) -> Result<ConsumerPlan, InputError> {
@@ -196,7 +232,7 @@ fn topics(spec: &ConsumerSpec, is_member: bool, path: &str) -> Result<Option<Top
     }
 }
 
-/// What only members have, and what only readers have.
+/// What only members have, and what only consumers without a group have.
 fn check_membership(
     spec: &ConsumerSpec,
     settings: &ConsumerConfig,

@@ -14,13 +14,13 @@ use protocol::scenario::Scenario;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
+use crate::consumer::Consumer;
 use crate::consumer::plan::ConsumerPlan;
-use crate::consumer::reader::Reader;
 use crate::consumer_call::ConsumerCall;
 use crate::harness::{Asked, Client, Harness, Reply, error, image};
 
 /// A consumer among brokers that answer the common questions in order.
-struct Member(Reader);
+struct Member(Consumer);
 
 impl Client for Member {
     fn wake(&mut self, timer: Timer, outbox: &mut Outbox) {
@@ -52,7 +52,7 @@ fn member_of(topic: &str, more: &str) -> Harness<Member> {
     );
     let scenario: Scenario = toml::from_str(&text).unwrap();
     let plan = ConsumerPlan::new(&scenario.consumers[0], "consumer", scenario.seed).unwrap();
-    let mut harness = Harness::new(Member(Reader::new(0, plan, &crate::harness::bootstrap())));
+    let mut harness = Harness::new(Member(Consumer::new(0, plan, &crate::harness::bootstrap())));
     harness.act(|member, outbox| member.0.wake(Timer::Start, outbox));
     harness
 }

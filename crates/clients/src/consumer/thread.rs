@@ -1,29 +1,42 @@
-//! The user thread: what the application does, and what it waits for.
+//! The state of the application's thread: what it is doing, and what it waits for.
 //!
-//! Calls lie one inside the other: a commit in a callback in `poll`. The innermost runs; the others go on when it
-//! has returned. An application is in `poll` whenever it has nothing else to do, so a call can be made at once.
+//! Calls nest, such as a commit in a callback in `poll`. The innermost one runs, and the others continue when it has
+//! returned. The application is in `poll` whenever it has nothing else to do, so a call can be made at once.
 
 use std::collections::VecDeque;
+use std::rc::Rc;
 
 use protocol::error::KafkaError;
-use protocol::group::{Callback, CommitKind, GroupEvent};
+use protocol::event::EventKind;
+use protocol::group::{Callback, GroupEvent};
 use protocol::ids::TopicPartition;
+use protocol::record::Record;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 
 use super::closing::Leaving;
-use super::commits::SyncCommit;
+use super::coordinator::commits::sync::SyncCommit;
+use super::librdkafka::MainThread;
 use super::output::Input;
-use crate::consumer::plan::ConsumerPlan;
-use crate::consumer::reader::Reader;
+use super::plan::ConsumerPlan;
 use crate::consumer_call::ConsumerCall;
 
 /// An application that goes on after an exception out of `poll` waits that long before it polls again.
 const REST: Duration = Duration::from_millis(200);
 
-/// The user thread.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Thread {
+/// The application's thread.
+#[derive(Clone, Debug)]
+pub(crate) struct ApplicationThread {
+    pub plan: Rc<ConsumerPlan>,
+    /// False for a consumer without a group that has had no calls: it reads records as soon as they arrive.
+    pub has_poll_loop: bool,
+    /// The application has stopped calling `poll`.
+    pub is_paused: bool,
+    /// Errors that the next calls of `poll` throw.
+    pub failures: VecDeque<KafkaError>,
+    /// The error that stopped the application.
+    pub error: Option<KafkaError>,
+    pub library: MainThread,
     /// Calls inside `poll` or of the application; the last one runs.
     pub frames: Vec<Frame>,
     /// Calls that wait until the thread is free, each with its command.
@@ -71,7 +84,7 @@ pub(crate) struct Running {
     pub callback: Callback,
     pub partitions: Vec<TopicPartition>,
     /// It returns then; absent while it commits.
-    until: Option<Time>,
+    pub until: Option<Time>,
 }
 
 /// Records that the application works on.
@@ -83,10 +96,32 @@ pub(crate) struct Work {
     pub parts: Vec<(TopicPartition, u64, u64, u64)>,
 }
 
-impl Thread {
-    pub fn new(plan: &ConsumerPlan) -> Thread {
-        let is_producing = plan.pipeline.is_some();
-        Thread { processing: plan.processing, errors_left: plan.keep_on_error, is_producing, ..Thread::default() }
+impl ApplicationThread {
+    pub fn new(plan: &Rc<ConsumerPlan>) -> ApplicationThread {
+        ApplicationThread {
+            plan: Rc::clone(plan),
+            has_poll_loop: plan.is_consumer(),
+            is_paused: false,
+            failures: VecDeque::new(),
+            error: None,
+            library: MainThread::default(),
+            frames: Vec::new(),
+            calls: VecDeque::new(),
+            callbacks: VecDeque::new(),
+            is_polling: false,
+            work: None,
+            is_producing: plan.pipeline.is_some(),
+            inputs: Vec::new(),
+            has_started: false,
+            rests_until: Time::ZERO,
+            is_idle: false,
+            slow: Vec::new(),
+            processing: plan.processing,
+            errors_left: plan.keep_on_error,
+            polled: Time::ZERO,
+            was_frozen: false,
+            is_closed: false,
+        }
     }
 
     /// When it goes on by itself.
@@ -99,135 +134,55 @@ impl Thread {
         let work = self.work.as_ref().map(|work| work.until);
         [frame, work, Some(self.rests_until)].into_iter().flatten().filter(|at| *at > now).min()
     }
-}
 
-impl Reader {
-    /// Whether the application is in `poll`, and not in a callback.
-    pub(super) fn is_in_poll(&self, now: Time) -> bool {
-        let thread = &self.inner().thread;
-        let is_busy = thread.work.is_some() || thread.rests_until > now || thread.is_idle || self.is_paused;
-        thread.frames.is_empty() && (thread.is_polling || !(is_busy || thread.is_producing))
+    /// Keeps records of the present `poll` for the application's producer.
+    /// Simplified: a consume-transform-produce application writes nothing for preloaded filler records.
+    pub fn keep_for_output(&mut self, partition: &TopicPartition, records: &[(u64, Rc<Record>)]) {
+        if self.plan.pipeline.is_some() {
+            let input = |(offset, record): &(u64, Rc<Record>)| Input {
+                partition: partition.clone(),
+                offset: *offset,
+                record: Rc::clone(record),
+            };
+            self.inputs.extend(records.iter().map(input));
+        }
     }
 
-    /// Whether some thread looks at the network, so that answers are taken.
-    pub(super) fn is_network_polled(&self, now: Time) -> bool {
-        let waits = matches!(self.inner().thread.frames.last(), Some(Frame::Commit(_) | Frame::Leave(_)));
-        waits || self.is_in_poll(now) || self.membership_polls_network()
+    /// Whether its records count as processed only once a transaction is committed.
+    pub fn writes_in_transactions(&self) -> bool {
+        self.plan.pipeline.as_ref().is_some_and(|pipeline| pipeline.is_transactional())
+    }
+
+    /// Whether the application is in `poll`, and not in a callback.
+    pub fn is_in_poll(&self, now: Time) -> bool {
+        let is_busy = self.work.is_some() || self.rests_until > now || self.is_idle || self.is_paused;
+        self.frames.is_empty() && (self.is_polling || !(is_busy || self.is_producing))
     }
 
     /// The application leaves `poll` for something else.
-    pub(crate) fn leave_poll(&mut self, now: Time) {
+    pub fn leave_poll(&mut self, now: Time) {
         if self.is_in_poll(now) {
-            self.inner_mut().thread.polled = now;
-        }
-    }
-
-    /// Runs the thread until it waits for something.
-    pub(super) fn advance(&mut self, outbox: &mut Outbox) {
-        while !self.inner().thread.is_closed {
-            if self.is_network_polled(outbox.now()) {
-                self.take_inbox(outbox);
-            }
-            let goes = self.step(outbox);
-            let thread = &self.inner().thread;
-            let is_called_back = matches!(thread.frames.last(), Some(Frame::Callback(_) | Frame::Commit(_)));
-            if !is_called_back && thread.callbacks.is_empty() {
-                self.tell_assignment(outbox);
-            }
-            if !goes {
-                return;
-            }
-        }
-    }
-
-    /// Whether it got on.
-    fn step(&mut self, outbox: &mut Outbox) -> bool {
-        // Callbacks run in `poll`, `unsubscribe` and `close`, one after the other.
-        let is_leaving = matches!(self.inner().thread.frames.last(), Some(Frame::Leave(_)));
-        let thread = &self.inner().thread;
-        let may_call = is_leaving || (thread.is_polling && thread.frames.is_empty());
-        if may_call && self.is_librdkafka() && matches!(thread.callbacks.front(), Some((Callback::Assigned, _))) {
-            // librdkafka has given partitions up once their commit is answered, and only then tells of new ones.
-            if self.inner().commits.has_auto() {
-                return false;
-            }
-            self.return_commits(outbox);
-        }
-        if may_call && let Some((callback, partitions)) = self.inner_mut().thread.callbacks.pop_front() {
-            self.start_callback(callback, partitions, outbox);
-            return true;
-        }
-        match self.inner_mut().thread.frames.pop() {
-            Some(Frame::Callback(running)) => self.step_callback(running, outbox),
-            Some(Frame::Commit(commit)) => self.step_commit(commit, outbox),
-            Some(Frame::Leave(leaving)) => self.step_leaving(leaving, outbox),
-            None => self.step_application(outbox),
+            self.polled = now;
         }
     }
 
     /// Asks for a callback; `called_back` tells when it has returned.
-    pub(super) fn call_back(&mut self, callback: Callback, partitions: Vec<TopicPartition>) {
-        self.inner_mut().thread.callbacks.push_back((callback, partitions));
+    pub fn call_back(&mut self, callback: Callback, partitions: Vec<TopicPartition>) {
+        self.callbacks.push_back((callback, partitions));
     }
 
     /// Whether callbacks are to run first.
-    pub(super) fn has_callbacks(&self) -> bool {
-        !self.inner().thread.callbacks.is_empty()
-    }
-
-    fn start_callback(&mut self, asked: Callback, partitions: Vec<TopicPartition>, outbox: &mut Outbox) {
-        let is_missing = asked == Callback::Lost && self.plan.listener.has_no_lost;
-        let callback = if is_missing { Callback::Revoked } else { asked };
-        self.leave_poll(outbox.now());
-        self.calls_back(outbox);
-        self.tell(
-            GroupEvent::CallbackStarted {
-                consumer: self.name(),
-                callback,
-                partitions: partitions.clone(),
-                generation: self.told_generation(),
-                owned: self.owned(),
-                is_librdkafka: self.is_librdkafka(),
-            },
-            outbox,
-        );
-        let listener = &self.plan.listener;
-        let commit = match callback {
-            Callback::Revoked if listener.commit_in_revoked => Some(CommitKind::InRevoked),
-            Callback::Lost if listener.commit_in_lost => Some(CommitKind::InLost),
-            _ => None,
-        };
-        let frames = &mut self.inner_mut().thread.frames;
-        frames.push(Frame::Callback(Running { callback, partitions, until: None }));
-        if let Some(how) = commit {
-            let offsets = self.committed_in_callback();
-            self.commit_sync(offsets, how, None, outbox);
-        }
-    }
-
-    fn step_callback(&mut self, mut running: Running, outbox: &mut Outbox) -> bool {
-        let now = outbox.now();
-        let until = running.until.unwrap_or_else(|| now + self.callback_time(&running));
-        if until > now {
-            let is_new = running.until.is_none();
-            running.until = Some(until);
-            self.inner_mut().thread.frames.push(Frame::Callback(running));
-            return is_new;
-        }
-        self.follow_callback(&running, outbox);
-        let (consumer, callback, is_librdkafka) = (self.name(), running.callback, self.is_librdkafka());
-        self.tell(GroupEvent::CallbackReturned { consumer, callback, is_librdkafka }, outbox);
-        self.called_back(running.callback, &running.partitions, outbox);
-        true
+    pub fn has_callbacks(&self) -> bool {
+        !self.callbacks.is_empty()
     }
 
     /// How long a callback takes besides its commit.
-    fn callback_time(&mut self, running: &Running) -> Duration {
+    pub fn callback_time(&mut self, running: &Running) -> Duration {
         let reload = match (running.callback, self.plan.listener.reload) {
             (Callback::Assigned, Some(reload)) => Duration(reload.0 * running.partitions.len() as u64),
             _ => Duration::ZERO,
         };
-        let slow = &mut self.inner_mut().thread.slow;
+        let slow = &mut self.slow;
         let found = slow.iter().position(|(callback, _)| *callback == running.callback);
         let slow = match found {
             Some(index) if !running.partitions.is_empty() => slow.remove(index).1,
@@ -236,87 +191,25 @@ impl Reader {
         Duration(reload.0 + slow.0)
     }
 
-    fn step_application(&mut self, outbox: &mut Outbox) -> bool {
-        let now = outbox.now();
-        if !self.inner().thread.is_polling {
-            let thread = &self.inner().thread;
-            if thread.is_producing || thread.work.as_ref().is_some_and(|work| work.until > now) {
-                return false;
-            }
-            self.finish_work(now, outbox);
-            if let Some((call, command)) = self.inner_mut().thread.calls.pop_front() {
-                self.leave_poll(now);
-                self.begin(call, command, outbox);
-                return true;
-            }
-            if !self.is_in_poll(now) {
-                return false;
-            }
-        }
-        let thread = &mut self.inner_mut().thread;
-        thread.is_polling = true;
-        thread.was_frozen = false;
-        // Also a `poll` that has records at hand looks at the network.
-        self.take_inbox(outbox);
-        let polled = self.poll_once(outbox);
-        if self.has_callbacks() && polled.is_ok() {
-            return true;
-        }
-        let thread = &mut self.inner_mut().thread;
-        thread.is_polling = false;
-        match polled {
-            Ok(parts) if parts.is_empty() => !thread.calls.is_empty(),
-            Ok(parts) => {
-                thread.polled = now;
-                self.start_work(parts, outbox);
-                true
-            }
-            Err(error) => {
-                thread.polled = now;
-                self.poll_failed(error, outbox);
-                true
-            }
-        }
-    }
-
-    /// `poll` threw: the application polls again after a while, or closes the consumer.
-    fn poll_failed(&mut self, error: KafkaError, outbox: &mut Outbox) {
-        let (consumer, is_librdkafka) = (self.name(), self.is_librdkafka());
-        self.tell(GroupEvent::PollFailed { consumer, error: error.clone().into(), is_librdkafka }, outbox);
-        if self.is_librdkafka() {
-            // An error is returned like a message; the application goes on.
-            return;
-        }
-        let thread = &mut self.inner_mut().thread;
-        if thread.errors_left > 0 {
-            thread.errors_left -= 1;
-            thread.rests_until = outbox.now() + REST;
-        } else {
-            self.error = Some(error);
-            self.close(Default::default(), None, outbox);
-        }
-    }
-
     /// The application works on what it got; without working time that takes none.
-    fn start_work(&mut self, parts: Vec<(TopicPartition, u64, u64, u64)>, outbox: &mut Outbox) {
+    pub fn start_work(&mut self, parts: Vec<(TopicPartition, u64, u64, u64)>, outbox: &mut Outbox) {
         let now = outbox.now();
         let count: u64 = parts.iter().map(|(.., count)| count).sum();
         let is_pipeline = self.plan.pipeline.is_some();
-        let thread = &mut self.inner_mut().thread;
-        thread.is_producing = is_pipeline;
-        let until = now + Duration(thread.processing.0.saturating_mul(count));
-        thread.work = Some(Work { started: now, until, parts });
+        self.is_producing = is_pipeline;
+        let until = now + Duration(self.processing.0.saturating_mul(count));
+        self.work = Some(Work { started: now, until, parts });
     }
 
     /// What the application has worked on by now counts as processed by the group.
-    pub(super) fn finish_work(&mut self, now: Time, outbox: &mut Outbox) {
-        let Some(work) = self.inner_mut().thread.work.take() else { return };
-        if self.inner().thread.is_producing && self.writes_in_transactions() {
+    pub fn finish_work(&mut self, now: Time, outbox: &mut Outbox) {
+        let Some(work) = self.work.take() else { return };
+        if self.is_producing && self.writes_in_transactions() {
             // The process has died before its transaction was committed.
             return;
         }
         let Some(group) = self.plan.settings.member.group.clone() else { return };
-        let each = self.inner().thread.processing.0;
+        let each = self.processing.0;
         let mut done = if work.until <= now { u64::MAX } else { now.since(work.started).0 / each.max(1) };
         for (partition, first, end, count) in work.parts {
             let until = if done >= count { end } else { first + done };
@@ -324,4 +217,45 @@ impl Reader {
             done = done.saturating_sub(count);
         }
     }
+
+    /// Waits before the next `poll`. Returns false if the application tolerates no more exceptions.
+    pub fn rest_after_error(&mut self, now: Time) -> bool {
+        let goes_on = self.errors_left > 0;
+        if goes_on {
+            self.errors_left -= 1;
+            self.rests_until = now + REST;
+        }
+        goes_on
+    }
+
+    /// Whether `close` runs.
+    pub fn is_closing(&self) -> bool {
+        let is_close = |frame: &Frame| matches!(frame, Frame::Leave(leaving) if leaving.is_close);
+        self.frames.iter().any(is_close)
+    }
+
+    /// Whether `unsubscribe` or `close` runs.
+    pub fn is_leaving(&self) -> bool {
+        self.frames.iter().any(|frame| matches!(frame, Frame::Leave(_)))
+    }
+
+    /// Whether a callback runs or waits to run.
+    pub fn is_called_back(&self) -> bool {
+        self.has_callbacks() || self.frames.iter().any(|frame| matches!(frame, Frame::Callback(_)))
+    }
+
+    /// When `max.poll.interval.ms` is over; nothing while the application is in `poll`.
+    pub fn poll_deadline(&self, now: Time) -> Option<Time> {
+        let is_away = self.was_frozen || !self.is_in_poll(now);
+        is_away.then(|| self.polled + self.plan.settings.member.poll_interval_max)
+    }
+
+    pub fn is_poll_late(&self, now: Time) -> bool {
+        self.poll_deadline(now).is_some_and(|deadline| deadline <= now)
+    }
+}
+
+/// Emits an event about the consumer as a member of its group.
+pub(super) fn emit(event: GroupEvent, outbox: &mut Outbox) {
+    outbox.emit(EventKind::Group(event));
 }

@@ -1,29 +1,31 @@
-//! A membership as plain values.
+//! Snapshots of a consumer and its membership.
+
+use std::rc::Rc;
 
 use protocol::group::Callback;
 use protocol::ids::TopicPartition;
-use protocol::snapshot::MembershipSnapshot;
+use protocol::snapshot::{ConsumerSnapshot, MembershipSnapshot, PositionSnapshot};
 
-use super::Reader;
+use super::Consumer;
+use super::fetcher::collector::CompletedFetch;
 use super::membership::Membership;
 use super::thread::Frame;
 use crate::consumer_call::Topics;
 
-impl Reader {
+impl Consumer {
     /// The membership, if there is a group or an application.
-    pub(crate) fn membership_snapshot(&self) -> Option<MembershipSnapshot> {
-        let consumer = self.consumer.as_ref()?;
+    pub(super) fn membership_snapshot(&self) -> Option<MembershipSnapshot> {
         let member = &self.plan.settings.member;
         let group = member.group.clone()?;
-        let (member_id, generation, heartbeat_due) = match &consumer.membership {
+        let (member_id, generation, heartbeat_due) = match &self.membership {
             Membership::Classic(classic) => classic.view(),
-            Membership::Consumer(network) => {
-                let member = network.member();
+            Membership::Consumer(background) => {
+                let member = background.member();
                 (member.id().clone(), member.generation(), member.heartbeat_due())
             }
             Membership::None => ("".into(), -1, None),
         };
-        let callback = consumer.thread.frames.iter().rev().find_map(|frame| match frame {
+        let callback = self.thread.frames.iter().rev().find_map(|frame| match frame {
             Frame::Callback(running) => Some((running.callback, running.partitions.clone())),
             _ => None,
         });
@@ -31,33 +33,67 @@ impl Reader {
         let assigning = callback.as_ref().filter(|callback| is_new(callback)).map(|callback| &callback.1);
         let is_held = |partition: &TopicPartition| assigning.is_some_and(|new| new.contains(partition));
         let held = self
+            .subscriptions
             .partitions
             .iter()
-            .filter(|(partition, reading)| reading.is_held || reading.is_stopped || is_held(partition));
-        let paused = self.partitions.iter().filter(|(_, reading)| reading.is_paused);
-        let topics = match &consumer.subscription {
+            .filter(|(partition, state)| state.is_held || state.is_stopped || is_held(partition));
+        let paused = self.subscriptions.partitions.iter().filter(|(_, state)| state.is_paused);
+        let topics = match &self.subscriptions.subscription {
             Some(Topics::Named(names)) => names.clone(),
-            _ => consumer.topics.iter().cloned().collect(),
+            _ => self.subscriptions.topics.iter().cloned().collect(),
         };
         Some(MembershipSnapshot {
             group,
-            is_librdkafka: self.is_librdkafka(),
+            is_librdkafka: self.plan.is_librdkafka(),
             protocol: member.protocol,
             member: member_id,
             instance: member.instance.clone(),
-            state: self.member_state(),
+            state: self.membership.state(&self.subscriptions),
             generation,
-            owned: self.owned(),
+            owned: self.subscriptions.owned(),
             paused: paused.map(|(partition, _)| partition.clone()).collect(),
             held: held.map(|(partition, _)| partition.clone()).collect(),
             topics,
             callback,
-            buffered_count: consumer.buffer.iter().map(super::Completed::count).sum(),
-            busy_until: consumer.thread.work.as_ref().map(|work| work.until),
+            buffered_count: self.subscriptions.buffer.iter().map(CompletedFetch::count).sum(),
+            busy_until: self.thread.work.as_ref().map(|work| work.until),
             heartbeat_due,
-            committed: consumer.commits.known.iter().map(|(partition, offset)| (partition.clone(), *offset)).collect(),
-            repeated_count: consumer.repeated_count,
-            is_closed: consumer.thread.is_closed,
+            committed: self
+                .coordinator
+                .commits
+                .known
+                .iter()
+                .map(|(partition, offset)| (partition.clone(), *offset))
+                .collect(),
+            repeated_count: self.fetcher.repeated_count,
+            is_closed: self.thread.is_closed,
         })
+    }
+
+    /// The consumer as plain values.
+    pub fn snapshot(&self) -> ConsumerSnapshot {
+        let positions = self.subscriptions.partitions.iter().map(|(partition, state)| PositionSnapshot {
+            topic: Rc::clone(&partition.topic),
+            partition: partition.partition,
+            position: state.position.unwrap_or(0),
+            read_from: match state.preferred {
+                Some((follower, _)) => Some(follower),
+                None => self.client.metadata.leader(&partition.topic, partition.partition),
+            },
+        });
+        ConsumerSnapshot {
+            name: Rc::clone(&self.plan.name),
+            rack: self.plan.settings.rack.clone(),
+            is_paused: self.thread.is_paused,
+            process: self.process,
+            error: self.thread.error.clone(),
+            read_bytes: self.fetcher.read_bytes,
+            positions: positions.collect(),
+            read_count: self.fetcher.read_count,
+            is_read_committed: self.plan.settings.is_committed_only,
+            skipped_count: self.fetcher.skipped_count,
+            recent: self.fetcher.recent.iter().cloned().collect(),
+            membership: self.membership_snapshot(),
+        }
     }
 }

@@ -2,6 +2,9 @@
 //!
 //! Follows `BufferPool` of Kafka 4.3.1. What is written into the buffers is the accumulator's business; here
 //! is only how much of `buffer.memory` is taken.
+//!
+//! The pool hands out whole buffers, first come, first served. How many records fit into `buffer.memory` follows from
+//! that and from how full the batches are; no formula computes it.
 
 use std::collections::VecDeque;
 

@@ -17,7 +17,7 @@ use runtime::outbox::Outbox;
 
 use super::ShareConsumer;
 use crate::connections::Backoff;
-use crate::consumer::consumer_protocol::Step;
+use crate::consumer_protocol::Step;
 use crate::coordinator::is_fatal;
 
 impl ShareConsumer {
@@ -118,7 +118,7 @@ impl ShareConsumer {
         if let Some((_, broker, _)) = self.heartbeat.take_if(|sent| sent.0 == request) {
             self.connections.answered(broker);
             self.coordinator.failures = 0;
-            self.member.answered(request, result, outbox.now());
+            self.member.handle_response(request, result, outbox.now());
             self.take_steps(outbox);
         }
     }

@@ -16,7 +16,7 @@ use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
 use super::{RETRY, ShareConsumer};
-use crate::consumer::reader::REQUEST_TIMEOUT;
+use crate::connections::REQUEST_TIMEOUT;
 
 /// The epoch that ends a session.
 const FINAL_EPOCH: i32 = -1;

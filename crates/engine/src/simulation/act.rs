@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
+use clients::consumer::Consumer;
 use clients::consumer::plan::ConsumerPlan;
-use clients::consumer::reader::Reader;
 use clients::producer::Producer;
 use clients::producer::calls::Calling;
 use clients::producer::plan::ProducerPlan;
@@ -60,7 +60,7 @@ impl Simulation {
             Act::Admin(request) => self.admin.request(request, number, &mut outbox),
             Act::Raw(request) => self.admin.raw_request(request, number, &mut outbox),
             Act::Group(asked) => self.admin.group_request(asked, number, &mut outbox),
-            Act::Consume(consumer, call) => self.readers[consumer as usize].call(call, number, &mut outbox),
+            Act::Consume(consumer, call) => self.consumers[consumer as usize].call(call, number, &mut outbox),
             Act::Call(producer, calling) => {
                 let producer = &mut self.producers[producer as usize];
                 if producer.call_librdkafka(&calling, Some(number), command.timeout_ms(), &mut outbox) {
@@ -118,13 +118,13 @@ impl Simulation {
             }
             Act::FetchOnce(number) => self.brokers[number as usize].fetch_once(&mut outbox),
             Act::ReleaseFetches(number) => self.brokers[number as usize].release_fetches(&mut outbox),
-            Act::Seek(reader, partition, offset) => {
-                self.readers[reader as usize].seek(&partition, offset, &mut outbox);
+            Act::Seek(consumer, partition, offset) => {
+                self.consumers[consumer as usize].seek(&partition, offset, &mut outbox);
             }
             Act::StopShare(share) => self.shares[share as usize].stop_poll(&mut outbox),
             Act::ResumeShare(share) => self.shares[share as usize].resume_poll(&mut outbox),
-            Act::StopPoll(reader) => self.readers[reader as usize].stop_poll(self.moment.time),
-            Act::ResumePoll(reader) => self.readers[reader as usize].resume_poll(&mut outbox),
+            Act::StopPoll(consumer) => self.consumers[consumer as usize].stop_poll(self.moment.time),
+            Act::ResumePoll(consumer) => self.consumers[consumer as usize].resume_poll(&mut outbox),
             Act::RollSegment(partition) => self.on_replicas(&partition, trace, |broker, partition, outbox| {
                 broker.roll_segment(partition, outbox);
             }),
@@ -173,8 +173,8 @@ impl Simulation {
     /// Adds a consumer that starts at this instant.
     pub(super) fn add_consumer(&mut self, plan: Rc<ConsumerPlan>) {
         self.add_pipeline(&plan);
-        let number = self.readers.len() as u32;
-        self.readers.push(Reader::new(number, (*plan).clone(), &self.bootstrap));
+        let number = self.consumers.len() as u32;
+        self.consumers.push(Consumer::new(number, (*plan).clone(), &self.bootstrap));
         let start = self.moment.time + plan.start;
         self.runtime.start(start, Target::Consumer(number));
     }

@@ -34,14 +34,14 @@ impl Simulation {
             Command::Crash { client } => (client, ProcessFault::Crash),
             other => unreachable!("{other:?} is not for a client's process"),
         };
-        let target = match (self.find_producer(name), self.find_reader(name), self.find_share(name)) {
+        let target = match (self.find_producer(name), self.find_consumer(name), self.find_share(name)) {
             (Some(producer), ..) => Target::Producer(producer),
             (None, _, Some(share)) => Target::Share(share),
-            (None, Some(reader), None) => Target::Consumer(reader),
+            (None, Some(consumer), None) => Target::Consumer(consumer),
             (None, None, None) => {
                 let producers = self.producers.iter().map(|producer| &*producer.plan.name);
                 let names: Vec<&str> =
-                    producers.chain(self.newest_readers().map(|reader| &*reader.plan.name)).collect();
+                    producers.chain(self.newest_consumers().map(|consumer| &*consumer.plan.name)).collect();
                 let text = format!("There is no producer or consumer \"{name}\".");
                 return Err(InputError::new("command.unknown_client", text).at("client").hint(known(&names)));
             }
@@ -71,7 +71,7 @@ impl Simulation {
     fn client_process(&self, target: Target) -> ClientProcess {
         match target {
             Target::Producer(number) => self.producers[number as usize].process,
-            Target::Consumer(number) => self.readers[number as usize].process,
+            Target::Consumer(number) => self.consumers[number as usize].process,
             Target::Share(number) => self.shares[number as usize].process,
             _ => ClientProcess::Running,
         }
@@ -79,7 +79,7 @@ impl Simulation {
 
     fn client_node(&self, target: Target) -> NodeId {
         match target {
-            Target::Consumer(number) => self.readers[number as usize].node(),
+            Target::Consumer(number) => self.consumers[number as usize].node(),
             Target::Share(number) => self.shares[number as usize].node(),
             Target::Producer(number) => self.producers[number as usize].node(),
             other => unreachable!("{other:?} is no client"),
@@ -137,7 +137,7 @@ impl Simulation {
         let mut outbox = self.runtime.open(self.moment, trace);
         outbox.emit_cause(EventKind::Transaction(event));
         match target {
-            Target::Consumer(number) => self.readers[number as usize].set_process(process, &mut outbox),
+            Target::Consumer(number) => self.consumers[number as usize].set_process(process, &mut outbox),
             Target::Share(number) => self.shares[number as usize].set_process(process, &mut outbox),
             Target::Producer(number) if fault == ProcessFault::Crash => {
                 self.producers[number as usize].crash(&mut outbox);

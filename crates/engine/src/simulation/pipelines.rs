@@ -29,16 +29,16 @@ impl Simulation {
         ));
         self.report_cut_links();
         self.runtime.start(self.moment.time + consumer.start, Target::Producer(producer));
-        self.pipelines.push(Pipeline::new(self.readers.len() as u32, producer, plan.clone()));
+        self.pipelines.push(Pipeline::new(self.consumers.len() as u32, producer, plan.clone()));
     }
 
     /// Lets every application react to what its clients have just handled.
     #[inline]
     pub(super) fn run_pipelines(&mut self, trace: &mut Vec<Event>) {
         for pipeline in &mut self.pipelines {
-            let reader = &mut self.readers[pipeline.consumer as usize];
+            let consumer = &mut self.consumers[pipeline.consumer as usize];
             let producer = &mut self.producers[pipeline.producer as usize];
-            pipeline.run(reader, producer, &mut self.runtime.open(self.moment, trace));
+            pipeline.run(consumer, producer, &mut self.runtime.open(self.moment, trace));
         }
     }
 
@@ -79,7 +79,7 @@ impl Simulation {
         };
         let Some(pipeline) = producer.and_then(|producer| self.pipeline_of(producer)) else { return Ok(act) };
         let producer = &self.producers[pipeline.producer as usize].plan.name;
-        let consumer = &self.readers[pipeline.consumer as usize].plan.name;
+        let consumer = &self.consumers[pipeline.consumer as usize].plan.name;
         let text = format!("The producer \"{producer}\" belongs to the application of consumer \"{consumer}\".");
         let hint = "Close or restart that consumer, or use another producer.";
         Err(InputError::new("command.owned_producer", text).at(path).hint(hint))

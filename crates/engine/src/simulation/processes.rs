@@ -214,10 +214,10 @@ impl Simulation {
         let node = NodeId::Broker { id };
         self.withdraw_fetches(id);
         let clients = (0..).zip(&self.producers).map(|(number, it)| (Target::Producer(number), it.node()));
-        let readers = (0..).zip(&self.readers).map(|(number, it)| (Target::Consumer(number), it.node()));
+        let consumers = (0..).zip(&self.consumers).map(|(number, it)| (Target::Consumer(number), it.node()));
         let shares = (0..).zip(&self.shares).map(|(number, it)| (Target::Share(number), it.node()));
         let ends: Vec<_> = clients
-            .chain(readers)
+            .chain(consumers)
             .chain(shares)
             .filter(|(_, other)| !self.runtime.links.is_cut(&node, other))
             .collect();
@@ -246,23 +246,24 @@ impl Simulation {
         waiting.into_iter().for_each(|target| outbox.wake(target, at, Timer::Disconnected { broker: id }));
     }
 
-    /// A broker does not answer readers any more, or does again: all, or the one at the other end of a link.
-    pub(super) fn silence(&mut self, broker: &NodeId, reader: Option<&NodeId>, begins: bool, trace: &mut Vec<Event>) {
+    /// A broker does not answer consumers any more, or does again: all, or the one at the other end of a link.
+    pub(super) fn silence(&mut self, broker: &NodeId, consumer: Option<&NodeId>, begins: bool, trace: &mut Vec<Event>) {
         let NodeId::Broker { id } = *broker else { return };
         let mut outbox = self.runtime.open(self.moment, trace);
-        for other in self.readers.iter_mut().filter(|other| reader.is_none_or(|reader| other.node() == *reader)) {
+        for other in self.consumers.iter_mut().filter(|other| consumer.is_none_or(|consumer| other.node() == *consumer))
+        {
             if begins {
-                other.answers_stopped(id, &mut outbox);
+                other.responses_stopped(id, &mut outbox);
             } else {
                 // A cut link has swallowed what was on its way.
-                other.answers_resumed(id, reader.is_none());
+                other.responses_resumed(id, consumer.is_none());
             }
         }
-        for other in self.shares.iter_mut().filter(|other| reader.is_none_or(|reader| other.node() == *reader)) {
+        for other in self.shares.iter_mut().filter(|other| consumer.is_none_or(|consumer| other.node() == *consumer)) {
             if begins {
-                other.answers_stopped(id, &mut outbox);
+                other.responses_stopped(id, &mut outbox);
             } else {
-                other.answers_resumed(id, reader.is_none());
+                other.responses_resumed(id, consumer.is_none());
             }
         }
     }

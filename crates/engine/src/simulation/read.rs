@@ -8,7 +8,7 @@ use std::rc::Rc;
 use broker::replica::Replica;
 use broker::share::share_partitions;
 use broker::{Broker, coordination as coordinator};
-use clients::consumer::reader::Reader;
+use clients::consumer::Consumer;
 use clients::producer::Producer;
 use clients::share_consumer::ShareConsumer;
 use protocol::ids::{Name, Target, TopicPartition};
@@ -51,7 +51,7 @@ impl Simulation {
             brokers: (0..).zip(&self.brokers).map(|(number, broker)| self.broker(number, broker)).collect(),
             topics: topics.into_iter().map(|(name, topic)| self.topic(name, topic, records_max)).collect(),
             producers: self.newest_producers().map(|each| producer(each, self.moment.time)).collect(),
-            consumers: self.newest_readers().map(Reader::snapshot).collect(),
+            consumers: self.newest_consumers().map(Consumer::snapshot).collect(),
             controller: self.controller.host(),
             links: self.runtime.links.iter().map(link).collect(),
             broker_defaults: (*image.broker_defaults).clone(),
@@ -82,13 +82,13 @@ impl Simulation {
     }
 
     /// The same of consumers.
-    pub(super) fn newest_readers(&self) -> impl Iterator<Item = &Reader> {
-        let is_first = |(number, reader): &(usize, &Reader)| {
-            self.readers[..*number].iter().all(|other| other.plan.name != reader.plan.name)
+    pub(super) fn newest_consumers(&self) -> impl Iterator<Item = &Consumer> {
+        let is_first = |(number, consumer): &(usize, &Consumer)| {
+            self.consumers[..*number].iter().all(|other| other.plan.name != consumer.plan.name)
         };
         let newest =
-            |(_, first): (usize, &Reader)| self.readers.iter().rfind(|other| other.plan.name == first.plan.name);
-        self.readers.iter().enumerate().filter(is_first).filter_map(newest)
+            |(_, first): (usize, &Consumer)| self.consumers.iter().rfind(|other| other.plan.name == first.plan.name);
+        self.consumers.iter().enumerate().filter(is_first).filter_map(newest)
     }
 
     fn broker(&self, number: usize, broker: &Broker) -> BrokerSnapshot {

@@ -225,17 +225,17 @@ impl Simulation {
             Command::RollSegment { topic, partition } => Act::RollSegment(self.named_partition(topic, *partition)?),
             Command::CleanLog { topic, partition } => Act::CleanLog(self.named_partition(topic, *partition)?),
             Command::Seek { consumer, topic, partition, offset } => {
-                let reader = self.reader(consumer)?;
-                if self.readers[reader as usize].is_consumer() {
+                let consumer = self.consumer(consumer)?;
+                if self.consumers[consumer as usize].has_poll_loop() {
                     let partition = TopicPartition { topic: topic.as_str().into(), partition: *partition };
-                    return Ok(Act::Consume(reader, ConsumerCall::Seek(partition, *offset)));
+                    return Ok(Act::Consume(consumer, ConsumerCall::Seek(partition, *offset)));
                 }
                 let partition = self.named_partition(topic, *partition)?;
-                if !self.readers[reader as usize].is_assigned(&partition) {
+                if !self.consumers[consumer as usize].is_assigned(&partition) {
                     let text = format!("The consumer \"{consumer}\" is not assigned to partition {partition}.");
                     return Err(InputError::new("command.not_assigned", text).at("partition"));
                 }
-                Act::Seek(reader, partition, *offset)
+                Act::Seek(consumer, partition, *offset)
             }
             Command::StopPoll { consumer } if self.is_polled(consumer) => {
                 Act::SetPolling(self.polled(consumer)?, false)
@@ -245,11 +245,11 @@ impl Simulation {
             }
             Command::StopPoll { consumer } => match self.find_share(consumer) {
                 Some(share) => Act::StopShare(share),
-                None => Act::StopPoll(self.reader(consumer)?),
+                None => Act::StopPoll(self.consumer(consumer)?),
             },
             Command::ResumePoll { consumer } => match self.find_share(consumer) {
                 Some(share) => Act::ResumeShare(share),
-                None => Act::ResumePoll(self.reader(consumer)?),
+                None => Act::ResumePoll(self.consumer(consumer)?),
             },
             other => {
                 let text = format!("{other:?} is not simulated yet.");
@@ -323,9 +323,9 @@ impl Simulation {
         Ok(number)
     }
 
-    pub(super) fn reader(&self, name: &str) -> Result<u32, InputError> {
-        self.find_reader(name).ok_or_else(|| {
-            let names: Vec<&str> = self.newest_readers().map(|reader| &*reader.plan.name).collect();
+    pub(super) fn consumer(&self, name: &str) -> Result<u32, InputError> {
+        self.find_consumer(name).ok_or_else(|| {
+            let names: Vec<&str> = self.newest_consumers().map(|consumer| &*consumer.plan.name).collect();
             let text = format!("There is no consumer named \"{name}\".");
             InputError::new("command.unknown_consumer", text).at("consumer").hint(known(&names))
         })
@@ -394,7 +394,7 @@ impl Simulation {
         Ok(Act::SetLink(one, other, state))
     }
 
-    /// The node of that name: `controller`, `broker-1`, a producer or a reader.
+    /// The node of that name: `controller`, `broker-1`, a producer or a consumer.
     fn end(&self, name: &str, path: &str) -> Result<End, InputError> {
         if name == "controller" {
             return Ok(End { node: NodeId::Controller, broker: None });
@@ -406,8 +406,8 @@ impl Simulation {
         if let Some(number) = self.find_producer(name) {
             return Ok(End { node: self.producers[number as usize].node(), broker: None });
         }
-        if let Some(number) = self.find_reader(name) {
-            return Ok(End { node: self.readers[number as usize].node(), broker: None });
+        if let Some(number) = self.find_consumer(name) {
+            return Ok(End { node: self.consumers[number as usize].node(), broker: None });
         }
         if let Some(number) = self.find_share(name) {
             return Ok(End { node: self.shares[number as usize].node(), broker: None });

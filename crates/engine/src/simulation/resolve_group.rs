@@ -20,13 +20,13 @@ use super::resolve::Act;
 impl Simulation {
     /// A consumer that is to start. One of its name must have ended. What Kafka's constructor throws is data.
     pub(super) fn resolve_consumer(&self, spec: &ConsumerSpec) -> Result<Act, InputError> {
-        let before = self.find_reader(&spec.name).map(|number| &self.readers[number as usize]);
+        let before = self.find_consumer(&spec.name).map(|number| &self.consumers[number as usize]);
         let share = self.find_share(&spec.name).map(|number| &self.shares[number as usize]);
-        if share.is_some_and(|share| !share.has_ended()) || before.is_some_and(|reader| !reader.has_ended()) {
+        if share.is_some_and(|share| !share.has_ended()) || before.is_some_and(|consumer| !consumer.has_ended()) {
             let text = format!("A consumer named \"{}\" is already running.", spec.name);
             return Err(InputError::new("command.consumer_state", text).at("name").hint("Close it first."));
         }
-        if self.readers.len() >= CONSUMERS_MAX as usize {
+        if self.consumers.len() >= CONSUMERS_MAX as usize {
             let text = format!("A run is limited to {CONSUMERS_MAX} consumer instances.");
             return Err(InputError::new("command.too_many", text).at("name"));
         }
@@ -41,8 +41,8 @@ impl Simulation {
     }
 
     /// The newest consumer of that name.
-    pub(super) fn find_reader(&self, name: &str) -> Option<u32> {
-        self.readers.iter().rposition(|reader| *reader.plan.name == *name).map(|number| number as u32)
+    pub(super) fn find_consumer(&self, name: &str) -> Option<u32> {
+        self.consumers.iter().rposition(|consumer| *consumer.plan.name == *name).map(|number| number as u32)
     }
 
     /// Resolves a command for a consumer or a group.
@@ -73,7 +73,7 @@ impl Simulation {
             Command::SetProcessing { consumer, time } => (consumer, ConsumerCall::SetProcessing(*time)),
             other => return resolve_admin(other).map(Act::Group),
         };
-        Ok(Act::Consume(self.reader(name)?, call))
+        Ok(Act::Consume(self.consumer(name)?, call))
     }
 }
 

@@ -47,8 +47,8 @@ impl Simulation {
     /// A share consumer that is to start. One of its name must have ended. What Kafka's constructor throws is data.
     pub(super) fn resolve_share_consumer(&self, spec: &ShareConsumerSpec) -> Result<Act, InputError> {
         let before = self.find_share(&spec.name).map(|number| &self.shares[number as usize]);
-        let reader = self.find_reader(&spec.name).map(|number| &self.readers[number as usize]);
-        if before.is_some_and(|share| !share.has_ended()) || reader.is_some_and(|reader| !reader.has_ended()) {
+        let consumer = self.find_consumer(&spec.name).map(|number| &self.consumers[number as usize]);
+        if before.is_some_and(|share| !share.has_ended()) || consumer.is_some_and(|consumer| !consumer.has_ended()) {
             let text = format!("A consumer named \"{}\" is already running.", spec.name);
             return Err(InputError::new("command.consumer_state", text).at("name").hint("Close it first."));
         }

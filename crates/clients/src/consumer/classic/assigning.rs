@@ -13,63 +13,77 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::message::group::{Joined, JoinedMember};
 use runtime::outbox::Outbox;
 
-use super::{Join, Reader, Snapshot};
-use crate::consumer::commits::Failure;
+use super::{Classic, Join, Snapshot};
+use crate::consumer::coordinator::ConsumerCoordinator;
+use crate::consumer::coordinator::commits::Failure;
+use crate::consumer::network_client::NetworkClient;
+use crate::consumer::subscriptions::SubscriptionState;
 
-impl Reader {
+impl Classic {
     /// Assigns once the metadata knows all topics of the group. Whether it has.
-    pub(super) fn assign_group(&mut self, outbox: &mut Outbox) -> bool {
-        let Join::Leading(joined) = &self.classic().join else { return true };
+    pub(super) fn assign_group(
+        &mut self,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        coordinator: &ConsumerCoordinator,
+        outbox: &mut Outbox,
+    ) -> bool {
+        let Join::Leading(joined) = &self.join else { return true };
         let joined = Rc::clone(joined);
         let topics: BTreeSet<Name> =
             BTreeSet::from_iter(joined.members.iter().flat_map(|member| member.subscription.topics.iter().cloned()));
-        if !self.knows_topics(&topics, outbox) {
+        if !self.knows_topics(&topics, client, subscriptions, outbox) {
             return false;
         }
-        let is_fresh = topics.iter().any(|topic| !self.inner().topics.contains(topic));
-        let classic = self.classic_mut();
-        classic.is_leader = true;
-        classic.awaited_version = None;
-        classic.group_topics = topics;
+        let is_fresh = topics.iter().any(|topic| !subscriptions.topics.contains(topic));
+        self.is_leader = true;
+        self.awaited_version = None;
+        self.group_topics = topics;
         if is_fresh {
             // Topics that only others subscribe to are looked up anew.
-            self.classic_mut().metadata_snapshot = self.watched_topics();
+            self.metadata_snapshot = self.watched_topics(client, subscriptions);
         }
-        self.look_at_metadata();
-        let assigned = if joined.skip_assignment { Ok(Vec::new()) } else { self.assign(&joined) };
+        self.look_at_metadata(client, subscriptions);
+        let assigned = if joined.skip_assignment { Ok(Vec::new()) } else { self.assign(&joined, client) };
         match assigned {
             Ok(assignments) => {
-                let classic = self.classic_mut();
-                classic.assignment_snapshot = Some(classic.metadata_snapshot.clone());
-                self.send_sync(assignments, outbox);
+                self.assignment_snapshot = Some(self.metadata_snapshot.clone());
+                self.send_sync(assignments, client, coordinator, outbox);
             }
-            Err(error) => self.classic_mut().join = Join::Failed(Failure { error, is_retriable: false }),
+            Err(error) => self.join = Join::Failed(Failure { error, is_retriable: false }),
         }
         true
     }
 
     /// `updateGroupSubscription`: topics that only others subscribe to need fresh metadata.
-    fn knows_topics(&mut self, topics: &BTreeSet<Name>, outbox: &mut Outbox) -> bool {
-        let version = self.inner().metadata_version;
-        if let Some(awaited) = self.classic().awaited_version {
-            // An answer that was on its way already says nothing of them.
-            let is_told = |topic: &Name| self.metadata.topics.get(topic).is_some() || self.metadata.is_missing(topic);
-            return version > awaited && topics.iter().all(is_told);
+    fn knows_topics(
+        &mut self,
+        topics: &BTreeSet<Name>,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        outbox: &mut Outbox,
+    ) -> bool {
+        let version = client.metadata_version;
+        if let Some(awaited) = self.awaited_version {
+            // A response that was in flight already says nothing of them.
+            let is_known =
+                |topic: &Name| client.metadata.topics.get(topic).is_some() || client.metadata.is_missing(topic);
+            return version > awaited && topics.iter().all(is_known);
         }
         let strange: Vec<Name> =
-            topics.iter().filter(|topic| self.metadata.topics.get(topic).is_none()).cloned().collect();
-        let is_new = strange.iter().any(|topic| !self.inner().topics.contains(topic));
+            topics.iter().filter(|topic| client.metadata.topics.get(topic).is_none()).cloned().collect();
+        let is_new = strange.iter().any(|topic| !subscriptions.topics.contains(topic));
         for topic in &strange {
-            self.metadata.want(topic, outbox.now());
+            client.metadata.want(topic, outbox.now());
         }
         if is_new {
-            self.classic_mut().awaited_version = Some(version);
+            self.awaited_version = Some(version);
         }
         !is_new
     }
 
-    /// The assignor's answer by member id.
-    fn assign(&self, joined: &Joined) -> Result<Vec<(Name, Vec<TopicPartition>)>, KafkaError> {
+    /// The assignor's response by member id.
+    fn assign(&self, joined: &Joined, client: &NetworkClient) -> Result<Vec<(Name, Vec<TopicPartition>)>, KafkaError> {
         let assignor = Assignor::from_name(&joined.protocol).ok_or_else(|| {
             let text = format!("Coordinator selected invalid assignment protocol: {}", joined.protocol);
             KafkaError::new("", "IllegalStateException", text)
@@ -77,7 +91,7 @@ impl Reader {
         let ids: Vec<&str> = joined.members.iter().map(|member| &*member.member).collect();
         let members: Vec<&JoinedMember> =
             hash_map_order(&ids).into_iter().map(|place| &joined.members[place as usize]).collect();
-        let input = Input::new(self, assignor, &members);
+        let input = Input::new(client, assignor, &members);
         let racks: Vec<Vec<Vec<&str>>> = input.topics.iter().map(|topic| racks_of(&topic.racks)).collect();
         let topics: Vec<Topic<'_>> = input
             .topics
@@ -99,7 +113,7 @@ impl Reader {
             })
             .collect();
         let assignment = assignor
-            .assign_by(self.classic().library, &Group { topics: &topics, members: &described })
+            .assign_by(self.library, &Group { topics: &topics, members: &described })
             .map_err(|error| thrown(&error))?;
         let own = |own: &assignor::TopicPartition| TopicPartition {
             topic: Rc::clone(&input.topics[own.topic as usize].name),
@@ -113,44 +127,36 @@ impl Reader {
     /// `maybeUpdateSubscriptionMetadata`: only other metadata makes another snapshot. So a topic that nobody in the
     /// group subscribes to any more is in the snapshot of the next assignment still, and is missed when the metadata
     /// come again: the leader then asks for one more rebalance.
-    pub(super) fn look_at_metadata(&mut self) {
-        let version = self.inner().metadata_version;
-        if self.classic().checked_version != version {
-            self.classic_mut().metadata_snapshot = self.watched_topics();
-            self.classic_mut().checked_version = version;
+    pub(super) fn look_at_metadata(&mut self, client: &NetworkClient, subscriptions: &SubscriptionState) {
+        let version = client.metadata_version;
+        if self.checked_version != version {
+            self.metadata_snapshot = self.watched_topics(client, subscriptions);
+            self.checked_version = version;
         }
     }
 
     /// What the metadata have of the topics that it watches.
-    pub(super) fn watched_topics(&self) -> Snapshot {
+    pub(super) fn watched_topics(&self, client: &NetworkClient, subscriptions: &SubscriptionState) -> Snapshot {
         let has_rack = self.plan.settings.rack.is_some();
         let racks = |topic: &Name| -> Vec<BTreeSet<Name>> {
-            let count = self.partition_count(topic).unwrap_or(0);
+            let count = client.partition_count(topic).unwrap_or(0);
             (0..count)
                 .map(|partition| match has_rack {
-                    true => BTreeSet::from_iter(self.replica_racks(topic, partition)),
+                    true => BTreeSet::from_iter(client.replica_racks(topic, partition)),
                     false => BTreeSet::new(),
                 })
                 .collect()
         };
         // Every member of librdkafka watches what it subscribes to itself, and the leader nothing else.
-        let is_watched = |_: &&Name| self.classic().library == Library::Java;
-        let topics = self.inner().topics.iter().chain(self.classic().group_topics.iter().filter(is_watched));
+        let is_watched = |_: &&Name| self.library == Library::Java;
+        let topics = subscriptions.topics.iter().chain(self.group_topics.iter().filter(is_watched));
         BTreeMap::from_iter(topics.map(|topic| (Rc::clone(topic), racks(topic))).filter(|(_, racks)| !racks.is_empty()))
     }
 
     /// Whether the leader has to assign anew. After a deletion the group may seem not to care: the automatic commit
     /// before the join names the topic, and is tried again for as long as `max.poll.interval.ms`.
     pub(super) fn has_metadata_changed(&self) -> bool {
-        let classic = self.classic();
-        classic.assignment_snapshot.as_ref().is_some_and(|before| *before != classic.metadata_snapshot)
-    }
-
-    fn replica_racks(&self, topic: &Name, partition: u32) -> Vec<Name> {
-        let image = &self.inner().image;
-        let replicas = image.topics.get(topic).and_then(|topic| topic.partitions.get(partition as usize));
-        let rack = |id: &u32| image.brokers.get(id).and_then(|broker| broker.rack.clone());
-        replicas.map(|partition| partition.replicas.iter().filter_map(rack).collect()).unwrap_or_default()
+        self.assignment_snapshot.as_ref().is_some_and(|before| *before != self.metadata_snapshot)
     }
 }
 
@@ -184,7 +190,7 @@ struct KnownMember {
 }
 
 impl Input {
-    fn new(reader: &Reader, assignor: Assignor, members: &[&JoinedMember]) -> Input {
+    fn new(client: &NetworkClient, assignor: Assignor, members: &[&JoinedMember]) -> Input {
         let owned = |member: &JoinedMember| -> Vec<TopicPartition> {
             let subscription = &member.subscription;
             match (assignor, &subscription.user_data) {
@@ -198,10 +204,10 @@ impl Input {
         let named = owned.iter().flatten().map(|partition| &partition.topic);
         let names: BTreeSet<Name> = BTreeSet::from_iter(subscribed.chain(named).cloned());
         let places: BTreeMap<Name, u32> = BTreeMap::from_iter(names.iter().cloned().zip(0..));
-        let has_racks = reader.inner().image.brokers.values().any(|broker| broker.rack.is_some());
+        let has_racks = client.image.brokers.values().any(|broker| broker.rack.is_some());
         let topic = |name: &Name| {
-            let partitions = reader.partition_count(name).unwrap_or(0);
-            let racks = (0..partitions).map(|partition| reader.replica_racks(name, partition));
+            let partitions = client.partition_count(name).unwrap_or(0);
+            let racks = (0..partitions).map(|partition| client.replica_racks(name, partition));
             let racks = if has_racks { racks.collect() } else { Vec::new() };
             KnownTopic { name: Rc::clone(name), partitions, racks }
         };

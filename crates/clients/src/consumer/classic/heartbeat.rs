@@ -1,7 +1,7 @@
 //! The heartbeat thread of the classic protocol.
 //!
-//! Follows `AbstractCoordinator.HeartbeatThread` and `Heartbeat` of Kafka 4.3.1. It runs beside the user thread and
-//! finds out that the group is rebalancing, that the coordinator is silent, and that the application does not poll.
+//! Follows `AbstractCoordinator.HeartbeatThread` and `Heartbeat` of Kafka 4.3.1. It runs beside the application's
+//! thread and detects that the group is rebalancing, that the coordinator is silent, or that nobody polls.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -14,8 +14,12 @@ use protocol::message::{Heartbeat, Payload};
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 
-use super::{Reader, Sent, State};
+use super::{Classic, Join, Preparing, Sent, State};
+use crate::consumer::coordinator::ConsumerCoordinator;
 use crate::consumer::librdkafka;
+use crate::consumer::network_client::NetworkClient;
+use crate::consumer::subscriptions::SubscriptionState;
+use crate::consumer::thread::ApplicationThread;
 use crate::consumer_call::Membership as Operation;
 
 /// The warning of a member that leaves because nobody polls.
@@ -37,77 +41,95 @@ pub(super) struct Heartbeats {
     pub next: Time,
     /// When the session ends at the client.
     session_ends: Time,
-    /// Heartbeats on their way, by request.
-    sent: BTreeMap<u64, Sent>,
+    /// Heartbeats in flight, by request.
+    pub sent: BTreeMap<u64, Sent>,
 }
 
-impl Reader {
+impl Classic {
     /// One pass through the thread's loop.
-    pub(in crate::consumer) fn wake_classic(&mut self, outbox: &mut Outbox) {
-        self.expire_classic(outbox);
-        self.serve_classic(outbox);
+    pub fn wake(
+        &mut self,
+        client: &mut NetworkClient,
+        subscriptions: &mut SubscriptionState,
+        coordinator: &mut ConsumerCoordinator,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) {
+        self.run_main_thread(client, subscriptions, coordinator, thread, outbox);
         let now = outbox.now();
-        let classic = self.classic_mut();
-        if !classic.heartbeats.is_alive || !classic.heartbeats.is_enabled {
+        if !self.heartbeats.is_alive || !self.heartbeats.is_enabled {
             return;
         }
-        if matches!(classic.state, State::Unjoined | State::Preparing) {
-            classic.heartbeats.is_enabled = false;
+        if matches!(self.state, State::Unjoined | State::Preparing) {
+            self.heartbeats.is_enabled = false;
             return;
         }
-        if self.inner().coordinator.broker.is_none() {
-            self.coordinator(outbox);
-        } else if self.classic().heartbeats.session_ends <= now && self.is_librdkafka() {
-            self.reset_on_timeout(outbox);
-        } else if self.classic().heartbeats.session_ends <= now {
+        if coordinator.broker().is_none() {
+            coordinator.ensure_ready(client, self, outbox);
+        } else if self.heartbeats.session_ends <= now && self.plan.is_librdkafka() {
+            self.reset_on_timeout(client, subscriptions, coordinator, thread, outbox);
+        } else if self.heartbeats.session_ends <= now {
             // No heartbeat was answered for so long: perhaps there is another coordinator. The thread sleeps while that
             // is looked for, so a commit of the application gets there first.
             self.heartbeat_failed(now);
-            self.coordinator_unknown(outbox);
-            self.coordinator(outbox);
-        } else if !self.is_librdkafka() && self.is_poll_late(now) {
-            self.leave_late(POLL_TIMEOUT, outbox);
-        } else if self.classic().heartbeats.next <= now {
-            self.send_heartbeat(outbox);
+            coordinator.mark_unknown(self, outbox);
+            coordinator.ensure_ready(client, self, outbox);
+        } else if !self.plan.is_librdkafka() && thread.is_poll_late(now) {
+            self.leave_late(POLL_TIMEOUT, client, subscriptions, coordinator, thread, outbox);
+        } else if self.heartbeats.next <= now {
+            self.send_heartbeat(client, coordinator, outbox);
         }
     }
 
     /// The application does not poll: it leaves.
-    pub(in crate::consumer) fn leave_late(&mut self, text: &str, outbox: &mut Outbox) {
-        outbox.emit(EventKind::Warned { client: self.node(), text: text.into() });
-        self.classic_mut().lost = Some(ClientMemberState::Stale);
-        self.leave_classic(Operation::Default, "consumer poll timeout has expired.", outbox);
-        self.tell_state(outbox);
+    pub fn leave_late(
+        &mut self,
+        text: &str,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        coordinator: &ConsumerCoordinator,
+        thread: &ApplicationThread,
+        outbox: &mut Outbox,
+    ) {
+        outbox.emit(EventKind::Warned { client: self.plan.node(), text: text.into() });
+        self.lost = Some(ClientMemberState::Stale);
+        self.leave(Operation::Default, "consumer poll timeout has expired.", client, coordinator, thread, outbox);
+        self.emit_state(subscriptions, outbox);
     }
 
     /// No heartbeat was answered for as long as a session lasts: librdkafka takes its membership for lost.
-    fn reset_on_timeout(&mut self, outbox: &mut Outbox) {
-        let classic = self.classic_mut();
-        classic.reset("session timed out", true);
-        classic.lost = Some(ClientMemberState::Fenced);
-        self.coordinator_unknown(outbox);
-        self.tell_state(outbox);
-        self.serve_classic(outbox);
+    fn reset_on_timeout(
+        &mut self,
+        client: &mut NetworkClient,
+        subscriptions: &mut SubscriptionState,
+        coordinator: &mut ConsumerCoordinator,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) {
+        self.reset("session timed out", true);
+        self.lost = Some(ClientMemberState::Fenced);
+        coordinator.mark_unknown(self, outbox);
+        self.emit_state(subscriptions, outbox);
+        self.run_main_thread(client, subscriptions, coordinator, thread, outbox);
     }
 
     /// When the thread has to look again.
-    pub(in crate::consumer) fn classic_due(&self, now: Time) -> Option<Time> {
-        let classic = self.classic();
-        let heartbeats = &classic.heartbeats;
+    pub fn due(&self, now: Time, coordinator: &ConsumerCoordinator, thread: &ApplicationThread) -> Option<Time> {
+        let heartbeats = &self.heartbeats;
         let is_on = heartbeats.is_alive && heartbeats.is_enabled;
         let beats = [
-            Some(heartbeats.next).filter(|_| self.inner().coordinator.broker.is_some()),
-            Some(heartbeats.session_ends).filter(|_| self.inner().coordinator.broker.is_some()),
-            self.poll_deadline(now).filter(|_| !self.is_librdkafka()),
+            Some(heartbeats.next).filter(|_| coordinator.broker().is_some()),
+            Some(heartbeats.session_ends).filter(|_| coordinator.broker().is_some()),
+            thread.poll_deadline(now).filter(|_| !self.plan.is_librdkafka()),
         ];
         let beats = beats.into_iter().flatten().filter(|_| is_on);
         let sent = heartbeats.sent.values().map(|sent| sent.deadline);
-        let join = match &classic.join {
-            super::Join::Sent(sent) => Some(sent.deadline),
+        let join = match &self.join {
+            Join::Sent(sent) => Some(sent.deadline),
             _ => None,
         };
-        let preparing = match &classic.preparing {
-            Some(super::Preparing::Committing { since, not_before, .. }) => {
+        let preparing = match &self.preparing {
+            Some(Preparing::Committing { since, not_before, .. }) => {
                 Some((*since + self.plan.settings.member.poll_interval_max).min(if *not_before > now {
                     *not_before
                 } else {
@@ -116,49 +138,43 @@ impl Reader {
             }
             _ => None,
         };
-        beats.chain(sent).chain(join).chain(preparing).chain([classic.not_before]).filter(|at| *at > now).min()
+        beats.chain(sent).chain(join).chain(preparing).chain([self.not_before]).filter(|at| *at > now).min()
     }
 
-    /// When `max.poll.interval.ms` is over; nothing while the application is in `poll`.
-    fn poll_deadline(&self, now: Time) -> Option<Time> {
-        let thread = &self.inner().thread;
-        let is_away = thread.was_frozen || !self.is_in_poll(now);
-        is_away.then(|| thread.polled + self.plan.settings.member.poll_interval_max)
-    }
-
-    fn is_poll_late(&self, now: Time) -> bool {
-        self.poll_deadline(now).is_some_and(|deadline| deadline <= now)
-    }
-
-    fn send_heartbeat(&mut self, outbox: &mut Outbox) {
-        let Some(broker) = self.inner().coordinator.broker else { return };
-        let classic = self.classic();
-        let (generation, member) = (classic.generation, Rc::clone(&classic.member));
+    fn send_heartbeat(&mut self, client: &mut NetworkClient, coordinator: &ConsumerCoordinator, outbox: &mut Outbox) {
+        let Some(broker) = coordinator.broker() else { return };
+        let (generation, member) = (self.generation, Rc::clone(&self.member));
         let payload = Payload::Heartbeat(Heartbeat {
-            group: self.group(),
+            group: self.plan.group(),
             generation,
             member: Rc::clone(&member),
             instance: self.plan.settings.member.instance.clone(),
-            sender: Target::Consumer(self.number),
+            sender: Target::Consumer(client.number),
         });
-        let request = self.send(Api::Heartbeat, broker, payload, true, outbox);
+        let request = client.send(Api::Heartbeat, broker, payload, true, outbox);
         let next = outbox.now() + self.plan.settings.member.heartbeat_interval;
         let deadline = outbox.now() + self.plan.settings.member.request_timeout;
-        let heartbeats = &mut self.classic_mut().heartbeats;
+        let heartbeats = &mut self.heartbeats;
         heartbeats.next = next;
         heartbeats.sent.insert(request, Sent { request, broker, deadline, generation, member });
     }
 
     /// `HeartbeatResponseHandler`.
-    pub(super) fn heartbeat_response(&mut self, request: u64, result: &Result<(), KafkaError>, outbox: &mut Outbox) {
-        let Some(sent) = self.classic_mut().heartbeats.sent.remove(&request) else { return };
-        self.connections.answered(sent.broker);
+    pub(super) fn heartbeat_response(
+        &mut self,
+        sent: &Sent,
+        result: &Result<(), KafkaError>,
+        subscriptions: &SubscriptionState,
+        coordinator: &mut ConsumerCoordinator,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) {
         let now = outbox.now();
         let Err(error) = result else { return self.heartbeat_received(now) };
-        let is_stable = self.classic().state == State::Stable;
+        let is_stable = self.state == State::Stable;
         match error.error.as_str() {
             "COORDINATOR_NOT_AVAILABLE" | "NOT_COORDINATOR" => {
-                self.coordinator_unknown(outbox);
+                coordinator.mark_unknown(self, outbox);
                 self.heartbeat_failed(now);
             }
             "REBALANCE_IN_PROGRESS" => {
@@ -168,14 +184,14 @@ impl Reader {
                 self.heartbeat_received(now);
             }
             name @ ("ILLEGAL_GENERATION" | "UNKNOWN_MEMBER_ID" | "FENCED_INSTANCE_ID") => {
-                if !self.classic().is_unchanged(sent.generation, &sent.member) {
+                if !self.is_unchanged(sent.generation, &sent.member) {
                     return self.heartbeat_received(now);
                 }
-                self.reset_on_error("HEARTBEAT", error, outbox);
-                if name == "FENCED_INSTANCE_ID" && self.is_librdkafka() {
-                    self.library_failed(error, librdkafka::OF_CLASSIC);
+                self.reset_on_error("HEARTBEAT", error, subscriptions, outbox);
+                if name == "FENCED_INSTANCE_ID" && self.plan.is_librdkafka() {
+                    thread.library_failed(error, librdkafka::OF_CLASSIC);
                 } else if name == "FENCED_INSTANCE_ID" {
-                    let heartbeats = &mut self.classic_mut().heartbeats;
+                    let heartbeats = &mut self.heartbeats;
                     heartbeats.failed = Some(error.clone());
                 } else {
                     self.heartbeat_failed(now);
@@ -187,45 +203,40 @@ impl Reader {
     }
 
     /// `Heartbeat.receiveHeartbeat`.
-    fn heartbeat_received(&mut self, now: Time) {
+    pub(super) fn heartbeat_received(&mut self, now: Time) {
         let session_ends = now + self.plan.settings.member.session_timeout;
-        self.classic_mut().heartbeats.session_ends = session_ends;
+        self.heartbeats.session_ends = session_ends;
     }
 
     /// `Heartbeat.failHeartbeat`.
     fn heartbeat_failed(&mut self, now: Time) {
         let next = now + self.plan.settings.member.retry_backoff.0;
-        self.classic_mut().heartbeats.next = next;
+        self.heartbeats.next = next;
     }
 
     /// `HeartbeatThread.enable`: all timers begin anew.
-    pub(super) fn enable_heartbeats(&mut self, now: Time) {
+    pub(super) fn enable_heartbeats(&mut self, now: Time, thread: &mut ApplicationThread) {
         let member = &self.plan.settings.member;
         let (next, session_ends) = (now + member.heartbeat_interval, now + member.session_timeout);
-        if !self.is_librdkafka() {
-            self.inner_mut().thread.polled = now;
+        if !self.plan.is_librdkafka() {
+            thread.polled = now;
         }
-        let heartbeats = &mut self.classic_mut().heartbeats;
+        let heartbeats = &mut self.heartbeats;
         heartbeats.is_enabled = true;
         heartbeats.next = next;
         heartbeats.session_ends = session_ends;
     }
 
     /// `closeHeartbeatThread`.
-    pub(in crate::consumer) fn stop_heartbeats(&mut self) {
-        let heartbeats = &mut self.classic_mut().heartbeats;
+    pub fn stop_heartbeats(&mut self) {
+        let heartbeats = &mut self.heartbeats;
         heartbeats.is_alive = false;
         heartbeats.is_enabled = false;
     }
 
-    /// A coordinator was found: the session counts anew (`Heartbeat.resetSessionTimeout`).
-    pub(in crate::consumer) fn classic_found_coordinator(&mut self, now: Time) {
-        self.heartbeat_received(now);
-    }
-
-    /// Heartbeats on their way to a broker are lost.
+    /// Heartbeats in flight to a broker are lost.
     pub(super) fn heartbeats_lost(&mut self, broker: u32, now: Time) {
-        let heartbeats = &mut self.classic_mut().heartbeats;
+        let heartbeats = &mut self.heartbeats;
         let before = heartbeats.sent.len();
         heartbeats.sent.retain(|_, sent| sent.broker != broker);
         if heartbeats.sent.len() < before {
@@ -233,19 +244,13 @@ impl Reader {
         }
     }
 
-    /// Requests that are owed an answer for too long: the broker counts as lost.
-    fn expire_classic(&mut self, outbox: &mut Outbox) {
-        let now = outbox.now();
-        let classic = self.classic();
-        let join = match &classic.join {
-            super::Join::Sent(sent) => Some(sent),
+    /// The broker whose Heartbeat, JoinGroup or SyncGroup response is overdue.
+    pub fn timed_out(&self, now: Time) -> Option<u32> {
+        let join = match &self.join {
+            Join::Sent(sent) => Some(sent),
             _ => None,
         };
-        let late = classic.heartbeats.sent.values().chain(join).find(|sent| sent.deadline <= now);
-        if let Some(broker) = late.map(|sent| sent.broker)
-            && self.connections.is_open(broker)
-        {
-            self.lose_connection(broker, outbox);
-        }
+        let late = self.heartbeats.sent.values().chain(join).find(|sent| sent.deadline <= now);
+        late.map(|sent| sent.broker)
     }
 }

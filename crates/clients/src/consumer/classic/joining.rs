@@ -1,7 +1,7 @@
 //! What `poll` does for a membership: prepare, join, take the assignment.
 //!
 //! Follows `ConsumerCoordinator.poll`, `AbstractCoordinator.joinGroupIfNeeded`, `onJoinPrepare` and `onJoinComplete` of
-//! Kafka 4.3.1. Everything here is done in steps: what has to wait for callbacks or answers goes on in a later pass.
+//! Kafka 4.3.1. Everything here is done in steps: what has to wait for callbacks or responses goes on in a later pass.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -17,19 +17,28 @@ use protocol::message::{JoinGroup, Payload};
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 
-use super::{Completing, Join, Preparing, Sent, State};
-use crate::consumer::commits::Failure;
-use crate::consumer::reader::Reader;
+use super::{Classic, Completing, Join, Preparing, Sent, State};
+use crate::consumer::coordinator::ConsumerCoordinator;
+use crate::consumer::coordinator::commits::Failure;
+use crate::consumer::network_client::NetworkClient;
+use crate::consumer::subscriptions::SubscriptionState;
+use crate::consumer::thread::ApplicationThread;
 use crate::consumer_call::Topics;
-use protocol::pattern::Pattern;
 
 /// How long librdkafka waits after a JoinGroup that failed for good before it tries again, as recorded.
 const JOIN_PAUSE: Duration = Duration::from_secs(2);
 
-impl Reader {
+impl Classic {
     /// `ConsumerCoordinator.poll`. False while it waits for the group.
-    pub(in crate::consumer) fn poll_classic(&mut self, outbox: &mut Outbox) -> Result<bool, KafkaError> {
-        if !self.is_auto_assigned() {
+    pub fn poll(
+        &mut self,
+        client: &mut NetworkClient,
+        subscriptions: &mut SubscriptionState,
+        coordinator: &mut ConsumerCoordinator,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) -> Result<bool, KafkaError> {
+        if !subscriptions.is_auto_assigned() {
             return Ok(true);
         }
         if self.plan.settings.member.assignors.is_empty() {
@@ -37,59 +46,68 @@ impl Reader {
                         protocol to auto assign partitions";
             return Err(KafkaError::new("", "IllegalStateException", text));
         }
-        let has_callback_behind = self.classic().preparing.is_some() || self.classic().completing.is_some();
+        let has_callback_behind = self.preparing.is_some() || self.completing.is_some();
         if !has_callback_behind {
-            if let Some(error) = self.classic_mut().heartbeats.failed.take() {
+            if let Some(error) = self.heartbeats.failed.take() {
                 self.stop_heartbeats();
                 return Err(error);
             }
-            self.inner_mut().thread.polled = outbox.now();
+            thread.polled = outbox.now();
         }
-        self.join_if_needed(outbox)
+        self.join_if_needed(client, subscriptions, coordinator, thread, outbox)
     }
 
     /// `joinGroupIfNeeded`, without waiting.
-    pub(in crate::consumer) fn join_if_needed(&mut self, outbox: &mut Outbox) -> Result<bool, KafkaError> {
+    pub fn join_if_needed(
+        &mut self,
+        client: &mut NetworkClient,
+        subscriptions: &mut SubscriptionState,
+        coordinator: &mut ConsumerCoordinator,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) -> Result<bool, KafkaError> {
         loop {
-            if self.classic().completing.is_some() {
-                if !self.complete_join(outbox) {
+            if self.completing.is_some() {
+                if !self.complete_join(subscriptions, coordinator, thread, outbox) {
                     return Ok(false);
                 }
                 continue;
             }
-            if self.classic().preparing.is_none() && self.coordinator(outbox).is_none() {
+            if self.preparing.is_none() && coordinator.ensure_ready(client, self, outbox).is_none() {
                 return Ok(false);
             }
-            if !self.rejoin_needed() {
+            if !self.rejoin_needed(client, subscriptions) {
                 return Ok(true);
             }
-            if self.classic().not_before > outbox.now() || !self.has_fresh_metadata() {
+            if self.not_before > outbox.now() || !self.has_fresh_metadata(client, subscriptions) {
                 return Ok(false);
             }
-            self.classic_mut().heartbeats.is_alive = true;
+            self.heartbeats.is_alive = true;
             // A member that is put out while its callback runs prepares once more: what it kept is lost.
-            while self.classic().needs_prepare || self.classic().preparing.is_some() {
-                if !self.prepare_join(outbox) {
+            while self.needs_prepare || self.preparing.is_some() {
+                if !self.prepare_join(client, subscriptions, coordinator, thread, outbox) {
                     return Ok(false);
                 }
             }
-            match &self.classic().join {
+            match &self.join {
                 Join::None => {
-                    if self.may_not_join() || self.coordinator(outbox).is_none() {
+                    if self.may_not_join(subscriptions, coordinator, thread)
+                        || coordinator.ensure_ready(client, self, outbox).is_none()
+                    {
                         return Ok(false);
                     }
-                    self.send_join(outbox);
+                    self.send_join(client, subscriptions, coordinator, outbox);
                     return Ok(false);
                 }
                 Join::Sent(_) => return Ok(false),
                 Join::Leading(_) => {
-                    if !self.assign_group(outbox) {
+                    if !self.assign_group(client, subscriptions, coordinator, outbox) {
                         return Ok(false);
                     }
                 }
                 Join::Ready(assigned) => {
                     let assigned = assigned.clone();
-                    self.begin_completing(assigned, outbox);
+                    self.begin_completing(assigned, client, subscriptions, thread);
                 }
                 Join::Failed(failure) => {
                     let failure = failure.clone();
@@ -100,96 +118,101 @@ impl Reader {
     }
 
     /// `rejoinNeededOrPending`.
-    fn rejoin_needed(&mut self) -> bool {
-        self.look_at_metadata();
+    fn rejoin_needed(&mut self, client: &NetworkClient, subscriptions: &SubscriptionState) -> bool {
+        self.look_at_metadata(client, subscriptions);
         if self.has_metadata_changed() {
             self.request_rejoin_if_necessary("cached metadata has changed");
-            if self.is_librdkafka() {
+            if self.plan.is_librdkafka() {
                 // It looks at what is new, once. Java's member compares anew each time, so a change in the midst of a
                 // join is seen after it.
-                self.classic_mut().assignment_snapshot = None;
+                self.assignment_snapshot = None;
             }
         }
-        let topics = &self.inner().topics;
+        let topics = &subscriptions.topics;
         // librdkafka looks once it has joined: what changes meanwhile makes it join again.
-        let looks = !self.is_librdkafka() || matches!(self.classic().join, Join::None);
-        if looks && self.classic().joined_subscription.as_ref().is_some_and(|joined| joined != topics) {
+        let looks = !self.plan.is_librdkafka() || matches!(self.join, Join::None);
+        if looks && self.joined_subscription.as_ref().is_some_and(|joined| joined != topics) {
             self.request_rejoin_if_necessary("subscription has changed");
         }
-        let classic = self.classic();
-        classic.rejoin_needed || !matches!(classic.join, Join::None)
+        self.rejoin_needed || !matches!(self.join, Join::None)
     }
 
     /// The metadata of a leader have lost its topics: that is a change to it, so a group rebalances after its only
     /// broker was away.
     /// Simplified: a group leader that loses its metadata always triggers a rebalance. Kafka compares the metadata only
     /// after finding the coordinator, and by then a refresh may have hidden the change.
-    pub(in crate::consumer) fn classic_rebootstrapped(&mut self) {
-        if self.classic().assignment_snapshot.is_some() {
+    pub fn rebootstrapped(&mut self) {
+        if self.assignment_snapshot.is_some() {
             self.request_rejoin_if_necessary("cached metadata has changed");
         }
     }
 
     fn request_rejoin_if_necessary(&mut self, reason: &str) {
-        if !self.classic().rejoin_needed {
+        if !self.rejoin_needed {
             self.request_rejoin(reason);
         }
     }
 
     /// A pattern is matched against fresh metadata before each join (`ensureFreshMetadata`).
-    fn has_fresh_metadata(&mut self) -> bool {
-        let is_pattern = matches!(self.inner().subscription, Some(Topics::Pattern(_)));
-        let is_new = matches!(self.classic().join, Join::None) && self.classic().preparing.is_none();
+    fn has_fresh_metadata(&mut self, client: &mut NetworkClient, subscriptions: &SubscriptionState) -> bool {
+        let is_pattern = matches!(subscriptions.subscription, Some(Topics::Pattern(_)));
+        let is_new = matches!(self.join, Join::None) && self.preparing.is_none();
         if !is_pattern || !is_new {
             return true;
         }
-        let version = self.inner().metadata_version;
-        match self.classic().awaited_version {
+        let version = client.metadata_version;
+        match self.awaited_version {
             Some(awaited) => version > awaited,
             None => {
-                self.metadata.request(RefreshReason::FirstUse);
-                self.classic_mut().awaited_version = Some(version);
+                client.metadata.request(RefreshReason::FirstUse);
+                self.awaited_version = Some(version);
                 false
             }
         }
     }
 
     /// `onJoinPrepare`. Whether it is done.
-    fn prepare_join(&mut self, outbox: &mut Outbox) -> bool {
+    fn prepare_join(
+        &mut self,
+        client: &mut NetworkClient,
+        subscriptions: &mut SubscriptionState,
+        coordinator: &mut ConsumerCoordinator,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) -> bool {
         loop {
-            match self.classic().preparing.clone() {
+            match self.preparing.clone() {
                 None => {
                     let since = outbox.now();
                     let committing = Preparing::Committing { since, request: None, not_before: since };
-                    self.classic_mut().preparing = Some(committing);
-                    let holds = self.plan.settings.member.auto_commit.is_some() && !self.is_librdkafka();
-                    if holds && !self.classic().is_cooperative {
+                    self.preparing = Some(committing);
+                    let holds = self.plan.settings.member.auto_commit.is_some() && !self.plan.is_librdkafka();
+                    if holds && !self.is_cooperative {
                         // What is to be given up is not read any further.
-                        self.partitions.values_mut().for_each(|reading| reading.is_held = true);
+                        subscriptions.partitions.values_mut().for_each(|state| state.is_held = true);
                     }
-                    if !self.commit_before_join(outbox) {
+                    if !self.commit_before_join(client, subscriptions, coordinator, outbox) {
                         return false;
                     }
                 }
                 Some(Preparing::Committing { .. }) => {
-                    if !self.is_committed_before_join(outbox) {
+                    if !self.is_committed_before_join(client, subscriptions, coordinator, outbox) {
                         return false;
                     }
-                    self.revoke_before_join();
-                    if self.has_callbacks() {
+                    self.revoke_before_join(subscriptions, thread);
+                    if thread.has_callbacks() {
                         return false;
                     }
                 }
                 Some(Preparing::Revoking { kept }) => {
-                    self.own(&kept, outbox);
-                    self.partitions.values_mut().for_each(|reading| reading.is_held = false);
-                    let classic = self.classic_mut();
-                    classic.is_leader = false;
-                    classic.group_topics.clear();
-                    classic.preparing = None;
-                    if classic.needs_prepare {
+                    subscriptions.set_assignment(&kept);
+                    subscriptions.partitions.values_mut().for_each(|state| state.is_held = false);
+                    self.is_leader = false;
+                    self.group_topics.clear();
+                    self.preparing = None;
+                    if self.needs_prepare {
                         // Another callback follows, which is about what was kept.
-                        self.tell_assignment(outbox);
+                        subscriptions.emit_assignment(outbox);
                     }
                     return true;
                 }
@@ -198,11 +221,21 @@ impl Reader {
     }
 
     /// Sends the commit before a join. False if it has to be waited for.
-    fn commit_before_join(&mut self, outbox: &mut Outbox) -> bool {
+    fn commit_before_join(
+        &mut self,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        coordinator: &mut ConsumerCoordinator,
+        outbox: &mut Outbox,
+    ) -> bool {
         let retry = outbox.now() + self.plan.settings.member.retry_backoff.0;
         // librdkafka commits once the callback has returned.
-        let sent = if self.is_librdkafka() { None } else { self.auto_commit_waited(outbox) };
-        let Some(Preparing::Committing { request, not_before, .. }) = &mut self.classic_mut().preparing else {
+        let sent = if self.plan.is_librdkafka() {
+            None
+        } else {
+            coordinator.auto_commit_waited(client, subscriptions, self, outbox)
+        };
+        let Some(Preparing::Committing { request, not_before, .. }) = &mut self.preparing else {
             return true;
         };
         match sent {
@@ -219,106 +252,113 @@ impl Reader {
     }
 
     /// Whether the commit before a join is over: done, failed for good, or too late.
-    fn is_committed_before_join(&mut self, outbox: &mut Outbox) -> bool {
+    fn is_committed_before_join(
+        &mut self,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        coordinator: &mut ConsumerCoordinator,
+        outbox: &mut Outbox,
+    ) -> bool {
         let now = outbox.now();
-        let Some(Preparing::Committing { since, request, not_before }) = self.classic().preparing else { return true };
+        let Some(Preparing::Committing { since, request, not_before }) = self.preparing else { return true };
         if since + self.plan.settings.member.poll_interval_max <= now {
             return true;
         }
         match request {
-            Some(id) => match self.inner_mut().commits.take_result(id) {
+            Some(id) => match coordinator.commits.take_result(id) {
                 None => false,
                 Some(Err(failure)) if failure.is_retriable => {
                     let not_before = now + self.plan.settings.member.retry_backoff.0;
                     let committing = Preparing::Committing { since, request: None, not_before };
-                    self.classic_mut().preparing = Some(committing);
+                    self.preparing = Some(committing);
                     false
                 }
                 Some(_) => true,
             },
             None if not_before > now => false,
-            None if not_before > since => self.commit_before_join(outbox),
+            None if not_before > since => self.commit_before_join(client, subscriptions, coordinator, outbox),
             None => true,
         }
     }
 
     /// The callback before a join: everything by an eager protocol, else what it does not subscribe to any more.
-    fn revoke_before_join(&mut self) {
-        let owned = self.owned();
-        let classic = self.classic();
-        let (callback, given, kept) = if classic.has_lost_all() {
+    fn revoke_before_join(&mut self, subscriptions: &SubscriptionState, thread: &mut ApplicationThread) {
+        let owned = subscriptions.owned();
+        let (callback, given, kept) = if self.has_lost_all() {
             (Callback::Lost, owned, Vec::new())
-        } else if classic.is_cooperative {
-            let topics = &self.inner().topics;
+        } else if self.is_cooperative {
+            let topics = &subscriptions.topics;
             let (kept, given): (_, Vec<_>) = owned.into_iter().partition(|partition| topics.contains(&partition.topic));
             // To librdkafka partitions of a deleted topic are lost.
-            let is_gone = given.iter().any(|partition| self.inner().library.unavailable.contains(&partition.topic));
+            let is_gone = given.iter().any(|partition| subscriptions.unavailable.contains(&partition.topic));
             (if is_gone { Callback::Lost } else { Callback::Revoked }, given, kept)
         } else {
             (Callback::Revoked, owned, Vec::new())
         };
-        let is_eager = !classic.is_cooperative && callback == Callback::Revoked;
-        self.classic_mut().preparing = Some(Preparing::Revoking { kept });
-        self.classic_mut().needs_prepare = false;
+        let is_eager = !self.is_cooperative && callback == Callback::Revoked;
+        self.preparing = Some(Preparing::Revoking { kept });
+        self.needs_prepare = false;
         if !given.is_empty() || is_eager {
-            self.call_back(callback, given);
+            thread.call_back(callback, given);
         }
     }
 
     /// `sendJoinGroupRequest`.
-    fn send_join(&mut self, outbox: &mut Outbox) {
-        let Some(broker) = self.inner().coordinator.broker else { return };
+    fn send_join(
+        &mut self,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        coordinator: &ConsumerCoordinator,
+        outbox: &mut Outbox,
+    ) {
+        let Some(broker) = coordinator.broker() else { return };
         let member = &self.plan.settings.member;
         let payload = Payload::JoinGroup(JoinGroup {
-            group: self.group(),
-            member: Rc::clone(&self.classic().member),
+            group: self.plan.group(),
+            member: Rc::clone(&self.member),
             instance: member.instance.clone(),
             client_id: Rc::clone(&self.plan.client_id),
             protocol_type: "consumer".into(),
-            protocols: self.subscriptions(),
+            protocols: self.protocols(subscriptions),
             session_timeout: member.session_timeout,
             rebalance_timeout: member.poll_interval_max,
-            can_skip_assignment: !self.is_librdkafka(),
-            reason: Rc::clone(&self.classic().rejoin_reason),
-            sender: Target::Consumer(self.number),
+            can_skip_assignment: !self.plan.is_librdkafka(),
+            reason: Rc::clone(&self.rejoin_reason),
+            sender: Target::Consumer(client.number),
         });
-        let request = self.send(Api::JoinGroup, broker, payload, true, outbox);
+        let request = client.send(Api::JoinGroup, broker, payload, true, outbox);
         let deadline = outbox.now() + self.join_timeout();
-        let topics = self.inner().topics.clone();
-        if self.classic().joined_subscription.as_ref() != Some(&topics) {
+        let topics = subscriptions.topics.clone();
+        if self.joined_subscription.as_ref() != Some(&topics) {
             // Another subscription asks for new metadata, which are there before the group is.
-            self.classic_mut().metadata_snapshot = self.watched_topics();
+            self.metadata_snapshot = self.watched_topics(client, subscriptions);
         }
-        let classic = self.classic_mut();
-        classic.joined_subscription = Some(topics);
-        classic.state = State::Preparing;
-        classic.lost = None;
-        classic.heartbeats.is_enabled = false;
-        classic.join = Join::Sent(Sent {
+        self.joined_subscription = Some(topics);
+        self.state = State::Preparing;
+        self.lost = None;
+        self.heartbeats.is_enabled = false;
+        self.join = Join::Sent(Sent {
             request,
             broker,
             deadline,
-            generation: classic.generation,
-            member: Rc::clone(&classic.member),
+            generation: self.generation,
+            member: Rc::clone(&self.member),
         });
-        self.tell_state(outbox);
+        self.emit_state(subscriptions, outbox);
     }
 
     /// What the member tells the leader, for each of its assignors.
-    fn subscriptions(&self) -> Vec<(Name, Rc<Subscription>)> {
-        let classic = self.classic();
+    fn protocols(&self, subscriptions: &SubscriptionState) -> Vec<(Name, Rc<Subscription>)> {
         let subscription = |assignor: &Assignor| {
             let user_data = match assignor {
-                Assignor::Sticky => {
-                    classic.sticky.clone().map(|(partitions, generation)| (partitions, Some(generation)))
-                }
-                Assignor::CooperativeSticky => Some((Vec::new(), Some(classic.cooperative_generation))),
+                Assignor::Sticky => self.sticky.clone().map(|(partitions, generation)| (partitions, Some(generation))),
+                Assignor::CooperativeSticky => Some((Vec::new(), Some(self.cooperative_generation))),
                 Assignor::Range | Assignor::RoundRobin => None,
             };
             let subscription = Subscription {
-                topics: self.inner().topics.iter().cloned().collect(),
-                owned: self.owned(),
-                generation: classic.generation,
+                topics: subscriptions.topics.iter().cloned().collect(),
+                owned: subscriptions.owned(),
+                generation: self.generation,
                 rack: self.plan.settings.rack.clone(),
                 user_data,
             };
@@ -330,7 +370,7 @@ impl Reader {
     /// A join failed: at once again, after a pause, or out of `poll`.
     fn join_failed(&mut self, failure: Failure, outbox: &mut Outbox) -> Result<(), KafkaError> {
         let exception = failure.error.exception.clone();
-        self.classic_mut().join = Join::None;
+        self.join = Join::None;
         let error = failure.error.error.as_str();
         if error != "MEMBER_ID_REQUIRED" {
             self.request_rejoin(&format!("rebalance failed due to {exception}"));
@@ -342,14 +382,14 @@ impl Reader {
         if is_at_once && self.may_join_at_once(outbox.now()) {
             return Ok(());
         }
-        if !failure.is_retriable && !is_at_once && self.is_librdkafka() {
-            self.classic_mut().not_before = outbox.now() + JOIN_PAUSE;
+        if !failure.is_retriable && !is_at_once && self.plan.is_librdkafka() {
+            self.not_before = outbox.now() + JOIN_PAUSE;
             return Err(failure.error);
         }
         if !failure.is_retriable && !is_at_once {
             return Err(failure.error);
         }
-        self.classic_mut().not_before = outbox.now() + self.plan.settings.member.retry_backoff.0;
+        self.not_before = outbox.now() + self.plan.settings.member.retry_backoff.0;
         Ok(())
     }
 
@@ -357,82 +397,79 @@ impl Reader {
     /// Simplified: a consumer retries a failed JoinGroup without backoff only a few times per instant, because
     /// simulated requests can take no time. Kafka's client has no such limit.
     fn may_join_at_once(&mut self, now: Time) -> bool {
-        let (last, count) = &mut self.classic_mut().failed_joins;
+        let (last, count) = &mut self.failed_joins;
         *count = if *last == now { *count + 1 } else { 1 };
         *last = now;
         *count <= JOINS_AT_ONCE_MAX
     }
 
     /// The beginning of `onJoinComplete`: what is not assigned any more is given up first.
-    fn begin_completing(&mut self, assigned: Vec<TopicPartition>, outbox: &mut Outbox) {
-        let classic = self.classic();
-        if classic.has_no_generation() || classic.state != State::Stable {
+    fn begin_completing(
+        &mut self,
+        assigned: Vec<TopicPartition>,
+        client: &NetworkClient,
+        subscriptions: &SubscriptionState,
+        thread: &mut ApplicationThread,
+    ) {
+        if self.has_no_generation() || self.state != State::Stable {
             let reason = "rebalance failed since the generation/state was modified by heartbeat thread before the \
                           rebalance callback triggered";
-            let classic = self.classic_mut();
-            classic.reset(reason, true);
-            classic.join = Join::None;
+            self.reset(reason, true);
+            self.join = Join::None;
             return;
         }
-        let classic = self.classic_mut();
-        classic.told = (classic.generation, Rc::clone(&classic.member));
-        classic.awaited_version = None;
-        if !classic.is_leader {
-            classic.assignment_snapshot = None;
+        self.reported = (self.generation, Rc::clone(&self.member));
+        self.awaited_version = None;
+        if !self.is_leader {
+            self.assignment_snapshot = None;
         }
-        let is_cooperative = classic.is_cooperative;
-        if self.is_librdkafka() {
-            let snapshot = self.watched_topics();
-            let classic = self.classic_mut();
-            classic.metadata_snapshot = snapshot.clone();
-            classic.assignment_snapshot = Some(snapshot);
-        } else if !self.matches_subscription(&assigned) {
+        let is_cooperative = self.is_cooperative;
+        if self.plan.is_librdkafka() {
+            let snapshot = self.watched_topics(client, subscriptions);
+            self.metadata_snapshot = snapshot.clone();
+            self.assignment_snapshot = Some(snapshot);
+        } else if !subscriptions.matches_subscription(&assigned) {
             self.request_rejoin("received assignment does not match the current subscription");
             self.end_join();
             return;
         }
         let assigned: BTreeSet<TopicPartition> = BTreeSet::from_iter(assigned);
-        let owned = self.owned();
-        let is_new = |partition: &&TopicPartition| !self.partitions.contains_key(*partition);
+        let owned = subscriptions.owned();
+        let is_new = |partition: &&TopicPartition| !subscriptions.partitions.contains_key(*partition);
         let added = assigned.iter().filter(is_new).cloned().collect();
         let revoked: Vec<TopicPartition> =
             owned.into_iter().filter(|partition| is_cooperative && !assigned.contains(partition)).collect();
         let has_revoked = !revoked.is_empty();
         let assigned = assigned.into_iter().collect();
-        self.classic_mut().completing = Some(Completing::Revoking { assigned, added, has_revoked });
+        self.completing = Some(Completing::Revoking { assigned, added, has_revoked });
         if has_revoked {
-            self.call_back(Callback::Revoked, revoked);
-        }
-        let _ = outbox;
-    }
-
-    /// `checkAssignmentMatchedSubscription`.
-    fn matches_subscription(&self, assigned: &[TopicPartition]) -> bool {
-        let consumer = self.inner();
-        match &consumer.subscription {
-            Some(Topics::Pattern(text)) => Pattern::new(text)
-                .is_ok_and(|pattern| assigned.iter().all(|partition| pattern.matches(&partition.topic))),
-            _ => assigned.iter().all(|partition| consumer.topics.contains(&partition.topic)),
+            thread.call_back(Callback::Revoked, revoked);
         }
     }
 
     /// The rest of `onJoinComplete`, as far as callbacks have returned. False if they have not.
-    fn complete_join(&mut self, outbox: &mut Outbox) -> bool {
-        if self.has_callbacks() {
+    fn complete_join(
+        &mut self,
+        subscriptions: &mut SubscriptionState,
+        coordinator: &mut ConsumerCoordinator,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) -> bool {
+        if thread.has_callbacks() {
             return false;
         }
-        match self.classic_mut().completing.take() {
+        match self.completing.take() {
             Some(Completing::Revoking { assigned, added, has_revoked }) => {
                 if has_revoked {
                     self.request_rejoin("need to revoke partitions and re-join");
                 }
                 self.remember_assignment(&assigned);
-                if !self.is_librdkafka() {
-                    self.reschedule_auto_commit(outbox.now());
-                    self.own(&assigned, outbox);
+                if !self.plan.is_librdkafka() {
+                    coordinator.reschedule_auto_commit(outbox.now());
+                    subscriptions.set_assignment(&assigned);
                 }
-                self.classic_mut().completing = Some(Completing::Assigning);
-                self.call_back(Callback::Assigned, added);
+                self.completing = Some(Completing::Assigning);
+                thread.call_back(Callback::Assigned, added);
                 false
             }
             _ => {
@@ -444,19 +481,17 @@ impl Reader {
 
     /// `ConsumerPartitionAssignor.onAssignment` of the assignor that was chosen.
     fn remember_assignment(&mut self, assigned: &[TopicPartition]) {
-        let classic = self.classic_mut();
-        let generation = classic.told.0;
-        match classic.protocol.as_deref().and_then(Assignor::from_name) {
-            Some(Assignor::Sticky) => classic.sticky = Some((assigned.to_vec(), generation)),
-            Some(Assignor::CooperativeSticky) => classic.cooperative_generation = generation,
+        let generation = self.reported.0;
+        match self.protocol.as_deref().and_then(Assignor::from_name) {
+            Some(Assignor::Sticky) => self.sticky = Some((assigned.to_vec(), generation)),
+            Some(Assignor::CooperativeSticky) => self.cooperative_generation = generation,
             _ => {}
         }
     }
 
     /// `resetJoinGroupFuture`: the next join begins with `onJoinPrepare`.
     fn end_join(&mut self) {
-        let classic = self.classic_mut();
-        classic.join = Join::None;
-        classic.needs_prepare = true;
+        self.join = Join::None;
+        self.needs_prepare = true;
     }
 }

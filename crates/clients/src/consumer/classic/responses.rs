@@ -1,4 +1,4 @@
-//! What answers of the coordinator mean to a member.
+//! Handles the coordinator's responses to a member of a classic group.
 //!
 //! Follows the response handlers of `AbstractCoordinator` and `OffsetCommitResponseHandler` of Kafka 4.3.1.
 
@@ -7,35 +7,56 @@ use std::rc::Rc;
 use protocol::error::KafkaError;
 use protocol::event::Api;
 use protocol::group::{ClientMemberState, GroupEvent};
-use protocol::ids::{Target, TopicPartition};
+use protocol::ids::{Name, Target, TopicPartition};
 use protocol::message::group::Joined;
 use protocol::message::{JoinGroupResponse, Payload, SyncGroup};
 use runtime::outbox::Outbox;
 
-use super::{Join, Reader, Sent, State};
-use crate::consumer::commits::Failure;
+use super::{Classic, Join, Sent, State};
+use crate::consumer::coordinator::ConsumerCoordinator;
+use crate::consumer::coordinator::commits::Failure;
 use crate::consumer::membership::Identity;
+use crate::consumer::network_client::NetworkClient;
+use crate::consumer::subscriptions::SubscriptionState;
+use crate::consumer::thread::{ApplicationThread, emit};
 
-impl Reader {
-    /// An answer of the classic protocol.
-    pub(in crate::consumer) fn classic_response(&mut self, answer: &Payload, outbox: &mut Outbox) {
-        match answer {
-            Payload::JoinGroupResponse(answer) => self.join_response(answer, outbox),
-            Payload::SyncGroupResponse { request, result } => self.sync_response(*request, result, outbox),
-            Payload::HeartbeatResponse { request, result } => self.heartbeat_response(*request, result, outbox),
+impl Classic {
+    /// A response of the classic protocol.
+    pub fn handle_response(
+        &mut self,
+        response: &Payload,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        coordinator: &mut ConsumerCoordinator,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) {
+        match response {
+            Payload::JoinGroupResponse(response) => {
+                self.join_response(response, client, subscriptions, coordinator, thread, outbox)
+            }
+            Payload::SyncGroupResponse { request, result } => {
+                self.sync_response(*request, result, client, subscriptions, coordinator, outbox)
+            }
+            Payload::HeartbeatResponse { request, result } => {
+                if let Some(sent) = self.heartbeats.sent.remove(request) {
+                    client.connections.answered(sent.broker);
+                    self.heartbeat_response(&sent, result, subscriptions, coordinator, thread, outbox);
+                }
+            }
             Payload::LeaveGroupResponse { request, .. } => {
-                self.classic_mut().leaving.take_if(|(id, _)| id == request);
+                self.leaving.take_if(|(id, _)| id == request);
             }
             _ => {}
         }
-        self.tell_state(outbox);
+        self.emit_state(subscriptions, outbox);
     }
 
-    fn sent_join(&mut self, request: u64) -> Option<Sent> {
-        match &self.classic().join {
+    fn sent_join(&self, request: u64, client: &mut NetworkClient) -> Option<Sent> {
+        match &self.join {
             Join::Sent(sent) if sent.request == request => {
                 let sent = sent.clone();
-                self.connections.answered(sent.broker);
+                client.connections.answered(sent.broker);
                 Some(sent)
             }
             _ => None,
@@ -43,31 +64,38 @@ impl Reader {
     }
 
     /// `JoinGroupResponseHandler`.
-    fn join_response(&mut self, answer: &JoinGroupResponse, outbox: &mut Outbox) {
-        if self.classic_mut().leaving.take_if(|(request, _)| *request == answer.request).is_some() {
-            let leave = self.classic_mut().leave_behind_join.take();
-            return self.send_leave(leave, outbox);
+    fn join_response(
+        &mut self,
+        response: &JoinGroupResponse,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        coordinator: &mut ConsumerCoordinator,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) {
+        if self.leaving.take_if(|(request, _)| *request == response.request).is_some() {
+            let leave = self.leave_behind_join.take();
+            return self.send_leave(leave, client, coordinator, outbox);
         }
-        let Some(sent) = self.sent_join(answer.request) else { return };
-        self.tell_join(answer, outbox);
-        match &answer.result {
+        let Some(sent) = self.sent_join(response.request, client) else { return };
+        self.emit_join(response, outbox);
+        match &response.result {
             Ok(joined) => {
-                self.take_member_id(answer, outbox);
-                self.joined(joined, outbox);
+                self.take_member_id(response, outbox);
+                self.joined(joined, client, subscriptions, coordinator, thread, outbox);
             }
             Err(error) => {
                 match error.error.as_str() {
                     "MEMBER_ID_REQUIRED" => {
-                        self.take_member_id(answer, outbox);
-                        let classic = self.classic_mut();
-                        classic.generation = super::NO_GENERATION;
-                        let reason = format!("need to re-join with the given member-id: {}", answer.member);
-                        classic.request_rejoin(&reason);
+                        self.take_member_id(response, outbox);
+                        self.generation = super::NO_GENERATION;
+                        let reason = format!("need to re-join with the given member-id: {}", response.member);
+                        self.request_rejoin(&reason);
                     }
-                    "UNKNOWN_MEMBER_ID" if self.classic().is_unchanged(sent.generation, &sent.member) => {
-                        self.reset_on_error("JOIN_GROUP", error, outbox);
+                    "UNKNOWN_MEMBER_ID" if self.is_unchanged(sent.generation, &sent.member) => {
+                        self.reset_on_error("JOIN_GROUP", error, subscriptions, outbox);
                     }
-                    "COORDINATOR_NOT_AVAILABLE" | "NOT_COORDINATOR" => self.coordinator_unknown(outbox),
+                    "COORDINATOR_NOT_AVAILABLE" | "NOT_COORDINATOR" => coordinator.mark_unknown(self, outbox),
                     _ => {}
                 }
                 self.fail_join(error);
@@ -75,82 +103,94 @@ impl Reader {
         }
     }
 
-    fn take_member_id(&mut self, answer: &JoinGroupResponse, outbox: &mut Outbox) {
-        if self.classic().member != answer.member {
-            self.classic_mut().member = Rc::clone(&answer.member);
-            let (consumer, member) = (self.name(), Rc::clone(&answer.member));
-            self.tell(GroupEvent::MemberIdAssigned { consumer, member }, outbox);
+    fn take_member_id(&mut self, response: &JoinGroupResponse, outbox: &mut Outbox) {
+        if self.member != response.member {
+            self.member = Rc::clone(&response.member);
+            let (consumer, member) = (self.plan.name.clone(), Rc::clone(&response.member));
+            emit(GroupEvent::MemberIdAssigned { consumer, member }, outbox);
         }
     }
 
     /// A generation has begun: the leader assigns, the others ask.
-    fn joined(&mut self, joined: &Joined, outbox: &mut Outbox) {
-        let classic = self.classic_mut();
-        classic.state = State::Completing;
-        classic.generation = joined.generation;
-        classic.protocol = Some(Rc::clone(&joined.protocol));
-        let leads = classic.member == joined.leader;
-        self.enable_heartbeats(outbox.now());
+    fn joined(
+        &mut self,
+        joined: &Joined,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        coordinator: &ConsumerCoordinator,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) {
+        self.state = State::Completing;
+        self.generation = joined.generation;
+        self.protocol = Some(Rc::clone(&joined.protocol));
+        let leads = self.member == joined.leader;
+        self.enable_heartbeats(outbox.now(), thread);
         if leads {
-            let classic = self.classic_mut();
-            // What was waited for before the join is no answer about topics of other members.
-            classic.awaited_version = None;
-            classic.join = Join::Leading(Rc::new(joined.clone()));
-            self.assign_group(outbox);
+            // What was waited for before the join is no response about topics of other members.
+            self.awaited_version = None;
+            self.join = Join::Leading(Rc::new(joined.clone()));
+            self.assign_group(client, subscriptions, coordinator, outbox);
         } else {
-            self.send_sync(Vec::new(), outbox);
+            self.send_sync(Vec::new(), client, coordinator, outbox);
         }
     }
 
     /// `sendSyncGroupRequest`.
     pub(super) fn send_sync(
         &mut self,
-        assignments: Vec<(protocol::ids::Name, Vec<TopicPartition>)>,
+        assignments: Vec<(Name, Vec<TopicPartition>)>,
+        client: &mut NetworkClient,
+        coordinator: &ConsumerCoordinator,
         outbox: &mut Outbox,
     ) {
-        let Some(broker) = self.inner().coordinator.broker else {
+        let Some(broker) = coordinator.broker() else {
             return self.fail_join(&KafkaError::protocol("COORDINATOR_NOT_AVAILABLE"));
         };
-        let classic = self.classic();
-        let (generation, member) = (classic.generation, Rc::clone(&classic.member));
+        let (generation, member) = (self.generation, Rc::clone(&self.member));
         let payload = Payload::SyncGroup(SyncGroup {
-            group: self.group(),
+            group: self.plan.group(),
             generation,
             member: Rc::clone(&member),
             instance: self.plan.settings.member.instance.clone(),
             protocol_type: "consumer".into(),
-            protocol: classic.protocol.clone().unwrap_or_default(),
+            protocol: self.protocol.clone().unwrap_or_default(),
             assignments,
-            sender: Target::Consumer(self.number),
+            sender: Target::Consumer(client.number),
         });
-        let request = self.send(Api::SyncGroup, broker, payload, true, outbox);
+        let request = client.send(Api::SyncGroup, broker, payload, true, outbox);
         let deadline = outbox.now() + self.plan.settings.member.request_timeout;
-        self.classic_mut().join = Join::Sent(Sent { request, broker, deadline, generation, member });
+        self.join = Join::Sent(Sent { request, broker, deadline, generation, member });
     }
 
     /// `SyncGroupResponseHandler`.
-    fn sync_response(&mut self, request: u64, result: &Result<Vec<TopicPartition>, KafkaError>, outbox: &mut Outbox) {
-        let Some(sent) = self.sent_join(request) else { return };
+    fn sync_response(
+        &mut self,
+        request: u64,
+        result: &Result<Vec<TopicPartition>, KafkaError>,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        coordinator: &mut ConsumerCoordinator,
+        outbox: &mut Outbox,
+    ) {
+        let Some(sent) = self.sent_join(request, client) else { return };
         match result {
             Ok(assigned) => {
-                let classic = self.classic_mut();
-                if classic.has_no_generation() || classic.state != State::Completing {
+                if self.has_no_generation() || self.state != State::Completing {
                     // The generation was reset meanwhile: it joins again at once.
                     return self.fail_join(&KafkaError::protocol("ILLEGAL_GENERATION"));
                 }
-                classic.state = State::Stable;
-                classic.rejoin_needed = false;
-                classic.rejoin_reason = "".into();
-                classic.join = Join::Ready(assigned.clone());
+                self.state = State::Stable;
+                self.rejoin_needed = false;
+                self.rejoin_reason = "".into();
+                self.join = Join::Ready(assigned.clone());
             }
             Err(error) => {
                 match error.error.as_str() {
-                    "UNKNOWN_MEMBER_ID" | "ILLEGAL_GENERATION"
-                        if self.classic().is_unchanged(sent.generation, &sent.member) =>
-                    {
-                        self.reset_on_error("SYNC_GROUP", error, outbox);
+                    "UNKNOWN_MEMBER_ID" | "ILLEGAL_GENERATION" if self.is_unchanged(sent.generation, &sent.member) => {
+                        self.reset_on_error("SYNC_GROUP", error, subscriptions, outbox);
                     }
-                    "COORDINATOR_NOT_AVAILABLE" | "NOT_COORDINATOR" => self.coordinator_unknown(outbox),
+                    "COORDINATOR_NOT_AVAILABLE" | "NOT_COORDINATOR" => coordinator.mark_unknown(self, outbox),
                     _ => {}
                 }
                 self.fail_join(error);
@@ -160,47 +200,43 @@ impl Reader {
 
     pub(super) fn fail_join(&mut self, error: &KafkaError) {
         let failure = Failure { error: error.clone(), is_retriable: is_retriable(error) };
-        self.classic_mut().join = Join::Failed(failure);
+        self.join = Join::Failed(failure);
     }
 
     /// `resetStateOnResponseError`: ILLEGAL_GENERATION keeps the member id.
-    pub(super) fn reset_on_error(&mut self, api: &str, error: &KafkaError, outbox: &mut Outbox) {
+    pub(super) fn reset_on_error(
+        &mut self,
+        api: &str,
+        error: &KafkaError,
+        subscriptions: &SubscriptionState,
+        outbox: &mut Outbox,
+    ) {
         let keeps_member = error.error == "ILLEGAL_GENERATION";
         let reason = format!("encountered {} from {api} response", error.error);
-        let classic = self.classic_mut();
-        classic.reset(&reason, !keeps_member);
-        classic.lost = Some(ClientMemberState::Fenced);
-        self.tell_state(outbox);
-    }
-
-    /// The coordinator owes nothing any more: what was on its way has failed.
-    pub(in crate::consumer) fn classic_lost_coordinator(&mut self, broker: u32, outbox: &mut Outbox) {
-        self.heartbeats_lost(broker, outbox.now());
-        let classic = self.classic_mut();
-        classic.leaving.take_if(|(_, other)| *other == broker);
-        if matches!(&classic.join, Join::Sent(sent) if sent.broker == broker) {
-            self.fail_join(&KafkaError::new("", "DisconnectException", ""));
-        }
+        self.reset(&reason, !keeps_member);
+        self.lost = Some(ClientMemberState::Fenced);
+        self.emit_state(subscriptions, outbox);
     }
 
     /// `OffsetCommitResponseHandler`.
-    pub(in crate::consumer) fn classic_commit_failed(
+    pub fn commit_failed(
         &mut self,
         error: &KafkaError,
-        partition: &TopicPartition,
         identity: &Identity,
+        subscriptions: &SubscriptionState,
+        coordinator: &mut ConsumerCoordinator,
         outbox: &mut Outbox,
     ) -> Failure {
         let fatal = |error: KafkaError| Failure { error, is_retriable: false };
         let is_unchanged =
-            !self.is_auto_assigned() || self.classic().is_unchanged(identity.generation, &identity.member);
-        let is_preparing = self.classic().state == State::Preparing;
+            !subscriptions.is_auto_assigned() || self.is_unchanged(identity.generation, &identity.member);
+        let is_preparing = self.state == State::Preparing;
         match error.error.as_str() {
             "COORDINATOR_LOAD_IN_PROGRESS" | "UNKNOWN_TOPIC_OR_PARTITION" => {
                 Failure { error: error.clone(), is_retriable: true }
             }
             "COORDINATOR_NOT_AVAILABLE" | "NOT_COORDINATOR" | "REQUEST_TIMED_OUT" => {
-                self.coordinator_unknown(outbox);
+                coordinator.mark_unknown(self, outbox);
                 Failure { error: error.clone(), is_retriable: true }
             }
             "FENCED_INSTANCE_ID" if is_unchanged => fatal(error.clone()),
@@ -223,14 +259,13 @@ impl Reader {
                  rebalance by calling poll() and then retry commit again",
             )),
             "UNKNOWN_MEMBER_ID" | "ILLEGAL_GENERATION" => {
-                self.reset_on_error("OFFSET_COMMIT", error, outbox);
+                self.reset_on_error("OFFSET_COMMIT", error, subscriptions, outbox);
                 fatal(commit_failed())
             }
             "GROUP_AUTHORIZATION_FAILED" | "OFFSET_METADATA_TOO_LARGE" | "INVALID_COMMIT_OFFSET_SIZE" => {
                 fatal(error.clone())
             }
             _ => {
-                let _ = partition;
                 let text = format!("Unexpected error in commit: {}", error.message);
                 fatal(KafkaError::new(&error.error, "KafkaException", text))
             }

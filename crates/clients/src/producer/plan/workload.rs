@@ -1,6 +1,6 @@
 //! A workload after validation: keys as bytes, values as text, and how often.
 //!
-//! Drawing the next record is in `client/producer/workload.rs`.
+//! Drawing the next record is in `producer/workload.rs`.
 
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! The requests of a transactional producer: which comes next, where it goes, and when it is sent again.
 //!
 //! Follows `TransactionManager.nextRequest` and `Sender.maybeSendAndPollTransactionalRequest` of Kafka 4.3.1:
-//! one request at a time, and no batch leaves meanwhile. Answers are handled in `answers.rs`.
+//! one request at a time, and no batch leaves meanwhile. Responses are handled in `responses.rs`.
 
 use std::collections::VecDeque;
 use std::rc::Rc;

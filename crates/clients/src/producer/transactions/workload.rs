@@ -1,7 +1,7 @@
 //! An application that writes in transactions: begin, some records, commit, and what it does after errors.
 //!
 //! It is the loop of Kafka's own examples: a fenced producer is given up, everything else is aborted. Which
-//! records there are is in `client/producer/workload.rs`.
+//! records there are is in `producer/workload.rs`.
 
 use std::rc::Rc;
 

@@ -1,12 +1,10 @@
-//! One pass through `poll`: the membership's part, positions, and records out of the buffer.
+//! Buffers fetched records and hands them to `poll`.
 //!
-//! Follows `ClassicKafkaConsumer.poll` and `FetchCollector` of Kafka 4.3.1. Whom it asks for records is in
-//! `client/reader/fetching.rs`.
+//! Follows `FetchCollector` and `CompletedFetch` of Kafka 4.3.1.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
-use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::group::GroupEvent;
 use protocol::ids::TopicPartition;
@@ -15,12 +13,15 @@ use protocol::record::Record;
 use protocol::time::Duration;
 use runtime::outbox::{Copied, Outbox};
 
-use crate::consumer::reader::Reader;
-use crate::consumer::reader::fetching::Piece;
+use super::Fetcher;
+use super::fetching::Piece;
+use crate::consumer::network_client::NetworkClient;
+use crate::consumer::subscriptions::SubscriptionState;
+use crate::consumer::thread::{ApplicationThread, emit};
 
 /// Records of a partition that were fetched and not polled yet.
 #[derive(Clone, Debug)]
-pub(crate) struct Completed {
+pub(crate) struct CompletedFetch {
     pub partition: TopicPartition,
     /// The position that it goes on from; stale if the consumer is somewhere else.
     from: u64,
@@ -38,7 +39,7 @@ struct Polled {
     count: u64,
 }
 
-impl Completed {
+impl CompletedFetch {
     /// How many records it holds.
     pub fn count(&self) -> u64 {
         let count = |piece: &Piece| match piece {
@@ -84,84 +85,45 @@ impl Completed {
     }
 }
 
-impl Reader {
-    /// One pass through `poll`: partition, first offset, end and number of the records that it returns, in the order
-    /// in which Java's map has them. Nothing if it goes on waiting, or if callbacks are to run first.
-    pub(super) fn poll_once(
-        &mut self,
-        outbox: &mut Outbox,
-    ) -> Result<Vec<(TopicPartition, u64, u64, u64)>, KafkaError> {
-        self.library_polled(outbox);
-        if self.inner().subscription.is_none() && !self.inner().is_manual {
-            if self.is_librdkafka() {
-                return Ok(Vec::new());
-            }
-            let text = "Consumer is not subscribed to any topics or assigned any partitions";
-            return Err(KafkaError::new("", "IllegalStateException", text));
-        }
-        self.return_commits(outbox);
-        if self.inner().commits.is_fenced && !self.is_librdkafka() {
-            return Err(self.fenced());
-        }
-        if self.is_librdkafka()
-            && let Some(error) = self.inner_mut().failures.pop_front()
-        {
-            return Err(error);
-        }
-        let is_ready = self.poll_membership(outbox)?;
-        if self.has_callbacks() {
-            return Ok(Vec::new());
-        }
-        if is_ready {
-            self.commit_automatically(outbox);
-            self.find_positions(outbox)?;
-        }
-        if let Some(error) = self.inner_mut().failures.pop_front() {
-            return Err(error);
-        }
-        let polled = self.collect(outbox);
-        self.ask_for_offsets(outbox);
-        self.fetch(outbox);
-        Ok(polled)
-    }
-
-    /// What `poll` throws once a commit in the background was fenced.
-    fn fenced(&self) -> KafkaError {
-        let instance = self.plan.settings.member.instance.as_deref().unwrap_or("unset_instance_id");
-        let member = self.membership_snapshot().map(|membership| membership.member).unwrap_or_default();
-        let text = format!("Get fenced exception for group.instance.id {instance}, current member.id is {member}");
-        KafkaError::new("FENCED_INSTANCE_ID", "FencedInstanceIdException", text)
-    }
-
+impl Fetcher {
     /// Keeps what was fetched until `poll` takes it.
-    pub(crate) fn keep(&mut self, fetched: &FetchedPartition, broker: u32) {
-        let Some(reading) = self.partitions.get_mut(&fetched.partition) else { return };
-        let Some(position) = reading.position else { return };
-        reading.failures = 0;
-        let sifted = self.sift(fetched, position);
-        self.count_bytes(broker, sifted.bytes);
+    pub fn keep(
+        &mut self,
+        fetched: &FetchedPartition,
+        broker: u32,
+        client: &NetworkClient,
+        subscriptions: &mut SubscriptionState,
+    ) {
+        let Some(state) = subscriptions.partitions.get_mut(&fetched.partition) else { return };
+        let Some(position) = state.position else { return };
+        state.failures = 0;
+        let sifted = self.sift(fetched, position, subscriptions);
+        self.count_bytes(broker, sifted.bytes, client);
         if sifted.end > position {
-            let completed = Completed {
+            let completed = CompletedFetch {
                 partition: fetched.partition.clone(),
                 from: position,
                 pieces: sifted.pieces.into(),
                 end: sifted.end,
             };
-            self.inner_mut().buffer.push_back(completed);
+            subscriptions.buffer.push_back(completed);
         }
     }
 
     /// Partitions that have something in the buffer, and brokers that are not asked for more until it is polled.
-    pub(crate) fn buffered(&self) -> (BTreeSet<TopicPartition>, BTreeSet<u32>) {
-        let Some(consumer) = &self.consumer else { return Default::default() };
+    pub(super) fn buffered(
+        &self,
+        client: &NetworkClient,
+        subscriptions: &SubscriptionState,
+    ) -> (BTreeSet<TopicPartition>, BTreeSet<u32>) {
         let buffered: BTreeSet<TopicPartition> =
-            BTreeSet::from_iter(consumer.buffer.iter().map(|completed| completed.partition.clone()));
+            BTreeSet::from_iter(subscriptions.buffer.iter().map(|completed| completed.partition.clone()));
         let is_free = |partition: &&TopicPartition| {
-            self.partitions.get(*partition).is_some_and(|reading| !reading.is_paused && !reading.is_held)
+            subscriptions.partitions.get(*partition).is_some_and(|state| !state.is_paused && !state.is_held)
         };
         let host = |partition: &TopicPartition| {
-            let preferred = self.partitions.get(partition).and_then(|reading| reading.preferred);
-            let leader = || self.metadata.leader(&partition.topic, partition.partition);
+            let preferred = subscriptions.partitions.get(partition).and_then(|state| state.preferred);
+            let leader = || client.metadata.leader(&partition.topic, partition.partition);
             preferred.map(|(follower, _)| follower).or_else(leader)
         };
         let brokers = BTreeSet::from_iter(buffered.iter().filter(is_free).filter_map(host));
@@ -169,35 +131,40 @@ impl Reader {
     }
 
     /// Takes up to `max.poll.records` out of the buffer and moves the positions.
-    fn collect(&mut self, outbox: &mut Outbox) -> Vec<(TopicPartition, u64, u64, u64)> {
+    pub fn collect(
+        &mut self,
+        subscriptions: &mut SubscriptionState,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) -> Vec<(TopicPartition, u64, u64, u64)> {
         // A poll of librdkafka returns one message: that matters once the application works on it.
-        let is_single = self.is_librdkafka() && self.inner().thread.processing > Duration::ZERO;
+        let is_single = self.plan.is_librdkafka() && thread.processing > Duration::ZERO;
         let mut room = if is_single { 1 } else { u64::from(self.plan.settings.records_max) };
         let mut polled: BTreeMap<TopicPartition, Polled> = BTreeMap::new();
         let mut order: Vec<TopicPartition> = Vec::new();
-        let mut buffer = std::mem::take(&mut self.inner_mut().buffer);
+        let mut buffer = std::mem::take(&mut subscriptions.buffer);
         let mut left = VecDeque::new();
         while let Some(mut completed) = buffer.pop_front() {
-            let Some(reading) = self.partitions.get_mut(&completed.partition) else { continue };
-            if reading.position != Some(completed.from) {
+            let Some(state) = subscriptions.partitions.get_mut(&completed.partition) else { continue };
+            if state.position != Some(completed.from) {
                 continue;
             }
-            if room > 0 && !reading.is_paused && !reading.is_held {
+            if room > 0 && !state.is_paused && !state.is_held {
                 let part = polled.entry(completed.partition.clone()).or_default();
                 if part.count == 0 && !order.contains(&completed.partition) {
                     order.push(completed.partition.clone());
                 }
                 room -= completed.take(room, part);
-                reading.position = Some(completed.from);
+                state.position = Some(completed.from);
                 // Also without a record for the application: markers and aborted records count as consumed.
-                reading.stored = reading.position;
+                state.stored = state.position;
             }
             if !completed.pieces.is_empty() {
                 left.push_back(completed);
             }
         }
-        self.inner_mut().buffer = left;
-        self.return_records(&order, polled, outbox)
+        subscriptions.buffer = left;
+        self.return_records(&order, polled, thread, outbox)
     }
 
     /// Tells what `poll` returned, partition by partition.
@@ -205,6 +172,7 @@ impl Reader {
         &mut self,
         order: &[TopicPartition],
         mut polled: BTreeMap<TopicPartition, Polled>,
+        thread: &mut ApplicationThread,
         outbox: &mut Outbox,
     ) -> Vec<(TopicPartition, u64, u64, u64)> {
         let filled: Vec<&TopicPartition> =
@@ -218,15 +186,15 @@ impl Reader {
             self.remember_records(partition, &part.records, outbox);
             if !part.records.is_empty() {
                 outbox.emit(EventKind::RecordsRead {
-                    consumer: self.name(),
+                    consumer: self.plan.name.clone(),
                     partition: partition.clone(),
                     first_offset: part.records[0].0,
                     records: part.records.iter().map(|(_, record)| Rc::clone(record)).collect(),
                 });
             }
-            self.tell_repeated(partition, &part, outbox);
+            self.emit_repeated(partition, &part, outbox);
             self.copy(&part.records, outbox);
-            self.keep_for_output(partition, &part.records);
+            thread.keep_for_output(partition, &part.records);
             returned.push((partition.clone(), part.first, part.end, part.count));
         }
         returned
@@ -246,7 +214,7 @@ impl Reader {
     }
 
     /// Records that the group had processed before.
-    fn tell_repeated(&mut self, partition: &TopicPartition, part: &Polled, outbox: &mut Outbox) {
+    fn emit_repeated(&mut self, partition: &TopicPartition, part: &Polled, outbox: &mut Outbox) {
         let Some(group) = self.plan.settings.member.group.clone() else { return };
         for (first_offset, end) in outbox.already_processed(&group, partition, part.first, part.end) {
             let is_inside = |(offset, _): &&(u64, Rc<Record>)| *offset >= first_offset && *offset < end;
@@ -255,9 +223,9 @@ impl Reader {
                 false => part.records.iter().filter(is_inside).count() as u64,
             };
             if count > 0 {
-                self.inner_mut().repeated_count += count;
-                let (consumer, partition) = (self.name(), partition.clone());
-                self.tell(GroupEvent::RecordsReadAgain { consumer, partition, first_offset, count }, outbox);
+                self.repeated_count += count;
+                let (consumer, partition) = (self.plan.name.clone(), partition.clone());
+                emit(GroupEvent::RecordsReadAgain { consumer, partition, first_offset, count }, outbox);
             }
         }
     }

@@ -13,32 +13,37 @@ use protocol::ids::TopicPartition;
 use protocol::message::EpochOffset;
 use runtime::outbox::Outbox;
 
-use super::Reader;
+use super::Fetcher;
+use crate::consumer::subscriptions::SubscriptionState;
 
-impl Reader {
+impl Fetcher {
     /// The broker's log diverges at `end`. Any reset policy resumes there; without one, `poll` reports the truncation.
-    pub(super) fn truncated(&mut self, partition: &TopicPartition, end: EpochOffset, broker: u32, outbox: &mut Outbox) {
-        let is_librdkafka = self.is_librdkafka();
-        let Some(reading) = self.partitions.get_mut(partition) else { return };
-        let Some(read) = reading.last_read().filter(|read| read.offset > end.offset) else { return };
-        reading.watched = None;
+    /// Returns whether the position has moved.
+    pub fn truncated(
+        &self,
+        partition: &TopicPartition,
+        end: EpochOffset,
+        broker: u32,
+        subscriptions: &mut SubscriptionState,
+        outbox: &mut Outbox,
+    ) -> Result<bool, KafkaError> {
+        let Some(state) = subscriptions.partitions.get_mut(partition) else { return Ok(false) };
+        let Some(read) = state.last_read().filter(|read| read.offset > end.offset) else { return Ok(false) };
+        state.watched = None;
         // Only the leader's log counts, so a consumer that fetches from a follower asks the leader first.
-        if reading.preferred.take().is_some() {
-            return;
+        if state.preferred.take().is_some() {
+            return Ok(false);
         }
         if self.plan.settings.reset == Reset::None {
-            return match is_librdkafka {
-                true => self.stop_truncated(partition, read, end, broker),
-                false => self.fail(exception(partition, read, end), outbox),
-            };
+            return Err(match self.plan.is_librdkafka() {
+                true => subscriptions.stop_truncated(partition, read, end, broker),
+                false => exception(partition, read, end),
+            });
         }
-        reading.position = Some(end.offset);
-        reading.epoch = Some(end.epoch);
-        reading.stored = None;
-        if let Some(consumer) = self.consumer.as_mut().filter(|_| is_librdkafka) {
-            // An offset of a newer epoch is committed even if it is lower than the last one.
-            consumer.commits.known.remove(partition);
-        }
+        state.position = Some(end.offset);
+        state.epoch = Some(end.epoch);
+        state.stored = None;
+
         outbox.emit(EventKind::PositionReset {
             consumer: Rc::clone(&self.plan.name),
             partition: partition.clone(),
@@ -46,6 +51,7 @@ impl Reader {
             position: end.offset,
             error: Some(exception(partition, read, end).into()),
         });
+        Ok(true)
     }
 }
 

@@ -52,12 +52,12 @@ impl Member {
             return;
         }
         // librdkafka calls nothing if nothing changes; Java tells of the first assignment also if it is empty.
-        let is_told = self.current.number >= 0 || self.library == Library::Librdkafka;
+        let is_told = self.current.number >= 0 || self.settings.library == Library::Librdkafka;
         if is_told && self.current.partitions == resolved.partitions {
             self.current = resolved;
             return self.enter(ClientMemberState::Acknowledging);
         }
-        if self.commits && !is_polled {
+        if self.settings.commits && !is_polled {
             return;
         }
         let revoked: Vec<_> = self.owned.difference(&resolved.partitions).cloned().collect();
@@ -66,8 +66,8 @@ impl Member {
             self.steps.push(Step::Hold(revoked.clone()));
         }
         self.reconciling = Some(Reconciliation { resolved, revoked, added, is_outdated: false });
-        if self.commits {
-            self.steps.push(Step::Commit(self.poll_interval));
+        if self.settings.commits {
+            self.steps.push(Step::Commit(self.settings.poll_interval));
         } else {
             self.committed();
         }

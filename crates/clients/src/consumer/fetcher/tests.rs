@@ -1,20 +1,24 @@
-//! A reader among brokers that fail: where it begins, whom it reads from, and what ends it.
+//! A consumer among brokers that fail: where it begins, whom it reads from, and what ends it.
 //!
 //! What brokers answer is played by the tests.
 
 use protocol::batch::Batch;
-use protocol::ids::Moment;
-use protocol::message::FetchedPartition;
+use protocol::event::EventKind;
+use protocol::ids::{Moment, TopicPartition};
+use protocol::message::{FetchedPartition, OffsetSpec, Payload};
 use protocol::record::Record;
 use protocol::scenario::Scenario;
+use runtime::outbox::Outbox;
+use runtime::queue::Timer;
 
 use super::*;
+use crate::consumer::Consumer;
 use crate::consumer::plan::ConsumerPlan;
 use crate::harness::{Asked, Client, Harness, Reply, error, image};
 
-impl Client for Reader {
+impl Client for Consumer {
     fn wake(&mut self, timer: Timer, outbox: &mut Outbox) {
-        Reader::wake(self, timer, outbox);
+        Consumer::wake(self, timer, outbox);
     }
 
     fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
@@ -31,12 +35,12 @@ impl Client for Reader {
     }
 }
 
-fn reader(more: &str) -> Harness<Reader> {
+fn consumer(more: &str) -> Harness<Consumer> {
     let text = format!("name = \"r\"\n[[consumer]]\nname = \"r\"\nassign = [\"t\"]\n{more}");
     let scenario: Scenario = toml::from_str(&text).unwrap();
     let plan = ConsumerPlan::new(&scenario.consumers[0], "consumer", scenario.seed).unwrap();
-    let mut harness = Harness::new(Reader::new(0, plan, &crate::harness::bootstrap()));
-    harness.act(|reader, outbox| reader.wake(Timer::Start, outbox));
+    let mut harness = Harness::new(Consumer::new(0, plan, &crate::harness::bootstrap()));
+    harness.act(|consumer, outbox| consumer.wake(Timer::Start, outbox));
     harness
 }
 
@@ -103,14 +107,14 @@ fn healthy(asked: &Asked, fetch: impl FnOnce(u64, u32) -> Option<FetchedPartitio
     }
 }
 
-fn position(harness: &Harness<Reader>) -> u64 {
+fn position(harness: &Harness<Consumer>) -> u64 {
     harness.client.snapshot().positions[0].position
 }
 
 #[test]
 fn a_reader_begins_where_its_policy_says() {
     let check = |configs: &str, begins: u64| {
-        let mut harness = reader(configs);
+        let mut harness = consumer(configs);
         harness.run(100, |asked| healthy(&asked, |_, _| None));
         assert_eq!(position(&harness), begins, "{configs}");
     };
@@ -121,11 +125,11 @@ fn a_reader_begins_where_its_policy_says() {
 
 #[test]
 fn without_a_policy_a_reader_fails_until_the_application_seeks() {
-    let mut harness = reader("configs = { \"auto.offset.reset\" = \"none\" }");
+    let mut harness = consumer("configs = { \"auto.offset.reset\" = \"none\" }");
     harness.run(100, |asked| healthy(&asked, |_, _| None));
     let text = "NoOffsetForPartitionException: Undefined offset with no reset policy for partitions: [t-0]";
     assert_eq!(harness.client.snapshot().error.unwrap().to_string(), text);
-    harness.act(|reader, outbox| reader.seek(&partition(), 2, outbox));
+    harness.act(|consumer, outbox| consumer.seek(&partition(), 2, outbox));
     assert_eq!(harness.client.snapshot().error, None);
     harness.run(200, |asked| healthy(&asked, |_, _| Some(failed("OFFSET_OUT_OF_RANGE"))));
     let text = "OffsetOutOfRangeException: Fetch position FetchPosition{offset=2, offsetEpoch=Optional.empty, \
@@ -136,9 +140,9 @@ fn without_a_policy_a_reader_fails_until_the_application_seeks() {
 
 #[test]
 fn a_position_that_is_gone_is_reset_and_told() {
-    let mut harness = reader("");
+    let mut harness = consumer("");
     harness.run(10, |asked| healthy(&asked, |_, _| None));
-    harness.act(|reader, outbox| reader.seek(&partition(), 2, outbox));
+    harness.act(|consumer, outbox| consumer.seek(&partition(), 2, outbox));
     harness.run(100, |asked| healthy(&asked, |offset, _| (offset < 5).then(|| failed("OFFSET_OUT_OF_RANGE"))));
     let resets: Vec<_> = harness
         .trace
@@ -153,7 +157,7 @@ fn a_position_that_is_gone_is_reset_and_told() {
 
 #[test]
 fn batches_without_content_move_the_position_and_count() {
-    let mut harness = reader("");
+    let mut harness = consumer("");
     harness.run(100, |asked| {
         healthy(&asked, |offset, _| (offset == 5).then(|| fetched(8, vec![batch(4, 3), batch(7, 1)])))
     });
@@ -163,7 +167,7 @@ fn batches_without_content_move_the_position_and_count() {
 
 #[test]
 fn an_idle_reader_leaves_its_fetch_where_it_is() {
-    let mut harness = reader("");
+    let mut harness = consumer("");
     let mut fetches = 0;
     harness.run(8 * 86_400_000, |asked| {
         healthy(&asked, |_, _| {
@@ -177,7 +181,7 @@ fn an_idle_reader_leaves_its_fetch_where_it_is() {
 
 #[test]
 fn a_reader_that_stays_behind_asks_again_when_there_is_more() {
-    let mut harness = reader("behind = 1");
+    let mut harness = consumer("behind = 1");
     let mut asked_for = Vec::new();
     harness.run(60_000, |asked| {
         healthy(&asked, |offset, _| {
@@ -191,9 +195,9 @@ fn a_reader_that_stays_behind_asks_again_when_there_is_more() {
 
 #[test]
 fn a_preferred_replica_is_kept_until_it_fails_or_its_time_is_over() {
-    let mut harness = reader("configs = { \"client.rack\" = \"a\", \"metadata.max.age.ms\" = \"10000\" }");
+    let mut harness = consumer("configs = { \"client.rack\" = \"a\", \"metadata.max.age.ms\" = \"10000\" }");
     let mut brokers = Vec::new();
-    let mut fetch = |from_follower: Option<FetchedPartition>, until: u64, harness: &mut Harness<Reader>| {
+    let mut fetch = |from_follower: Option<FetchedPartition>, until: u64, harness: &mut Harness<Consumer>| {
         harness.run(until, |asked| {
             healthy(&asked, |_, broker| {
                 brokers.push(broker);
@@ -206,15 +210,15 @@ fn a_preferred_replica_is_kept_until_it_fails_or_its_time_is_over() {
     assert_eq!(fetch(None, 9_000, &mut harness), [1, 3]);
     assert_eq!(harness.client.snapshot().positions[0].read_from, Some(3));
     assert_eq!(fetch(None, 12_000, &mut harness), [1, 3], "the leader is asked again");
-    harness.act(|reader, outbox| reader.broker_disconnected(3, outbox));
+    harness.act(|consumer, outbox| consumer.broker_disconnected(3, outbox));
     assert_eq!(fetch(None, 12_001, &mut harness), [1], "back to the leader");
 }
 
 #[test]
 fn a_broker_that_stops_answering_is_given_up_after_the_request_timeout() {
-    let mut harness = reader("");
+    let mut harness = consumer("");
     harness.run(1_000, |asked| healthy(&asked, |_, _| None));
-    harness.act(|reader, outbox| reader.answers_stopped(1, outbox));
+    harness.act(|consumer, outbox| consumer.responses_stopped(1, outbox));
     let mut fetches = Vec::new();
     harness.run(40_000, |asked| {
         let now = asked.now.millis();
@@ -234,14 +238,14 @@ fn a_broker_that_stops_answering_is_given_up_after_the_request_timeout() {
 
 #[test]
 fn a_reader_that_does_not_poll_reads_nothing() {
-    let mut harness = reader("");
+    let mut harness = consumer("");
     harness.run(10, |asked| healthy(&asked, |_, _| None));
-    harness.act(|reader, _| reader.stop_poll(Time::ZERO));
-    let request = harness.client.fetching[&1].request;
+    harness.act(|consumer, _| consumer.stop_poll(Time::ZERO));
+    let request = harness.client.fetcher.fetching[&1].request;
     let late = Payload::FetchResponse { request, partitions: vec![fetched(8, vec![batch(5, 3)])] };
-    harness.act(|reader, outbox| reader.receive(&late, outbox));
+    harness.act(|consumer, outbox| consumer.receive(&late, outbox));
     assert_eq!((position(&harness), harness.client.snapshot().is_paused), (5, true));
-    harness.act(Reader::resume_poll);
+    harness.act(Consumer::resume_poll);
     harness.run(20, |asked| healthy(&asked, |offset, _| (offset < 8).then(|| fetched(8, vec![batch(5, 3)]))));
     assert_eq!(position(&harness), 8);
 }

@@ -1,4 +1,4 @@
-//! When a member of the consumer protocol sends a heartbeat, what is in it, and what an answer does.
+//! When a member of the consumer protocol sends a heartbeat, what is in it, and what a response does.
 //!
 //! Follows `AbstractHeartbeatRequestManager` and `ConsumerHeartbeatRequestManager` of Kafka 4.3.1. The coordinator
 //! says how far apart heartbeats are.
@@ -16,11 +16,11 @@ use crate::connections::Backoff;
 /// Times of heartbeats and polls.
 #[derive(Clone, Debug)]
 pub(super) struct Timing {
-    /// As the coordinator told it; zero before its first answer.
+    /// As the coordinator told it; zero before its first response.
     interval: Duration,
     /// The next heartbeat, if nothing comes between.
     due: Time,
-    /// It waits for the answer to that request.
+    /// It waits for the response to that request.
     in_flight: Option<u64>,
     /// A heartbeat was made, and is about to be sent.
     is_made: bool,
@@ -124,7 +124,7 @@ impl Member {
         if self.timing.is_poll_late(now) && !is_leaving {
             self.send_leave(true);
             self.make_heartbeat(now);
-            // Nobody waits for the answer.
+            // Nobody waits for the response.
             self.timing.reset();
             self.sent = Sent::default();
             return;
@@ -196,35 +196,35 @@ impl Member {
         let mut sorted = topics.clone();
         sorted.sort_unstable();
         let sent = &mut self.sent;
-        let interval = is_joining || sent.poll_interval != Some(self.poll_interval);
-        let tells_topics = is_joining || sent.topics.as_ref() != Some(&sorted);
-        let tells_pattern = (is_joining && pattern.is_some()) || sent.pattern != *pattern;
-        let tells_assignor = is_joining || sent.assignor != self.assignor;
-        let tells_current = is_joining || sent.current.as_ref() != Some(&self.current);
+        let interval = is_joining || sent.poll_interval != Some(self.settings.poll_interval);
+        let sends_topics = is_joining || sent.topics.as_ref() != Some(&sorted);
+        let sends_pattern = (is_joining && pattern.is_some()) || sent.pattern != *pattern;
+        let sends_assignor = is_joining || sent.assignor != self.settings.assignor;
+        let sends_current = is_joining || sent.current.as_ref() != Some(&self.current);
         *sent = Sent {
-            poll_interval: Some(self.poll_interval),
+            poll_interval: Some(self.settings.poll_interval),
             topics: Some(sorted),
             pattern: pattern.clone(),
-            assignor: self.assignor.clone(),
+            assignor: self.settings.assignor.clone(),
             current: Some(self.current.clone()),
         };
         ConsumerGroupHeartbeat {
-            group: Name::clone(&self.group),
-            member: Name::clone(&self.id),
+            group: Name::clone(&self.settings.group),
+            member: Name::clone(&self.settings.id),
             epoch: self.epoch,
-            instance: self.instance.clone(),
-            client_id: Name::clone(&self.client_id),
-            rack: self.rack.clone().filter(|_| is_joining),
-            rebalance_timeout: interval.then_some(self.poll_interval),
-            topics: tells_topics.then(|| topics.clone()),
-            pattern: tells_pattern.then(|| pattern.clone().unwrap_or_else(|| Name::from(""))),
-            assignor: self.assignor.clone().filter(|_| tells_assignor),
-            owned: tells_current.then(|| self.current.partitions.iter().cloned().collect()),
+            instance: self.settings.instance.clone(),
+            client_id: Name::clone(&self.settings.client_id),
+            rack: self.settings.rack.clone().filter(|_| is_joining),
+            rebalance_timeout: interval.then_some(self.settings.poll_interval),
+            topics: sends_topics.then(|| topics.clone()),
+            pattern: sends_pattern.then(|| pattern.clone().unwrap_or_else(|| Name::from(""))),
+            assignor: self.settings.assignor.clone().filter(|_| sends_assignor),
+            owned: sends_current.then(|| self.current.partitions.iter().cloned().collect()),
             sender: Target::Admin,
         }
     }
 
-    /// The heartbeat that was made is on its way; whether its answer is waited for.
+    /// The heartbeat that was made is in flight; whether its response is waited for.
     pub fn heartbeat_sent(&mut self, request: u64) -> bool {
         let is_waited_for = std::mem::take(&mut self.timing.is_made);
         if is_waited_for {
@@ -233,30 +233,30 @@ impl Member {
         is_waited_for
     }
 
-    /// An answer came.
-    pub fn answered(&mut self, request: u64, result: &Result<MemberHeartbeat, KafkaError>, now: Time) {
+    /// A response came.
+    pub fn handle_response(&mut self, request: u64, result: &Result<MemberHeartbeat, KafkaError>, now: Time) {
         if self.timing.in_flight != Some(request) {
             return;
         }
         match result {
-            Ok(answer) => {
-                self.timing.succeeded(now, answer.interval);
-                self.accepted(answer);
+            Ok(response) => {
+                self.timing.succeeded(now, response.interval);
+                self.accepted(response);
             }
             Err(error) => self.refused(error, now),
         }
     }
 
-    fn accepted(&mut self, answer: &MemberHeartbeat) {
+    fn accepted(&mut self, response: &MemberHeartbeat) {
         match self.state {
             ClientMemberState::Leaving => {}
             ClientMemberState::Unsubscribed => {
                 self.end_leave();
             }
-            _ if self.is_outside() || answer.epoch < 0 => {}
+            _ if self.is_outside() || response.epoch < 0 => {}
             _ => {
-                self.set_epoch(answer.epoch);
-                if let Some(assignment) = &answer.assignment {
+                self.set_epoch(response.epoch);
+                if let Some(assignment) = &response.assignment {
                     self.take_target(assignment);
                 }
             }
@@ -266,7 +266,7 @@ impl Member {
     fn refused(&mut self, error: &KafkaError, now: Time) {
         self.sent = Sent::default();
         self.timing.failed(now);
-        // The answer to a leave ends it, whatever it is.
+        // The response to a leave ends it, whatever it is.
         if self.state == ClientMemberState::Unsubscribed {
             self.end_leave();
             return;

@@ -2,9 +2,10 @@
 //!
 //! Follows `ConsumerMembershipManager` and `AbstractMembershipManager` of the Java client of Kafka 4.3.1. Whatever
 //! the member wants done is a [`Step`]: the consumer around it sends the heartbeats, and its application runs the
-//! callbacks inside `poll` while heartbeats go on. When a heartbeat is due is in `protocol/heartbeat.rs`.
+//! callbacks inside `poll` while heartbeats go on. When a heartbeat is due is in `heartbeat.rs`.
+//! Share consumers use the same state machine, without callbacks.
 
-pub(crate) mod heartbeat;
+mod heartbeat;
 mod reconcile;
 #[cfg(test)]
 mod tests;
@@ -19,7 +20,6 @@ use protocol::message::group::ConsumerGroupHeartbeat;
 use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
 
-use crate::consumer::plan::ConsumerPlan;
 use crate::consumer_call::Membership;
 use heartbeat::{Sent, Timing};
 use reconcile::Reconciliation;
@@ -32,7 +32,7 @@ pub(crate) type Knows<'a> = &'a dyn Fn(&Name) -> bool;
 pub(crate) enum Step {
     /// It is in another state.
     State(ClientMemberState, ClientMemberState),
-    /// To the coordinator; [`Member::heartbeat_sent`] tells that it is on its way. The sender is filled in then.
+    /// To the coordinator; [`Member::heartbeat_sent`] tells that it is in flight. The sender is filled in then.
     Heartbeat(Box<ConsumerGroupHeartbeat>),
     /// These positions are not read on from: the partitions are about to be revoked.
     Hold(Vec<TopicPartition>),
@@ -87,19 +87,28 @@ enum Purpose {
     Leave,
 }
 
+/// The identity and the configs of a member.
+#[derive(Clone, Debug)]
+pub(crate) struct MemberSettings {
+    pub group: Name,
+    pub id: Name,
+    pub instance: Option<Name>,
+    pub client_id: Name,
+    pub rack: Option<Name>,
+    pub assignor: Option<Name>,
+    /// `max.poll.interval.ms`, which the coordinator is told as the time for a rebalance.
+    pub poll_interval: Duration,
+    pub library: Library,
+    /// It commits before it gives partitions up.
+    pub commits: bool,
+    /// `retry.backoff.ms` and `retry.backoff.max.ms`.
+    pub retry_backoff: (Duration, Duration),
+}
+
 /// A member.
 #[derive(Clone, Debug)]
 pub(crate) struct Member {
-    group: Name,
-    id: Name,
-    instance: Option<Name>,
-    client_id: Name,
-    rack: Option<Name>,
-    assignor: Option<Name>,
-    /// `max.poll.interval.ms`, which the coordinator is told as the time for a rebalance.
-    poll_interval: Duration,
-    library: Library,
-    commits: bool,
+    settings: MemberSettings,
     subscription: Subscription,
     state: ClientMemberState,
     epoch: i32,
@@ -126,22 +135,11 @@ pub(crate) struct Member {
 }
 
 impl Member {
-    /// A member that subscribes to nothing yet. `instance` numbers the consumers of one name.
-    pub fn new(plan: &ConsumerPlan, instance: u32) -> Member {
-        let settings = &plan.settings.member;
-        let owner = format!("{}/{instance}", plan.name);
-        let random_id = || Stream::new(plan.seed, "member id", &owner).uuid();
+    /// A member that subscribes to nothing yet. `jitter` is the random source for its backoffs.
+    pub fn new(settings: MemberSettings, jitter: Stream) -> Member {
         Member {
-            group: settings.group.clone().unwrap_or_else(|| Name::from("")),
-            id: plan.member_id.clone().unwrap_or_else(random_id),
-            instance: settings.instance.clone(),
-            client_id: Name::clone(&plan.client_id),
-            rack: plan.settings.rack.clone(),
-            assignor: settings.remote_assignor.clone(),
-            poll_interval: settings.poll_interval_max,
-            library: settings.library,
-            // librdkafka commits after its callback.
-            commits: settings.auto_commit.is_some() && settings.library == Library::Java,
+            timing: Timing::new(settings.retry_backoff, jitter),
+            settings,
             subscription: Subscription::default(),
             state: ClientMemberState::Unsubscribed,
             epoch: 0,
@@ -155,7 +153,6 @@ impl Member {
             called: VecDeque::new(),
             is_leaving: false,
             operation: Membership::Default,
-            timing: Timing::new(settings.retry_backoff, Stream::new(plan.seed, "heartbeat backoff", &owner)),
             sent: Sent::default(),
             steps: Vec::new(),
         }
@@ -174,7 +171,7 @@ impl Member {
 
     /// Its member id.
     pub fn id(&self) -> &Name {
-        &self.id
+        &self.settings.id
     }
 
     /// Its epoch, while it is a member by it: what commits carry.
@@ -244,7 +241,7 @@ impl Member {
 
     /// The application has come out of `poll`, or is in a callback: the time for the next poll runs.
     pub fn poll_ended(&mut self, now: Time) {
-        self.timing.poll_ended(now, self.poll_interval);
+        self.timing.poll_ended(now, self.settings.poll_interval);
     }
 
     fn join(&mut self) {
@@ -382,7 +379,7 @@ impl Member {
             self.timing.has_left_late = true;
             self.enter(ClientMemberState::PrepareLeaving);
         }
-        let stays_static = self.instance.is_some() && self.operation != Membership::LeaveGroup;
+        let stays_static = self.settings.instance.is_some() && self.operation != Membership::LeaveGroup;
         self.set_epoch(if stays_static { -2 } else { -1 });
         self.current = Assignment::NONE;
         self.enter(ClientMemberState::Leaving);

@@ -1,7 +1,7 @@
-//! A reader's fetches: whom it asks, and what it does with what comes.
+//! Fetch requests: which broker gets them, and what is kept of a response.
 //!
-//! Follows `AbstractFetch` and `FetchCollector` of Kafka 4.3.1. Each broker has at most one fetch of a reader,
-//! which stays there until there is something to tell; a fetch that asks for something else replaces it.
+//! Follows `AbstractFetch` of Kafka 4.3.1. A consumer has at most one fetch at each broker. It waits there until there
+//! is something to return, and a fetch for other offsets replaces it.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -17,9 +17,12 @@ use protocol::snapshot::ReadRecord;
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 
-use super::{REQUEST_TIMEOUT, Reader};
+use super::Fetcher;
+use crate::connections::REQUEST_TIMEOUT;
+use crate::consumer::network_client::NetworkClient;
+use crate::consumer::subscriptions::SubscriptionState;
 
-/// Records that a reader remembers for the picture.
+/// Records that a consumer remembers for the picture.
 const RECENT_MAX: usize = 64;
 
 /// A fetch that a broker has.
@@ -31,10 +34,10 @@ pub(crate) struct Fetching {
     pub deadline: Option<Time>,
 }
 
-impl Reader {
+impl Fetcher {
     /// Sends a fetch to every broker that has none, or one for something else.
-    pub(crate) fn fetch(&mut self, outbox: &mut Outbox) {
-        let wanted = self.wanted(outbox.now());
+    pub fn fetch(&mut self, client: &mut NetworkClient, subscriptions: &mut SubscriptionState, outbox: &mut Outbox) {
+        let wanted = self.wanted(outbox.now(), client, subscriptions);
         self.fetching.retain(|broker, fetching| wanted.get(broker) == Some(&fetching.from));
         for (broker, from) in wanted {
             if self.fetching.contains_key(&broker) {
@@ -42,31 +45,43 @@ impl Reader {
             }
             let (rack, limits) = (self.plan.settings.rack.clone(), self.plan.settings.limits);
             let is_committed_only = self.plan.settings.is_committed_only;
-            let last_read = from.iter().map(|(partition, _)| self.partitions.get(partition)?.last_read()).collect();
-            let payload =
-                Payload::Fetch { from: from.clone(), last_read, sender: self.number, rack, limits, is_committed_only };
-            let request = self.send(Api::Fetch, broker, payload, false, outbox);
+            let last_read =
+                from.iter().map(|(partition, _)| subscriptions.partitions.get(partition)?.last_read()).collect();
+            let payload = Payload::Fetch {
+                from: from.clone(),
+                last_read,
+                sender: client.number,
+                rack,
+                limits,
+                is_committed_only,
+            };
+            let request = client.send(Api::Fetch, broker, payload, false, outbox);
             let deadline = self.silent.contains(&broker).then(|| outbox.now() + REQUEST_TIMEOUT);
             self.fetching.insert(broker, Fetching { request, from, deadline });
         }
     }
 
     /// What is to be asked of each broker.
-    fn wanted(&mut self, now: Time) -> BTreeMap<u32, Vec<(TopicPartition, u64)>> {
+    fn wanted(
+        &self,
+        now: Time,
+        client: &mut NetworkClient,
+        subscriptions: &mut SubscriptionState,
+    ) -> BTreeMap<u32, Vec<(TopicPartition, u64)>> {
         let mut wanted: BTreeMap<u32, Vec<(TopicPartition, u64)>> = BTreeMap::new();
         let mut is_leaderless = false;
-        let (buffered, held_back) = self.buffered();
-        for (partition, reading) in &mut self.partitions {
-            let is_free = reading.not_before <= now && !reading.is_paused && !reading.is_held && !reading.is_stopped;
-            let Some(position) = reading.position.filter(|_| is_free && !buffered.contains(partition)) else {
+        let (buffered, held_back) = self.buffered(client, subscriptions);
+        for (partition, state) in &mut subscriptions.partitions {
+            let is_free = state.not_before <= now && !state.is_paused && !state.is_held && !state.is_stopped;
+            let Some(position) = state.position.filter(|_| is_free && !buffered.contains(partition)) else {
                 continue;
             };
-            reading.preferred.take_if(|(_, until)| *until <= now);
-            let leader = self.metadata.leader(&partition.topic, partition.partition);
-            match reading.preferred.map(|(follower, _)| follower).or(leader) {
+            state.preferred.take_if(|(_, until)| *until <= now);
+            let leader = client.metadata.leader(&partition.topic, partition.partition);
+            match state.preferred.map(|(follower, _)| follower).or(leader) {
                 Some(broker) if held_back.contains(&broker) => {}
-                Some(broker) if self.connections.may_send(broker, now) => {
-                    let from = reading.watched.unwrap_or(position);
+                Some(broker) if client.connections.may_send(broker, now) => {
+                    let from = state.watched.unwrap_or(position);
                     wanted.entry(broker).or_default().push((partition.clone(), from));
                 }
                 Some(_) => {}
@@ -74,71 +89,58 @@ impl Reader {
             }
         }
         if is_leaderless {
-            self.metadata.request(RefreshReason::Error);
+            client.metadata.request(RefreshReason::Error);
         }
         wanted
     }
 
-    /// A fetch answer arrived.
-    pub fn fetch_response(&mut self, request: u64, partitions: &[FetchedPartition], outbox: &mut Outbox) {
-        let found = self.fetching.iter().find(|(_, fetching)| fetching.request == request);
-        let Some(broker) = found.map(|(broker, _)| *broker) else { return };
-        self.fetching.remove(&broker);
-        self.connections.answered(broker);
-        if self.consumer.is_none() && (self.is_paused || self.error.is_some()) {
-            return;
-        }
-        for fetched in partitions {
-            if let Some(end) = fetched.diverging {
-                self.truncated(&fetched.partition, end, broker, outbox);
-                continue;
-            }
-            match (&fetched.error, fetched.preferred_read_replica) {
-                (Some(error), _) => self.fetch_failed(&fetched.partition, error, broker, outbox),
-                (None, Some(follower)) => {
-                    let until = outbox.now() + self.plan.settings.metadata_age_max;
-                    if let Some(reading) = self.partitions.get_mut(&fetched.partition) {
-                        reading.preferred = Some((follower, until));
-                    }
-                }
-                (None, None) if self.consumer.is_some() => self.keep(fetched, broker),
-                (None, None) => self.take(fetched, broker, outbox),
-            }
-        }
-        self.run(outbox);
-    }
-
     /// An error goes back to the leader first; the leader's own calls for fresh metadata or a new position.
-    fn fetch_failed(&mut self, partition: &TopicPartition, error: &KafkaError, broker: u32, outbox: &mut Outbox) {
-        let Some(reading) = self.partitions.get_mut(partition) else { return };
-        let is_follower = reading.preferred.take().is_some();
-        reading.watched = None;
+    pub fn fetch_failed(
+        &self,
+        partition: &TopicPartition,
+        error: &KafkaError,
+        broker: u32,
+        now: Time,
+        client: &mut NetworkClient,
+        subscriptions: &mut SubscriptionState,
+    ) -> Result<(), KafkaError> {
+        let Some(state) = subscriptions.partitions.get_mut(partition) else { return Ok(()) };
+        let is_follower = state.preferred.take().is_some();
+        state.watched = None;
         let is_out_of_range = error.error == "OFFSET_OUT_OF_RANGE";
         if !is_out_of_range {
-            self.metadata.request(RefreshReason::Error);
+            client.metadata.request(RefreshReason::Error);
         }
         match (is_follower, is_out_of_range) {
             (true, _) => {}
-            (false, true) => self.out_of_range(partition, error, broker, outbox),
-            (false, false) => reading.back_off(outbox.now(), &mut self.jitter),
+            (false, true) => self.out_of_range(partition, error, broker, now, client, subscriptions)?,
+            (false, false) => state.back_off(now, &mut client.jitter),
         }
+        Ok(())
     }
 
-    /// Reads what came, as far as the reader may.
-    fn take(&mut self, fetched: &FetchedPartition, broker: u32, outbox: &mut Outbox) {
-        let Some(reading) = self.partitions.get_mut(&fetched.partition) else { return };
-        let Some(position) = reading.position else { return };
-        reading.failures = 0;
-        if reading.watched.take().is_some() {
+    /// Reads what came, as far as the consumer may.
+    pub fn take(
+        &mut self,
+        fetched: &FetchedPartition,
+        broker: u32,
+        client: &NetworkClient,
+        subscriptions: &mut SubscriptionState,
+        outbox: &mut Outbox,
+    ) {
+        let Some(state) = subscriptions.partitions.get_mut(&fetched.partition) else { return };
+        let Some(position) = state.position else { return };
+        state.failures = 0;
+        if state.watched.take().is_some() {
             // Something came behind what was known: the next fetch reads on from the position.
             return;
         }
-        let sifted = self.sift(fetched, position);
-        let Some(reading) = self.partitions.get_mut(&fetched.partition) else { return };
-        reading.position = Some(sifted.end);
+        let sifted = self.sift(fetched, position, subscriptions);
+        let Some(state) = subscriptions.partitions.get_mut(&fetched.partition) else { return };
+        state.position = Some(sifted.end);
         if sifted.is_cut {
             // The broker would answer at once with the same records.
-            reading.watched = Some(sifted.bound);
+            state.watched = Some(sifted.bound);
         }
         let mut records: Vec<(u64, Rc<Record>)> = Vec::new();
         for piece in sifted.pieces {
@@ -147,12 +149,17 @@ impl Reader {
                 Piece::Bare { from, until } => self.read_count += until - from,
             }
         }
-        self.count_bytes(broker, sifted.bytes);
+        self.count_bytes(broker, sifted.bytes, client);
         self.show(&fetched.partition, records, outbox);
     }
 
-    /// What of an answer the application may see, and how far the position may go.
-    pub(crate) fn sift(&mut self, fetched: &FetchedPartition, position: u64) -> Sifted {
+    /// What of a response the application may see, and how far the position may go.
+    pub(super) fn sift(
+        &mut self,
+        fetched: &FetchedPartition,
+        position: u64,
+        subscriptions: &mut SubscriptionState,
+    ) -> Sifted {
         let bound =
             if self.plan.settings.is_committed_only { fetched.last_stable_offset } else { fetched.high_watermark };
         let until = bound.saturating_sub(self.plan.behind);
@@ -175,8 +182,8 @@ impl Reader {
                 }
             }
             sifted.end = end;
-            if let Some(reading) = self.partitions.get_mut(&fetched.partition) {
-                reading.epoch = Some(batch.leader_epoch);
+            if let Some(state) = subscriptions.partitions.get_mut(&fetched.partition) {
+                state.epoch = Some(batch.leader_epoch);
             }
             if end < batch.end() {
                 sifted.is_cut = true;
@@ -186,8 +193,8 @@ impl Reader {
         sifted
     }
 
-    pub(crate) fn count_bytes(&mut self, broker: u32, bytes: u64) {
-        let rack = self.metadata.racks.get(&broker).cloned().flatten();
+    pub(super) fn count_bytes(&mut self, broker: u32, bytes: u64, client: &NetworkClient) {
+        let rack = client.metadata.racks.get(&broker).cloned().flatten();
         if rack.is_some() && rack == self.plan.settings.rack {
             self.read_bytes.0 += bytes;
         } else {
@@ -209,7 +216,7 @@ impl Reader {
     }
 
     /// Counts records that the application got, and keeps the last ones for the picture.
-    pub(crate) fn remember_records(
+    pub(super) fn remember_records(
         &mut self,
         partition: &TopicPartition,
         records: &[(u64, Rc<Record>)],
@@ -241,7 +248,7 @@ pub(crate) enum Piece {
     },
 }
 
-/// An answer without what the application may not see.
+/// A response without what the application may not see.
 pub(crate) struct Sifted {
     pub pieces: Vec<Piece>,
     /// The position after it.

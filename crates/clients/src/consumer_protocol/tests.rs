@@ -8,6 +8,7 @@ use protocol::message::group::MemberHeartbeat;
 use protocol::spec::ConsumerSpec;
 
 use super::*;
+use crate::consumer::plan::ConsumerPlan;
 
 /// A member with what came of its steps.
 struct Bench {
@@ -40,7 +41,7 @@ fn bench(configs: &[(&str, &str)]) -> Bench {
         ..ConsumerSpec::default()
     };
     let plan = ConsumerPlan::new(&spec, "consumer", 1).unwrap();
-    let mut member = Member::new(&plan, 0);
+    let mut member = plan.member(0);
     member.subscribe(vec!["t".into()], None);
     let (sent, calls, told) = (Vec::new(), VecDeque::new(), Vec::new());
     Bench { member, now: Time::ZERO, requests: 0, sent, calls, told, knows: true }
@@ -87,12 +88,12 @@ impl Bench {
             interval: Duration::from_secs(5),
             assignment: assignment.map(partitions),
         };
-        self.member.answered(self.requests, &Ok(answer), self.now);
+        self.member.handle_response(self.requests, &Ok(answer), self.now);
         self.background()
     }
 
     fn refuse(&mut self, error: &str) -> &mut Bench {
-        self.member.answered(self.requests, &Err(KafkaError::new(error, "Exception", "text")), self.now);
+        self.member.handle_response(self.requests, &Err(KafkaError::new(error, "Exception", "text")), self.now);
         self.background()
     }
 
@@ -361,7 +362,7 @@ fn an_invalid_pattern_is_told_in_the_words_of_the_client() {
 fn member_ids_of_consumers_of_one_name_differ() {
     let spec = ConsumerSpec { name: "A".into(), assign: vec!["t".into()], ..ConsumerSpec::default() };
     let plan = ConsumerPlan::new(&spec, "consumer", 1).unwrap();
-    let (first, second) = (Member::new(&plan, 0), Member::new(&plan, 1));
+    let (first, second) = (plan.member(0), plan.member(1));
     assert_eq!((first.id().len(), second.id().len()), (22, 22));
     assert_ne!(first.id(), second.id());
 }

@@ -1,0 +1,430 @@
+//! Offset commits: synchronous, asynchronous, on a timer and before rebalances.
+//!
+//! Follows `ConsumerCoordinator.commitOffsetsSync` and related methods of Kafka 4.3.1. The membership protocol decides
+//! what an error means.
+
+pub(crate) mod sync;
+
+use std::collections::{BTreeMap, VecDeque};
+
+use protocol::error::KafkaError;
+use protocol::event::Api;
+use protocol::group::{CommitKind, GroupEvent};
+use protocol::ids::{Target, TopicPartition};
+use protocol::message::{LeaderEpochs, OffsetCommit, Payload};
+use protocol::time::Time;
+use runtime::outbox::Outbox;
+
+use super::{ConsumerCoordinator, GroupMember};
+use crate::consumer::membership::Identity;
+use crate::consumer::network_client::NetworkClient;
+use crate::consumer::subscriptions::{PartitionState, SubscriptionState};
+use crate::consumer::thread::emit;
+
+/// Offsets by partition.
+pub(crate) type Offsets = Vec<(TopicPartition, u64)>;
+
+/// Commits of a consumer.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Commits {
+    /// In flight, by request.
+    sent: BTreeMap<u64, Sent>,
+    /// What came of those that somebody waits for.
+    results: BTreeMap<u64, Result<(), Failure>>,
+    /// `commitAsync` calls whose callback has not run yet.
+    returned: VecDeque<Returned>,
+    /// `commitAsync` calls that wait for the coordinator.
+    waiting: VecDeque<(Offsets, Option<u64>)>,
+    /// When the next automatic commit is due.
+    next_auto: Option<Time>,
+    /// A commit that nobody waited for was fenced: every `poll` throws from then on (`asyncCommitFenced`).
+    pub is_fenced: bool,
+    /// The last committed offsets that it knows of.
+    pub known: BTreeMap<TopicPartition, u64>,
+}
+
+/// A commit that is ready to be sent.
+struct Commit {
+    identity: Identity,
+    offsets: Offsets,
+    origin: Origin,
+}
+
+/// An OffsetCommit request in flight.
+#[derive(Clone, Debug)]
+pub(crate) struct Sent {
+    offsets: Offsets,
+    origin: Origin,
+    broker: u32,
+    deadline: Time,
+    pub identity: Identity,
+}
+
+/// Who committed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Origin {
+    /// Somebody waits for the result.
+    Waited,
+    Async(Option<u64>),
+    Auto,
+}
+
+#[derive(Clone, Debug)]
+struct Returned {
+    offsets: Offsets,
+    origin: Origin,
+    error: Option<Failure>,
+}
+
+/// A commit failed.
+#[derive(Clone, Debug)]
+pub(crate) struct Failure {
+    pub error: KafkaError,
+    /// A commit that waits is sent again.
+    pub is_retriable: bool,
+}
+
+impl Commits {
+    /// When it has to be looked at.
+    pub fn due(&self, commits_automatically: bool) -> Option<Time> {
+        let auto = self.next_auto.filter(|_| commits_automatically);
+        self.sent.values().map(|sent| sent.deadline).chain(auto).min()
+    }
+
+    /// A broker that owes a response for too long.
+    pub fn late(&self, now: Time) -> Option<u32> {
+        self.sent.values().find(|sent| sent.deadline <= now).map(|sent| sent.broker)
+    }
+
+    /// Whether automatic commits are in flight.
+    pub fn has_auto(&self) -> bool {
+        self.sent.values().any(|sent| sent.origin == Origin::Auto)
+    }
+
+    /// Whether `commitAsync` calls are in flight.
+    pub fn has_async(&self) -> bool {
+        let is_async = |sent: &Sent| matches!(sent.origin, Origin::Async(_));
+        !self.waiting.is_empty() || self.sent.values().any(is_async)
+    }
+
+    /// What came of a commit that is waited for.
+    pub fn take_result(&mut self, request: u64) -> Option<Result<(), Failure>> {
+        self.results.remove(&request)
+    }
+}
+
+impl Failure {
+    /// The coordinator is not known, or the connection to it broke.
+    pub fn not_available() -> Failure {
+        Failure { error: KafkaError::protocol("COORDINATOR_NOT_AVAILABLE"), is_retriable: true }
+    }
+
+    /// What a `commitAsync` callback is given.
+    fn asynchronous(self) -> KafkaError {
+        if !self.is_retriable {
+            return self.error;
+        }
+        let text = "Offset commit failed with a retriable exception. You should retry committing the latest consumed \
+                    offsets.";
+        KafkaError::new("", "RetriableCommitFailedException", text).caused_by(self.error)
+    }
+}
+
+impl ConsumerCoordinator {
+    /// Commits that wait for a coordinator look for it.
+    pub fn find_for_async_commits(
+        &mut self,
+        client: &mut NetworkClient,
+        membership: &mut dyn GroupMember,
+        outbox: &mut Outbox,
+    ) {
+        if self.commits.has_async() && self.broker().is_none() {
+            self.ensure_ready(client, membership, outbox);
+        }
+    }
+
+    /// What `commit()` commits: offsets behind records that the application has got, unless they are committed.
+    fn stored(&self, subscriptions: &SubscriptionState) -> Offsets {
+        if !self.plan.settings.member.stores_offsets {
+            return Offsets::new();
+        }
+        let known = &self.commits.known;
+        let offset = |(partition, state): (&TopicPartition, &PartitionState)| {
+            let stored = state.stored.filter(|stored| known.get(partition).is_none_or(|known| known < stored))?;
+            Some((partition.clone(), stored))
+        };
+        subscriptions.partitions.iter().filter_map(offset).collect()
+    }
+
+    /// What the application commits inside a callback.
+    pub fn committed_in_callback(&self, subscriptions: &SubscriptionState) -> Offsets {
+        if !self.plan.listener.commits_unread || !self.plan.is_librdkafka() {
+            return self.consumed(subscriptions);
+        }
+        let position = |partition: &TopicPartition| subscriptions.partitions[partition].stored.unwrap_or(0);
+        subscriptions.owned().into_iter().map(|partition| (partition.clone(), position(&partition))).collect()
+    }
+
+    /// `SubscriptionState.allConsumed`: the positions of all that it owns. Of librdkafka what was stored and is not
+    /// committed yet.
+    pub fn consumed(&self, subscriptions: &SubscriptionState) -> Offsets {
+        if self.plan.is_librdkafka() {
+            return self.stored(subscriptions);
+        }
+        let positions = subscriptions.partitions.iter();
+        positions.filter_map(|(partition, state)| Some((partition.clone(), state.position?))).collect()
+    }
+
+    fn emit_commit(&self, how: CommitKind, offsets: Offsets, error: Option<KafkaError>, outbox: &mut Outbox) {
+        let (consumer, error, is_librdkafka) = (self.plan.name.clone(), error.map(Box::new), self.plan.is_librdkafka());
+        emit(GroupEvent::CommitReturned { consumer, how, offsets, error, is_librdkafka }, outbox);
+    }
+
+    /// `commitAsync`: its callback runs in a later call of `poll`, `commitSync`, `commitAsync` or `close`.
+    pub fn commit_async(
+        &mut self,
+        offsets: Offsets,
+        command: Option<u64>,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        membership: &mut dyn GroupMember,
+        outbox: &mut Outbox,
+    ) {
+        self.return_commits(client, subscriptions, membership, outbox);
+        if !offsets.is_empty() && self.ensure_ready(client, membership, outbox).is_none() {
+            self.commits.waiting.push_back((offsets, command));
+            return;
+        }
+        self.commit_in_background(offsets, Origin::Async(command), client, subscriptions, membership, outbox);
+    }
+
+    fn commit_in_background(
+        &mut self,
+        offsets: Offsets,
+        origin: Origin,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        membership: &mut dyn GroupMember,
+        outbox: &mut Outbox,
+    ) {
+        let sent = if offsets.is_empty() {
+            Ok(())
+        } else {
+            self.send_commit(offsets.clone(), origin, client, subscriptions, membership, outbox).map(drop)
+        };
+        match sent {
+            Ok(()) if !offsets.is_empty() => {}
+            result => {
+                let error = result.err();
+                self.commits.returned.push_back(Returned { offsets, origin, error });
+            }
+        }
+    }
+
+    /// The coordinator is known again: `commitAsync` calls that waited are sent.
+    pub fn send_waiting_commits(
+        &mut self,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        membership: &mut dyn GroupMember,
+        outbox: &mut Outbox,
+    ) {
+        while self.broker().is_some()
+            && let Some((offsets, command)) = self.commits.waiting.pop_front()
+        {
+            self.commit_in_background(offsets, Origin::Async(command), client, subscriptions, membership, outbox);
+        }
+    }
+
+    /// `invokeCompletedOffsetCommitCallbacks`.
+    pub fn return_commits(
+        &mut self,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        membership: &mut dyn GroupMember,
+        outbox: &mut Outbox,
+    ) {
+        self.send_waiting_commits(client, subscriptions, membership, outbox);
+        while let Some(Returned { offsets, origin, error }) = self.commits.returned.pop_front() {
+            match origin {
+                Origin::Async(command) => {
+                    let error = error.map(Failure::asynchronous);
+                    self.emit_commit(CommitKind::Async, offsets, error.clone(), outbox);
+                    if let Some(command) = command {
+                        outbox.finish(command, error.map_or(Ok(None), Err));
+                    }
+                }
+                Origin::Auto => {
+                    if error.as_ref().is_some_and(|failure| failure.is_retriable) {
+                        let next = outbox.now() + self.plan.settings.member.retry_backoff.0;
+                        self.commits.next_auto = Some(next);
+                    }
+                    self.emit_commit(CommitKind::Auto, offsets, error.map(Failure::asynchronous), outbox);
+                }
+                Origin::Waited => {}
+            }
+        }
+    }
+
+    /// `maybeAutoCommitOffsetsAsync`.
+    pub fn commit_automatically(
+        &mut self,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        membership: &mut dyn GroupMember,
+        outbox: &mut Outbox,
+    ) {
+        let Some(interval) = self.plan.settings.member.auto_commit else { return };
+        let now = outbox.now();
+        match self.commits.next_auto {
+            None => self.commits.next_auto = Some(now + interval),
+            Some(next) if next <= now => {
+                self.commits.next_auto = Some(now + interval);
+                self.auto_commit_async(client, subscriptions, membership, outbox);
+            }
+            Some(_) => {}
+        }
+    }
+
+    /// Commits all positions without waiting, as before partitions are given up by `assign`.
+    pub fn auto_commit_async(
+        &mut self,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        membership: &mut dyn GroupMember,
+        outbox: &mut Outbox,
+    ) {
+        let offsets = self.consumed(subscriptions);
+        self.auto_commit_of(offsets, client, subscriptions, membership, outbox);
+    }
+
+    /// Commits these without waiting, if commits are automatic.
+    pub fn auto_commit_of(
+        &mut self,
+        offsets: Offsets,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        membership: &mut dyn GroupMember,
+        outbox: &mut Outbox,
+    ) {
+        if self.plan.settings.member.auto_commit.is_some()
+            && !offsets.is_empty()
+            && self.ensure_ready(client, membership, outbox).is_some()
+        {
+            self.commit_in_background(offsets, Origin::Auto, client, subscriptions, membership, outbox);
+        }
+    }
+
+    /// Commits all positions and gives back the request; its result is waited for with `take_result`. Nothing if
+    /// there is nothing to commit, or nobody to commit to.
+    pub fn auto_commit_waited(
+        &mut self,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        membership: &mut dyn GroupMember,
+        outbox: &mut Outbox,
+    ) -> Option<Result<u64, Failure>> {
+        self.plan.settings.member.auto_commit?;
+        let offsets = self.consumed(subscriptions);
+        if offsets.is_empty() {
+            return None;
+        }
+        self.ensure_ready(client, membership, outbox)?;
+        Some(self.send_commit(offsets, Origin::Waited, client, subscriptions, membership, outbox))
+    }
+
+    /// The next automatic commit is a whole interval away.
+    pub fn reschedule_auto_commit(&mut self, now: Time) {
+        let interval = self.plan.settings.member.auto_commit;
+        self.commits.next_auto = interval.map(|interval| now + interval);
+    }
+
+    fn send_commit(
+        &mut self,
+        offsets: Offsets,
+        origin: Origin,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        membership: &mut dyn GroupMember,
+        outbox: &mut Outbox,
+    ) -> Result<u64, Failure> {
+        self.ensure_ready(client, membership, outbox).ok_or_else(Failure::not_available)?;
+        let identity = membership.commit_identity(subscriptions)?;
+        self.send_commit_as(Commit { identity, offsets, origin }, client, subscriptions, membership, outbox)
+    }
+
+    fn send_commit_as(
+        &mut self,
+        commit: Commit,
+        client: &mut NetworkClient,
+        subscriptions: &SubscriptionState,
+        membership: &mut dyn GroupMember,
+        outbox: &mut Outbox,
+    ) -> Result<u64, Failure> {
+        let Commit { identity, offsets, origin } = commit;
+        let broker = self.ensure_ready(client, membership, outbox).ok_or_else(Failure::not_available)?;
+        let group = self.plan.group();
+        let mut leader_epochs = LeaderEpochs::new();
+        for (partition, offset) in &offsets {
+            let state = subscriptions.partitions.get(partition).filter(|state| state.position == Some(*offset));
+            leader_epochs.extend(state.and_then(|state| Some((partition.clone(), state.epoch?))));
+        }
+        let payload = Payload::OffsetCommit(OffsetCommit {
+            group,
+            generation: identity.generation,
+            member: identity.member.clone(),
+            instance: identity.instance.clone(),
+            offsets: offsets.clone(),
+            leader_epochs,
+            sender: Target::Consumer(client.number),
+        });
+        let request = client.send(Api::OffsetCommit, broker, payload, true, outbox);
+        let deadline = outbox.now() + self.plan.settings.member.request_timeout;
+        self.commits.sent.insert(request, Sent { offsets, origin, broker, deadline, identity });
+        Ok(request)
+    }
+
+    pub fn commit_ended(&mut self, request: u64, sent: Sent, result: Result<(), Failure>) {
+        let commits = &mut self.commits;
+        match sent.origin {
+            Origin::Waited => drop(commits.results.insert(request, result)),
+            origin => {
+                let error = result.err();
+                commits.is_fenced |= error.as_ref().is_some_and(|failure| failure.error.error == "FENCED_INSTANCE_ID");
+                commits.returned.push_back(Returned { offsets: sent.offsets, origin, error });
+            }
+        }
+    }
+
+    /// Commits in flight to a broker whose connection broke have failed.
+    pub(super) fn commits_lost(&mut self, broker: u32) {
+        let commits = &mut self.commits;
+        let lost: Vec<(u64, Sent)> = commits.sent.extract_if(.., |_, sent| sent.broker == broker).collect();
+        for (request, sent) in lost {
+            self.commit_ended(request, sent, Err(Failure::disconnected()));
+        }
+    }
+
+    /// Records the offsets that were committed, and returns the request, unless it was given up.
+    pub fn take_commit(
+        &mut self,
+        request: u64,
+        results: &[(TopicPartition, Result<(), KafkaError>)],
+        client: &mut NetworkClient,
+    ) -> Option<Sent> {
+        let sent = self.commits.sent.remove(&request)?;
+        client.connections.answered(sent.broker);
+        for (partition, _) in results.iter().filter(|(_, result)| result.is_ok()) {
+            if let Some((_, offset)) = sent.offsets.iter().find(|(other, _)| other == partition) {
+                self.commits.known.insert(partition.clone(), *offset);
+            }
+        }
+        Some(sent)
+    }
+}
+
+impl Failure {
+    fn disconnected() -> Failure {
+        Failure { error: KafkaError::new("", "DisconnectException", ""), is_retriable: true }
+    }
+}

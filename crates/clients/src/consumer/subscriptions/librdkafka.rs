@@ -1,0 +1,131 @@
+//! How librdkafka subscribes to topics, and how it pauses and stops partitions.
+//!
+//! Follows librdkafka 2.16.0. A pause belongs to the partition and outlasts every assignment. With
+//! `auto.offset.reset=error`, a partition without a valid offset reports one error and stays stopped until it is
+//! assigned again.
+
+use std::collections::BTreeSet;
+
+use protocol::error::KafkaError;
+use protocol::ids::{Name, TopicPartition};
+use protocol::message::EpochOffset;
+use protocol::pattern::Pattern;
+use runtime::outbox::Outbox;
+
+use super::{PartitionState, SubscriptionState};
+use crate::consumer::librdkafka::is_pattern;
+use crate::consumer::network_client::NetworkClient;
+use crate::consumer::thread::ApplicationThread;
+use crate::consumer_call::Topics;
+use crate::librdkafka::errors;
+
+impl SubscriptionState {
+    /// `pause` and `resume`, which also accept partitions that are not assigned.
+    pub(super) fn set_library_paused(&mut self, partitions: &[TopicPartition], is_paused: bool) {
+        for partition in partitions {
+            let paused = &mut self.paused;
+            if is_paused {
+                paused.insert(partition.clone());
+            } else {
+                paused.remove(partition);
+            }
+            if let Some(state) = self.partitions.get_mut(partition) {
+                state.is_paused = is_paused;
+            }
+        }
+    }
+
+    /// The state of a partition that was just assigned.
+    pub(super) fn new_reading(&self, partition: &TopicPartition) -> PartitionState {
+        PartitionState { is_paused: self.paused.contains(partition), ..PartitionState::default() }
+    }
+
+    /// The group has no committed offset for the partition.
+    pub(super) fn stop_uncommitted(&mut self, partition: &TopicPartition) -> KafkaError {
+        self.stop(partition, format!("no previously committed offset available: {}", errors::text("_NO_OFFSET")))
+    }
+
+    /// The position is outside the broker's log.
+    pub fn stop_out_of_range(&mut self, partition: &TopicPartition, broker: u32) -> KafkaError {
+        let cause = errors::text("OFFSET_OUT_OF_RANGE");
+        let text =
+            format!("fetch failed due to requested offset not available on the broker: {cause} (broker {broker})");
+        self.stop(partition, text)
+    }
+
+    /// The broker's log diverges before the position.
+    pub fn stop_truncated(
+        &mut self,
+        partition: &TopicPartition,
+        read: EpochOffset,
+        end: EpochOffset,
+        broker: u32,
+    ) -> KafkaError {
+        let text = format!(
+            "Partition log truncation detected at offset {} (leader epoch {}): broker end offset is {} (offset leader \
+             epoch {}). Reset to INVALID.: {} (broker {broker})",
+            read.offset,
+            read.epoch,
+            end.offset,
+            end.epoch,
+            errors::text("_LOG_TRUNCATION")
+        );
+        self.stop(partition, text)
+    }
+
+    fn stop(&mut self, partition: &TopicPartition, text: String) -> KafkaError {
+        if let Some(state) = self.partitions.get_mut(partition) {
+            state.is_stopped = true;
+        }
+        errors::worded("_AUTO_OFFSET_RESET", text)
+    }
+
+    /// `assign` starts stopped partitions again, from their committed offsets.
+    pub fn restart_stopped(&mut self) {
+        for state in self.partitions.values_mut().filter(|state| state.is_stopped) {
+            *state = PartitionState { is_paused: state.is_paused, ..PartitionState::default() };
+        }
+    }
+
+    /// `seek` fails on a stopped partition.
+    pub fn check_seek(&self, partition: &TopicPartition, offset: i128) -> Result<(), KafkaError> {
+        if self.partitions.get(partition).is_some_and(|state| state.is_stopped) {
+            let text = format!("Failed to seek to offset {offset}: {}", errors::text("_STATE"));
+            return Err(errors::worded("_STATE", text));
+        }
+        Ok(())
+    }
+
+    /// Topics of the subscription that exist; the application of a classic member is told once of each that does not.
+    pub fn find_topics(&mut self, client: &mut NetworkClient, thread: &mut ApplicationThread, outbox: &mut Outbox) {
+        let Some(Topics::Named(names)) = self.subscription.clone() else { return };
+        if !self.plan.is_librdkafka() || client.metadata_version == 0 {
+            return;
+        }
+        let mut found = BTreeSet::new();
+        let mut missing = BTreeSet::new();
+        for name in names {
+            if is_pattern(&name) {
+                found.extend(self.matching(&name, client));
+            } else if client.image.topics.contains_key(&name) {
+                found.insert(name);
+            } else if !self.plan.settings.member.is_consumer_protocol() {
+                missing.insert(name);
+            }
+        }
+        found.iter().for_each(|name| client.metadata.want_known(name, outbox.now()));
+        let reported = std::mem::replace(&mut self.unavailable, missing.clone());
+        for topic in missing.difference(&reported) {
+            let unknown = errors::plain("UNKNOWN_TOPIC_OR_PART");
+            let text = format!("Subscribed topic not available: {topic}: {}", unknown.message);
+            thread.failures.push_back(errors::worded(&unknown.error, text));
+        }
+        self.topics = found;
+    }
+
+    /// Topics that a pattern finds: it need not match to the end.
+    fn matching(&self, pattern: &str, client: &NetworkClient) -> Vec<Name> {
+        let Ok(pattern) = Pattern::new(&format!("(?:{pattern}).*")) else { return Vec::new() };
+        client.all_topics().into_keys().filter(|name| pattern.matches(name)).collect()
+    }
+}
