@@ -1,7 +1,7 @@
-//! A replica on a broker: its log, and what its broker knows about leader and in-sync set.
+//! A replica on a broker: its log, its role, and what a leader knows about its followers.
 //!
-//! Follows `Partition` and `Replica` of Kafka 4.3.1. Requests are handled in the files beside it; this one
-//! holds the arithmetic of the high watermark and of "caught up".
+//! Follows `Partition` and `Replica` of Kafka 4.3.1. It decides how far the high watermark may advance and whether a
+//! follower is caught up.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -9,6 +9,11 @@ use std::rc::Rc;
 use protocol::message::PartitionImage;
 use protocol::time::{Duration, Time};
 use storage::Log;
+
+use crate::partition_map::PartitionMap;
+
+/// The replicas of a broker. Each is shared with checkpoints until it changes.
+pub type Replicas = PartitionMap<Rc<Replica>>;
 
 /// A replica.
 #[derive(Clone, Debug)]
@@ -211,6 +216,16 @@ impl Leadership {
 }
 
 impl Replica {
+    /// Whether its broker knows no leader.
+    pub fn is_idle(&self) -> bool {
+        matches!(self.role, Role::Idle)
+    }
+
+    /// Whether what it fetches counts against the follower's throttle: only while it is not in sync.
+    pub(crate) fn is_throttled_follower(&self) -> bool {
+        self.follower_throttled && !matches!(self.role, Role::Follower { is_in_sync: true, .. })
+    }
+
     /// What it knows as leader, if it leads.
     pub fn leadership(&self) -> Option<&Leadership> {
         match &self.role {

@@ -5,8 +5,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use broker::Broker;
-use broker::replica::Replica;
+use broker::{Broker, Replica};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::PartitionImage;
 use protocol::snapshot::ProducerState;
@@ -43,7 +42,7 @@ impl Simulation {
             assert!(log.log_start_offset <= log.high_watermark, "{topic}-{number}: log start above the high watermark");
             assert!(log.high_watermark <= log.log_end_offset, "{topic}-{number}: high watermark above the log end");
         }
-        let brokers: BTreeSet<u32> = BTreeSet::from_iter(self.brokers.iter().map(|broker| broker.id));
+        let brokers: BTreeSet<u32> = BTreeSet::from_iter(self.brokers.iter().map(|broker| broker.id()));
         for (topic, topic_image) in &self.controller.image().topics {
             for (number, partition) in (0..).zip(&topic_image.partitions) {
                 let is_replica = |leader: u32| partition.replicas.contains(&leader) && brokers.contains(&leader);
@@ -59,15 +58,15 @@ impl Simulation {
     }
 
     fn replicas(&self) -> impl Iterator<Item = (u32, &Name, u32, &Replica)> {
-        let of = |broker: &Broker| broker.id;
+        let of = |broker: &Broker| broker.id();
         self.brokers.iter().flat_map(move |broker| {
-            broker.replicas.iter().map(move |(topic, number, replica)| (of(broker), topic, number, &**replica))
+            broker.replicas().iter().map(move |(topic, number, replica)| (of(broker), topic, number, &**replica))
         })
     }
 
     /// What a leader calls replicated is on every in-sync replica, and the same there.
     fn check_replicas(&self, key: &TopicPartition, partition: &PartitionImage) {
-        let replica = |id: u32| self.brokers.iter().find(|broker| broker.id == id)?.replicas.get(key);
+        let replica = |id: u32| self.brokers.iter().find(|broker| broker.id() == id)?.replicas().get(key);
         let Some(leader) = partition.leader.and_then(replica) else { return };
         let Some(leadership) = leader.leadership().filter(|_| leader.leader_epoch == partition.leader_epoch) else {
             return;

@@ -272,8 +272,7 @@ impl Simulation {
             (Target::Controller, Timer::BatchDue { generation }) => self.drained(generation, trace),
             (Target::Controller, timer) => self.controller.wake(timer, &mut outbox),
             (Target::Broker(number), Timer::Disconnected { broker }) => {
-                self.brokers[number as usize].coordinator_lost(broker, &mut outbox);
-                self.brokers[number as usize].share_coordinator_lost(broker, &mut outbox);
+                self.brokers[number as usize].broker_disconnected(broker, &mut outbox);
                 self.brokers[number as usize].leader_disconnected(broker, self.moment.time);
                 self.brokers[number as usize].marker_peer_lost(broker, &mut outbox);
                 self.reach_again(number, broker, trace);

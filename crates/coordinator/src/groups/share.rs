@@ -3,7 +3,7 @@
 //! Follows `ShareGroup` and the share part of `GroupMetadataManager` of Kafka 4.3.1. A pure state machine like the
 //! groups of the other protocols. Several members may have one partition, so nobody waits for anybody: a member is
 //! where the target wants it after one heartbeat. A partition can only be assigned once a share coordinator has been
-//! told of it. Which records a member holds is not known here; that is `broker/share/`.
+//! told of it. Which records a member holds is not known here; that is the `broker` crate's job.
 
 mod heartbeat;
 mod restore;

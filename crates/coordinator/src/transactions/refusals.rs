@@ -1,6 +1,6 @@
 //! What a coordinator answers instead of doing what it was asked for.
 //!
-//! Classes and texts are in `error/protocol.rs`; when each is given is not decided here.
+//! Classes and texts are in `protocol::error`; when each is given is not decided here.
 
 use protocol::error::KafkaError;
 

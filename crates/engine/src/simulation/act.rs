@@ -109,10 +109,10 @@ impl Simulation {
             Act::PauseBroker(number) => self.pause_process(number, trace),
             Act::ResumeBroker(number) => self.resume_process(number, trace),
             Act::SetLink(from, to, state) => self.set_link(&from, &to, state, trace),
-            Act::SlowDisk(number, time) => self.brokers[number as usize].produce_time = time,
+            Act::SlowDisk(number, time) => self.brokers[number as usize].set_produce_time(time),
             Act::SetBatchTime(time, is_stalled) => self.set_drain(time, is_stalled, trace),
             Act::HoldFetches(number) => {
-                let id = self.brokers[number as usize].id;
+                let id = self.brokers[number as usize].id();
                 self.brokers[number as usize].hold_fetches();
                 self.withdraw_fetches(id);
             }
@@ -240,7 +240,8 @@ impl Simulation {
         let now = self.moment.time;
         if let (Some(one), Some(other)) = (from.broker, to.broker) {
             for (follower, leader) in [(one, other), (other, one)] {
-                let (follower_id, leader_id) = (self.brokers[follower as usize].id, self.brokers[leader as usize].id);
+                let (follower_id, leader_id) =
+                    (self.brokers[follower as usize].id(), self.brokers[leader as usize].id());
                 if state == LinkState::Cut {
                     self.brokers[leader as usize].withdraw_fetch(follower_id, now);
                 } else if before == LinkState::Cut {

@@ -31,8 +31,8 @@ impl Simulation {
     }
 
     fn log(&self, broker: u32, topic: &str, partition: u32) -> Option<&Log> {
-        let broker = self.brokers.iter().find(|other| other.id == broker)?;
-        let replica = broker.replicas.get(&TopicPartition { topic: topic.into(), partition })?;
+        let broker = self.brokers.iter().find(|other| other.id() == broker)?;
+        let replica = broker.replicas().get(&TopicPartition { topic: topic.into(), partition })?;
         Some(&replica.log)
     }
 }

@@ -132,7 +132,7 @@ impl Simulation {
         let is_clean = process.is_clean;
         *process = Process { started: now, is_heard: false, is_registered: false, is_clean, ..Process::default() };
         let broker = &mut self.brokers[number as usize];
-        let id = broker.id;
+        let id = broker.id();
         broker.started(is_clean, now);
         self.runtime.open(self.moment, trace).emit_cause(EventKind::BrokerStarted { broker: id });
         self.silence(&NodeId::Broker { id }, None, false, trace);
@@ -151,7 +151,7 @@ impl Simulation {
             return;
         }
         process.state = BrokerState::ShuttingDown;
-        let broker = self.brokers[number as usize].id;
+        let broker = self.brokers[number as usize].id();
         let payload = Payload::ControlledShutdown { broker };
         let (from, to) = (NodeId::Broker { id: broker }, NodeId::Controller);
         let outgoing = OutgoingMessage::request(Api::BrokerHeartbeat, from, to, Target::Controller, payload, true);
@@ -167,7 +167,7 @@ impl Simulation {
         process.kept.clear();
         self.runtime.queue.end_incarnation(number);
         let broker = &mut self.brokers[number as usize];
-        let id = broker.id;
+        let id = broker.id();
         broker.stopped(is_clean, now);
         self.runtime.open(self.moment, trace).emit_cause(EventKind::BrokerStopped { broker: id, is_clean });
         self.break_connections(number, trace);
@@ -180,7 +180,7 @@ impl Simulation {
     /// to 500 ms.
     pub(super) fn pause_process(&mut self, number: u32, trace: &mut Vec<Event>) {
         self.processes[number as usize].state = BrokerState::Paused;
-        let id = self.brokers[number as usize].id;
+        let id = self.brokers[number as usize].id();
         self.runtime.open(self.moment, trace).emit_cause(EventKind::BrokerPaused { broker: id });
         self.withdraw_fetches(id);
         self.silence(&NodeId::Broker { id }, None, true, trace);
@@ -194,7 +194,7 @@ impl Simulation {
         let process = &mut self.processes[number as usize];
         process.state = BrokerState::Running;
         let kept = std::mem::take(&mut process.kept);
-        let id = self.brokers[number as usize].id;
+        let id = self.brokers[number as usize].id();
         self.runtime.open(self.moment, trace).emit_cause(EventKind::BrokerResumed { broker: id });
         for entry in kept {
             self.runtime.queue.push_again(now, entry);
@@ -210,7 +210,7 @@ impl Simulation {
     /// Connections to a process that ended break: clients and other brokers learn it.
     fn break_connections(&mut self, number: u32, trace: &mut Vec<Event>) {
         let now = self.moment.time;
-        let id = self.brokers[number as usize].id;
+        let id = self.brokers[number as usize].id();
         let node = NodeId::Broker { id };
         self.withdraw_fetches(id);
         let clients = (0..).zip(&self.producers).map(|(number, it)| (Target::Producer(number), it.node()));
@@ -237,7 +237,7 @@ impl Simulation {
         // Who waits for its answer as a coordinator learns it like any client.
         let waiting: Vec<Target> = (0..)
             .zip(&self.brokers)
-            .filter(|(_, other)| other.verifications.waits_for(id) || other.waits_for_share_coordinator(id))
+            .filter(|(_, other)| other.waits_for(id))
             .filter(|(_, other)| !self.runtime.links.is_cut(&node, &other.node()))
             .map(|(other, _)| Target::Broker(other))
             .collect();
@@ -276,7 +276,7 @@ impl Simulation {
 
     /// A process that was away can be reached: others find out with their next try.
     fn reach(&mut self, number: u32, trace: &mut Vec<Event>) {
-        let id = self.brokers[number as usize].id;
+        let id = self.brokers[number as usize].id();
         let mut outbox = self.runtime.open(self.moment, trace);
         self.brokers.iter_mut().for_each(|broker| broker.leader_reachable(id, &mut outbox));
     }
@@ -284,7 +284,7 @@ impl Simulation {
     /// A broker found a connection broken; if the other end is up again, the next try gets through.
     pub(super) fn reach_again(&mut self, number: u32, other: u32, trace: &mut Vec<Event>) {
         let is_up = |(broker, process): (&Broker, &Process)| {
-            broker.id == other && process.state != BrokerState::Stopped && process.is_registered
+            broker.id() == other && process.state != BrokerState::Stopped && process.is_registered
         };
         if self.brokers.iter().zip(&self.processes).any(is_up) {
             let mut outbox = self.runtime.open(self.moment, trace);
@@ -294,7 +294,7 @@ impl Simulation {
 
     /// Looks whether the controller hears a broker, and tells it what is new.
     pub(super) fn look_at_contact(&mut self, number: u32, trace: &mut Vec<Event>) {
-        let id = self.brokers[number as usize].id;
+        let id = self.brokers[number as usize].id();
         let process = &self.processes[number as usize];
         let is_linked = !self.runtime.links.is_cut(&NodeId::Broker { id }, &NodeId::Controller);
         let is_heard = process.is_running() && is_linked;
@@ -314,7 +314,7 @@ impl Simulation {
 
     /// A broker reaches the controller (again): it registers, or heartbeats.
     fn hear(&mut self, number: u32, trace: &mut Vec<Event>) {
-        let id = self.brokers[number as usize].id;
+        let id = self.brokers[number as usize].id();
         let process = &self.processes[number as usize];
         let mut outbox = self.runtime.open(self.moment, trace);
         if process.is_registered {
@@ -339,7 +339,7 @@ impl Simulation {
     /// The last heartbeat that a broker sent, at the present or before.
     fn last_heartbeat(&self, number: u32) -> Time {
         let started = self.processes[number as usize].started;
-        let id = self.brokers[number as usize].id;
+        let id = self.brokers[number as usize].id();
         let interval = self.controller.configs(Some(id)).broker_millis("broker.heartbeat.interval.ms");
         let passed = self.moment.time.since(started).0 / interval.0.max(1);
         started + Duration(passed * interval.0)
@@ -377,7 +377,7 @@ impl Simulation {
     /// The running broker with the lowest id takes the controller over.
     fn finish_failover(&mut self, trace: &mut Vec<Event>) {
         let running = self.brokers.iter().zip(&self.processes).filter(|(_, process)| process.is_running());
-        let host = running.map(|(broker, _)| broker.id).min();
+        let host = running.map(|(broker, _)| broker.id()).min();
         if host.is_none() && self.controller.host().is_none() {
             return;
         }

@@ -5,9 +5,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use broker::replica::Replica;
-use broker::share::share_partitions;
-use broker::{Broker, coordination as coordinator};
+use broker::{Broker, Replica, snapshots};
 use clients::consumer::Consumer;
 use clients::producer::Producer;
 use clients::share_consumer::ShareConsumer;
@@ -56,11 +54,11 @@ impl Simulation {
             links: self.runtime.links.iter().map(link).collect(),
             broker_defaults: (*image.broker_defaults).clone(),
             in_flight: self.runtime.queue.messages().into_iter().filter(|message| message.is_notable).collect(),
-            transactions: coordinator::view::transactions(image, &self.brokers, records_max),
-            group_offsets: coordinator::groups::group_offsets(image, &self.brokers),
-            groups: coordinator::groups::groups(image, &self.brokers),
+            transactions: snapshots::transactions(image, &self.brokers, records_max),
+            group_offsets: snapshots::group_offsets(image, &self.brokers),
+            groups: snapshots::groups(image, &self.brokers),
             share_consumers: self.newest_shares().map(ShareConsumer::snapshot).collect(),
-            share_partitions: share_partitions(image, &self.brokers),
+            share_partitions: snapshots::share_partitions(image, &self.brokers),
         }
     }
 
@@ -92,22 +90,22 @@ impl Simulation {
     }
 
     fn broker(&self, number: usize, broker: &Broker) -> BrokerSnapshot {
-        let leads = |partition: &&PartitionImage| partition.leader == Some(broker.id);
+        let leads = |partition: &&PartitionImage| partition.leader == Some(broker.id());
         let image = self.controller.image();
         let partitions = image.topics.values().flat_map(|topic| &topic.partitions);
-        let registered = image.brokers.get(&broker.id);
+        let registered = image.brokers.get(&broker.id());
         BrokerSnapshot {
-            id: broker.id,
-            rack: broker.rack.clone(),
-            is_controller: self.controller.host() == Some(broker.id),
+            id: broker.id(),
+            rack: broker.rack().cloned(),
+            is_controller: self.controller.host() == Some(broker.id()),
             leader_count: partitions.filter(leads).count() as u32,
-            queue_size: broker.produces.len() as u32 + self.drain.waiting(Target::Broker(number as u32)),
+            queue_size: broker.queued_produces() + self.drain.waiting(Target::Broker(number as u32)),
             state: self.processes[number].state,
             is_fenced: registered.is_none_or(|registered| registered.is_fenced),
-            fetches_held: broker.fetches_held,
-            static_configs: self.plan.cluster.fixed.brokers.get(&broker.id).cloned().unwrap_or_default(),
-            configs: image.broker_configs.get(&broker.id).cloned().unwrap_or_default(),
-            produce_time: broker.produce_time,
+            fetches_held: broker.fetches_held(),
+            static_configs: self.plan.cluster.fixed.brokers.get(&broker.id()).cloned().unwrap_or_default(),
+            configs: image.broker_configs.get(&broker.id()).cloned().unwrap_or_default(),
+            produce_time: broker.produce_time(),
             broker_epoch: registered.map_or(0, |registered| registered.epoch),
         }
     }
@@ -140,7 +138,7 @@ impl Simulation {
         records_max: usize,
     ) -> PartitionSnapshot {
         let key = TopicPartition { topic: Rc::clone(name), partition };
-        let replica = |id: u32| self.brokers.iter().find(|broker| broker.id == id)?.replicas.get(&key);
+        let replica = |id: u32| self.brokers.iter().find(|broker| broker.id() == id)?.replicas().get(&key);
         let log = image.leader.and_then(replica).map(|replica| &replica.log);
         let logs = image.replicas.iter().filter_map(|id| Some(self.replica(*id, image, replica(*id)?, records_max)));
         PartitionSnapshot {

@@ -332,9 +332,9 @@ impl Simulation {
     }
 
     fn broker_number(&self, id: u32) -> Result<u32, InputError> {
-        let found = (0..).zip(&self.brokers).find(|(_, broker)| broker.id == id);
+        let found = (0..).zip(&self.brokers).find(|(_, broker)| broker.id() == id);
         found.map(|(number, _)| number).ok_or_else(|| {
-            let ids: Vec<String> = self.brokers.iter().map(|broker| broker.id.to_string()).collect();
+            let ids: Vec<String> = self.brokers.iter().map(|broker| broker.id().to_string()).collect();
             let ids: Vec<&str> = ids.iter().map(String::as_str).collect();
             InputError::new("command.unknown_broker", format!("There is no broker {id}."))
                 .at("broker")
@@ -361,7 +361,7 @@ impl Simulation {
     /// A running broker whose fetches are held.
     fn held_broker(&self, id: u32) -> Result<u32, InputError> {
         let number = self.broker_in(id, &[BrokerState::Running])?;
-        if !self.brokers[number as usize].fetches_held {
+        if !self.brokers[number as usize].fetches_held() {
             let text = format!("Broker {id} is already fetching normally.");
             return Err(InputError::new("command.fetches_not_held", text).at("broker").hint("Hold its fetches first."));
         }
@@ -400,7 +400,7 @@ impl Simulation {
             return Ok(End { node: NodeId::Controller, broker: None });
         }
         let id = name.strip_prefix("broker-").and_then(|id| id.parse::<u32>().ok());
-        if let Some((number, broker)) = (0..).zip(&self.brokers).find(|(_, broker)| Some(broker.id) == id) {
+        if let Some((number, broker)) = (0..).zip(&self.brokers).find(|(_, broker)| Some(broker.id()) == id) {
             return Ok(End { node: broker.node(), broker: Some(number) });
         }
         if let Some(number) = self.find_producer(name) {

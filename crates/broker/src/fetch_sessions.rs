@@ -1,0 +1,294 @@
+//! The leader's side of replication: the fetch session of each follower.
+//!
+//! Follows `DelayedFetch` and `FetchSession` (KIP-227) of Kafka 4.3.1. A fetch that finds nothing is parked. In Kafka
+//! it returns empty after `replica.fetch.wait.max.ms` and is sent again. Here it stays parked until there is something
+//! to return, and new offsets alone are returned when Kafka's fetch would have expired.
+
+mod serving;
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::rc::Rc;
+
+use protocol::event::MessageView;
+use protocol::ids::TopicPartition;
+use protocol::message::{ReplicaFetch, ReplicaFetchPartition, ReplicaFetched};
+use protocol::time::{Duration, Time};
+use runtime::outbox::Outbox;
+use runtime::queue::Timer;
+
+use crate::configs::BrokerConfig;
+use crate::context::Context;
+use crate::partition_map::PartitionMap;
+use crate::replica::Replicas;
+use crate::throttle::Throttle;
+
+/// The fetch sessions at a leader.
+#[derive(Clone, Debug)]
+pub(crate) struct FetchSessions {
+    /// By follower.
+    sessions: BTreeMap<u32, Session>,
+    leader_throttle: Throttle,
+}
+
+/// Why a session is looked at.
+pub(crate) enum Occasion {
+    /// A request came; some of its partitions have errors. `is_once`: it does not wait.
+    Request { message: Rc<MessageView>, failed: Vec<ReplicaFetched>, is_once: bool },
+    /// Something may be there to fetch.
+    Data,
+    /// `replica.fetch.wait.max.ms` is over.
+    Expired,
+}
+
+/// The fetch session of one follower.
+#[derive(Clone, Debug)]
+struct Session {
+    partitions: PartitionMap<Followed>,
+    /// Partitions that may have something to tell, each once.
+    changed: VecDeque<TopicPartition>,
+    parked: Option<Parked>,
+    /// When the last request came.
+    last_request: Time,
+    /// A timer that ends the parked fetch is set for this time.
+    expiry: Option<Time>,
+    /// Throttled bytes that may leave, and when.
+    granted: Option<(Time, u64)>,
+    /// Partitions whose in-sync set was last looked at while the follower's fetch was on its way.
+    deferred_isr_checks: BTreeSet<TopicPartition>,
+}
+
+#[derive(Clone, Debug)]
+struct Parked {
+    message: Rc<MessageView>,
+    since: Time,
+}
+
+/// A partition of a session.
+#[derive(Clone, Debug)]
+struct Followed {
+    fetch_offset: u64,
+    sent_high_watermark: Option<u64>,
+    sent_log_start: u64,
+    sent_remote_end: u64,
+    is_listed: bool,
+    /// The request at hand names it: it is told what it does not know.
+    is_named: bool,
+}
+
+impl Session {
+    fn new(now: Time) -> Session {
+        Session {
+            partitions: PartitionMap::default(),
+            changed: VecDeque::new(),
+            parked: None,
+            last_request: now,
+            expiry: None,
+            granted: None,
+            deferred_isr_checks: BTreeSet::new(),
+        }
+    }
+
+    /// When the follower fetched last, counting the fetches that are not sent because nothing is new.
+    fn last_fetch(&self, now: Time, wait: Duration) -> Time {
+        match &self.parked {
+            Some(parked) => parked.since + Duration(whole_waits(parked.since, now, wait) * wait.0),
+            None => self.last_request,
+        }
+    }
+
+    /// The partition may have something to tell.
+    fn list(&mut self, partition: &TopicPartition) {
+        if let Some(followed) = self.partitions.get_mut(partition)
+            && !followed.is_listed
+        {
+            followed.is_listed = true;
+            self.changed.push_back(partition.clone());
+        }
+    }
+
+    /// A request names the partition.
+    fn name(&mut self, fetch: &ReplicaFetchPartition) {
+        if self.partitions.get(&fetch.partition).is_none() {
+            let followed = Followed {
+                fetch_offset: 0,
+                sent_high_watermark: None,
+                sent_log_start: 0,
+                sent_remote_end: 0,
+                is_listed: false,
+                is_named: false,
+            };
+            self.partitions.insert(&fetch.partition, followed);
+        }
+        let followed = self.partitions.get_mut(&fetch.partition).expect("it was just inserted");
+        followed.fetch_offset = fetch.fetch_offset;
+        followed.is_named = true;
+        self.list(&fetch.partition);
+    }
+
+    /// When the parked fetch would end, as a time to set a timer for; nothing if one is set already.
+    fn arm(&mut self, now: Time, wait: Duration) -> Option<Time> {
+        let parked = self.parked.as_ref().filter(|_| self.expiry.is_none())?;
+        let expiry = parked.since + Duration((whole_waits(parked.since, now, wait) + 1) * wait.0);
+        self.expiry = Some(expiry);
+        Some(expiry)
+    }
+
+    /// Rough size in bytes.
+    fn own_bytes(&self) -> u64 {
+        (256 + self.partitions.values().count() * 48 + (self.changed.len() + self.deferred_isr_checks.len()) * 24)
+            as u64
+    }
+}
+
+fn whole_waits(since: Time, now: Time, wait: Duration) -> u64 {
+    now.since(since).0 / wait.0.max(1)
+}
+
+impl FetchSessions {
+    pub fn new(config: &BrokerConfig) -> FetchSessions {
+        FetchSessions { sessions: BTreeMap::new(), leader_throttle: Throttle::new(config.leader_throttle) }
+    }
+
+    /// Applies the broker's new configs.
+    pub fn reconfigure(&mut self, config: &BrokerConfig, now: Time) {
+        self.leader_throttle.set_rate(config.leader_throttle, now);
+    }
+
+    /// The process ends.
+    pub fn stop(&mut self) {
+        self.sessions.clear();
+    }
+
+    /// Rough size in bytes of what a checkpoint copies.
+    pub fn own_bytes(&self) -> u64 {
+        self.sessions.values().map(Session::own_bytes).sum()
+    }
+
+    /// Opens or continues a follower's session. Returns false if an incremental fetch has no session.
+    pub fn begin_fetch(&mut self, fetch: &ReplicaFetch, now: Time) -> bool {
+        if fetch.is_full {
+            self.sessions.insert(fetch.replica, Session::new(now));
+        }
+        let Some(session) = self.sessions.get_mut(&fetch.replica) else { return false };
+        session.parked = None;
+        session.last_request = now;
+        for partition in &fetch.forgotten {
+            session.partitions.remove(partition);
+        }
+        true
+    }
+
+    /// Adds a partition to a follower's session, or updates its fetch offset.
+    pub fn add_partition(&mut self, follower: u32, fetch: &ReplicaFetchPartition) {
+        self.sessions.get_mut(&follower).expect("the fetch has begun").name(fetch);
+    }
+
+    /// Removes a partition from a follower's session.
+    pub fn remove_partition(&mut self, follower: u32, partition: &TopicPartition) {
+        self.sessions.get_mut(&follower).expect("the fetch has begun").partitions.remove(partition);
+    }
+
+    /// Whether a follower's session contains a partition.
+    pub fn has_partition(&self, follower: u32, partition: &TopicPartition) -> bool {
+        self.sessions.get(&follower).is_some_and(|session| session.partitions.get(partition).is_some())
+    }
+
+    /// Remembers to check at the follower's next fetch whether it may join the partition's ISR.
+    pub fn defer_isr_check(&mut self, follower: u32, partition: &TopicPartition) {
+        if let Some(session) = self.sessions.get_mut(&follower) {
+            session.deferred_isr_checks.insert(partition.clone());
+        }
+    }
+
+    /// Takes the partitions whose ISR check was deferred.
+    pub fn take_deferred(&mut self, follower: u32) -> BTreeSet<TopicPartition> {
+        self.sessions
+            .get_mut(&follower)
+            .map(|session| std::mem::take(&mut session.deferred_isr_checks))
+            .unwrap_or_default()
+    }
+
+    /// Tells the sessions of a partition's followers that there may be something.
+    pub fn mark_changed(
+        &mut self,
+        partition: &TopicPartition,
+        is_data: bool,
+        replicas: &Replicas,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
+        let wait = cx.config.fetch_wait;
+        let Some(leadership) = replicas.get(partition).and_then(|replica| replica.leadership()) else { return };
+        for remote in &leadership.remotes {
+            let Some(session) = self.sessions.get_mut(&remote.id) else { continue };
+            session.list(partition);
+            if !is_data && let Some(expiry) = session.arm(outbox.now(), wait) {
+                let timer = Timer::ReplicaFetchExpired { follower: remote.id };
+                outbox.wake(cx.target(), expiry, timer);
+            }
+        }
+    }
+
+    /// Responds to parked fetches of followers that data has come for.
+    pub fn serve_followers(&mut self, replicas: &Replicas, uplink: &mut Throttle, cx: &Context, outbox: &mut Outbox) {
+        let has_changes = |(_, session): &(&u32, &Session)| session.parked.is_some() && !session.changed.is_empty();
+        let mut after = None;
+        // One after the other, because answering changes the sessions.
+        while let Some(follower) = self
+            .sessions
+            .range(after.map_or(0, |last: u32| last + 1)..)
+            .find(|(id, session)| has_changes(&(id, session)))
+            .map(|(id, _)| *id)
+        {
+            self.serve(follower, Occasion::Data, replicas, uplink, cx, outbox);
+            after = Some(follower);
+        }
+    }
+
+    /// A parked fetch has waited for `replica.fetch.wait.max.ms`.
+    pub fn replica_fetch_expired(
+        &mut self,
+        follower: u32,
+        replicas: &Replicas,
+        uplink: &mut Throttle,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
+        let (now, wait) = (outbox.now(), cx.config.fetch_wait);
+        let Some(session) = self.sessions.get_mut(&follower) else { return };
+        session.expiry = None;
+        let Some(parked) = session.parked.as_ref().filter(|_| !session.changed.is_empty()) else { return };
+        if now > parked.since && now.since(parked.since).0.is_multiple_of(wait.0.max(1)) {
+            self.serve(follower, Occasion::Expired, replicas, uplink, cx, outbox);
+        } else if let Some(expiry) = session.arm(now, wait) {
+            outbox.wake(cx.target(), expiry, Timer::ReplicaFetchExpired { follower });
+        }
+    }
+
+    /// The follower's connection broke or it does not ask any more: its parked fetch will not be answered.
+    pub fn withdraw_fetch(&mut self, follower: u32, now: Time, cx: &Context) {
+        let wait = cx.config.fetch_wait;
+        if let Some(session) = self.sessions.get_mut(&follower) {
+            session.last_request = session.last_fetch(now, wait);
+            session.parked = None;
+        }
+    }
+
+    /// Whether a follower's fetch is parked here.
+    pub fn is_fetching(&self, follower: u32) -> bool {
+        self.sessions.get(&follower).is_some_and(|session| session.parked.is_some())
+    }
+
+    /// The leader is about to append to a partition.
+    pub fn before_append(&mut self, partition: &TopicPartition, now: Time, replicas: &mut Replicas, cx: &Context) {
+        let wait = cx.config.fetch_wait;
+        let Some(replica) = replicas.get_mut(partition) else { return };
+        let Some((log, leadership)) = Rc::make_mut(replica).leading() else { return };
+        let log_end = log.log_end_offset;
+        for remote in &mut leadership.remotes {
+            if let Some(session) = self.sessions.get(&remote.id) {
+                remote.before_append(session.last_fetch(now, wait), log_end);
+            }
+        }
+    }
+}

@@ -1,0 +1,194 @@
+//! Builds the response to a follower's fetch, within size limits and throttles.
+//!
+//! Follows `ReplicaManager.readFromLog` and `ReplicationQuotaManager` of Kafka 4.3.1.
+
+use std::rc::Rc;
+
+use protocol::batch::Batch;
+use protocol::event::{BatchView, MessageView};
+use protocol::ids::{NodeId, TopicPartition};
+use protocol::message::{Payload, ReplicaFetched, ReplicaResponse};
+use runtime::outbox::{Outbox, OutgoingMessage};
+use runtime::queue::Timer;
+
+use super::{FetchSessions, Followed, Occasion, Parked};
+use crate::context::Context;
+use crate::replica::{Replica, Replicas};
+use crate::throttle::Throttle;
+
+/// How many bytes a response may still take.
+struct Budget {
+    bytes: u64,
+    /// Bytes of throttled partitions that were granted; without a grant they are only counted.
+    granted: Option<u64>,
+    held_back: u64,
+}
+
+impl FetchSessions {
+    /// Responds to a follower's fetch, or parks it if there is nothing to return.
+    pub fn serve(
+        &mut self,
+        follower: u32,
+        occasion: Occasion,
+        replicas: &Replicas,
+        uplink: &mut Throttle,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
+        let Some(session) = self.sessions.get_mut(&follower) else { return };
+        let is_due = matches!(occasion, Occasion::Expired);
+        let (parked, mut partitions, is_once) = match occasion {
+            Occasion::Request { message, failed, is_once } => {
+                (Parked { message, since: outbox.now() }, failed, is_once)
+            }
+            Occasion::Data | Occasion::Expired => match session.parked.take() {
+                Some(parked) => (parked, Vec::new(), false),
+                None => return,
+            },
+        };
+        let sends_all = is_due || is_once || !partitions.is_empty();
+        let has_quiet = self.collect_response(follower, sends_all, &mut partitions, replicas, cx, outbox);
+        if !partitions.is_empty() || is_once {
+            respond(&parked.message, partitions, is_once, uplink, outbox);
+            return;
+        }
+        let wait = cx.config.fetch_wait;
+        let session = self.sessions.get_mut(&follower).expect("it was just there");
+        session.parked = Some(parked);
+        if has_quiet && let Some(expiry) = session.arm(outbox.now(), wait) {
+            outbox.wake(cx.target(), expiry, Timer::ReplicaFetchExpired { follower });
+        }
+    }
+
+    /// Collects the partitions of a response. Offsets without records are included if the request named the partition,
+    /// or along with other data. Returns true if some are left for later.
+    fn collect_response(
+        &mut self,
+        follower: u32,
+        sends_all: bool,
+        partitions: &mut Vec<ReplicaFetched>,
+        replicas: &Replicas,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) -> bool {
+        let now = outbox.now();
+        let session = self.sessions.get_mut(&follower).expect("the caller has it");
+        let granted = session.granted.filter(|(ready, _)| *ready <= now).map(|(_, bytes)| bytes);
+        let mut budget = Budget { bytes: u64::from(cx.config.response_bytes), granted, held_back: 0 };
+        let mut quiet = Vec::new();
+        for _ in 0..session.changed.len() {
+            let partition = session.changed.pop_front().expect("its length was just taken");
+            let Some(followed) = session.partitions.get_mut(&partition) else { continue };
+            followed.is_listed = false;
+            let Some(replica) = replicas.get(&partition).filter(|replica| replica.leadership().is_some()) else {
+                continue;
+            };
+            let is_throttled = self.leader_throttle.is_on() && is_throttled(replica, follower);
+            let batches = read(replica, followed, is_throttled, cx.config.fetch_bytes, &mut budget);
+            let is_named = std::mem::take(&mut followed.is_named);
+            let has_offsets = followed.sent_high_watermark != Some(replica.log.high_watermark)
+                || followed.sent_log_start != replica.log.log_start_offset
+                || followed.sent_remote_end != replica.log.remote_end();
+            let has_more = batches.is_empty() && followed.fetch_offset < replica.log.log_end_offset;
+            if !batches.is_empty() || (is_named && has_offsets) {
+                partitions.push(partition_response(partition.clone(), replica, followed, batches));
+            } else if has_offsets {
+                quiet.push(partition.clone());
+            }
+            if has_more {
+                followed.is_listed = true;
+                session.changed.push_back(partition);
+            }
+        }
+        let has_quiet = !quiet.is_empty() && !sends_all && partitions.is_empty();
+        for partition in quiet {
+            let followed = session.partitions.get_mut(&partition).expect("it was just there");
+            if !has_quiet {
+                let replica = replicas.get(&partition).expect("it was just there");
+                partitions.push(partition_response(partition, replica, followed, Vec::new()));
+            } else if !followed.is_listed {
+                followed.is_listed = true;
+                session.changed.push_back(partition);
+            }
+        }
+        if granted.is_some() {
+            session.granted = None;
+        }
+        if budget.held_back > 0 && session.granted.is_none() {
+            let ready = self.leader_throttle.take(now, now, budget.held_back);
+            session.granted = Some((ready, budget.held_back));
+            outbox.wake(cx.target(), ready, Timer::ThrottleFree { follower });
+        }
+        has_quiet
+    }
+}
+
+fn respond(
+    message: &MessageView,
+    partitions: Vec<ReplicaFetched>,
+    is_once: bool,
+    uplink: &mut Throttle,
+    outbox: &mut Outbox,
+) {
+    let mut views: Vec<BatchView> = Vec::new();
+    for fetched in &partitions {
+        if let ReplicaResponse::Records { batches, .. } = &fetched.answer {
+            views.extend(batches.iter().map(|batch| batch.view(&fetched.partition)));
+        }
+    }
+    let bytes = views.iter().map(|view| u64::from(view.size_bytes)).sum();
+    let NodeId::Broker { id } = message.from else { panic!("followers are brokers") };
+    let is_notable = is_once || !views.is_empty();
+    let payload = Payload::ReplicaFetchResponse { request: message.id, partitions };
+    let mut outgoing = OutgoingMessage::response(message, outbox.broker_target(id), payload, is_notable);
+    outgoing.batches = views;
+    outgoing.held_until = uplink.take(outbox.now(), outbox.now(), bytes);
+    outbox.send(outgoing);
+}
+
+/// Whether what a follower gets of this replica counts against the leader's throttle: only while it is not
+/// in sync.
+fn is_throttled(replica: &Replica, follower: u32) -> bool {
+    let is_in_sync = replica.leadership().is_some_and(|leadership| leadership.isr.contains(&follower));
+    replica.leader_throttled && !is_in_sync
+}
+
+/// Batches for a follower, within what the response may hold.
+fn read(
+    replica: &Replica,
+    followed: &Followed,
+    is_throttled: bool,
+    bytes_max: u32,
+    budget: &mut Budget,
+) -> Vec<Rc<Batch>> {
+    let log = &replica.log;
+    let room = budget.bytes.min(u64::from(bytes_max));
+    if followed.fetch_offset >= log.log_end_offset || room == 0 || (is_throttled && budget.granted == Some(0)) {
+        return Vec::new();
+    }
+    let batches = log.read(followed.fetch_offset, room as u32, log.log_end_offset);
+    let bytes: u64 = batches.iter().map(|batch| u64::from(batch.size_bytes)).sum();
+    if is_throttled {
+        let Some(granted) = &mut budget.granted else {
+            budget.held_back += bytes;
+            return Vec::new();
+        };
+        *granted = granted.saturating_sub(bytes);
+    }
+    budget.bytes = budget.bytes.saturating_sub(bytes);
+    batches
+}
+
+fn partition_response(
+    partition: TopicPartition,
+    replica: &Replica,
+    followed: &mut Followed,
+    batches: Vec<Rc<Batch>>,
+) -> ReplicaFetched {
+    let (high_watermark, log_start_offset) = (replica.log.high_watermark, replica.log.log_start_offset);
+    followed.sent_high_watermark = Some(high_watermark);
+    followed.sent_log_start = log_start_offset;
+    let remote = replica.log.remote();
+    followed.sent_remote_end = replica.log.remote_end();
+    ReplicaFetched { partition, answer: ReplicaResponse::Records { batches, high_watermark, log_start_offset, remote } }
+}

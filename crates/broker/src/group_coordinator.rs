@@ -1,0 +1,270 @@
+//! The group coordinator: the groups whose partition of `__consumer_offsets` this broker leads.
+//!
+//! Follows `GroupCoordinatorService` and `CoordinatorRuntime` of Kafka 4.3.1. Each group is a pure state machine in the
+//! `coordinator` crate: a request goes in, and records, events and responses come out. This module appends the records
+//! and sends the responses once the records are committed. Failover means loading the log again.
+//!
+//! A JoinGroup response waits for no record. A classic group becomes Stable, and responds to SyncGroup, only when its
+//! leader's assignment is committed. Other responses that write nothing wait for earlier records, so a deposed
+//! coordinator never hands out an assignment that will be lost. A share group assigns a partition only after a share
+//! coordinator has initialized it.
+
+mod fetching;
+mod loading;
+mod share_offsets;
+mod snapshot;
+mod timers;
+mod transactional_offsets;
+mod writing;
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use coordinator::groups::effects::{Effects, GroupConfig, GroupContext};
+use coordinator::groups::group::{Group, Slot};
+use coordinator::groups::offset_state::OffsetState;
+use coordinator::groups::responses::{refused, whose};
+use coordinator::groups::serving;
+use coordinator::requester::Requester;
+use protocol::error::KafkaError;
+use protocol::event::MessageView;
+use protocol::ids::{Name, TopicPartition};
+use protocol::internal_partition::partition_for;
+use protocol::message::{Payload, TxnOffsetCommit};
+use protocol::time::{Duration, Time};
+use protocol::topic_names::CONSUMER_OFFSETS;
+use runtime::outbox::Outbox;
+use runtime::rng::Stream;
+
+use crate::context::{Context, partition_count};
+use crate::persister::Persister;
+use crate::replica_manager::ReplicaManager;
+use crate::responses::send_response;
+use share_offsets::{Changing, forget_share_states, initialize_share_partitions};
+use writing::Append;
+
+/// A broker's group coordinator.
+#[derive(Clone, Debug)]
+pub(crate) struct GroupCoordinator {
+    /// Partitions of `__consumer_offsets` that it leads, by number.
+    partitions: BTreeMap<u32, GroupPartition>,
+    /// Requests whose transaction is being verified, by the id of the message.
+    held: BTreeMap<u64, (Requester, TxnOffsetCommit)>,
+    /// Their verification guards.
+    guards: BTreeMap<u64, u64>,
+    /// Records that are not replicated yet, by ticket.
+    appends: BTreeMap<u64, Append>,
+    /// Where ids of members come from.
+    member_ids: Stream,
+    /// Requests about offsets of share groups, by the id of the message.
+    changing: BTreeMap<u64, Changing>,
+    /// The timer that is set.
+    alarm: Option<Time>,
+}
+
+/// One partition of `__consumer_offsets` at its leader.
+#[derive(Clone, Debug)]
+struct GroupPartition {
+    /// The leader epoch.
+    epoch: u32,
+    /// Whether its log was read.
+    is_loaded: bool,
+    /// Since when: expired offsets are looked for in intervals from there.
+    loaded: Time,
+    /// When they are looked for next, if some may be there.
+    check: Option<Time>,
+    offsets: Rc<OffsetState>,
+    groups: BTreeMap<Name, Rc<Group>>,
+}
+
+/// A group that is to be served, or whose timer is due.
+struct Place {
+    partition: u32,
+    group: Name,
+}
+
+impl GroupCoordinator {
+    /// A coordinator of nothing.
+    pub fn new(seed: u64, broker: u32) -> GroupCoordinator {
+        GroupCoordinator {
+            partitions: BTreeMap::new(),
+            held: BTreeMap::new(),
+            guards: BTreeMap::new(),
+            appends: BTreeMap::new(),
+            member_ids: Stream::new(seed, "member id", &format!("broker-{broker}")),
+            changing: BTreeMap::new(),
+            alarm: None,
+        }
+    }
+
+    /// The process ends. Ids go on, so that none is given twice.
+    pub fn stop(&mut self) {
+        self.partitions.clear();
+        self.held.clear();
+        self.guards.clear();
+        self.appends.clear();
+        self.changing.clear();
+        self.alarm = None;
+    }
+
+    /// Rough size in bytes of what a checkpoint copies.
+    pub fn own_bytes(&self) -> u64 {
+        let groups: usize = self.partitions.values().map(|own| own.groups.len()).sum();
+        (self.partitions.len() * 64 + groups * 48 + self.held.len() * 256) as u64
+    }
+
+    /// A random UUID of version 4, as Java writes it.
+    fn uuid(&mut self) -> String {
+        let high = (self.member_ids.draw() & 0xffff_ffff_ffff_0fff) | 0x4000;
+        let low = (self.member_ids.draw() & 0x3fff_ffff_ffff_ffff) | 0x8000_0000_0000_0000;
+        let (a, b, c) = (high >> 32, (high >> 16) & 0xffff, high & 0xffff);
+        format!("{a:08x}-{b:04x}-{c:04x}-{:04x}-{:012x}", low >> 48, low & 0xffff_ffff_ffff)
+    }
+
+    /// A request of a group arrived.
+    pub fn handle_request(
+        &mut self,
+        message: &Rc<MessageView>,
+        payload: &Rc<Payload>,
+        replicas: &mut ReplicaManager,
+        persister: &mut Persister,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
+        let (group, sender) = whose(payload);
+        let requester = Requester { message: Rc::clone(message), sender };
+        let partition = match self.coordinated(&group, cx) {
+            Ok(partition) => partition,
+            // `GroupCoordinatorService.heartbeat`: while the group is loaded, heartbeats are answered blindly.
+            Err(error)
+                if error.error == "COORDINATOR_LOAD_IN_PROGRESS" && matches!(&**payload, Payload::Heartbeat(_)) =>
+            {
+                let response = Payload::HeartbeatResponse { request: message.id, result: Ok(()) };
+                return send_response(&requester, response, None, outbox);
+            }
+            Err(error) => return send_response(&requester, refused(payload, message.id, &error), Some(error), outbox),
+        };
+        if let Payload::OffsetFetch(request) = &**payload {
+            return self.fetch_offsets(partition, requester, request, outbox);
+        }
+        if let Payload::AlterShareOffsets(_) | Payload::DeleteShareOffsets(_) = &**payload {
+            return self.change_share_offsets(requester, payload, replicas, persister, cx, outbox);
+        }
+        let uuid = if serving::needs_id(payload) { self.uuid() } else { String::new() };
+        self.change_group(
+            &Place { partition, group },
+            replicas,
+            persister,
+            cx,
+            outbox,
+            |slot, offsets, context, effects| {
+                serving::serve(slot, &serving::Request { requester, payload, uuid: &uuid, offsets }, context, effects);
+            },
+        );
+    }
+
+    /// The partition of a group, if this broker coordinates it and has read it.
+    fn coordinated(&self, group: &str, cx: &Context) -> Result<u32, KafkaError> {
+        if group.is_empty() {
+            return Err(KafkaError::protocol("INVALID_GROUP_ID"));
+        }
+        let partition = group_partition(group, cx);
+        match self.partitions.get(&partition) {
+            None => Err(KafkaError::protocol("NOT_COORDINATOR")),
+            Some(own) if !own.is_loaded => Err(KafkaError::protocol("COORDINATOR_LOAD_IN_PROGRESS")),
+            Some(_) => Ok(partition),
+        }
+    }
+
+    /// Lets a group change, and does what follows.
+    fn change_group(
+        &mut self,
+        place: &Place,
+        replicas: &mut ReplicaManager,
+        persister: &mut Persister,
+        cx: &Context,
+        outbox: &mut Outbox,
+        change: impl FnOnce(&mut Slot, &OffsetState, &GroupContext, &mut Effects),
+    ) {
+        let Some(own) = self.partitions.get_mut(&place.partition) else { return };
+        let mut slot = own.groups.remove(&place.group);
+        let offsets = Rc::clone(&own.offsets);
+        // What cannot be written did not happen.
+        let before = may_fail_to_append(place.partition, replicas).then(|| slot.clone());
+        let settings = group_config(&place.group, cx);
+        let context = GroupContext { broker: cx.id, now: outbox.now(), image: &cx.image, settings: &settings };
+        let mut effects = Effects::default();
+        change(&mut slot, &offsets, &context, &mut effects);
+        drop(offsets);
+        let Some(own) = self.partitions.get_mut(&place.partition) else { return };
+        if let Some(group) = slot {
+            own.groups.insert(Rc::clone(&place.group), group);
+        }
+        if !effects.events.is_empty() || !effects.records.is_empty() {
+            self.plan_check(place.partition, outbox.now() + Duration(1), cx);
+        }
+        let (initialize, forget) = (std::mem::take(&mut effects.initialize), std::mem::take(&mut effects.forget));
+        let is_written = self.carry_out(place.partition, effects, replicas, persister, cx, outbox);
+        if is_written {
+            initialize_share_partitions(&place.group, initialize, persister, cx, outbox);
+            forget_share_states(&place.group, forget, persister, cx, outbox);
+        }
+        if let (false, Some(before), Some(own)) = (is_written, before, self.partitions.get_mut(&place.partition)) {
+            match before {
+                Some(group) => own.groups.insert(Rc::clone(&place.group), group),
+                None => own.groups.remove(&place.group),
+            };
+        }
+        self.arm_group(place, cx, outbox);
+    }
+
+    /// A topic was deleted: the offsets in it go, in all groups.
+    pub fn on_topic_deleted(
+        &mut self,
+        topic: &Name,
+        replicas: &mut ReplicaManager,
+        persister: &mut Persister,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
+        let of = |(partition, own): (&u32, &GroupPartition)| {
+            let (partition, groups) = (*partition, own.groups.keys().map(Rc::clone).collect::<Vec<_>>());
+            groups.into_iter().map(move |group| Place { partition, group })
+        };
+        let places: Vec<Place> = self.partitions.iter().filter(|(_, own)| own.is_loaded).flat_map(of).collect();
+        for place in places {
+            self.change_group(&place, replicas, persister, cx, outbox, |slot, offsets, context, effects| {
+                let is_share = matches!(slot.as_deref(), Some(Group::Share(_)));
+                if let Some(Group::Share(group)) = slot.as_mut().filter(|_| is_share).map(Rc::make_mut) {
+                    group.forget_topic(topic, effects);
+                }
+                serving::forget_topic(&place.group, topic, offsets, context, effects);
+            });
+        }
+    }
+}
+
+/// The partition of `__consumer_offsets` of a group.
+fn group_partition(group: &str, cx: &Context) -> u32 {
+    let count = partition_count(&cx.image, CONSUMER_OFFSETS).unwrap_or(cx.config.offsets_partitions);
+    partition_for(group, count)
+}
+
+/// The configs of a group: its own over those of the broker.
+fn group_config(group: &str, cx: &Context) -> GroupConfig {
+    let settings = cx.config.groups.clone();
+    match cx.image.group_configs.get(group) {
+        Some(own) => settings.with(own),
+        None => settings,
+    }
+}
+
+fn may_fail_to_append(partition: u32, replicas: &ReplicaManager) -> bool {
+    let replica = replicas.get(&offsets_partition(partition));
+    let leadership = replica.and_then(|replica| replica.leadership());
+    leadership.is_none_or(|leadership| leadership.is_under_min_isr())
+}
+
+fn offsets_partition(partition: u32) -> TopicPartition {
+    TopicPartition { topic: CONSUMER_OFFSETS.into(), partition }
+}

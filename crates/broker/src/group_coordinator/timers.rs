@@ -1,0 +1,137 @@
+//! One timer for the earliest deadline in any group, and the expiration of offsets.
+//!
+//! Follows `GroupCoordinatorShard.cleanupGroupMetadata` of Kafka 4.3.1 for offsets. Expired offsets are
+//! looked for at Kafka's intervals, as long as something may expire.
+
+use std::rc::Rc;
+
+use coordinator::groups::effects::Effects;
+use coordinator::groups::group::Group;
+use coordinator::groups::serving;
+use protocol::ids::Name;
+use protocol::time::{Duration, Time};
+use runtime::outbox::Outbox;
+use runtime::queue::Timer;
+
+use super::{GroupCoordinator, GroupPartition, Place};
+use crate::context::Context;
+use crate::persister::Persister;
+use crate::replica_manager::ReplicaManager;
+use crate::responses::send_reply;
+
+/// A timer whose records could not be written comes again after that (`CoordinatorTimerImpl`).
+const RETRY: Duration = Duration::from_millis(500);
+
+impl GroupCoordinator {
+    /// Sets the timer for what is due in one group, and for the next look at the offsets of its partition.
+    pub(super) fn arm_group(&mut self, place: &Place, cx: &Context, outbox: &mut Outbox) {
+        let Some(own) = self.partitions.get(&place.partition) else { return };
+        let due = own.groups.get(&place.group).and_then(|group| group.next_due());
+        let due = due.into_iter().chain(own.check).min();
+        self.wake_groups_at(due, cx, outbox);
+    }
+
+    /// Sets the timer for the first thing that is due in any group.
+    pub(super) fn arm_groups(&mut self, cx: &Context, outbox: &mut Outbox) {
+        self.wake_groups_at(self.first_due(), cx, outbox);
+    }
+
+    fn first_due(&self) -> Option<Time> {
+        let in_groups = |own: &GroupPartition| own.groups.values().filter_map(|group| group.next_due()).min();
+        let due = self.partitions.values().filter_map(|own| in_groups(own).into_iter().chain(own.check).min());
+        due.min()
+    }
+
+    pub(super) fn wake_groups_at(&mut self, due: Option<Time>, cx: &Context, outbox: &mut Outbox) {
+        if let Some(due) = due
+            && self.alarm.is_none_or(|set| due < set)
+        {
+            self.alarm = Some(due);
+            outbox.wake(cx.target(), due, Timer::Groups);
+        }
+    }
+
+    /// Something changed in a partition: expired offsets and empty groups are looked for at the next point of the
+    /// grid at or after `from`.
+    pub(super) fn plan_check(&mut self, partition: u32, from: Time, cx: &Context) {
+        let every = cx.config.offsets_check_interval.0.max(1);
+        let Some(own) = self.partitions.get_mut(&partition) else { return };
+        let passed = from.since(own.loaded).0.div_ceil(every);
+        let at = own.loaded + Duration(passed.saturating_mul(every));
+        own.check = Some(own.check.map_or(at, |planned| planned.min(at)));
+    }
+
+    /// The timer fired.
+    pub fn handle_timer(
+        &mut self,
+        replicas: &mut ReplicaManager,
+        persister: &mut Persister,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
+        let now = outbox.now();
+        if self.alarm.is_none_or(|set| set > now) {
+            return;
+        }
+        // What becomes due meanwhile is looked for at the end.
+        self.alarm = Some(now);
+        let partitions: Vec<u32> = self.partitions.keys().copied().collect();
+        for partition in partitions {
+            let Some(own) = self.partitions.get_mut(&partition).filter(|own| own.is_loaded) else { continue };
+            let is_check = own.check.take_if(|due| *due <= now).is_some();
+            let is_due = |group: &&Name| is_check || own.groups[*group].next_due().is_some_and(|due| due <= now);
+            let due: Vec<Name> = own.groups.keys().filter(is_due).map(Rc::clone).collect();
+            for group in due {
+                self.change_group(
+                    &Place { partition, group },
+                    replicas,
+                    persister,
+                    cx,
+                    outbox,
+                    |slot, offsets, context, effects| {
+                        if slot.as_ref().is_some_and(|group| group.next_due().is_some_and(|due| due <= now)) {
+                            serving::expire(slot, context, effects);
+                        }
+                        if is_check {
+                            serving::clean_up(slot, offsets, context, effects);
+                        }
+                    },
+                );
+            }
+            let own = self.partitions.get(&partition).filter(|_| is_check);
+            if let Some(expiry) = own.and_then(|own| first_expiry(own, cx)) {
+                self.plan_check(partition, expiry.max(now + Duration(1)), cx);
+            }
+        }
+        // What is due still could not be written.
+        self.alarm = None;
+        self.wake_groups_at(self.first_due().map(|due| if due <= now { now + RETRY } else { due }), cx, outbox);
+    }
+
+    /// The groups of a partition are given up: whoever waits in them learns it.
+    pub fn on_resignation(&mut self, partition: u32, outbox: &mut Outbox) {
+        let Some(own) = self.partitions.remove(&partition) else { return };
+        for mut group in own.groups.into_values() {
+            let mut effects = Effects::default();
+            if let Group::Classic(group) = Rc::make_mut(&mut group) {
+                group.unload(&mut effects);
+            }
+            effects.at_once.into_iter().chain(effects.replies).for_each(|reply| send_reply(reply, outbox));
+        }
+    }
+}
+
+/// When the first offset or group of a partition expires.
+fn first_expiry(own: &GroupPartition, cx: &Context) -> Option<Time> {
+    own.groups.iter().filter_map(|(name, group)| expires(own, name, group, cx)).min()
+}
+
+/// When a group's first offset expires, or the group itself because it has none and no members.
+fn expires(own: &GroupPartition, name: &Name, group: &Group, cx: &Context) -> Option<Time> {
+    let retention = cx.config.groups.offsets_retention;
+    let is_bare = group.is_empty() && !own.offsets.knows(name);
+    let expiries = own.offsets.of(name).filter_map(|(partition, committed)| {
+        serving::expiry_base(group, partition, committed.at).map(|base| base + retention)
+    });
+    if is_bare { Some(Time::ZERO) } else { expiries.min() }
+}

@@ -1,0 +1,342 @@
+//! The follower's side of replication: one fetcher for each leader.
+//!
+//! Follows `ReplicaFetcherManager` and `AbstractFetcherThread` of Kafka 4.3.1. The replica manager applies the
+//! responses to the logs.
+//! Simplified: a replica fetcher sends a new fetch as soon as it has something new to request. Kafka waits up to 500 ms
+//! for the fetch in flight to return.
+
+use std::collections::BTreeMap;
+
+use protocol::event::{Api, MessageView};
+use protocol::ids::{NodeId, TopicPartition};
+use protocol::message::{Payload, ReplicaFetch, ReplicaFetchPartition};
+use protocol::time::{Duration, Time};
+use runtime::outbox::{Outbox, OutgoingMessage};
+use runtime::queue::Timer;
+
+use crate::configs::BrokerConfig;
+use crate::context::Context;
+use crate::partition_map::PartitionMap;
+use crate::replica::Replica;
+use crate::replica_manager::{Next, PartitionListener, ReplicaManager};
+use crate::throttle::Throttle;
+
+/// A broker's fetchers.
+#[derive(Clone, Debug)]
+pub(crate) struct ReplicaFetcherManager {
+    /// By leader.
+    fetchers: BTreeMap<u32, Fetcher>,
+    /// The user has stopped automatic fetching.
+    fetches_held: bool,
+    follower_throttle: Throttle,
+}
+
+/// The fetches from one leader.
+#[derive(Clone, Debug, Default)]
+struct Fetcher {
+    partitions: PartitionMap<Following>,
+    /// Partitions that the next request names, each once.
+    changed: Vec<TopicPartition>,
+    forgotten: Vec<TopicPartition>,
+    /// The session has begun: a request names only what changed.
+    has_session: bool,
+    in_flight: Option<u64>,
+    sent: Time,
+    /// The connection broke, when; it is tried again as soon as that can help.
+    broken_since: Option<Time>,
+    retry: Option<Time>,
+}
+
+/// A partition of a fetcher.
+#[derive(Clone, Debug)]
+struct Following {
+    is_changed: bool,
+    /// After an error, or because of the throttle.
+    not_before: Time,
+    /// Fenced: nothing is asked until the controller tells something new.
+    is_failed: bool,
+    /// Responses to requests before this one are about an earlier epoch.
+    first_request: u64,
+}
+
+impl Fetcher {
+    /// Follows a partition in a new epoch.
+    fn follow(&mut self, partition: &TopicPartition, first_request: u64) {
+        let following = Following { is_changed: false, not_before: Time::ZERO, is_failed: false, first_request };
+        self.changed.retain(|other| other != partition);
+        self.forgotten.retain(|other| other != partition);
+        // A new epoch means that the leader is up: there is no reason to wait for the next try.
+        self.broken_since = None;
+        self.partitions.insert(partition, following);
+        self.change(partition);
+    }
+
+    fn leave(&mut self, partition: &TopicPartition) {
+        if self.partitions.remove(partition).is_some() {
+            self.changed.retain(|other| other != partition);
+            self.forgotten.push(partition.clone());
+        }
+    }
+
+    fn change(&mut self, partition: &TopicPartition) {
+        if let Some(following) = self.partitions.get_mut(partition)
+            && !following.is_changed
+        {
+            following.is_changed = true;
+            self.changed.push(partition.clone());
+        }
+    }
+
+    /// The connection is new: the next request names everything.
+    fn reset_session(&mut self) {
+        self.has_session = false;
+        self.in_flight = None;
+        self.forgotten.clear();
+        for partition in self.partitions.keys() {
+            self.change(&partition);
+        }
+    }
+
+    /// Rough size in bytes.
+    fn own_bytes(&self) -> u64 {
+        (160 + self.partitions.values().count() * 40 + self.changed.len() * 24) as u64
+    }
+}
+
+impl ReplicaFetcherManager {
+    pub fn new(config: &BrokerConfig) -> ReplicaFetcherManager {
+        let follower_throttle = Throttle::new(config.follower_throttle);
+        ReplicaFetcherManager { fetchers: BTreeMap::new(), fetches_held: false, follower_throttle }
+    }
+
+    /// Applies the broker's new configs.
+    pub fn reconfigure(&mut self, config: &BrokerConfig, now: Time) {
+        self.follower_throttle.set_rate(config.follower_throttle, now);
+    }
+
+    /// The process ends.
+    pub fn stop(&mut self) {
+        self.fetchers.clear();
+        self.fetches_held = false;
+    }
+
+    /// Whether the user has stopped automatic fetching.
+    pub fn is_held(&self) -> bool {
+        self.fetches_held
+    }
+
+    /// Rough size in bytes of what a checkpoint copies.
+    pub fn own_bytes(&self) -> u64 {
+        self.fetchers.values().map(Fetcher::own_bytes).sum()
+    }
+
+    /// Follows a leader in a partition from now on.
+    pub fn follow(&mut self, partition: &TopicPartition, leader: u32, outbox: &Outbox) {
+        self.fetchers.entry(leader).or_default().follow(partition, outbox.next_message_id());
+    }
+
+    /// Follows nobody in a partition any more.
+    pub fn leave(&mut self, partition: &TopicPartition) {
+        self.fetchers.values_mut().for_each(|fetcher| fetcher.leave(partition));
+    }
+
+    /// Sends every fetch that has something new to ask.
+    pub fn send_fetches(&mut self, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
+        self.fetchers.retain(|_, fetcher| !fetcher.partitions.is_empty());
+        let is_new = |fetcher: &Fetcher| {
+            fetcher.in_flight.is_none() || !fetcher.changed.is_empty() || !fetcher.forgotten.is_empty()
+        };
+        let leaders: Vec<u32> =
+            self.fetchers.iter().filter(|(_, fetcher)| is_new(fetcher)).map(|(leader, _)| *leader).collect();
+        leaders.into_iter().for_each(|leader| self.send_fetch(leader, false, replicas, cx, outbox));
+    }
+
+    /// Sends a fetch to a leader. `is_once`: although fetches are held, and without waiting there.
+    fn send_fetch(&mut self, leader: u32, is_once: bool, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
+        let now = outbox.now();
+        let Some(fetcher) = self.fetchers.get_mut(&leader) else { return };
+        if cx.awaits_epoch || (self.fetches_held && !is_once) || fetcher.broken_since.is_some() {
+            return;
+        }
+        let mut partitions = Vec::new();
+        let mut later = Vec::new();
+        for partition in std::mem::take(&mut fetcher.changed) {
+            let Some(following) = fetcher.partitions.get_mut(&partition).filter(|following| !following.is_failed)
+            else {
+                continue;
+            };
+            if following.not_before > now {
+                later.push(partition);
+                continue;
+            }
+            following.is_changed = false;
+            let replica = replicas.get(&partition).expect("what is followed is a replica");
+            partitions.push(position(partition, replica));
+        }
+        let retry = later.iter().filter_map(|partition| fetcher.partitions.get(partition)).map(|it| it.not_before);
+        if let Some(at) = retry.min().filter(|at| fetcher.retry != Some(*at)) {
+            fetcher.retry = Some(at);
+            outbox.wake(cx.target(), at, Timer::FetchRetry { leader });
+        }
+        fetcher.changed = later;
+        let payload = Payload::ReplicaFetch(ReplicaFetch {
+            replica: cx.id,
+            broker_epoch: cx.broker_epoch,
+            is_full: !fetcher.has_session,
+            is_once,
+            partitions,
+            forgotten: std::mem::take(&mut fetcher.forgotten),
+        });
+        fetcher.has_session = true;
+        fetcher.sent = now;
+        let (from, to) = (NodeId::Broker { id: cx.id }, NodeId::Broker { id: leader });
+        let target = outbox.broker_target(leader);
+        let id = outbox.send(OutgoingMessage::request(Api::Fetch, from, to, target, payload, is_once));
+        fetcher.in_flight = Some(id);
+    }
+
+    /// Handles a leader's response.
+    pub fn handle_response(
+        &mut self,
+        message: &MessageView,
+        payload: &Payload,
+        replicas: &mut ReplicaManager,
+        listener: &mut dyn PartitionListener,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
+        let Payload::ReplicaFetchResponse { request, ref partitions } = *payload else {
+            panic!("only Fetch responses come here")
+        };
+        let NodeId::Broker { id: leader } = message.from else { panic!("leaders are brokers") };
+        let Some(fetcher) = self.fetchers.get_mut(&leader) else { return };
+        let is_current = fetcher.in_flight == Some(request);
+        if is_current {
+            fetcher.in_flight = None;
+        }
+        let mut readable = Vec::new();
+        for fetched in partitions {
+            let partition = &fetched.partition;
+            let following = self.fetchers.get(&leader).and_then(|fetcher| fetcher.partitions.get(partition));
+            if following.is_none_or(|following| request < following.first_request) {
+                continue;
+            }
+            let before = replicas.get(partition).map(|replica| replica.log.high_watermark);
+            let next = replicas.apply_fetch_response(partition, &fetched.answer, cx, outbox);
+            if replicas.get(partition).map(|replica| replica.log.high_watermark) > before {
+                readable.push(partition.clone());
+            }
+            self.plan_next(leader, partition, next, cx, outbox);
+        }
+        replicas.complete_fetches(&readable, listener, cx, outbox);
+        let has_changed = self.fetchers.get(&leader).is_some_and(|fetcher| !fetcher.changed.is_empty());
+        if is_current || has_changed {
+            self.send_fetch(leader, false, replicas, cx, outbox);
+        }
+    }
+
+    fn plan_next(&mut self, leader: u32, partition: &TopicPartition, next: Next, cx: &Context, outbox: &Outbox) {
+        let now = outbox.now();
+        let fetcher = self.fetchers.get_mut(&leader).expect("its response is being handled");
+        let following = fetcher.partitions.get_mut(partition).expect("its response is being handled");
+        match next {
+            Next::Quiet => return,
+            Next::Fetch => {}
+            Next::Throttled(_) if !self.follower_throttle.is_on() => {}
+            Next::Throttled(bytes) => following.not_before = self.follower_throttle.take(now, fetcher.sent, bytes),
+            Next::Later => following.not_before = now + cx.config.fetch_backoff,
+            Next::Never => {
+                following.is_failed = true;
+                return;
+            }
+        }
+        fetcher.change(partition);
+    }
+
+    /// Partitions that had to wait are asked for again.
+    pub fn retry_fetch(&mut self, leader: u32, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
+        if let Some(fetcher) = self.fetchers.get_mut(&leader) {
+            fetcher.retry = None;
+            if !fetcher.changed.is_empty() || fetcher.in_flight.is_none() {
+                self.send_fetch(leader, false, replicas, cx, outbox);
+            }
+        }
+    }
+
+    /// The connection to a leader broke.
+    pub fn leader_disconnected(&mut self, leader: u32, now: Time) {
+        if let Some(fetcher) = self.fetchers.get_mut(&leader) {
+            fetcher.reset_session();
+            fetcher.broken_since.get_or_insert(now);
+        }
+    }
+
+    /// A leader can be reached again: its fetcher's next try after `replica.fetch.backoff.ms` gets through.
+    pub fn leader_reachable(&mut self, leader: u32, cx: &Context, outbox: &mut Outbox) {
+        let now = outbox.now();
+        let backoff = cx.config.fetch_backoff;
+        if let Some(fetcher) = self.fetchers.get_mut(&leader)
+            && let Some(since) = fetcher.broken_since
+        {
+            let tries = now.since(since).0.div_ceil(backoff.0.max(1)).max(1);
+            let at = since + Duration(tries * backoff.0);
+            outbox.wake(cx.target(), at, Timer::Reconnect { leader });
+        }
+    }
+
+    /// A broken connection is tried again, and works.
+    pub fn reconnect(&mut self, leader: u32, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
+        if let Some(fetcher) = self.fetchers.get_mut(&leader)
+            && fetcher.broken_since.take().is_some()
+        {
+            self.send_fetch(leader, false, replicas, cx, outbox);
+        }
+    }
+
+    /// The process goes on after a pause: what was on its way is not waited for.
+    pub fn restart_fetchers(&mut self, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
+        for fetcher in self.fetchers.values_mut() {
+            fetcher.reset_session();
+            fetcher.broken_since = None;
+        }
+        self.send_fetches(replicas, cx, outbox);
+    }
+
+    /// The link to a leader works again: what was on its way is not waited for.
+    pub fn restart_fetcher(&mut self, leader: u32, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
+        if let Some(fetcher) = self.fetchers.get_mut(&leader) {
+            fetcher.reset_session();
+            fetcher.broken_since = None;
+        }
+        self.send_fetch(leader, false, replicas, cx, outbox);
+    }
+
+    /// The fetchers stop fetching automatically.
+    pub fn hold_fetches(&mut self) {
+        self.fetches_held = true;
+        self.fetchers.values_mut().for_each(|fetcher| fetcher.in_flight = None);
+    }
+
+    /// The fetchers fetch automatically again.
+    pub fn release_fetches(&mut self, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
+        self.fetches_held = false;
+        self.send_fetches(replicas, cx, outbox);
+    }
+
+    /// One fetch from each leader although fetches are held.
+    pub fn fetch_once(&mut self, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
+        let leaders: Vec<u32> = self.fetchers.keys().copied().collect();
+        leaders.into_iter().for_each(|leader| self.send_fetch(leader, true, replicas, cx, outbox));
+    }
+}
+
+/// Where a follower stands.
+fn position(partition: TopicPartition, replica: &Replica) -> ReplicaFetchPartition {
+    ReplicaFetchPartition {
+        partition,
+        fetch_offset: replica.log.log_end_offset,
+        last_fetched_epoch: replica.log.latest_epoch(),
+        leader_epoch: replica.leader_epoch,
+        log_start_offset: replica.log.log_start_offset,
+    }
+}

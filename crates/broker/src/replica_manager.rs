@@ -1,0 +1,174 @@
+//! The replicas of a broker, and everything that reads or changes them.
+//!
+//! Follows `ReplicaManager` of Kafka 4.3.1. It knows nothing about coordinators or share groups. They learn about
+//! changes through a [`PartitionListener`], from a returned [`RoleChange`], and from the queue of completed internal
+//! appends.
+
+mod append;
+mod delayed_produce;
+mod fetch;
+mod follower;
+mod internal_appends;
+mod isr;
+mod log_commands;
+mod markers;
+mod roles;
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use protocol::ids::{Name, TopicPartition};
+use protocol::time::Time;
+use runtime::outbox::Outbox;
+use runtime::queue::Timer;
+
+use crate::configs::{BrokerConfig, TopicConfig};
+use crate::consumer_fetches::ConsumerFetches;
+use crate::context::Context;
+use crate::fetch_sessions::{FetchSessions, Occasion};
+use crate::log_manager::LogManager;
+use crate::log_reader::LogReader;
+use crate::replica::{Replica, Replicas, Role};
+use crate::throttle::Throttle;
+use delayed_produce::DelayedProduce;
+use internal_appends::InternalAppends;
+
+pub(crate) use append::Verdict;
+pub(crate) use follower::Next;
+pub(crate) use internal_appends::writer;
+pub(crate) use roles::RoleChange;
+
+/// Reacts to changes of a partition while the replica manager is still handling the request that caused them.
+pub(crate) trait PartitionListener {
+    /// The high watermark of a partition that this broker leads has advanced.
+    fn on_high_watermark(&mut self, _: &TopicPartition, _: &ReplicaManager, _: &Context, _: &mut Outbox) {}
+
+    /// Fetches that wait for these partitions may now find records or an error.
+    fn on_readable(&mut self, _: &[TopicPartition], _: &mut LogReader, _: &Context, _: &mut Outbox) {}
+}
+
+/// For appends to a topic whose high watermark no part follows.
+pub(crate) struct NoListener;
+
+impl PartitionListener for NoListener {}
+
+/// A broker's replicas, and the requests that wait for them.
+#[derive(Clone, Debug)]
+pub(crate) struct ReplicaManager {
+    replicas: Replicas,
+    topics: BTreeMap<Name, TopicConfig>,
+    log_manager: LogManager,
+    sessions: FetchSessions,
+    consumer_fetches: ConsumerFetches,
+    /// The broker's bandwidth.
+    uplink: Throttle,
+    /// Produce and WriteTxnMarkers requests that wait for the high watermark.
+    delayed: BTreeMap<u64, DelayedProduce>,
+    internal: InternalAppends,
+    /// Batches appended as leader.
+    appended_count: u64,
+    alarms: Alarms,
+}
+
+/// The timers that are set, so that none is set twice.
+#[derive(Clone, Debug, Default)]
+struct Alarms {
+    produce: Option<Time>,
+    isr: Option<Time>,
+}
+
+impl ReplicaManager {
+    pub fn new(log_manager: LogManager, bandwidth: Option<u64>, config: &BrokerConfig) -> ReplicaManager {
+        ReplicaManager {
+            replicas: Replicas::default(),
+            topics: BTreeMap::new(),
+            log_manager,
+            sessions: FetchSessions::new(config),
+            consumer_fetches: ConsumerFetches::default(),
+            uplink: Throttle::new(bandwidth),
+            delayed: BTreeMap::new(),
+            internal: InternalAppends::default(),
+            appended_count: 0,
+            alarms: Alarms::default(),
+        }
+    }
+
+    /// The local replica of a partition.
+    pub fn get(&self, partition: &TopicPartition) -> Option<&Rc<Replica>> {
+        self.replicas.get(partition)
+    }
+
+    /// All local replicas.
+    pub fn all(&self) -> &Replicas {
+        &self.replicas
+    }
+
+    /// Read access for share fetches.
+    pub fn log_reader(&mut self) -> LogReader<'_> {
+        LogReader { replicas: &self.replicas, uplink: &mut self.uplink }
+    }
+
+    /// Applies the broker's new configs.
+    pub fn reconfigure(&mut self, old: &BrokerConfig, new: &BrokerConfig, now: Time) {
+        let (after, every) = (new.producer_expiration, new.producer_check_interval);
+        if (after, every) != (old.producer_expiration, old.producer_check_interval) {
+            for replica in self.replicas.values_mut() {
+                Rc::make_mut(replica).log.set_producer_expiry(after, every);
+            }
+        }
+        self.sessions.reconfigure(new, now);
+    }
+
+    /// Opens the logs when the process starts.
+    pub fn start(&mut self, is_clean: bool, config: &BrokerConfig, now: Time) {
+        for replica in self.replicas.values_mut() {
+            let replica = Rc::make_mut(replica);
+            replica.log.open(now, config.checkpoint_interval, is_clean);
+            replica.watched = None;
+        }
+    }
+
+    /// Closes the logs and drops all waiting requests when the process ends.
+    pub fn stop(&mut self, is_clean: bool, now: Time) {
+        for replica in self.replicas.values_mut() {
+            let replica = Rc::make_mut(replica);
+            replica.role = Role::Idle;
+            replica.log.close(now, is_clean);
+        }
+        self.log_manager.stop();
+        self.sessions.stop();
+        self.consumer_fetches = ConsumerFetches::default();
+        self.delayed.clear();
+        self.internal.stop();
+        self.alarms = Alarms::default();
+    }
+
+    /// Rough size in bytes of what a checkpoint copies.
+    pub fn own_bytes(&self) -> u64 {
+        let replicas: u64 = self.replicas.values().map(Replica::own_bytes).sum();
+        let waiting = self.sessions.own_bytes() + self.consumer_fetches.own_bytes() + self.internal.own_bytes();
+        replicas + waiting + (self.delayed.len() * 192 + self.topics.len() * 128) as u64
+    }
+
+    /// Handles a timer that the replica manager or one of its parts has set.
+    pub fn handle_timer(&mut self, timer: Timer, cx: &Context, outbox: &mut Outbox) {
+        match timer {
+            Timer::FetchExpired { request } => {
+                self.consumer_fetches.fetch_expired(request, &self.replicas, &mut self.uplink, cx, outbox)
+            }
+            Timer::ProduceExpired => self.expire_produces(cx, outbox),
+            Timer::CoordinatorAppends => self.expire_appends(cx, outbox),
+            Timer::IsrCheck => self.check_isr(cx, outbox),
+            Timer::ReplicaFetchExpired { follower } => {
+                self.sessions.replica_fetch_expired(follower, &self.replicas, &mut self.uplink, cx, outbox)
+            }
+            Timer::ThrottleFree { follower } => {
+                self.sessions.serve(follower, Occasion::Data, &self.replicas, &mut self.uplink, cx, outbox)
+            }
+            Timer::Retention => self.log_manager.check_retention(&mut self.replicas, &mut self.sessions, cx, outbox),
+            Timer::Cleaner => self.log_manager.run_cleaner(&mut self.replicas, cx, outbox),
+            Timer::Remote => self.log_manager.run_remote_tasks(&mut self.replicas, &mut self.sessions, cx, outbox),
+            other => panic!("a broker does not set {other:?}"),
+        }
+    }
+}

@@ -1,0 +1,158 @@
+//! Appends at the leader, and the start of transaction verification.
+//!
+//! Follows `ReplicaManager.appendRecords` of Kafka 4.3.1. The log in `storage` checks epochs and sequence numbers, and
+//! keeps the last stable offset and the index of aborted transactions.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use protocol::batch::ProducerStamp;
+use protocol::error::KafkaError;
+use protocol::event::{EventKind, MessageView};
+use protocol::ids::TopicPartition;
+use protocol::message::{Acks, Produce, ProduceBatch, ProducerIdentity};
+use protocol::transaction::TransactionEvent;
+use runtime::outbox::Outbox;
+use storage::Verified;
+
+use super::delayed_produce::WaitingResponse;
+use super::{PartitionListener, ReplicaManager};
+use crate::context::Context;
+use crate::log_manager::emit_roll;
+use crate::responses::not_leader;
+
+/// What came of the verification of a Produce request.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Verdict {
+    /// Partitions that are refused, and why.
+    pub errors: BTreeMap<TopicPartition, KafkaError>,
+    /// Partitions that were verified, with their guards.
+    pub guards: BTreeMap<TopicPartition, u64>,
+}
+
+impl ReplicaManager {
+    /// Appends the batches of a Produce request whose transaction, if it has one, was verified.
+    pub fn append_produced(
+        &mut self,
+        message: &Rc<MessageView>,
+        produce: &Produce,
+        verdict: &Verdict,
+        listener: &mut dyn PartitionListener,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
+        let Produce { acks, batches, sender, timeout, transactional_id, .. } = produce;
+        let mut results = Vec::with_capacity(batches.len());
+        let mut waiting = Vec::new();
+        let mut readable = Vec::new();
+        let appended_before = self.appended_count;
+        for (index, batch) in (0..).zip(batches) {
+            let partition = &batch.view.partition;
+            let is_transactional = transactional_id.is_some() && batch.stamp.is_some();
+            let appended = match verdict.errors.get(partition) {
+                Some(error) => Err(error.clone()),
+                None => {
+                    let guard = verdict.guards.get(partition).copied();
+                    let verified = Verified { guard, is_demanded: cx.config.verifies_partitions };
+                    self.append(batch, is_transactional.then_some(verified), *acks, cx, outbox)
+                }
+            };
+            if let Ok((_, end)) = &appended {
+                if self.advance_high_watermark(partition, listener, cx, outbox) {
+                    readable.push(partition.clone());
+                }
+                if *acks == Acks::All && self.wait_for(partition, *end, message.id, index) {
+                    waiting.push((index, partition.clone()));
+                }
+            }
+            results.push(appended.map(|(base_offset, _)| Some(base_offset)));
+        }
+        if self.appended_count > appended_before {
+            self.sessions.serve_followers(&self.replicas, &mut self.uplink, cx, outbox);
+        }
+        self.complete_fetches(&readable, listener, cx, outbox);
+        if *acks == Acks::None {
+            return;
+        }
+        self.respond_when_replicated(
+            message,
+            *sender,
+            WaitingResponse::Produce,
+            results,
+            waiting,
+            *timeout,
+            cx,
+            outbox,
+        );
+    }
+
+    /// Appends a batch; its first offset and the offset after it.
+    pub(super) fn append(
+        &mut self,
+        produced: &ProduceBatch,
+        transactional: Option<Verified>,
+        acks: Acks,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) -> Result<(u64, u64), KafkaError> {
+        let batch = &produced.view;
+        let partition = &batch.partition;
+        let Some(replica) = self.replicas.get(partition) else { return Err(cx.not_hosted(partition)) };
+        let Some(leadership) = replica.leadership() else { return Err(not_leader()) };
+        if acks == Acks::All && leadership.is_under_min_isr() {
+            return Err(KafkaError::protocol("NOT_ENOUGH_REPLICAS"));
+        }
+        self.sessions.before_append(partition, outbox.now(), &mut self.replicas, cx);
+        let replica = Rc::make_mut(self.replicas.get_mut(partition).expect("it was just there"));
+        let (epoch, log) = (replica.leader_epoch, &mut replica.log);
+        let appended = log.append_produced(batch, produced.stamp, transactional, epoch, outbox.moment);
+        let appended = appended.inspect_err(|error| {
+            if let Some(ProducerStamp { producer_id, epoch, .. }) = produced.stamp {
+                self.emit_producer_fenced(partition, ProducerIdentity { producer_id, epoch }, error, cx, outbox);
+            }
+        })?;
+        let base_offset = appended.base_offset;
+        if let Some(base_offset) = appended.duplicate_of {
+            outbox.emit(EventKind::DuplicateIgnored { broker: cx.id, batch: batch.clone(), base_offset });
+            return Ok((base_offset, appended.last_offset + 1));
+        }
+        self.appended_count += 1;
+        emit_roll(partition, appended.roll, cx, outbox);
+        outbox.emit_cause(EventKind::BatchAppended { broker: cx.id, batch: batch.clone(), base_offset });
+        self.sessions.mark_changed(partition, true, &self.replicas, cx, outbox);
+        self.arm_isr_check(partition, cx, outbox);
+        Ok((base_offset, appended.last_offset + 1))
+    }
+
+    /// A batch or a marker of an older epoch was refused.
+    pub(super) fn emit_producer_fenced(
+        &self,
+        partition: &TopicPartition,
+        identity: ProducerIdentity,
+        error: &KafkaError,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
+        let log = self.replicas.get(partition).map(|replica| &replica.log);
+        let known = log.and_then(|log| log.producer(identity.producer_id, outbox.now()));
+        if let Some(known) = known.filter(|_| error.error == "INVALID_PRODUCER_EPOCH") {
+            outbox.emit(EventKind::Transaction(TransactionEvent::ProducerFenced {
+                broker: cx.id,
+                transactional_id: None,
+                producer_id: identity.producer_id,
+                epoch: identity.epoch,
+                current: known.epoch,
+            }));
+        }
+    }
+
+    /// Starts the verification of a producer's transaction in a log. Returns its guard, if one is needed.
+    pub fn start_verification(
+        &mut self,
+        partition: &TopicPartition,
+        stamp: ProducerStamp,
+        is_added: bool,
+    ) -> Option<u64> {
+        Rc::make_mut(self.replicas.get_mut(partition)?).log.start_verification(stamp, is_added)
+    }
+}

@@ -1,0 +1,136 @@
+//! ShareAcknowledge, and the acknowledgements in a ShareFetch.
+//!
+//! Follows `SharePartitionManager.acknowledge` and `releaseSession` of Kafka 4.3.1. `partition.rs` applies them to
+//! records.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use coordinator::requester::Requester;
+use protocol::error::KafkaError;
+use protocol::event::MessageView;
+use protocol::ids::{Name, TopicPartition};
+use protocol::message::{Acknowledgements, Payload, ShareAcknowledge};
+use protocol::record::internal::ShareKey;
+use runtime::outbox::Outbox;
+
+use super::fetching::Serving;
+use super::{FINAL_EPOCH, SharePartitionManager, emit_all, share_rules};
+use crate::context::Context;
+use crate::log_reader::LogReader;
+use crate::responses::send_response;
+
+impl SharePartitionManager {
+    /// ShareAcknowledge.
+    pub fn share_acknowledge(
+        &mut self,
+        message: &Rc<MessageView>,
+        request: &ShareAcknowledge,
+        logs: &mut LogReader,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
+        let requester = Requester { message: Rc::clone(message), sender: request.sender };
+        let ShareAcknowledge { group, member, epoch, .. } = request;
+        if let Err(error) = self.share_session(&requester, group, member, *epoch, false) {
+            let payload = Payload::ShareAcknowledgeResponse { request: message.id, result: Err(error.clone()) };
+            return send_response(&requester, payload, Some(error), outbox);
+        }
+        let serving = Serving {
+            requester,
+            fetch: None,
+            acknowledged: Vec::new(),
+            waiting: BTreeSet::new(),
+            ending: (*epoch == FINAL_EPOCH).then(|| (Rc::clone(group), Rc::clone(member))),
+            releasing: BTreeSet::new(),
+            records: None,
+            since: outbox.now(),
+            deadline: None,
+        };
+        self.requests.insert(message.id, serving);
+        self.take_acknowledgements(message.id, (group, member), &request.acknowledgements, logs, cx, outbox);
+        if *epoch == FINAL_EPOCH {
+            // A fetch that still waits would lock records for somebody who is gone.
+            self.requests.retain(|_, other| other.fetch.is_none() || other.requester.sender != request.sender);
+        }
+        self.try_respond(message.id, logs, cx, outbox);
+    }
+
+    /// Takes acknowledgements of a request; it waits for those that are being written.
+    pub(super) fn take_acknowledgements(
+        &mut self,
+        request: u64,
+        (group, member): (&Name, &Name),
+        all: &[(TopicPartition, Acknowledgements)],
+        logs: &LogReader,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
+        let rules = share_rules(group, cx);
+        for (partition, acknowledgements) in all {
+            let key = ShareKey { group: Rc::clone(group), partition: partition.clone() };
+            let leads = logs.replicas.get(partition).is_some_and(|replica| replica.leadership().is_some());
+            let now = outbox.now();
+            let taken = match self.open_mut(&key) {
+                Some(open) => open.acknowledge(member, acknowledgements, &rules, now),
+                None if leads => Err(KafkaError::protocol("INVALID_RECORD_STATE")),
+                None => Err(KafkaError::protocol("NOT_LEADER_OR_FOLLOWER")),
+            };
+            let Some(serving) = self.requests.get_mut(&request) else { return };
+            match taken {
+                Err(error) => serving.acknowledged.push((partition.clone(), Err(error))),
+                Ok(effects) => {
+                    match &effects.write {
+                        Some(write) => drop(serving.waiting.insert((key.clone(), write.id))),
+                        None => serving.acknowledged.push((partition.clone(), Ok(()))),
+                    }
+                    self.carry_out_share(&key, effects, cx, outbox);
+                }
+            }
+        }
+    }
+
+    /// The share coordinator has taken a write, or refuses it: then somebody else leads, or the state was made anew.
+    pub fn share_state_written(
+        &mut self,
+        key: &ShareKey,
+        write: u64,
+        error: Option<&KafkaError>,
+        logs: &mut LogReader,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
+        let Some(open) = self.open_mut(key) else { return };
+        let events = open.written(write, error.is_none());
+        emit_all(events, outbox);
+        self.share_acknowledged(key, write, error.cloned().map_or(Ok(()), Err), logs, cx, outbox);
+        if let Some(error) = error {
+            return self.drop_share_partition(key, error, logs, cx, outbox);
+        }
+        self.forget_unused(&key.group);
+        self.complete_fetches(std::slice::from_ref(&key.partition), logs, cx, outbox);
+    }
+
+    /// Requests that waited for a write go on.
+    pub(super) fn share_acknowledged(
+        &mut self,
+        key: &ShareKey,
+        write: u64,
+        result: Result<(), KafkaError>,
+        logs: &mut LogReader,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
+        let place = (key.clone(), write);
+        let mut ready = Vec::new();
+        for (id, serving) in &mut self.requests {
+            if serving.waiting.remove(&place) {
+                serving.acknowledged.push((key.partition.clone(), result.clone()));
+                ready.push(*id);
+            } else if serving.releasing.remove(&place) {
+                ready.push(*id);
+            }
+        }
+        ready.into_iter().for_each(|id| self.try_respond(id, logs, cx, outbox));
+    }
+}
