@@ -13,9 +13,8 @@ use runtime::rng::Stream;
 
 use crate::connections::Backoff;
 
-/// Requests of a connection that the client has closed and that a broker still reads when it goes on: the one
-/// that its network thread takes first, and one more before it notices the end
-/// (`Selector.maybeReadFromClosingChannel` of Kafka).
+/// Simplified: a paused broker that resumes reads two requests from a connection that librdkafka has closed, as in the
+/// recordings. In Kafka the number depends on when the network thread notices the close.
 const READ_FROM_CLOSED: usize = 2;
 
 /// The connection to one broker.

@@ -17,7 +17,9 @@ use super::Librdkafka;
 use super::transactions::ClientPhase;
 use crate::librdkafka::errors;
 
-/// Pause before a producer id is asked for again, and before the first time: no connection is up then.
+/// The wait before InitProducerId is retried.
+/// Simplified: an idempotent librdkafka producer always sends its first InitProducerId 500 ms after it was created. The
+/// real library does so only if no connection was up at its first attempt.
 const RETRY: Duration = Duration::from_millis(500);
 /// librdkafka's version of InitProducerId.
 const INIT_PRODUCER_ID_VERSION: u16 = 4;

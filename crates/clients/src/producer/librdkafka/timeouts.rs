@@ -17,8 +17,8 @@ use crate::librdkafka::errors;
 
 /// How often the library looks.
 const SCAN: Duration = Duration::from_secs(1);
-/// Its threads start a little before the constructor returns, so the looks are that much earlier. How much it is,
-/// is chance.
+/// Simplified: librdkafka's scan for timeouts runs 100 ms before each full second of the producer's life, a value tuned
+/// to the recordings. In the real library the phase depends on when its threads started.
 const HEAD_START: Duration = Duration::from_millis(100);
 
 impl Librdkafka {
