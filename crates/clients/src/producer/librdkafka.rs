@@ -176,6 +176,7 @@ impl Librdkafka {
             number: 0,
             enqueued: outbox.now(),
             expires: self.settings.message_timeout.map(|timeout| outbox.now() + timeout),
+            was_sent: false,
             retries: 0,
             not_before: Time::ZERO,
             batch_end: None,
@@ -299,7 +300,7 @@ impl Librdkafka {
         }
         self.scan(outbox);
         if std::mem::take(&mut self.purge_wanted) {
-            self.purge(true, false, outbox);
+            self.purge_for_abort(outbox);
         }
         self.look_after_identity(outbox);
         self.look_after_transaction(outbox);

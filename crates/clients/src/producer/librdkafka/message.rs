@@ -26,6 +26,8 @@ pub(super) struct Message {
     pub enqueued: Time,
     /// `message.timeout.ms` after it was enqueued.
     pub expires: Option<Time>,
+    /// Whether it has been in a request.
+    pub was_sent: bool,
     /// How often it was tried again.
     pub retries: u32,
     /// It is not tried again before.
@@ -115,6 +117,11 @@ impl MessageQueue {
     /// Batches may be cut anew.
     pub fn forget_batches(&mut self) {
         self.list.iter_mut().for_each(|message| message.batch_end = None);
+    }
+
+    /// The messages at the end of the queue that have not been in a request.
+    pub fn unsent_count(&self) -> u64 {
+        self.list.iter().rev().take_while(|message| !message.was_sent).count() as u64
     }
 
     pub fn front(&self) -> Option<&Message> {

@@ -161,6 +161,15 @@ impl Librdkafka {
         }
     }
 
+    /// Purges the queues after a fatal error or for an abort. Messages that were never sent return their numbers, so
+    /// that the next transaction leaves no gap in the sequences (`RD_KAFKA_PURGE_F_ABORT_TXN`).
+    pub(super) fn purge_for_abort(&mut self, outbox: &mut Outbox) {
+        for partition in self.topics.values_mut().flat_map(|topic| &mut topic.partitions) {
+            partition.last_number -= partition.queue.unsent_count();
+        }
+        self.purge(true, false, outbox);
+    }
+
     /// Events that wait for `poll()`.
     pub fn report_count(&self) -> u64 {
         self.reports.len() as u64

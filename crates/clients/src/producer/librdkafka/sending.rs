@@ -208,7 +208,7 @@ fn take_batch(queue: &mut MessageQueue, settings: &Settings, key: &Key, is_idemp
         }
         let base = batch.first().map_or(next.record.create_time, |first| first.record.create_time);
         size += stored_size(&next.record, batch.len() as u32, next.record.create_time - base);
-        batch.extend(queue.pop_front());
+        batch.extend(queue.pop_front().map(|message| Message { was_sent: true, ..message }));
     }
     if let Some(last) = batch.last().map(|message| message.number).filter(|_| is_idempotent) {
         batch.iter_mut().for_each(|message| message.batch_end = Some(last));

@@ -266,7 +266,7 @@ impl Librdkafka {
             }
             Call::AbortTransaction => {
                 txn.pending.clear();
-                self.purge(true, false, outbox);
+                self.purge_for_abort(outbox);
             }
             _ => {}
         }
