@@ -233,7 +233,7 @@ fn outside(
 
 /// The number that C's `strtol` with base 0 reads: 0x is hexadecimal, a leading 0 octal, and what
 /// follows the digits is ignored.
-/// Simplified: a librdkafka config value that does not fit in 64 bits is truncated.
+/// The library casts the result to 32 bits.
 fn whole_prefix(text: &str) -> Option<i64> {
     let text = text.trim_start();
     let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
@@ -251,5 +251,5 @@ fn whole_prefix(text: &str) -> Option<i64> {
         return None;
     }
     let number = i64::from_str_radix(&digits[..length], base).unwrap_or(i64::MAX);
-    Some(if text.starts_with('-') { -number } else { number })
+    Some(i64::from(if text.starts_with('-') { -number } else { number } as i32))
 }

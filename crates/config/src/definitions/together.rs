@@ -6,6 +6,11 @@ use std::collections::BTreeMap;
 
 use super::{ConfigLibrary, ConfigRefusal, Effective, Value, canonical_name, definition, validate, validate_topic};
 
+const GAPLESS_IS_EXPERIMENTAL: &str = "Configuration property enable.gapless.guarantee is experimental: When set to \
+    `true`, any error that could result in a gap in the produced message series when a batch of messages fails, will \
+    raise a fatal error (ERR__GAPLESS_GUARANTEE) and stop the producer. Messages failing due to `message.timeout.ms` \
+    are not covered by this guarantee. Requires `enable.idempotence=true`.";
+
 /// What the library logs when it changes a setting by itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Warning {
@@ -30,16 +35,28 @@ pub fn check_together(library: ConfigLibrary, given: &BTreeMap<String, String>) 
     let settings = Settings { library, values };
     warnings.extend(match library {
         ConfigLibrary::Java => java(&settings)?,
-        ConfigLibrary::Librdkafka => librdkafka(&settings).map(|()| ignored(&configs))?,
+        ConfigLibrary::Librdkafka => librdkafka(&settings).map(|()| librdkafka_warnings(&settings, &configs))?,
         ConfigLibrary::Other => Vec::new(),
     });
     Ok(warnings)
 }
 
-/// Settings that the library takes and does not look at: they keep their values.
-fn ignored(given: &BTreeMap<String, String>) -> Vec<Warning> {
+/// The CONFWARN lines that librdkafka logs. The configs keep their values.
+fn librdkafka_warnings(settings: &Settings<'_>, given: &BTreeMap<String, String>) -> Vec<Warning> {
+    let (backoff, backoff_max) = (settings.int("retry.backoff.ms"), settings.int("retry.backoff.max.ms"));
+    let text = |name: &str, value: &str| match canonical_name(settings.library, name) {
+        "enable.gapless.guarantee" => Some(GAPLESS_IS_EXPERIMENTAL.to_string()),
+        "metadata.broker.list" if value.trim().is_empty() => {
+            Some("No `bootstrap.servers` configured: client will not be able to connect to Kafka cluster".to_string())
+        }
+        "retry.backoff.ms" if backoff > backoff_max => Some(format!(
+            "Configuration `retry.backoff.ms` with value {backoff} is greater than configuration `retry.backoff.max.ms` \
+             with value {backoff_max}. A static backoff with value `retry.backoff.max.ms` will be applied."
+        )),
+        _ => super::librdkafka::ignored(name),
+    };
     let warning = |(name, value): (&String, &String)| {
-        Some(Warning { name: name.clone(), value: value.clone(), text: super::librdkafka::ignored(name)? })
+        Some(Warning { name: name.clone(), value: value.clone(), text: text(name, value)? })
     };
     given.iter().filter_map(warning).collect()
 }
@@ -182,6 +199,9 @@ fn librdkafka(settings: &Settings<'_>) -> Result<(), ConfigRefusal> {
             "enable.gapless.guarantee",
             "`enable.gapless.guarantee` requires `enable.idempotence` to be enabled",
         );
+    }
+    if settings.int("reconnect.backoff.max.ms") < settings.int("reconnect.backoff.ms") {
+        return not_created("reconnect.backoff.ms", "`reconnect.backoff.max.ms` must be >= `reconnect.backoff.ms`");
     }
     if !settings.is_given("message.timeout.ms") {
         return Ok(());
