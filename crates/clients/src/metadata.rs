@@ -109,6 +109,8 @@ impl Metadata {
     }
 
     /// The topic is used now.
+    /// Simplified: the first Metadata request for a new topic waits for `retry.backoff.ms` after the previous response.
+    /// The Java clients send it at once.
     pub fn want(&mut self, topic: &Name, now: Time) {
         match self.wanted.get_mut(topic) {
             Some(used) => *used = now,
@@ -132,10 +134,13 @@ impl Metadata {
         self.request(RefreshReason::FirstUse);
     }
 
-    /// The topic is of no use: its name is illegal.
+    /// The topic's name is illegal. It is not requested again, so the next topic does not inherit its backoff.
     pub fn forget(&mut self, topic: &Name) {
         self.wanted.remove(topic);
         self.missing.remove(topic);
+        if self.missing.is_empty() {
+            (self.tries, self.not_before) = (0, Time::ZERO);
+        }
     }
 
     /// Whether the last answer said that there is no such topic.

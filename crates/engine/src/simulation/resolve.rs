@@ -159,8 +159,8 @@ impl Simulation {
             Command::Send { producer, .. } => {
                 let producer = self.alive(producer)?;
                 let outgoing = outgoing(number, command)?;
-                // librdkafka leaves it to the broker to refuse a topic without a name.
-                if outgoing.topic.is_empty() && self.producers[producer as usize].librdkafka.is_none() {
+                // The Java client and librdkafka leave it to the broker to refuse an empty name.
+                if outgoing.topic.is_empty() && self.producers[producer as usize].plan.dialect == Dialect::Other {
                     let text = "The record has no topic. Name the topic to send it to.";
                     return Err(InputError::new("command.topic", text).at("topic"));
                 }
