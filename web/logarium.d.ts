@@ -775,7 +775,7 @@ export type Command =
       producer_id: number;
       /** The producer epoch. */
       epoch: number;
-      /** The sequence number of the first record. */
+      /** The sequence number of the first record, or -1 for a batch without a producer id. */
       base_sequence: number;
       /** The number of records. */
       records: number;
@@ -2746,7 +2746,7 @@ export type RawRequest =
       producer_id: number;
       /** The producer epoch. */
       epoch: number;
-      /** The sequence number of the first record. */
+      /** The sequence number of the first record, or -1 for a batch without a producer id. */
       base_sequence: number;
       /** The number of records. */
       records: number;

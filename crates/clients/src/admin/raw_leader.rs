@@ -21,6 +21,8 @@ use super::{Admin, Asked, Sent};
 const BY_HAND: u32 = u32::MAX - 2;
 /// Records of one request that are told apart.
 const RECORDS_MAX: u64 = 1 << 20;
+/// The base sequence of a batch without a producer id.
+const NO_SEQUENCE: i32 = -1;
 /// Records of one batch.
 const RAW_RECORDS_MAX: u32 = 10_000;
 /// Bytes in front of the sequence in each value.
@@ -30,12 +32,15 @@ const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A request must be one that could be on the wire.
 pub fn check_request(request: &RawRequest) -> Result<(), InputError> {
-    let RawRequest::Produce { base_sequence, records, value_prefix, acks, .. } = request else { return Ok(()) };
+    let RawRequest::Produce { transactional_id, base_sequence, records, value_prefix, acks, .. } = request else {
+        return Ok(());
+    };
     let refuse = |field: &str, text: &str| Err(InputError::new("command.impossible_request", text).at(field));
     if !(1..=RAW_RECORDS_MAX).contains(records) {
         return refuse("records", "A batch must have 1 to 10,000 records.");
     }
-    if *base_sequence < 0 {
+    let has_no_producer = *base_sequence == NO_SEQUENCE && transactional_id.is_none();
+    if *base_sequence < 0 && !has_no_producer {
         return refuse("base_sequence", "A sequence number must not be negative.");
     }
     if value_prefix.len() > RAW_PREFIX_MAX {
@@ -98,7 +103,7 @@ fn batch(request: &RawRequest, command: u64, now: Time) -> ProduceBatch {
     let create_time = timestamp_ms.unwrap_or(now.millis() as i64);
     let record = |index: u32| {
         // The text goes on behind 2147483647 as 32 bits do, whatever the sequence does.
-        let value = format!("{value_prefix}{}", base_sequence.wrapping_add(index as i32));
+        let value = format!("{value_prefix}{}", (*base_sequence).max(0).wrapping_add(index as i32));
         let key = format!("k{index}");
         Rc::new(Record {
             id: RecordId { producer: BY_HAND, number: command * RECORDS_MAX + u64::from(index) },
@@ -119,7 +124,8 @@ fn batch(request: &RawRequest, command: u64, now: Time) -> ProduceBatch {
     let size_bytes = BATCH_OVERHEAD + sizes.sum::<u32>();
     let partition = leader_wanted(request).expect("Produce goes to a leader");
     let stamp = ProducerStamp { producer_id: *producer_id, epoch: *epoch, base_sequence: *base_sequence };
-    ProduceBatch { view: BatchView { partition, records, size_bytes, codec: Default::default() }, stamp: Some(stamp) }
+    let stamp = (*base_sequence != NO_SEQUENCE).then_some(stamp);
+    ProduceBatch { view: BatchView { partition, records, size_bytes, codec: Default::default() }, stamp }
 }
 
 impl Admin {

@@ -71,7 +71,7 @@ pub enum RawRequest {
         producer_id: u64,
         /// The producer epoch.
         epoch: u16,
-        /// The sequence number of the first record.
+        /// The sequence number of the first record, or -1 for a batch without a producer id.
         base_sequence: i32,
         /// The number of records.
         records: u32,
