@@ -77,6 +77,7 @@ pub struct Timeline<O: Observer = ()> {
     commands: Vec<TimedCommand>,
     /// Commands applied up to the present moment.
     applied: usize,
+    commands_max: usize,
     simulation: Simulation,
     observer: O,
     /// Events since the last checkpoint before the present moment.
@@ -116,6 +117,7 @@ impl<O: Observer> Timeline<O> {
             blank: observer.clone(),
             commands,
             applied: 0,
+            commands_max: COMMANDS_MAX,
             simulation,
             observer,
             trace: Vec::new(),
@@ -125,6 +127,12 @@ impl<O: Observer> Timeline<O> {
             branches: Branches::default(),
             revision: 0,
         })
+    }
+
+    /// Lifts the limit of [`COMMANDS_MAX`] commands, for a run that is never shared or restarted.
+    #[must_use]
+    pub fn without_command_limit(self) -> Timeline<O> {
+        Timeline { commands_max: usize::MAX, ..self }
     }
 
     /// The scenario.
@@ -313,7 +321,7 @@ impl<O: Observer> Timeline<O> {
     /// Acts now like `act`, but leaves what follows from it, even at this instant, to be watched.
     /// Returns the number of the command on this branch.
     pub fn submit(&mut self, command: Command) -> Result<u64, InputError> {
-        if self.applied >= COMMANDS_MAX {
+        if self.applied >= self.commands_max {
             return Err(too_many_commands());
         }
         if self.simulation.moment().sequence == 0 {

@@ -109,6 +109,7 @@ impl<O: Observer> Timeline<O> {
         }
         let until = self.checkpoints.list[index + 1].moment().sequence;
         let mut replay = Timeline {
+            commands_max: self.commands_max,
             simulation: checkpoint.simulation.clone(),
             observer: self.blank.clone(),
             applied: checkpoint.applied,
