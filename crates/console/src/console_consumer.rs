@@ -20,6 +20,7 @@ use crate::stop::Stop;
 use crate::{Input, Printed};
 use arguments::Arguments;
 pub(crate) use arguments::OPTIONS;
+pub(crate) use coordinator_json::transaction_fields;
 use formatter::Formatter;
 
 /// The consumer's name in the views, its default client id, and the prefix of a generated group id.

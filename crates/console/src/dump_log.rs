@@ -38,26 +38,22 @@ pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("remote-log-metadata-decoder", "", "Read the log as remote log metadata; not in this console."),
     option("share-group-state-decoder", "", "Read the log as share group state; not in this console."),
     option("skip-record-metadata", "", "Show only keys and values of records."),
-    option("transaction-log-decoder", "", "Read the log as transaction state; not in this console yet."),
+    option("transaction-log-decoder", "", "Decode the records of __transaction_state."),
     option("value-decoder-class", "[class]", "Class for values; this console shows text."),
     option("verify-index-only", "", "Check an index against its log without showing it."),
     option("version", "", "Show Kafka's version."),
 ];
 
 /// Decoders of logs that this console does not have.
-const DECODERS: [&str; 5] = [
-    "offsets-decoder",
-    "transaction-log-decoder",
-    "cluster-metadata-decoder",
-    "remote-log-metadata-decoder",
-    "share-group-state-decoder",
-];
+const DECODERS: [&str; 4] =
+    ["offsets-decoder", "cluster-metadata-decoder", "remote-log-metadata-decoder", "share-group-state-decoder"];
 
 /// How the files are to be shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Style {
     is_deep: bool,
     prints_data: bool,
+    decodes_transactions: bool,
     skips_metadata: bool,
     sanity_only: bool,
     verify_only: bool,
@@ -95,11 +91,13 @@ fn dump(
     }
     let files = options.text("files").map_err(failed("MultipleArgumentsForOptionException"))?.unwrap_or_default();
     let bytes_max = options.int("max-bytes").map_err(failed("OptionArgumentConversionException"))?;
-    let prints_data =
-        ["print-data-log", "key-decoder-class", "value-decoder-class"].iter().any(|name| options.has(name));
+    let decodes_transactions = options.has("transaction-log-decoder");
+    let prints_data = decodes_transactions
+        || ["print-data-log", "key-decoder-class", "value-decoder-class"].iter().any(|name| options.has(name));
     let style = Style {
         is_deep: prints_data || options.has("deep-iteration"),
         prints_data,
+        decodes_transactions,
         skips_metadata: options.has("skip-record-metadata"),
         sanity_only: options.has("index-sanity-check"),
         verify_only: options.has("verify-index-only"),

@@ -77,7 +77,8 @@ fn record(kind: u16, key: &str, value: Option<(u16, String)>) -> String {
     format!(r#"{{"key":{{"type":{kind},"data":{{{key}}}}},"value":{value}}}"#)
 }
 
-fn transaction_fields(state: &StateRecord) -> String {
+/// The fields of a `TransactionLogValue`, without the braces around them.
+pub(crate) fn transaction_fields(state: &StateRecord) -> String {
     let tagged =
         |name: &str, value: Option<u64>| value.map(|value| format!(r#","{name}":{value}"#)).unwrap_or_default();
     let millis = |time: Time| unix_millis(time.millis() as i64);

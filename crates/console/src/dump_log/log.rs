@@ -5,11 +5,13 @@
 use std::collections::BTreeMap;
 
 use engine::event::Record;
+use engine::event::internal::InternalRecord;
 use engine::log_view::BatchInSegment;
 use engine::transaction::MarkerKind;
 
 use super::file::LogFile;
 use super::{Style, crc};
+use crate::console_consumer::transaction_fields;
 use crate::disk::Disk;
 use crate::place::unix_millis;
 
@@ -106,16 +108,34 @@ pub(super) fn record_line(batch: &BatchInSegment, number: usize, record: &Record
     }
     if style.prints_data && batch.control.is_none() {
         let mut prefix = if style.skips_metadata { "| " } else { " " };
-        if record.key.is_some() {
-            line.push_str(&format!("{prefix}key: {}", record.key_text.as_deref().unwrap_or_default()));
+        let (key, payload) = contents(record, style);
+        if let Some(key) = key {
+            line.push_str(&format!("{prefix}key: {key}"));
             prefix = " ";
         }
-        if let Some(value) = &record.value {
-            line.push_str(&format!("{prefix}payload: {value}"));
+        if let Some(payload) = payload {
+            line.push_str(&format!("{prefix}payload: {payload}"));
         }
     }
     line.push('\n');
     line
+}
+
+/// The key and the value as the chosen decoder prints them.
+fn contents(record: &Record, style: Style) -> (Option<String>, Option<String>) {
+    let key = record.key.as_ref().map(|_| record.key_text.as_deref().unwrap_or_default());
+    let decoded_key = || {
+        let id = serde_json::Value::from(key);
+        Some(format!(r#"{{"type":"0","data":{{"transactionalId":{id}}}}}"#))
+    };
+    match record.internal.as_deref() {
+        Some(InternalRecord::State(state)) if style.decodes_transactions => {
+            let (version, fields) = (state.value_version, transaction_fields(state));
+            (decoded_key(), Some(format!(r#"{{"version":"{version}","data":{{{fields}}}}}"#)))
+        }
+        None if style.decodes_transactions && record.value.is_none() => (decoded_key(), Some("<DELETE>".to_string())),
+        _ => (key.map(str::to_string), record.value.as_deref().map(str::to_string)),
+    }
 }
 
 /// Sequences go on at 0 behind the largest number of 31 bits; markers have none.
