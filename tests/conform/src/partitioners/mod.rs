@@ -2,6 +2,7 @@
 //!
 //! Deliberately not here: a partitioner. What is compared with the recordings is the crate `partitioner`.
 
+mod aliases;
 mod keyless;
 mod names;
 mod table;

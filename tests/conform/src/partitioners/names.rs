@@ -1,311 +1,49 @@
-//! From the names in recordings to rules of the catalogue, as data: "librdkafka" and "consistent_random", or
-//! "segmentio/kafka-go" and "Hash{Hasher: crc32.NewIEEE()}".
+//! Resolves the client and the partitioner that a recording names in free text to an entry of the catalogue.
 //!
-//! Deliberately not here: guesses. A name that no row knows is a failure, so that a new partitioner is noticed.
+//! The text is searched for a partitioner's name, a hash function and a version. The expected values play no part, and
+//! a text that names nothing known is a failure.
 
-use partitioner::{Client, HashFunction, HashInput, KeyRule, SignRule};
+use partitioner::{Client, HashFunction, HashInput, KeyRule};
 use serde_json::Value;
 
-/// A library: how recordings call it, and its partitioners. The first library with a matching name wins, so
-/// bindings of librdkafka stand before the libraries whose names they contain.
-struct Library {
-    names: &'static [&'static str],
-    partitioners: &'static [Row],
-}
+use super::aliases::{LIBRARIES, Library};
 
-/// A partitioner: the first word of its text, words that must also occur, and the entry of the catalogue.
-struct Row {
-    head: &'static str,
-    words: &'static [&'static str],
-    id: &'static str,
-    hasher: Hasher,
-}
-
-/// May the text name a hash function of its own, which replaces the one of the entry?
-#[derive(Clone, Copy, PartialEq)]
-enum Hasher {
-    /// No: another function in the text is not this partitioner.
-    Fixed(&'static [&'static str]),
-    /// Yes.
-    Any,
-}
-
-/// The words for hash functions in recordings.
-const FUNCTIONS: [(&str, HashFunction); 10] = [
-    ("crc32", HashFunction::Crc32),
+/// Parts of the names of hash functions.
+const FUNCTIONS: [(&str, HashFunction); 8] = [
     ("crc", HashFunction::Crc32),
-    ("fnv1a", HashFunction::Fnv1a),
-    ("fnv32a", HashFunction::Fnv1a),
+    ("fnv", HashFunction::Fnv1a),
     ("new32a", HashFunction::Fnv1a),
     ("murmur2", HashFunction::Murmur2),
-    ("murmur", HashFunction::Murmur2),
     ("phash2", HashFunction::Phash2),
-    ("xxhash32", HashFunction::XxHash32),
+    ("xxh", HashFunction::XxHash32),
     ("sha1", HashFunction::Sha1),
+    ("lookup3", HashFunction::Lookup3),
 ];
-
-const MURMUR2: Hasher = Hasher::Fixed(&["murmur2", "murmur"]);
-const CRC32: Hasher = Hasher::Fixed(&["crc32", "crc"]);
-const FNV1A: Hasher = Hasher::Fixed(&["fnv1a", "fnv32a", "new32a"]);
-const NONE: Hasher = Hasher::Fixed(&[]);
-
-const fn row(head: &'static str, id: &'static str, hasher: Hasher) -> Row {
-    Row { head, words: &[], id, hasher }
-}
-
-const fn with(head: &'static str, words: &'static [&'static str], id: &'static str, hasher: Hasher) -> Row {
-    Row { head, words, id, hasher }
-}
-
-const LIBRDKAFKA: &[Row] = &[
-    row("consistent_random", "librdkafka", CRC32),
-    row("consistent", "librdkafka-consistent", CRC32),
-    row("murmur2_random", "librdkafka-murmur2_random", MURMUR2),
-    row("murmur2", "librdkafka-murmur2", MURMUR2),
-    row("fnv1a_random", "librdkafka-fnv1a_random", FNV1A),
-    row("fnv1a", "librdkafka-fnv1a", FNV1A),
-    row("random", "librdkafka-random", NONE),
-    row("default", "librdkafka", CRC32),
-    row("rd_murmur2", "librdkafka-murmur2", MURMUR2),
-    row("rd_fnv1a", "librdkafka-fnv1a", FNV1A),
-    row("rd_crc32", "librdkafka-consistent", CRC32),
-    row("crc32", "librdkafka-consistent", CRC32),
-];
-
-const JAVA: &[Row] = &[
-    row("builtinpartitioner", "java", MURMUR2),
-    row("built", "java", MURMUR2),
-    row("default", "java", MURMUR2),
-    row("defaultpartitioner", "java", MURMUR2),
-    row("defaultstreampartitioner", "kafka-streams", MURMUR2),
-    row("murmur2", "java", MURMUR2),
-    with("utils", &["murmur2"], "java", MURMUR2),
-    row("roundrobinpartitioner", "java-round-robin", NONE),
-    row("uniformstickypartitioner", "java-2.4-uniform-sticky", NONE),
-];
-
-const KAFKAJS: &[Row] = &[
-    row("defaultpartitioner", "kafkajs", MURMUR2),
-    row("default", "kafkajs", MURMUR2),
-    row("javacompatiblepartitioner", "kafkajs-1-java-compatible", MURMUR2),
-    row("legacypartitioner", "kafkajs-legacy", MURMUR2),
-    row("legacy", "kafkajs-legacy", MURMUR2),
-    row("murmur2", "kafkajs", MURMUR2),
-];
-
-const KAFKAJS_1: &[Row] = &[
-    row("defaultpartitioner", "kafkajs-1", MURMUR2),
-    row("default", "kafkajs-1", MURMUR2),
-    row("javacompatiblepartitioner", "kafkajs-1-java-compatible", MURMUR2),
-];
-
-const SARAMA: &[Row] = &[
-    row("newhashpartitioner", "sarama", FNV1A),
-    row("newreferencehashpartitioner", "sarama-reference", FNV1A),
-    row("newconsistentcrchashpartitioner", "sarama-crc32", CRC32),
-    row("newmurmur2partitioner", "sarama-murmur2", MURMUR2),
-    row("newcustomhashpartitioner", "sarama-custom-crc32", Hasher::Any),
-    with("newcustompartitioner", &["withabsfirst", "murmur2"], "sarama-murmur2", MURMUR2),
-    with("newcustompartitioner", &["withhashunsigned", "crc32"], "sarama-crc32", CRC32),
-    row("newrandompartitioner", "sarama-random", NONE),
-    row("newroundrobinpartitioner", "sarama-round-robin", NONE),
-    row("newmanualpartitioner", "sarama-manual", NONE),
-    row("murmur2", "sarama-murmur2", MURMUR2),
-    row("crc32", "sarama-crc32", CRC32),
-    row("fnv32a", "sarama", FNV1A),
-    row("fnv1a", "sarama", FNV1A),
-    row("default", "sarama", FNV1A),
-];
-
-const FRANZ_GO: &[Row] = &[
-    with("stickykeypartitioner", &["kafkahasher"], "franz-go-kafka-fnv1a", Hasher::Any),
-    with("stickykeypartitioner", &["saramacompathasher"], "franz-go-sarama-compat", Hasher::Any),
-    with("stickykeypartitioner", &["saramahasher"], "franz-go-sarama-hasher", Hasher::Any),
-    row("stickykeypartitioner", "franz-go-sticky-key", MURMUR2),
-    row("kafkahasher", "franz-go-kafka-fnv1a", Hasher::Any),
-    row("saramacompathasher", "franz-go-sarama-compat", Hasher::Any),
-    row("saramahasher", "franz-go-sarama-hasher", Hasher::Any),
-    row("uniformbytespartitioner", "franz-go", MURMUR2),
-    row("default", "franz-go", MURMUR2),
-    row("murmur2", "franz-go", MURMUR2),
-];
-
-const KAFKA_GO: &[Row] = &[
-    row("hash", "kafka-go-hash", Hasher::Any),
-    row("referencehash", "kafka-go-reference", Hasher::Any),
-    with("crc32balancer", &["consistent", "true"], "kafka-go-crc32-consistent", CRC32),
-    row("crc32balancer", "kafka-go-crc32", CRC32),
-    with("murmur2balancer", &["consistent", "true"], "kafka-go-murmur2-consistent", MURMUR2),
-    row("murmur2balancer", "kafka-go-murmur2", MURMUR2),
-    row("roundrobin", "kafka-go", NONE),
-    row("default", "kafka-go", NONE),
-    row("leastbytes", "kafka-go-least-bytes", NONE),
-];
-
-const KAFKA_NODE: &[Row] = &[
-    row("keyedpartitioner", "kafka-node-keyed", NONE),
-    row("defaultpartitioner", "kafka-node", NONE),
-    row("cyclicpartitioner", "kafka-node-high-level", NONE),
-    row("randompartitioner", "kafka-node-random", NONE),
-];
-
-const PLATFORMATIC: &[Row] = &[
-    row("defaultpartitioner", "platformatic", MURMUR2),
-    row("default", "platformatic", MURMUR2),
-    row("compatibilitypartitioner", "platformatic-compatibility", MURMUR2),
-    row("murmur2", "platformatic", MURMUR2),
-];
-
-const KAFKA_EX: &[Row] = &[
-    row("default", "kafka-ex", MURMUR2),
-    row("legacy", "kafka-ex-0.10", MURMUR2),
-    row("umurmur2", "kafka-ex", MURMUR2),
-    row("umurmur2_legacy", "kafka-ex-0.10", MURMUR2),
-];
-
-const LIBRARIES: &[Library] = &[
-    library(&["karafka", "waterdrop", "rdkafka-ruby"], LIBRDKAFKA),
-    library(&["confluent-kafka-javascript"], LIBRDKAFKA),
-    library(&["quix"], LIBRDKAFKA),
-    library(
-        &["rdkafka", "confluent-kafka", "kcat", "kafkacat", "fluent bit", "fluent-bit", "hw-kafka", "swift-kafka"],
-        LIBRDKAFKA,
-    ),
-    library(&["kafkajs1", "kafkajs-1", "kafkajs 1", "kafkajs v1"], KAFKAJS_1),
-    library(&["kafkajs"], KAFKAJS),
-    library(&["kafka-node"], KAFKA_NODE),
-    library(&["platformatic"], PLATFORMATIC),
-    library(&["goka"], &[row("newcustomhashpartitioner", "goka", FNV1A), row("default", "goka", FNV1A)]),
-    library(&["telegraf"], SARAMA),
-    library(
-        &["beats"],
-        &[row("hash", "beats", FNV1A), row("partition", "beats", FNV1A), row("default", "beats", FNV1A)],
-    ),
-    library(&["sarama"], SARAMA),
-    library(&["franz-go", "franz", "rpk"], FRANZ_GO),
-    library(&["kafka-go"], KAFKA_GO),
-    library(
-        &["pykafka"],
-        &[
-            row("hashingpartitioner", "pykafka-hashing", Hasher::Fixed(&["sha1"])),
-            row("randompartitioner", "pykafka", NONE),
-        ],
-    ),
-    library(&["aiokafka"], &[row("defaultpartitioner", "aiokafka", MURMUR2), row("murmur2", "aiokafka", MURMUR2)]),
-    library(&["faust"], &[row("defaultpartitioner", "faust", MURMUR2)]),
-    library(
-        &["kafka-python"],
-        &[row("defaultpartitioner", "kafka-python", MURMUR2), row("murmur2", "kafka-python", MURMUR2)],
-    ),
-    library(
-        &["wolff"],
-        &[
-            row("first_key_dispatch", "wolff-first_key_dispatch", Hasher::Fixed(&["phash2"])),
-            row("random", "wolff", NONE),
-        ],
-    ),
-    library(
-        &["brod", "erlang"],
-        &[
-            row("hash", "brod-hash", Hasher::Fixed(&["phash2"])),
-            row("phash2", "brod-hash", Hasher::Fixed(&["phash2"])),
-            row("erlang", "brod-hash", Hasher::Fixed(&["phash2"])),
-            row("random", "brod-random", NONE),
-        ],
-    ),
-    library(&["kafka_ex", "kafka-ex", "kafkaex"], KAFKA_EX),
-    library(
-        &["ruby-kafka", "fluent-plugin-kafka", "racecar"],
-        &[
-            with("partitioner", &["crc32"], "ruby-kafka", CRC32),
-            with("partitioner", &["murmur2"], "ruby-kafka-murmur2", MURMUR2),
-            row("crc32", "ruby-kafka", CRC32),
-            row("murmur2", "ruby-kafka-murmur2", MURMUR2),
-            row("partitioner", "ruby-kafka", CRC32),
-            row("default", "ruby-kafka", CRC32),
-        ],
-    ),
-    library(
-        &["kafka-rust", "crate kafka", "kafka 0.10"],
-        &[row("defaultpartitioner", "kafka-rust", Hasher::Fixed(&["xxhash32"]))],
-    ),
-    library(&["kafka-net"], &[row("defaultpartitionselector", "kafka-net", CRC32)]),
-    library(&["kafka-sharp"], &[row("messagekey", "kafka-sharp", CRC32)]),
-    library(&["phpkafka"], &[row("defaultpartitioner", "longlang-phpkafka", CRC32)]),
-    library(&["kafka-php"], &[row("default", "kafka-php", NONE)]),
-    library(
-        &["redpanda"],
-        &[
-            row("murmur2_key_partitioner", "redpanda-http-proxy", MURMUR2),
-            row("murmur2", "redpanda-http-proxy", MURMUR2),
-            row("default", "redpanda-http-proxy", MURMUR2),
-        ],
-    ),
-    library(
-        &["eventhub-python", "event hubs python", "azure-eventhub 5"],
-        &[row("partitionresolver", "event-hubs-python", NONE)],
-    ),
-    library(&["event hubs", "eventhub", "eventhubs"], &[row("partitionresolver", "event-hubs", NONE)]),
-    library(
-        &["flink"],
-        &[
-            row("flinkfixedpartitioner", "flink-fixed", NONE),
-            row("fixed", "flink-fixed", NONE),
-            row("default", "flink", MURMUR2),
-        ],
-    ),
-    library(&["spring"], &[row("defaultpartitionselector", "spring-cloud-stream", NONE)]),
-    library(
-        &["scala"],
-        &[row("bytearraypartitioner", "scala-byte-array", NONE), row("defaultpartitioner", "scala-0.8.2", NONE)],
-    ),
-    library(&["streams"], JAVA),
-    library(&["java", "apache kafka"], JAVA),
-];
-
-const fn library(names: &'static [&'static str], partitioners: &'static [Row]) -> Library {
-    Library { names, partitioners }
-}
 
 /// The rule that a recording's names stand for. `library` is the text with name and version, if there is one.
 ///
 /// # Errors
-/// If no row knows the client or the partitioner.
+/// If the client or the partitioner is not known.
 pub(super) fn client(client: &str, partitioner: &str, library: &str) -> Result<Client, String> {
-    let named = find_library(client).or_else(|| find_library(library));
-    let known = named.ok_or_else(|| format!("unknown client {client:?}"))?;
-    let words = words(partitioner);
-    let unknown = || format!("unknown partitioner {partitioner:?} of client {client:?}");
-    let row = known.partitioners.iter().find(|row| row.matches(&words)).ok_or_else(unknown)?;
-    let entry = partitioner::client(row.id).ok_or_else(|| format!("the catalogue has no client {:?}", row.id))?;
-    Ok(match (row.hasher, function(&words)) {
-        (Hasher::Any, Some(function)) => with_function(entry, function),
-        _ => *entry,
-    })
+    let aliases = find_library(client).or_else(|| find_library(library));
+    let entries = entries(client, aliases);
+    if entries.is_empty() {
+        return Err(format!("unknown client {client:?}"));
+    }
+    let (words, function) = (words(partitioner), function(partitioner));
+    let found = aliases.and_then(|aliases| by_alias(aliases, &words, function));
+    let found = found.or_else(|| by_catalogue(&entries, &words, function));
+    let found = found.ok_or_else(|| format!("unknown partitioner {partitioner:?} of client {client:?}"))?;
+    Ok(version(client)
+        .or_else(|| version(partitioner))
+        .and_then(|version| of_version(&found, version))
+        .unwrap_or(found))
 }
 
-/// The reading of a hash's 32 bits, signed or unsigned, in which a recording could have written `expected`.
+/// The 32 bits of a hash as a signed number if `expected` is negative, else as an unsigned one.
 pub(super) fn nearest_reading(bits: u32, expected: &Value) -> i64 {
     let negative = expected.as_i64().is_some_and(|number| number < 0);
     if negative { i64::from(bits as i32) } else { i64::from(bits) }
-}
-
-impl Row {
-    fn matches(&self, words: &[String]) -> bool {
-        let has = |wanted: &&str| words.iter().any(|word| word == wanted);
-        let [head, rest @ ..] = words else {
-            return false;
-        };
-        let fixed = match self.hasher {
-            Hasher::Fixed(allowed) => {
-                let foreign =
-                    |word: &String| FUNCTIONS.iter().any(|(name, _)| name == word) && !allowed.contains(&word.as_str());
-                !rest.iter().any(foreign)
-            }
-            Hasher::Any => true,
-        };
-        head == self.head && self.words.iter().all(has) && fixed
-    }
 }
 
 fn find_library(text: &str) -> Option<&'static Library> {
@@ -313,7 +51,74 @@ fn find_library(text: &str) -> Option<&'static Library> {
     LIBRARIES.iter().find(|library| library.names.iter().any(|name| text.contains(name)))
 }
 
-/// The words of a partitioner's text in lower case; letters, digits and underscores hold a word together.
+/// The library's entries: those that its aliases name, or else those whose id or project is the client's first word.
+fn entries(client: &str, aliases: Option<&Library>) -> Vec<&'static Client> {
+    let name = words(client).into_iter().next().filter(|name| name != "kafka" && name != "apache");
+    let is_own = |entry: &&Client| match aliases {
+        Some(aliases) => aliases.partitioners.iter().any(|row| row.id == entry.id),
+        None => {
+            name.as_ref().is_some_and(|name| words(entry.library).contains(name)) || words(client).join("-") == entry.id
+        }
+    };
+    partitioner::clients().iter().filter(is_own).collect()
+}
+
+/// The first word that names a partitioner decides, unless the text names a hash function that it does not use.
+fn by_alias(aliases: &Library, words: &[String], function: Option<HashFunction>) -> Option<Client> {
+    let has = |wanted: &&str| words.iter().any(|word| word == wanted);
+    let rows = words.iter().flat_map(|word| aliases.partitioners.iter().filter(move |row| row.head == word));
+    rows.filter(|row| row.words.iter().all(has)).find_map(|row| {
+        let entry = *partitioner::client(row.id)?;
+        match (function, entry.key_rule) {
+            (Some(function), KeyRule::Hash { sign, .. }) if row.takes_any_hash => {
+                Some(Client { key_rule: KeyRule::Hash { function, sign, input: HashInput::Bytes }, ..entry })
+            }
+            _ => function.is_none_or(|function| uses(&entry, function)).then_some(entry),
+        }
+    })
+}
+
+/// The entry that has the partitioner's name, or else the first one with the hash function, or else the default.
+fn by_catalogue(entries: &[&Client], text: &[String], function: Option<HashFunction>) -> Option<Client> {
+    let possible = || entries.iter().filter(|entry| function.is_none_or(|function| uses(entry, function)));
+    let named = possible().find(|entry| words(entry.partitioner).first().is_some_and(|head| text.contains(head)));
+    let is_default = text.iter().any(|word| word.starts_with("default"));
+    named.or_else(|| possible().find(|entry| function.is_some() || (is_default && entry.is_default))).map(|it| **it)
+}
+
+fn uses(entry: &Client, named: HashFunction) -> bool {
+    match entry.key_rule {
+        // It is murmur2, computed with doubles.
+        KeyRule::Hash { function: HashFunction::KafkaJsLegacy, .. } => named == HashFunction::Murmur2,
+        KeyRule::Hash { function, .. } => function == named,
+        _ => false,
+    }
+}
+
+/// The first version in a text: `v1`, `0.11.4`, `1.x`, or the end of a name such as `kafkajs1.16`.
+fn version(text: &str) -> Option<&str> {
+    text.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '.').find_map(|word| {
+        let (name, number) = word.split_at(word.find(|letter: char| letter.is_ascii_digit())?);
+        let number = number.trim_end_matches(['x', '.']);
+        let is_number = number.chars().all(|letter| letter.is_ascii_digit() || letter == '.');
+        let is_version = matches!(name, "" | "v") || number.contains('.') || find_library(name).is_some();
+        (is_number && is_version).then_some(number)
+    })
+}
+
+/// The same partitioner in an older release. The ids of such entries hold the version, or the start of it.
+fn of_version(entry: &Client, version: &str) -> Option<Client> {
+    let mut starts = std::iter::successors(Some(version), |version| Some(version.rsplit_once('.')?.0));
+    starts.find_map(|start| {
+        let is_same = |old: &&Client| {
+            let rest: Vec<&str> = old.id.split('-').filter(|part| *part != start).collect();
+            old.id != entry.id && rest.join("-") == entry.id
+        };
+        partitioner::clients().iter().find(is_same).copied()
+    })
+}
+
+/// The words of a text in lower case; letters, digits and underscores hold a word together.
 fn words(text: &str) -> Vec<String> {
     let text = text.to_lowercase();
     text.split(|letter: char| !letter.is_alphanumeric() && letter != '_')
@@ -322,15 +127,33 @@ fn words(text: &str) -> Vec<String> {
         .collect()
 }
 
-fn function(words: &[String]) -> Option<HashFunction> {
-    words.iter().find_map(|word| FUNCTIONS.iter().find(|(name, _)| name == word)).map(|(_, function)| *function)
+/// The hash function that a text names first.
+fn function(text: &str) -> Option<HashFunction> {
+    let text = text.to_lowercase();
+    let found = FUNCTIONS.iter().filter_map(|(name, function)| Some((text.find(name)?, *function)));
+    found.min_by_key(|(place, _)| *place).map(|(_, function)| function)
 }
 
-/// The entry with another hash function and its own treatment of the sign.
-fn with_function(entry: &Client, function: HashFunction) -> Client {
-    let sign = match entry.key_rule {
-        KeyRule::Hash { sign, .. } => sign,
-        KeyRule::Ignored(_) | KeyRule::NotReproducible(_) => SignRule::Mask,
-    };
-    Client { key_rule: KeyRule::Hash { function, sign, input: HashInput::Bytes }, ..*entry }
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn names_resolve_by_partitioner_function_and_version() {
+        for (client, partitioner, id) in [
+            ("KafkaJS", "v1 DefaultPartitioner = LegacyPartitioner", Some("kafkajs-1")),
+            ("KafkaJS 1.x", "the default", Some("kafkajs-1")),
+            ("KafkaJS", "v2 DefaultPartitioner (v1 JavaCompatiblePartitioner)", Some("kafkajs")),
+            ("librdkafka 0.11.4", "murmur2_random", Some("librdkafka-0.11.4-murmur2_random")),
+            ("librdkafka", "partitioner=murmur2", Some("librdkafka-murmur2")),
+            ("kafka_ex 0.10.1", "Default", Some("kafka-ex-0.10")),
+            ("Beats", "FNV-1a (uint32)", Some("beats")),
+            ("Vector", "default", Some("vector")),
+            ("Logstash", "murmur2", Some("logstash")),
+            ("Sarama", "NewHashPartitioner with sha1", None),
+            ("librdkafka", "murmur3", None),
+            ("kafka-cobol", "default", None),
+        ] {
+            let found = super::client(client, partitioner, "").ok().map(|entry| entry.id);
+            assert_eq!(found, id, "{client}: {partitioner}");
+        }
+    }
 }

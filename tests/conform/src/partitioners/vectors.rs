@@ -99,6 +99,8 @@ fn compare_hash(rule: &Client, partitioner: &str, key: Option<&[u8]>, expected: 
     let got = match value {
         HashValue::Word(bits) if partitioner.contains("absolute") => SignRule::AbsFirst.dividend(bits),
         HashValue::Word(bits) if partitioner.contains("0x7fffffff") => SignRule::Mask.dividend(bits),
+        HashValue::Word(bits) if partitioner.contains("(uint32") => i64::from(bits),
+        HashValue::Word(bits) if partitioner.contains("int32)") => i64::from(bits as i32),
         HashValue::Word(bits) => names::nearest_reading(bits, expected),
         HashValue::Digest(_) if expected.as_str().is_some_and(|text| value.hex()[2..] == *text) => {
             return Ok(());

@@ -102,7 +102,7 @@ fn a_changed_vector_is_reported() {
         "upstream.json",
         |upstream| upstream["vectors"][0]["expected_hash"] = json!(1),
         "vectors[0] Apache Kafka Java Utils.murmur2 (signed int32)",
-        "expected_hash: expected 1, got 3504634814",
+        "expected_hash: expected 1, got -790332482",
     );
 }
 
@@ -175,9 +175,9 @@ fn the_program_ends_with_the_count_and_a_status() {
     let bad = folder.write("bad.json", "{}");
     let good = recordings().join("partitioners/upstream.json");
     let (text, success) = program(&[&good]);
-    assert_eq!((text.lines().last(), success), (Some("155 passed, 0 failed"), true));
+    assert_eq!((text.lines().last(), success), (Some("157 passed, 0 failed"), true));
     let (text, success) = program(&[&good, &bad]);
-    assert_eq!((text.lines().last(), success), (Some("155 passed, 1 failed"), false));
+    assert_eq!((text.lines().last(), success), (Some("157 passed, 1 failed"), false));
     assert!(text.contains(&format!("FAIL {}: unknown kind of file", bad.display())), "{text}");
     let (text, success) = program(&[&bad, Path::new("--json")]);
     let document: Value = serde_json::from_str(&text).unwrap();
