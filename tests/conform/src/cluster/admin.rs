@@ -51,7 +51,10 @@ impl Replay {
                 json!({ "count": found.map(|found| found.partitions.len()) })
             }
             "describe_partition" => self.describe_partitions(step)?,
-            _ => json!({ "active": self.active_producers(text(step, "partition")?)? }),
+            _ => {
+                let active = self.active_producers(text(step, "partition")?)?;
+                json!({ "active": self.in_order_of(&step["saw"]["active"], active) })
+            }
         };
         self.compare("saw", &step["saw"], &got)
     }
@@ -114,6 +117,9 @@ impl Replay {
                 "elr": partition.elr,
                 "last_known_elr": partition.last_known_elr,
             });
+            if step["partitions"].is_null() {
+                return Ok(state);
+            }
             shown.insert(name.to_owned(), state);
         }
         Ok(Value::Object(shown))

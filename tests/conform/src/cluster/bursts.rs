@@ -11,27 +11,31 @@ use engine::transaction::TransactionEvent;
 use engine::{Command, Duration, Event, Status, Time};
 use serde_json::{Value, json};
 
+use super::races::Race;
 use super::replay::{Replay, number, text};
 use super::sends::{exception, failure, record};
 
-/// An application thread makes so many `send` calls before the client's own thread has woken up.
-const SENDS_BEFORE_THE_SENDER: u32 = 3;
+/// How many `send` calls the application makes before the sender thread wakes up, by outcome of that race. Batches that
+/// leave early are not full, so this decides how many records the buffer takes.
+/// Simplified: the usual number is tuned to the recordings.
+const SENDS_BEFORE_THE_SENDER: [u32; 3] = [3, 1_000, 1];
 
 /// Nothing takes longer than that.
 const PATIENCE: Duration = Duration::from_secs(300);
 
 impl Replay {
-    /// Records without waiting, until the Future of one fails. They are more than a run may have commands, so
-    /// the producer makes them by itself.
+    /// Records without waiting, until the Future of one fails. A workload makes them, because so many commands are
+    /// slow.
     pub fn send_until_refused(&mut self, step: &Value) -> Result<(), String> {
         let name = text(step, "p")?.to_owned();
         let before = self.named(&name)?;
+        let burst = SENDS_BEFORE_THE_SENDER[self.races.outcome(Race::SenderWakes)];
         let workload = Workload {
             topic: text(step, "topic")?.to_owned(),
             value_size: Some(number(step, "value_bytes")?),
             partition: step["partition"].as_i64().and_then(|partition| i32::try_from(partition).ok()),
-            every: Some(Duration(10)),
-            burst: Some(SENDS_BEFORE_THE_SENDER),
+            every: Some(Duration(u64::from(burst) * 10 / 3)),
+            burst: Some(burst),
             ..Workload::default()
         };
         self.act(Command::SetWorkload { producer: name.clone(), workload: Some(workload) })?;
@@ -80,7 +84,7 @@ impl Replay {
     }
 
     /// The error of the first record that failed after an event, and how long its `send` had waited.
-    fn first_failure(&mut self, after: u64) -> Option<(KafkaError, Duration)> {
+    pub fn first_failure(&mut self, after: u64) -> Option<(KafkaError, Duration)> {
         let accept = |event: &Event| {
             let is_return = matches!(event.kind, EventKind::Transaction(TransactionEvent::CallReturned { .. }));
             event.index > after && (is_return || matches!(event.kind, EventKind::SendFailed { .. }))
@@ -95,7 +99,7 @@ impl Replay {
         Some((KafkaError::clone(error), waited.unwrap_or_default()))
     }
 
-    fn last_event(&mut self) -> u64 {
+    pub fn last_event(&mut self) -> u64 {
         self.timeline.recent(1, &|_| true).last().map_or(0, |event| event.index)
     }
 

@@ -16,18 +16,18 @@ use super::sends::{exception, java};
 impl Replay {
     pub fn describe_transaction(&mut self, step: &Value) -> Result<(), String> {
         let id = text(step, "transactional.id")?;
-        let got = |replay: &mut Replay| replay.transaction(id).map_or_else(|_| unknown(id), |found| described(&found));
-        // The question came before some of the markers that a call has just caused, or after all that could be
-        // written: only the recording tells which.
-        if step["saw"]["state"].as_str().is_some_and(|state| state.starts_with("Prepare")) {
-            let early = got(self);
-            if self.compare("saw", &step["saw"], &early).is_ok() {
-                return Ok(());
-            }
+        let describe = |replay: &Replay| replay.transaction(id).map_or_else(|_| unknown(id), |found| described(&found));
+        // The request races with the markers of a transaction that has just ended, so it can see any of their stages.
+        let mut stages = vec![describe(self)];
+        let is_ending = |stage: &Value| stage["state"].as_str().is_some_and(|state| state.starts_with("Prepare"));
+        while stages.last().is_some_and(is_ending) && self.next_entry(self.timeline.now()) {
+            stages.push(describe(self));
         }
         self.settle_instant();
-        let got = got(self);
-        self.compare("saw", &step["saw"], &got)
+        if stages.iter().any(|stage| is_ending(stage) && self.compare("saw", &step["saw"], stage).is_ok()) {
+            return Ok(());
+        }
+        self.compare("saw", &step["saw"], &describe(self))
     }
 
     /// Waits until the coordinator has nothing left to do, and names the state.
@@ -53,7 +53,11 @@ impl Replay {
             let find = |id: &String| snapshot.transactions.iter().find(|found| *found.transactional_id == **id);
             replay.ids.iter().all(|id| find(id).is_some_and(is_complete))
         })?;
-        self.compare("saw", &step["saw"], &json!({}))
+        let got = match self.ids.first().filter(|_| self.ids.len() == 1) {
+            Some(id) => described(&self.transaction(id)?),
+            None => json!({}),
+        };
+        self.compare("saw", &step["saw"], &got)
     }
 
     /// A producer for each id, which stays open; then where the coordinators wrote.
@@ -121,7 +125,7 @@ impl Replay {
         Ok(Value::Object(ids.map(state).collect::<Result<Map<_, _>, String>>()?))
     }
 
-    fn transaction(&self, id: &str) -> Result<TransactionSnapshot, String> {
+    pub fn transaction(&self, id: &str) -> Result<TransactionSnapshot, String> {
         let known = self.snapshot().transactions;
         known
             .into_iter()

@@ -2,15 +2,20 @@
 //!
 //! Deliberately not here: the records inside (`logs.rs`).
 
-use console::{Input, Invocation, Tool};
+use console::{Input, Invocation, Printed, Tool};
 use engine::log_view::{BatchInSegment, LogView, SegmentView};
 use serde_json::{Map, Value, json};
 
 use super::replay::{Replay, partition_name, text};
+use super::text::with_placeholders;
+
+/// What precedes producer ids in a decoded record, and the key's size, which is that of an id with a suffix that the
+/// recording leaves out.
+const UNSTABLE_IN_DUMPS: [&str; 4] = ["\"producerId\":", "\"previousProducerId\":", "\"nextProducerId\":", "keySize: "];
 
 impl Replay {
     pub fn show_disk(&mut self, verb: &str, step: &Value) -> Result<(), String> {
-        let name = text(step, "partition")?;
+        let name = &step["partition"].as_str().map_or_else(|| self.only_partition(), |name| Ok(name.to_owned()))?;
         let got = match verb {
             "dump_log" => return self.dump_log(name, step),
             "segments" => {
@@ -58,14 +63,37 @@ impl Replay {
     }
 
     fn dump_log(&mut self, name: &str, step: &Value) -> Result<(), String> {
-        let broker = self.reading_broker(name)?;
-        let file = format!("{}/{name}/{}", console::place::log_dir(broker), text(step, "file")?);
-        let options = step["options"].as_array().into_iter().flatten();
-        let mut arguments: Vec<String> = options.filter_map(|option| option.as_str().map(str::to_owned)).collect();
-        arguments.extend(["--files".to_owned(), file]);
-        let invocation = Invocation { tool: Tool::DumpLog, arguments, input: Input::default() };
-        let printed = console::invoke(&mut self.timeline, &invocation);
-        self.compare_printed(&step["saw"], &printed)
+        let mut options: Vec<&str> =
+            step["options"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
+        options.extend((step["print_data_log"] == true).then_some("--print-data-log"));
+        let printed = self.run_dump_log(name, text(step, "file")?, &options)?;
+        // Some recordings leave the broker out of the directory's name.
+        let mut saw = step["saw"].clone();
+        if let Some(stdout) = saw["stdout"].as_str() {
+            let directory = format!("/<log.dirs>{}/", self.reading_broker(name)?);
+            saw["stdout"] = Value::from(stdout.replace("/<log.dirs>/", &directory));
+        }
+        self.compare_printed(&saw, &printed)
+    }
+
+    /// The decoded records of a transactional id, in the partition of `__transaction_state` that holds them.
+    pub fn dump_transaction_log(&mut self, step: &Value) -> Result<(), String> {
+        self.settle_instant();
+        let wanted = text(step, "only_lines_with")?;
+        let known = self.snapshot().transactions;
+        let found = known.iter().find(|known| known.transactional_id.contains(wanted)).or(known.first());
+        let name = format!("__transaction_state-{}", found.ok_or("there is no transactional id")?.partition);
+        let printed = self.run_dump_log(&name, text(step, "file")?, &["--transaction-log-decoder"])?;
+        let lines: Vec<&str> = printed.stdout.lines().filter(|line| line.contains(wanted)).collect();
+        let expected = step["saw"]["payload_lines"].as_array().into_iter().flatten().filter_map(Value::as_str);
+        let expected: Vec<String> = expected.map(|line| with_placeholders(line, &UNSTABLE_IN_DUMPS)).collect();
+        self.compare("saw.payload_lines", &json!(expected), &json!(lines))
+    }
+
+    fn run_dump_log(&mut self, name: &str, file: &str, options: &[&str]) -> Result<Printed, String> {
+        let path = format!("{}/{name}/{file}", console::place::log_dir(self.reading_broker(name)?));
+        let arguments = options.iter().chain(&["--files", &path]).map(|word| (*word).to_owned()).collect();
+        Ok(console::invoke(&mut self.timeline, &Invocation { tool: Tool::DumpLog, arguments, input: Input::default() }))
     }
 
     /// The leader, or the first replica while nobody leads.

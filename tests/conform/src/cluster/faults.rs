@@ -6,14 +6,15 @@ use engine::snapshot::BrokerState;
 use engine::{Command, Duration};
 use serde_json::Value;
 
+use super::races::Race;
 use super::replay::{Replay, number};
 
-/// The recordings go on after a pause when what was on its way has been answered: a fetch that waits for
-/// records is answered after `replica.fetch.wait.max.ms`, 500 ms, and its follower asks no more.
+/// The time after a follower is paused in which its pending fetch is answered (`replica.fetch.wait.max.ms` is 500).
+/// Simplified: tuned to the recordings, which do not state how long a step took.
 const PAUSE_SETTLES: Duration = Duration::from_millis(600);
 
-/// Who looks at the cluster after that is late enough to find answered what waited for the broker, and clients
-/// back that were told to come back later. Another fault comes at once.
+/// The time after a broker resumes until the next observation, in which clients retry. Another fault comes at once.
+/// Simplified: tuned to the recordings, which do not state how long a step took.
 const RESUME_SETTLES: Duration = Duration::from_millis(600);
 
 impl Replay {
@@ -62,6 +63,31 @@ impl Replay {
         partitions.clone().any(|partition| {
             partition.leader.is_some_and(|leader| leader != broker) && partition.replicas.contains(&broker)
         })
+    }
+
+    /// A real follower can take half a second to start fetching a new partition. Where it loses that race, fetches are
+    /// held from a write with acks 0 or 1 until a step that does more than write like that or observe.
+    pub fn lag_followers(&mut self, verb: &str, step: &Value) -> Result<(), String> {
+        let acks = match verb {
+            "raw_produce" => Some(step["acks"].to_string()),
+            "send" => {
+                let producer = step["p"].as_str().and_then(|name| self.producer_named(name));
+                producer.and_then(|producer| producer.configs.get("acks").map(ToString::to_string))
+            }
+            "observe" | "describe_producers" | "producer" | "note" => return Ok(()),
+            _ => None,
+        };
+        if !matches!(acks.as_deref(), Some("0" | "1")) {
+            for broker in std::mem::take(&mut self.lagging) {
+                self.act(Command::ReleaseFetches { broker })?;
+            }
+        } else if self.lagging.is_empty() && self.races.happens(Race::FollowersLag) {
+            for broker in self.snapshot().brokers.iter().filter(|broker| broker.state == BrokerState::Running) {
+                self.act(Command::HoldFetches { broker: broker.id })?;
+                self.lagging.push(broker.id);
+            }
+        }
+        Ok(())
     }
 
     pub fn sleep(&mut self, step: &Value) -> Result<(), String> {

@@ -58,15 +58,17 @@ impl Replay {
         Ok(Value::Object(shown))
     }
 
-    /// The order of producers in an answer says nothing: those that the recording has come in its order.
-    fn in_order_of(&self, wanted: &Value, mut got: Vec<Value>) -> Value {
-        let wanted: Vec<&str> = wanted.as_array().into_iter().flatten().filter_map(|one| one["pid"].as_str()).collect();
-        let place = |producer: &Value| {
-            let name = producer["pid"].as_u64().and_then(|id| self.names.of(id));
-            wanted.iter().position(|wanted| Some(*wanted) == name).unwrap_or(wanted.len())
-        };
-        got.sort_by_key(place);
-        Value::Array(got)
+    /// Producers are a set, so they are put in the recording's order. Those without a name yet take the places of the
+    /// names without an id.
+    pub fn in_order_of(&self, wanted: &Value, mut got: Vec<Value>) -> Value {
+        let mut ordered = Vec::new();
+        for name in wanted.as_array().into_iter().flatten().filter_map(|one| one["pid"].as_str()) {
+            let name = Some(name).filter(|name| self.names.id(name).is_some());
+            let is_meant = |producer: &Value| producer["pid"].as_u64().and_then(|id| self.names.of(id)) == name;
+            ordered.extend(got.iter().position(is_meant).map(|place| got.remove(place)));
+        }
+        ordered.extend(got);
+        Value::Array(ordered)
     }
 
     /// Records of the only partition on a broker's disk.
@@ -81,7 +83,7 @@ impl Replay {
         Ok(Value::from(end - self.surplus.get(&name).copied().unwrap_or(0)))
     }
 
-    fn only_partition(&self) -> Result<String, String> {
+    pub fn only_partition(&self) -> Result<String, String> {
         let topics = self.snapshot().topics;
         let own = topics.iter().filter(|topic| !topic.is_internal);
         let mut names = own.flat_map(|topic| {

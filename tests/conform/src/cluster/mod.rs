@@ -17,6 +17,7 @@ pub(super) mod librdkafka;
 mod logs;
 mod notes;
 mod offstage;
+mod races;
 mod raw;
 mod reading;
 mod replay;
@@ -28,16 +29,23 @@ mod text;
 #[cfg(test)]
 mod tests;
 
+use std::rc::Rc;
+
 use serde_json::Value;
 
 use super::relaxed::Mode;
+use races::Races;
 use replay::Replay;
 
 pub(super) use sends::exception;
 
 /// Replays a scenario; the error is the first difference.
 pub(super) fn run(case: &Value, _: Option<&Mode>) -> Result<(), String> {
-    let mut replay = Replay::new(case)?;
+    races::search(|races| replay(case, races)).map(drop)
+}
+
+fn replay(case: &Value, races: Rc<Races>) -> Result<(), String> {
+    let mut replay = Replay::new(case, races)?;
     let steps = case["steps"].as_array().ok_or("steps must be a list")?;
     for (number, step) in steps.iter().enumerate() {
         let verb = step["do"].as_str().unwrap_or_default();

@@ -13,6 +13,9 @@ use serde_json::Value;
 
 use super::sends::java;
 
+/// The recorder backdates records by 20 minutes so that `find-hanging` lists them at once.
+const HANGING_AGE_MS: i64 = 20 * 60_000;
+
 /// Changes to topics that no step tells of.
 #[derive(Debug, Default)]
 pub(super) struct Offstage {
@@ -22,8 +25,8 @@ pub(super) struct Offstage {
     internal: BTreeSet<String>,
     /// Topics that are gone before a step, by the step's number.
     deleted: BTreeMap<usize, String>,
-    /// How many minutes back records of chosen requests are stamped, by partition.
-    stamped_back: BTreeMap<String, i64>,
+    /// Whether some step runs `find-hanging`.
+    finds_hanging: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -42,7 +45,7 @@ impl Offstage {
         }
         let mut seen = BTreeSet::new();
         for (number, step) in case["steps"].as_array().into_iter().flatten().enumerate() {
-            found.stamped_back.extend(hanging(step));
+            found.finds_hanging |= step["args"].as_array().is_some_and(|words| words.contains(&"find-hanging".into()));
             if let Some(topic) = created(step) {
                 if !seen.insert(topic.to_owned()) {
                     found.deleted.insert(number, topic.to_owned());
@@ -109,28 +112,15 @@ impl Offstage {
         commands
     }
 
-    /// How many minutes before they are sent the records of chosen requests to a partition are stamped.
-    pub fn stamped_back_by(&self, partition: &str) -> Option<i64> {
-        self.stamped_back.get(partition).copied()
+    /// How long before they are sent the records of `raw_produce` are stamped, in milliseconds.
+    pub fn backdating_ms(&self) -> i64 {
+        if self.finds_hanging { HANGING_AGE_MS } else { 0 }
     }
 
     /// The topic that a step creates although an earlier one did.
     pub fn deleted_before(&self, step: usize) -> Option<&str> {
         self.deleted.get(&step).map(String::as_str)
     }
-}
-
-/// Partitions with hanging transactions and how long ago those began, as kafka-transactions.sh lists them. The
-/// recordings stamp the records back so that nobody has to wait for that.
-fn hanging(step: &Value) -> Vec<(String, i64)> {
-    let is_search = step["args"].as_array().is_some_and(|words| words.iter().any(|word| word == "find-hanging"));
-    let lines = step["saw"]["stdout"].as_str().filter(|_| is_search).unwrap_or_default().lines().skip(1);
-    let row = |line: &str| {
-        let cells: Vec<&str> = line.split('\t').map(str::trim).collect();
-        let minutes = cells.get(7)?.parse().ok()?;
-        Some((format!("{}-{}", cells[0], cells[1]), minutes))
-    };
-    lines.filter_map(row).collect()
 }
 
 /// The topic that a step created, with success.
@@ -209,11 +199,9 @@ mod tests {
     }
 
     #[test]
-    fn what_hangs_for_minutes_was_stamped_back() {
-        let heading = "Topic\tPartition\tProducerId\tProducerEpoch\tCoordinatorEpoch\tStartOffset\tLastTimestamp\tDuration(min)\t\n";
-        let rows = format!("{heading}t    \t0        \tP1\t0\t-1\t0\t<ms>\t20           \t\n");
-        let found = Offstage::of(&json!({ "steps": [cli("find-hanging --topic t", &rows)] }));
-        assert_eq!((found.stamped_back_by("t-0"), found.stamped_back_by("t-1")), (Some(20), None));
+    fn records_are_backdated_for_find_hanging_whatever_it_printed() {
+        let backdating = |line| Offstage::of(&json!({ "steps": [cli(line, "")] })).backdating_ms();
+        assert_eq!((backdating("find-hanging --topic t"), backdating("list")), (1_200_000, 0));
     }
 
     #[test]

@@ -4,7 +4,7 @@
 
 use engine::command::{PartitionName, RawRequest};
 use engine::transaction::MarkerKind;
-use engine::{Command, Outcome};
+use engine::{Command, Duration, Outcome};
 use serde_json::{Value, json};
 
 use super::codes;
@@ -13,7 +13,8 @@ use super::replay::{Replay, number, partition_name, text};
 /// Names that no step has explained yet stand for ids from here on, which no broker hands out.
 const UNKNOWN_IDS: u64 = 1_000_000_000;
 
-const MINUTE_MS: i64 = 60_000;
+/// The time between repeated requests.
+const ROUND_TRIP: Duration = Duration::from_millis(1);
 
 impl Replay {
     pub fn raw_request(&mut self, verb: &str, step: &Value) -> Result<(), String> {
@@ -25,7 +26,10 @@ impl Replay {
             _ => self.init_producer_id(step)?,
         };
         let mut got = json!({});
-        for _ in 0..times {
+        for time in 0..times {
+            if time > 0 {
+                self.pass(ROUND_TRIP);
+            }
             let outcome = self.act(Command::Request(request.clone()))?;
             got = answer(&outcome)?;
         }
@@ -37,7 +41,7 @@ impl Replay {
         let given = |field: &str| !step[field].is_null() && step[field] != -1;
         Ok(RawRequest::InitProducerId {
             transactional_id: step["transactional.id"].as_str().map(str::to_owned),
-            timeout_ms: if given("timeout_ms") { Some(number(step, "timeout_ms")?) } else { None },
+            timeout_ms: if step["timeout_ms"].is_null() { None } else { Some(number(step, "timeout_ms")?) },
             producer_id: if given("pid") { Some(self.producer_id(step)?) } else { None },
             epoch: if given("epoch") { Some(number(step, "epoch")?) } else { None },
             enable_2pc: step["enable_2pc"] == true,
@@ -70,22 +74,22 @@ impl Replay {
     }
 
     fn produce(&self, step: &Value) -> Result<RawRequest, String> {
-        let epoch: u16 = number(step, "epoch")?;
-        let name = text(step, "partition")?;
-        let pid = step["pid"].as_str().unwrap_or_default();
+        let has_id = !step["pid"].is_null() && step["pid"] != -1;
+        let epoch: u16 = if has_id { number(step, "epoch")? } else { 0 };
+        let pid = step["pid"].as_str().unwrap_or("-");
         let writer = self.writers.get(pid).map_or(pid, String::as_str);
         let now = i64::try_from(self.timeline.now().millis()).map_err(|_| "the run is too long")?;
         Ok(RawRequest::Produce {
             transactional_id: step["transactional.id"].as_str().map(str::to_owned),
             partition: partition(step)?,
-            producer_id: self.producer_id(step)?,
+            producer_id: if has_id { self.producer_id(step)? } else { 0 },
             epoch,
-            base_sequence: number(step, "base_sequence")?,
+            base_sequence: if has_id { number(step, "base_sequence")? } else { -1 },
             records: number(step, "records")?,
             value_prefix: format!("{writer}/{epoch}/"),
             api_version: number(step, "api_version")?,
             acks: if step["acks"].is_null() { -1 } else { number(step, "acks")? },
-            timestamp_ms: self.offstage.stamped_back_by(name).map(|minutes| now - minutes * MINUTE_MS),
+            timestamp_ms: Some(now - self.offstage.backdating_ms()),
         })
     }
 

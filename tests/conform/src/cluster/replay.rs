@@ -3,6 +3,7 @@
 //! Deliberately not here: the verbs themselves. Each file beside this one has those of one kind.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use engine::event::TopicPartition;
 use engine::snapshot::{PartitionSnapshot, Snapshot};
@@ -11,6 +12,7 @@ use serde_json::{Value, json};
 
 use super::compare::{Names, same};
 use super::offstage::Offstage;
+use super::races::Races;
 use super::sends::Pending;
 use super::{at_step, setup};
 
@@ -49,10 +51,13 @@ pub(super) struct Replay {
     /// Topics that a producer has looked for in vain.
     pub missed: BTreeSet<String>,
     pub offstage: Offstage,
+    pub races: Rc<Races>,
+    /// Brokers whose fetches are held, so that they lag.
+    pub lagging: Vec<u32>,
 }
 
 impl Replay {
-    pub fn new(case: &Value) -> Result<Replay, String> {
+    pub fn new(case: &Value, races: Rc<Races>) -> Result<Replay, String> {
         let offstage = Offstage::of(case);
         let timeline = setup::timeline(case)?;
         let mut replay = Replay {
@@ -71,6 +76,8 @@ impl Replay {
             surplus: BTreeMap::new(),
             missed: BTreeSet::new(),
             offstage,
+            races,
+            lagging: Vec::new(),
         };
         for command in replay.offstage.before_the_first_step() {
             replay.act(command)?;
@@ -88,6 +95,7 @@ impl Replay {
         if matches!(verb, "send" | "commit_transaction" | "abort_transaction") {
             self.pass(CALL_TIME);
         }
+        self.lag_followers(verb, step)?;
         self.run_verb(number, verb, step)?;
         self.remember_writer(step);
         Ok(())
@@ -111,7 +119,7 @@ impl Replay {
             | "move_leadership" | "topic_id_changes" | "partition_count" | "describe_partition"
             | "describe_producers" => self.admin(verb, step),
             "producer" => self.producer(step),
-            "send" => self.send(step),
+            "send" | "send_bytes" => self.send(step),
             "send_async" => self.send_async(number, step),
             "send_many" | "send_burst" => self.send_together(verb, step),
             "send_keyless" => self.send_keyless(step),
@@ -137,6 +145,7 @@ impl Replay {
             "group_offsets" => self.group_offsets(step),
             "await_complete" => self.await_complete(step),
             "await_complete_with_new_coordinator" => self.await_complete_with_new_coordinator(step),
+            "dump_transaction_log" => self.dump_transaction_log(step),
             "fetch" => self.fetch(number, step),
             "observe" => self.observe(step),
             "log" | "log_on_each_replica" => self.show_log(verb, step),
@@ -239,7 +248,7 @@ pub(super) fn partition_name(name: &str) -> Result<(&str, u32), String> {
 
 /// The partitions that a step lists.
 pub(super) fn listed(step: &Value) -> impl Iterator<Item = &str> {
-    step["partitions"].as_array().into_iter().flatten().filter_map(Value::as_str)
+    step["partitions"].as_array().into_iter().flatten().chain([&step["partition"]]).filter_map(Value::as_str)
 }
 
 /// A text argument of a step.

@@ -186,16 +186,11 @@ pub(super) fn java(configs: BTreeMap<String, String>) -> ProducerSpec {
     }
 }
 
-/// An exception as the recording shows it: thrown, or of a Future. Admin calls have no choice of the two.
+/// An exception as the recording shows it: thrown, or of a Future.
 pub(super) fn failure(outcome: &Outcome, saw: &Value) -> Value {
-    let field = match outcome.surfaced {
-        Some(Surface::Thrown) => "thrown",
-        // Recordings that do not look at the client's view did not tell the two apart.
-        Some(Surface::Future) if !saw["thrown"].is_null() && saw["client"].is_null() => "thrown",
-        Some(Surface::Future) => "future_failed",
-        None if saw["future_failed"].is_null() => "thrown",
-        None => "future_failed",
-    };
+    // Steps that do not record the client's state call both kinds `thrown`.
+    let is_told_apart = saw["thrown"].is_null() || !saw["client"].is_null();
+    let field = if outcome.surfaced == Some(Surface::Future) && is_told_apart { "future_failed" } else { "thrown" };
     json!({ "ok": false, field: outcome.error.as_ref().map(exception) })
 }
 
@@ -208,7 +203,7 @@ pub(crate) fn exception(error: &KafkaError) -> Value {
         | "LogTruncationException"
         | "NoOffsetForPartitionException" => "org.apache.kafka.clients.consumer",
         "ConfigException" => "org.apache.kafka.common.config",
-        "KafkaException" => "org.apache.kafka.common",
+        "KafkaException" | "InvalidRecordException" => "org.apache.kafka.common",
         "ConcurrentModificationException" => "java.util",
         "IllegalArgumentException"
         | "IllegalStateException"

@@ -45,3 +45,33 @@ fn the_first_difference_is_told_with_its_place() {
         Err("step 0 partition_count: saw.count expected 2, got null"),
     );
 }
+
+#[test]
+fn a_repeated_request_shows_its_last_response() {
+    let step = |epoch: u16| {
+        json!([{ "do": "raw_init_producer_id_repeated", "p": "A", "transactional.id": "x", "times": 5,
+                 "saw": { "error": "NONE", "pid": "P1", "epoch": epoch } }])
+    };
+    check(step(4), Ok(()));
+    check(step(5), Err("step 0 raw_init_producer_id_repeated: saw.epoch expected 5, got 4"));
+}
+
+#[test]
+fn a_recorded_time_is_not_used_as_the_timeout() {
+    let run = |took: u32| {
+        let error = json!({ "error": { "name": "_TIMED_OUT" } });
+        let steps = json!([
+            { "do": "create_topic", "topic": "t", "assignment": { "0": [1] } },
+            { "do": "producer", "p": "A", "transactional.id": "x" },
+            { "do": "init_transactions", "p": "A" },
+            { "do": "begin_transaction", "p": "A" },
+            { "do": "send", "p": "A", "topic": "t", "partition": 0, "value": "a" },
+            { "do": "pause_broker", "broker": 1 },
+            { "do": "send_async", "p": "A", "topic": "t", "partition": 0, "value": "b" },
+            { "do": "commit_transaction", "p": "A", "saw": { "thrown": error, "took_ms_about": took } },
+        ]);
+        super::librdkafka::run(&json!({ "brokers": 3, "steps": steps }), None)
+    };
+    assert_eq!(run(10_000), Ok(()));
+    assert_eq!(run(4_000), Err("step 7 commit_transaction: saw.took_ms_about expected 4000, got 10000".into()));
+}

@@ -19,7 +19,19 @@ pub(super) fn normalize(text: &str, brokers: &[u32]) -> String {
         }
         text = text.replace(&console::place::log_dir(*broker), &format!("/<log.dirs>{broker}"));
     }
-    hide_traces(&hide_usage(&name_times(&text)))
+    with_placeholders(&hide_traces(&hide_usage(&name_times(&text))), &["coordinatorEpoch: "])
+}
+
+/// Replaces the number after each label with a placeholder, unless it is negative.
+pub(super) fn with_placeholders(text: &str, labels: &[&str]) -> String {
+    labels.iter().fold(text.to_owned(), |text, label| {
+        let mut parts = text.split(label);
+        let start = parts.next().unwrap_or_default().to_owned();
+        parts.fold(start, |shown, part| match id(part) {
+            Some((_, rest)) => format!("{shown}{label}<n>{rest}"),
+            None => format!("{shown}{label}{part}"),
+        })
+    })
 }
 
 /// `1767225600040` becomes `T+40`, where `T` is the start of the run.

@@ -8,11 +8,14 @@ use engine::error::KafkaError;
 use engine::{Command, Duration};
 use serde_json::{Value, json};
 
-use super::super::replay::{number, text};
-use super::{Library, errors, given, seconds};
+use super::super::races::Race;
+use super::super::replay::text;
+use super::{Library, errors, seconds};
 
 /// Timeout of commit and abort in the recordings.
 const END_TIMEOUT_MS: u32 = 10_000;
+/// The timeout of other calls, which the recordings do not state. If it expires, the time is not compared.
+const ASSUMED_TIMEOUT_MS: u32 = 30_000;
 /// How long a call without a timeout may take.
 const PATIENCE: Duration = Duration::from_secs(120);
 /// Half-width of the band around recorded times, in milliseconds.
@@ -21,11 +24,13 @@ const ABOUT: i64 = 1_000;
 impl Library {
     pub(super) fn call(&mut self, verb: &str, step: &Value) -> Result<(), String> {
         let producer = text(step, "p")?.to_owned();
+        let command = self.command(verb, step)?;
         let begun = self.replay.timeline.now();
-        if verb == "abort_transaction" && had_left(step) {
+        let has_queued = verb == "abort_transaction" && self.unreported(&producer) > 0;
+        if has_queued && !self.replay.races.happens(Race::AbortOvertakes) {
             self.replay.timeline.advance_to(begun);
         }
-        let command = self.replay.timeline.submit(command(verb, step)?).map_err(|error| error.to_string())?;
+        let command = self.replay.timeline.submit(command).map_err(|error| error.to_string())?;
         while !self.is_over(command) {
             if !self.replay.next_entry(begun + PATIENCE) {
                 return Err("the call does not return".into());
@@ -39,8 +44,9 @@ impl Library {
         };
         self.newly_raised(&producer);
         let mut expected = step["saw"].clone();
-        // How often a producer id is asked for, once in half a second, is chance.
-        let is_chance = verb == "init_transactions" && expected["ok"] == true;
+        // How often InitProducerId is retried, once every 500 ms, is chance.
+        let is_assumed = step["timeout_s"].is_null() && took >= i64::from(ASSUMED_TIMEOUT_MS);
+        let is_chance = is_assumed || (verb == "init_transactions" && outcome.error.is_none());
         if let Some(fields) = expected.as_object_mut() {
             fields.remove("requests");
             let wanted = fields.remove("took_ms_about").and_then(|took| took.as_i64());
@@ -80,12 +86,25 @@ impl Library {
             }
         }
     }
-}
 
-/// An abort gives up what has not left. Whether the threads of the library were faster, the recording tells.
-fn had_left(step: &Value) -> bool {
-    let requests = step["saw"]["requests"].as_array().into_iter().flatten().filter_map(Value::as_str);
-    requests.into_iter().any(|request| request.starts_with("Produce") || request.starts_with("AddPartitionsToTxn"))
+    fn command(&mut self, verb: &str, step: &Value) -> Result<Command, String> {
+        let producer = text(step, "p")?.to_owned();
+        let is_end = matches!(verb, "commit_transaction" | "abort_transaction");
+        let default = if is_end { END_TIMEOUT_MS } else { ASSUMED_TIMEOUT_MS };
+        let timeout_ms = Some(seconds(&step["timeout_s"]).map_or(default, |timeout| timeout.millis() as u32));
+        Ok(match verb {
+            "init_transactions" => Command::InitTransactions { producer, timeout_ms },
+            "begin_transaction" => Command::BeginTransaction { producer },
+            "commit_transaction" => Command::CommitTransaction { producer, timeout_ms },
+            "abort_transaction" => Command::AbortTransaction { producer, timeout_ms },
+            "close" => Command::Close { producer, timeout_ms: None },
+            _ => {
+                let (generation, member) = self.group_metadata(step)?.unzip();
+                let (group, offsets) = (text(step, "group")?.to_owned(), offsets(step)?);
+                Command::SendOffsetsToTransaction { producer, group, offsets, generation, member, timeout_ms }
+            }
+        })
+    }
 }
 
 /// A text with its accidental numbers replaced.
@@ -106,38 +125,6 @@ fn hidden(text: &str) -> String {
         }
     }
     text
-}
-
-fn command(verb: &str, step: &Value) -> Result<Command, String> {
-    let producer = text(step, "p")?.to_owned();
-    let given_timeout = seconds(&step["timeout_s"]).map(|timeout| (timeout.0 / 1_000) as u32);
-    let saw = &step["saw"];
-    let timed_out = saw["thrown"]["error"]["name"] == "_TIMED_OUT";
-    // Not every file says how long a call was allowed to take; one that gave up tells it.
-    let deduced = saw["took_ms_about"].as_u64().filter(|_| timed_out).map(|took| took as u32);
-    let timeout_ms = given_timeout.or(deduced);
-    Ok(match verb {
-        "init_transactions" => Command::InitTransactions { producer, timeout_ms },
-        "begin_transaction" => Command::BeginTransaction { producer },
-        "commit_transaction" => {
-            Command::CommitTransaction { producer, timeout_ms: timeout_ms.or(Some(END_TIMEOUT_MS)) }
-        }
-        "abort_transaction" => Command::AbortTransaction { producer, timeout_ms: timeout_ms.or(Some(END_TIMEOUT_MS)) },
-        "close" => Command::Close { producer, timeout_ms: None },
-        _ => Command::SendOffsetsToTransaction {
-            producer,
-            group: text(step, "group")?.to_owned(),
-            offsets: offsets(step)?,
-            generation: member(step).then(|| number(step, "generation")).transpose()?,
-            member: given(step, "member").filter(|_| member(step)),
-            timeout_ms,
-        },
-    })
-}
-
-/// Whether the metadata is that of a member.
-fn member(step: &Value) -> bool {
-    step["generation"].as_i64().is_some_and(|generation| generation != -1)
 }
 
 fn offsets(step: &Value) -> Result<BTreeMap<String, u64>, String> {

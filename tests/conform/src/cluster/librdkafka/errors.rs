@@ -5,7 +5,7 @@
 use engine::Outcome;
 use engine::client::librdkafka::error_code;
 use engine::command::Surface;
-use engine::error::{ErrorFlags, InputError, KafkaError};
+use engine::error::{ErrorFlags, KafkaError};
 use serde_json::{Value, json};
 
 /// An error object.
@@ -37,18 +37,4 @@ pub(super) fn failed_message(outcome: &Outcome) -> Option<Value> {
         Some(Surface::Future) => json!({ "ok": false, "delivery_failed": object(error, "") }),
         _ => json!({ "ok": false, "thrown": raised(error, "Unable to produce message: ") }),
     })
-}
-
-/// A constructor that refused its settings.
-pub(super) fn refused(error: &InputError, expected: &Value) -> Value {
-    let text = expected["thrown"]["error"]["text"].as_str().unwrap_or_default();
-    // Conflicts between settings are found by the constructor, single values by the call that sets them.
-    let prefix = "Failed to create producer: ";
-    let told = if text.starts_with(prefix) && !error.message.starts_with(prefix) {
-        format!("{prefix}{}", error.message)
-    } else {
-        error.message.clone()
-    };
-    let error = KafkaError::new("_INVALID_ARG", "", told);
-    json!({ "ok": false, "thrown": raised(&error, "") })
 }

@@ -3,28 +3,37 @@
 //! Deliberately not here: verbs of the cluster. The replay of the other families knows them.
 
 mod calls;
+mod constructor;
 pub(crate) mod errors;
 mod finals;
 mod keyless;
 mod many;
+mod members;
+mod pending;
 mod queue;
 mod requests;
 mod sends;
 mod sizes;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use engine::{Command, Duration, Status};
 use serde_json::{Value, json};
 
 use super::at_step;
+use super::races::{self, Races};
 use super::replay::Replay;
 use crate::relaxed::Mode;
-use sends::Pending;
+use pending::Pending;
 
 /// Replays a scenario; the error is the first difference.
 pub(crate) fn run(case: &Value, _: Option<&Mode>) -> Result<(), String> {
-    let mut replay = Library::new(case)?;
+    races::search(|races| replay(case, races)).map(drop)
+}
+
+fn replay(case: &Value, races: Rc<Races>) -> Result<(), String> {
+    let mut replay = Library::new(case, races)?;
     let steps = case["steps"].as_array().ok_or("steps must be a list")?;
     for (number, step) in steps.iter().enumerate() {
         let verb = step["do"].as_str().unwrap_or_default();
@@ -51,10 +60,14 @@ struct Library {
     /// Topics that hold messages whose partition was drawn.
     drawn: BTreeSet<String>,
     bursts: u32,
+    /// The generation and member id of the consumer that joined each group last.
+    members: BTreeMap<String, (i32, String)>,
+    /// Whether the step before was `purge`.
+    follows_purge: bool,
 }
 
 impl Library {
-    fn new(case: &Value) -> Result<Library, String> {
+    fn new(case: &Value, races: Rc<Races>) -> Result<Library, String> {
         let mut case = case.clone();
         // The README of the family: every file but one was recorded without it, whatever the file says.
         if case["configs"]["auto.create.topics.enable"].is_null() {
@@ -64,7 +77,7 @@ impl Library {
             case["configs"]["group.initial.rebalance.delay.ms"] = json!("3000");
         }
         Ok(Library {
-            replay: Replay::new(&case)?,
+            replay: Replay::new(&case, races)?,
             family: case["family"].as_str().unwrap_or_default().to_owned(),
             logs: case["final"]["logs"].clone(),
             topic: None,
@@ -73,10 +86,13 @@ impl Library {
             raised: BTreeSet::new(),
             drawn: BTreeSet::new(),
             bursts: 0,
+            members: BTreeMap::new(),
+            follows_purge: false,
         })
     }
 
     fn step(&mut self, number: usize, verb: &str, step: &Value, next: &Value) -> Result<(), String> {
+        let follows_purge = std::mem::replace(&mut self.follows_purge, verb == "purge");
         match verb {
             "producer" => self.producer(step),
             "send" => self.send(step),
@@ -84,7 +100,7 @@ impl Library {
             "send_burst" => self.send_burst(step),
             "send_keyless" => self.send_keyless(step),
             "send_until_refused" => self.send_until_refused(step),
-            "queue_length" => self.queue_length(step),
+            "queue_length" => self.queue_length(step, follows_purge),
             "poll" => self.poll(step),
             "flush" => self.flush(step),
             "purge" => self.purge(step),
@@ -98,7 +114,8 @@ impl Library {
             | "close" => self.call(verb, step),
             "drop" => self.drop(step),
             "send_many" => self.send_many(step),
-            "consume" | "leave" => Err("needs a live consumer group".into()),
+            "consume" => self.consume(step),
+            "leave" => self.leave(step),
             "await_isr" => self.await_isr(number, step),
             "observe" => {
                 // The other families have the partitions outside and what was seen of each inside.
@@ -112,12 +129,7 @@ impl Library {
                 renamed["saw"] = json!({ "active": step["saw"]["producers"] });
                 self.replay.step(number, verb, &renamed)
             }
-            "resume_broker" => {
-                self.await_timed_out()?;
-                self.replay.step(number, verb, step)?;
-                self.await_written(next);
-                Ok(())
-            }
+            "resume_broker" => self.resume_broker(number, step),
             _ => {
                 if let Some(topic) = step["topic"].as_str().filter(|_| verb == "create_topic") {
                     self.topic.get_or_insert_with(|| topic.to_owned());

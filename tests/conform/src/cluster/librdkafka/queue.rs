@@ -2,15 +2,19 @@
 //!
 //! Deliberately not here: the reports themselves.
 
-use engine::snapshot::ProducerSnapshot;
-use engine::{Command, Duration, Status};
+use engine::scenario::Workload;
+use engine::{Command, Duration};
 use serde_json::{Value, json};
 
-use super::super::replay::text;
+use super::super::replay::{number, text};
 use super::{Library, errors, seconds};
 
 /// Time that `flush()` has in the recordings if they do not say it.
 const FLUSH: Duration = Duration::from_secs(30);
+
+/// The most messages of one `send_until_refused` that are made at once, and in all.
+const BURST_MAX: u32 = 4_096;
+const ACCEPTED_MAX: u64 = 2_000_000;
 
 /// Messages and events that wait in a producer.
 struct Waiting {
@@ -19,66 +23,103 @@ struct Waiting {
 }
 
 impl Library {
-    fn waiting(&self, step: &Value) -> Result<Waiting, String> {
-        let name = text(step, "p")?;
-        let snapshot = self.replay.snapshot();
-        let found: Option<ProducerSnapshot> = snapshot.producers.into_iter().find(|found| *found.name == *name);
-        let found = found.ok_or("there is no such producer")?;
+    fn waiting(&self, name: &str) -> Result<Waiting, String> {
+        let found = self.replay.producer_named(name).ok_or("there is no such producer")?;
         let messages = found.buffer.messages.map_or(0, |(_, queued)| queued);
         let events = found.metrics.get("replyq").copied().unwrap_or(0) / 1_000;
         Ok(Waiting { messages, events: events as u64 })
     }
 
-    /// `produce()` without `poll()` until it fails.
+    /// Messages that are queued or in flight.
+    pub(super) fn unreported(&self, name: &str) -> u64 {
+        self.replay.producer_named(name).map_or(0, |found| {
+            found.waiting_count + found.batches.iter().map(|batch| u64::from(batch.record_count)).sum::<u64>()
+        })
+    }
+
+    /// `produce()` without `poll()` until it fails. A workload makes the messages, because so many commands are slow.
     pub(super) fn send_until_refused(&mut self, step: &Value) -> Result<(), String> {
-        let mut one = step.clone();
-        let key_bytes = step["key_bytes"].as_u64().unwrap_or(0);
-        if key_bytes > 0 {
-            one["key"] = Value::from("k".repeat(key_bytes as usize));
-        }
-        let mut accepted = 0;
-        let thrown = loop {
-            let command = self.submit(&one)?;
-            match self.replay.timeline.outcome(command) {
-                Some(outcome) if outcome.status == Status::Failed => {
-                    break outcome.error.map(|error| errors::raised(&error, "Unable to produce message: "));
-                }
-                _ => accepted += 1,
+        let producer = text(step, "p")?.to_owned();
+        let key_bytes = step["key_bytes"].as_u64().unwrap_or(0) as usize;
+        let before = self.waiting(&producer)?.messages;
+        let mut burst = 1;
+        let error = loop {
+            let workload = Workload {
+                topic: text(step, "topic")?.to_owned(),
+                partition: step["partition"].as_i64().and_then(|partition| i32::try_from(partition).ok()),
+                keys: (key_bytes > 0).then(|| "k".repeat(key_bytes)).into_iter().collect(),
+                value_size: Some(number(step, "value_bytes")?),
+                burst: Some(burst),
+                count: Some(u64::from(burst)),
+                ..Workload::default()
+            };
+            let (seen, queued) = (self.replay.last_event(), self.waiting(&producer)?.messages);
+            self.at_once(Command::SetWorkload { producer: producer.clone(), workload: Some(workload) })?;
+            self.pass(Duration::ZERO);
+            let now_queued = self.waiting(&producer)?.messages;
+            if now_queued < queued + u64::from(burst) {
+                break self.replay.first_failure(seen).ok_or("a message vanished")?.0;
             }
+            if now_queued > ACCEPTED_MAX {
+                return Err("no message was refused".into());
+            }
+            burst = (burst * 2).min(BURST_MAX);
         };
-        let got = json!({ "accepted_before": accepted, "thrown": thrown, "blocked_ms_about": 0 });
+        let accepted = self.waiting(&producer)?.messages - before;
+        let thrown = errors::raised(&error, "Unable to produce message: ");
+        // `produce()` never blocks: `blocked_ms_about` is how long the whole loop took on the recording machine.
+        let mut expected = step["saw"].clone();
+        expected.as_object_mut().map(|fields| fields.remove("blocked_ms_about"));
+        self.replay.compare("saw", &expected, &json!({ "accepted_before": accepted, "thrown": thrown }))
+    }
+
+    /// Messages whose reports are not served, plus one for every batch of reports that waits. The number of those
+    /// batches is chance. So is which reports of a purge the script's next poll has already served.
+    pub(super) fn queue_length(&mut self, step: &Value, follows_purge: bool) -> Result<(), String> {
+        let producer = text(step, "p")?;
+        let Waiting { messages, events } = self.waiting(producer)?;
+        let wanted = step["saw"]["len"].as_u64().ok_or("saw.len must be a number")?;
+        let possible = match events {
+            0 => messages..=messages,
+            _ if follows_purge => self.unreported(producer)..=2 * messages,
+            _ => messages + 1..=2 * messages,
+        };
+        if possible.contains(&wanted) {
+            return Ok(());
+        }
+        Err(format!("saw.len expected {wanted}, got {}", messages + events))
+    }
+
+    /// Polls some producers, named as in `A, B`, for the whole time. The result is their queue lengths.
+    fn poll_for(&mut self, step: &Value, time: Duration) -> Result<(), String> {
+        let producers: Vec<&str> = text(step, "p")?.split(',').map(str::trim).collect();
+        for producer in &producers {
+            self.at_once(Command::ResumePoll { consumer: (*producer).to_owned() })?;
+        }
+        self.pass(time);
+        let mut got = json!({ "ok": true });
+        for producer in producers {
+            self.at_once(Command::StopPoll { consumer: producer.to_owned() })?;
+            got[format!("{producer}_len")] = Value::from(self.waiting(producer)?.messages);
+        }
         self.replay.compare("saw", &step["saw"], &got)
     }
 
-    /// Messages that are not reported, plus one for every batch of reports that waits; how many of those there are
-    /// is chance.
-    pub(super) fn queue_length(&mut self, step: &Value) -> Result<(), String> {
-        let Waiting { messages, events } = self.waiting(step)?;
-        let wanted = step["saw"]["len"].as_u64().ok_or("saw.len must be a number")?;
-        let is_possible = match events {
-            0 => wanted == messages,
-            _ => wanted > messages && wanted <= 2 * messages,
-        };
-        if is_possible { Ok(()) } else { Err(format!("saw.len expected {wanted}, got {}", messages + events)) }
-    }
-
-    /// With a timeout it takes that time, as far as nothing is to be served.
+    /// One call of `poll()`. A step with a timeout that records no return value is a loop of calls.
     pub(super) fn poll(&mut self, step: &Value) -> Result<(), String> {
         let producer = text(step, "p")?.to_owned();
         let timeout = seconds(&step["timeout_s"]).unwrap_or_default();
         if timeout > Duration(0) && step["saw"]["returned"].is_null() {
-            self.at_once(Command::ResumePoll { consumer: producer.clone() })?;
-            self.pass(timeout);
-            return self.at_once(Command::StopPoll { consumer: producer });
+            return self.poll_for(step, timeout);
         }
         let limit = self.replay.timeline.now() + timeout;
-        let mut before = self.waiting(step)?;
+        let mut before = self.waiting(text(step, "p")?)?;
         while before.events == 0 && self.replay.next_entry(limit) {
-            before = self.waiting(step)?;
+            before = self.waiting(text(step, "p")?)?;
         }
         let failed = self.failed_count(&producer);
         self.at_once(Command::Poll { producer: producer.clone() })?;
-        let after = self.waiting(step)?;
+        let after = self.waiting(text(step, "p")?)?;
         let reported = before.messages - after.messages;
         let failed = (self.failed_count(&producer) - failed).min(reported);
         let mut expected = step["saw"].clone();
@@ -109,13 +150,16 @@ impl Library {
                 return Err("the call does not return".into());
             }
         }
-        let Waiting { messages, events } = self.waiting(step)?;
+        let Waiting { messages, events } = self.waiting(text(step, "p")?)?;
         let got = json!({ "returned": messages + events, "ok": true });
         self.replay.compare("saw", &step["saw"], &got)
     }
 
     pub(super) fn purge(&mut self, step: &Value) -> Result<(), String> {
         let producer = text(step, "p")?.to_owned();
+        if step["in_queue"] == false {
+            return Err("the engine cannot purge without the queue".into());
+        }
         let in_flight = step["in_flight"].as_bool();
         self.at_once(Command::Purge { producer, in_flight })?;
         self.replay.compare("saw", &step["saw"], &json!({ "ok": true }))

@@ -1,31 +1,18 @@
-//! Producers, single messages and bursts.
-//!
-//! Deliberately not here: messages without a key, whose partition is drawn.
+//! Messages that are awaited: single ones and bursts.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
-use engine::scenario::ProducerSpec;
-use engine::{Command, Duration, Outcome, Time};
+use engine::{Command, Duration, Event, EventKind, Outcome, Time};
 use serde_json::{Value, json};
 
 use super::super::replay::{number, text};
-use super::super::setup::texts;
 use super::{Library, errors, given};
 
 /// How long any message may take: longer than `message.timeout.ms`.
-const PATIENCE: Duration = Duration::from_secs(330);
+pub(super) const PATIENCE: Duration = Duration::from_secs(330);
 /// Half-width of the band around recorded times, in milliseconds: the library looks for old messages once a second.
-const ABOUT: i64 = 1_000;
-
-/// A message whose report is compared later.
-#[derive(Debug)]
-pub(super) struct Pending {
-    pub step: usize,
-    pub command: u64,
-    pub producer: String,
-    pub begun: Time,
-    pub args: Value,
-}
+pub(super) const ABOUT: u64 = 1_000;
 
 /// What decides where a message goes if the application does not say it.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -36,82 +23,20 @@ pub(super) enum Choice {
 }
 
 impl Library {
-    pub(super) fn producer(&mut self, step: &Value) -> Result<(), String> {
-        let name = text(step, "p")?.to_owned();
-        let mut configs = BTreeMap::new();
-        if self.family == "librdkafka-transactions" {
-            configs.insert("linger.ms".to_owned(), "0".to_owned());
-        }
-        configs.extend(texts(&step["producer_configs"]));
-        if let Some(id) = given(step, "transactional.id") {
-            configs.insert("transactional.id".to_owned(), id);
-        }
-        let is_cut_off = configs.get("bootstrap.servers").is_some_and(|servers| servers == "<closed port>");
-        let spec = ProducerSpec {
-            name: name.clone(),
-            client: "librdkafka".to_owned(),
-            configs,
-            workload: None,
-            metadata_age: None,
-            random_start: None,
-            only: Vec::new(),
-        };
-        if let Err(error) = self.replay.timeline.act(Command::Producer(spec)) {
-            let got = errors::refused(&error, &step["saw"]);
-            return self.replay.compare("saw", &step["saw"], &got);
-        }
-        if is_cut_off {
-            let brokers = self.replay.snapshot().brokers;
-            for broker in brokers {
-                self.at_once(Command::CutLink { from: name.clone(), to: format!("broker-{}", broker.id) })?;
-            }
-        }
-        self.at_once(Command::StopPoll { consumer: name })?;
-        self.replay.compare("saw", &step["saw"], &json!({ "ok": true }))
-    }
-
     /// `produce()`, then `poll()` until its report.
     pub(super) fn send(&mut self, step: &Value) -> Result<(), String> {
         let producer = text(step, "p")?.to_owned();
         let begun = self.replay.timeline.now();
         let command = self.submit(step)?;
         self.poll_until(&producer, command, begun + PATIENCE)?;
-        let got = self.came_to(command, step, begun)?;
-        let mut got = got;
-        if let Some(error) = self.newly_raised(&producer).filter(|_| !step["saw"]["delivery_failed"].is_null()) {
+        let mut got = self.result(command, step)?;
+        if let Some(error) = self.newly_raised(&producer).filter(|_| !got["delivery_failed"].is_null()) {
             got["poll_raised"] = errors::raised(&error, "");
         }
+        let took = self.replay.timeline.now().since(begun).millis();
+        compare_took(step, took.saturating_sub(ABOUT)..=took + ABOUT, took)?;
         self.compare_message(step, got)?;
         self.compare_requests(&producer, step)
-    }
-
-    pub(super) fn send_async(&mut self, number: usize, step: &Value, next: &Value) -> Result<(), String> {
-        if let Some(later) = step["note"].as_str().and_then(seconds_later) {
-            self.pass(later);
-        }
-        let producer = text(step, "p")?.to_owned();
-        let begun = self.replay.timeline.now();
-        let command = self.submit(step)?;
-        self.pending.push(Pending { step: number, command, producer, begun, args: step.clone() });
-        // Which of two messages still gets into a batch without linger is chance; the recording tells.
-        let is_alone = next["do"] == "send_async" && self.recorded_batch(step) != self.recorded_batch(next);
-        if is_alone {
-            let now = self.replay.timeline.now();
-            self.replay.timeline.advance_to(now);
-        }
-        self.await_group(next)
-    }
-
-    /// The batch that the recording has a message in.
-    fn recorded_batch(&self, step: &Value) -> Option<String> {
-        let partition = format!("{}-{}", step["topic"].as_str()?, step["partition"].as_i64()?);
-        let log = self.logs[&partition].as_array()?;
-        let value = match step["value_bytes"].as_u64() {
-            Some(bytes) => json!(format!("<{bytes} bytes>")),
-            None => step["value"].clone(),
-        };
-        let record = log.iter().find(|record| record["value"] == value)?;
-        record["batch"].as_str().map(str::to_owned)
     }
 
     /// Gives `produce()` a message; returns the number of the command.
@@ -176,19 +101,9 @@ impl Library {
         self.at_once(Command::StopPoll { consumer: producer.to_owned() })
     }
 
-    /// What became of a message, with the time that it took.
-    fn came_to(&mut self, command: u64, step: &Value, begun: Time) -> Result<Value, String> {
-        let outcome = self.replay.timeline.outcome(command).ok_or("there is no outcome")?;
-        let mut got = self.sent(&outcome, step);
-        got["took_ms_about"] = json!(self.finished(command)?.since(begun).0 / 1_000);
-        Ok(got)
-    }
-
-    /// When a command was finished.
-    fn finished(&mut self, command: u64) -> Result<Time, String> {
-        let is_own = |event: &engine::Event| matches!(&event.kind, engine::EventKind::CommandFinished { outcome } if outcome.command == command);
-        let events = self.replay.timeline.recent(1, &is_own);
-        events.last().map(|event| event.moment.time).ok_or_else(|| "the command is not finished".to_owned())
+    /// What the report of a message said.
+    pub(super) fn result(&self, command: u64, step: &Value) -> Result<Value, String> {
+        Ok(self.sent(&self.replay.timeline.outcome(command).ok_or("there is no outcome")?, step))
     }
 
     pub(super) fn sent(&self, outcome: &Outcome, step: &Value) -> Value {
@@ -215,12 +130,7 @@ impl Library {
             if step["topic"].as_str().is_some_and(|topic| self.drawn.contains(topic)) {
                 fields.remove("offset");
             }
-            if let Some(took) = fields.remove("took_ms_about").and_then(|took| took.as_i64()) {
-                let found = got["took_ms_about"].as_i64().unwrap_or(0);
-                if (took - found).abs() > ABOUT {
-                    return Err(format!("saw.took_ms_about expected {took}, got {found}"));
-                }
-            }
+            fields.remove("took_ms_about");
         }
         // A message that failed before it had a partition has none in its report.
         if expected["partition"].is_null() && got["ok"] == false {
@@ -250,22 +160,23 @@ impl Library {
             }
             commands.push(self.submit(&one)?);
         }
-        let limit = begun + PATIENCE;
-        let (mut delivered, mut failed) = (0, 0);
-        let (mut first, mut last) = (None, Duration(0));
-        self.poll_until_all(&producer, &commands, limit)?;
-        for command in &commands {
-            let took = self.finished(*command)?.since(begun);
-            first = Some(first.map_or(took, |first: Duration| first.min(took)));
-            last = last.max(took);
-            let outcome = self.replay.timeline.outcome(*command).ok_or("there is no outcome")?;
-            if outcome.error.is_none() { delivered += 1 } else { failed += 1 }
-        }
+        let first_event = self.replay.last_event();
+        self.poll_until_all(&producer, &commands, begun + PATIENCE)?;
+        let is_finish = |event: &Event| match &event.kind {
+            EventKind::CommandFinished { outcome } => commands.binary_search(&outcome.command).is_ok(),
+            _ => false,
+        };
+        let finishes = self.replay.timeline.recent_from(first_event, usize::MAX, &is_finish);
+        let [first, last] = [finishes.first(), finishes.last()]
+            .map(|event| event.map(|event| event.moment.time.since(begun)).unwrap_or_default());
+        let outcomes = commands.iter().filter_map(|command| self.replay.timeline.outcome(*command));
+        let failed = outcomes.filter(|outcome| outcome.error.is_some()).count();
+        let delivered = commands.len() - failed;
         let mut expected = step["saw"].clone();
-        for (field, found) in [("first_report_ms_about", first.unwrap_or(last)), ("last_report_ms_about", last)] {
-            let wanted = expected.as_object_mut().and_then(|fields| fields.remove(field)).and_then(|it| it.as_i64());
-            let found = (found.0 / 1_000) as i64;
-            if wanted.is_some_and(|wanted| (wanted - found).abs() > ABOUT / 5) {
+        for (field, found) in [("first_report_ms_about", first), ("last_report_ms_about", last)] {
+            let wanted = expected.as_object_mut().and_then(|fields| fields.remove(field)).and_then(|it| it.as_u64());
+            let found = found.millis();
+            if wanted.is_some_and(|wanted| wanted.abs_diff(found) > ABOUT / 5) {
                 return Err(format!("saw.{field} expected {}, got {found}", wanted.unwrap_or(0)));
             }
         }
@@ -301,87 +212,16 @@ impl Library {
         });
         Ok(Value::Array(shown.collect()))
     }
-
-    /// Reports that say that time is over came while everything stood still.
-    pub(super) fn await_timed_out(&mut self) -> Result<(), String> {
-        let is_timed_out = |pending: &Pending| pending.args["saw"]["delivery_failed"]["name"] == "_MSG_TIMED_OUT";
-        let waited: Vec<(String, u64, Time)> = self
-            .pending
-            .iter()
-            .filter(|pending| is_timed_out(pending))
-            .map(|pending| (pending.producer.clone(), pending.command, pending.begun))
-            .collect();
-        for (producer, command, begun) in &waited {
-            self.poll_until(producer, *command, *begun + PATIENCE)?;
-        }
-        // In which moment of a second the library looks is chance; the next step came when the recording had them.
-        let reported = |pending: &Pending| {
-            let took = pending.args["saw"]["took_ms_about"].as_u64()?;
-            Some(pending.begun + Duration::from_millis(took))
-        };
-        let recorded = self.pending.iter().filter(|pending| is_timed_out(pending)).filter_map(reported).max();
-        if let Some(recorded) = recorded {
-            self.replay.timeline.advance_to(recorded);
-        }
-        Ok(())
-    }
-
-    /// The process that writes a recording needs a moment for a broker to go on, and nobody polls meanwhile. How
-    /// long it took, a message tells whose report the next step has served, if that step itself took no time.
-    pub(super) fn await_written(&mut self, next: &Value) {
-        if !next["saw"]["took_ms_about"].is_null() {
-            return;
-        }
-        let written = self.pending.iter().filter(|pending| pending.args["saw"]["ok"] == true);
-        let reported = written.filter_map(|pending| {
-            let took = pending.args["saw"]["took_ms_about"].as_u64()?;
-            Some(pending.begun + Duration::from_millis(took))
-        });
-        if let Some(reported) = reported.min() {
-            self.replay.timeline.advance_to(reported.max(self.replay.timeline.now()));
-        }
-    }
-
-    /// The recordings wait for the reports of a group of messages before they go on with others.
-    fn await_group(&mut self, next: &Value) -> Result<(), String> {
-        if !matches!(next["do"].as_str(), Some("send" | "producer")) {
-            return Ok(());
-        }
-        let is_reported = |pending: &&Pending| !pending.args["saw"]["ok"].is_null();
-        let open: Vec<(String, u64, Time)> = self
-            .pending
-            .iter()
-            .filter(is_reported)
-            .map(|pending| (pending.producer.clone(), pending.command, pending.begun))
-            .collect();
-        for (producer, command, begun) in open {
-            self.poll_until(&producer, command, begun + PATIENCE)?;
-        }
-        Ok(())
-    }
-
-    /// Compares the reports that were not waited for.
-    pub(super) fn settle(&mut self) -> Result<(), String> {
-        for Pending { step, command, producer, begun, args } in std::mem::take(&mut self.pending) {
-            let place = |difference: String| super::at_step(step, "send_async", &difference);
-            // Some reports were never fetched.
-            if args["saw"]["ok"].is_null() {
-                continue;
-            }
-            self.poll_until(&producer, command, begun + PATIENCE).map_err(place)?;
-            let got = self.came_to(command, &args, begun).map_err(place)?;
-            self.compare_message(&args, got).map_err(place)?;
-        }
-        Ok(())
-    }
 }
 
 fn records_in(batches: &Value) -> u64 {
     batches.as_array().into_iter().flatten().filter_map(|batch| batch["records"].as_u64()).sum()
 }
 
-/// `0.3 s later` as a time.
-fn seconds_later(note: &str) -> Option<Duration> {
-    let seconds: f64 = note.strip_suffix(" s later")?.parse().ok()?;
-    Some(Duration((seconds * 1_000_000.0) as u64))
+/// Compares the time from a call to its report, where the recording has one.
+pub(super) fn compare_took(step: &Value, accepted: RangeInclusive<u64>, took: u64) -> Result<(), String> {
+    match step["saw"]["took_ms_about"].as_u64() {
+        Some(wanted) if !accepted.contains(&wanted) => Err(format!("saw.took_ms_about expected {wanted}, got {took}")),
+        _ => Ok(()),
+    }
 }
