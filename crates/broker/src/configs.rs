@@ -10,6 +10,9 @@ use protocol::message::TopicImage;
 use protocol::time::Duration;
 use storage::LogConfig;
 
+/// Simplified: a `replica.fetch.backoff.ms` of 0 counts as 1 ms, because simulated work takes no time.
+const BACKOFF_MIN: Duration = Duration::from_millis(1);
+
 /// Configs of one broker.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct BrokerConfig {
@@ -98,7 +101,7 @@ impl BrokerConfig {
             auto_create_topics: view.broker_flag("auto.create.topics.enable"),
             lag_max: millis("replica.lag.time.max.ms"),
             fetch_wait: millis("replica.fetch.wait.max.ms"),
-            fetch_backoff: millis("replica.fetch.backoff.ms"),
+            fetch_backoff: millis("replica.fetch.backoff.ms").max(BACKOFF_MIN),
             fetch_bytes: count("replica.fetch.max.bytes"),
             response_bytes: count("replica.fetch.response.max.bytes"),
             checkpoint_interval: millis("replica.high.watermark.checkpoint.interval.ms"),

@@ -278,7 +278,7 @@ impl ReplicaFetcherManager {
         if let Some(fetcher) = self.fetchers.get_mut(&leader)
             && let Some(since) = fetcher.broken_since
         {
-            let tries = now.since(since).0.div_ceil(backoff.0.max(1)).max(1);
+            let tries = now.since(since).0.div_ceil(backoff.0).max(1);
             let at = since + Duration(tries * backoff.0);
             outbox.wake(cx.target(), at, Timer::Reconnect { leader });
         }

@@ -22,7 +22,8 @@ use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 use runtime::rng::Stream;
 
-use super::connections::{Backoff, Connections};
+use super::backoff::Backoff;
+use super::connections::Connections;
 use crate::Bootstrap;
 
 pub use raw_leader::check_request;
@@ -95,11 +96,11 @@ pub struct Admin {
 impl Admin {
     pub fn new(bootstrap: &Bootstrap) -> Admin {
         let (first, longest) = (Duration::from_millis(50), Duration::from_secs(1));
-        let reconnect = Backoff { first, longest };
+        let reconnect = Backoff::new(first, longest);
         Admin {
             calls: BTreeMap::new(),
             connections: Connections::new(bootstrap, reconnect, Stream::new(0, "reconnect", "admin")),
-            backoff: Backoff { first: Duration::from_millis(100), longest },
+            backoff: Backoff::new(Duration::from_millis(100), longest),
             jitter: Stream::new(0, "backoff", "admin"),
         }
     }

@@ -10,15 +10,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::Bootstrap;
+use crate::backoff::Backoff;
 use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
 
 /// `request.timeout.ms` of consumers: the connection is closed if a response takes longer.
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// `retry.backoff.ms` and `retry.backoff.max.ms` of consumers.
-pub const RETRY: Backoff = Backoff { first: Duration::from_millis(100), longest: Duration::from_secs(1) };
+pub const RETRY: Backoff = Backoff::new(Duration::from_millis(100), Duration::from_secs(1));
 /// `reconnect.backoff.ms` and `reconnect.backoff.max.ms` of consumers.
-pub const RECONNECT: Backoff = Backoff { first: Duration::from_millis(50), longest: Duration::from_secs(1) };
+pub const RECONNECT: Backoff = Backoff::new(Duration::from_millis(50), Duration::from_secs(1));
 
 /// A consumer keeps the metadata of its topics for as long as it lives.
 pub const NEVER_IDLE: Duration = Duration(u64::MAX / 4);
@@ -51,21 +52,6 @@ struct Broken {
     failures: u32,
     /// It is not tried again before.
     not_before: Time,
-}
-
-/// `ExponentialBackoff`: doubles from a first to a longest pause.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Backoff {
-    pub first: Duration,
-    pub longest: Duration,
-}
-
-impl Backoff {
-    /// The pause after that many failures before this one, give or take 20 %.
-    pub fn pause(self, failures: u32, jitter: &mut Stream) -> Duration {
-        let doubled = self.first.0.saturating_mul(1 << failures.min(20)).min(self.longest.0.max(self.first.0));
-        Duration(doubled * (80 + jitter.below(41)) / 100)
-    }
 }
 
 impl Connections {
@@ -168,7 +154,7 @@ mod tests {
     use super::*;
 
     fn connections() -> Connections {
-        let backoff = Backoff { first: Duration::from_millis(50), longest: Duration::from_secs(1) };
+        let backoff = Backoff::new(Duration::from_millis(50), Duration::from_secs(1));
         Connections::new(
             &Bootstrap { brokers: [3, 1, 2].into(), transaction_version: 2 },
             backoff,

@@ -20,6 +20,7 @@ use protocol::message::group::ConsumerGroupHeartbeat;
 use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
 
+use crate::backoff::Backoff;
 use crate::consumer_call::Membership;
 use heartbeat::{Sent, Timing};
 use reconcile::Reconciliation;
@@ -102,7 +103,7 @@ pub(crate) struct MemberSettings {
     /// It commits before it gives partitions up.
     pub commits: bool,
     /// `retry.backoff.ms` and `retry.backoff.max.ms`.
-    pub retry_backoff: (Duration, Duration),
+    pub retry_backoff: Backoff,
 }
 
 /// A member.

@@ -3,7 +3,9 @@
 //! How long a pause is, and what is lost together with a coordinator, is decided by the client.
 
 use protocol::error::KafkaError;
-use protocol::time::{Duration, Time};
+use protocol::time::Time;
+
+use crate::backoff::Backoff;
 
 /// Who coordinates.
 #[derive(Clone, Debug, Default)]
@@ -61,17 +63,17 @@ impl Coordinator {
 
     /// It is another one, or cannot be reached. One that was found only just now is not looked for before the pause is
     /// over: the brokers would name it again.
-    pub fn forget(&mut self, pause: Duration) -> Option<u32> {
+    pub fn forget(&mut self, backoff: Backoff) -> Option<u32> {
         let broker = self.broker.take()?;
-        self.not_before = self.not_before.max(self.found + pause);
+        self.not_before = self.not_before.max(self.found + backoff.first());
         Some(broker)
     }
 
     /// The connection to a broker broke.
-    pub fn disconnected(&mut self, broker: u32, pause: Duration) {
+    pub fn disconnected(&mut self, broker: u32, backoff: Backoff) {
         self.asked.take_if(|asked| asked.1 == broker);
         if self.broker == Some(broker) {
-            self.forget(pause);
+            self.forget(backoff);
         }
     }
 }

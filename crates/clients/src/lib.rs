@@ -4,6 +4,7 @@
 
 pub mod admin;
 mod alarm;
+mod backoff;
 mod bootstrap;
 mod connections;
 pub mod consumer;

@@ -12,6 +12,7 @@ use protocol::ids::Name;
 use protocol::message::ClusterImage;
 use protocol::time::{Duration, Time};
 
+use crate::backoff::Backoff;
 use crate::named::Named;
 
 /// A topic as this client knows it.
@@ -73,19 +74,12 @@ pub struct Metadata {
     pub tries_missing: bool,
     /// A topic that was not used for that long is forgotten.
     idle_max: Duration,
-    backoff: Duration,
-    backoff_max: Duration,
+    backoff: Backoff,
 }
 
 impl Metadata {
     /// Knows nothing yet. The first answer counts as `age_at_start` old.
-    pub fn new(
-        age_max: Duration,
-        age_at_start: Duration,
-        idle_max: Duration,
-        backoff: Duration,
-        backoff_max: Duration,
-    ) -> Metadata {
+    pub fn new(age_max: Duration, age_at_start: Duration, idle_max: Duration, backoff: Backoff) -> Metadata {
         Metadata {
             topics: Named::default(),
             led: BTreeMap::new(),
@@ -104,7 +98,6 @@ impl Metadata {
             tries_missing: true,
             idle_max,
             backoff,
-            backoff_max,
         }
     }
 
@@ -163,7 +156,7 @@ impl Metadata {
         if self.in_flight.is_some() || (self.wanted.is_empty() && !self.is_all) {
             return None;
         }
-        let by_age = self.due_by_age.map(|at| (at, RefreshReason::Age));
+        let by_age = self.due_by_age.map(|at| (at.max(self.not_before), RefreshReason::Age));
         match self.requested {
             Some(reason) => Some((self.not_before, reason)),
             None => by_age.or(Some((self.not_before, RefreshReason::FirstUse))),
@@ -243,8 +236,7 @@ impl Metadata {
     }
 
     fn wait(&self) -> Duration {
-        let doubled = self.backoff.0.saturating_mul(1 << self.tries.saturating_sub(1).min(10));
-        Duration(doubled.min(self.backoff_max.0.max(self.backoff.0)))
+        self.backoff.doubled(self.tries.saturating_sub(1))
     }
 }
 

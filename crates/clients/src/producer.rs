@@ -46,7 +46,7 @@ use runtime::queue::Timer;
 use runtime::rng::{PartitionerSource, Stream};
 
 use super::alarm::Alarm;
-use super::connections::{Backoff, Connections};
+use super::connections::Connections;
 use crate::Bootstrap;
 use crate::metadata::Metadata;
 use crate::producer::librdkafka::Librdkafka;
@@ -178,7 +178,7 @@ impl Producer {
         };
         let transactional_id = settings.transactional_id.clone().filter(|_| plan.dialect != Dialect::Librdkafka);
         let transactions = transactional_id.map(|id| Box::new(Transactions::new(id, Rc::clone(&plan.name))));
-        let backoff = Backoff { first: settings.reconnect_backoff, longest: settings.reconnect_backoff_max };
+        let backoff = settings.reconnect_backoff();
         Producer {
             number,
             state: ProducerState::Ready,
@@ -191,8 +191,7 @@ impl Producer {
                 settings.metadata_age_max,
                 plan.metadata_age,
                 settings.metadata_idle_max,
-                settings.backoff,
-                settings.backoff_max,
+                settings.retry_backoff(),
             ),
             transaction_version: bootstrap.transaction_version,
             connections: Connections::new(bootstrap, backoff, Stream::new(seed, "reconnect", &plan.name)),

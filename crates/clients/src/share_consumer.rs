@@ -133,7 +133,7 @@ impl ShareConsumer {
         ShareConsumer {
             number,
             process: ClientProcess::Running,
-            metadata: Metadata::new(age, Duration::ZERO, NEVER_IDLE, RETRY.first, RETRY.longest),
+            metadata: Metadata::new(age, Duration::ZERO, NEVER_IDLE, RETRY),
             connections: Connections::new(bootstrap, RECONNECT, Stream::new(base.seed, "reconnect", &owner)),
             jitter: Stream::new(base.seed, "backoff", &owner),
             alarm: Alarm::default(),
@@ -333,6 +333,14 @@ impl ShareConsumer {
         if let Some(session) = self.sessions.get_mut(&broker).filter(|_| keeps_requests) {
             session.wait_on();
         }
+    }
+
+    /// The link to a broker is cut, so a fetch may never get its response.
+    pub fn link_cut(&mut self, broker: u32, outbox: &mut Outbox) {
+        if let Some(session) = self.sessions.get_mut(&broker) {
+            session.link_cut(outbox.now() + REQUEST_TIMEOUT);
+        }
+        self.set_alarm(outbox);
     }
 
     /// The application stops calling `poll` by itself.

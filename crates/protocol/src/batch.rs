@@ -136,7 +136,8 @@ fn headers_size(headers: &[(Name, Name)]) -> u32 {
 
 fn field_size(bytes: Option<u32>) -> u32 {
     match bytes {
-        Some(bytes) => varint_size(i64::from(bytes)) + bytes,
+        // No Java array is larger, and every client refuses a record of this size.
+        Some(bytes) => varint_size(i64::from(bytes)) + bytes.min(i32::MAX as u32),
         None => varint_size(-1),
     }
 }

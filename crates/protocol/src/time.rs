@@ -12,6 +12,13 @@ use serde::{Deserialize, Serialize, Serializer};
 /// When runs begin, as Kafka's clocks tell it: 2026-01-01 00:00 UTC in milliseconds after 1970.
 pub const RUN_START_MS: i64 = 1_767_225_600_000;
 
+/// About 570 years. Configs can be as large as `Long.MAX_VALUE` milliseconds; cut to this, they can still be added up.
+const MICROS_MAX: u64 = 1 << 54;
+
+const fn micros(count: u64, unit: u64) -> u64 {
+    if count > MICROS_MAX / unit { MICROS_MAX } else { count * unit }
+}
+
 /// An instant of a simulation, in microseconds after its start. Serialized as milliseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Time(pub u64);
@@ -28,7 +35,7 @@ impl Time {
 
     /// The instant that many whole milliseconds after the start.
     pub const fn from_millis(millis: u64) -> Time {
-        Time(millis * 1_000)
+        Time(millis.saturating_mul(1_000))
     }
 
     /// Whole milliseconds since the start, rounded down, as Kafka's clocks tell them.
@@ -48,12 +55,12 @@ impl Duration {
 
     /// That many whole milliseconds.
     pub const fn from_millis(millis: u64) -> Duration {
-        Duration(millis * 1_000)
+        Duration(micros(millis, 1_000))
     }
 
     /// That many whole seconds.
     pub const fn from_secs(seconds: u64) -> Duration {
-        Duration(seconds * 1_000_000)
+        Duration(micros(seconds, 1_000_000))
     }
 
     /// Whole milliseconds, rounded down.
@@ -75,9 +82,13 @@ impl Duration {
             _ => 0,
         };
         let micros = number.parse::<u64>().ok().filter(|_| scale > 0);
-        micros.and_then(|number| number.checked_mul(scale)).map(Duration).ok_or_else(|| {
-            format!("\"{text}\" is not a duration; write a whole number and us, ms, s, min or h, such as \"500 ms\"")
-        })
+        micros.and_then(|number| number.checked_mul(scale)).map(|micros| Duration(micros.min(MICROS_MAX))).ok_or_else(
+            || {
+                format!(
+                    "\"{text}\" is not a duration; write a whole number and us, ms, s, min or h, such as \"500 ms\""
+                )
+            },
+        )
     }
 }
 

@@ -49,7 +49,7 @@ impl LogConfig {
     pub fn new(value: impl Fn(&str) -> String) -> LogConfig {
         let parsed = |name: &str| validate_topic(name, &value(name)).expect("values are validated when they are set");
         let int = |name: &str| parsed(name).as_int().expect("a whole number");
-        let bytes = |name: &str| u64::try_from(int(name)).expect("a size is not negative");
+        let bytes = |name: &str| u64::try_from(int(name)).unwrap_or(0);
         let limit = |name: &str| u64::try_from(int(name)).ok();
         let flag = |name: &str| parsed(name).as_boolean().expect("a boolean");
         let Value::List(policies) = parsed("cleanup.policy") else { panic!("cleanup.policy is a list") };

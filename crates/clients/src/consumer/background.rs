@@ -326,7 +326,7 @@ impl BackgroundThread {
         match coordinator.auto_commit_waited(client, subscriptions, self, outbox) {
             Some(Ok(request)) => commit.request = Some(request),
             None if !coordinator.consumed(subscriptions).is_empty() && now < commit.deadline => {
-                commit.not_before = now + RETRY.first;
+                commit.not_before = now + RETRY.first();
             }
             _ => return self.end_commit(client, subscriptions, coordinator, thread, outbox),
         }

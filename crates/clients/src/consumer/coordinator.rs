@@ -152,16 +152,14 @@ impl ConsumerCoordinator {
     /// sleeps for `retry.backoff.ms`; a coordinator of the consumer protocol is looked for as fast as connections are
     /// tried.)
     pub fn mark_unknown(&mut self, membership: &mut dyn GroupMember, outbox: &mut Outbox) {
-        let (pause, _) = self.plan.settings.member.retry_backoff;
-        if let Some(broker) = self.discovery.forget(pause) {
+        if let Some(broker) = self.discovery.forget(self.plan.settings.member.retry_backoff) {
             self.fail_requests(broker, membership, outbox);
         }
     }
 
     /// The connection to a broker broke.
     pub fn disconnected(&mut self, broker: u32, membership: &mut dyn GroupMember, outbox: &mut Outbox) {
-        let (pause, _) = self.plan.settings.member.retry_backoff;
-        self.discovery.disconnected(broker, pause);
+        self.discovery.disconnected(broker, self.plan.settings.member.retry_backoff);
         self.fail_requests(broker, membership, outbox);
     }
 

@@ -80,8 +80,18 @@ impl Fetcher {
     /// A broker responds again. If it kept its requests, the fetch to it no longer times out.
     pub fn responses_resumed(&mut self, broker: u32, keeps_requests: bool) {
         self.silent.remove(&broker);
-        if let Some(fetching) = self.fetching.get_mut(&broker).filter(|_| keeps_requests) {
+        if let Some(fetching) =
+            self.fetching.get_mut(&broker).filter(|fetching| keeps_requests && !fetching.may_be_lost)
+        {
             fetching.deadline = None;
+        }
+    }
+
+    /// The link to a broker is cut. Whatever happens next, the fetch to it times out.
+    pub fn link_cut(&mut self, broker: u32, now: Time) {
+        if let Some(fetching) = self.fetching.get_mut(&broker) {
+            fetching.deadline.get_or_insert(now + REQUEST_TIMEOUT);
+            fetching.may_be_lost = true;
         }
     }
 

@@ -14,7 +14,7 @@ use runtime::rng::Stream;
 
 use super::plan::ConsumerPlan;
 use crate::Bootstrap;
-use crate::connections::{Backoff, Connections, NEVER_IDLE, RECONNECT, REQUEST_TIMEOUT, RETRY};
+use crate::connections::{Connections, NEVER_IDLE, RECONNECT, REQUEST_TIMEOUT, RETRY};
 use crate::metadata::Metadata;
 
 /// The consumer's connections and its view of the cluster.
@@ -38,7 +38,7 @@ pub(crate) struct NetworkClient {
 impl NetworkClient {
     pub fn new(number: u32, plan: &Rc<ConsumerPlan>, bootstrap: &Bootstrap) -> NetworkClient {
         let age = plan.settings.metadata_age_max;
-        let mut metadata = Metadata::new(age, Duration::ZERO, NEVER_IDLE, RETRY.first, RETRY.longest);
+        let mut metadata = Metadata::new(age, Duration::ZERO, NEVER_IDLE, RETRY);
         metadata.tries_missing = !plan.is_librdkafka();
         NetworkClient {
             plan: Rc::clone(plan),
@@ -84,8 +84,7 @@ impl NetworkClient {
 
     /// The pause before a request is sent again, give or take 20 %.
     pub fn retry_pause(&mut self, failures: u32) -> Duration {
-        let (first, longest) = self.plan.settings.member.retry_backoff;
-        Backoff { first, longest }.pause(failures, &mut self.jitter)
+        self.plan.settings.member.retry_backoff.pause(failures, &mut self.jitter)
     }
 
     /// Topics that the metadata has.

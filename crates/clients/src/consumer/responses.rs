@@ -165,6 +165,12 @@ impl Consumer {
         self.fetcher.responses_resumed(broker, keeps_requests);
     }
 
+    /// The link to a broker is cut, so a fetch may never get its response.
+    pub fn link_cut(&mut self, broker: u32, outbox: &mut Outbox) {
+        self.fetcher.link_cut(broker, outbox.now());
+        self.set_alarm(outbox);
+    }
+
     pub(super) fn lose_connection(&mut self, broker: u32, outbox: &mut Outbox) {
         self.client.disconnected(broker, outbox.now());
         self.fetcher.disconnected(broker);

@@ -179,7 +179,7 @@ impl ApplicationThread {
     /// How long a callback takes besides its commit.
     pub fn callback_time(&mut self, running: &Running) -> Duration {
         let reload = match (running.callback, self.plan.listener.reload) {
-            (Callback::Assigned, Some(reload)) => Duration(reload.0 * running.partitions.len() as u64),
+            (Callback::Assigned, Some(reload)) => Duration(reload.0.saturating_mul(running.partitions.len() as u64)),
             _ => Duration::ZERO,
         };
         let slow = &mut self.slow;

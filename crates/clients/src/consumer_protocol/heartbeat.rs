@@ -11,7 +11,7 @@ use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
 
 use super::{Assignment, Knows, Member, Purpose, Step, Subscription};
-use crate::connections::Backoff;
+use crate::backoff::Backoff;
 
 /// Times of heartbeats and polls.
 #[derive(Clone, Debug)]
@@ -37,7 +37,7 @@ pub(super) struct Timing {
 }
 
 impl Timing {
-    pub fn new(backoff: (Duration, Duration), jitter: Stream) -> Timing {
+    pub fn new(backoff: Backoff, jitter: Stream) -> Timing {
         Timing {
             interval: Duration::ZERO,
             due: Time::ZERO,
@@ -46,7 +46,7 @@ impl Timing {
             failures: 0,
             not_before: Time::ZERO,
             failed_at: None,
-            backoff: Backoff { first: backoff.0, longest: backoff.1 },
+            backoff,
             jitter,
             poll_deadline: None,
             has_left_late: false,

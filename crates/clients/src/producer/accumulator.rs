@@ -44,7 +44,7 @@ pub struct Batch {
     /// Its sequence was given anew after an epoch bump.
     pub is_renumbered: bool,
     /// It is a part of a batch that was too large.
-    is_part: bool,
+    pub is_part: bool,
     /// The newest leader epoch that was known while it waited, and the attempts up to then.
     leader_epoch: Option<(u32, u32)>,
     /// Upper bound of the largest record.

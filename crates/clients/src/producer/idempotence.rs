@@ -391,7 +391,7 @@ impl Producer {
         let Some(asked) = own.asked.take_if(|asked| asked.request == request) else { return };
         // Simplified: an idempotent producer retries InitProducerId after any error. Kafka's client gives up on
         // non-retriable errors, but brokers return none of those without a transactional id.
-        own.not_before = outbox.now() + self.plan.settings.backoff;
+        own.not_before = outbox.now() + self.plan.settings.retry_backoff().first();
         if let Ok(identity) = *result {
             self.take_identity(Some(identity), outbox);
         }

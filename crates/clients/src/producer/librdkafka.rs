@@ -39,7 +39,6 @@ use super::Outgoing;
 use super::partitioning::KeyMemories;
 use crate::Bootstrap;
 use crate::alarm::Alarm;
-use crate::connections::Backoff;
 use crate::librdkafka::errors;
 use crate::producer::plan::ProducerPlan;
 use brokers::Brokers;
@@ -113,7 +112,7 @@ impl Librdkafka {
             Some(start) => PartitionerSource::Counting(start),
             None => PartitionerSource::Seeded(Stream::new(seed, "partitioner", &plan.name)),
         };
-        let backoff = Backoff { first: shared.reconnect_backoff, longest: shared.reconnect_backoff_max };
+        let backoff = shared.reconnect_backoff();
         Librdkafka {
             number,
             state: ProducerState::Ready,

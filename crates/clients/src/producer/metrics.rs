@@ -161,7 +161,7 @@ impl Metrics {
                 named.insert(name, value);
             }
         };
-        let whole = |number: u64| Some(number as i64 * 1_000);
+        let whole = |number: u64| Some((number as i64).saturating_mul(1_000));
         if let Some((total, available, waiting)) = gauges.buffer {
             add("buffer-total-bytes", whole(total));
             add("buffer-available-bytes", whole(available));

@@ -14,7 +14,6 @@ use runtime::outbox::Outbox;
 
 use super::accumulator::{Batch, Key};
 use super::{Producer, failures};
-use crate::connections::Backoff;
 
 impl Producer {
     /// A Produce answer arrived.
@@ -49,7 +48,11 @@ impl Producer {
             self.metadata.request(RefreshReason::Error);
         }
         let is_too_large = error.error == "MESSAGE_TOO_LARGE" && batch.records.len() > 1;
-        if is_too_large {
+        if is_too_large && batch.is_part && batch.clone().split(self.plan.settings.batch_size).len() == 1 {
+            // Simplified: a batch that splitting cannot make smaller is sent again after the retry backoff, until it
+            // expires. Kafka's client sends it again at once.
+            self.retry(key, batch, view, error, outbox);
+        } else if is_too_large {
             self.split(key, batch, view, error, outbox);
         } else if self.may_retry(&key, &batch, &error, outbox.now()) {
             self.retry(key, batch, view, error, outbox);
@@ -107,7 +110,7 @@ impl Producer {
 
     fn retry(&mut self, key: Key, mut batch: Batch, view: BatchView, error: KafkaError, outbox: &mut Outbox) {
         let settings = &self.plan.settings;
-        let backoff = Backoff { first: settings.backoff, longest: settings.backoff_max };
+        let backoff = settings.retry_backoff();
         batch.not_before = outbox.now() + backoff.pause(batch.attempts, &mut self.jitter);
         batch.attempts += 1;
         self.metrics.retried(batch.records.len() as u64, outbox.now());

@@ -109,7 +109,10 @@ impl Producer {
                 }
                 _ => {
                     if topic.is_some()
-                        && self.metadata.due().is_none_or(|(at, _)| at > outbox.now() + self.plan.settings.backoff_max)
+                        && self
+                            .metadata
+                            .due()
+                            .is_none_or(|(at, _)| at > outbox.now() + self.plan.settings.retry_backoff().longest())
                     {
                         self.metadata.again(outbox.now());
                     }

@@ -11,6 +11,8 @@ use protocol::ids::Name;
 use protocol::message::Acks;
 use protocol::time::Duration;
 
+use crate::backoff::Backoff;
+
 /// Entries of the catalogue with a Java client up to 2.5.
 const OLD_POOL: [&str; 3] = ["java-2.4", "java-2.4-round-robin", "java-2.4-uniform-sticky"];
 
@@ -37,10 +39,11 @@ pub struct Settings {
     /// `socket.timeout.ms`.
     pub answer_timeout: Duration,
     pub retries: u32,
-    pub backoff: Duration,
-    pub backoff_max: Duration,
-    pub reconnect_backoff: Duration,
-    pub reconnect_backoff_max: Duration,
+    /// As configured, so they may be 0. Clients use [`Settings::retry_backoff`] and [`Settings::reconnect_backoff`].
+    backoff: Duration,
+    backoff_max: Duration,
+    reconnect_backoff: Duration,
+    reconnect_backoff_max: Duration,
     pub request_size_max: u32,
     pub in_flight_max: u32,
     pub acks: Acks,
@@ -165,6 +168,16 @@ impl Settings {
             "partitioner.adaptive.partitioning.enable" => self.adaptive = flag(),
             _ => {}
         }
+    }
+
+    /// `retry.backoff.ms` and `retry.backoff.max.ms`.
+    pub fn retry_backoff(&self) -> Backoff {
+        Backoff::new(self.backoff, self.backoff_max)
+    }
+
+    /// `reconnect.backoff.ms` and `reconnect.backoff.max.ms`.
+    pub fn reconnect_backoff(&self) -> Backoff {
+        Backoff::new(self.reconnect_backoff, self.reconnect_backoff_max)
     }
 
     /// What the keyless rules go by.

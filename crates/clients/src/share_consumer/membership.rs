@@ -16,7 +16,6 @@ use protocol::time::Duration;
 use runtime::outbox::Outbox;
 
 use super::ShareConsumer;
-use crate::connections::Backoff;
 use crate::consumer_protocol::Step;
 use crate::coordinator::is_fatal;
 
@@ -168,18 +167,17 @@ impl ShareConsumer {
 
     /// The pause before the coordinator is looked for again, longer each time.
     fn retry_pause(&mut self) -> Duration {
-        let (first, longest) = self.plan.member.settings.member.retry_backoff;
-        Backoff { first, longest }.pause(self.coordinator.failures, &mut self.jitter)
+        self.plan.member.settings.member.retry_backoff.pause(self.coordinator.failures, &mut self.jitter)
     }
 
     fn coordinator_unknown(&mut self, outbox: &mut Outbox) {
-        if let Some(broker) = self.coordinator.forget(Duration::ZERO) {
+        if let Some(broker) = self.coordinator.forget(self.plan.member.settings.member.retry_backoff) {
             self.lose_heartbeat(broker, outbox);
         }
     }
 
     pub(super) fn lose_coordinator_connection(&mut self, broker: u32, outbox: &mut Outbox) {
-        self.coordinator.disconnected(broker, Duration::ZERO);
+        self.coordinator.disconnected(broker, self.plan.member.settings.member.retry_backoff);
         self.lose_heartbeat(broker, outbox);
     }
 

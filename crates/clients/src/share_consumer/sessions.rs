@@ -40,6 +40,8 @@ struct Sent {
     acknowledgements: Vec<(TopicPartition, Acknowledgements)>,
     /// A fetch may wait for records at the broker for any time.
     deadline: Option<Time>,
+    /// The network may have dropped the request or its response, so the deadline stays.
+    may_be_lost: bool,
 }
 
 impl Session {
@@ -56,8 +58,16 @@ impl Session {
 
     /// It does again.
     pub fn wait_on(&mut self) {
-        if let Some(sent) = self.sent.as_mut().filter(|sent| sent.is_fetch) {
+        if let Some(sent) = self.sent.as_mut().filter(|sent| sent.is_fetch && !sent.may_be_lost) {
             sent.deadline = None;
+        }
+    }
+
+    /// The link to the broker is cut. Whatever happens next, the request times out.
+    pub fn link_cut(&mut self, deadline: Time) {
+        self.give_up_at(deadline);
+        if let Some(sent) = &mut self.sent {
+            sent.may_be_lost = true;
         }
     }
 
@@ -140,7 +150,7 @@ impl ShareConsumer {
         };
         let request = self.send(Api::ShareFetch, broker, Payload::ShareFetch(asked), outbox);
         let deadline = self.silent.contains(&broker).then(|| outbox.now() + REQUEST_TIMEOUT);
-        let sent = Sent { request, is_fetch: true, is_final: false, acknowledgements, deadline };
+        let sent = Sent { request, is_fetch: true, is_final: false, acknowledgements, deadline, may_be_lost: false };
         self.sessions.entry(broker).or_default().sent = Some(sent);
     }
 
@@ -159,7 +169,7 @@ impl ShareConsumer {
         };
         let request = self.send(Api::ShareAcknowledge, broker, Payload::ShareAcknowledge(asked), outbox);
         let deadline = Some(outbox.now() + REQUEST_TIMEOUT);
-        let sent = Sent { request, is_fetch: false, is_final, acknowledgements, deadline };
+        let sent = Sent { request, is_fetch: false, is_final, acknowledgements, deadline, may_be_lost: false };
         self.sessions.entry(broker).or_default().sent = Some(sent);
     }
 

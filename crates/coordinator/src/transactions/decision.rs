@@ -156,7 +156,7 @@ fn end_in_version_2(
     use TransactionState::{CompleteAbort, CompleteCommit, Empty, Ongoing, PrepareAbort, PrepareCommit};
     let current = known.epoch.unwrap_or(0);
     let epoch = asked.identity.epoch;
-    let is_after_bump = current == epoch + 1;
+    let is_after_bump = current.checked_sub(1) == Some(epoch);
     let is_after_overflow = !is_fence
         && known.previous_producer_id == Some(asked.identity.producer_id)
         && epoch == super::metadata::EPOCH_MAX - 1

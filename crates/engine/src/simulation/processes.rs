@@ -123,6 +123,18 @@ impl Simulation {
         {
             outbox.refuse(*id, sender);
         }
+        // A fetch has no deadline while its broker is expected to respond.
+        let (broker, client) =
+            if view.is_response { (&view.from, Some(entry.target)) } else { (&view.to, payload.sender()) };
+        match (broker, client.filter(|_| is_cut)) {
+            (NodeId::Broker { id }, Some(Target::Consumer(number))) => {
+                self.consumers[number as usize].link_cut(*id, &mut outbox);
+            }
+            (NodeId::Broker { id }, Some(Target::Share(number))) => {
+                self.shares[number as usize].link_cut(*id, &mut outbox);
+            }
+            _ => {}
+        }
     }
 
     /// A process starts.
@@ -254,6 +266,9 @@ impl Simulation {
         {
             if begins {
                 other.responses_stopped(id, &mut outbox);
+                if consumer.is_some() {
+                    other.link_cut(id, &mut outbox);
+                }
             } else {
                 // A cut link has swallowed what was on its way.
                 other.responses_resumed(id, consumer.is_none());
@@ -262,6 +277,9 @@ impl Simulation {
         for other in self.shares.iter_mut().filter(|other| consumer.is_none_or(|consumer| other.node() == *consumer)) {
             if begins {
                 other.responses_stopped(id, &mut outbox);
+                if consumer.is_some() {
+                    other.link_cut(id, &mut outbox);
+                }
             } else {
                 other.responses_resumed(id, consumer.is_none());
             }

@@ -210,7 +210,7 @@ impl Classic {
 
     /// `Heartbeat.failHeartbeat`.
     fn heartbeat_failed(&mut self, now: Time) {
-        let next = now + self.plan.settings.member.retry_backoff.0;
+        let next = now + self.plan.settings.member.retry_backoff.first();
         self.heartbeats.next = next;
     }
 

@@ -228,7 +228,7 @@ impl Classic {
         coordinator: &mut ConsumerCoordinator,
         outbox: &mut Outbox,
     ) -> bool {
-        let retry = outbox.now() + self.plan.settings.member.retry_backoff.0;
+        let retry = outbox.now() + self.plan.settings.member.retry_backoff.first();
         // librdkafka commits once the callback has returned.
         let sent = if self.plan.is_librdkafka() {
             None
@@ -268,7 +268,7 @@ impl Classic {
             Some(id) => match coordinator.commits.take_result(id) {
                 None => false,
                 Some(Err(failure)) if failure.is_retriable => {
-                    let not_before = now + self.plan.settings.member.retry_backoff.0;
+                    let not_before = now + self.plan.settings.member.retry_backoff.first();
                     let committing = Preparing::Committing { since, request: None, not_before };
                     self.preparing = Some(committing);
                     false
@@ -389,7 +389,7 @@ impl Classic {
         if !failure.is_retriable && !is_at_once {
             return Err(failure.error);
         }
-        self.not_before = outbox.now() + self.plan.settings.member.retry_backoff.0;
+        self.not_before = outbox.now() + self.plan.settings.member.retry_backoff.first();
         Ok(())
     }
 

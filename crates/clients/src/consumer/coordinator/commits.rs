@@ -256,7 +256,7 @@ impl ConsumerCoordinator {
                 }
                 Origin::Auto => {
                     if error.as_ref().is_some_and(|failure| failure.is_retriable) {
-                        let next = outbox.now() + self.plan.settings.member.retry_backoff.0;
+                        let next = outbox.now() + self.plan.settings.member.retry_backoff.first();
                         self.commits.next_auto = Some(next);
                     }
                     self.emit_commit(CommitKind::Auto, offsets, error.map(Failure::asynchronous), outbox);

@@ -144,7 +144,7 @@ impl ConsumerCoordinator {
 
     /// It asks again after `retry.backoff.ms`.
     fn pause_lookup(&mut self, now: Time) {
-        let deadline = now + self.plan.settings.member.retry_backoff.0;
+        let deadline = now + self.plan.settings.member.retry_backoff.first();
         self.lookup = Some(Lookup { request: None, broker: 0, deadline });
     }
 }

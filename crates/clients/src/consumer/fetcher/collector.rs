@@ -97,7 +97,14 @@ impl Fetcher {
         let Some(state) = subscriptions.partitions.get_mut(&fetched.partition) else { return };
         let Some(position) = state.position else { return };
         state.failures = 0;
+        if state.watched.take().is_some() {
+            // The log has grown, so the next fetch reads on from the position.
+            return;
+        }
         let sifted = self.sift(fetched, position, subscriptions);
+        if let Some(state) = subscriptions.partitions.get_mut(&fetched.partition).filter(|_| sifted.is_cut) {
+            state.watched = Some(sifted.bound);
+        }
         self.count_bytes(broker, sifted.bytes, client);
         if sifted.end > position {
             let completed = CompletedFetch {

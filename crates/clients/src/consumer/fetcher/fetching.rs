@@ -32,6 +32,8 @@ pub(crate) struct Fetching {
     from: Vec<(TopicPartition, u64)>,
     /// When the broker counts as lost; only while it is known not to answer.
     pub deadline: Option<Time>,
+    /// The network may have dropped the request or its response, so the deadline stays.
+    pub may_be_lost: bool,
 }
 
 impl Fetcher {
@@ -57,7 +59,7 @@ impl Fetcher {
             };
             let request = client.send(Api::Fetch, broker, payload, false, outbox);
             let deadline = self.silent.contains(&broker).then(|| outbox.now() + REQUEST_TIMEOUT);
-            self.fetching.insert(broker, Fetching { request, from, deadline });
+            self.fetching.insert(broker, Fetching { request, from, deadline, may_be_lost: false });
         }
     }
 

@@ -9,6 +9,7 @@ use protocol::group::GroupType;
 use protocol::ids::Name;
 use protocol::time::Duration;
 
+use crate::backoff::Backoff;
 use crate::consumer_call::Topics;
 use protocol::pattern::Pattern;
 
@@ -42,7 +43,7 @@ pub struct MemberConfig {
     /// `request.timeout.ms`.
     pub request_timeout: Duration,
     /// `retry.backoff.ms` and `retry.backoff.max.ms`.
-    pub retry_backoff: (Duration, Duration),
+    pub retry_backoff: Backoff,
     /// `exclude.internal.topics`.
     pub excludes_internal: bool,
     /// `allow.auto.create.topics`.
@@ -69,7 +70,7 @@ impl MemberConfig {
             stores_offsets: true,
             api_timeout: values.millis("default.api.timeout.ms"),
             request_timeout: values.millis("request.timeout.ms"),
-            retry_backoff: (values.millis("retry.backoff.ms"), values.millis("retry.backoff.max.ms")),
+            retry_backoff: Backoff::new(values.millis("retry.backoff.ms"), values.millis("retry.backoff.max.ms")),
             excludes_internal: values.boolean("exclude.internal.topics"),
             allows_auto_create: values.boolean("allow.auto.create.topics"),
             group,
@@ -97,7 +98,7 @@ impl MemberConfig {
             stores_offsets: values.boolean("enable.auto.offset.store"),
             api_timeout: values.millis("socket.timeout.ms"),
             request_timeout: values.millis("socket.timeout.ms"),
-            retry_backoff: (values.millis("retry.backoff.ms"), values.millis("retry.backoff.max.ms")),
+            retry_backoff: Backoff::new(values.millis("retry.backoff.ms"), values.millis("retry.backoff.max.ms")),
             excludes_internal: false,
             allows_auto_create: values.boolean("allow.auto.create.topics"),
         }

@@ -11,7 +11,7 @@ use protocol::ids::NodeId;
 use protocol::time::Time;
 use runtime::rng::Stream;
 
-use crate::connections::Backoff;
+use crate::backoff::Backoff;
 
 /// Simplified: a paused broker that resumes reads two requests from a connection that librdkafka has closed, as in the
 /// recordings. In Kafka the number depends on when the network thread notices the close.

@@ -302,7 +302,7 @@ impl Librdkafka {
 
     /// What an error of a coordinator leads to; true if the request is made again.
     fn refusal_as(&mut self, error: &KafkaError, what: &str, text: Option<String>, outbox: &Outbox) -> bool {
-        let backoff = self.plan.settings.backoff;
+        let backoff = self.plan.settings.retry_backoff().first();
         let told = errors::of_broker(error);
         let wait = match error.error.as_str() {
             "NOT_COORDINATOR" | "COORDINATOR_NOT_AVAILABLE" => {

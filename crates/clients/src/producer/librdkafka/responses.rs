@@ -12,7 +12,6 @@ use runtime::outbox::Outbox;
 use super::Librdkafka;
 use super::message::{Key, Message};
 use super::sending::InFlight;
-use crate::connections::Backoff;
 use crate::librdkafka::errors;
 
 /// Errors after which the leader is looked up again.
@@ -88,7 +87,7 @@ impl Librdkafka {
     /// The messages go back in front of their queue; those whose retries are used up are reported.
     fn retry(&mut self, request: InFlight, error: KafkaError, outbox: &mut Outbox) {
         let settings = &self.plan.settings;
-        let backoff = Backoff { first: settings.backoff, longest: settings.backoff_max };
+        let backoff = settings.retry_backoff();
         let retries_max = settings.retries;
         let (again, over): (Vec<_>, Vec<_>) =
             request.messages.into_iter().partition(|message| message.retries < retries_max);

@@ -156,7 +156,7 @@ impl Librdkafka {
             query.tries = 0;
         }
         let pause = self.settings.refresh_fast.0 << query.tries.min(10);
-        query.not_before = now + Duration(pause.min(self.plan.settings.backoff_max.0));
+        query.not_before = now + Duration(pause.min(self.plan.settings.retry_backoff().longest().0));
         query.tries += 1;
     }
 

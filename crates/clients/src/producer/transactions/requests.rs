@@ -278,7 +278,7 @@ impl Producer {
 
     /// `time.sleep` before a request is sent again.
     fn sleep(&mut self, request: Request, outbox: &mut Outbox) {
-        let backoff = self.plan.settings.backoff;
+        let backoff = self.plan.settings.retry_backoff().first();
         let pause = if request.is_hasty { backoff.min(FIRST_PARTITIONS_BACKOFF) } else { backoff };
         if let Some(own) = &mut self.transactions {
             own.requests.asleep = Some((outbox.now() + pause, request));

@@ -1,0 +1,55 @@
+//! The pause before a retry. It is never zero, so no client can retry forever at one instant.
+
+use protocol::time::Duration;
+use runtime::rng::Stream;
+
+/// Simplified: a backoff of 0 counts as 1 ms, and grows from there. Kafka's clients then retry as fast as the CPU and
+/// the network allow, but simulated work takes no time.
+const SHORTEST: Duration = Duration::from_millis(1);
+
+/// `ExponentialBackoff`: doubles from a first to a longest pause.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Backoff {
+    first: Duration,
+    longest: Duration,
+}
+
+impl Backoff {
+    /// From a pair of configs such as `retry.backoff.ms` and `retry.backoff.max.ms`.
+    pub const fn new(first: Duration, longest: Duration) -> Backoff {
+        let first = if first.0 < SHORTEST.0 { SHORTEST } else { first };
+        Backoff { first, longest: if longest.0 < first.0 { first } else { longest } }
+    }
+
+    /// The pause of a retry that does not back off exponentially.
+    pub const fn first(self) -> Duration {
+        self.first
+    }
+
+    /// The pause does not grow beyond this.
+    pub const fn longest(self) -> Duration {
+        self.longest
+    }
+
+    /// The pause after that many earlier failures.
+    pub fn doubled(self, failures: u32) -> Duration {
+        Duration(self.first.0.saturating_mul(1 << failures.min(20)).min(self.longest.0))
+    }
+
+    /// The same, give or take 20%.
+    pub fn pause(self, failures: u32, jitter: &mut Stream) -> Duration {
+        Duration(self.doubled(failures).0.saturating_mul(80 + jitter.below(41)) / 100)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn configs_of_zero_still_let_time_pass() {
+        let backoff = Backoff::new(Duration::ZERO, Duration::ZERO);
+        let mut jitter = Stream::new(1, "test", "");
+        assert!((0..100).all(|failures| backoff.pause(failures, &mut jitter) >= Duration(800)));
+    }
+}
