@@ -5,6 +5,7 @@
 pub mod definitions;
 pub mod input;
 pub mod internal_topics;
+pub mod network;
 pub mod pipeline;
 pub mod plan;
 pub mod reset;

@@ -4,6 +4,7 @@ mod brokers;
 mod coordinators;
 mod preload;
 mod topics;
+mod totals;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -14,6 +15,7 @@ use protocol::message::{ClusterImage, NewTopic};
 use protocol::scenario::{Preload, Scenario};
 use protocol::time::Duration;
 
+use crate::network::NetworkFaults;
 use crate::view::{ConfigView, StaticConfigs};
 
 pub use brokers::{BrokerPlan, Features};
@@ -40,6 +42,7 @@ pub struct ClusterPlan {
     /// What partitions hold at time 0, with their topics.
     pub preloads: Vec<(Name, Preload)>,
     pub delay: Duration,
+    pub network_faults: NetworkFaults,
 }
 
 impl ClusterPlan {
@@ -53,11 +56,13 @@ impl ClusterPlan {
         let partitions_default = count("num.partitions");
         let mut topics = topics::topics(&scenario.topics, partitions_default)?;
         topics.iter_mut().for_each(|topic| coordinators::complete(topic, &view));
+        let replication_default = count("default.replication.factor");
+        totals::check(&scenario.topics, &topics, partitions_default, replication_default)?;
         Ok(ClusterPlan {
             seed: scenario.seed,
             placement: cluster.placement.unwrap_or(scenario.seed ^ 0x9e37_79b9_7f4a_7c15),
             partitions_default,
-            replication_default: count("default.replication.factor"),
+            replication_default,
             features: brokers::features(&cluster.features)?,
             controller_failover: cluster.controller_failover.unwrap_or_default(),
             batch_time: cluster.batch_time.unwrap_or_default(),
@@ -66,6 +71,7 @@ impl ClusterPlan {
             topics,
             preloads: topics::preloads(&scenario.topics),
             delay: scenario.network.delay,
+            network_faults: NetworkFaults::new(cluster)?,
             fixed: Rc::new(fixed),
             brokers,
         })

@@ -15,6 +15,7 @@ use super::change::{Change, Election};
 use super::elections::outcome;
 use super::isr::is_moving;
 use super::refusals::{Code, invalid_assignment, invalid_factor, unknown_partition};
+use super::topics::check_replica_total;
 
 impl Controller {
     /// Each partition by itself: some may be refused and the others move.
@@ -25,9 +26,10 @@ impl Controller {
         outbox: &mut Outbox,
     ) -> Vec<PartitionOutcome> {
         let mut outcomes = Vec::new();
+        let mut replica_total = self.replica_total();
         for (partition, target) in changes {
             let result = match target {
-                Some(target) => self.reassign(partition, target, allows_factor_change, outbox),
+                Some(target) => self.reassign(partition, target, allows_factor_change, &mut replica_total, outbox),
                 None => self.cancel_reassignment(partition, outbox),
             };
             outcomes.push(outcome(partition, result.err()));
@@ -49,6 +51,7 @@ impl Controller {
         partition: &TopicPartition,
         target: &[u32],
         allows_factor_change: bool,
+        replica_total: &mut u64,
         outbox: &mut Outbox,
     ) -> Result<(), KafkaError> {
         let before = self.reassigned(partition)?;
@@ -68,6 +71,11 @@ impl Controller {
         if (&adding, &removing, &replicas) == (&before.adding, &before.removing, &before.replicas) {
             return Ok(());
         }
+        // A move that keeps the replication factor is allowed in a full cluster too.
+        if target.len() > factor {
+            check_replica_total(*replica_total + adding.len() as u64)?;
+        }
+        *replica_total += adding.len() as u64;
         outbox.emit(EventKind::ReassignmentStarted {
             partition: partition.clone(),
             replicas: replicas.clone(),

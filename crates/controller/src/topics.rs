@@ -9,7 +9,7 @@ use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::Name;
 use protocol::internal_partition::partition_for;
-use protocol::limits::{PARTITIONS_MAX, TOPICS_MAX};
+use protocol::limits::{PARTITIONS_MAX, REPLICAS_MAX, TOPICS_MAX};
 use protocol::message::{NewTopic, PartitionImage, TopicImage};
 use protocol::topic_names;
 use runtime::outbox::Outbox;
@@ -33,6 +33,9 @@ impl Controller {
         }
         self.check_topic_settings(&Default::default(), &topic.configs)?;
         let partitions = self.new_partitions(topic)?;
+        // Groups and transactions must work in a full cluster too.
+        let is_internal = topic_names::INTERNAL_TOPICS.contains(&&*topic.name);
+        check_replica_total(if is_internal { 0 } else { self.replica_total() } + replica_count(&partitions))?;
         let image = TopicImage {
             number: self.next_topic,
             topic_id: topic.topic_id.clone().unwrap_or_else(|| self.topic_ids.uuid()),
@@ -52,7 +55,7 @@ impl Controller {
     }
 
     fn new_partitions(&mut self, topic: &NewTopic) -> Result<Vec<PartitionImage>, KafkaError> {
-        if let Some(assignment) = &topic.assignment {
+        if let Some(assignment) = topic.assignment.as_ref().filter(|lists| !lists.is_empty()) {
             if topic.replication_factor != -1 {
                 return Err(invalid_request(
                     "A manual partition assignment was specified, but replication factor was not set to -1.",
@@ -189,6 +192,7 @@ impl Controller {
                 self.placed(lists, factor)?
             }
         };
+        check_replica_total(self.replica_total() + replica_count(&added))?;
         outbox.emit_cause(EventKind::PartitionsCreated { topic: Rc::clone(topic), before, after });
         self.tell_leaders(topic, before, &added, outbox);
         let image = Rc::make_mut(&mut self.image).topics.get_mut(topic).expect("looked up above");
@@ -236,6 +240,11 @@ impl Controller {
         }
     }
 
+    /// The replicas of all partitions.
+    pub(super) fn replica_total(&self) -> u64 {
+        self.image.topics.values().map(|topic| replica_count(&topic.partitions)).sum()
+    }
+
     fn tell_leaders(&mut self, topic: &Name, first: u32, partitions: &[PartitionImage], outbox: &mut Outbox) {
         for (number, image) in (first..).zip(partitions) {
             let partition = at(topic, number);
@@ -245,6 +254,20 @@ impl Controller {
             }
         }
     }
+}
+
+fn replica_count(partitions: &[PartitionImage]) -> u64 {
+    partitions.iter().map(|partition| partition.replicas.len() as u64).sum()
+}
+
+pub(super) fn check_replica_total(total: u64) -> Result<(), KafkaError> {
+    if total > REPLICAS_MAX {
+        return Err(policy(format!(
+            "The cluster would have {total} replicas (partitions times replication factor). The simulator supports \
+             {REPLICAS_MAX} in total."
+        )));
+    }
+    Ok(())
 }
 
 fn check_count(count: u32) -> Result<(), KafkaError> {

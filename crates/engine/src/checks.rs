@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use broker::{Broker, Replica};
 use protocol::ids::{Name, TopicPartition};
+use protocol::limits::QUEUE_MAX;
 use protocol::message::PartitionImage;
 use protocol::snapshot::ProducerState;
 use storage::Log;
@@ -32,6 +33,7 @@ impl Simulation {
     /// The part of it that can be broken by what a client does.
     pub(crate) fn check_clients(&self) {
         self.check_producers();
+        assert!(self.runtime.queue.len() < QUEUE_MAX, "the event queue holds {QUEUE_MAX} entries");
         if let Some(next) = self.next_time() {
             assert!(next >= self.now(), "the next entry at {next} is before the present {}", self.now());
         }

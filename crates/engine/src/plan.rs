@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use clients::consumer::plan::{ConsumerPlan, Refusal};
-use clients::producer::plan::ProducerPlan;
+use clients::producer::plan::{ProducerPlan, check_total_rate};
 use clients::share_consumer::plan::ShareConsumerPlan;
 use config::input::{bounded, name_twice};
 use config::plan::ClusterPlan;
@@ -67,12 +67,16 @@ impl Plan {
 fn producers(specs: &[ProducerSpec]) -> Result<Vec<Rc<ProducerPlan>>, InputError> {
     bounded(specs.len(), PRODUCERS_MAX, "producer")?;
     let mut names = BTreeSet::new();
+    let mut rate = 0;
     let plan = |(index, spec): (usize, &ProducerSpec)| {
         let path = format!("producer[{index}]");
         if !names.insert(spec.name.clone()) {
             return Err(name_twice(&spec.name).at(format!("{path}.name")));
         }
-        ProducerPlan::new(spec, &path).map(Rc::new)
+        let plan = ProducerPlan::new(spec, &path)?;
+        rate += plan.workload.as_ref().map_or(0, |workload| workload.records_per_second());
+        check_total_rate(rate, &format!("{path}.workload"))?;
+        Ok(Rc::new(plan))
     };
     specs.iter().enumerate().map(plan).collect()
 }

@@ -13,6 +13,7 @@ mod read;
 pub(crate) mod resolve;
 mod resolve_group;
 mod shares;
+mod workloads;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -29,6 +30,7 @@ use protocol::scenario::{Preload, Scenario};
 use protocol::time::{Duration, Time};
 use runtime::outbox::Runtime;
 use runtime::queue::{Body, Entry, Timer};
+use runtime::transport::Transport;
 use storage::preload::batches;
 
 use crate::plan::Plan;
@@ -62,7 +64,7 @@ pub struct Simulation {
     frozen: Vec<Entry>,
     admin: Admin,
     bootstrap: Bootstrap,
-    runtime: Runtime,
+    pub(crate) runtime: Runtime,
 }
 
 /// The entry that will be processed next.
@@ -86,7 +88,9 @@ impl Simulation {
     /// ```
     pub fn new(scenario: &Scenario) -> Result<Simulation, InputError> {
         let plan = Rc::new(Plan::new(scenario)?);
+        let faults = plan.cluster.network_faults;
         let mut runtime = Runtime {
+            transport: Transport::new(plan.cluster.seed, faults.jitter, faults.loss_per_million),
             delay: plan.cluster.delay,
             brokers: plan.cluster.brokers.iter().map(|broker| broker.id).collect(),
             producer_ids: plan.cluster.first_producer_id,
@@ -174,7 +178,8 @@ impl Simulation {
         let Some(entry) = self.runtime.queue.pop() else { return false };
         let time = entry.time.max(self.moment.time);
         self.at_this_time = if time == self.moment.time { self.at_this_time + 1 } else { 0 };
-        assert!(self.at_this_time < limits::ENTRIES_AT_ONCE_MAX, "time stands still at {time}: {:?}", entry.target);
+        let is_crowded = self.at_this_time >= limits::ENTRIES_AT_ONCE_MAX;
+        self.runtime.chain = if is_crowded { limits::CHAIN_MAX } else { entry.chain };
         self.moment = Moment { time, sequence: self.moment.sequence + 1 };
         let is_of_client = matches!(entry.target, Target::Producer(_) | Target::Consumer(_) | Target::Share(_));
         self.handle(entry, trace);

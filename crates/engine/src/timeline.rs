@@ -15,7 +15,7 @@ use protocol::command::{Command, Outcome};
 use protocol::error::InputError;
 use protocol::event::Event;
 use protocol::ids::{Moment, Name};
-use protocol::limits::COMMANDS_MAX;
+use protocol::limits::{COMMANDS_MAX, SILENT_ENTRIES_MAX, TIME_MAX};
 use protocol::message::MessageDetails;
 use protocol::scenario::Scenario;
 use protocol::snapshot::Snapshot;
@@ -228,11 +228,19 @@ impl<O: Observer> Timeline<O> {
         self.step_before(Time::MAX)
     }
 
-    /// Goes on until something has happened; the first event of it.
+    /// Runs to the next event and returns it. `None` if there is none within the simulated time, or within the next
+    /// [`SILENT_ENTRIES_MAX`] entries: a timer that never finds anything to do can go on forever.
     pub fn step(&mut self) -> Option<Event> {
-        loop {
+        let (start, end) = (self.moment(), self.end);
+        for _ in 0..SILENT_ENTRIES_MAX {
             let before = self.simulation.moment().sequence;
-            if !self.step_entry() {
+            if !self.step_before(TIME_MAX) {
+                if self.simulation.next_time().is_some() {
+                    // Only idle timers are left. Looking through them must not use up the simulated time.
+                    self.seek_moment(end);
+                    self.forget_future();
+                    self.seek_moment(start);
+                }
                 return None;
             }
             let happened = self.trace.iter().rev().take_while(|event| event.moment.sequence > before).last();
@@ -242,6 +250,7 @@ impl<O: Observer> Timeline<O> {
                 return Some(event);
             }
         }
+        None
     }
 
     /// Goes back to before the last thing that happened; that event.

@@ -8,6 +8,8 @@ pub const BROKERS_MAX: u32 = 64;
 pub const TOPICS_MAX: u32 = 256;
 /// Partitions of one topic; Kafka has no bound, the picture has.
 pub const PARTITIONS_MAX: u32 = 4_096;
+/// Replicas of all partitions of all topics. Every broker's metadata and every checkpoint grows with them.
+pub const REPLICAS_MAX: u64 = 32_768;
 /// Producer instances of a run, closed ones included.
 pub const PRODUCERS_MAX: u32 = 256;
 /// Consumer instances of a run, closed ones included.
@@ -18,10 +20,14 @@ pub const KEYS_MAX: u64 = 1_000_000;
 pub const BURST_MAX: u32 = 100_000;
 /// Bursts in a second: simulated time counts microseconds.
 pub const RATE_MAX: u32 = 1_000_000;
+/// Records that all workloads together send in one second: simulating that second takes several.
+pub const RECORDS_PER_SECOND_MAX: u64 = 2_000_000;
 /// Records that a partition may hold at time 0.
 pub const PRELOAD_RECORDS_MAX: u64 = 1_000_000_000_000;
 /// Batches that a partition may hold at time 0: each is an entry in memory.
 pub const PRELOAD_BATCHES_MAX: u64 = 1_000_000;
+/// Batches that all replicas together may hold at time 0.
+pub const PRELOAD_BATCHES_TOTAL_MAX: u64 = 4_000_000;
 /// Elections in one round of the controller's timers, as `MAX_ELECTIONS_PER_IMBALANCE`.
 pub const ELECTIONS_MAX: usize = 1_000;
 /// Commands on one branch: a link holds them all.
@@ -32,10 +38,14 @@ pub const BRANCHES_MAX: usize = 32;
 pub const KEY_BYTES_MAX: usize = 1_048_576;
 /// Bytes of a value that are kept as text for showing.
 pub const VALUE_TEXT_BYTES_MAX: usize = 1_024;
-/// Entries of the event queue: a scenario that needs more is refused by a panic of ours.
+/// Entries of the event queue that the tests tolerate: in their runs, more can only be a leak of timers.
 pub const QUEUE_MAX: usize = 4_000_000;
-/// Entries at one time: more is a loop of ours, which a panic tells of before a page stands still for long.
+/// Entries at one instant. Whatever further entries cause takes time.
 pub const ENTRIES_AT_ONCE_MAX: u64 = 4_000_000;
+/// Entries that cause one another at one instant. Each further link of such a chain takes time.
+pub const CHAIN_MAX: u32 = 20_000;
+/// Entries without an event that one step of a timeline looks through.
+pub const SILENT_ENTRIES_MAX: u32 = 50_000;
 /// Joins of a consumer that fail at one time before it pauses: more is a loop where the network has no delay.
 pub const JOINS_AT_ONCE_MAX: u32 = 8;
 /// Entries between two checkpoints: a seek repeats at most this many.

@@ -8,3 +8,4 @@ pub mod outbox;
 mod processed;
 pub mod queue;
 pub mod rng;
+pub mod transport;

@@ -7,6 +7,7 @@ use protocol::command::{Outcome, PartitionOutcome, RecordMetadata, Status, Surfa
 use protocol::error::KafkaError;
 use protocol::event::{Api, BatchView, Event, EventKind, MessageView};
 use protocol::ids::{Moment, Name, NodeId, Target};
+use protocol::limits::CHAIN_MAX;
 use protocol::message::{Payload, ProducerIdentity};
 use protocol::record::Record;
 use protocol::time::{Duration, Time};
@@ -15,7 +16,14 @@ use crate::digest::Digest;
 use crate::links::Links;
 use crate::processed::Processed;
 use crate::queue::{Body, Queue, Timer};
+use crate::transport::Transport;
 use protocol::ids::TopicPartition;
+
+/// What each link of a chain takes beyond [`CHAIN_MAX`].
+///
+/// Simplified: nodes work in no time, but an exchange that has repeated 20,000 times at one instant takes 1 ms for
+/// each further step. In Kafka every step takes some time.
+const CHAIN_PAUSE: Duration = Duration::from_millis(1);
 
 /// The queue, the network and the counters of a run. Nodes reach it only through an [`Outbox`].
 #[derive(Clone, Debug, Default)]
@@ -26,8 +34,11 @@ pub struct Runtime {
     pub messages: u64,
     /// The index of the event that led to the entry or command being handled.
     pub cause: Option<u64>,
+    /// The [`chain`](crate::queue::Entry::chain) of the entry being handled.
+    pub chain: u32,
     pub delay: Duration,
     pub links: Links,
+    pub transport: Transport,
     /// Broker ids in the order of the plan.
     pub brokers: Vec<u32>,
     /// The next producer id.
@@ -156,11 +167,7 @@ impl Outbox<'_> {
     pub fn send(&mut self, outgoing: OutgoingMessage) -> u64 {
         let id = self.runtime.messages;
         self.runtime.messages += 1;
-        let leaves = self.now().max(outgoing.held_until);
-        // What a broker sends to itself takes no time.
-        let is_far = outgoing.from != outgoing.to;
-        let delay = if is_far { self.runtime.delay } else { Duration::ZERO };
-        let arrives = leaves + delay + self.runtime.links.delay(&outgoing.from, &outgoing.to);
+        let (arrives, chain) = self.arrival(&outgoing);
         let view = Rc::new(MessageView {
             id,
             api: outgoing.api,
@@ -178,8 +185,47 @@ impl Outbox<'_> {
         });
         let sent = view.is_notable.then(|| self.emit(EventKind::MessageSent { message: Rc::clone(&view) }));
         let body = Body::Message(view, Rc::new(outgoing.payload));
-        self.runtime.queue.push_caused(arrives, outgoing.target, body, sent.or(self.cause));
+        self.runtime.queue.push_chained(arrives, outgoing.target, body, sent.or(self.cause), chain);
         id
+    }
+
+    /// When a message arrives, and its place in a chain.
+    fn arrival(&mut self, OutgoingMessage { from, to, held_until, .. }: &OutgoingMessage) -> (Time, u32) {
+        let now = self.now();
+        let mut due = now.max(*held_until);
+        let mut extra = Duration::ZERO;
+        // What a broker sends to itself does not cross the network.
+        if from != to {
+            let latency = Duration(self.runtime.delay.0.saturating_add(self.runtime.links.delay(from, to).0));
+            due = due + latency;
+            // The first entry gives the brokers the scenario's initial state, which they must all have at once.
+            if self.moment.sequence > 1 {
+                extra = self.runtime.transport.extra_delay(latency);
+            }
+        }
+        let (time, chain) = self.schedule(due + extra);
+        let arrives = self.runtime.transport.in_order(from, to, time, now);
+        // A message that is held back has not entered its connection yet.
+        if arrives > due && *held_until <= now {
+            self.runtime.transport.block(from, to, arrives);
+        }
+        (arrives, chain)
+    }
+
+    /// When an entry that is wanted at `time` is due, and its place in a chain. Every message and timer of a node
+    /// passes here, so no node can keep time from passing.
+    #[inline]
+    fn schedule(&self, time: Time) -> (Time, u32) {
+        match self.runtime.chain {
+            _ if time > self.now() => (time, 0),
+            CHAIN_MAX.. => (self.now() + CHAIN_PAUSE, CHAIN_MAX),
+            chain => (self.now(), chain + 1),
+        }
+    }
+
+    /// Starts a new chain. Only for work that is known to be finite at each instant, such as a workload's records.
+    pub fn restart_chain(&mut self) {
+        self.runtime.chain = 0;
     }
 
     /// A request reached a broker whose process does not know the connection: the sender learns that it is
@@ -231,7 +277,8 @@ impl Outbox<'_> {
 
     /// Sets a timer for a node.
     pub fn wake(&mut self, target: Target, time: Time, timer: Timer) {
-        self.runtime.queue.push_caused(time.max(self.now()), target, Body::Timer(timer), self.cause);
+        let (time, chain) = self.schedule(time);
+        self.runtime.queue.push_chained(time, target, Body::Timer(timer), self.cause, chain);
     }
 
     /// A call of a client threw.

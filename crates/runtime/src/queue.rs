@@ -8,7 +8,6 @@ use std::rc::Rc;
 
 use protocol::event::MessageView;
 use protocol::ids::Target;
-use protocol::limits::QUEUE_MAX;
 use protocol::message::Payload;
 use protocol::time::Time;
 
@@ -171,6 +170,8 @@ pub struct Entry {
     pub incarnation: u32,
     /// The index of the event that led to it.
     pub cause: Option<u64>,
+    /// How many entries in a row led to it without waiting for anything.
+    pub chain: u32,
     pub body: Body,
 }
 
@@ -232,11 +233,15 @@ impl Queue {
 
     /// Adds an entry that the event with the index `cause` led to.
     pub fn push_caused(&mut self, time: Time, target: Target, body: Body, cause: Option<u64>) {
-        assert!(self.len() < QUEUE_MAX, "the event queue holds {QUEUE_MAX} entries at most");
+        self.push_chained(time, target, body, cause, 0);
+    }
+
+    /// The same for a link of a chain.
+    pub(crate) fn push_chained(&mut self, time: Time, target: Target, body: Body, cause: Option<u64>, chain: u32) {
         let order = self.next_order;
         self.next_order += 1;
         let incarnation = self.incarnation(target);
-        let entry = Entry { time, order, target, incarnation, cause, body };
+        let entry = Entry { time, order, target, incarnation, cause, chain, body };
         let later = match self.peek() {
             Some(first) if *first < entry => Some(entry),
             _ => self.front.replace(entry),

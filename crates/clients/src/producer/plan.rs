@@ -17,7 +17,7 @@ use protocol::time::Duration;
 use super::settings::Settings;
 
 pub use workload::WorkloadPlan;
-pub use workload::{KeySource, Pace, encode_key, shown};
+pub use workload::{KeySource, Pace, check_total_rate, encode_key, shown};
 
 /// A validated producer.
 #[derive(Clone, Debug)]

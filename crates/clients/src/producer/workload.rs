@@ -109,7 +109,7 @@ fn key(source: &KeySource, index: u64) -> Option<(Rc<[u8]>, Name)> {
         KeySource::None => None,
         KeySource::List(keys) => Some(keys[index as usize].clone()),
         KeySource::Pattern { prefix, first, encoding, .. } => {
-            let text = format!("{prefix}{}", first + index);
+            let text = format!("{prefix}{}", first.saturating_add(index));
             let bytes = encoding.encode(&text).unwrap_or_else(|_| text.clone().into_bytes());
             Some((bytes.into(), text.into()))
         }
@@ -137,6 +137,18 @@ impl Producer {
         self.workload = plan.map(begun).map(Box::new);
         if let Some(start) = start {
             self.arm_workload(start, outbox);
+        }
+    }
+
+    /// The most records that its workload will still send in one second.
+    pub fn records_per_second(&self) -> u64 {
+        match &self.workload {
+            Some(workload) if workload.is_over() => 0,
+            Some(workload) => workload.plan.records_per_second(),
+            None if self.workload_generation == 0 => {
+                self.plan.workload.as_ref().map_or(0, |planned| planned.records_per_second())
+            }
+            None => 0,
         }
     }
 
@@ -215,6 +227,8 @@ impl Producer {
         };
         workload.due = from + pause;
         let next = workload.due.max(outbox.now());
+        // Catching up with the timetable comes to an end by itself.
+        outbox.restart_chain();
         self.arm_workload(next, outbox);
     }
 

@@ -90,8 +90,10 @@ pub fn brokers(cluster: &Cluster) -> Result<Vec<BrokerPlan>, InputError> {
 
 /// Checks what every `server.properties` would hold.
 pub(super) fn static_configs(cluster: &Cluster) -> Result<StaticConfigs, InputError> {
-    check(&cluster.configs, "cluster.configs")?;
-    let mut fixed = StaticConfigs { cluster: shared_configs(&cluster.configs), ..StaticConfigs::default() };
+    let mut of_brokers = cluster.configs.clone();
+    of_brokers.retain(|name, _| !crate::network::is_config(name));
+    check(&of_brokers, "cluster.configs")?;
+    let mut fixed = StaticConfigs { cluster: shared_configs(&of_brokers), ..StaticConfigs::default() };
     let list = match &cluster.brokers {
         Brokers::List(list) => list.as_slice(),
         Brokers::Count(_) => &[],

@@ -52,7 +52,7 @@ impl Simulation {
     }
 
     fn apply(&mut self, number: u64, command: &Command, act: Act, trace: &mut Vec<Event>) {
-        self.runtime.cause = None;
+        (self.runtime.cause, self.runtime.chain) = (None, 0);
         let mut outbox = self.runtime.open(self.moment, trace);
         outbox.emit_cause(EventKind::CommandApplied { number, command: Rc::new(command.clone()) });
         outbox.keep_cause();

@@ -121,7 +121,9 @@ impl Simulation {
             | Command::SetWorkload { .. }
             | Command::Purge { .. }
             | Command::Poll { .. }
-            | Command::Disconnect { .. } => self.unless_owned(self.resolve_producer(number, command)?),
+            | Command::Disconnect { .. } => {
+                self.unless_too_fast(self.unless_owned(self.resolve_producer(number, command)?)?)
+            }
             Command::Freeze { .. } | Command::Thaw { .. } | Command::Crash { .. } => self.resolve_client(command),
             Command::Consumer(spec) => self.resolve_consumer(spec),
             Command::Subscribe { .. }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use partitioner::encoding::Encoding;
 use protocol::error::InputError;
 use protocol::ids::Name;
-use protocol::limits::{BURST_MAX, KEY_BYTES_MAX, KEYS_MAX, RATE_MAX, VALUE_TEXT_BYTES_MAX};
+use protocol::limits::{BURST_MAX, KEY_BYTES_MAX, KEYS_MAX, RATE_MAX, RECORDS_PER_SECOND_MAX, VALUE_TEXT_BYTES_MAX};
 use protocol::spec::{WhenFull, Workload};
 use protocol::time::Duration;
 
@@ -174,11 +174,32 @@ impl WorkloadPlan {
             .hint("Give the producer a transactional.id."))
     }
 
+    /// The most records that it sends in one second.
+    pub fn records_per_second(&self) -> u64 {
+        let bursts = match self.pace {
+            Pace::Every(every) => 1_000_000_u64.div_ceil(every.0),
+            Pace::Rate(rate) => u64::from(rate),
+        };
+        (bursts * u64::from(self.burst)).min(self.count.unwrap_or(u64::MAX))
+    }
+
     /// When the last record is sent, if there is a last one.
     pub fn ends_after(&self) -> Option<Duration> {
         let bursts = self.count?.div_ceil(u64::from(self.burst));
         Some(Duration(self.start.0.saturating_add(self.pace.after(bursts.saturating_sub(1)).0)))
     }
+}
+
+/// Refuses the workload at `path` if it brings all workloads together to too many records a second.
+pub fn check_total_rate(records_per_second: u64, path: &str) -> Result<(), InputError> {
+    if records_per_second <= RECORDS_PER_SECOND_MAX {
+        return Ok(());
+    }
+    let text = format!(
+        "With this workload the producers send {records_per_second} records a second. The simulator supports \
+         {RECORDS_PER_SECOND_MAX} in total."
+    );
+    Err(InputError::new("scenario.workload", text).at(path).hint("Lower the rate or the burst, or set a count."))
 }
 
 fn keys(workload: &Workload, path: &str) -> Result<KeySource, InputError> {

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::snapshot::ProducerState;
-use protocol::time::Time;
+use protocol::time::{Duration, Time};
 use protocol::transaction::ClientState;
 use runtime::outbox::Outbox;
 
@@ -16,6 +16,9 @@ use super::Transactions;
 use crate::producer::Producer;
 use crate::producer::calls::Calling;
 use crate::producer::idempotence::Idempotence;
+
+/// How long the application waits before it handles a second exception at the same instant.
+const ERROR_PAUSE: Duration = Duration::from_millis(100);
 
 /// What the application does next.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -38,6 +41,10 @@ pub(crate) struct TransactionLoop {
     left: u32,
     /// When the next burst is due.
     next_burst: Time,
+    /// When a call last threw.
+    failed: Option<Time>,
+    /// The application does nothing before this.
+    not_before: Time,
 }
 
 impl Producer {
@@ -65,6 +72,11 @@ impl Producer {
             let Some(workload) = &mut self.workload else { return };
             let is_over = workload.is_over();
             let own = &mut workload.transactions;
+            if own.not_before > now {
+                let at = own.not_before;
+                workload.wait_for_call(false);
+                return self.arm_workload(at, outbox);
+            }
             let has_more = own.left > 0 && !is_over;
             let calling = match own.step {
                 Step::Init => {
@@ -88,6 +100,7 @@ impl Producer {
                 Step::Send => {
                     own.left -= 1;
                     own.records += 1;
+                    outbox.restart_chain();
                     Calling::Send(workload.next())
                 }
                 Step::Commit => Calling::CommitTransaction,
@@ -132,8 +145,11 @@ impl Producer {
             _ => return false,
         };
         if let Some(workload) = &mut self.workload {
-            workload.transactions.step = step;
-            workload.transactions.records = 0;
+            let own = &mut workload.transactions;
+            (own.step, own.records) = (step, 0);
+            if own.failed.replace(outbox.now()) == Some(outbox.now()) {
+                own.not_before = outbox.now() + ERROR_PAUSE;
+            }
         }
         true
     }
