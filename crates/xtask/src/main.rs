@@ -49,7 +49,8 @@ Usage: cargo xtask COMMAND
   test hosts          Build and open the examples for MkDocs and other hosts. Not part of the full test.
   bench [--frames]    Measure speed against the project's targets (about 8 minutes after building).
                       --frames measures only frame times in the browser.
-  fuzz [--seeds N]    Run random scenarios and faults (2000 seeds by default, about 4 minutes per 1000).
+  fuzz [--seeds N]    Run random commands, scenarios and faults on all cores (2000 seeds by default).
+                      --from SEED starts there, --only KIND runs one kind, --case FILE replays a case.
   conform PATH...     Replay recordings of real brokers and clients and count the matches.
   differential [--sequences N] [--seed N] [--no-shrink]
                       Compare the simulator with a real Kafka on random sequences. Needs Maven and a JDK.
