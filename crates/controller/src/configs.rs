@@ -3,7 +3,7 @@
 //! Follows `ConfigurationControlManager` and `ConfigAdminManager` of Kafka 4.3.1. Which value is in force
 //! is said in `config_view.rs`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use config::definitions::{check_dynamic, check_group, check_topic_change};
@@ -15,7 +15,7 @@ use runtime::outbox::Outbox;
 
 use super::Controller;
 use super::partitions::at;
-use super::refusals::{invalid_config, unknown_partition};
+use super::refusals::{invalid_config, invalid_request, unknown_partition};
 
 const MIN_ISR: &str = "min.insync.replicas";
 
@@ -29,6 +29,13 @@ impl Controller {
         changes: &Changes,
         outbox: &mut Outbox,
     ) -> Result<(), KafkaError> {
+        let names: BTreeSet<&Name> = changes.iter().map(|(name, _)| name).collect();
+        if names.len() < changes.len() && *resource != ConfigResource::Quotas {
+            return Err(invalid_request("Error due to duplicate config keys"));
+        }
+        if let ConfigResource::Topic(topic) = resource {
+            protocol::topic_names::check_name(topic)?;
+        }
         let before = self.settings_of(resource);
         let after = applied(&before, changes);
         match resource {

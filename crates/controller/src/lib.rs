@@ -10,7 +10,7 @@ mod configs;
 mod elections;
 mod isr;
 mod partitions;
-pub(crate) mod placement;
+pub mod placement;
 mod quotas;
 mod reassign;
 mod refusals;

@@ -8,9 +8,12 @@ use runtime::rng::JavaRandom;
 
 /// A broker that may hold replicas. Fenced ones get replicas only when no other is left in their rack.
 #[derive(Clone, Debug)]
-pub(crate) struct UsableBroker {
+pub struct UsableBroker {
+    /// Its `node.id`.
     pub id: u32,
+    /// Its `broker.rack`.
     pub rack: Option<String>,
+    /// A fenced broker is never the preferred leader.
     pub is_fenced: bool,
 }
 
@@ -72,7 +75,7 @@ struct Placer<'a> {
 
 /// Replica lists for `count` new partitions, the preferred leader first.
 /// The error is Kafka's text.
-pub(crate) fn place(
+pub fn place(
     brokers: &[UsableBroker],
     count: u32,
     replication_factor: u32,

@@ -55,11 +55,11 @@ impl Controller {
         outbox: &mut Outbox,
     ) -> Result<(), KafkaError> {
         let before = self.reassigned(partition)?;
+        self.check_replicas(target, None)?;
         let factor = before.replicas.len() - before.removing.len();
         if !allows_factor_change && factor != target.len() {
             return Err(invalid_factor(format!("The replication factor is changed from {factor} to {}", target.len())));
         }
-        self.check_replicas(target, None)?;
         let without = |from: &[u32], other: &[u32]| {
             let mut rest: Vec<u32> = from.iter().copied().filter(|replica| !other.contains(replica)).collect();
             rest.sort_unstable();
@@ -68,6 +68,9 @@ impl Controller {
         let adding = without(target, &before.replicas);
         let removing = without(&before.replicas, target);
         let replicas = [target, &removing].concat();
+        // During a reassignment, an empty list leaves the earlier one in place.
+        let or_earlier = |list: Vec<u32>, earlier: &[u32]| if list.is_empty() { earlier.to_vec() } else { list };
+        let (adding, removing) = (or_earlier(adding, &before.adding), or_earlier(removing, &before.removing));
         if (&adding, &removing, &replicas) == (&before.adding, &before.removing, &before.replicas) {
             return Ok(());
         }

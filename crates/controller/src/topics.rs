@@ -19,9 +19,21 @@ use super::partitions::at;
 use super::placement::{self, UsableBroker};
 use super::refusals::{invalid_assignment, invalid_factor, invalid_partitions, invalid_request, policy, unknown_topic};
 
+/// The name of the KRaft log.
+const METADATA_TOPIC: &str = "__cluster_metadata";
+/// Kafka's limit on the metadata records, and so on the partitions, that one request creates.
+const RECORDS_PER_REQUEST_MAX: u32 = 10_000;
+
 impl Controller {
     /// Creates a topic, or says why not.
     pub fn create_topic(&mut self, topic: &NewTopic, outbox: &mut Outbox) -> Result<(), KafkaError> {
+        if *topic.name == *METADATA_TOPIC {
+            return Err(invalid_request(format!("Creation of internal topic {METADATA_TOPIC} is prohibited.")));
+        }
+        let count = topic.assignment.as_ref().map_or(i64::from(topic.partitions), |lists| lists.len() as i64);
+        if count > i64::from(RECORDS_PER_REQUEST_MAX) {
+            return Err(policy("Excessively large number of partitions per request.".to_string()));
+        }
         topic_names::check_name(&topic.name)?;
         topic_names::check_collision(&topic.name, self.image.topics.keys().map(|name| &**name))?;
         if self.image.topics.contains_key(&topic.name) {
@@ -176,6 +188,10 @@ impl Controller {
             )));
         }
         let after = count as u32;
+        if assignment.is_none() && after - before > RECORDS_PER_REQUEST_MAX {
+            let text = "The server experienced an unexpected error when processing the request.";
+            return Err(KafkaError::new("UNKNOWN_SERVER_ERROR", "UnknownServerException", text));
+        }
         check_count(after)?;
         let added = match assignment {
             Some(lists) if lists.len() as u32 != after - before => {

@@ -150,6 +150,10 @@ fn refuse_names(after: &BTreeMap<Name, Name>, text: &str, is_bad: impl Fn(&str) 
 
 /// `DynamicThreadPool.validateReconfiguration` and `LogCleaner.validateReconfiguration`.
 fn check_threads(name: &str, before: i64, after: i64) -> Result<(), KafkaError> {
+    if name == "log.cleaner.threads" && after == 0 {
+        // The broker divides its dedupe buffer among the threads before it validates their number.
+        return Err(invalid_request("/ by zero".to_string()));
+    }
     let text = if name == "log.cleaner.threads" && after < 1 {
         "Log cleaner threads should be at least 1".to_string()
     } else if name == "log.cleaner.threads" && after < before / 2 {

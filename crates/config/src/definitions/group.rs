@@ -31,7 +31,7 @@ definitions! {
 }
 
 /// Settings with limits at the broker: the setting, its default there, its smallest and its largest value.
-const LIMITED: [(&str, &str, Option<&str>, Option<&str>); 9] = [
+const LIMITED: [(&str, &str, Option<&str>, Option<&str>); 13] = [
     (
         "consumer.heartbeat.interval.ms",
         "group.consumer.heartbeat.interval.ms",
@@ -86,6 +86,30 @@ const LIMITED: [(&str, &str, Option<&str>, Option<&str>); 9] = [
         Some("group.share.min.partition.max.record.locks"),
         Some("group.share.max.partition.max.record.locks"),
     ),
+    (
+        "streams.heartbeat.interval.ms",
+        "group.streams.heartbeat.interval.ms",
+        Some("group.streams.min.heartbeat.interval.ms"),
+        Some("group.streams.max.heartbeat.interval.ms"),
+    ),
+    (
+        "streams.session.timeout.ms",
+        "group.streams.session.timeout.ms",
+        Some("group.streams.min.session.timeout.ms"),
+        Some("group.streams.max.session.timeout.ms"),
+    ),
+    (
+        "streams.assignment.interval.ms",
+        "group.streams.assignment.interval.ms",
+        Some("group.streams.min.assignment.interval.ms"),
+        Some("group.streams.max.assignment.interval.ms"),
+    ),
+    (
+        "streams.num.standby.replicas",
+        "group.streams.num.standby.replicas",
+        None,
+        Some("group.streams.max.standby.replicas"),
+    ),
 ];
 
 /// Group settings of Kafka 4.3.1, in name order.
@@ -95,7 +119,6 @@ pub fn group_definitions() -> &'static [Definition] {
 
 /// Checks all settings of a group as they would be after a change; the text of the refusal. `broker` gives a number
 /// that is a setting of the brokers.
-/// Simplified: the configs of a streams group are validated individually, not against each other.
 pub fn check_group(after: &BTreeMap<Name, Name>, broker: impl Fn(&str) -> i64) -> Result<(), String> {
     let find = |name: &str| GROUP.iter().find(|definition| definition.name == name);
     if let Some(unknown) = after.keys().find(|name| find(name).is_none()) {
@@ -119,7 +142,7 @@ pub fn check_group(after: &BTreeMap<Name, Name>, broker: impl Fn(&str) -> i64) -
             return Err(format!("{name} must be less than or equal to {max}"));
         }
     }
-    for [heartbeat, session] in [[LIMITED[0], LIMITED[1]], [LIMITED[3], LIMITED[4]]] {
+    for [heartbeat, session] in [[LIMITED[0], LIMITED[1]], [LIMITED[3], LIMITED[4]], [LIMITED[9], LIMITED[10]]] {
         if value(session.0, session.1) <= value(heartbeat.0, heartbeat.1) {
             return Err(format!("{} must be greater than {}", session.0, heartbeat.0));
         }
@@ -150,6 +173,7 @@ mod tests {
             "group.share.max.delivery.count.limit" => 10,
             "group.share.partition.max.record.locks" => 2_000,
             "group.share.min.partition.max.record.locks" => 100,
+            "group.streams.session.timeout.ms" | "group.streams.max.session.timeout.ms" => 45_000,
             _ => 15_000,
         };
         assert_eq!(check_group(&after, broker), expected.map_err(str::to_string), "{settings:?}");

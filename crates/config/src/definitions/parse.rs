@@ -2,6 +2,8 @@
 //!
 //! Rules that look at several settings are in `together.rs`.
 
+use std::collections::BTreeSet;
+
 use protocol::decimal::Decimal;
 use protocol::time::Duration;
 
@@ -33,7 +35,7 @@ pub fn java(definition: &Definition, given: &str) -> Result<Value, ConfigRefusal
         Kind::Double if Decimal::parse(text).is_some() => Value::Text(text.to_string()),
         Kind::Double => return Err(refuse(definition, given, "Not a number of type DOUBLE")),
         Kind::List if text.is_empty() => Value::List(Vec::new()),
-        Kind::List => Value::List(text.split(',').map(|entry| entry.trim().to_string()).collect()),
+        Kind::List => Value::List(list(definition, text)),
         Kind::String | Kind::Class | Kind::Password => Value::Text(text.to_string()),
     };
     check(definition, &value)?;
@@ -60,8 +62,7 @@ fn check(definition: &Definition, value: &Value) -> Result<(), ConfigRefusal> {
         (Valid::Decimal { min, max }, Value::Text(text)) => check_decimal(definition, text, min, max),
         (Valid::OneOf(allowed), Value::Text(text)) => one_of(definition, text, allowed),
         (Valid::OneOf(allowed), Value::List(entries)) => {
-            entries.iter().try_for_each(|entry| one_of(definition, entry, allowed))?;
-            distinct(definition, entries)
+            entries.iter().try_for_each(|entry| one_of(definition, entry, allowed))
         }
         (Valid::OneOfIgnoringCase(allowed), Value::Text(text)) => {
             if allowed.iter().any(|one| one.eq_ignore_ascii_case(text)) {
@@ -83,6 +84,15 @@ fn check(definition: &Definition, value: &Value) -> Result<(), ConfigRefusal> {
         // Text of GzipCompression.LevelValidator; not recorded.
         (Valid::GzipLevel, Value::Int(level)) if *level != -1 && !(1..=9).contains(level) => {
             Err(refuse(definition, level, "Value must be between 1 and 9 or equal to -1"))
+        }
+        (Valid::OffsetReset, Value::Text(text))
+            if definition.name.starts_with("share.") && (text == "none" || !is_offset_reset(text)) =>
+        {
+            let wanted = format!(
+                "Invalid value `{text}` for configuration {}. The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'.",
+                definition.name
+            );
+            Err(refuse(definition, text, &wanted))
         }
         (Valid::OffsetReset, Value::Text(text)) if !is_offset_reset(text) => {
             let name = definition.name;
@@ -158,16 +168,14 @@ fn one_of(definition: &Definition, text: &str, allowed: &[&str]) -> Result<(), C
     Err(refuse(definition, text, &format!("String must be one of: {}", allowed.join(", "))))
 }
 
-/// Since 4.2 a list may not name an entry twice (KIP-1161); the text is not recorded.
-fn distinct(definition: &Definition, entries: &[String]) -> Result<(), ConfigRefusal> {
-    let is_repeated = (1..entries.len()).any(|end| entries[..end].contains(&entries[end]));
-    if !is_repeated {
-        return Ok(());
-    }
-    Err(plain(definition, format!("Configuration '{}' values must not be duplicated.", definition.name)))
+/// A list with a fixed choice of entries loses its duplicates (KIP-1161).
+fn list(definition: &Definition, text: &str) -> Vec<String> {
+    let mut seen = BTreeSet::new();
+    let is_choice = matches!(definition.valid, Valid::OneOf(_));
+    text.split(',').map(str::trim).filter(|entry| !is_choice || seen.insert(*entry)).map(str::to_string).collect()
 }
 
-/// ThrottledReplicaListValidator; the text is not recorded.
+/// ThrottledReplicaListValidator.
 fn throttled_replicas(definition: &Definition, entries: &[String]) -> Result<(), ConfigRefusal> {
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let is_pair = |entry: &String| {
@@ -180,7 +188,7 @@ fn throttled_replicas(definition: &Definition, entries: &[String]) -> Result<(),
         "{} must be the literal '*' or a list of replicas in the following format: [partitionId]:[brokerId],[partitionId]:[brokerId],...",
         definition.name
     );
-    Err(refuse(definition, entries.join(","), &wanted))
+    Err(refuse(definition, format!("[{}]", entries.join(", ")), &wanted))
 }
 
 fn partitioner_class(definition: &Definition, class: &str) -> Result<(), ConfigRefusal> {

@@ -69,6 +69,8 @@ pub fn check_topic_together(given: &BTreeMap<String, String>) -> Result<(), Conf
     {
         return Err(super::suggest::unknown_topic_config(unknown));
     }
+    let mut given: Vec<_> = given.iter().collect();
+    given.sort_by_key(|(name, _)| super::topic::parse_position(name));
     for (name, text) in given {
         let value = validate_topic(name, text)?;
         if let (Some(entry), Some(number)) = (lag.get_mut(name.as_str()), value.as_int()) {

@@ -42,3 +42,15 @@ definitions! {
     "segment.ms" Long "604800000" min(1) modelled "Age at which the active segment is closed.";
     "unclean.leader.election.enable" Boolean "false" any modelled "Allow out-of-sync replicas to lead, losing data.";
 }
+
+/// Starts of names, in the order in which `LogConfig` defines and parses the configs.
+const PARSE_ORDER: &str = "segment.bytes segment.ms segment.jitter segment.index flush.messages flush.ms retention.bytes \
+                           retention.ms max.message index delete min.compaction max.compaction file min.cleanable cleanup \
+                           unclean min.insync compression.type compression preallocate message.timestamp.type \
+                           message.timestamp.before message leader follower remote.storage local.retention.ms local \
+                           remote internal";
+
+/// Of several invalid values, Kafka reports the one with the lowest position.
+pub(super) fn parse_position(name: &str) -> Option<usize> {
+    PARSE_ORDER.split(' ').position(|start| name.starts_with(start))
+}

@@ -18,6 +18,36 @@ const FAMILIES: [&[&str]; 4] = [
     &["log.retention.ms", "log.retention.minutes", "log.retention.hours"],
 ];
 
+/// Broker configs whose default is an empty value. For the others, an empty default in the table means null.
+const EMPTY_BY_DEFAULT: [&str; 8] = [
+    "authorizer.class.name",
+    "config.providers",
+    "controller.quorum.bootstrap.servers",
+    "cordoned.log.dirs",
+    "kafka.metrics.reporters",
+    "max.connections.per.ip.overrides",
+    "sasl.oauthbearer.expected.audience",
+    "ssl.cipher.suites",
+];
+
+/// Starts of the names of internal broker configs, which are listed only when they are set.
+const INTERNAL: [&str; 14] = [
+    "controller.performance.",
+    "group.consumer.regex.",
+    "group.share.initialize.",
+    "group.share.persister.",
+    "internal.",
+    "log.initial.",
+    "producer.id.expiration.check.",
+    "remote.log.index.file.cache.ttl.",
+    "remote.log.manager.task.retry.",
+    "server.max.",
+    "share.coordinator.cold.",
+    "share.coordinator.state.topic.prune.",
+    "unclean.leader.election.interval.",
+    "unstable.",
+];
+
 impl<'a> ConfigView<'a> {
     /// Every setting of a topic that is public or was given.
     pub fn topic_entries(&self, topic: &'a TopicImage) -> Vec<ConfigEntry> {
@@ -64,6 +94,9 @@ impl<'a> ConfigView<'a> {
             let of_broker = format!("group.{name}");
             if broker_definition(&of_broker).is_some() {
                 synonyms.extend(self.broker_synonyms(&of_broker));
+            } else {
+                let value = Some(definition.default.to_string());
+                synonyms.push(ConfigSynonym { source: ConfigSource::DefaultConfig, name: name.to_string(), value });
             }
             ConfigEntry {
                 name: name.to_string(),
@@ -80,6 +113,8 @@ impl<'a> ConfigView<'a> {
     /// Every setting of this broker that exists or was given.
     pub fn broker_entries(&self) -> Vec<ConfigEntry> {
         let known = definitions::broker_definitions().iter().map(|definition| definition.name);
+        let is_internal = |name: &str| INTERNAL.iter().any(|start| name.starts_with(start));
+        let known = known.filter(|name| !is_internal(name) || self.given(name).next().is_some());
         let own = self.image.broker_configs.get(&self.broker).into_iter().flatten();
         let given = own.chain(&*self.image.broker_defaults).map(|(name, _)| &**name);
         let names: BTreeSet<&str> = BTreeSet::from_iter(known.chain(given));
@@ -105,7 +140,9 @@ impl<'a> ConfigView<'a> {
         let id = ["broker.id", "node.id"].contains(&name).then(|| self.broker.to_string());
         ConfigEntry {
             name: name.to_string(),
-            value: id.or_else(|| text(definition, value)).filter(|_| !is_sensitive),
+            value: id
+                .or_else(|| text(definition, value))
+                .filter(|value| !is_sensitive && !(value.is_empty() && synonyms.is_empty())),
             source: source_of(&synonyms),
             is_sensitive,
             is_read_only: !definitions::is_dynamic(name),
@@ -123,9 +160,12 @@ impl<'a> ConfigView<'a> {
             for (source, value) in self.given(synonym) {
                 synonyms.push((source, *synonym, value.to_string()));
             }
-            let default = default_of(broker_definition(synonym));
-            if !default.is_empty() {
-                synonyms.push((ConfigSource::DefaultConfig, *synonym, default.to_string()));
+            let definition = broker_definition(synonym);
+            let default = text(definition, default_of(definition)).unwrap_or_default();
+            // The replication throttles exist only as dynamic configs, and no default is listed for them.
+            let is_dynamic_only = definitions::dynamic_only_definitions().iter().any(|known| known.name == *synonym);
+            if (!default.is_empty() || EMPTY_BY_DEFAULT.contains(synonym)) && !is_dynamic_only {
+                synonyms.push((ConfigSource::DefaultConfig, *synonym, default));
             }
         }
         synonyms.sort_by_key(|(source, ..)| *source);
