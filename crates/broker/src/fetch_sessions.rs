@@ -231,6 +231,22 @@ impl FetchSessions {
 
     /// Responds to parked fetches of followers that data has come for.
     pub fn serve_followers(&mut self, replicas: &Replicas, uplink: &mut Throttle, cx: &Context, outbox: &mut Outbox) {
+        self.serve_changed(|| Occasion::Data, replicas, uplink, cx, outbox);
+    }
+
+    /// The same for any change, such as a new log start offset, as if the fetches had expired.
+    pub fn flush_followers(&mut self, replicas: &Replicas, uplink: &mut Throttle, cx: &Context, outbox: &mut Outbox) {
+        self.serve_changed(|| Occasion::Expired, replicas, uplink, cx, outbox);
+    }
+
+    fn serve_changed(
+        &mut self,
+        occasion: fn() -> Occasion,
+        replicas: &Replicas,
+        uplink: &mut Throttle,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
         let has_changes = |(_, session): &(&u32, &Session)| session.parked.is_some() && !session.changed.is_empty();
         let mut after = None;
         // One after the other, because answering changes the sessions.
@@ -240,7 +256,7 @@ impl FetchSessions {
             .find(|(id, session)| has_changes(&(id, session)))
             .map(|(id, _)| *id)
         {
-            self.serve(follower, Occasion::Data, replicas, uplink, cx, outbox);
+            self.serve(follower, occasion(), replicas, uplink, cx, outbox);
             after = Some(follower);
         }
     }

@@ -26,8 +26,8 @@ impl ReplicaManager {
     }
 
     /// DeleteRecords.
-    /// Simplified: DeleteRecords returns once the leader's log start offset has moved. Kafka also waits for the
-    /// followers.
+    /// Simplified: DeleteRecords returns once the leader has moved its log start offset and sent it to the followers.
+    /// Kafka waits until they have fetched it.
     pub fn delete_records(
         &mut self,
         message: &MessageView,
@@ -72,6 +72,8 @@ impl ReplicaManager {
             log.advance_log_start(offset);
             log_start_moved(partition, offset, &self.replicas, &mut self.sessions, cx, outbox);
             self.log_manager.log_changed(partition, &mut self.replicas, cx, outbox);
+            // A follower that became the leader without the new offset would bring the records back.
+            self.sessions.flush_followers(&self.replicas, &mut self.uplink, cx, outbox);
         }
         Ok(self.replicas.get(partition).map_or(0, |replica| replica.log.log_start_offset))
     }
