@@ -11,10 +11,12 @@ mod tests;
 
 use engine::config_view::{ConfigEntry, ConfigSource, ConfigsOf};
 use engine::snapshot::Snapshot;
+use engine::topic_names::check_name;
 use engine::{Command, Observer, Timeline};
 
 use crate::client::{SHORT_TIMEOUT, live_brokers, read, send};
 use crate::exception::Exception;
+use crate::java_order::in_listing_order;
 use crate::stop::Stop;
 use crate::{Input, Printed};
 pub(crate) use arguments::OPTIONS;
@@ -39,6 +41,7 @@ pub(crate) fn run<O: Observer>(timeline: &mut Timeline<O>, words: &[String], inp
 fn told(exception: &Exception, words: &[String]) -> String {
     let is_argument = exception.class.ends_with(".IllegalArgumentException")
         || exception.class.ends_with(".InvalidConfigurationException")
+        || exception.class.ends_with(".InvalidTopicException")
         || exception.class.starts_with("joptsimple.");
     if is_argument {
         return format!("{}\n", exception.text());
@@ -53,29 +56,24 @@ fn describe<O: Observer>(
     printed: &mut Printed,
 ) -> Result<(), Stop> {
     let snapshot = read(timeline, "describeConfigs", SHORT_TIMEOUT).map_err(|error| Stop::Failed(error.in_future()))?;
-    let resources = match (arguments.names.first(), kind) {
-        (Some(name), kind) => vec![resource(kind, name)?],
-        (None, Kind::Topic) => snapshot.topics.iter().map(|topic| ConfigsOf::Topic(topic.name.to_string())).collect(),
-        (None, Kind::Broker) => {
-            live_brokers(&snapshot).into_iter().map(ConfigsOf::Broker).chain([ConfigsOf::Brokers]).collect()
-        }
-        (None, Kind::Group) => groups(timeline, &snapshot).into_iter().map(ConfigsOf::Group).collect(),
-    };
-    for resource in resources {
-        if let Some(text) = missing(timeline, &snapshot, &resource) {
-            if arguments.shows_all {
-                return Err(missing_altogether(timeline, &resource));
-            }
-            printed.stdout.push_str(&text);
+    let names = match (arguments.names.first(), kind) {
+        (Some(name), _) if !arguments.shows_all && !exists(timeline, &snapshot, kind, name)? => {
+            printed.out(&format!("The {} '{name}' doesn't exist and doesn't have dynamic config.\n", kind.name()));
             return Ok(());
         }
+        (Some(name), _) => vec![name.clone()],
+        (None, Kind::Topic) => in_listing_order(&snapshot.topics).iter().map(|topic| topic.name.to_string()).collect(),
+        (None, Kind::Broker) => live_brokers(&snapshot).iter().map(u32::to_string).chain([String::new()]).collect(),
+        (None, Kind::Group) => groups(timeline, &snapshot),
+    };
+    for name in names {
         let scope = if arguments.shows_all { "All" } else { "Dynamic" };
-        printed.stdout.push_str(&match &resource {
-            ConfigsOf::Topic(name) => format!("{scope} configs for topic {name} are:\n"),
-            ConfigsOf::Broker(id) => format!("{scope} configs for broker {id} are:\n"),
-            ConfigsOf::Brokers => "Default configs for brokers in the cluster are:\n".to_string(),
-            ConfigsOf::Group(id) => format!("{scope} configs for group {id} are:\n"),
+        printed.out(&match name.as_str() {
+            "" => format!("Default configs for {}s in the cluster are:\n", kind.name()),
+            name => format!("{scope} configs for {} {name} are:\n", kind.name()),
         });
+        let resource = resource(kind, &name);
+        check_describable(timeline, &snapshot, &resource)?;
         let own = match &resource {
             ConfigsOf::Topic(_) => ConfigSource::DynamicTopicConfig,
             ConfigsOf::Broker(_) => ConfigSource::DynamicBrokerConfig,
@@ -109,14 +107,14 @@ fn line(entry: &ConfigEntry) -> String {
     )
 }
 
-fn resource(kind: Kind, name: &str) -> Result<ConfigsOf, Stop> {
-    Ok(match kind {
+fn resource(kind: Kind, name: &str) -> ConfigsOf {
+    match kind {
         Kind::Topic => ConfigsOf::Topic(name.to_string()),
         Kind::Group => ConfigsOf::Group(name.to_string()),
         Kind::Broker if name.is_empty() => ConfigsOf::Brokers,
         // Numbers below 0 name no broker; the largest number stands for them.
         Kind::Broker => ConfigsOf::Broker(name.parse().unwrap_or(u32::MAX)),
-    })
+    }
 }
 
 /// Groups that are there, or have settings.
@@ -128,27 +126,40 @@ fn groups<O: Observer>(timeline: &Timeline<O>, snapshot: &Snapshot) -> Vec<Strin
     ids
 }
 
-/// The tool's line for something that does not exist; with it the tool ends well.
-fn missing<O: Observer>(timeline: &Timeline<O>, snapshot: &Snapshot, resource: &ConfigsOf) -> Option<String> {
-    let (kind, name) = match resource {
-        ConfigsOf::Topic(name) if !snapshot.topics.iter().any(|topic| *topic.name == **name) => ("topic", name.clone()),
-        ConfigsOf::Broker(id) if !live_brokers(snapshot).contains(id) => ("broker", id.to_string()),
-        ConfigsOf::Group(id) if !groups(timeline, snapshot).contains(id) => ("group", id.clone()),
-        _ => return None,
-    };
-    Some(format!("The {kind} '{name}' doesn't exist and doesn't have dynamic config.\n"))
+/// What the tool checks first, unless `--all` is given.
+fn exists<O: Observer>(timeline: &Timeline<O>, snapshot: &Snapshot, kind: Kind, name: &str) -> Result<bool, Stop> {
+    Ok(match kind {
+        Kind::Topic => {
+            check_name(name).map_err(|error| Exception::of_kafka(&error))?;
+            snapshot.topics.iter().any(|topic| *topic.name == *name)
+        }
+        Kind::Broker => name.is_empty() || live_brokers(snapshot).iter().any(|id| id.to_string() == name),
+        Kind::Group => groups(timeline, snapshot).iter().any(|id| id == name),
+    })
 }
 
-/// With `--all` the tool asks without looking first.
-fn missing_altogether<O: Observer>(timeline: &mut Timeline<O>, resource: &ConfigsOf) -> Stop {
-    if let ConfigsOf::Topic(_) = resource {
-        let text = "This server does not host this topic-partition.";
-        let class = "org.apache.kafka.common.errors.UnknownTopicOrPartitionException";
-        return Stop::Failed(Exception::new(class, text).in_future());
+/// The errors of DescribeConfigs. Any group can be described, whether it exists or not.
+fn check_describable<O: Observer>(
+    timeline: &mut Timeline<O>,
+    snapshot: &Snapshot,
+    resource: &ConfigsOf,
+) -> Result<(), Exception> {
+    match resource {
+        ConfigsOf::Topic(name) if !snapshot.topics.iter().any(|topic| *topic.name == **name) => {
+            let invalid = check_name(name).err().map(|error| Exception::of_kafka(&error));
+            let unknown = Exception::new("org.apache.kafka.common.errors.UnknownTopicOrPartitionException", "");
+            Err(match invalid {
+                Some(invalid) if !name.is_empty() => invalid,
+                invalid => invalid.unwrap_or(unknown).in_future(),
+            })
+        }
+        ConfigsOf::Broker(id) if !live_brokers(snapshot).contains(id) => {
+            let deadline = timeline.now() + SHORT_TIMEOUT;
+            timeline.advance_to(deadline);
+            Err(Exception::timeout("describeConfigs").in_future())
+        }
+        _ => Ok(()),
     }
-    let deadline = timeline.now() + SHORT_TIMEOUT;
-    timeline.advance_to(deadline);
-    Stop::Failed(Exception::timeout("describeConfigs").in_future())
 }
 
 fn alter<O: Observer>(
@@ -158,7 +169,7 @@ fn alter<O: Observer>(
     printed: &mut Printed,
 ) -> Result<(), Stop> {
     let name = arguments.names.first().map_or("", String::as_str);
-    let resource = resource(kind, name)?;
+    let resource = resource(kind, name);
     let snapshot =
         read(timeline, "incrementalAlterConfigs", SHORT_TIMEOUT).map_err(|error| Stop::Failed(error.in_future()))?;
     // The request for a broker goes to that broker.
@@ -169,7 +180,11 @@ fn alter<O: Observer>(
         timeline.advance_to(deadline);
         return Err(Stop::Failed(Exception::timeout("incrementalAlterConfigs").in_future()));
     }
-    let (set, delete) = (arguments.set.clone(), arguments.delete.clone());
+    let (set, mut delete) = (arguments.set.clone(), arguments.delete.clone());
+    // Kafka accepts a request without changes. A command needs one, and deleting a name that nothing has is none.
+    if set.is_empty() && delete.is_empty() {
+        delete.push(String::new());
+    }
     let command = match &resource {
         ConfigsOf::Topic(name) => Command::AlterConfigs { topic: Some(name.clone()), broker: None, set, delete },
         ConfigsOf::Broker(id) => Command::AlterConfigs { topic: None, broker: Some(*id), set, delete },

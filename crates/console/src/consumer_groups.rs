@@ -23,7 +23,7 @@ use crate::exception::Exception;
 use crate::stop::Stop;
 use crate::{Input, Printed};
 use arguments::Arguments;
-pub(crate) use arguments::{OPTIONS, available, parser_error};
+pub(crate) use arguments::{OPTIONS, available};
 pub(crate) use members::shown;
 pub(crate) use reset::{Logs, alter, hash, print_plans};
 pub(crate) use service::{Service, group};

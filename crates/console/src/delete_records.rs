@@ -3,18 +3,17 @@
 //! Follows `DeleteRecordsCommand` of 4.3.1. A partition that fails gets a line of its own, and the tool still exits
 //! with 0.
 
-use std::collections::BTreeMap;
-
 use engine::command::{Outcome, PartitionName};
+use engine::topic_names::check_name;
 use engine::{Command, Observer, Status, Timeline};
-use serde_json::Value;
 
 use crate::client::{API_TIMEOUT, act};
+use crate::describe::partition_name;
 use crate::exception::Exception;
-use crate::java_order::{hash_order, partition_hash};
+use crate::java_order::{duplicates, hash_order, partition_hash};
 use crate::options::{OptionSpec, Options, option};
-use crate::stop::{Stop, help_or_version};
-use crate::{Input, Printed};
+use crate::stop::{Stop, help_or_version, rejected};
+use crate::{Input, Printed, json};
 
 const PURPOSE: &str = "This tool helps to delete records of the given partitions down to the specified offset.";
 /// Entries of one file: each becomes a command, and a share link holds them all.
@@ -45,20 +44,14 @@ pub(crate) fn run<O: Observer>(timeline: &mut Timeline<O>, words: &[String], inp
 
 /// The partitions and their new log start offsets, in the order in which the tool prints them.
 fn read(words: &[String], input: &Input) -> Result<Vec<(PartitionName, i64)>, Stop> {
-    let parse = |text| Stop::Failed(Exception::of_options("OptionException", text));
-    let options = Options::read(OPTIONS, words).map_err(parse)?;
+    let options = Options::read(OPTIONS, words).map_err(rejected)?;
     help_or_version(words, |name| options.has(name), PURPOSE)?;
     options.require(&["bootstrap-server", "offset-json-file"]).map_err(Stop::Usage)?;
-    let file = options.text("offset-json-file").map_err(parse)?.unwrap_or_default();
-    let json = input.json(file).map_err(|cause| {
-        let exception = Exception::new("java.io.IOException", format!("Unable to read file {file}"));
-        Stop::Failed(Exception { cause: Some(Box::new(cause)), ..exception })
-    })?;
-    let offsets = entries(json)?;
-    let mut counts: BTreeMap<PartitionName, u32> = BTreeMap::new();
-    offsets.iter().for_each(|(partition, _)| *counts.entry(partition.clone()).or_default() += 1);
-    let repeated = counts.into_iter().filter(|(_, count)| *count > 1).map(|(partition, _)| partition).collect();
-    let repeated: Vec<String> = hash_order(repeated, partition_hash).iter().map(shown).collect();
+    options.text("bootstrap-server").map_err(rejected)?;
+    let file = options.text("offset-json-file").map_err(rejected)?.unwrap_or_default();
+    let offsets = entries(input.json(file)?)?;
+    let partitions: Vec<PartitionName> = offsets.iter().map(|(partition, _)| partition.clone()).collect();
+    let repeated: Vec<String> = duplicates(&partitions, partition_hash).iter().map(partition_name).collect();
     if !repeated.is_empty() {
         let text = format!("Offset json file contains duplicate topic partitions: {}", repeated.join(","));
         return Err(Stop::of_tools("AdminCommandFailedException", text));
@@ -66,26 +59,17 @@ fn read(words: &[String], input: &Input) -> Result<Vec<(PartitionName, i64)>, St
     Ok(hash_order(offsets, |(partition, _)| partition_hash(partition)))
 }
 
-fn entries(json: &str) -> Result<Vec<(PartitionName, i64)>, Stop> {
-    let invalid = |text: String| Stop::of_tools("AdminOperationException", text);
-    let root: Value = serde_json::from_str(json).map_err(|_| invalid("The input string is not a valid JSON".into()))?;
-    if let Some(version) = root.get("version").filter(|version| **version != 1) {
-        return Err(invalid(format!("Not supported version field value {version}")));
-    }
-    let listed = root.get("partitions").ok_or_else(|| invalid("Missing partitions field".into()))?;
-    let listed = listed.as_array().ok_or_else(|| invalid(format!("Expected JSON array, received {listed}")))?;
+fn entries(text: &str) -> Result<Vec<(PartitionName, i64)>, Stop> {
+    let root = json::parse_tersely(text)?;
+    json::check_version(&root)?;
+    let missing = || Stop::of_tools("AdminOperationException", "Missing partitions field");
+    let listed = json::entries(json::optional(&root, "partitions")?.ok_or_else(missing)?)?;
     if listed.len() > PARTITIONS_MAX {
         return Err(Stop::Terse(format!(
             "This console deletes records of at most {PARTITIONS_MAX} partitions at once."
         )));
     }
-    let entry = |entry: &Value| {
-        let topic = entry.get("topic")?.as_str()?.to_string();
-        let partition = i32::try_from(entry.get("partition")?.as_u64()?).ok()?.unsigned_abs();
-        Some((PartitionName { topic, partition }, entry.get("offset")?.as_i64()?))
-    };
-    let malformed = |it: &Value| invalid(format!("An entry needs a topic, a partition number and an offset: {it}"));
-    listed.iter().map(|it| entry(it).ok_or_else(|| malformed(it))).collect()
+    listed.iter().map(|entry| Ok((json::partition(entry)?, json::long(json::field(entry, "offset")?)?))).collect()
 }
 
 fn delete<O: Observer>(
@@ -105,6 +89,15 @@ fn delete<O: Observer>(
         });
     }
     for ((partition, _), command) in offsets.iter().zip(commands) {
+        let name = partition_name(partition);
+        if check_name(&partition.topic).is_err() {
+            let text =
+                format!("Failed to fetch metadata for partition {name} due to invalid topic `{}`", partition.topic);
+            printed.out(&format!(
+                "partition: {name}\terror: org.apache.kafka.common.errors.InvalidTopicException: {text}\n"
+            ));
+            continue;
+        }
         let finished = |timeline: &Timeline<O>| timeline.outcome(command?).filter(|it| it.status != Status::Pending);
         while finished(timeline).is_none() {
             if timeline.peek().is_none_or(|next| next.time > deadline) || !timeline.step_entry() {
@@ -112,7 +105,7 @@ fn delete<O: Observer>(
                 break;
             }
         }
-        printed.out(&format!("partition: {}\t{}\n", shown(partition), result(finished(timeline))));
+        printed.out(&format!("partition: {name}\t{}\n", result(finished(timeline))));
     }
     Ok(())
 }
@@ -124,10 +117,6 @@ fn result(outcome: Option<Outcome>) -> String {
         (None, Some(offset)) => format!("low_watermark: {offset}"),
         (None, None) => format!("error: {}", Exception::timeout("deleteRecords").line()),
     }
-}
-
-fn shown(partition: &PartitionName) -> String {
-    format!("{}-{}", partition.topic, partition.partition)
 }
 
 #[cfg(test)]
@@ -183,7 +172,7 @@ mod tests {
             (r#"{"version":1}"#, "Missing partitions field"),
             (r#"{"version":2}"#, "Not supported version field value 2"),
             ("{", "The input string is not a valid JSON"),
-            (r#"{"partitions":[{}]}"#, "An entry needs a topic, a partition number and an offset: {}"),
+            (r#"{"partitions":[{}]}"#, "No such field exists: `topic`"),
             (&twice, "Offset json file contains duplicate topic partitions: dr-0"),
             ("none.json", "Unable to read file none.json"),
         ] {

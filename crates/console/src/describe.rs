@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use engine::command::PartitionName;
 use engine::snapshot::{PartitionSnapshot, TopicSnapshot};
 
 use crate::settings;
@@ -55,6 +56,11 @@ pub fn describe_partition_line(topic: &str, partition: &PartitionSnapshot) -> St
         ids(&partition.elr),
         ids(&partition.last_known_elr)
     )
+}
+
+/// `topic-0`. Kafka's partition numbers are signed, so one that wrapped around is shown as it was typed.
+pub(crate) fn partition_name(name: &PartitionName) -> String {
+    format!("{}-{}", name.topic, name.partition.cast_signed())
 }
 
 /// Broker ids with commas between them.

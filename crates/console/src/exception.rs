@@ -36,7 +36,7 @@ impl Exception {
     /// An error of a producer or consumer with its cause. Their exceptions come from several packages.
     pub(crate) fn of_client(error: &KafkaError) -> Exception {
         let package = match error.exception.as_str() {
-            "KafkaException" => "org.apache.kafka.common",
+            "InvalidRecordException" | "KafkaException" => "org.apache.kafka.common",
             "ConfigException" => "org.apache.kafka.common.config",
             "NoOffsetForPartitionException" | "OffsetOutOfRangeException" | "LogTruncationException" => {
                 "org.apache.kafka.clients.consumer"
@@ -68,6 +68,10 @@ impl Exception {
     /// The same inside an exception that has no text of its own: it repeats its cause.
     pub(crate) fn inside(self, class: &str) -> Exception {
         Exception { cause: Some(Box::new(self.clone())), ..Exception::new(class, self.line()) }
+    }
+
+    pub(crate) fn caused_by(self, cause: Exception) -> Exception {
+        Exception { cause: Some(Box::new(cause)), ..self }
     }
 
     /// The same as a future throws it.

@@ -7,17 +7,18 @@ mod filter;
 #[cfg(test)]
 mod tests;
 
-use engine::snapshot::{PartitionSnapshot, ReplicaSnapshot, Snapshot};
+use engine::snapshot::{PartitionSnapshot, ReplicaSnapshot};
 use engine::{Observer, Timeline};
 
 use crate::Printed;
 use crate::client::{API_TIMEOUT, read};
 use crate::disk::Disk;
 use crate::exception::Exception;
+use crate::java_order::{in_listing_order, in_response_order};
 use crate::options::{OptionSpec, Options, option};
 use crate::pattern::is_internal;
 use crate::place::RUN_START;
-use crate::stop::{Stop, help_or_version};
+use crate::stop::{Stop, help_or_version, rejected};
 use filter::Filter;
 
 const PURPOSE: &str = "An interactive shell for getting topic-partition offsets.";
@@ -71,53 +72,50 @@ fn offsets<O: Observer>(timeline: &mut Timeline<O>, words: &[String], printed: &
     let options = Options::read(OPTIONS, words).map_err(Stop::Terse)?;
     help_or_version(words, |name| options.has(name), PURPOSE)?;
     options.require(&["bootstrap-server"]).map_err(Stop::Usage)?;
-    let multiple = |text| Stop::Failed(Exception::of_options("MultipleArgumentsForOptionException", text));
+    options.text("bootstrap-server").map_err(rejected)?;
     if options.has("topic-partitions") && (options.has("topic") || options.has("partitions")) {
         return Err(Stop::Terse("--topic-partitions cannot be used with --topic or --partitions".to_string()));
     }
-    let spec = spec(options.text("time").map_err(multiple)?.unwrap_or("latest"))?;
-    let filter = match options.text("topic-partitions").map_err(multiple)? {
+    let spec = spec(options.text("time").map_err(rejected)?.unwrap_or("latest"))?;
+    let filter = match options.text("topic-partitions").map_err(rejected)? {
         Some(rules) => Filter::of_rules(rules)?,
         None => Filter::of_topic(
-            options.text("topic").map_err(multiple)?,
-            options.text("partitions").map_err(multiple)?.unwrap_or_default(),
+            options.text("topic").map_err(rejected)?,
+            options.text("partitions").map_err(rejected)?.unwrap_or_default(),
         )?,
     };
     let snapshot = read(timeline, "listTopics", API_TIMEOUT).map_err(|error| Stop::Failed(error.in_future()))?;
-    let mut lines = chosen(&snapshot, &filter, options.has("exclude-internal-topics"))
-        .map(|(topic, partition)| (format!("{topic}-{}", partition.partition), topic, partition))
-        .collect::<Vec<_>>();
-    if lines.is_empty() {
+    let mut topics = in_listing_order(&snapshot.topics);
+    topics.retain(|topic| filter.allows_topic(&topic.name));
+    topics.retain(|topic| !(options.has("exclude-internal-topics") && is_internal(&topic.name)));
+    let mut lines = Vec::new();
+    let mut has_match = false;
+    for topic in in_response_order(topics) {
+        for partition in topic.partitions.iter().filter(|partition| filter.allows(&topic.name, partition.partition)) {
+            has_match = true;
+            let name = format!("{}-{}", topic.name, partition.partition);
+            match offset(&*timeline, &topic.name, partition, spec) {
+                Ok(Some(offset)) => lines.push((name, format!("{}:{}:{offset}\n", topic.name, partition.partition))),
+                Ok(None) => {}
+                Err(error) => printed.err(&format!(
+                    "Skip getting offsets for topic-partition {name} due to error: {}\n",
+                    error.in_future().text()
+                )),
+            }
+        }
+    }
+    if !has_match {
         return Err(Stop::Terse("Could not match any topic-partitions with the specified filters".to_string()));
     }
     // The tool sorts by the text of the partition's name: t-10 comes before t-2.
-    lines.sort_by(|one, other| one.0.cmp(&other.0));
-    for (name, topic, partition) in lines {
-        match offset(&*timeline, topic, partition, spec) {
-            Ok(Some(offset)) => printed.stdout.push_str(&format!("{topic}:{}:{offset}\n", partition.partition)),
-            Ok(None) => {}
-            Err(error) => printed.stderr.push_str(&format!(
-                "Skip getting offsets for topic-partition {name} due to error: {}\n",
-                error.in_future().text()
-            )),
-        }
-    }
+    lines.sort();
+    lines.iter().for_each(|(_, line)| printed.out(line));
     Ok(())
 }
 
-fn chosen<'a>(
-    snapshot: &'a Snapshot,
-    filter: &'a Filter,
-    without_internal: bool,
-) -> impl Iterator<Item = (&'a str, &'a PartitionSnapshot)> {
-    let topics = snapshot.topics.iter().filter(move |topic| !(without_internal && is_internal(&topic.name)));
-    topics
-        .flat_map(|topic| topic.partitions.iter().map(|partition| (&*topic.name, partition)))
-        .filter(|(topic, partition)| filter.allows(topic, partition.partition))
-}
-
 fn spec(text: &str) -> Result<Spec, Stop> {
-    Ok(match text {
+    let number = text.parse::<i64>().map(|number| number.to_string());
+    Ok(match number.as_deref().unwrap_or(text) {
         "latest" | "-1" => Spec::Latest,
         "earliest" | "-2" => Spec::Earliest,
         "max-timestamp" | "-3" => Spec::MaxTimestamp,
@@ -150,10 +148,14 @@ fn offset(disk: &impl Disk, topic: &str, partition: &PartitionSnapshot, spec: Sp
         }
         Spec::EarliestPendingUpload => uploaded_until(disk, leader, topic, partition.partition),
         Spec::MaxTimestamp => {
-            // The first of the records with the largest timestamp.
+            // The first of the records with the largest timestamp, even if it is below the log start offset.
             let newest =
                 stamped(disk, leader, topic, partition).max_by_key(|(time, offset)| (*time, u64::MAX - *offset));
             newest.map(|(_, offset)| offset)
+        }
+        Spec::Timestamp(..0) => {
+            let class = "org.apache.kafka.common.errors.UnsupportedVersionException";
+            return Err(Exception::new(class, "The version of API is not supported."));
         }
         Spec::Timestamp(time) => first_not_older(disk, topic, partition, time),
     })
@@ -162,7 +164,7 @@ fn offset(disk: &impl Disk, topic: &str, partition: &PartitionSnapshot, spec: Sp
 /// The first record of the leader that is not older than a time in Unix milliseconds.
 pub(crate) fn first_not_older(disk: &impl Disk, topic: &str, partition: &PartitionSnapshot, time: i64) -> Option<u64> {
     let not_older = stamped(disk, partition.leader?, topic, partition)
-        .filter(|(stamp, _)| stamp.saturating_add(RUN_START) >= time)
+        .filter(|(stamp, offset)| stamp.saturating_add(RUN_START) >= time && *offset >= partition.log_start_offset)
         .map(|(_, offset)| offset);
     not_older.min()
 }
@@ -175,7 +177,7 @@ fn uploaded_until(disk: &impl Disk, broker: u32, topic: &str, partition: u32) ->
     Some(next.unwrap_or(view.log_end_offset))
 }
 
-/// Timestamps and offsets of everything that a reader may see.
+/// Timestamps and offsets of the records on disk that are below the high watermark.
 /// Simplified: when kafka-get-offsets.sh searches by time, a batch of filler records or one with `LogAppendTime` counts
 /// as a single timestamp at its base offset.
 fn stamped<'a>(
@@ -192,6 +194,5 @@ fn stamped<'a>(
         true => vec![(batch.max_timestamp, batch.base_offset)],
         false => batch.records.iter().map(|(offset, record)| (record.create_time, *offset)).collect(),
     });
-    let visible = partition.log_start_offset..partition.high_watermark;
-    records.filter(move |(_, offset)| visible.contains(offset))
+    records.filter(|(_, offset)| *offset < partition.high_watermark)
 }

@@ -31,7 +31,11 @@ impl Input {
 
     /// The content of a JSON file, or the argument itself if it is JSON.
     pub(crate) fn json<'a>(&'a self, argument: &'a str) -> Result<&'a str, Exception> {
-        if argument.trim_start().starts_with('{') { Ok(argument) } else { self.file(argument) }
+        if argument.trim_start().starts_with('{') {
+            return Ok(argument);
+        }
+        let unreadable = Exception::new("java.io.IOException", format!("Unable to read file {argument}"));
+        self.file(argument).map_err(|cause| unreadable.caused_by(cause))
     }
 
     /// A properties file as pairs, without its secrets.
@@ -63,7 +67,7 @@ mod tests {
         assert_eq!(input.json("/tmp/plan.json"), Ok("{}"));
         assert_eq!(input.json("{\"version\":1}"), Ok("{\"version\":1}"));
         let missing = input.json("other.json").unwrap_err();
-        assert_eq!(missing.line(), "java.nio.file.NoSuchFileException: other.json");
+        assert_eq!(missing.line(), "java.io.IOException: Unable to read file other.json");
     }
 
     #[test]

@@ -4,12 +4,15 @@
 //! Simplified: where a tool lists partitions in Java's `HashMap` order, entries in one bucket stay in insertion order.
 //! Java turns crowded buckets into trees.
 
+use std::collections::BTreeSet;
+
 use engine::command::PartitionName;
+use engine::snapshot::TopicSnapshot;
 pub(crate) use partitioner::hash::java::string_hash_code as string_hash;
 
 /// The hash that Kafka's `TopicPartition` has.
 pub(crate) fn partition_hash(partition: &PartitionName) -> i32 {
-    (31 + partition.partition as i32).wrapping_mul(31).wrapping_add(string_hash(&partition.topic))
+    partition.partition.cast_signed().wrapping_add(31).wrapping_mul(31).wrapping_add(string_hash(&partition.topic))
 }
 
 /// The same entries in the order of a hash table that took them one by one.
@@ -20,6 +23,26 @@ pub(crate) fn hash_order<T>(entries: Vec<T>, hash: impl Fn(&T) -> i32) -> Vec<T>
 /// The same for a table whose initial capacity was the number of its entries.
 pub(crate) fn sized_hash_order<T>(entries: Vec<T>, hash: impl Fn(&T) -> i32) -> Vec<T> {
     bucket_order(entries, 1, hash)
+}
+
+/// Topics as the result of `Admin.describeTopics` has them.
+pub(crate) fn in_response_order(topics: Vec<&TopicSnapshot>) -> Vec<&TopicSnapshot> {
+    sized_hash_order(topics, |topic| string_hash(&topic.name))
+}
+
+/// Topics as the result of `Admin.listTopics` has them. Within a bucket, the broker's order is by hash.
+pub(crate) fn in_listing_order(topics: &[TopicSnapshot]) -> Vec<&TopicSnapshot> {
+    let hash = |topic: &&TopicSnapshot| string_hash(&topic.name);
+    let mut topics: Vec<&TopicSnapshot> = topics.iter().collect();
+    topics.sort_by_key(hash);
+    hash_order(topics, hash)
+}
+
+/// Entries that occur more than once, in the order of `ToolsUtils.duplicates`.
+pub(crate) fn duplicates<T: Clone + Ord>(entries: &[T], hash: impl Fn(&T) -> i32) -> Vec<T> {
+    let (mut seen, mut reported) = (BTreeSet::new(), BTreeSet::new());
+    let repeated = entries.iter().filter(|entry| !seen.insert(*entry) && reported.insert(*entry));
+    hash_order(repeated.cloned().collect(), hash)
 }
 
 fn bucket_order<T>(mut entries: Vec<T>, buckets_min: usize, hash: impl Fn(&T) -> i32) -> Vec<T> {

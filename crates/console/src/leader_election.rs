@@ -11,6 +11,7 @@ use engine::command::{ElectionKind, PartitionName, PartitionOutcome};
 use engine::{Command, Observer, Timeline};
 
 use crate::client::{SHORT_TIMEOUT, ask, election_name};
+use crate::describe::partition_name;
 use crate::exception::Exception;
 use crate::java_order::{hash_order, partition_hash};
 use crate::stop::Stop;
@@ -69,16 +70,20 @@ fn report(election: ElectionKind, outcomes: Vec<PartitionOutcome>, printed: &mut
     let failures: Vec<(&PartitionName, Exception)> = refused
         .iter()
         .filter(|outcome| !needless(outcome))
-        .filter_map(|outcome| Some((&outcome.partition, Exception::of_kafka(outcome.error.as_ref()?))))
+        .filter_map(|PartitionOutcome { partition, error, .. }| {
+            let mut exception = Exception::of_kafka(error.as_ref()?);
+            let unsigned = format!("{}-{}", partition.topic, partition.partition);
+            exception.message = Some(exception.text().replace(&unsigned, &partition_name(partition)));
+            Some((partition, exception))
+        })
         .collect();
     if failures.is_empty() {
         return Ok(());
     }
     for (partition, exception) in &failures {
         printed.stdout.push_str(&format!(
-            "Error completing leader election ({election}) for partition: {}-{}: {}\n",
-            partition.topic,
-            partition.partition,
+            "Error completing leader election ({election}) for partition: {}: {}\n",
+            partition_name(partition),
             exception.line()
         ));
     }
@@ -89,7 +94,5 @@ fn report(election: ElectionKind, outcomes: Vec<PartitionOutcome>, printed: &mut
 }
 
 fn names<'a>(partitions: impl Iterator<Item = &'a PartitionName>) -> String {
-    let names: Vec<String> =
-        partitions.map(|partition| format!("{}-{}", partition.topic, partition.partition)).collect();
-    names.join(", ")
+    partitions.map(partition_name).collect::<Vec<_>>().join(", ")
 }

@@ -28,6 +28,7 @@ mod get_offsets;
 mod groups;
 mod input;
 mod java_order;
+mod json;
 mod kcat;
 mod leader_election;
 mod log_dirs;

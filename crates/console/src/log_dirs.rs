@@ -4,18 +4,19 @@
 
 use std::collections::BTreeSet;
 
+use engine::command::PartitionName;
 use engine::snapshot::{BrokerState, Snapshot};
 use engine::{Observer, Timeline};
 use serde::Serialize;
 
 use crate::Printed;
 use crate::client::{API_TIMEOUT, live_brokers, read};
-use crate::describe::ids;
+use crate::describe::{ids, partition_name};
 use crate::exception::Exception;
-use crate::java_order::{hash_order, string_hash};
+use crate::java_order::{hash_order, partition_hash};
 use crate::options::{OptionSpec, Options, option};
 use crate::place::log_dir;
-use crate::stop::{Stop, help_or_version};
+use crate::stop::{Stop, help_or_version, rejected};
 
 const PURPOSE: &str = "This tool helps to query log directory usage on the specified brokers.";
 
@@ -71,16 +72,16 @@ pub(crate) fn run<O: Observer>(timeline: &mut Timeline<O>, words: &[String]) -> 
 }
 
 fn describe<O: Observer>(timeline: &mut Timeline<O>, words: &[String], printed: &mut Printed) -> Result<(), Stop> {
-    let failed = |class: &'static str| move |text| Stop::Failed(Exception::of_options(class, text));
-    let options = Options::read(OPTIONS, words).map_err(failed("UnrecognizedOptionException"))?;
+    let options = Options::read(OPTIONS, words).map_err(rejected)?;
     help_or_version(words, |name| options.has(name), PURPOSE)?;
     options.require(&["bootstrap-server", "describe"]).map_err(Stop::Usage)?;
-    let list = |name| options.text(name).map_err(failed("MultipleArgumentsForOptionException"));
+    options.text("bootstrap-server").map_err(rejected)?;
+    let list = |name| options.text(name).map_err(rejected);
     let topics: BTreeSet<&str> = parts(list("topic-list")?);
     let wanted = parts(list("broker-list")?);
     let wanted =
         wanted.into_iter().map(|id| id.parse().map_err(|_| no_number(id))).collect::<Result<Vec<i32>, Stop>>()?;
-    let wanted = BTreeSet::from_iter(wanted);
+    let wanted = hash_order(BTreeSet::from_iter(wanted).into_iter().collect(), |id| *id);
     let snapshot = read(timeline, "describeCluster", API_TIMEOUT).map_err(|error| Stop::Failed(error.in_future()))?;
     let live = live_brokers(&snapshot);
     let unknown: Vec<String> = wanted
@@ -126,16 +127,19 @@ fn broker<'a>(snapshot: &Snapshot, id: u32, topics: &BTreeSet<&str>) -> Broker<'
     let replicas = wanted.flat_map(|topic| {
         topic.partitions.iter().filter_map(move |partition| {
             let log = partition.logs.iter().find(|log| log.broker == id)?;
-            Some(Replica {
-                partition: format!("{}-{}", topic.name, partition.partition),
+            let name = PartitionName { topic: topic.name.to_string(), partition: partition.partition };
+            let replica = Replica {
+                partition: partition_name(&name),
                 size: log.size_bytes,
                 // The broker compares with the high watermark that it knows itself.
                 offset_lag: log.high_watermark.saturating_sub(log.log_end_offset),
                 is_future: false,
-            })
+            };
+            Some((partition_hash(&name), replica))
         })
     });
-    let partitions = hash_order(replicas.collect(), |replica| string_hash(&replica.partition));
+    let partitions =
+        hash_order(replicas.collect(), |(hash, _)| *hash).into_iter().map(|(_, replica)| replica).collect();
     Broker { broker: id, log_dirs: vec![Directory { partitions, error: None, log_dir: log_dir(id) }] }
 }
 

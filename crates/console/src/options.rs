@@ -4,6 +4,8 @@
 
 use std::collections::BTreeMap;
 
+use crate::exception::Exception;
+
 /// An option of a tool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct OptionSpec {
@@ -25,6 +27,7 @@ pub(crate) const fn option(name: &'static str, argument: &'static str, summary: 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Options {
     found: BTreeMap<&'static str, Vec<String>>,
+    order: Vec<&'static str>,
 }
 
 impl Options {
@@ -51,6 +54,7 @@ impl Options {
                     if word.starts_with("--") { name } else { &name[..name.chars().next().map_or(0, char::len_utf8)] };
                 return Err(format!("{unknown} is not a recognized option"));
             };
+            options.order.push(spec.name);
             let given = options.found.entry(spec.name).or_default();
             if spec.argument.starts_with('[') {
                 given.extend(inline.or_else(|| rest.next_if(|next| !next.starts_with('-')).cloned()));
@@ -98,9 +102,9 @@ impl Options {
         self.found.get(name).map_or(&[], Vec::as_slice)
     }
 
-    /// Names of the options that were given, in name order.
+    /// Names of the options that were given, in their order and with repetitions.
     pub(crate) fn names(&self) -> impl Iterator<Item = &'static str> + '_ {
-        self.found.keys().copied()
+        self.order.iter().copied()
     }
 
     /// Pairs from arguments such as `name=value`, as `CommandLineUtils.parseKeyValueArgs` reads them.
@@ -129,6 +133,34 @@ impl Options {
             None => Ok(()),
         }
     }
+}
+
+/// The exception that jopt-simple throws with one of the error texts of [`Options`].
+pub(crate) fn parser_error(text: &str) -> Exception {
+    if let Some((value, _)) = text.strip_prefix("Cannot parse argument '").and_then(|rest| rest.rsplit_once("' of ")) {
+        let number = Exception::new("java.lang.NumberFormatException", format!("For input string: \"{value}\""));
+        let cause = number.inside("joptsimple.internal.ReflectionException");
+        return Exception::of_options("OptionArgumentConversionException", text).caused_by(cause);
+    }
+    let class = if text.ends_with(" is not a recognized option") {
+        "UnrecognizedOptionException"
+    } else if text.ends_with(" requires an argument") {
+        "OptionMissingRequiredArgumentException"
+    } else if text.starts_with("Found multiple") {
+        "MultipleArgumentsForOptionException"
+    } else {
+        "UnavailableOptionException"
+    };
+    Exception::of_options(class, text)
+}
+
+/// argparse4j's error for an argument that is no number of a Java type.
+pub(crate) fn not_a_number(option: &str, value: &str, kind: &str) -> String {
+    let reason = match value.parse::<i32>() {
+        Ok(_) if kind == "Short" => format!("Value out of range. Value:\"{value}\" Radix:10"),
+        _ => format!("For input string: \"{value}\""),
+    };
+    format!("argument --{option}: could not convert '{value}' to {kind} ({reason})")
 }
 
 /// The name that a word abbreviates, in the tools that use argparse4j: any unique prefix of an option or a command will

@@ -14,12 +14,14 @@ mod verify;
 mod tests;
 
 use engine::command::PartitionName;
-use engine::snapshot::{PartitionSnapshot, Snapshot};
+use engine::snapshot::{PartitionSnapshot, Snapshot, TopicSnapshot};
+use engine::topic_names::check_name;
 use engine::{Observer, Timeline};
 
 use crate::client::{API_TIMEOUT, read};
 use crate::describe::ids;
 use crate::exception::Exception;
+use crate::java_order::{sized_hash_order, string_hash};
 use crate::stop::Stop;
 use crate::{Input, Printed};
 pub(crate) use arguments::OPTIONS;
@@ -59,14 +61,22 @@ fn act<O: Observer>(
     input: &Input,
     printed: &mut Printed,
 ) -> Result<(), Stop> {
-    let file = |name: &str| input.json(name).map(str::to_string).map_err(Stop::Failed);
-    match &arguments.action {
-        Action::Generate { topics, brokers } => {
-            generate::generate(timeline, &file(topics)?, brokers, arguments.is_rack_aware, printed)
+    arguments.text("bootstrap-server")?;
+    let file = |option: &str| Ok::<_, Stop>(input.json(arguments.text(option)?)?);
+    let plan = || file("reassignment-json-file");
+    let preserves_throttles = arguments.options.has("preserve-throttles");
+    match arguments.action {
+        Action::Generate => {
+            let (topics, brokers) = (file("topics-to-move-json-file")?, arguments.text("broker-list")?);
+            generate::generate(timeline, topics, brokers, !arguments.options.has("disable-rack-aware"), printed)
         }
-        Action::Execute { plan } => execute::execute(timeline, &file(plan)?, arguments, printed),
-        Action::Verify { plan } => verify::verify(timeline, &file(plan)?, arguments.preserves_throttles, printed),
-        Action::Cancel { plan } => verify::cancel(timeline, &file(plan)?, arguments.preserves_throttles, printed),
+        Action::Execute => execute::execute(timeline, plan()?, arguments, printed),
+        Action::Verify => verify::verify(timeline, plan()?, preserves_throttles, printed),
+        Action::Cancel => {
+            let plan = plan()?;
+            arguments.number("timeout")?;
+            verify::cancel(timeline, plan, preserves_throttles, printed)
+        }
         Action::List => list(timeline, printed),
     }
 }
@@ -118,8 +128,23 @@ fn find<'a>(snapshot: &'a Snapshot, name: &PartitionName) -> Option<&'a Partitio
     topic.partitions.iter().find(|partition| partition.partition == name.partition)
 }
 
-fn shown(name: &PartitionName) -> String {
-    format!("{}-{}", name.topic, name.partition)
+/// Looks topics up as `Admin.describeTopics` does, and fails with the first one that is missing.
+fn describe_topics<'a>(snapshot: &'a Snapshot, names: Vec<&str>) -> Result<Vec<&'a TopicSnapshot>, Stop> {
+    let describe = |name: &str| {
+        check_topic_name(name)?;
+        let found = snapshot.topics.iter().find(|topic| *topic.name == *name);
+        found.ok_or_else(|| unknown(format!("Topic {name} not found.")))
+    };
+    sized_hash_order(names, |name| string_hash(name)).into_iter().map(describe).collect()
+}
+
+fn check_topic_name(name: &str) -> Result<(), Exception> {
+    let text = match name {
+        "" => "The given topic name '' cannot be represented in a request.",
+        name if check_name(name).is_err() => "The request attempted to perform an operation on an invalid topic.",
+        _ => return Ok(()),
+    };
+    Err(Exception::new("org.apache.kafka.common.errors.InvalidTopicException", text).in_future())
 }
 
 /// `UnknownTopicOrPartitionException` as a future throws it.

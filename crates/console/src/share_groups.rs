@@ -16,10 +16,10 @@ use engine::snapshot::GroupSnapshot;
 use engine::{Duration, Observer, Timeline};
 
 use crate::Printed;
-use crate::consumer_groups::{Service, parser_error};
+use crate::consumer_groups::Service;
 use crate::exception::Exception;
 use crate::options::Options;
-use crate::stop::Stop;
+use crate::stop::{Stop, rejected};
 pub(crate) use arguments::OPTIONS;
 
 /// What a request may take.
@@ -78,7 +78,7 @@ fn listings<O: Observer>(service: &mut Service<'_, O>) -> Result<Vec<GroupSnapsh
 }
 
 fn list<O: Observer>(service: &mut Service<'_, O>, options: &Options, printed: &mut Printed) -> Result<(), Stop> {
-    let given = options.text("state").map_err(|text| Stop::Failed(parser_error(&text)))?.unwrap_or_default();
+    let given = options.text("state").map_err(rejected)?.unwrap_or_default();
     let is_state = |name: &str| STATES.iter().any(|state| state.eq_ignore_ascii_case(name.trim()));
     if !given.is_empty() && !given.split(',').all(is_state) {
         let text = format!("Invalid state list '{given}'. Valid states are: {}", STATES.join(", "));

@@ -6,7 +6,7 @@ use engine::InputError;
 
 use crate::Printed;
 use crate::exception::Exception;
-use crate::options::{OptionSpec, usage};
+use crate::options::{OptionSpec, parser_error, usage};
 
 /// The end of a tool's run, other than success.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,6 +21,12 @@ pub(crate) enum Stop {
     Answered(String),
     /// The simulator objects, not Kafka.
     Refused(InputError),
+}
+
+impl From<Exception> for Stop {
+    fn from(exception: Exception) -> Stop {
+        Stop::Failed(exception)
+    }
 }
 
 impl Stop {
@@ -44,6 +50,11 @@ impl Stop {
         }
         None
     }
+}
+
+/// Ends a tool with the parser's exception for an error text of `Options`.
+pub(crate) fn rejected(text: String) -> Stop {
+    Stop::Failed(parser_error(&text))
 }
 
 /// `CommandLineUtils.maybePrintHelpOrVersion`: without any argument, with `--help` or with `--version`.

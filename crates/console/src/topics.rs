@@ -13,6 +13,7 @@ use engine::{Command, KafkaError, Observer, Timeline};
 
 use crate::client::{API_TIMEOUT, live_brokers, read, send};
 use crate::exception::Exception;
+use crate::java_order::in_response_order;
 use crate::pattern::{TopicPattern, is_internal};
 use crate::stop::Stop;
 use crate::{Printed, describe, settings};
@@ -53,12 +54,15 @@ fn failed(text: impl Into<String>) -> Stop {
 }
 
 fn refused(error: &KafkaError) -> Stop {
-    Stop::Failed(Exception::of_kafka(error))
+    // A negative broker id travels wrapped around; the message shows it as it was typed.
+    let id = error.message.split_once(" includes broker ").and_then(|(_, rest)| rest.split(',').next()?.parse().ok());
+    let signed = |id: u32| error.message.replace(&id.to_string(), &id.cast_signed().to_string());
+    failed(id.map_or_else(|| error.message.clone(), signed))
 }
 
 fn create<O: Observer>(timeline: &mut Timeline<O>, arguments: &Arguments, printed: &mut Printed) -> Result<(), Stop> {
     let details = arguments.details()?;
-    let topic = arguments.topic.clone().unwrap_or_default();
+    let topic = arguments.topic()?.unwrap_or_default().to_string();
     if topic.contains(['.', '_']) {
         printed.stdout.push_str(COLLISION_WARNING);
     }
@@ -91,7 +95,7 @@ fn create<O: Observer>(timeline: &mut Timeline<O>, arguments: &Arguments, printe
 fn alter<O: Observer>(timeline: &mut Timeline<O>, arguments: &Arguments) -> Result<(), Stop> {
     let details = arguments.details()?;
     let snapshot = read(timeline, "listTopics", API_TIMEOUT).map_err(Stop::Failed)?;
-    let topics = arguments.named_topics(&snapshot)?;
+    let topics = in_response_order(arguments.named_topics(&snapshot)?);
     let partitions = details.partitions.unwrap_or_default();
     let commands = topics.into_iter().map(|topic| {
         // The list names all partitions; those that exist are skipped.
@@ -132,8 +136,11 @@ fn describe<O: Observer>(timeline: &mut Timeline<O>, arguments: &Arguments, prin
     let snapshot = read(timeline, "listTopics", API_TIMEOUT).map_err(Stop::Failed)?;
     let topics = match arguments.topic_id()? {
         Some(id) => arguments.with_id(&snapshot, id)?,
-        None => arguments.named_topics(&snapshot)?,
+        None => in_response_order(arguments.named_topics(&snapshot)?),
     };
+    if !topics.is_empty() {
+        arguments.check_page_size()?;
+    }
     let live = live_brokers(&snapshot);
     for topic in topics {
         let settings = settings::not_default(timeline, &topic.name);
@@ -158,7 +165,7 @@ fn describe<O: Observer>(timeline: &mut Timeline<O>, arguments: &Arguments, prin
 impl Arguments {
     /// Topics in name order that `--topic` and `--exclude-internal` leave.
     fn matching<'a>(&self, snapshot: &'a Snapshot) -> Result<Vec<&'a TopicSnapshot>, Stop> {
-        let pattern = self.topic.as_deref().map(TopicPattern::new).transpose().map_err(failed)?;
+        let pattern = self.topic()?.map(TopicPattern::new).transpose().map_err(failed)?;
         let mut topics: Vec<&TopicSnapshot> = snapshot.topics.iter().collect();
         topics.retain(|topic| pattern.as_ref().is_none_or(|pattern| pattern.matches(&topic.name)));
         topics.retain(|topic| !(self.exclude_internal && is_internal(&topic.name)));
@@ -169,7 +176,7 @@ impl Arguments {
     /// The same, where a name that matches nothing is an error unless `--if-exists` says otherwise.
     fn named_topics<'a>(&self, snapshot: &'a Snapshot) -> Result<Vec<&'a TopicSnapshot>, Stop> {
         let topics = self.matching(snapshot)?;
-        match self.topic.as_deref() {
+        match self.topic()? {
             Some(name) if !name.is_empty() && topics.is_empty() && !self.if_exists => {
                 Err(failed(format!("Topic '{name}' does not exist as expected")))
             }

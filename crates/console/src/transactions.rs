@@ -20,6 +20,7 @@ use regex_lite::Regex;
 
 use crate::Printed;
 use crate::client::{API_TIMEOUT, ask, read};
+use crate::describe::partition_name;
 use crate::disk::Disk;
 use crate::exception::Exception;
 use crate::place::{RUN_START, unix_millis};
@@ -158,13 +159,12 @@ fn producers<O: Observer>(
 ) -> Result<Vec<ProducerStateView>, String> {
     let topic = snapshot.topics.iter().find(|topic| *topic.name == *partition.topic);
     let found = topic.and_then(|topic| topic.partitions.get(partition.partition as usize));
-    let Some(found) = found else { return Err("This server does not host this topic-partition.".to_string()) };
+    // The Admin client keeps looking for the leader of a partition that does not exist.
+    let found = found.ok_or_else(|| Exception::timeout("describeProducers(api=METADATA)").text().to_string())?;
     let holder = match broker {
         Some(broker) if !found.replicas.contains(&broker) => {
-            return Err("For requests intended only for the leader, this error indicates that the broker is not the \
-                        current leader. For requests intended for any replica, this error indicates that the broker is \
-                        not a replica of the topic partition."
-                .to_string());
+            let name = partition_name(partition);
+            return Err(format!("Failed to describe active producers for partition {name} on brokerId {broker}"));
         }
         Some(broker) => Some(broker),
         None => found.leader,

@@ -11,13 +11,14 @@ pub mod standstill;
 pub mod timeline;
 
 pub use config::pipeline;
+pub use controller::placement;
 pub use protocol::command::{self, Command, Outcome, RecordMetadata, Status};
 pub use protocol::error::{self, InputError, KafkaError};
 pub use protocol::message::MessageDetails;
 pub use protocol::snapshot::{self, Snapshot};
 pub use protocol::time::{self, Duration, Time};
 pub use protocol::{
-    edit_distance, group, internal_partition, limits, log_view, quota, re2j, size, transaction, version,
+    edit_distance, group, internal_partition, limits, log_view, quota, re2j, size, topic_names, transaction, version,
 };
 pub use runtime::rng;
 

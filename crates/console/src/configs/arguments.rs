@@ -11,7 +11,7 @@ use super::pairs::{added, check_names};
 use crate::Input;
 use crate::exception::Exception;
 use crate::options::{OptionSpec, Options, option};
-use crate::stop::{Stop, help_or_version};
+use crate::stop::{Stop, help_or_version, rejected};
 
 const PURPOSE: &str = "This tool helps to manipulate and describe entity config for a topic, client, user, broker, ip, client-metrics or group";
 
@@ -83,6 +83,16 @@ pub(super) enum Kind {
     Group,
 }
 
+impl Kind {
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Kind::Topic => "topic",
+            Kind::Broker => "broker",
+            Kind::Group => "group",
+        }
+    }
+}
+
 /// What a command is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Subject {
@@ -106,8 +116,7 @@ pub(super) struct Arguments {
 impl Arguments {
     /// Reads the words after the tool's name.
     pub(super) fn read(words: &[String], input: &Input) -> Result<Arguments, Stop> {
-        let parse = |text| Stop::Failed(Exception::of_options("OptionException", text));
-        let options = Options::read(OPTIONS, words).map_err(parse)?;
+        let options = Options::read(OPTIONS, words).map_err(rejected)?;
         help_or_version(words, |name| options.has(name), PURPOSE)?;
         let action = match (options.has("alter"), options.has("describe")) {
             (true, false) => Action::Alter,
@@ -120,7 +129,7 @@ impl Arguments {
         options.exclude("describe", &["alter", "add-config", "delete-config"]).map_err(Stop::Usage)?;
         let types = types(&options);
         check_types(&options, &types)?;
-        let names = names(&options, words);
+        let names = names(&options);
         check_names_of(&options, &types, &names)?;
         check_action(&options, &types, &names)?;
         let subject = match types[0].as_str() {
@@ -136,21 +145,22 @@ impl Arguments {
                 return Err(Stop::Terse(text));
             }
         };
+        options.text("bootstrap-server").map_err(rejected)?;
         if action == Action::Alter && types.len() != names.len() {
             return Err(wrong("An entity name must be specified for every entity type"));
         }
         let mut set = BTreeMap::new();
         let mut delete = Vec::new();
         if action == Action::Alter {
-            if let Some(file) = options.text("add-config-file").map_err(parse)? {
+            if let Some(file) = options.text("add-config-file").map_err(rejected)? {
                 set = input.properties(file).map_err(Stop::Failed)?;
             }
-            if let Some(pairs) = options.text("add-config").map_err(parse)? {
+            if let Some(pairs) = options.text("add-config").map_err(rejected)? {
                 set.extend(added(pairs)?);
             }
             check_names(set.keys())?;
             let listed = options.all("delete-config").iter().flat_map(|list| list.split(','));
-            delete = listed.map(|name| name.trim().to_string()).collect();
+            delete = listed.filter(|name| !name.is_empty()).map(|name| name.trim().to_string()).collect();
         }
         Ok(Arguments { action, subject, names, shows_all: options.has("all"), set, delete })
     }
@@ -168,13 +178,11 @@ fn types(options: &Options) -> Vec<String> {
 }
 
 /// Names belong to types by their position, so `--entity-name` and `--entity-default` keep their order.
-fn names(options: &Options, words: &[String]) -> Vec<String> {
+fn names(options: &Options) -> Vec<String> {
     let mut named = options.all("entity-name").iter().cloned();
-    let option_names =
-        words.iter().filter_map(|word| word.strip_prefix('-')?.trim_start_matches('-').split('=').next());
-    let given = option_names.filter_map(|option| match option {
+    let given = options.names().filter_map(|option| match option {
         "entity-name" => named.next(),
-        "entity-default" => options.has(option).then(String::new),
+        "entity-default" => Some(String::new()),
         _ => None,
     });
     let flags = FLAGS.iter().flat_map(|(flag, _)| options.all(flag).iter().cloned());
@@ -211,6 +219,9 @@ fn check_names_of(options: &Options, types: &[String], names: &[String]) -> Resu
     let is_long = ["entity-name", "entity-type", "entity-default"].iter().any(|name| options.has(name));
     if is_long && FLAGS.iter().chain(&DEFAULT_FLAGS).any(|(flag, _)| options.has(flag)) {
         return Err(wrong("--entity-{type,name,default} should not be used in conjunction with specific entity flags"));
+    }
+    for (flag, _) in FLAGS {
+        options.text(flag).map_err(rejected)?;
     }
     if options.has("bootstrap-server") && options.has("bootstrap-controller") {
         return Err(wrong("Only one of --bootstrap-server or --bootstrap-controller can be specified"));

@@ -12,7 +12,7 @@ pub(super) fn added(text: &str) -> Result<BTreeMap<String, String>, Stop> {
     let mut pairs = BTreeMap::new();
     // As Java splits: empty parts at the end do not count.
     let mut parts = split(text, ',');
-    while parts.len() > 1 && parts.last().is_some_and(|part| part.is_empty()) {
+    while !text.is_empty() && parts.last().is_some_and(|part| part.is_empty()) {
         parts.pop();
     }
     for part in parts {
@@ -47,7 +47,7 @@ fn split(text: &str, separator: char) -> Vec<&str> {
 
 /// Names consist of letters, digits, dots, underscores and dashes.
 pub(super) fn check_names<'a>(mut names: impl Iterator<Item = &'a String>) -> Result<(), Stop> {
-    let is_good = |letter: char| letter.is_ascii_alphanumeric() || "._-".contains(letter);
+    let is_good = |letter: char| letter.is_ascii_alphanumeric() || "$._-".contains(letter);
     match names.find(|name| !name.chars().all(is_good)) {
         Some(name) => {
             Err(Stop::Failed(Exception::of_argument(format!("Invalid character found for config key: {name}"))))

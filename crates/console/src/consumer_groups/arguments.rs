@@ -8,7 +8,7 @@ use engine::Duration;
 use crate::Printed;
 use crate::exception::Exception;
 use crate::options::{OptionSpec, Options, option};
-use crate::stop::{Stop, help_or_version};
+use crate::stop::{Stop, help_or_version, rejected};
 
 const PURPOSE: &str = "This tool helps to list all consumer groups, describe a consumer group, delete consumer group info, or reset consumer group offsets.";
 
@@ -91,7 +91,7 @@ pub(super) struct Settings {
 impl Arguments {
     /// Reads the words after the tool's name. A warning is printed at once.
     pub(super) fn read(words: &[String], printed: &mut Printed) -> Result<Arguments, Stop> {
-        let options = Options::read(OPTIONS, words).map_err(|text| Stop::Failed(parser_error(&text)))?;
+        let options = Options::read(OPTIONS, words).map_err(rejected)?;
         if !options.has("help") {
             available(&options)?;
         }
@@ -116,12 +116,11 @@ impl Arguments {
     /// Numbers and other single values, in the order in which the tool reads them.
     pub(super) fn settings(&self) -> Result<Settings, Stop> {
         let options = &self.options;
-        let failed = |text: String| Stop::Failed(parser_error(&text));
-        options.text("bootstrap-server").map_err(failed)?;
+        options.text("bootstrap-server").map_err(rejected)?;
         let to_offset =
             options.all("to-offset").iter().map(|text| long("to-offset", text)).collect::<Result<Vec<_>, _>>()?;
-        let by_duration = options.text("by-duration").map_err(failed)?.map(str::to_string);
-        let number = |name: &'static str| match options.text(name).map_err(failed)? {
+        let by_duration = options.text("by-duration").map_err(rejected)?.map(str::to_string);
+        let number = |name: &'static str| match options.text(name).map_err(rejected)? {
             Some(text) => long(name, text).map(Some),
             None => Ok(None),
         };
@@ -130,20 +129,6 @@ impl Arguments {
         let timeout = Duration::from_millis(u64::try_from(timeout).unwrap_or(0));
         Ok(Settings { to_offset: to_offset.first().copied(), by_duration, shift_by, timeout })
     }
-}
-
-/// The parser's exception of that text.
-pub(crate) fn parser_error(text: &str) -> Exception {
-    let class = if text.ends_with(" is not a recognized option") {
-        "UnrecognizedOptionException"
-    } else if text.ends_with(" requires an argument") {
-        "OptionMissingRequiredArgumentException"
-    } else if text.starts_with("Found multiple") {
-        "MultipleArgumentsForOptionException"
-    } else {
-        "UnavailableOptionException"
-    };
-    Exception::of_options(class, text)
 }
 
 fn long(name: &str, text: &str) -> Result<i64, Stop> {
@@ -167,7 +152,7 @@ pub(crate) fn available(options: &Options) -> Result<(), Stop> {
         return Ok(());
     }
     let text = format!("Option(s) [{}] are unavailable given other options on the command line", alone.join(", "));
-    Err(Stop::Failed(parser_error(&text)))
+    Err(rejected(text))
 }
 
 fn needs_groups(options: &Options, action: &str) -> Result<(), Stop> {
@@ -186,7 +171,7 @@ fn check_describe(options: &Options) -> Result<(), Stop> {
         let text = "Option [describe] takes at most one of these options: [members], [offsets], [state]";
         return Err(Stop::Usage(text.to_string()));
     }
-    match options.text("state").map_err(|text| Stop::Failed(parser_error(&text)))? {
+    match options.text("state").map_err(rejected)? {
         Some(_) => Err(Stop::Usage("Option [describe] does not take a value for [state]".to_string())),
         None => Ok(()),
     }

@@ -5,7 +5,6 @@
 use engine::event::TopicPartition;
 use engine::{Command, KafkaError, Observer};
 
-use super::arguments::parser_error;
 use super::plan::{self, Named};
 use super::service::{Service, unknown_topic};
 use super::{list, print_error};
@@ -13,7 +12,7 @@ use crate::Printed;
 use crate::exception::Exception;
 use crate::java_order::{hash_order, string_hash};
 use crate::options::Options;
-use crate::stop::Stop;
+use crate::stop::{Stop, rejected};
 
 /// Errors of a whole group that `--delete-offsets` tells by their text.
 const OF_GROUP: [&str; 4] = ["INVALID_GROUP_ID", "GROUP_ID_NOT_FOUND", "GROUP_AUTHORIZATION_FAILED", "NON_EMPTY_GROUP"];
@@ -71,7 +70,7 @@ pub(super) fn offsets<O: Observer>(
     options: &Options,
     printed: &mut Printed,
 ) -> Result<(), Stop> {
-    let id = options.text("group").map_err(|text| Stop::Failed(parser_error(&text)))?.unwrap_or_default().to_string();
+    let id = options.text("group").map_err(rejected)?.unwrap_or_default().to_string();
     let Named { partitions: mut names, topics } = plan::named(options.all("topic"))?;
     let found = service.coordinated(std::slice::from_ref(&id), "offsetDelete");
     let snapshot = found.map_err(Stop::Failed)?;

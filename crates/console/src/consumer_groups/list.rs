@@ -6,12 +6,11 @@ use engine::Observer;
 use engine::group::GroupType;
 use engine::snapshot::GroupSnapshot;
 
-use super::arguments::parser_error;
 use super::service::Service;
 use crate::Printed;
 use crate::exception::Exception;
 use crate::options::Options;
-use crate::stop::Stop;
+use crate::stop::{Stop, rejected};
 
 /// States of a consumer group, in the order in which the tool lists them.
 const STATES: [&str; 7] =
@@ -79,7 +78,7 @@ pub(crate) fn is_of_consumers(group: &GroupSnapshot) -> bool {
 
 /// The names of an option's argument, separated by commas; none if it has no argument.
 fn names(options: &Options, option: &str, what: &str, valid: &[&'static str]) -> Result<Vec<&'static str>, Stop> {
-    let given = options.text(option).map_err(|text| Stop::Failed(parser_error(&text)))?.unwrap_or_default();
+    let given = options.text(option).map_err(rejected)?.unwrap_or_default();
     if given.is_empty() {
         return Ok(Vec::new());
     }

@@ -29,15 +29,17 @@ enum Partitions {
 impl Filter {
     /// One pattern and a list of partitions.
     pub(super) fn of_topic(topic: Option<&str>, partitions: &str) -> Result<Filter, Stop> {
+        let topic = pattern(topic.unwrap_or(".*"))?;
         let numbers = match partitions {
             "" => Vec::new(),
-            given => given.split(',').map(str::parse).collect::<Result<_, _>>().map_err(|_| {
-                Stop::Terse(format!(
-                    "--partitions expects a comma separated list of numeric partition ids, but received: {given}"
-                ))
-            })?,
+            given => {
+                given.trim_end_matches(',').split(',').map(str::parse).collect::<Result<_, _>>().map_err(|_| {
+                    Stop::Terse(format!(
+                        "--partitions expects a comma separated list of numeric partition ids, but received: {given}"
+                    ))
+                })?
+            }
         };
-        let topic = pattern(topic.unwrap_or(".*"))?;
         Ok(Filter { rules: vec![Rule { topic, partitions: Partitions::Listed(numbers) }] })
     }
 
@@ -45,6 +47,10 @@ impl Filter {
     pub(super) fn of_rules(rules: &str) -> Result<Filter, Stop> {
         let rules = rules.trim_end_matches(',').split(',').map(rule).collect::<Result<_, _>>()?;
         Ok(Filter { rules })
+    }
+
+    pub(super) fn allows_topic(&self, topic: &str) -> bool {
+        self.rules.iter().any(|rule| rule.topic.matches(topic))
     }
 
     /// Whether a rule allows the partition.

@@ -3,12 +3,13 @@
 //! Nothing is elected here.
 
 use engine::command::{ElectionKind, PartitionName};
-use serde_json::Value;
 
-use crate::Input;
+use crate::describe::partition_name;
 use crate::exception::Exception;
+use crate::java_order::{duplicates, partition_hash};
 use crate::options::{OptionSpec, Options, option};
-use crate::stop::{Stop, help_or_version};
+use crate::stop::{Stop, help_or_version, rejected};
+use crate::{Input, json};
 
 const PURPOSE: &str = "This tool attempts to elect a new leader for a set of topic partitions. The type of elections supported are preferred replicas and unclean replicas.";
 
@@ -39,35 +40,21 @@ pub(super) struct Arguments {
 impl Arguments {
     /// Reads the words after the tool's name.
     pub(super) fn read(words: &[String], input: &Input) -> Result<Arguments, Stop> {
-        let parse = |text: String| {
-            let class = if text.starts_with("Option ") {
-                "OptionMissingRequiredArgumentException"
-            } else {
-                "UnrecognizedOptionException"
-            };
-            Stop::Failed(Exception::of_options(class, text))
-        };
-        let options = Options::read(OPTIONS, words).map_err(parse)?;
+        let options = Options::read(OPTIONS, words).map_err(rejected)?;
         help_or_version(words, |name| options.has(name), PURPOSE)?;
         check(&options)?;
-        let multiple = |text| Stop::Failed(Exception::of_options("MultipleArgumentsForOptionException", text));
-        let number = |text| Stop::Failed(Exception::of_options("OptionArgumentConversionException", text));
-        let election = election(options.text("election-type").map_err(multiple)?.unwrap_or_default())?;
-        let named = match (options.text("topic").map_err(multiple)?, options.int("partition").map_err(number)?) {
-            (Some(topic), Some(partition)) => {
-                // A partition below 0 exists nowhere; the largest number stands for it.
-                let partition = u32::try_from(partition).unwrap_or(u32::MAX);
-                Some(vec![PartitionName { topic: topic.to_string(), partition }])
-            }
-            _ => None,
-        };
-        let listed = match options.text("path-to-json-file").map_err(multiple)? {
-            Some(file) => Some(partitions(input.json(file).map_err(|error| {
-                // The tool does not unwrap the failure to read the file.
-                Stop::Failed(error.inside("java.lang.RuntimeException"))
-            })?)?),
-            None => None,
-        };
+        let election = election(options.text("election-type").map_err(rejected)?.unwrap_or_default())?;
+        // The tool wraps what goes wrong while it reads the file.
+        let listed = options.text("path-to-json-file").map_err(rejected)?.map(|file| partitions(input, file));
+        let listed =
+            listed.transpose().map_err(|exception| match exception.class.ends_with("AdminOperationException") {
+                true => exception,
+                false => exception.inside("java.lang.RuntimeException"),
+            })?;
+        let named = options.text("topic").map_err(rejected)?.zip(options.int("partition").map_err(rejected)?);
+        let named = named
+            .map(|(topic, number)| vec![PartitionName { topic: topic.to_string(), partition: number.cast_unsigned() }]);
+        options.text("bootstrap-server").map_err(rejected)?;
         let mut warnings = Vec::new();
         if options.has("admin.config") {
             let text = "Option --admin.config has been deprecated and will be removed in a future version. Use --command-config instead.";
@@ -112,31 +99,15 @@ fn election(text: &str) -> Result<ElectionKind, Stop> {
 }
 
 /// `{"partitions":[{"topic":"a","partition":0}]}`.
-fn partitions(json: &str) -> Result<Vec<PartitionName>, Stop> {
-    let failed = |text: &str| Stop::of_tools("AdminOperationException", text);
-    let Ok(root) = serde_json::from_str::<Value>(json) else {
-        return Err(failed("Replica election data is empty"));
-    };
-    let listed =
-        root.get("partitions").ok_or_else(|| failed("Replica election data is missing \"partitions\" field"))?;
-    let mut partitions = Vec::new();
-    for entry in listed.as_array().map(Vec::as_slice).unwrap_or_default() {
-        let topic = entry.get("topic").and_then(Value::as_str).map(str::to_string);
-        let partition = entry.get("partition").and_then(Value::as_u64).and_then(|number| u32::try_from(number).ok());
-        // In words of ours: Kafka's are those of its JSON library.
-        let (Some(topic), Some(partition)) = (topic, partition) else {
-            return Err(failed(&format!("An entry needs a topic and the number of a partition: {entry}")));
-        };
-        partitions.push(PartitionName { topic, partition });
-    }
-    let mut repeated: Vec<String> = (1..partitions.len())
-        .filter(|end| partitions[..*end].contains(&partitions[*end]))
-        .map(|end| format!("{}-{}", partitions[end].topic, partitions[end].partition))
-        .collect();
-    repeated.dedup();
+fn partitions(input: &Input, file: &str) -> Result<Vec<PartitionName>, Exception> {
+    let failed = |text: &str| Exception::of_tools("AdminOperationException", text);
+    let root = json::parse(input.json(file)?).map_err(|_| failed("Replica election data is empty"))?;
+    let listed = json::optional(&root, "partitions")?;
+    let listed = listed.ok_or_else(|| failed("Replica election data is missing \"partitions\" field"))?;
+    let partitions = json::entries(listed)?.iter().map(json::partition).collect::<Result<Vec<_>, _>>()?;
+    let repeated: Vec<String> = duplicates(&partitions, partition_hash).iter().map(partition_name).collect();
     if !repeated.is_empty() {
-        let text = format!("Replica election data contains duplicate partitions: [{}]", repeated.join(", "));
-        return Err(failed(&text));
+        return Err(failed(&format!("Replica election data contains duplicate partitions: [{}]", repeated.join(", "))));
     }
     Ok(partitions)
 }

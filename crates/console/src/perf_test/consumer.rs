@@ -136,7 +136,7 @@ fn consumer<O: Observer>(timeline: &mut Timeline<O>, options: &Options, input: &
 impl PerfConsumer {
     fn new(options: &Options, now: Time) -> Result<PerfConsumer, Stop> {
         let long = |name: &str| options.long(name).map_err(Stop::Terse);
-        let duration = |name: &str, default| Ok(millis(long(name)?.unwrap_or(default)).unwrap_or_default());
+        let duration = |name: &str, default| Ok::<_, Stop>(millis(long(name)?.unwrap_or(default)).unwrap_or_default());
         let totals = Totals { at: now, ..Totals::default() };
         let date_format = options.text("date-format").map_err(Stop::Terse)?.unwrap_or("yyyy-MM-dd HH:mm:ss:SSS");
         Ok(PerfConsumer {

@@ -2,17 +2,16 @@
 //!
 //! Files are not opened here.
 
-use crate::exception::Exception;
 use crate::options::{OptionSpec, Options, option};
-use crate::stop::{Stop, help_or_version};
+use crate::stop::{Stop, help_or_version, rejected};
 
 const PURPOSE: &str = "This tool helps to move topic partitions between replicas.";
 
 /// Every option, in name order.
 pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("additional", "", "Start this reassignment in addition to ongoing ones, or change their throttle."),
-    option("bootstrap-controller", "host:port", "A controller, for --cancel and --list instead of a broker."),
-    option("bootstrap-server", "host:port", "A broker to connect to."),
+    option("bootstrap-controller", "[host:port]", "A controller, for --cancel and --list instead of a broker."),
+    option("bootstrap-server", "[host:port]", "A broker to connect to."),
     option("broker-list", "1,2,...", "The brokers that --generate spreads replicas over."),
     option("cancel", "", "Cancel ongoing reassignments."),
     option("command-config", "file", "Admin client configs; ignored by this console."),
@@ -36,28 +35,21 @@ pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("version", "", "Show Kafka's version."),
 ];
 
-/// What is to be done, with its file arguments.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// What is to be done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
-    Generate { topics: String, brokers: String },
-    Execute { plan: String },
-    Verify { plan: String },
-    Cancel { plan: String },
+    Generate,
+    Execute,
+    Verify,
+    Cancel,
     List,
 }
 
-/// Options that were found to go together.
+/// Options that were found to go together. The tool reads their arguments only when it acts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Arguments {
     pub(super) action: Action,
-    pub(super) is_additional: bool,
-    pub(super) allows_factor_change: bool,
-    pub(super) is_rack_aware: bool,
-    pub(super) preserves_throttles: bool,
-    /// Bytes a second between brokers.
-    pub(super) throttle: Option<i64>,
-    /// Bytes a second between directories.
-    pub(super) directory_throttle: Option<i64>,
+    pub(super) options: Options,
 }
 
 /// Actions in the order in which the tool lists them: what they need, and what else they take.
@@ -76,8 +68,7 @@ const ACTIONS: [(&str, &[&str], &[&str]); 5] = [
 impl Arguments {
     /// Reads the words after the tool's name.
     pub(super) fn read(words: &[String]) -> Result<Arguments, Stop> {
-        let options_failed = |text| Stop::Failed(Exception::of_options("OptionException", text));
-        let options = Options::read(OPTIONS, words).map_err(options_failed)?;
+        let options = Options::read(OPTIONS, words).map_err(rejected)?;
         help_or_version(words, |name| options.has(name), PURPOSE)?;
         let mut given = ACTIONS.iter().filter(|(name, ..)| options.has(name));
         let (Some((action, needed, taken)), None) = (given.next(), given.next()) else {
@@ -106,25 +97,23 @@ impl Arguments {
         if let Some(name) = options.names().find(|name| !fits(name)) {
             return Err(Stop::Usage(format!("Option \"[{name}]\" can't be used with action \"[{action}]\"")));
         }
-        let text =
-            |name: &str| options.text(name).map(|text| text.unwrap_or_default().to_string()).map_err(options_failed);
-        let rate = |name: &str| options.long(name).map(|rate| rate.filter(|rate| *rate >= 0)).map_err(options_failed);
-        Ok(Arguments {
-            action: match *action {
-                "generate" => {
-                    Action::Generate { topics: text("topics-to-move-json-file")?, brokers: text("broker-list")? }
-                }
-                "execute" => Action::Execute { plan: text("reassignment-json-file")? },
-                "verify" => Action::Verify { plan: text("reassignment-json-file")? },
-                "cancel" => Action::Cancel { plan: text("reassignment-json-file")? },
-                _ => Action::List,
-            },
-            is_additional: options.has("additional"),
-            allows_factor_change: !options.has("disallow-replication-factor-change"),
-            is_rack_aware: !options.has("disable-rack-aware"),
-            preserves_throttles: options.has("preserve-throttles"),
-            throttle: rate("throttle")?,
-            directory_throttle: rate("replica-alter-log-dirs-throttle")?,
-        })
+        let action = match *action {
+            "generate" => Action::Generate,
+            "execute" => Action::Execute,
+            "verify" => Action::Verify,
+            "cancel" => Action::Cancel,
+            _ => Action::List,
+        };
+        Ok(Arguments { action, options })
+    }
+
+    /// The argument of an option that the action needs.
+    pub(super) fn text(&self, name: &str) -> Result<&str, Stop> {
+        Ok(self.options.text(name).map_err(rejected)?.unwrap_or_default())
+    }
+
+    /// A throttle or the timeout. A negative one counts as absent.
+    pub(super) fn number(&self, name: &str) -> Result<Option<i64>, Stop> {
+        Ok(self.options.long(name).map_err(rejected)?.filter(|number| *number >= 0))
     }
 }

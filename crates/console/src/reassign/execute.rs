@@ -7,11 +7,12 @@ use engine::{Command, Observer, Timeline};
 
 use super::arguments::Arguments;
 use super::plan::{Target, check_to_execute, targets, to_json};
-use super::{cluster, find, moving, shown, throttle, unknown};
+use super::{cluster, describe_topics, find, moving, throttle, unknown};
 use crate::Printed;
-use crate::client::{API_TIMEOUT, live_brokers, send};
+use crate::client::{API_TIMEOUT, ask, live_brokers};
+use crate::describe::partition_name;
 use crate::exception::Exception;
-use crate::java_order::hash_order;
+use crate::java_order::{hash_order, partition_hash};
 use crate::place::log_dir;
 use crate::stop::Stop;
 
@@ -26,52 +27,51 @@ pub(super) fn execute<O: Observer>(
     arguments: &Arguments,
     printed: &mut Printed,
 ) -> Result<(), Stop> {
+    let (rate, directory_rate) = (arguments.number("throttle")?, arguments.number("replica-alter-log-dirs-throttle")?);
+    arguments.number("timeout")?;
     let targets = targets(json)?;
     check_to_execute(&targets)?;
     let snapshot = cluster(timeline, "listPartitionReassignments")?;
-    if !arguments.is_additional && !moving(&snapshot).is_empty() {
+    if !arguments.options.has("additional") && !moving(&snapshot).is_empty() {
         return Err(Stop::Terse(EXISTING.to_string()));
     }
     let live = live_brokers(&snapshot);
-    let wanted: Vec<i64> = targets.iter().flat_map(|target| target.replicas.iter().copied()).collect();
-    let is_unknown = |id: &&i64| u32::try_from(**id).map_or(true, |id| !live.contains(&id));
-    if let Some(id) = hash_order(wanted, |id| *id as i32).iter().find(is_unknown) {
+    let wanted: Vec<i32> = targets.iter().flat_map(|target| target.replicas.iter().copied()).collect();
+    let is_unknown = |id: &&i32| u32::try_from(**id).map_or(true, |id| !live.contains(&id));
+    if let Some(id) = hash_order(wanted, |id| *id).iter().find(is_unknown) {
         return Err(Stop::of_tools("AdminCommandFailedException", format!("Unknown broker id {id}")));
     }
     let current = assignment(&snapshot, &targets)?;
     printed.stdout.push_str(&format!(
         "Current partition replica assignment\n\n{}\n\nSave this to use as the --reassignment-json-file option during rollback\n",
-        to_json(&current, true)
+        to_json(&current, &live)
     ));
-    if arguments.throttle.is_some() || arguments.directory_throttle.is_some() {
+    if rate.is_some() || directory_rate.is_some() {
         printed.stdout.push_str(&format!("{VERIFY}\n"));
     }
-    if let Some(rate) = arguments.throttle {
+    if let Some(rate) = rate {
         throttle::limit_moves(timeline, &snapshot, &targets, rate)?;
         printed.stdout.push_str(&format!("The inter-broker throttle limit was set to {rate} B/s\n"));
     }
-    if let Some(rate) = arguments.directory_throttle {
+    if let Some(rate) = directory_rate {
         throttle::limit_directories(timeline, &targets, rate)?;
         printed.stdout.push_str(&format!("The replica-alter-dir throttle limit was set to {rate} B/s\n"));
     }
-    start(timeline, &targets, arguments.allows_factor_change)?;
+    start(timeline, &targets, !arguments.options.has("disallow-replication-factor-change"))?;
     let mut names: Vec<&PartitionName> = targets.iter().map(|target| &target.partition).collect();
     names.sort();
     let plural = if names.len() == 1 { "" } else { "s" };
-    let names: Vec<String> = names.into_iter().map(shown).collect();
+    let names: Vec<String> = names.into_iter().map(partition_name).collect();
     printed.stdout.push_str(&format!("Successfully started partition reassignment{plural} for {}\n", names.join(",")));
     place(&targets, printed)
 }
 
 /// The present replicas of the partitions that are to move.
 fn assignment(snapshot: &engine::Snapshot, targets: &[Target]) -> Result<Vec<(PartitionName, Vec<u32>)>, Stop> {
-    if let Some(target) =
-        targets.iter().find(|target| !snapshot.topics.iter().any(|topic| *topic.name == *target.partition.topic))
-    {
-        return Err(unknown(format!("Topic {} not found.", target.partition.topic)));
-    }
-    let is_missing = |target: &&Target| find(snapshot, &target.partition).is_none();
-    let missing: Vec<String> = targets.iter().filter(is_missing).map(|target| shown(&target.partition)).collect();
+    describe_topics(snapshot, targets.iter().map(|target| target.partition.topic.as_str()).collect())?;
+    let missing = targets.iter().map(|target| &target.partition).filter(|name| find(snapshot, name).is_none());
+    let missing: Vec<String> =
+        hash_order(missing.collect(), |name| partition_hash(name)).into_iter().map(partition_name).collect();
     if !missing.is_empty() {
         return Err(unknown(format!("Unable to find partition: {}", missing.join(", "))));
     }
@@ -91,17 +91,18 @@ fn start<O: Observer>(timeline: &mut Timeline<O>, targets: &[Target], allows_fac
         partitions: partitions.collect(),
         allow_replication_factor_change: (!allows_factor_change).then_some(false),
     };
-    let outcome = match send(timeline, command, API_TIMEOUT)? {
-        Ok(outcome) => outcome,
-        Err(error) => {
-            let line = |target: &Target| format!("{}: {}", shown(&target.partition), error.message);
-            return Err(refused(targets.iter().map(line).collect()));
-        }
-    };
+    let outcome =
+        ask(timeline, command, API_TIMEOUT)?.ok_or_else(|| Exception::timeout("alterPartitionReassignments"))?;
+    if let Some(error) = outcome.error.as_ref().filter(|_| outcome.partitions.is_empty()) {
+        let line = |target: &Target| format!("{}: {}", partition_name(&target.partition), error.message);
+        return Err(refused(targets.iter().map(line).collect()));
+    }
     let failed: Vec<String> = outcome
         .partitions
         .iter()
-        .filter_map(|outcome| Some(format!("{}: {}", shown(&outcome.partition), outcome.error.as_ref()?.message)))
+        .filter_map(|outcome| {
+            Some(format!("{}: {}", partition_name(&outcome.partition), outcome.error.as_ref()?.message))
+        })
         .collect();
     if failed.is_empty() { Ok(()) } else { Err(refused(failed)) }
 }
@@ -121,8 +122,8 @@ fn place(targets: &[Target], printed: &mut Printed) -> Result<(), Stop> {
     placed.sort();
     for (broker, partition, directory) in &placed {
         if *directory != log_dir(*broker) {
-            let text = format!("Failed to alter dir for {}-{broker}", shown(partition));
-            let cause = format!("Log dir {directory} is not found among the log dirs of broker {broker}.");
+            let text = format!("Failed to alter dir for {}-{broker}", partition_name(partition));
+            let cause = "The user-specified log directory is not found in the broker config.";
             let cause = Exception::new("org.apache.kafka.common.errors.LogDirNotFoundException", cause).in_future();
             let mut exception = Exception::of_tools("AdminCommandFailedException", text);
             exception.cause = Some(Box::new(cause));
@@ -132,7 +133,7 @@ fn place(targets: &[Target], printed: &mut Printed) -> Result<(), Stop> {
     for (broker, partition, directory) in placed {
         printed.stdout.push_str(&format!(
             "Successfully started moving log directory to {directory} for replica {} with broker {broker} \n",
-            shown(partition)
+            partition_name(partition)
         ));
     }
     Ok(())

@@ -73,7 +73,7 @@ fn lines_are_answered_with_the_tools_words() {
     check(
         "--execute --reassignment-json-file plan.json",
         1,
-        "Error: plan.json\njava.nio.file.NoSuchFileException: plan.json\n\n",
+        "Error: Unable to read file plan.json\njava.io.IOException: Unable to read file plan.json\nCaused by: java.nio.file.NoSuchFileException: plan.json\n\n",
         "",
     );
     let plan = |topic: &str, partition: u32, replicas: &str| {

@@ -76,7 +76,7 @@ pub(super) fn limit_directories<O: Observer>(
 pub(super) fn clear<O: Observer>(
     timeline: &mut Timeline<O>,
     brokers: &BTreeSet<u32>,
-    topics: &BTreeSet<&str>,
+    topics: &[&str],
     tell: &mut String,
 ) -> Result<(), Stop> {
     let list = |names: Vec<String>| names.join(",");

@@ -9,10 +9,12 @@ use engine::snapshot::Snapshot;
 use engine::{Command, Observer, Timeline};
 
 use super::plan::{Target, targets};
-use super::{cluster, find, is_moving, moving, shown, throttle};
+use super::{check_topic_name, cluster, find, is_moving, moving, throttle};
 use crate::Printed;
 use crate::client::{API_TIMEOUT, live_brokers, send};
-use crate::describe::ids;
+use crate::describe::{ids, partition_name};
+use crate::exception::Exception;
+use crate::java_order::{hash_order, string_hash};
 use crate::place::log_dir;
 use crate::stop::Stop;
 
@@ -24,27 +26,45 @@ pub(super) fn verify<O: Observer>(
     printed: &mut Printed,
 ) -> Result<(), Stop> {
     let mut targets = targets(json)?;
+    let snapshot = cluster(timeline, "listPartitionReassignments")?;
+    targets.iter().try_for_each(|target| check_lookup(&snapshot, &target.partition))?;
+    let in_file_order = targets.clone();
     targets.sort_by(|one, other| one.partition.cmp(&other.partition));
     // Of an entry that is repeated the last one counts, as in a map.
     targets.reverse();
     targets.dedup_by(|later, earlier| later.partition == earlier.partition);
     targets.reverse();
-    let snapshot = cluster(timeline, "listPartitionReassignments")?;
     printed.stdout.push_str("Status of partition reassignment:\n");
     for target in &targets {
         printed.stdout.push_str(&format!("{}\n", status(&snapshot, target)));
     }
     let directories = directories(&snapshot, &targets);
     printed.stdout.push_str(&format!("{directories}\n"));
-    if moving(&snapshot).is_empty() && !preserves_throttles {
-        clear(timeline, &snapshot, &targets, printed)?;
+    // A replica that is not in any directory yet counts as still moving.
+    let has_all_replicas =
+        targets.iter().all(|target| target.placed().all(|(broker, _)| hosts(&snapshot, &target.partition, broker)));
+    if moving(&snapshot).is_empty() && has_all_replicas && !preserves_throttles {
+        clear(timeline, &snapshot, &in_file_order, printed)?;
     }
     Ok(())
 }
 
+/// The tool's bounds check is off by one, so it trips over the first partition number that a topic does not have.
+fn check_lookup(snapshot: &Snapshot, name: &PartitionName) -> Result<(), Exception> {
+    check_topic_name(&name.topic)?;
+    let index = name.partition.cast_signed();
+    match snapshot.topics.iter().find(|topic| *topic.name == *name.topic).map(|topic| topic.partitions.len()) {
+        Some(length) if index < 0 || name.partition as usize == length => {
+            let text = format!("Index {index} out of bounds for length {length}");
+            Err(Exception::new("java.lang.IndexOutOfBoundsException", text))
+        }
+        _ => Ok(()),
+    }
+}
+
 fn status(snapshot: &Snapshot, target: &Target) -> String {
-    let name = shown(&target.partition);
-    let wanted: Vec<String> = target.replicas.iter().map(i64::to_string).collect();
+    let name = partition_name(&target.partition);
+    let wanted: Vec<String> = target.replicas.iter().map(i32::to_string).collect();
     let wanted = wanted.join(",");
     let current = match find(snapshot, &target.partition) {
         Some(partition) if is_moving(partition) => {
@@ -59,6 +79,10 @@ fn status(snapshot: &Snapshot, target: &Target) -> String {
     format!("There is no active reassignment of partition {name}, but replica set is {current} rather than {wanted}.")
 }
 
+fn hosts(snapshot: &Snapshot, name: &PartitionName, broker: u32) -> bool {
+    find(snapshot, name).is_some_and(|partition| partition.replicas.contains(&broker))
+}
+
 /// A line for each replica for which a directory is named, without a line feed at the end.
 fn directories(snapshot: &Snapshot, targets: &[Target]) -> String {
     let mut placed: Vec<(u32, &PartitionName, &str)> = targets
@@ -67,9 +91,8 @@ fn directories(snapshot: &Snapshot, targets: &[Target]) -> String {
         .collect();
     placed.sort();
     let lines = placed.into_iter().map(|(broker, name, directory)| {
-        let is_there = find(snapshot, name).is_some_and(|partition| partition.replicas.contains(&broker));
-        let partition = shown(name);
-        if !is_there {
+        let partition = partition_name(name);
+        if !hosts(snapshot, name, broker) {
             format!(
                 "Partition {partition} is not found in any live log dir on broker {broker}. There is likely an offline log directory on the broker."
             )
@@ -93,7 +116,9 @@ fn clear<O: Observer>(
 ) -> Result<(), Stop> {
     let named = targets.iter().flat_map(Target::brokers);
     let brokers: BTreeSet<u32> = BTreeSet::from_iter(live_brokers(snapshot).into_iter().chain(named));
-    let topics: BTreeSet<&str> = BTreeSet::from_iter(targets.iter().map(|target| target.partition.topic.as_str()));
+    let mut seen = BTreeSet::new();
+    let topics = targets.iter().map(|target| target.partition.topic.as_str()).filter(|topic| seen.insert(*topic));
+    let topics = hash_order(topics.collect(), |topic| string_hash(topic));
     throttle::clear(timeline, &brokers, &topics, &mut printed.stdout)
 }
 
@@ -121,16 +146,18 @@ pub(super) fn cancel<O: Observer>(
             Ok(outcome) => outcome
                 .partitions
                 .iter()
-                .filter_map(|done| Some(format!("{}: {}", shown(&done.partition), done.error.as_ref()?.message)))
+                .filter_map(|done| {
+                    Some(format!("{}: {}", partition_name(&done.partition), done.error.as_ref()?.message))
+                })
                 .collect(),
-            Err(error) => active.iter().map(|name| format!("{}: {}", shown(name), error.message)).collect(),
+            Err(error) => active.iter().map(|name| format!("{}: {}", partition_name(name), error.message)).collect(),
         };
         let plural = |count: usize| if count == 1 { "" } else { "s" };
         if !failed.is_empty() {
             let text = format!("Error cancelling partition reassignment{} for:\n", plural(failed.len()));
             return Err(Stop::Terse(text + &failed.join("\n")));
         }
-        let names: Vec<String> = active.iter().map(shown).collect();
+        let names: Vec<String> = active.iter().map(partition_name).collect();
         printed.stdout.push_str(&format!(
             "Successfully cancelled partition reassignment{} for: {}\n",
             plural(names.len()),

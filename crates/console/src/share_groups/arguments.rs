@@ -2,9 +2,9 @@
 //!
 //! Follows `ShareGroupCommandOptions` of 4.3.1. What they do is not here.
 
-use crate::consumer_groups::{available, parser_error};
+use crate::consumer_groups::available;
 use crate::options::{OptionSpec, Options, option};
-use crate::stop::{Stop, help_or_version};
+use crate::stop::{Stop, help_or_version, rejected};
 
 const PURPOSE: &str = "This tool helps to list, describe, reset and delete share groups.";
 
@@ -47,7 +47,7 @@ const SCENARIOS: [&str; 3] = ["to-datetime", "to-earliest", "to-latest"];
 
 /// Reads the words after the tool's name.
 pub(super) fn read(words: &[String]) -> Result<Options, Stop> {
-    let options = Options::read(OPTIONS, words).map_err(|text| Stop::Failed(parser_error(&text)))?;
+    let options = Options::read(OPTIONS, words).map_err(rejected)?;
     if !options.has("help") {
         available(&options)?;
     }

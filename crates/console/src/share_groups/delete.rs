@@ -7,11 +7,11 @@ use engine::{Command, KafkaError, Observer};
 use super::describe::ids;
 use super::{listings, print_error};
 use crate::Printed;
-use crate::consumer_groups::{Service, parser_error};
+use crate::consumer_groups::Service;
 use crate::exception::Exception;
 use crate::java_order::{hash_order, string_hash};
 use crate::options::Options;
-use crate::stop::Stop;
+use crate::stop::{Stop, rejected};
 
 /// Deletes groups.
 pub(super) fn groups<O: Observer>(
@@ -61,7 +61,7 @@ pub(super) fn offsets<O: Observer>(
     options: &Options,
     printed: &mut Printed,
 ) -> Result<(), Stop> {
-    let id = options.text("group").map_err(|text| Stop::Failed(parser_error(&text)))?.unwrap_or_default().to_string();
+    let id = options.text("group").map_err(rejected)?.unwrap_or_default().to_string();
     let mut topics = options.all("topic").to_vec();
     topics.sort();
     topics.dedup();

@@ -6,10 +6,10 @@ use engine::{Command, Observer};
 
 use super::describe::{known, offsets};
 use crate::Printed;
-use crate::consumer_groups::{Logs, Service, alter, hash, parser_error, print_plans};
+use crate::consumer_groups::{Logs, Service, alter, hash, print_plans};
 use crate::java_order::hash_order;
 use crate::options::Options;
-use crate::stop::Stop;
+use crate::stop::{Stop, rejected};
 
 /// Works start offsets out and sets them.
 pub(super) fn reset<O: Observer>(
@@ -17,7 +17,7 @@ pub(super) fn reset<O: Observer>(
     options: &Options,
     printed: &mut Printed,
 ) -> Result<(), Stop> {
-    let id = options.text("group").map_err(|text| Stop::Failed(parser_error(&text)))?.unwrap_or_default().to_string();
+    let id = options.text("group").map_err(rejected)?.unwrap_or_default().to_string();
     let found = service.coordinated(std::slice::from_ref(&id), "describeShareGroups");
     let snapshot = found.map_err(|error| Stop::Terse(error.text().to_string()))?;
     if known(&snapshot, &id).is_ok_and(|group| !group.members.is_empty()) {

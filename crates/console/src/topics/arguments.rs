@@ -5,9 +5,8 @@
 use super::details::Details;
 use super::failed;
 use crate::Printed;
-use crate::consumer_groups::parser_error;
-use crate::options::{OptionSpec, Options, option, usage};
-use crate::stop::Stop;
+use crate::options::{OptionSpec, Options, option};
+use crate::stop::{Stop, help_or_version, rejected};
 
 /// Every option, in name order.
 pub(crate) const OPTIONS: &[OptionSpec] = &[
@@ -56,7 +55,6 @@ pub(super) enum Action {
 #[derive(Clone, Debug)]
 pub(super) struct Arguments {
     pub(super) action: Action,
-    pub(super) topic: Option<String>,
     pub(super) if_exists: bool,
     pub(super) if_not_exists: bool,
     pub(super) exclude_internal: bool,
@@ -79,18 +77,15 @@ const ACTIONS: [(&str, Action); 5] = [
 impl Arguments {
     /// Reads the words after the tool's name. Warnings go to `printed`.
     pub(super) fn read(words: &[String], printed: &mut Printed) -> Result<Arguments, Stop> {
-        let options = Options::read(OPTIONS, words).map_err(|text| Stop::Failed(parser_error(&text)))?;
+        let options = Options::read(OPTIONS, words).map_err(rejected)?;
         if words.is_empty() {
             return Err(Stop::Usage("Create, delete, describe, or change a topic.".to_string()));
         }
-        if options.has("help") {
-            let text = "This tool helps to create, delete, describe, or change a topic.";
-            printed.stderr.push_str(&format!("{text}\n{}", usage(OPTIONS)));
-            return Err(Stop::Answered(String::new()));
-        }
-        if options.has("version") {
-            return Err(Stop::Answered(format!("{}\n", engine::version::KAFKA)));
-        }
+        help_or_version(
+            words,
+            |name| options.has(name),
+            "This tool helps to create, delete, describe, or change a topic.",
+        )?;
         let mut actions = ACTIONS.iter().filter(|(name, _)| options.has(name));
         let (Some((_, action)), None) = (actions.next(), actions.next()) else {
             let text = "Command must include exactly one action: --list, --describe, --create, --alter or --delete";
@@ -103,7 +98,6 @@ impl Arguments {
         check_invalid(&options)?;
         Ok(Arguments {
             action: *action,
-            topic: options.text("topic").map_err(failed)?.map(str::to_string),
             if_exists: options.has("if-exists"),
             if_not_exists: options.has("if-not-exists"),
             exclude_internal: options.has("exclude-internal"),
@@ -116,8 +110,18 @@ impl Arguments {
         })
     }
 
+    pub(super) fn topic(&self) -> Result<Option<&str>, Stop> {
+        self.options.text("topic").map_err(failed)
+    }
+
+    /// Responses are not paged here, but the limit must be a number.
+    pub(super) fn check_page_size(&self) -> Result<(), Stop> {
+        self.options.int("partition-size-limit-per-response").map(drop).map_err(failed)
+    }
+
     /// Numbers, assignment and settings, in the order in which the tool reads them.
     pub(super) fn details(&self) -> Result<Details, Stop> {
+        self.topic()?;
         Details::read(&self.options).map_err(failed)
     }
 
@@ -130,14 +134,21 @@ impl Arguments {
             let text = format!("Input string with prefix `{}` is too long to be decoded as a base64 UUID", &id[..long]);
             return Err(failed(text));
         }
-        if id.len() != 22 {
-            let bytes = id.len() * 3 / 4;
+        let digits = id.trim_end_matches('=');
+        if let Some(illegal) = digits.chars().find(|digit| !digit.is_ascii_alphanumeric() && !"-_".contains(*digit)) {
+            return Err(failed(format!("Illegal base64 character {:x}", u32::from(illegal))));
+        }
+        if digits.len() % 4 == 1 {
+            return Err(failed("Last unit does not have enough valid bits"));
+        }
+        if digits.len() != 22 {
+            let bytes = digits.len() * 3 / 4;
             let text = format!(
                 "Input string `{id}` decoded as {bytes} bytes, which is not equal to the expected 16 bytes of a base64-encoded UUID"
             );
             return Err(failed(text));
         }
-        Ok(Some(id).filter(|id| id.bytes().any(|byte| byte != b'A')))
+        Ok(Some(digits).filter(|id| id.bytes().any(|byte| byte != b'A')))
     }
 }
 

@@ -4,8 +4,9 @@
 
 use std::collections::BTreeMap;
 
-use engine::client::configs::check_topic_together;
+use engine::client::configs::{check_topic_together, topic_definitions};
 
+use crate::java_order::{duplicates, hash_order, string_hash};
 use crate::options::Options;
 
 /// The arguments of one call.
@@ -43,7 +44,7 @@ fn assignment(text: &str) -> Result<Vec<Vec<u32>>, String> {
         let brokers: Vec<&str> =
             if stripped.is_empty() && !part.is_empty() { Vec::new() } else { stripped.split(':').collect() };
         let brokers = brokers.into_iter().map(broker_id).collect::<Result<Vec<i32>, String>>()?;
-        let repeated: Vec<String> = repeated(&brokers).iter().map(i32::to_string).collect();
+        let repeated: Vec<String> = duplicates(&brokers, |id| *id).iter().map(i32::to_string).collect();
         if !repeated.is_empty() {
             return Err(format!("Partition replica lists may not contain duplicate entries: {}", repeated.join(",")));
         }
@@ -51,8 +52,7 @@ fn assignment(text: &str) -> Result<Vec<Vec<u32>>, String> {
             let shown: Vec<String> = brokers.iter().map(i32::to_string).collect();
             return Err(format!("Partition {number} has different replication factor: [{}]", shown.join(", ")));
         }
-        let known = brokers.iter().map(|id| u32::try_from(*id).map_err(|_| no_such_broker(*id)));
-        partitions.push(known.collect::<Result<_, _>>()?);
+        partitions.push(brokers.into_iter().map(i32::cast_unsigned).collect());
     }
     Ok(partitions)
 }
@@ -60,19 +60,6 @@ fn assignment(text: &str) -> Result<Vec<Vec<u32>>, String> {
 fn broker_id(text: &str) -> Result<i32, String> {
     let text = text.trim();
     text.parse().map_err(|_| format!("For input string: \"{text}\""))
-}
-
-/// A negative id cannot be that of a broker, so the controller's answer is known here.
-fn no_such_broker(id: i32) -> String {
-    format!("The manual partition assignment includes broker {id}, but no such broker is registered.")
-}
-
-fn repeated(brokers: &[i32]) -> Vec<i32> {
-    let mut found: Vec<i32> =
-        (1..brokers.len()).filter(|end| brokers[..*end].contains(&brokers[*end])).map(|end| brokers[end]).collect();
-    found.sort();
-    found.dedup();
-    found
 }
 
 /// `name=value` pairs, checked as `LogConfig.validate` checks them before anything is sent.
@@ -88,6 +75,11 @@ fn topic_configs(pairs: &[String]) -> Result<BTreeMap<String, String>, String> {
             );
         };
         configs.insert(name.trim().to_string(), value.trim().to_string());
+    }
+    // Of several unknown names, the first in the tool's hash map is reported.
+    let names = hash_order(configs.keys().collect(), |name| string_hash(name));
+    if let Some(unknown) = names.into_iter().find(|name| topic_definitions().iter().all(|known| known.name != **name)) {
+        return Err(format!("Unknown topic config name: {unknown}"));
     }
     check_topic_together(&configs).map_err(|refusal| refusal.message)?;
     Ok(configs)

@@ -171,7 +171,7 @@ fn a_tool_waits_until_the_answer_has_crossed_the_network() {
 fn help_and_version_need_no_cluster() {
     let mut timeline = timeline(Duration::ZERO);
     let help = run(&mut timeline, "kafka-topics.sh --help");
-    assert_eq!((help.exit, help.stderr.contains("--replica-assignment")), (0, true));
+    assert_eq!((help.exit, help.stderr.contains("--replica-assignment")), (1, true));
     assert_eq!(run(&mut timeline, "kafka-topics.sh --version").stdout, "4.3.1\n");
     assert_eq!(run(&mut timeline, "kafka-acls.sh --list").exit, 1);
     assert_eq!(run(&mut timeline, "nonsense").exit, 127);

@@ -8,7 +8,7 @@ use engine::command::PartitionName;
 
 use super::suggestion::{close_to, wrapped};
 use crate::Printed;
-use crate::options::{OptionSpec, option, unabbreviated};
+use crate::options::{OptionSpec, not_a_number, option, unabbreviated};
 
 const PROGRAM: &str = "kafka-transactions.sh";
 /// Columns of a line of usage.
@@ -140,7 +140,7 @@ fn read_options<'a>(
         }
         let known = options.iter().find(|(known, _)| name.strip_prefix("--") == Some(known));
         let Some((known, _)) = known else {
-            let close = if name.starts_with("--") { close_to(name, &flags[..options.len()]) } else { Vec::new() };
+            let close = if name.starts_with("--") { close_to(name, &flags) } else { Vec::new() };
             return Err(wrong(Some(command), &format!("unrecognized arguments: '{word}'"), &close));
         };
         let value = inline.map(str::to_string).or_else(|| rest.next().cloned());
@@ -163,19 +163,19 @@ fn is_flag(word: &str) -> bool {
 fn action(command: &str, given: &BTreeMap<&'static str, String>) -> Result<Action, Printed> {
     let text = |name: &str| given.get(name).cloned();
     let needed = |name: &str| text(name).unwrap_or_default();
-    let broker = number::<u32>(command, given, "broker-id", "Integer (32 bit)")?;
-    let partition = number::<u32>(command, given, "partition", "Integer (32 bit)")?;
+    let broker = number::<u32>(command, given, "broker-id", "Integer")?;
+    let partition = number::<u32>(command, given, "partition", "Integer")?;
     let named = || PartitionName { topic: needed("topic"), partition: partition.unwrap_or(0) };
     Ok(match command {
         "list" => Action::List {
             pattern: text("transactional-id-pattern"),
-            duration: number(command, given, "duration-filter", "Long (64 bit)")?,
+            duration: number(command, given, "duration-filter", "Long")?,
         },
         "describe" => Action::Describe { id: needed("transactional-id") },
         "describe-producers" => Action::DescribeProducers { broker, partition: named() },
         "abort" => Action::Abort { partition: named(), transaction: identification(command, given)? },
         "find-hanging" => {
-            let longest = number(command, given, "max-transaction-timeout", "Integer (32 bit)")?;
+            let longest = number(command, given, "max-transaction-timeout", "Integer")?;
             let longest_minutes = longest.map_or(LONGEST_MINUTES, |minutes: i32| i64::from(minutes));
             Action::FindHanging(Search { broker, topic: text("topic"), partition, longest_minutes })
         }
@@ -184,10 +184,10 @@ fn action(command: &str, given: &BTreeMap<&'static str, String>) -> Result<Actio
 }
 
 fn identification(command: &str, given: &BTreeMap<&'static str, String>) -> Result<Identification, Printed> {
-    let start = number::<i64>(command, given, "start-offset", "Long (64 bit)")?;
-    let id = number::<u64>(command, given, "producer-id", "Long (64 bit)")?;
-    let epoch = number::<u16>(command, given, "producer-epoch", "Short (16 bit)")?;
-    let coordinator = number::<i32>(command, given, "coordinator-epoch", "Integer (32 bit)")?;
+    let start = number::<i64>(command, given, "start-offset", "Long")?;
+    let id = number::<u64>(command, given, "producer-id", "Long")?;
+    let epoch = number::<u16>(command, given, "producer-epoch", "Short")?;
+    let coordinator = number::<i32>(command, given, "coordinator-epoch", "Integer")?;
     match (start, id, epoch, coordinator) {
         (Some(start), ..) => Ok(Identification::StartOffset(start)),
         (None, None, ..) => Err(told(
@@ -210,7 +210,7 @@ fn number<N: std::str::FromStr>(
     kind: &str,
 ) -> Result<Option<N>, Printed> {
     let Some(value) = given.get(name) else { return Ok(None) };
-    let wrong = |_| wrong(Some(command), &format!("argument --{name}: could not convert '{value}' to {kind}"), &[]);
+    let wrong = |_| wrong(Some(command), &not_a_number(name, value, kind), &[]);
     value.parse().map(Some).map_err(wrong)
 }
 

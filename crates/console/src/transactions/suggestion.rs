@@ -9,7 +9,7 @@ const COSTS: Costs = Costs { insert: 1, delete: 4, replace: 2, swap: None };
 /// Columns of a line.
 const WIDTH: usize = 75;
 /// A word is suggested up to this distance.
-const CLOSE: usize = 7;
+const CLOSE: usize = 6;
 
 /// A text in lines that are filled up to their width with blanks, most of them in the middle.
 pub(super) fn wrapped(text: &str) -> String {
@@ -48,7 +48,13 @@ fn filled(line: &str) -> String {
 /// The words closest to what was typed, if they are close enough; each with its prefix.
 pub(super) fn close_to<'a>(typed: &str, known: &[&'a str]) -> Vec<&'a str> {
     let bare = |word: &str| word.trim_start_matches('-').to_string();
-    let distances: Vec<usize> = known.iter().map(|word| COSTS.distance(&bare(typed), &bare(word))).collect();
+    let typed = bare(typed);
+    // Letters that are dropped from the start cost only 1 each.
+    let distance = |word: &&str| {
+        let rests = typed.char_indices().take(CLOSE + 1).enumerate();
+        rests.map(|(dropped, (at, _))| dropped + COSTS.distance(&typed[at..], &bare(word))).min().unwrap_or(usize::MAX)
+    };
+    let distances: Vec<usize> = known.iter().map(distance).collect();
     let Some(least) = distances.iter().min().copied().filter(|least| *least <= CLOSE) else { return Vec::new() };
     known.iter().zip(distances).filter(|(_, distance)| *distance == least).map(|(word, _)| *word).collect()
 }
