@@ -6,15 +6,16 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import kafka.server.BrokerServer;
+import kafka.server.ControllerServer;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 import org.apache.kafka.clients.admin.Admin;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.controller.BrokerIdAndEpoch;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.storage.Formatter;
@@ -40,12 +42,13 @@ final class Cluster {
     /** Configs that only make the cluster quick, small, and tolerant of a busy machine. */
     private static final Map<String, String> TUNING = Map.ofEntries(
         Map.entry("auto.leader.rebalance.enable", "false"),
+        Map.entry("broker.heartbeat.interval.ms", "200"),
         Map.entry("broker.session.timeout.ms", "120000"),
         Map.entry("controller.quorum.append.linger.ms", "0"),
         Map.entry("controller.quorum.fetch.timeout.ms", "60000"),
         Map.entry("group.coordinator.append.linger.ms", "0"),
         Map.entry("group.initial.rebalance.delay.ms", "0"),
-        Map.entry("log.cleaner.dedupe.buffer.size", "2097152"),
+        Map.entry("log.cleaner.dedupe.buffer.size", "8388608"),
         Map.entry("metadata.max.idle.interval.ms", "0"),
         Map.entry("replica.fetch.backoff.ms", "10"),
         Map.entry("replica.fetch.wait.max.ms", "40"),
@@ -55,29 +58,51 @@ final class Cluster {
     private final Path folder;
     /** The controller's port, then each broker's. */
     private final int[] ports = freePorts();
-    private final List<BrokerServer> brokers = new ArrayList<>();
+    private final Map<String, String> configs;
+    /** Only the brokers that are running, by id. */
+    private final Map<Integer, KafkaRaftServer> servers = new HashMap<>();
+    private final Map<Integer, BrokerServer> brokers = new HashMap<>();
 
     Cluster(Path folder, Map<String, String> configs) throws Exception {
         this.folder = folder;
+        this.configs = configs;
         String clusterId = Uuid.randomUuid().toString();
-        List<CompletableFuture<Void>> starts = new ArrayList<>();
         for (int id = 1; id <= BROKERS; id++) {
             new Formatter().setPrintStream(new PrintStream(OutputStream.nullOutputStream())).setNodeId(id)
                 .setClusterId(clusterId).addDirectory(logDir(id)).setMetadataLogDirectory(logDir(id))
                 .setControllerListenerName("CONTROLLER").run();
-            var server = new KafkaRaftServer(KafkaConfig.fromProps(properties(id, configs), false), Time.SYSTEM);
-            brokers.add((BrokerServer) ((scala.Option<?>) Recorder.field(server, "broker")).get());
-            starts.add(CompletableFuture.runAsync(server::startup, task -> new Thread(task).start()));
-        }
-        for (var start : starts) {
-            start.get(3 * PATIENCE_SECONDS, TimeUnit.SECONDS);
+            start(id);
         }
         admin = Admin.create(Map.of("bootstrap.servers", address(1)));
-        await("all brokers are unfenced", () -> admin.describeCluster().nodes().get().size() == BROKERS);
         settle();
     }
 
-    private Properties properties(int id, Map<String, String> configs) {
+    /** Returns when the broker is unfenced. Does nothing if it is running. */
+    void start(int id) throws Exception {
+        if (!servers.containsKey(id)) {
+            var server = new KafkaRaftServer(KafkaConfig.fromProps(properties(id), false), Time.SYSTEM);
+            server.startup();
+            servers.put(id, server);
+            brokers.put(id, (BrokerServer) ((scala.Option<?>) Recorder.field(server, "broker")).get());
+        }
+    }
+
+    /** A controlled shutdown. */
+    void stop(int id) throws Exception {
+        deleteLogsNow();
+        // A broker that replays the whole metadata log gives a topic the configs of deleted topics of the same name.
+        BrokerServer stopping = brokers.remove(id);
+        stopping.sharedServer().snapshotEmitter().maybeEmit(stopping.metadataCache().currentImage());
+        servers.remove(id).shutdown();
+        // The controller would reject a restart until the long session has expired.
+        Object state = ((ControllerServer) ((scala.Option<?>) Recorder.field(servers.get(1), "controller")).get()).controller();
+        for (String name : List.of("clusterControl", "heartbeatManager", "tracker", "contactTimes")) {
+            state = Recorder.field(state, name);
+        }
+        ((Map<?, ?>) state).keySet().removeIf(broker -> ((BrokerIdAndEpoch) broker).id() == id);
+    }
+
+    private Properties properties(int id) {
         Properties properties = new Properties();
         properties.putAll(TUNING);
         properties.putAll(configs);
@@ -111,7 +136,7 @@ final class Cluster {
     }
 
     private MetadataImage image() {
-        return brokers.get(0).metadataCache().currentImage();
+        return brokers.get(1).metadataCache().currentImage();
     }
 
     Map<TopicPartition, PartitionRegistration> partitions() {
@@ -123,7 +148,7 @@ final class Cluster {
 
     /** Null if the broker has no such log. */
     UnifiedLog log(int broker, TopicPartition partition) {
-        var log = brokers.get(broker - 1).replicaManager().localLog(partition);
+        var log = brokers.get(broker).replicaManager().localLog(partition);
         return log.isDefined() ? log.get() : null;
     }
 
@@ -135,13 +160,13 @@ final class Cluster {
     }
 
     private boolean hasMetadata() {
-        long end = brokers.get(0).sharedServer().raftManager().client().logEndOffset();
-        return brokers.stream().allMatch(broker -> broker.sharedServer().loader().lastAppliedOffset() >= end - 1);
+        long end = brokers.get(1).sharedServer().raftManager().client().logEndOffset();
+        return brokers.values().stream().allMatch(broker -> broker.sharedServer().loader().lastAppliedOffset() >= end - 1);
     }
 
     private boolean hasNoEndingTransaction() {
         var none = scala.collection.immutable.Set$.MODULE$;
-        return brokers.stream()
+        return brokers.values().stream()
             .map(broker -> broker.transactionCoordinator().handleListTransactions(none.empty(), none.empty(), -1, null))
             .flatMap(response -> response.transactionStates().stream())
             .noneMatch(transaction -> transaction.transactionState().startsWith("Prepare"));
@@ -150,9 +175,15 @@ final class Cluster {
     private boolean isReplicated() {
         return partitions().entrySet().stream().allMatch(entry -> {
             PartitionRegistration state = entry.getValue();
-            UnifiedLog leader = log(state.leader, entry.getKey());
-            boolean isMoving = state.addingReplicas.length + state.removingReplicas.length > 0;
-            return leader != null && !isMoving && java.util.Arrays.stream(state.replicas).allMatch(broker -> {
+            int[] running = Arrays.stream(state.replicas).filter(brokers::containsKey).toArray();
+            if (Arrays.stream(running).anyMatch(broker -> log(broker, entry.getKey()) == null)) {
+                return false;
+            }
+            if (!state.hasLeader()) {
+                return true;
+            }
+            UnifiedLog leader = brokers.containsKey(state.leader) ? log(state.leader, entry.getKey()) : null;
+            return leader != null && state.isr.length == running.length && Arrays.stream(running).allMatch(broker -> {
                 UnifiedLog log = log(broker, entry.getKey());
                 return log != null && log.highWatermark() == leader.logEndOffset()
                     && log.logStartOffset() == leader.logStartOffset();
@@ -172,6 +203,9 @@ final class Cluster {
 
     /** Makes the cluster as good as new. Deleting the internal topics removes all groups and transactional ids. */
     void reset() throws Exception {
+        for (int id = 1; id <= BROKERS; id++) {
+            start(id);
+        }
         settle();
         admin.deleteTopics(List.copyOf(image().topics().topicsByName().keySet())).all().get();
         settle();
@@ -196,7 +230,7 @@ final class Cluster {
 
     /** Kafka keeps the files of a deleted log open for a minute, and a run would reach the limit of open files. */
     private void deleteLogsNow() throws Exception {
-        for (BrokerServer broker : brokers) {
+        for (BrokerServer broker : brokers.values()) {
             var waiting = (java.util.Queue<?>) Recorder.field(broker.logManager(), "logsToBeDeleted");
             for (Object entry = waiting.poll(); entry != null; entry = waiting.poll()) {
                 ((UnifiedLog) ((scala.Tuple2<?, ?>) entry)._1()).delete();

@@ -85,8 +85,8 @@ final class Observer {
     ObjectNode finalState() {
         ObjectNode state = Recorder.JSON.createObjectNode();
         cluster.partitions().forEach((partition, registration) -> {
-            UnifiedLog log = cluster.log(registration.leader, partition);
-            if (Topic.isInternal(partition.topic()) || log.logEndOffset() == 0) {
+            UnifiedLog log = registration.hasLeader() ? cluster.log(registration.leader, partition) : null;
+            if (log == null || Topic.isInternal(partition.topic()) || log.logEndOffset() == 0) {
                 return;
             }
             String name = partition.toString();

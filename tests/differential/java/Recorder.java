@@ -58,7 +58,16 @@ public final class Recorder {
             for (JsonNode step : recording.get("steps")) {
                 Object saw = switch (step.get("do").asText()) {
                     case "cli" -> tools.run(step, names);
-                    case "await_reassignment_done" -> Map.of();
+                    // Every step is followed by a wait until the cluster has settled.
+                    case "await_reassignment_done", "sleep_ms" -> Map.of();
+                    case "start_broker" -> {
+                        cluster.start(step.get("broker").asInt());
+                        yield Map.of();
+                    }
+                    case "stop_broker" -> {
+                        cluster.stop(step.get("broker").asInt());
+                        yield Map.of();
+                    }
                     case "observe" -> observer.observe(step.get("partitions"));
                     case "describe_transaction" -> observer.describeTransaction(step.get("transactional.id").asText());
                     default -> producers.call(step);

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.utils.Exit;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.tools.TransactionsCommand;
@@ -82,10 +83,12 @@ final class Tools {
         System.setErr(new PrintStream(stderr, true, StandardCharsets.UTF_8));
         try {
             if (tool == TransactionsCommand.class) {
-                // Its main method never closes its Admin client, so it gets the cluster's.
+                // Its main method never closes its Admin client.
                 var execute = tool.getDeclaredMethod("execute", String[].class, Function.class, PrintStream.class, Time.class);
                 execute.setAccessible(true);
-                execute.invoke(null, arguments, (Function<?, ?>) options -> cluster.admin, System.out, Time.SYSTEM);
+                try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.address(1)))) {
+                    execute.invoke(null, arguments, (Function<?, ?>) options -> admin, System.out, Time.SYSTEM);
+                }
             } else {
                 tool.getMethod("main", String[].class).invoke(null, (Object) arguments);
             }

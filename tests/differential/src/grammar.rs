@@ -12,11 +12,12 @@ use anyhow::{Context, Result};
 use engine::rng::Stream;
 use serde_json::{Value, json};
 
-const FILES: [&str; 4] = [
+const FILES: [&str; 5] = [
     include_str!("../grammar/sequences.txt"),
     include_str!("../grammar/topics.txt"),
     include_str!("../grammar/partitions.txt"),
     include_str!("../grammar/clients.txt"),
+    include_str!("../grammar/outages.txt"),
 ];
 
 type Rules = BTreeMap<&'static str, Vec<&'static str>>;

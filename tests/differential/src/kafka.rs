@@ -11,12 +11,13 @@ const JAVA_SOURCES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/java");
 const JVM_OPTIONS: [&str; 4] = ["-Xmx768m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dfile.encoding=UTF-8"];
 
 /// Broker configs of both clusters. The internal topics are made again for every sequence, so they are small.
-/// Retention is never checked, because its timing would decide the size of a log.
+/// The periodic checks never run, because their timing would decide the outcome.
 fn configs() -> Value {
     json!({
         "log.retention.check.interval.ms": "86400000",
         "offsets.topic.num.partitions": "1",
         "transaction.state.log.num.partitions": "1",
+        "unclean.leader.election.interval.ms": "86400000",
     })
 }
 
