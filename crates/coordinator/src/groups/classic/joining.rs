@@ -192,6 +192,7 @@ impl ClassicGroup {
         let fenced = || KafkaError::protocol("FENCED_INSTANCE_ID");
         old.joining.iter().for_each(|requester| answer(effects, requester, before, Err(fenced())));
         old.syncing.iter().for_each(|requester| super::requests::answer_sync(effects, requester, Err(fenced())));
+        let previous_leader = self.leader.clone().unwrap_or_default();
         if self.is_leader(before) {
             self.leader = Some(Rc::clone(&id));
         }
@@ -207,7 +208,7 @@ impl ClassicGroup {
         self.members.push(Rc::new(member));
         match self.state {
             GroupState::Stable if self.protocol == self.select_protocol() => {
-                self.stay_stable(&id, asked.can_skip_assignment, effects)
+                self.stay_stable(&id, previous_leader, asked.can_skip_assignment, effects)
             }
             GroupState::Stable => self.rebalance_or_complete(context, effects),
             // The leader may have assigned to the old id already.
@@ -217,11 +218,12 @@ impl ClassicGroup {
     }
 
     /// A static member came back and nothing else changed: it goes on where it was.
-    fn stay_stable(&mut self, id: &Name, can_skip_assignment: bool, effects: &mut Effects) {
+    fn stay_stable(&mut self, id: &Name, previous_leader: Name, can_skip_assignment: bool, effects: &mut Effects) {
         effects.records.push(InternalRecord::Group(self.record()));
         let mut joined = self.joined(id, can_skip_assignment && self.is_leader(id));
         if !can_skip_assignment {
-            // An older client that leads would deal anew: nobody is there to deal to, and what it sends is not taken.
+            // Before JoinGroup v9, a leader cannot be told to skip the assignment. Its old id keeps it from leading.
+            joined.leader = previous_leader;
             joined.members.clear();
         }
         let requester = self.member_mut(id).and_then(|member| member.joining.take());
