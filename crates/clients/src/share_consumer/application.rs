@@ -142,10 +142,7 @@ impl ShareConsumer {
         let is_on_its_way = self.held.iter().any(|held| held.is_sent && held.is_at(&work.partition, work.offset));
         if work.until <= now && !is_on_its_way {
             self.application.work = None;
-            // A renewed record need not be polled again: the application has it.
-            self.held.iter_mut().filter(|held| held.is_at(&work.partition, work.offset)).for_each(|held| {
-                held.is_renewed = false;
-            });
+            self.take_back_renewed(&work);
             if self.application.is_explicit {
                 let said = self.application.judge();
                 // Its lock may be lost meanwhile; that shows when it is committed.
@@ -155,11 +152,19 @@ impl ShareConsumer {
             return true;
         }
         if work.renews.is_some_and(|at| at <= now) && work.until > now && !is_on_its_way {
+            self.take_back_renewed(&work);
             let said = self.acknowledge(&work.partition, work.offset, AcknowledgeType::Renew, outbox);
             self.hand_over_renewal(&work, said.is_ok());
             return true;
         }
         false
+    }
+
+    /// The application still works on its renewed record, which stands for the `poll` that would return it again.
+    fn take_back_renewed(&mut self, work: &Work) {
+        for held in self.held.iter_mut().filter(|held| held.is_at(&work.partition, work.offset)) {
+            held.is_renewed = false;
+        }
     }
 
     /// The renewal leaves at once, with whatever else was said; the next one is planned.

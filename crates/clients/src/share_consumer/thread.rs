@@ -289,7 +289,8 @@ impl ShareConsumer {
         if !self.plan.is_explicit {
             return Err(illegal_state("Implicit acknowledgement of delivery is being used."));
         }
-        let held = self.held.iter_mut().find(|held| !held.is_sent && held.is_at(partition, offset));
+        // A renewed record can only be acknowledged again once `poll` has returned it again.
+        let held = self.held.iter_mut().find(|held| !held.is_sent && !held.is_renewed && held.is_at(partition, offset));
         let Some(held) = held else { return Err(illegal_state("The record cannot be acknowledged.")) };
         held.said = Some(said);
         self.tell_chosen(partition.clone(), offset, said, outbox);
