@@ -278,6 +278,12 @@ impl ConfigRefusal {
         ConfigRefusal::new(name, "UNKNOWN_CONFIG", "", message.into())
     }
 
+    /// What Java's consumer throws for an assignor class that does not exist.
+    pub fn assignor_not_found(name: &str, class: &str, hint: &str) -> ConfigRefusal {
+        let cause = format!("{class} ClassNotFoundException exception occurred");
+        members::not_constructed(name, "KafkaException", cause).hint(hint)
+    }
+
     fn hint(mut self, hint: impl Into<String>) -> ConfigRefusal {
         self.hint = hint.into();
         self

@@ -241,7 +241,7 @@ fn invalid(name: &str, exception: &'static str, text: &str) -> ConfigRefusal {
 }
 
 /// What the constructors make of an exception inside them.
-fn not_constructed(name: &str, cause: &'static str, text: impl Into<String>) -> ConfigRefusal {
+pub(super) fn not_constructed(name: &str, cause: &'static str, text: impl Into<String>) -> ConfigRefusal {
     invalid(name, "KafkaException", "Failed to construct kafka consumer").caused_by(cause, text)
 }
 

@@ -154,6 +154,7 @@ pub(crate) fn no_group_id() -> KafkaError {
 /// The classes of `partition.assignment.strategy`, with their package or without it.
 fn assignors(values: &ConsumerValues) -> Result<Vec<Assignor>, ConfigRefusal> {
     const NAME: &str = "partition.assignment.strategy";
+    const ADVICE: &str = "Write RangeAssignor, RoundRobinAssignor, StickyAssignor or CooperativeStickyAssignor.";
     let mut assignors = Vec::new();
     for entry in values.list(NAME) {
         let class = entry.trim_start_matches("class ");
@@ -162,11 +163,10 @@ fn assignors(values: &ConsumerValues) -> Result<Vec<Assignor>, ConfigRefusal> {
             "RoundRobinAssignor" => Assignor::RoundRobin,
             "StickyAssignor" => Assignor::Sticky,
             "CooperativeStickyAssignor" => Assignor::CooperativeSticky,
+            // Any other package may hold the application's own assignor.
+            other if other != class => return Err(ConfigRefusal::assignor_not_found(NAME, class, ADVICE)),
             other => {
-                let text = format!(
-                    "\"{other}\" is not an assignor that Kafka brings along. Write RangeAssignor, RoundRobinAssignor, \
-                     StickyAssignor or CooperativeStickyAssignor."
-                );
+                let text = format!("\"{other}\" is not an assignor that Kafka brings along. {ADVICE}");
                 return Err(ConfigRefusal::of_ours(NAME, text));
             }
         };
