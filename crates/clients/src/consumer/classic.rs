@@ -9,6 +9,7 @@
 
 mod assigning;
 mod heartbeat;
+mod join_interval;
 mod joining;
 mod responses;
 
@@ -26,6 +27,7 @@ use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 
 use self::heartbeat::Heartbeats;
+use self::join_interval::JoinInterval;
 use super::coordinator::commits::Failure;
 use super::coordinator::{ConsumerCoordinator, GroupMember};
 use super::membership::Identity;
@@ -63,6 +65,7 @@ pub(crate) struct Classic {
     completing: Option<Completing>,
     /// A join that failed is tried again then.
     not_before: Time,
+    join_interval: JoinInterval,
     /// When a join failed last, and how many have at that time.
     failed_joins: (Time, u32),
     heartbeats: Heartbeats,
@@ -79,6 +82,8 @@ pub(crate) struct Classic {
     checked_version: u64,
     /// Metadata newer than this is waited for.
     awaited_version: Option<u64>,
+    /// That metadata was requested before the leader knew the group's topics.
+    awaits_stale_metadata: bool,
     /// `groupMetadata()`.
     reported: (i32, Name),
     /// What the sticky assignors remember: the assignment and its generation.
@@ -165,6 +170,7 @@ impl Classic {
             join: Join::None,
             completing: None,
             not_before: Time::ZERO,
+            join_interval: JoinInterval::new(plan, is_cooperative),
             heartbeats: Heartbeats::default(),
             is_leader: false,
             group_topics: BTreeSet::new(),
@@ -174,6 +180,7 @@ impl Classic {
             checked_version: 0,
             failed_joins: (Time::ZERO, 0),
             awaited_version: None,
+            awaits_stale_metadata: false,
             reported: (NO_GENERATION, "".into()),
             sticky: None,
             cooperative_generation: NO_GENERATION,

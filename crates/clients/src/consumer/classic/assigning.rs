@@ -55,7 +55,9 @@ impl Classic {
         true
     }
 
-    /// `updateGroupSubscription`: topics that only others subscribe to need fresh metadata.
+    /// `updateGroupSubscription`: topics that only others subscribe to need fresh metadata. Java waits for the next
+    /// Metadata response, even if its request was already in flight and does not name those topics. It then assigns
+    /// without them, and rebalances again when their metadata arrives.
     fn knows_topics(
         &mut self,
         topics: &BTreeSet<Name>,
@@ -64,22 +66,25 @@ impl Classic {
         outbox: &mut Outbox,
     ) -> bool {
         let version = client.metadata_version;
-        if let Some(awaited) = self.awaited_version {
-            // A response that was in flight already says nothing of them.
-            let is_known =
-                |topic: &Name| client.metadata.topics.get(topic).is_some() || client.metadata.is_missing(topic);
-            return version > awaited && topics.iter().all(is_known);
+        let is_answered = self.awaited_version.is_some_and(|awaited| version > awaited);
+        let metadata = &mut client.metadata;
+        if self.awaited_version.is_some() && !self.awaits_stale_metadata {
+            let is_known = |topic: &Name| metadata.topics.get(topic).is_some() || metadata.is_missing(topic);
+            return is_answered && topics.iter().all(is_known);
         }
-        let strange: Vec<Name> =
-            topics.iter().filter(|topic| client.metadata.topics.get(topic).is_none()).cloned().collect();
-        let is_new = strange.iter().any(|topic| !subscriptions.topics.contains(topic));
-        for topic in &strange {
-            client.metadata.want(topic, outbox.now());
-        }
-        if is_new {
+        let strange: Vec<&Name> = topics.iter().filter(|topic| metadata.topics.get(topic).is_none()).collect();
+        let is_new = strange.iter().any(|topic| !subscriptions.topics.contains(*topic));
+        if is_new && self.awaited_version.is_none() {
             self.awaited_version = Some(version);
+            self.awaits_stale_metadata = metadata.asked().is_some() && !self.plan.is_librdkafka();
         }
-        !is_new
+        if is_new && self.awaits_stale_metadata && !is_answered {
+            return false;
+        }
+        for topic in strange {
+            metadata.want(topic, outbox.now());
+        }
+        !is_new || is_answered
     }
 
     /// The assignor's response by member id.

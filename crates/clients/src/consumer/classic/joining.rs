@@ -14,7 +14,8 @@ use protocol::ids::{Name, Target, TopicPartition};
 use protocol::limits::JOINS_AT_ONCE_MAX;
 use protocol::message::group::Subscription;
 use protocol::message::{JoinGroup, Payload};
-use protocol::time::{Duration, Time};
+use protocol::time::Time;
+use protocol::topic_names::check_name;
 use runtime::outbox::Outbox;
 
 use super::{Classic, Completing, Join, Preparing, Sent, State};
@@ -24,9 +25,6 @@ use crate::consumer::network_client::NetworkClient;
 use crate::consumer::subscriptions::SubscriptionState;
 use crate::consumer::thread::ApplicationThread;
 use crate::consumer_call::Topics;
-
-/// How long librdkafka waits after a JoinGroup that failed for good before it tries again, as recorded.
-const JOIN_PAUSE: Duration = Duration::from_secs(2);
 
 impl Classic {
     /// `ConsumerCoordinator.poll`. False while it waits for the group.
@@ -66,6 +64,7 @@ impl Classic {
         thread: &mut ApplicationThread,
         outbox: &mut Outbox,
     ) -> Result<bool, KafkaError> {
+        self.join_interval.run(outbox.now());
         loop {
             if self.completing.is_some() {
                 if !self.complete_join(subscriptions, coordinator, thread, outbox) {
@@ -80,6 +79,9 @@ impl Classic {
                 return Ok(true);
             }
             if self.not_before > outbox.now() || !self.has_fresh_metadata(client, subscriptions) {
+                return Ok(false);
+            }
+            if self.awaits_invalid_topic_error(client, subscriptions, thread) {
                 return Ok(false);
             }
             self.heartbeats.is_alive = true;
@@ -169,6 +171,19 @@ impl Classic {
                 false
             }
         }
+    }
+
+    /// Java's first Metadata response arrives before the coordinator is known. If it reports an invalid topic name,
+    /// `poll` throws before any JoinGroup request is sent.
+    fn awaits_invalid_topic_error(
+        &self,
+        client: &NetworkClient,
+        subscriptions: &SubscriptionState,
+        thread: &ApplicationThread,
+    ) -> bool {
+        let is_first = self.joined_subscription.is_none() && !self.plan.is_librdkafka();
+        let is_pending = client.metadata_version == 0 || !thread.failures.is_empty();
+        is_first && is_pending && subscriptions.named_topics().any(|name| check_name(name).is_err())
     }
 
     /// `onJoinPrepare`. Whether it is done.
@@ -328,6 +343,7 @@ impl Classic {
         });
         let request = client.send(Api::JoinGroup, broker, payload, true, outbox);
         let deadline = outbox.now() + self.join_timeout();
+        self.join_interval.joined(outbox.now());
         let topics = subscriptions.topics.clone();
         if self.joined_subscription.as_ref() != Some(&topics) {
             // Another subscription asks for new metadata, which are there before the group is.
@@ -375,6 +391,10 @@ impl Classic {
         if error != "MEMBER_ID_REQUIRED" {
             self.request_rejoin(&format!("rebalance failed due to {exception}"));
         }
+        if error == "REBALANCE_IN_PROGRESS" && self.plan.is_librdkafka() {
+            self.not_before = self.join_interval.after_failed_sync(outbox.now());
+            return Ok(());
+        }
         let is_at_once = matches!(
             error,
             "UNKNOWN_MEMBER_ID" | "ILLEGAL_GENERATION" | "REBALANCE_IN_PROGRESS" | "MEMBER_ID_REQUIRED"
@@ -383,7 +403,7 @@ impl Classic {
             return Ok(());
         }
         if !failure.is_retriable && !is_at_once && self.plan.is_librdkafka() {
-            self.not_before = outbox.now() + JOIN_PAUSE;
+            self.not_before = self.join_interval.after_refusal(outbox.now());
             return Err(failure.error);
         }
         if !failure.is_retriable && !is_at_once {
