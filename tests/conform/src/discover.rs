@@ -10,7 +10,7 @@ use std::{
 /// How deep folders may lie in one another; a link that leads back up ends here.
 const DEPTH_MAX: usize = 16;
 
-/// The `.json` and `.jsonl` files at or below `path`, sorted. `relaxed.json` holds rules about cases, not cases.
+/// The `.json` and `.jsonl` files at or below `path`, sorted. `relaxed.json` and `draws.json` are not recordings.
 ///
 /// # Errors
 /// If `path` does not exist or a folder cannot be listed.
@@ -38,5 +38,6 @@ fn collect(path: &Path, depth: usize, found: &mut Vec<PathBuf>) -> io::Result<()
 
 fn is_recording(path: &Path) -> bool {
     let extension = path.extension().and_then(|extension| extension.to_str());
-    matches!(extension, Some("json" | "jsonl")) && path.file_name().is_some_and(|name| name != "relaxed.json")
+    let is_about_cases = path.file_name().is_some_and(|name| name == "relaxed.json" || name == super::pins::FILE);
+    matches!(extension, Some("json" | "jsonl")) && !is_about_cases
 }

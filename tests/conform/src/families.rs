@@ -7,13 +7,28 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use serde_json::Value;
 
 use super::{
-    Outcome, failure,
+    Outcome,
+    draw::{Draw, Match, Search},
+    failure,
     relaxed::{Mode, Relaxed},
     settle,
 };
 
 /// Runs one case; the error is the first difference.
-type Run = fn(&Value, Option<&Mode>) -> Result<(), String>;
+#[derive(Clone, Copy)]
+enum Run {
+    /// The recording determines the run.
+    Once(fn(&Value, Option<&Mode>) -> Result<(), String>),
+    /// The run also depends on a draw. The function replays the one that it is given, or else searches.
+    Drawn(fn(&Value, Option<&Mode>, Option<&Draw>) -> Result<Match, String>),
+}
+
+/// How the cases of one file are run and judged.
+pub(super) struct Rules<'a> {
+    pub relaxed: &'a Relaxed,
+    pub pin: Option<&'a Draw>,
+    pub search: Search,
+}
 
 struct Family {
     name: &'static str,
@@ -25,45 +40,63 @@ struct Family {
     rule: fn(&Value) -> Option<Mode>,
 }
 
-impl Family {
-    /// What became of one case. A broken invariant of the engine fails the case in which it broke, and the
-    /// others are still run.
-    fn outcome(&self, case: &Value, mode: Option<&Mode>) -> Result<(), String> {
-        let run = self.run;
-        catch_unwind(AssertUnwindSafe(|| run(case, mode))).unwrap_or_else(|panic| {
-            let text = panic.downcast_ref::<String>().map(String::as_str);
-            let text = text.or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("it does not say why");
-            Err(format!("the engine panicked: {text}"))
-        })
+impl Run {
+    /// The first difference, or the match of a case that depends on a draw.
+    fn replay(self, case: &Value, mode: Option<&Mode>, rules: &Rules<'_>) -> Result<Option<Match>, String> {
+        let run = match self {
+            Run::Once(run) => return run(case, mode).map(|()| None),
+            Run::Drawn(run) => move |draw: Option<&Draw>| run(case, mode, draw),
+        };
+        let found = match (rules.search, rules.pin) {
+            (Search::Never, pin) => run(Some(pin.unwrap_or(&Draw::default()))),
+            (Search::AsNeeded, Some(pin)) => run(Some(pin)).or_else(|_| run(None)),
+            (Search::AsNeeded, None) | (Search::Afresh, _) => run(None),
+        };
+        found.map(Some)
     }
 }
 
 const SCENARIOS: &[Family] = &[
-    Family { name: "transactions", kinds: &["transactions"], run: super::cluster::run, rule: counts },
-    Family { name: "transactions-tv1", kinds: &["transactions-tv1"], run: super::cluster::run, rule: counts },
-    Family { name: "transactions-tv0", kinds: &["transactions-tv0"], run: super::cluster::run, rule: counts },
-    Family { name: "txn-coordinator", kinds: &["txn-coordinator"], run: super::cluster::run, rule: counts },
-    Family { name: "idempotence", kinds: &["idempotence"], run: super::cluster::run, rule: counts },
-    Family { name: "producer", kinds: &["producer"], run: super::cluster::run, rule: counts },
-    Family { name: "topics", kinds: &["topics"], run: super::cluster::run, rule: counts },
-    Family { name: "differential", kinds: &["differential"], run: super::cluster::run, rule: counts },
-    Family { name: "storage", kinds: &["storage"], run: super::cluster::run, rule: counts },
-    Family { name: "rebalances", kinds: &["rebalances"], run: super::groups::run, rule: counts },
-    Family { name: "group-cli", kinds: &["group-cli", "cli"], run: super::groups::run, rule: counts },
+    Family { name: "transactions", kinds: &["transactions"], run: Run::Once(super::cluster::run), rule: counts },
+    Family {
+        name: "transactions-tv1",
+        kinds: &["transactions-tv1"],
+        run: Run::Once(super::cluster::run),
+        rule: counts,
+    },
+    Family {
+        name: "transactions-tv0",
+        kinds: &["transactions-tv0"],
+        run: Run::Once(super::cluster::run),
+        rule: counts,
+    },
+    Family { name: "txn-coordinator", kinds: &["txn-coordinator"], run: Run::Once(super::cluster::run), rule: counts },
+    Family { name: "idempotence", kinds: &["idempotence"], run: Run::Once(super::cluster::run), rule: counts },
+    Family { name: "producer", kinds: &["producer"], run: Run::Once(super::cluster::run), rule: counts },
+    Family { name: "topics", kinds: &["topics"], run: Run::Once(super::cluster::run), rule: counts },
+    Family { name: "differential", kinds: &["differential"], run: Run::Once(super::cluster::run), rule: counts },
+    Family { name: "storage", kinds: &["storage"], run: Run::Once(super::cluster::run), rule: counts },
+    Family { name: "rebalances", kinds: &["rebalances"], run: Run::Drawn(super::groups::run), rule: counts },
+    Family { name: "group-cli", kinds: &["group-cli", "cli"], run: Run::Drawn(super::groups::run), rule: counts },
     Family {
         name: "librdkafka-producer",
         kinds: &["librdkafka-producer"],
-        run: super::cluster::librdkafka::run,
+        run: Run::Once(super::cluster::librdkafka::run),
         rule: counts,
     },
     Family {
         name: "librdkafka-transactions",
         kinds: &["librdkafka-transactions"],
-        run: super::cluster::librdkafka::run,
+        run: Run::Once(super::cluster::librdkafka::run),
         rule: counts,
     },
-    Family { name: "librdkafka-groups", kinds: &["librdkafka-groups"], run: super::groups::run, rule: counts },
-    Family { name: "share", kinds: &["share"], run: super::share::run, rule: counts },
+    Family {
+        name: "librdkafka-groups",
+        kinds: &["librdkafka-groups"],
+        run: Run::Drawn(super::groups::run),
+        rule: counts,
+    },
+    Family { name: "share", kinds: &["share"], run: Run::Drawn(super::share::run), rule: counts },
 ];
 
 const LINES: &[Family] = &[
@@ -78,10 +111,10 @@ const LINES: &[Family] = &[
             "server-uniform",
             "share-simple",
         ],
-        run: super::assignors::run,
+        run: Run::Once(super::assignors::run),
         rule: super::assignors::rule,
     },
-    Family { name: "coordinator", kinds: &["coordinator"], run: super::coordinator::run, rule: counts },
+    Family { name: "coordinator", kinds: &["coordinator"], run: Run::Once(super::coordinator::run), rule: counts },
 ];
 
 /// Most families count every case.
@@ -90,22 +123,55 @@ fn counts(_: &Value) -> Option<Mode> {
 }
 
 /// Runs a scenario file whose field `family` is `kind`.
-pub(super) fn run_scenario(kind: &str, id: &str, document: &Value, relaxed: &Relaxed) -> Outcome {
-    run(SCENARIOS, kind, id, document, relaxed)
+pub(super) fn run_scenario(kind: &str, id: &str, document: &Value, rules: &Rules<'_>) -> Outcome {
+    run(SCENARIOS, kind, id, document, rules)
 }
 
 /// Runs one line of a `.jsonl` file; `kind` is the part of its `id` before the last hyphen.
-pub(super) fn run_line(kind: &str, id: &str, line: &Value, relaxed: &Relaxed) -> Outcome {
-    run(LINES, kind, id, line, relaxed)
+pub(super) fn run_line(kind: &str, id: &str, line: &Value, rules: &Rules<'_>) -> Outcome {
+    run(LINES, kind, id, line, rules)
 }
 
-fn run(families: &[Family], kind: &str, id: &str, case: &Value, relaxed: &Relaxed) -> Outcome {
+fn run(families: &[Family], kind: &str, id: &str, case: &Value, rules: &Rules<'_>) -> Outcome {
     match families.iter().find(|known| known.kinds.contains(&kind)) {
-        Some(known) => {
-            let rule = (known.rule)(case);
-            let mode = rule.as_ref().or_else(|| relaxed.mode(known.name, id));
-            settle(known.name, id.into(), known.outcome(case, mode), mode)
-        }
+        Some(family) => judge(family, id, case, rules),
         None => failure("unknown", id, format!("unknown family {kind:?}")),
+    }
+}
+
+/// A panic fails its case, even a relaxed one, and the other cases still run.
+fn judge(family: &Family, id: &str, case: &Value, rules: &Rules<'_>) -> Outcome {
+    let rule = (family.rule)(case);
+    let mode = rule.as_ref().or_else(|| rules.relaxed.mode(family.name, id));
+    match catch_unwind(AssertUnwindSafe(|| family.run.replay(case, mode, rules))) {
+        Ok(Ok(found)) => {
+            let searched = found.filter(|found| found.draw != Draw::default());
+            Outcome { searched, ..settle(family.name, id.into(), Ok(()), mode) }
+        }
+        Ok(Err(difference)) => settle(family.name, id.into(), Err(difference), mode),
+        Err(panic) => {
+            let text = panic.downcast_ref::<String>().map(String::as_str);
+            let text = text.or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("no message");
+            failure(family.name, id, format!("the engine panicked: {text}"))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Verdict;
+
+    #[test]
+    fn a_panic_fails_even_a_relaxed_case() {
+        let rules = Rules { relaxed: &Relaxed::default(), pin: None, search: Search::AsNeeded };
+        let verdict = |run| {
+            let family = Family { name: "f", kinds: &[], run, rule: |_| Some(Mode::Report("it varies".into())) };
+            judge(&family, "x", &Value::Null, &rules).verdict
+        };
+        let differs = Run::Once(|_, _| Err("differs".into()));
+        assert_eq!(verdict(differs), Verdict::LeftOut("differs; not counted: it varies".into()));
+        let panics = Run::Once(|_, _| panic!("broken invariant"));
+        assert_eq!(verdict(panics), Verdict::Failed("the engine panicked: broken invariant".into()));
     }
 }

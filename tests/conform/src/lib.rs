@@ -1,14 +1,14 @@
-//! The conformance runner: finds recordings, chooses their treatment by content, compares, and tells.
-//!
-//! Deliberately not here: expectations. They are in the recordings, which come from Kafka and its real clients.
+//! The conformance runner: finds recordings, replays each according to its content, and reports the differences.
 
 mod assignors;
 mod cluster;
 mod coordinator;
 mod discover;
+mod draw;
 mod families;
 mod groups;
 mod partitioners;
+mod pins;
 mod relaxed;
 mod report;
 mod share;
@@ -19,28 +19,38 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 pub use assignors::other_orders;
+pub use draw::{Draw, Match, Search};
+pub use pins::write_pins;
 pub use report::{Case, Report, Verdict};
 
+use families::Rules;
+use pins::Pins;
 use relaxed::{Mode, Relaxed};
 
 /// Runs every recording under `paths`: files, and folders with all that is below them.
 ///
 /// Never fails itself: a path or file that cannot be used is a failed case.
 pub fn run(paths: &[PathBuf]) -> Report {
+    run_with(paths, Search::AsNeeded)
+}
+
+/// The same, with a choice of when to search for a draw.
+pub fn run_with(paths: &[PathBuf], search: Search) -> Report {
     let mut report = Report::default();
+    let mut pins = Pins::default();
     for path in paths {
         match discover::recordings(path) {
             Ok(files) if files.is_empty() => {
                 report.push(unusable(path, "there is no .json or .jsonl file in it"));
             }
-            Ok(files) => files.iter().for_each(|file| run_file(file, &mut report)),
+            Ok(files) => files.iter().for_each(|file| run_file(file, search, &mut pins, &mut report)),
             Err(error) => report.push(unusable(path, &format!("cannot be read: {error}"))),
         }
     }
     report
 }
 
-fn run_file(path: &Path, report: &mut Report) {
+fn run_file(path: &Path, search: Search, pins: &mut Pins, report: &mut Report) {
     let text = match std::fs::read_to_string(path) {
         Ok(text) => text,
         Err(error) => return report.push(unusable(path, &format!("cannot be read: {error}"))),
@@ -49,20 +59,30 @@ fn run_file(path: &Path, report: &mut Report) {
         Ok(relaxed) => relaxed,
         Err(reason) => return report.push(unusable(path, &reason)),
     };
-    let outcomes = if path.extension().is_some_and(|extension| extension == "jsonl") {
-        run_lines(&text, &relaxed)
-    } else {
-        run_document(&text, &relaxed)
+    let pin = match pins.draw_of(path) {
+        Ok(pin) => pin,
+        Err(reason) => return report.push(unusable(path, &reason)),
     };
-    for (family, id, verdict) in outcomes {
-        report.push(Case { path: path.to_path_buf(), family, id, verdict });
+    let rules = Rules { relaxed: &relaxed, pin, search };
+    let outcomes = if path.extension().is_some_and(|extension| extension == "jsonl") {
+        run_lines(&text, &rules)
+    } else {
+        run_document(&text, &rules)
+    };
+    for Outcome { family, id, verdict, searched } in outcomes {
+        report.push(Case { path: path.to_path_buf(), family, id, verdict, searched });
     }
 }
 
-/// Family, id and verdict of a case.
-type Outcome = (String, String, Verdict);
+/// A case without its file.
+struct Outcome {
+    family: String,
+    id: String,
+    verdict: Verdict,
+    searched: Option<Match>,
+}
 
-fn run_document(text: &str, relaxed: &Relaxed) -> Vec<Outcome> {
+fn run_document(text: &str, rules: &Rules<'_>) -> Vec<Outcome> {
     let document: Value = match serde_json::from_str(text) {
         Ok(document) => document,
         Err(error) => return vec![failure("unreadable", "", format!("not JSON: {error}"))],
@@ -70,14 +90,14 @@ fn run_document(text: &str, relaxed: &Relaxed) -> Vec<Outcome> {
     if document.get("family").is_some() {
         let id = document.get("id").and_then(Value::as_str).unwrap_or_default();
         return vec![match document["family"].as_str() {
-            Some(family) => families::run_scenario(family, id, &document, relaxed),
+            Some(family) => families::run_scenario(family, id, &document, rules),
             None => failure("unknown", id, "family must be a text".into()),
         }];
     }
     match partitioners::run(&document) {
         Some(cases) => {
             let settled = |(id, result): (String, _)| {
-                let mode = relaxed.mode("partitioners", &id);
+                let mode = rules.relaxed.mode("partitioners", &id);
                 settle("partitioners", id, result, mode)
             };
             cases.into_iter().map(settled).collect()
@@ -89,7 +109,7 @@ fn run_document(text: &str, relaxed: &Relaxed) -> Vec<Outcome> {
     }
 }
 
-fn run_lines(text: &str, relaxed: &Relaxed) -> Vec<Outcome> {
+fn run_lines(text: &str, rules: &Rules<'_>) -> Vec<Outcome> {
     let lines = text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty());
     let outcomes: Vec<Outcome> = lines
         .map(|(index, line)| {
@@ -102,7 +122,7 @@ fn run_lines(text: &str, relaxed: &Relaxed) -> Vec<Outcome> {
                 return failure("unknown", &place, "the line has no id".into());
             };
             let kind = id.rsplit_once('-').map_or(id, |(kind, _)| kind);
-            families::run_line(kind, id, &case, relaxed)
+            families::run_line(kind, id, &case, rules)
         })
         .collect();
     if outcomes.is_empty() { vec![failure("unreadable", "", "the file has no line".into())] } else { outcomes }
@@ -118,14 +138,14 @@ fn settle(family: &str, id: String, result: Result<(), String>, mode: Option<&Mo
         (_, Ok(())) => Verdict::Passed,
         (_, Err(difference)) => Verdict::Failed(difference),
     };
-    (family.into(), id, verdict)
+    Outcome { family: family.into(), id, verdict, searched: None }
 }
 
 fn failure(family: &str, id: &str, reason: String) -> Outcome {
-    (family.into(), id.into(), Verdict::Failed(reason))
+    Outcome { family: family.into(), id: id.into(), verdict: Verdict::Failed(reason), searched: None }
 }
 
 fn unusable(path: &Path, reason: &str) -> Case {
     let verdict = Verdict::Failed(reason.into());
-    Case { path: path.to_path_buf(), family: "unreadable".into(), id: String::new(), verdict }
+    Case { path: path.to_path_buf(), family: "unreadable".into(), id: String::new(), verdict, searched: None }
 }

@@ -157,7 +157,7 @@ impl Plan {
                 self.add_whole_site();
             }
             ["tests", "types", ..] => {}
-            ["tests", "conformance" | "gaps", ..] => drop(self.packages.insert("conform".into())),
+            ["tests", "conformance", ..] => drop(self.packages.insert("conform".into())),
             ["tests", package, ..] if graph.contains_key(package) => self.packages.extend(dependents(package, graph)),
             ["tsconfig.json"] => self.scripts = true,
             ["clippy.toml" | "rustfmt.toml"] => self.rust = true,

@@ -79,7 +79,7 @@ fn constructed(step: &Value) -> Result<Value, String> {
         EventKind::Warned { text, .. } => Some(format!("level 4 CONFWARN: {text}")),
         _ => None,
     };
-    let log: Vec<String> = timeline.observer().0.borrow().iter().filter_map(warned).collect();
+    let log: Vec<String> = timeline.observer().events.borrow().iter().filter_map(warned).collect();
     let mut got = json!({ "ok": true });
     if !log.is_empty() {
         got["log"] = json!(log);

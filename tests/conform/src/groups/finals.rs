@@ -18,7 +18,7 @@ use super::{shape, text};
 pub(super) fn compare(play: &mut Play<'_>, is_shape: bool) -> Result<(), String> {
     let last = play.recording.last.clone();
     if play.recording.is_library {
-        return super::library::compare_final(play, &last);
+        return super::library::compare_final(play, &last, is_shape);
     }
     if !last["assignment"].is_null() {
         let view = |assignment: &Value| if is_shape { shape::of_assignment(assignment) } else { in_order(assignment) };
@@ -70,7 +70,9 @@ pub(super) fn follow(owned: &mut BTreeMap<String, Vec<String>>, seen: &Seen) {
         list.filter_map(Value::as_str).map(str::to_owned).collect()
     };
     match seen.event.as_str() {
-        "assigned" => drop(owned.insert(seen.member.clone(), listed("owns"))),
+        "assigned" if seen.fields.contains_key("owns") => drop(owned.insert(seen.member.clone(), listed("owns"))),
+        // A callback of librdkafka only names what is new.
+        "assigned" => owned.entry(seen.member.clone()).or_default().extend(listed("partitions")),
         "revoked" | "lost" => {
             let gone = listed("partitions");
             if let Some(list) = owned.get_mut(&seen.member) {

@@ -13,11 +13,10 @@ use serde_json::{Map, Value, json};
 
 use super::super::cluster::librdkafka::errors::{object, raised as raised_by};
 use super::finals::{in_order, same};
-use super::members::Ids;
+use super::members::{Ids, has_stand_in};
 use super::play::{Play, names, positions};
-
-/// Brokers of these recordings.
-pub(super) const BROKERS: u32 = 3;
+use super::recording::{Recording, Seen};
+use super::shape;
 
 /// Whether a member of such a recording is of the Java client.
 pub(super) fn is_java(join: &Value) -> bool {
@@ -37,6 +36,26 @@ pub(super) fn comparable(error: &Value) -> Value {
         object["text"] = json!(format!("{before} exceeded by <ms>"));
     }
     error
+}
+
+/// Removes the retries of a refused JoinGroup that come after the recording's end. librdkafka retries forever, and the
+/// replay runs for longer than the recorder watched.
+pub(super) fn drop_unobserved_retries(recording: &Recording, got: &mut Vec<Seen>) {
+    let end = recording.end_ms();
+    let mut recorded: BTreeMap<&str, Vec<&Seen>> = BTreeMap::new();
+    recording.saw.iter().for_each(|seen| recorded.entry(&seen.member).or_default().push(seen));
+    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+    got.retain(|seen| {
+        let own = recorded.get(seen.member.as_str()).map_or(&[][..], Vec::as_slice);
+        let [.., refusal, error] = own else { return true };
+        if refusal.event != "join_response" || !refusal.fields.contains_key("error") || error.event != "poll_error" {
+            return true;
+        }
+        let count = counts.entry(seen.member.clone()).or_default();
+        *count += 1;
+        let is_repeat = [refusal, error].iter().any(|last| last.event == seen.event && last.fields == seen.fields);
+        !(is_repeat && *count > own.len() && seen.at_ms > end)
+    });
 }
 
 /// The assignor that the members agreed on, which is shown of a stable classic group, or that of the coordinator.
@@ -152,14 +171,15 @@ impl Play<'_> {
 }
 
 /// Compares `final`, which is what the broker describes: members go by their `client.id`.
-pub(super) fn compare_final(play: &mut Play<'_>, last: &Value) -> Result<(), String> {
+pub(super) fn compare_final(play: &mut Play<'_>, last: &Value, is_shape: bool) -> Result<(), String> {
     let snapshot = play.timeline.snapshot(0);
     let group = snapshot.groups.iter().find(|group| *group.group == *play.recording.group);
     same("group_state", &last["group_state"], &json!(group.map_or("none", |group| group.state.name())))?;
     let Some(group) = group else { return Ok(()) };
     let members = &group.members;
     let assigned = members.iter().map(|member| (member.client.to_string(), json!(names(&member.assigned))));
-    same("assignment", &in_order(&last["assignment"]), &in_order(&Value::Object(assigned.collect())))?;
+    let view = if is_shape { shape::of_assignment } else { in_order };
+    same("assignment", &view(&last["assignment"]), &view(&Value::Object(assigned.collect())))?;
     let fields =
         [("protocol", protocol(group)), ("assignor", json!(group.assignor)), ("group_epoch", json!(group.epoch))];
     for (field, got) in fields.iter().filter(|(field, _)| !last[*field].is_null()) {
@@ -168,24 +188,31 @@ pub(super) fn compare_final(play: &mut Play<'_>, last: &Value) -> Result<(), Str
     let listed = last["members_in_broker_order"].as_array().map_or(&[][..], Vec::as_slice);
     same("members_in_broker_order count", &json!(listed.len()), &json!(members.len()))?;
     for wanted in listed {
+        let wanted = without_random_id(wanted);
         let own = members.iter().filter(|member| wanted["client_id"] == *member.client);
-        let found = own.map(|member| described(wanted, group, member)).collect::<Vec<_>>();
-        if !found.contains(wanted) {
+        let found = own.map(|member| described(&wanted, group, member)).collect::<Vec<_>>();
+        if !found.contains(&wanted) {
             return Err(format!("final.members_in_broker_order expected {wanted}, got {}", json!(found)));
         }
     }
     Ok(())
 }
 
-/// A member with the fields that the recording has of it. An id that the client or the broker drew is taken for the
-/// recorded one.
+/// A wholly random member id is not compared: it is either unknown or an input of the replay (`last_id`). In a classic
+/// member's id, the name before the uuid is compared.
+fn without_random_id(member: &Value) -> Value {
+    let mut member = member.as_object().cloned().unwrap_or_default();
+    member.retain(|field, value| field != "member_id" || value.as_str().is_some_and(has_stand_in));
+    Value::Object(member)
+}
+
+/// A member with the fields that the recording has of it.
 fn described(wanted: &Value, group: &GroupSnapshot, member: &GroupMemberSnapshot) -> Value {
-    let id = wanted["member_id"].as_str().unwrap_or_default();
-    let is_drawn = !id.contains("-00000000-0000-");
-    let own_id = if is_drawn { id.to_owned() } else { Ids::of(&[id]).in_text(&member.member) };
+    let id = Ids::of(&[wanted["member_id"].as_str().unwrap_or_default()]).in_text(&member.member);
     let is_classic = group.group_type == GroupType::Classic || member.is_classic;
-    let mut fields = json!({ "client_id": member.client, "member_id": own_id });
+    let mut fields = json!({ "client_id": member.client });
     for (field, got) in [
+        ("member_id", json!(id)),
         ("instance_id", json!(member.instance)),
         ("epoch", json!(member.epoch)),
         ("type", json!(if is_classic { "classic" } else { "consumer" })),

@@ -7,10 +7,12 @@ mod constructors;
 mod draws;
 pub(super) mod errors;
 mod finals;
+mod latencies;
 mod library;
 mod members;
 mod play;
 mod recording;
+mod search;
 mod setup;
 mod shape;
 mod states;
@@ -24,11 +26,12 @@ mod tests;
 use engine::{Duration, Time};
 use serde_json::Value;
 
+use super::draw::{Draw, Match};
 use super::relaxed::Mode;
 use compare::{Difference, Waits};
-use draws::Draw;
 use play::Play;
 use recording::{Recording, Seen};
+use search::Miss;
 
 /// How far events of a run may lag behind the recorded ones, in milliseconds, besides a heartbeat.
 const LAG: u64 = 1_000;
@@ -41,22 +44,34 @@ const AFTER: Duration = Duration::from_millis(5_500);
 const CONSUMER_HEARTBEAT: u64 = 5_000;
 const CLASSIC_HEARTBEAT: u64 = 3_000;
 
-/// Replays a recording of members of one broker's group; the error is the first difference.
-pub(super) fn run(case: &Value, mode: Option<&Mode>) -> Result<(), String> {
+/// Replays a recording with one draw, or else searches for a draw. The error is the first difference.
+pub(super) fn run(case: &Value, mode: Option<&Mode>, draw: Option<&Draw>) -> Result<Match, String> {
     if constructors::are_all(case) {
-        return constructors::run(case);
+        return constructors::run(case).map(|()| Match { draw: Draw::default(), replays: 1 });
     }
     let recording = Recording::read(case)?;
-    draws::search(&recording, |draw| run_once(&recording, mode, draw))
+    let replay = |draw: &Draw| run_once(&recording, mode == Some(&Mode::Shape), draw);
+    match draw {
+        Some(draw) => replay(draw).map(|()| Match { draw: draw.clone(), replays: 1 }).map_err(|miss| miss.text),
+        None => search::search(&recording, replay),
+    }
 }
 
-fn run_once(recording: &Recording, mode: Option<&Mode>, draw: &Draw) -> Result<(), Difference> {
-    let at_once = |difference| (0, difference);
-    let brokers = if recording.is_library { library::BROKERS } else { 1 };
-    let mut play = Play::new(recording, brokers, draw).map_err(at_once)?;
+fn run_once(recording: &Recording, is_shape: bool, draw: &Draw) -> Result<(), Miss> {
+    let mut play = Play::new(recording, draw).map_err(|text| Miss { text, ..Miss::default() })?;
+    play_and_compare(&mut play, is_shape).map_err(|(at_ms, text)| Miss {
+        at_ms,
+        text,
+        leader: play.leaders.iter().rfind(|(since, _)| *since <= at_ms).map(|(_, leader)| leader.clone()),
+        events: play.seen.into_iter().map(|seen| (seen.member, seen.at_ms)).collect(),
+    })
+}
+
+fn play_and_compare(play: &mut Play<'_>, is_shape: bool) -> Result<(), Difference> {
+    let recording = play.recording;
     let heartbeat = heartbeat(recording);
-    play_out(&mut play, heartbeat).map_err(at_once)?;
-    let is_shape = mode == Some(&Mode::Shape);
+    play_out(play, heartbeat).map_err(|difference| (0, difference))?;
+    library::drop_unobserved_retries(recording, &mut play.seen);
     let changes = changes(recording);
     let waits = Waits { heartbeat, metadata: metadata_age(recording), changes: &changes };
     let differences = if is_shape {
@@ -77,7 +92,7 @@ fn run_once(recording: &Recording, mode: Option<&Mode>, draw: &Draw) -> Result<(
     if let Some(difference) = differences.into_iter().filter_map(Result::err).min() {
         return Err(difference);
     }
-    finals::compare(&mut play, is_shape).map_err(|difference| (u64::MAX, difference))
+    finals::compare(play, is_shape).map_err(|difference| (u64::MAX, difference))
 }
 
 /// When something changed that members learn by a look at the metadata.

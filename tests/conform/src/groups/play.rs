@@ -3,7 +3,6 @@
 //! Deliberately not here: which command a verb is (`verbs.rs`), and what is compared.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::rc::Rc;
 
 use engine::event::EventKind;
 use engine::group::{Callback, CommitKind, GroupEvent};
@@ -11,10 +10,10 @@ use engine::snapshot::ConsumerSnapshot;
 use engine::{Command, Duration, Event, Outcome, Time, Timeline};
 use serde_json::{Map, Value, json};
 
-use super::draws::Draw;
 use super::recording::{Recording, Seen};
 use super::setup::Log;
 use super::{errors, library, setup, states};
+use crate::draw::Draw;
 
 /// Groups are looked at that often, in the middle between two full tenths of a second.
 const SAMPLES: Duration = Duration::from_millis(100);
@@ -35,6 +34,8 @@ enum Plan {
     /// The first waiting call of a member.
     Call(String),
     Step(usize),
+    /// A member whose first `poll` is late starts to poll.
+    FirstPoll(String),
     /// Somebody else on the cluster makes a topic.
     OtherTopic,
 }
@@ -82,19 +83,19 @@ pub(super) struct Play<'a> {
     pub asked: BTreeMap<u64, Asked>,
     /// Whether the producer of `produce` steps has started.
     pub has_producer: bool,
-    /// How long callbacks of members take for each partition.
-    pub callback: Duration,
-    /// By how much each heartbeat of a classic member is late, in milliseconds.
-    pub drift: u64,
+    pub draw: &'a Draw,
+    /// The members that led the group, each with the time at which it was first seen to.
+    pub leaders: Vec<(u64, String)>,
+    /// The member whose links are slow now.
+    slow: Option<&'a str>,
     agenda: BTreeMap<(Time, u64), Plan>,
     planned: u64,
-    /// Queue entries that were done at the last look at the group: without another one it is the same.
-    sampled: Option<u64>,
 }
 
 impl<'a> Play<'a> {
-    pub fn new(recording: &'a Recording, brokers: u32, draw: &Draw) -> Result<Play<'a>, String> {
-        let timeline = setup::timeline(recording, brokers, draw.seed)?;
+    pub fn new(recording: &'a Recording, draw: &'a Draw) -> Result<Play<'a>, String> {
+        let timeline = setup::timeline(recording, draw)?;
+        timeline.observer().has_news.set(true);
         let mut play = Play {
             recording,
             timeline,
@@ -102,16 +103,16 @@ impl<'a> Play<'a> {
             applications: BTreeMap::new(),
             asked: BTreeMap::new(),
             has_producer: false,
-            callback: Duration::from_millis(draw.callback),
-            drift: draw.drift,
+            draw,
+            leaders: Vec::new(),
+            slow: None,
             agenda: BTreeMap::new(),
             planned: 0,
-            sampled: None,
         };
         play.sample();
         play.plan(FIRST_SAMPLE, Plan::Sample);
         for (number, step) in recording.steps.iter().enumerate() {
-            play.plan(Time::from_millis(step.at_ms + draw.delays[number]), Plan::Step(number));
+            play.plan(Time::from_millis(step.at_ms + draw.delay(number)), Plan::Step(number));
         }
         if let Some(at) = draw.other_topic {
             play.plan(Time::from_millis(at), Plan::OtherTopic);
@@ -144,7 +145,16 @@ impl<'a> Play<'a> {
                 self.sample();
                 self.plan(self.timeline.now() + SAMPLES, Plan::Sample);
             }
-            Plan::Step(number) => self.begin(number)?,
+            // A new member has no links until it has joined.
+            Plan::Step(number) if self.recording.steps[number].verb == "join" => {
+                self.begin(number)?;
+                self.set_slow_member(number)?;
+            }
+            Plan::Step(number) => {
+                self.set_slow_member(number)?;
+                self.begin(number)?;
+            }
+            Plan::FirstPoll(consumer) => drop(self.submit(Command::ResumePoll { consumer })?),
             Plan::Call(member) => self.call_next(&member)?,
             Plan::Resume(member) => {
                 self.act(Command::ResumePoll { consumer: member.clone() })?;
@@ -161,6 +171,28 @@ impl<'a> Play<'a> {
             })?),
         }
         self.look();
+        Ok(())
+    }
+
+    /// Restores the links that were slow during the previous step, and slows down those that the draw names now.
+    fn set_slow_member(&mut self, step: usize) -> Result<(), String> {
+        let next = self.draw.slow.get(&step).map(|(member, millis)| (member.as_str(), *millis));
+        let before = std::mem::replace(&mut self.slow, next.map(|(member, _)| member));
+        for (member, millis) in before.map(|member| (member, 0)).into_iter().chain(next) {
+            for command in setup::slow_links(self.recording, member, millis) {
+                self.submit(command)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Keeps a new member from polling for as long as the draw says.
+    pub fn delay_first_poll(&mut self, member: &str) -> Result<(), String> {
+        if self.draw.first_poll > 0 {
+            self.submit(Command::StopPoll { consumer: member.to_owned() })?;
+            let at = self.timeline.now() + Duration::from_millis(self.draw.first_poll);
+            self.plan(at, Plan::FirstPoll(member.to_owned()));
+        }
         Ok(())
     }
 
@@ -265,11 +297,15 @@ impl<'a> Play<'a> {
 
     /// Looks at the group as an Admin client would.
     fn sample(&mut self) {
-        let sequence = self.timeline.moment().sequence;
-        if self.sampled.replace(sequence) == Some(sequence) {
+        if !self.timeline.observer().has_news.take() {
             return;
         }
         let snapshot = self.timeline.snapshot(0);
+        if let Some(leader) = states::leader(&snapshot, &self.recording.group)
+            && self.leaders.last().is_none_or(|(_, last)| last != leader)
+        {
+            self.leaders.push((self.timeline.now().millis(), leader.to_owned()));
+        }
         let Some(mut fields) = states::sample(&snapshot, &self.recording.group) else { return };
         if self.recording.is_library {
             library::add_assignor(&mut fields, &snapshot, &self.recording.group);
@@ -282,8 +318,7 @@ impl<'a> Play<'a> {
 
     /// Turns what has happened into what a recorder would have seen.
     pub fn look(&mut self) {
-        let log = Rc::clone(&self.timeline.observer().0);
-        let events = std::mem::take(&mut *log.borrow_mut());
+        let events = self.timeline.observer().events.take();
         events.iter().for_each(|event| self.look_at(event));
     }
 

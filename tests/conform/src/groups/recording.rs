@@ -35,7 +35,7 @@ const VERBS: [(&str, &[&str]); 31] = [
             "commit_in_lost",
             "client",
             "on_commit",
-            "on_lost",
+            "no_on_lost",
         ],
     ),
     ("leave", &["member", "option"]),
@@ -164,6 +164,11 @@ impl Recording {
         })
     }
 
+    /// The size of the recorded cluster.
+    pub fn brokers(&self) -> u32 {
+        if self.is_library { 3 } else { 1 }
+    }
+
     /// When the last thing was done or seen.
     pub fn end_ms(&self) -> u64 {
         let done = self.steps.iter().map(|step| step.at_ms);
@@ -186,6 +191,12 @@ fn read_seen(number: usize, seen: &Value) -> Result<Seen, String> {
     only(seen, &allowed, &place)?;
     let mut fields = seen.as_object().cloned().unwrap_or_default();
     fields.retain(|name, _| !["at_ms", "member", "event"].contains(&name.as_str()));
+    // `leader` means that the member got the member list. For the successor of a static leader, Kafka sends no list and
+    // names the old member id, which differs from the new one only in its uuid. Some recordings call that `leader`.
+    if seen["members_in_response"] == 0 {
+        fields.remove("members_in_response");
+        fields.insert("leader".to_owned(), Value::Bool(false));
+    }
     Ok(Seen {
         at_ms: seen["at_ms"].as_u64().ok_or_else(|| format!("{place}at_ms must be a number"))?,
         member: seen["member"].as_str().unwrap_or_default().to_owned(),

@@ -2,14 +2,15 @@
 //!
 //! Deliberately not here: members. Steps make them.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use engine::event::EventKind;
 use engine::scenario::{Preload, TopicSpec};
-use engine::{Command, Event, Moment, Observer, Scenario, Time, Timeline};
+use engine::{Command, Duration, Event, Moment, Observer, Scenario, Time, Timeline};
 
 use super::recording::{Recording, Topic};
+use crate::draw::Draw;
 
 /// Settings that the recorded broker had besides those that a recording names.
 const BROKER: [(&str, &str); 2] =
@@ -17,7 +18,11 @@ const BROKER: [(&str, &str); 2] =
 
 /// What has happened and was not looked at yet.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Log(pub Rc<RefCell<Vec<Event>>>);
+pub(super) struct Log {
+    pub events: Rc<RefCell<Vec<Event>>>,
+    /// Something other than an exchange of messages has happened, so the group may have changed.
+    pub has_news: Rc<Cell<bool>>,
+}
 
 impl Observer for Log {
     fn observe(&mut self, _: Moment, events: &[Event]) {
@@ -30,13 +35,23 @@ impl Observer for Log {
                     | EventKind::Warned { .. }
             )
         });
-        self.0.borrow_mut().extend(told.cloned());
+        self.events.borrow_mut().extend(told.cloned());
+        let is_routine = |event: &Event| {
+            matches!(
+                event.kind,
+                EventKind::MessageSent { .. } | EventKind::MessageArrived { .. } | EventKind::MetadataRefreshed { .. }
+            )
+        };
+        if !events.iter().all(is_routine) {
+            self.has_news.set(true);
+        }
     }
 }
 
 /// The cluster before the first step.
-pub(super) fn timeline(recording: &Recording, brokers: u32, seed: u64) -> Result<Timeline<Log>, String> {
-    let mut scenario = Scenario { seed, ..Scenario::empty(brokers) };
+pub(super) fn timeline(recording: &Recording, draw: &Draw) -> Result<Timeline<Log>, String> {
+    let mut scenario = Scenario { seed: draw.seed, ..Scenario::empty(recording.brokers()) };
+    scenario.network.delay = Duration::from_millis(draw.latency);
     scenario.cluster.configs = BROKER.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
     scenario.cluster.configs.extend(recording.configs("broker"));
     scenario.topics = recording.topics.iter().filter(|topic| !is_made_later(recording, topic)).map(topic).collect();
@@ -53,7 +68,19 @@ pub(super) fn timeline(recording: &Recording, brokers: u32, seed: u64) -> Result
             return Err(format!("configs: {error}"));
         }
     }
+    if draw.controller_latency > 0 {
+        for command in slow_links(recording, "controller", draw.controller_latency) {
+            timeline.submit(command).map_err(|error| error.to_string())?;
+        }
+    }
     Ok(timeline)
+}
+
+/// Commands that set the extra latency between a node and every broker.
+pub(super) fn slow_links(recording: &Recording, node: &str, millis: u64) -> Vec<Command> {
+    let delay = Duration::from_millis(millis);
+    let link = |broker| Command::SlowLink { from: node.to_owned(), to: format!("broker-{broker}"), delay };
+    (1..=recording.brokers()).map(link).collect()
 }
 
 /// Recordings list topics that a step makes with the others.

@@ -28,6 +28,13 @@ pub(super) fn sample(snapshot: &Snapshot, group: &str) -> Option<Map<String, Val
     fields.as_object().cloned()
 }
 
+/// The `client.id` of a classic group's leader.
+pub(super) fn leader<'a>(snapshot: &'a Snapshot, group: &str) -> Option<&'a str> {
+    let group = snapshot.groups.iter().find(|found| *found.group == *group)?;
+    let leader = group.leader.as_ref()?;
+    group.members.iter().find(|member| member.member == *leader).map(|member| &*member.client)
+}
+
 fn described(group: &GroupSnapshot) -> Value {
     let mut fields = json!({
         "state": group.state.name(),

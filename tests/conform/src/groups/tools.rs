@@ -22,7 +22,7 @@ impl Play<'_> {
 
     /// Runs a tool of the group tools; a prefix says which.
     pub fn invoke(&mut self, args: &str) -> Result<Printed, String> {
-        let (name, args) = match args.split_once(": ") {
+        let (name, args) = match args.split_once(':') {
             Some(("groups", rest)) => ("kafka-groups.sh", rest),
             Some(("share", rest)) => ("kafka-share-groups.sh", rest),
             _ => ("kafka-consumer-groups.sh", args),

@@ -58,35 +58,49 @@ impl Play<'_> {
         if let Some(assignors) = configs.get_mut("partition.assignment.strategy").filter(|_| !is_library) {
             *assignors = with_packages(assignors);
         }
-        if let Some(interval) = configs.get_mut("heartbeat.interval.ms")
-            && let Ok(millis) = interval.parse::<u64>()
-        {
-            *interval = (millis + self.drift).to_string();
+        let refresh = self.draw.refresh.get(name).copied().unwrap_or(0);
+        for (config, lateness) in [("heartbeat.interval.ms", self.draw.drift), ("metadata.max.age.ms", refresh)] {
+            if let Some(interval) = configs.get_mut(config)
+                && let Ok(millis) = interval.parse::<u64>()
+            {
+                *interval = (millis + lateness).to_string();
+            }
         }
+        let pattern = |field: &str| arguments[field].as_str().map(str::to_owned);
+        let (mut subscribe, mut pattern, mut re2j) = (texts(&arguments["topics"]), pattern("pattern"), pattern("re2j"));
+        if is_library {
+            // librdkafka takes a pattern as a topic name that starts with `^`.
+            let patterns = pattern.take().into_iter().chain(re2j.take());
+            subscribe.extend(patterns.map(|pattern| format!("^{}", pattern.trim_start_matches('^'))));
+        }
+        let assign = texts(&arguments["assign"]);
         let is_set = |field: &str| arguments[field] == Value::Bool(true);
+        let listener = Listener {
+            commit_in_revoked: is_set("commit_in_revoked"),
+            commit_in_lost: is_set("commit_in_lost"),
+            commits_unread: is_library,
+            has_no_lost: is_set("no_on_lost"),
+            reload: Some(Duration::from_millis(self.draw.callback)).filter(|callback| callback.0 > 0),
+        };
+        // Only a subscription has a listener.
+        let listener = if assign.is_empty() { listener } else { Listener::default() };
         let spec = ConsumerSpec {
             name: name.to_owned(),
             client: is_library.then(|| "librdkafka".to_owned()),
-            assign: texts(&arguments["assign"]),
-            subscribe: texts(&arguments["topics"]),
-            pattern: arguments["pattern"].as_str().map(str::to_owned),
-            re2j: arguments["re2j"].as_str().map(str::to_owned),
+            assign,
+            subscribe,
+            pattern,
+            re2j,
             member_id: arguments["member_id"].as_str().map(str::to_owned).or_else(|| self.last_id(name, &configs)),
             configs,
-            listener: Listener {
-                commit_in_revoked: is_set("commit_in_revoked"),
-                commit_in_lost: is_set("commit_in_lost"),
-                commits_unread: is_library,
-                has_no_lost: arguments["on_lost"] == Value::Bool(false),
-                reload: Some(self.callback).filter(|callback| callback.0 > 0),
-            },
+            listener,
             keep_on_error: is_set("keep_on_error").then_some(ERRORS_MAX),
             ..ConsumerSpec::default()
         };
         self.application(name).hears_commits = is_set("on_commit");
         let command = self.submit(Command::Consumer(spec))?;
         self.asked.insert(command, Asked { member: name.to_owned(), verb: "join".to_owned() });
-        Ok(())
+        if is_library { self.delay_first_poll(name) } else { Ok(()) }
     }
 
     /// Defaults of all members, what the step says over them; null takes a default away.
@@ -194,16 +208,17 @@ impl Play<'_> {
                 only: Vec::new(),
             }))?;
         }
+        let (topic, partition) = partition(arguments)?;
         for index in 0..number(arguments, "count")? {
             self.submit(Command::Send {
                 producer: PRODUCER.to_owned(),
-                topic: text(arguments, "topic")?.to_owned(),
+                topic: topic.clone(),
                 key: None,
                 key_encoding: None,
                 value: Some(format!("v{index}")),
                 value_encoding: None,
                 value_bytes: None,
-                partition: i32::try_from(number(arguments, "partition")?).ok(),
+                partition: i32::try_from(partition).ok(),
                 timestamp_ms: None,
                 headers: Vec::new(),
             })?;
@@ -263,10 +278,7 @@ fn admin(verb: &str, arguments: &Value) -> Result<Command, String> {
             Command::CreatePartitions { topic: topic()?, partitions: count("total")?, assignment: None }
         }
         "delete_records" => {
-            let (topic, partition) = match arguments["topic"].as_str() {
-                Some(name) => (name.to_owned(), u32::try_from(count("partition")?).map_err(|_| "no partition")?),
-                None => partition(arguments)?,
-            };
+            let (topic, partition) = partition(arguments)?;
             let before = arguments["before"].as_i64().ok_or("before must be a number")?;
             Command::DeleteRecords { topic, partition, before_offset: before }
         }
@@ -275,7 +287,11 @@ fn admin(verb: &str, arguments: &Value) -> Result<Command, String> {
     })
 }
 
+/// The partition that a step names, as `topic` and a number or as a name such as `orders-0`.
 fn partition(arguments: &Value) -> Result<(String, u32), String> {
+    if let (Some(topic), Some(number)) = (arguments["topic"].as_str(), arguments["partition"].as_u64()) {
+        return Ok((topic.to_owned(), u32::try_from(number).map_err(|_| "partition is too large")?));
+    }
     let name = text(arguments, "partition")?;
     let (topic, number) = TopicPartition::split(name).ok_or_else(|| format!("{name:?} is no partition"))?;
     Ok((topic.to_owned(), number))

@@ -73,6 +73,13 @@ pub(super) fn take(delivered: &mut VecDeque<DeliveredRecord>, wanted: &[Recorded
     Ok(())
 }
 
+/// Fails if a member was delivered records that no recorded poll returned.
+pub(super) fn nothing_left(surplus: &BTreeMap<String, VecDeque<DeliveredRecord>>) -> Result<(), String> {
+    let Some((member, records)) = surplus.iter().find(|(_, records)| !records.is_empty()) else { return Ok(()) };
+    let records: Vec<Recorded> = records.iter().map(found).collect();
+    Err(format!("{member} got records that no recorded poll returned: {records:?}"))
+}
+
 /// A call that failed as recorded.
 pub(super) fn failure(arguments: &Value, outcome: &Outcome) -> Result<(), String> {
     let thrown = outcome.error.as_ref().map(errors::thrown).unwrap_or_default();
@@ -91,7 +98,7 @@ pub(super) fn call(arguments: &Value, outcome: &Outcome, result: Value) -> Resul
 }
 
 /// The group as an Admin client describes it.
-pub(super) fn group(arguments: &Value, snapshot: &Snapshot, name: &str) -> Result<(), String> {
+pub(super) fn group(arguments: &Value, snapshot: &Snapshot, name: &str, is_shape: bool) -> Result<(), String> {
     let group = snapshot.groups.iter().find(|group| *group.group == *name).ok_or("the group does not exist")?;
     same("state", &json!(text(arguments, "state")?), &json!(group.state.name()))?;
     same("group_epoch", &json!(number(arguments, "group_epoch")?), &json!(group.epoch))?;
@@ -100,7 +107,8 @@ pub(super) fn group(arguments: &Value, snapshot: &Snapshot, name: &str) -> Resul
         let assigned: Vec<String> = member.assigned.iter().map(ToString::to_string).collect();
         (member.client.to_string(), json!(assigned))
     });
-    same("members", &in_order(&arguments["members"]), &in_order(&members.collect::<Map<_, _>>().into()))?;
+    let view = if is_shape { shape } else { in_order };
+    same("members", &view(&arguments["members"]), &view(&members.collect::<Map<_, _>>().into()))?;
     let offsets = snapshot.share_partitions.iter().filter(|known| *known.group == *name).map(|known| {
         let shown = known.persisted.map_or_else(
             || "null".to_owned(),
@@ -147,6 +155,16 @@ fn in_order(members: &Value) -> Value {
         }
     }
     members
+}
+
+/// An assignment without the owners: how many partitions the members have, and every assigned partition.
+fn shape(members: &Value) -> Value {
+    let lists = || members.as_object().into_iter().flat_map(Map::values).filter_map(Value::as_array);
+    let mut counts: Vec<usize> = lists().map(Vec::len).collect();
+    counts.sort_unstable();
+    let mut partitions: Vec<&str> = lists().flatten().filter_map(Value::as_str).collect();
+    partitions.sort_unstable();
+    json!({ "counts": counts, "partitions": partitions })
 }
 
 fn same(field: &str, expected: &Value, got: &Value) -> Result<(), String> {

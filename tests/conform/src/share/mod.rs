@@ -11,6 +11,7 @@ mod tests;
 
 use serde_json::Value;
 
+use super::draw::{Draw, Match};
 use super::relaxed::Mode;
 use super::strict::{self, Step, only};
 use play::Play;
@@ -35,9 +36,8 @@ const VERBS: [(&str, &[&str]); 9] = [
     ("cli", &["command", "text"]),
 ];
 
-/// Members have random ids whose hash order decides what the assignor deals: a recording shows one of several outcomes.
-/// So many draws of ids are tried before it is said that none of them gives the recorded one.
-const DRAWS: u64 = 64;
+/// How many seeds the search tries. The hash order of the random member ids decides the assignment.
+const SEEDS: u64 = 64;
 
 /// A recording.
 #[derive(Debug)]
@@ -65,20 +65,23 @@ impl Recording {
     }
 }
 
-/// Replays a recording; the error is the first difference.
-pub(super) fn run(case: &Value, _: Option<&Mode>) -> Result<(), String> {
+/// Replays a recording with one draw, or else searches for a seed. The error is the first difference.
+pub(super) fn run(case: &Value, mode: Option<&Mode>, draw: Option<&Draw>) -> Result<Match, String> {
     let recording = Recording::read(case)?;
-    let first = run_once(&recording, 0);
-    if first.is_ok() || recording.steps.iter().filter(|step| step.verb == "join").count() < 2 {
-        return first;
+    let replay = |seed: u64| run_once(&recording, seed, mode == Some(&Mode::Shape));
+    if let Some(draw) = draw {
+        return replay(draw.seed).map(|()| Match { draw: draw.clone(), replays: 1 });
     }
-    if (1..DRAWS).any(|draw| run_once(&recording, draw).is_ok()) { Ok(()) } else { first }
+    let found = |seed: u64| Match { draw: Draw { seed, ..Draw::default() }, replays: seed as usize + 1 };
+    let Err(difference) = replay(0) else { return Ok(found(0)) };
+    let has_several_joins = recording.steps.iter().filter(|step| step.verb == "join").count() > 1;
+    (1..SEEDS).find(|seed| has_several_joins && replay(*seed).is_ok()).map(found).ok_or(difference)
 }
 
-fn run_once(recording: &Recording, draw: u64) -> Result<(), String> {
-    let mut play = Play::new(recording, draw)?;
+fn run_once(recording: &Recording, seed: u64, is_shape: bool) -> Result<(), String> {
+    let mut play = Play::new(recording, seed)?;
     for (number, step) in recording.steps.iter().enumerate() {
-        play.perform(step).map_err(|difference| format!("step {number} {}: {difference}", step.verb))?;
+        play.perform(step, is_shape).map_err(|difference| format!("step {number} {}: {difference}", step.verb))?;
     }
-    Ok(())
+    compare::nothing_left(&play.surplus)
 }

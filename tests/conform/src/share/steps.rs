@@ -23,7 +23,7 @@ const POLLED_MAX: Duration = Duration::from_secs(120);
 
 impl Play<'_> {
     /// Carries out a step and compares what came of it.
-    pub fn perform(&mut self, step: &Step) -> Result<(), String> {
+    pub fn perform(&mut self, step: &Step, is_shape: bool) -> Result<(), String> {
         let arguments = &step.arguments;
         match step.verb.as_str() {
             "join" => self.join(arguments),
@@ -40,7 +40,7 @@ impl Play<'_> {
                 let outcome = self.act(Command::CloseConsumer { consumer: member(arguments)?, operation: None })?;
                 compare::call(arguments, &outcome, json!("ok"))
             }
-            "describe" => compare::group(arguments, &self.timeline.snapshot(0), &self.recording.group),
+            "describe" => compare::group(arguments, &self.timeline.snapshot(0), &self.recording.group, is_shape),
             "cli" => {
                 let printed = console::run(&mut self.timeline, text(arguments, "command")?);
                 let members = compare::member_ids(&self.timeline.snapshot(0), &self.recording.group);

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 fn check(steps: &Value, reason: &str) {
     let case = json!({ "group": "g", "configs": {}, "topics": { "jobs": 1 }, "steps": steps });
-    assert_eq!(super::run(&case, None).err().as_deref().unwrap_or("passed"), reason);
+    assert_eq!(super::run(&case, None, None).err().as_deref().unwrap_or("passed"), reason);
 }
 
 fn join() -> Value {
@@ -34,6 +34,7 @@ fn what_is_delivered_has_to_be_what_was_recorded() {
     );
     let rest = [poll(json!([["jobs-0", 0, 1]])), poll(json!([["jobs-0", 1, 1]]))];
     check(&Value::from(before().into_iter().chain(rest).collect::<Vec<_>>()), "passed");
+    check(&with(poll(json!([["jobs-0", 0, 1]]))), "A got records that no recorded poll returned: [(\"jobs-0\", 1, 1)]");
     check(&with(poll(json!([]))), "step 3 poll: expected no records, got [(\"jobs-0\", 0, 1), (\"jobs-0\", 1, 1)]");
 }
 

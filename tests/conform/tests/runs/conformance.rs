@@ -1,7 +1,4 @@
-//! Every recording below `tests/conformance` is replayed and must pass, those of `tests/gaps` do not yet,
-//! and the runner must tell when one does not.
-//!
-//! Deliberately not here: the text of differences of other families than partitioners; each brings its own.
+//! Every recording in `tests/conformance` passes, and the runner reports one that does not.
 
 use std::{
     fs,
@@ -9,25 +6,48 @@ use std::{
     process::Command,
 };
 
-use conform::Verdict;
+use conform::{Search, Verdict};
 use serde_json::{Value, json};
 
 #[test]
 fn every_recording_passes() {
-    let report = conform::run(&required());
+    let report = conform::run_with(&required(), Search::Never);
     let failed = report.cases().iter().filter_map(|case| match &case.verdict {
         Verdict::Failed(difference) => Some(format!("{}: {difference}", case.id)),
         _ => None,
     });
     let failed: Vec<String> = failed.collect();
-    assert!(failed.is_empty(), "{}", failed.join("\n"));
+    let advice =
+        "If only the timing or the random ids of groups changed, run `cargo xtask conform tests/conformance --pin`.";
+    assert!(failed.is_empty(), "{}\n{advice}", failed.join("\n"));
     assert!(report.passed() >= 2_619, "{report}");
 }
 
 #[test]
-fn a_gap_does_not_close_unnoticed() {
-    let report = conform::run(&[recordings().with_file_name("gaps")]);
-    assert_eq!((report.passed(), report.failed()), (0, 9), "what passes moves to tests/conformance\n{report}");
+fn a_searched_pass_is_reported_and_can_be_pinned() {
+    let folder = Scratch::new("pins");
+    // This recording needs a topic creation that takes time.
+    let recording = recordings().join("group-edges/rebalances/auto-created-topic-consumer-uniform.json");
+    let path = folder.write("case.json", &fs::read_to_string(recording).unwrap());
+    let ending = |option: Option<&str>| {
+        let arguments: Vec<&Path> = [&*folder.0].into_iter().chain(option.map(Path::new)).collect();
+        let (text, _) = program(&arguments);
+        text[text.find("Passes: ").expect("the report has its totals")..].to_owned()
+    };
+    let searched = "Passes: 0 on the first try, 1 only with a searched seed or timing.\n1 passed, 0 failed\n";
+    assert!(ending(Some("--no-search")).ends_with("\n0 passed, 1 failed\n"));
+    assert_eq!(ending(None), searched);
+    assert_eq!(ending(Some("--pin")), searched);
+    assert_eq!(ending(Some("--no-search")), searched);
+
+    folder.write("draws.json", r#"{"case.json": {"seed": 1}}"#);
+    assert!(ending(Some("--no-search")).ends_with("\n0 passed, 1 failed\n"), "only the pin is replayed");
+    let report = conform::run(std::slice::from_ref(&path)).to_json();
+    assert_eq!([&report["first_try"], &report["searched"], &report["passed"]], [0, 1, 1], "a stale pin is ignored");
+    assert_eq!(report["cases"][0]["searched"]["draw"], json!({ "controller_latency": 40 }));
+
+    folder.write("draws.json", r#"{"case.json": {"sead": 1}}"#);
+    assert!(failures(&path)[0].contains("draws.json is broken: unknown field `sead`"));
 }
 
 #[test]
