@@ -12,6 +12,7 @@ mod compress;
 mod conform;
 mod differential;
 mod fuzz;
+mod mutants;
 mod node_suite;
 mod npm;
 mod rustc_wrapper;
@@ -52,6 +53,8 @@ Usage: cargo xtask COMMAND
   fuzz [--seeds N]    Run random commands, scenarios and faults on all cores (2000 seeds by default).
                       --from SEED starts there, --only KIND runs one kind, --case FILE replays a case.
   conform PATH...     Replay recordings of real brokers and clients and count the matches.
+                      --pin rewrites the pinned draws of group recordings. --json prints JSON.
+  mutants [--all]     Check that deliberately broken engines fail the group recordings.
   differential [--sequences N] [--seed N] [--no-shrink]
                       Compare the simulator with a real Kafka on random sequences. Needs Maven and a JDK.
   types               Regenerate web/logarium.d.ts and the JSON Schemas from the Rust types.
@@ -82,7 +85,7 @@ fn run(arguments: &[String]) -> Result<ExitCode> {
         Some((name, rest)) => (name.as_str(), rest),
         None => ("help", &[][..]),
     };
-    if ["serve", "build", "shots", "test", "bench", "fuzz", "conform", "differential"].contains(&name) {
+    if ["serve", "build", "shots", "test", "bench", "fuzz", "conform", "mutants", "differential"].contains(&name) {
         system::ensure_c_compiler()?;
     }
     match name {
@@ -93,6 +96,7 @@ fn run(arguments: &[String]) -> Result<ExitCode> {
         "bench" => return bench::run(rest),
         "fuzz" => return fuzz::run(rest),
         "conform" => return conform::run(rest),
+        "mutants" => return mutants::run(rest),
         "differential" => return differential::run(rest),
         "types" => types::run(rest)?,
         "setup" => setup::run(rest)?,
