@@ -162,10 +162,10 @@ fn a_renewed_record_stays_with_its_member() {
         timeline.advance_to(timeline.now() + engine::Duration::from_secs(20));
         say(&mut timeline, "A", AcknowledgeType::Renew, &[0, 1, 2, 3, 4, 5]);
         assert_eq!(commit(&mut timeline, "A"), [None]);
+        assert_eq!(poll(&mut timeline, "A"), counted(0..6, 1), "they come back to whoever renewed them");
     }
     let held = share_partition(&mut timeline).in_flight;
     assert!(held.iter().all(|record| (record.state, record.delivery_count) == (RecordState::Acquired, 1)), "{held:?}");
-    assert_eq!(poll(&mut timeline, "A"), counted(0..6, 1), "they come back to whoever renewed them");
 }
 
 #[test]
