@@ -41,6 +41,9 @@ pub struct Draw {
     /// The time from `subscribe` to the first `poll` of a librdkafka member, whose main thread joins meanwhile.
     #[serde(skip_serializing_if = "is_zero")]
     pub first_poll: u64,
+    /// The races of a producer or cluster recording that do not end as they usually do, each with its outcome.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub races: BTreeMap<Race, usize>,
 }
 
 impl Draw {
@@ -58,6 +61,24 @@ impl Draw {
         }
         self
     }
+}
+
+/// Something that differs between two runs of the same script against Kafka.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Race {
+    /// How many records the application appends before the Java producer's sender thread wakes up.
+    SenderWakes,
+    /// Followers have not fetched writes with acks 0 or 1 when the log is read.
+    FollowersLag,
+    /// librdkafka's abort purges the queue before the broker thread has seen the last message.
+    AbortOvertakes,
+    /// The script does the opposite of what it usually does before it resumes a broker: wait for reports, or not.
+    UnusualWait,
+    /// librdkafka's scan for timeouts comes up to a second later, so that the broker stays paused for longer.
+    ScanIsLate,
+    /// The script goes on before a resumed broker has been unfenced.
+    ResumeIsQuick,
 }
 
 /// A draw under which a replay matched its recording.

@@ -57,37 +57,37 @@ impl Run {
 }
 
 const SCENARIOS: &[Family] = &[
-    Family { name: "transactions", kinds: &["transactions"], run: Run::Once(super::cluster::run), rule: counts },
+    Family { name: "transactions", kinds: &["transactions"], run: Run::Drawn(super::cluster::run), rule: counts },
     Family {
         name: "transactions-tv1",
         kinds: &["transactions-tv1"],
-        run: Run::Once(super::cluster::run),
+        run: Run::Drawn(super::cluster::run),
         rule: counts,
     },
     Family {
         name: "transactions-tv0",
         kinds: &["transactions-tv0"],
-        run: Run::Once(super::cluster::run),
+        run: Run::Drawn(super::cluster::run),
         rule: counts,
     },
-    Family { name: "txn-coordinator", kinds: &["txn-coordinator"], run: Run::Once(super::cluster::run), rule: counts },
-    Family { name: "idempotence", kinds: &["idempotence"], run: Run::Once(super::cluster::run), rule: counts },
-    Family { name: "producer", kinds: &["producer"], run: Run::Once(super::cluster::run), rule: counts },
-    Family { name: "topics", kinds: &["topics"], run: Run::Once(super::cluster::run), rule: counts },
-    Family { name: "differential", kinds: &["differential"], run: Run::Once(super::cluster::run), rule: counts },
-    Family { name: "storage", kinds: &["storage"], run: Run::Once(super::cluster::run), rule: counts },
+    Family { name: "txn-coordinator", kinds: &["txn-coordinator"], run: Run::Drawn(super::cluster::run), rule: counts },
+    Family { name: "idempotence", kinds: &["idempotence"], run: Run::Drawn(super::cluster::run), rule: counts },
+    Family { name: "producer", kinds: &["producer"], run: Run::Drawn(super::cluster::run), rule: counts },
+    Family { name: "topics", kinds: &["topics"], run: Run::Drawn(super::cluster::run), rule: counts },
+    Family { name: "differential", kinds: &["differential"], run: Run::Drawn(super::cluster::run), rule: counts },
+    Family { name: "storage", kinds: &["storage"], run: Run::Drawn(super::cluster::run), rule: counts },
     Family { name: "rebalances", kinds: &["rebalances"], run: Run::Drawn(super::groups::run), rule: counts },
     Family { name: "group-cli", kinds: &["group-cli", "cli"], run: Run::Drawn(super::groups::run), rule: counts },
     Family {
         name: "librdkafka-producer",
         kinds: &["librdkafka-producer"],
-        run: Run::Once(super::cluster::librdkafka::run),
+        run: Run::Drawn(super::cluster::librdkafka::run),
         rule: counts,
     },
     Family {
         name: "librdkafka-transactions",
         kinds: &["librdkafka-transactions"],
-        run: Run::Once(super::cluster::librdkafka::run),
+        run: Run::Drawn(super::cluster::librdkafka::run),
         rule: counts,
     },
     Family {

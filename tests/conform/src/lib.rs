@@ -19,7 +19,7 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 pub use assignors::other_orders;
-pub use draw::{Draw, Match, Search};
+pub use draw::{Draw, Match, Race, Search};
 pub use pins::write_pins;
 pub use report::{Case, Report, Verdict};
 

@@ -33,15 +33,16 @@ use std::rc::Rc;
 
 use serde_json::Value;
 
+use super::draw::{Draw, Match};
 use super::relaxed::Mode;
 use races::Races;
 use replay::Replay;
 
 pub(super) use sends::exception;
 
-/// Replays a scenario; the error is the first difference.
-pub(super) fn run(case: &Value, _: Option<&Mode>) -> Result<(), String> {
-    races::search(|races| replay(case, races)).map(drop)
+/// Replays a scenario with one draw, or else searches for a draw. The error is the first difference.
+pub(super) fn run(case: &Value, _: Option<&Mode>, draw: Option<&Draw>) -> Result<Match, String> {
+    races::search(draw, |races| replay(case, races))
 }
 
 fn replay(case: &Value, races: Rc<Races>) -> Result<(), String> {

@@ -7,22 +7,8 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
-/// Something that differs between two runs of the same script against Kafka.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Race {
-    /// How many records the application appends before the Java producer's sender thread wakes up.
-    SenderWakes,
-    /// Followers have not fetched writes with acks 0 or 1 when the log is read.
-    FollowersLag,
-    /// librdkafka's abort purges the queue before the broker thread has seen the last message.
-    AbortOvertakes,
-    /// The script does the opposite of what it usually does before it resumes a broker: wait for reports, or not.
-    UnusualWait,
-    /// librdkafka's scan for timeouts comes up to a second later, so that the broker stays paused for longer.
-    ScanIsLate,
-    /// The script goes on before a resumed broker has been unfenced.
-    ResumeIsQuick,
-}
+pub(super) use crate::draw::Race;
+use crate::draw::{Draw, Match};
 
 impl Race {
     fn outcome_count(self) -> usize {
@@ -50,8 +36,12 @@ impl Races {
     }
 }
 
-/// Replays until a run agrees, and returns the number of replays. The error is the difference of the first replay.
-pub(super) fn search(replay: impl Fn(Rc<Races>) -> Result<(), String>) -> Result<usize, String> {
+/// Replays one draw, or else searches until a run agrees. The error is the difference of the first replay.
+pub(super) fn search(draw: Option<&Draw>, replay: impl Fn(Rc<Races>) -> Result<(), String>) -> Result<Match, String> {
+    if let Some(draw) = draw {
+        let races = Rc::new(Races { unusual: draw.races.clone(), ..Races::default() });
+        return replay(races).map(|()| Match { draw: draw.clone(), replays: 1 });
+    }
     let mut waiting = VecDeque::from([BTreeMap::new()]);
     let mut tried = BTreeSet::new();
     let mut first = None;
@@ -60,7 +50,9 @@ pub(super) fn search(replay: impl Fn(Rc<Races>) -> Result<(), String>) -> Result
             continue;
         }
         let races = Rc::new(Races { unusual, ..Races::default() });
-        let Err(difference) = replay(Rc::clone(&races)) else { return Ok(tried.len()) };
+        let Err(difference) = replay(Rc::clone(&races)) else {
+            return Ok(Match { draw: Draw { races: races.unusual.clone(), ..Draw::default() }, replays: tried.len() });
+        };
         first.get_or_insert(difference);
         for race in races.met.take() {
             for outcome in 1..race.outcome_count() {
@@ -81,17 +73,17 @@ mod tests {
 
     #[test]
     fn a_race_that_only_an_unusual_outcome_leads_to_is_searched_too() {
-        let found = search(|races| {
+        let found = search(None, |races| {
             let agrees = races.outcome(Race::SenderWakes) == 2 && races.happens(Race::FollowersLag);
             if agrees { Ok(()) } else { Err("differs".into()) }
         });
-        assert_eq!(found, Ok(4));
+        assert_eq!(found.map(|found| found.replays), Ok(4));
     }
 
     #[test]
     fn only_races_that_were_met_are_searched_and_the_first_difference_is_reported() {
         let replays = Cell::new(0);
-        let found = search(|races| {
+        let found = search(None, |races| {
             replays.set(replays.get() + 1);
             Err(format!("lag: {}", races.happens(Race::FollowersLag)))
         });

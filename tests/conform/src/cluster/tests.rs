@@ -6,7 +6,7 @@ use super::run;
 
 fn check(steps: Value, expected: Result<(), &str>) {
     let case = json!({ "brokers": 3, "configs": {}, "steps": steps, "final": {} });
-    assert_eq!(run(&case, None), expected.map_err(str::to_owned), "{case}");
+    assert_eq!(run(&case, None, None).map(drop), expected.map_err(str::to_owned), "{case}");
 }
 
 fn cli(line: &str, exit: i32, stdout: &str, stderr: &str) -> Value {
@@ -70,7 +70,7 @@ fn a_recorded_time_is_not_used_as_the_timeout() {
             { "do": "send_async", "p": "A", "topic": "t", "partition": 0, "value": "b" },
             { "do": "commit_transaction", "p": "A", "saw": { "thrown": error, "took_ms_about": took } },
         ]);
-        super::librdkafka::run(&json!({ "brokers": 3, "steps": steps }), None)
+        super::librdkafka::run(&json!({ "brokers": 3, "steps": steps }), None, None).map(drop)
     };
     assert_eq!(run(10_000), Ok(()));
     assert_eq!(run(4_000), Err("step 7 commit_transaction: saw.took_ms_about expected 4000, got 10000".into()));

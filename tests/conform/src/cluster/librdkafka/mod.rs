@@ -24,12 +24,13 @@ use serde_json::{Value, json};
 use super::at_step;
 use super::races::{self, Races};
 use super::replay::Replay;
+use crate::draw::{Draw, Match};
 use crate::relaxed::Mode;
 use pending::Pending;
 
-/// Replays a scenario; the error is the first difference.
-pub(crate) fn run(case: &Value, _: Option<&Mode>) -> Result<(), String> {
-    races::search(|races| replay(case, races)).map(drop)
+/// Replays a scenario with one draw, or else searches for a draw. The error is the first difference.
+pub(crate) fn run(case: &Value, _: Option<&Mode>, draw: Option<&Draw>) -> Result<Match, String> {
+    races::search(draw, |races| replay(case, races))
 }
 
 fn replay(case: &Value, races: Rc<Races>) -> Result<(), String> {
