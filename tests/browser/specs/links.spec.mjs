@@ -47,3 +47,10 @@ test("the model page lists consumer groups as simulated", async ({ page }) => {
   await expect(listAfter("What is simulated")).toContainText("Consumer groups");
   await expect(listAfter("What is not simulated")).not.toContainText(/groups/i);
 });
+
+test("the model page states the tolerances and what a searched pass means", async ({ page }) => {
+  await page.goto("#/model");
+  const list = page.locator('h2:text-is("What a pass means") + ul');
+  await expect(list).toContainText("may be off by a second");
+  await expect(list).toContainText("the simulation can produce what Kafka did");
+});

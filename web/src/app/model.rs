@@ -69,6 +69,22 @@ const NOT_SIMULATED: &[(&str, &str)] = &[
     ("The wider ecosystem", "There is no Kafka Streams, Kafka Connect, MirrorMaker or schema registry."),
 ];
 
+/// How far a run may differ from a recording of real Kafka and still pass.
+const TOLERANCES: &[(&str, &str)] = &[
+    (
+        "Values",
+        "Offsets, errors, callbacks, tool output and logs must be equal, apart from random ids, host names and timestamps. Where random member ids decide who owns which partition, some cases only compare the counts.",
+    ),
+    (
+        "Times",
+        "A producer may be off by 100 ms, or by a second with librdkafka. A group member's event may be off by a second, plus a heartbeat or metadata refresh if it waits for one. Short group states may be missing. Share groups compare no times.",
+    ),
+    (
+        "Searched passes",
+        "A recording does not capture random ids or exact timing. If the first replay differs, up to 800 seeds and timings are tried, which about one group recording in ten needs. Such a pass shows that the simulation can produce what Kafka did, not that Kafka could produce every simulated run.",
+    ),
+];
+
 /// One sentence out of the code that says what was left out.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 struct Simplified {
@@ -105,12 +121,14 @@ pub fn ModelPage() -> Html {
             <ul>
                 <li>{ "Partitioners and assignors are compared with results recorded from the real client libraries and from Kafka's own tests." }</li>
                 <li>
-                    { "Whole runs are compared with recordings of real brokers and clients. Group recordings are retried with other seeds and timings until one matches; " }
+                    { "Whole runs are compared with recordings of real brokers and clients. The tolerances are listed below, and " }
                     <a href="#/docs/fidelity">{ "Fidelity" }</a>{ " has the details." }
                 </li>
                 <li>{ "Tests check each number in a lesson against its source, and invariants are checked after every event of random runs." }</li>
                 <li>{ "A run must produce the same events natively and in the browser, whether it is played or reached by seeking." }</li>
             </ul>
+            <h2>{ "What a pass means" }</h2>
+            { topic_list(TOLERANCES) }
         </article>
     }
 }
