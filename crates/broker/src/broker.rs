@@ -165,12 +165,14 @@ impl Broker {
         self.context.config = Rc::new(config);
     }
 
-    /// Rough size in bytes of what a checkpoint copies.
-    pub fn own_bytes(&self) -> u64 {
-        let replication = self.replicas.own_bytes() + self.fetchers.own_bytes();
+    /// The heap bytes that it does not share with an earlier clone.
+    pub fn bytes_beyond(&self, earlier: Option<&Broker>) -> u64 {
+        let groups = self.groups.bytes_beyond(earlier.map(|earlier| &earlier.groups));
+        let replication =
+            self.replicas.bytes_beyond(earlier.map(|earlier| &earlier.replicas)) + self.fetchers.own_bytes();
         let requests = self.produces.own_bytes() + self.verifications.own_bytes() + self.shares.own_bytes();
-        let coordinators = self.transactions.own_bytes() + self.groups.own_bytes() + self.share_coordinator.own_bytes();
-        1_024 + replication + requests + coordinators
+        let coordinators = self.transactions.own_bytes() + groups + self.share_coordinator.own_bytes();
+        replication + requests + coordinators
     }
 
     /// Closes the active segment of a replica.

@@ -36,7 +36,8 @@ struct WaitingFetch {
 impl ConsumerFetches {
     /// Rough size in bytes of what a checkpoint copies.
     pub fn own_bytes(&self) -> u64 {
-        self.fetches.len() as u64 * 64
+        let payloads: u64 = self.fetches.values().map(|waiting| waiting.payload.own_bytes()).sum();
+        protocol::heap::tree::<(u64, WaitingFetch)>(self.fetches.len()) + payloads
     }
 
     /// A consumer fetches: a newer fetch takes the place of one that still waits.
@@ -113,7 +114,8 @@ impl ConsumerFetches {
             let Payload::Fetch { from, last_read, rack, is_committed_only, .. } = &*waiting.payload else {
                 return false;
             };
-            let mut changed = from.iter().zip(last_read).filter(|((partition, _), _)| partitions.contains(partition));
+            let place = |partition| from.binary_search_by(|(other, _)| other.cmp(partition)).ok();
+            let mut changed = partitions.iter().filter_map(place).map(|place| (&from[place], &last_read[place]));
             // Where nothing was found before, only what has changed can have something.
             changed.any(|((partition, offset), last_read)| {
                 let rack = rack.as_ref();

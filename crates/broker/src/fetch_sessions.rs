@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use protocol::event::MessageView;
+use protocol::heap;
 use protocol::ids::TopicPartition;
 use protocol::message::{ReplicaFetch, ReplicaFetchPartition, ReplicaFetched};
 use protocol::time::{Duration, Time};
@@ -135,8 +136,8 @@ impl Session {
 
     /// Rough size in bytes.
     fn own_bytes(&self) -> u64 {
-        (256 + self.partitions.values().count() * 48 + (self.changed.len() + self.deferred_isr_checks.len()) * 24)
-            as u64
+        let lists = heap::list::<TopicPartition>(self.changed.len() + 2 * self.deferred_isr_checks.len());
+        self.partitions.own_bytes() + lists + heap::shared::<MessageView>(1)
     }
 }
 
@@ -161,7 +162,7 @@ impl FetchSessions {
 
     /// Rough size in bytes of what a checkpoint copies.
     pub fn own_bytes(&self) -> u64 {
-        self.sessions.values().map(Session::own_bytes).sum()
+        heap::tree::<(u32, Session)>(self.sessions.len()) + self.sessions.values().map(Session::own_bytes).sum::<u64>()
     }
 
     /// Opens or continues a follower's session. Returns false if an incremental fetch has no session.

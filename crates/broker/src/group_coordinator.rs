@@ -28,6 +28,7 @@ use coordinator::groups::serving;
 use coordinator::requester::Requester;
 use protocol::error::KafkaError;
 use protocol::event::MessageView;
+use protocol::heap;
 use protocol::ids::{Name, TopicPartition};
 use protocol::internal_partition::partition_for;
 use protocol::message::{Payload, TxnOffsetCommit};
@@ -107,10 +108,20 @@ impl GroupCoordinator {
         self.alarm = None;
     }
 
-    /// Rough size in bytes of what a checkpoint copies.
-    pub fn own_bytes(&self) -> u64 {
-        let groups: usize = self.partitions.values().map(|own| own.groups.len()).sum();
-        (self.partitions.len() * 64 + groups * 48 + self.held.len() * 256) as u64
+    /// The heap bytes that it does not share with an earlier clone.
+    pub fn bytes_beyond(&self, earlier: Option<&GroupCoordinator>) -> u64 {
+        let mut bytes = heap::tree::<(u32, GroupPartition)>(self.partitions.len());
+        for (number, own) in &self.partitions {
+            let before = earlier.and_then(|earlier| earlier.partitions.get(number));
+            if before.is_none_or(|before| !Rc::ptr_eq(&before.offsets, &own.offsets)) {
+                bytes += own.offsets.own_bytes();
+            }
+            let is_shared = |id, group| before.and_then(|it| it.groups.get(id)).is_some_and(|it| Rc::ptr_eq(it, group));
+            let changed = own.groups.iter().filter(|(id, group)| !is_shared(*id, group));
+            bytes += heap::tree::<(Name, Rc<Group>)>(own.groups.len());
+            bytes += changed.map(|(_, group)| group.own_bytes()).sum::<u64>();
+        }
+        bytes + (self.held.len() + self.appends.len()) as u64 * 256
     }
 
     /// A random UUID of version 4, as Java writes it.

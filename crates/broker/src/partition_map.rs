@@ -1,59 +1,77 @@
-//! A map by partition: topics in a tree, and their partitions in a list.
+//! A map by partition, as sorted lists: its size follows from what it holds, not from the partitions' numbers.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use protocol::heap;
 use protocol::ids::{Name, TopicPartition};
+
+/// Up to this many topics are compared one by one.
+const TOPICS_FEW: usize = 8;
 
 /// A map from partitions to values, in the order of topic and number.
 #[derive(Clone, Debug)]
 pub struct PartitionMap<T> {
-    topics: BTreeMap<Name, Vec<Option<T>>>,
+    topics: Vec<(Name, Vec<(u32, T)>)>,
 }
 
 impl<T> Default for PartitionMap<T> {
     fn default() -> PartitionMap<T> {
-        PartitionMap { topics: BTreeMap::new() }
+        PartitionMap { topics: Vec::new() }
     }
 }
 
 impl<T> PartitionMap<T> {
+    /// The place of a partition's topic, and its own place in that topic's list.
+    fn find(&self, partition: &TopicPartition) -> Option<(usize, usize)> {
+        let topic = if self.topics.len() <= TOPICS_FEW {
+            self.topics.iter().position(|(name, _)| is_same(name, &partition.topic))?
+        } else {
+            self.topics.binary_search_by(|(name, _)| name.cmp(&partition.topic)).ok()?
+        };
+        let (list, number) = (&self.topics[topic].1, partition.partition);
+        // A broker often has every partition of a topic.
+        if list.get(number as usize).is_some_and(|(other, _)| *other == number) {
+            return Some((topic, number as usize));
+        }
+        Some((topic, list.binary_search_by_key(&number, |(other, _)| *other).ok()?))
+    }
+
     /// The value of a partition.
     pub fn get(&self, partition: &TopicPartition) -> Option<&T> {
-        self.topics.get(&partition.topic)?.get(partition.partition as usize)?.as_ref()
+        self.find(partition).map(|(topic, place)| &self.topics[topic].1[place].1)
     }
 
     /// The value of a partition, to be changed.
     pub fn get_mut(&mut self, partition: &TopicPartition) -> Option<&mut T> {
-        self.topics.get_mut(&partition.topic)?.get_mut(partition.partition as usize)?.as_mut()
+        self.find(partition).map(|(topic, place)| &mut self.topics[topic].1[place].1)
     }
 
     /// Sets the value of a partition.
     pub fn insert(&mut self, partition: &TopicPartition, value: T) {
-        let list = self.topics.entry(Rc::clone(&partition.topic)).or_default();
-        let index = partition.partition as usize;
-        if list.len() <= index {
-            list.resize_with(index + 1, || None);
+        let topic = self.topics.binary_search_by(|(name, _)| name.cmp(&partition.topic)).unwrap_or_else(|topic| {
+            self.topics.insert(topic, (Rc::clone(&partition.topic), Vec::new()));
+            topic
+        });
+        let list = &mut self.topics[topic].1;
+        match list.binary_search_by_key(&partition.partition, |(other, _)| *other) {
+            Ok(place) => list[place].1 = value,
+            Err(place) => list.insert(place, (partition.partition, value)),
         }
-        list[index] = Some(value);
     }
 
     /// Takes the value of a partition away.
     pub fn remove(&mut self, partition: &TopicPartition) -> Option<T> {
-        let list = self.topics.get_mut(&partition.topic)?;
-        let value = list.get_mut(partition.partition as usize)?.take();
-        if list.iter().all(Option::is_none) {
-            self.topics.remove(&partition.topic);
+        let (topic, place) = self.find(partition)?;
+        let (_, value) = self.topics[topic].1.remove(place);
+        if self.topics[topic].1.is_empty() {
+            self.topics.remove(topic);
         }
-        value
+        Some(value)
     }
 
     /// All partitions with their values.
     pub fn iter(&self) -> impl Iterator<Item = (&Name, u32, &T)> {
-        let numbered = |list| (0..).zip::<&Vec<Option<T>>>(list);
-        self.topics.iter().flat_map(move |(topic, list)| {
-            numbered(list).filter_map(move |(n, value)| Some((topic, n, value.as_ref()?)))
-        })
+        self.topics.iter().flat_map(|(topic, list)| list.iter().map(move |(number, value)| (topic, *number, value)))
     }
 
     /// All partitions.
@@ -64,18 +82,29 @@ impl<T> PartitionMap<T> {
 
     /// All values.
     pub fn values(&self) -> impl Iterator<Item = &T> {
-        self.topics.values().flatten().flatten()
+        self.iter().map(|(.., value)| value)
     }
 
     /// All values, to be changed.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut T> {
-        self.topics.values_mut().flatten().flatten()
+        self.topics.iter_mut().flat_map(|(_, list)| list).map(|(_, value)| value)
     }
 
     /// Whether there is none.
     pub fn is_empty(&self) -> bool {
         self.topics.is_empty()
     }
+
+    /// The heap bytes of a copy, without what the values point to.
+    pub fn own_bytes(&self) -> u64 {
+        let lists: u64 = self.topics.iter().map(|(_, list)| heap::list::<(u32, T)>(list.len())).sum();
+        heap::block(size_of_val(&self.topics[..])) + lists
+    }
+}
+
+/// Topic names are short and mostly shared, so this is faster than a call of `memcmp`.
+fn is_same(one: &Name, other: &Name) -> bool {
+    Rc::ptr_eq(one, other) || (one.len() == other.len() && one.bytes().zip(other.bytes()).all(|(a, b)| a == b))
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use protocol::heap;
 use protocol::message::PartitionImage;
 use protocol::time::{Duration, Time};
 use storage::Log;
@@ -250,18 +251,17 @@ impl Replica {
         }
     }
 
-    /// Rough size in bytes of what a checkpoint holds for it: nothing but a pointer if an older one holds
-    /// the same.
-    pub fn own_bytes(replica: &Rc<Replica>) -> u64 {
-        if Rc::strong_count(replica) > 2 {
-            return size_of::<Rc<Replica>>() as u64;
+    /// The heap bytes that it does not share with its state at an earlier checkpoint.
+    pub fn bytes_beyond(self: &Rc<Replica>, earlier: Option<&Rc<Replica>>) -> u64 {
+        if earlier.is_some_and(|earlier| Rc::ptr_eq(earlier, self)) {
+            return 0;
         }
-        let leadership = replica.leadership().map_or(0, |leadership| {
-            size_of::<Leadership>()
-                + leadership.remotes.len() * size_of::<Remote>()
-                + leadership.waiting.len() * 24
-                + leadership.isr.len() * 4
+        let leadership = self.leadership().map_or(0, |leadership| {
+            heap::list::<Leadership>(1)
+                + heap::list::<Remote>(leadership.remotes.len())
+                + heap::list::<(u64, u64, u32)>(leadership.waiting.capacity())
+                + heap::list::<u32>(leadership.isr.len())
         });
-        size_of::<Replica>() as u64 + leadership as u64 + replica.log.own_bytes()
+        heap::shared::<Replica>(1) + leadership + self.log.bytes_beyond(earlier.map(|earlier| &earlier.log))
     }
 }

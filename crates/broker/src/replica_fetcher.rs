@@ -8,6 +8,7 @@
 use std::collections::BTreeMap;
 
 use protocol::event::{Api, MessageView};
+use protocol::heap;
 use protocol::ids::{NodeId, TopicPartition};
 use protocol::message::{Payload, ReplicaFetch, ReplicaFetchPartition};
 use protocol::time::{Duration, Time};
@@ -63,7 +64,7 @@ impl Fetcher {
     /// Follows a partition in a new epoch.
     fn follow(&mut self, partition: &TopicPartition, first_request: u64) {
         let following = Following { is_changed: false, not_before: Time::ZERO, is_failed: false, first_request };
-        self.changed.retain(|other| other != partition);
+        self.leave(partition);
         self.forgotten.retain(|other| other != partition);
         // A new epoch means that the leader is up: there is no reason to wait for the next try.
         self.broken_since = None;
@@ -72,10 +73,13 @@ impl Fetcher {
     }
 
     fn leave(&mut self, partition: &TopicPartition) {
-        if self.partitions.remove(partition).is_some() {
-            self.changed.retain(|other| other != partition);
-            self.forgotten.push(partition.clone());
+        let Some(following) = self.partitions.remove(partition) else { return };
+        if following.is_changed
+            && let Some(place) = self.changed.iter().position(|other| other.cmp(partition).is_eq())
+        {
+            self.changed.remove(place);
         }
+        self.forgotten.push(partition.clone());
     }
 
     fn change(&mut self, partition: &TopicPartition) {
@@ -99,7 +103,7 @@ impl Fetcher {
 
     /// Rough size in bytes.
     fn own_bytes(&self) -> u64 {
-        (160 + self.partitions.values().count() * 40 + self.changed.len() * 24) as u64
+        self.partitions.own_bytes() + heap::list::<TopicPartition>(self.changed.len())
     }
 }
 
@@ -127,7 +131,7 @@ impl ReplicaFetcherManager {
 
     /// Rough size in bytes of what a checkpoint copies.
     pub fn own_bytes(&self) -> u64 {
-        self.fetchers.values().map(Fetcher::own_bytes).sum()
+        heap::tree::<(u32, Fetcher)>(self.fetchers.len()) + self.fetchers.values().map(Fetcher::own_bytes).sum::<u64>()
     }
 
     /// Follows a leader in a partition from now on.
@@ -158,9 +162,9 @@ impl ReplicaFetcherManager {
         if cx.awaits_epoch || (self.fetches_held && !is_once) || fetcher.broken_since.is_some() {
             return;
         }
-        let mut partitions = Vec::new();
+        let mut partitions = Vec::with_capacity(fetcher.changed.len());
         let mut later = Vec::new();
-        for partition in std::mem::take(&mut fetcher.changed) {
+        for partition in fetcher.changed.drain(..) {
             let Some(following) = fetcher.partitions.get_mut(&partition).filter(|following| !following.is_failed)
             else {
                 continue;
@@ -178,7 +182,7 @@ impl ReplicaFetcherManager {
             fetcher.retry = Some(at);
             outbox.wake(cx.target(), at, Timer::FetchRetry { leader });
         }
-        fetcher.changed = later;
+        fetcher.changed.append(&mut later);
         let payload = Payload::ReplicaFetch(ReplicaFetch {
             replica: cx.id,
             broker_epoch: cx.broker_epoch,

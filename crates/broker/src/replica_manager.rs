@@ -17,6 +17,7 @@ mod roles;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use protocol::heap;
 use protocol::ids::{Name, TopicPartition};
 use protocol::time::Time;
 use runtime::outbox::Outbox;
@@ -143,11 +144,17 @@ impl ReplicaManager {
         self.alarms = Alarms::default();
     }
 
-    /// Rough size in bytes of what a checkpoint copies.
-    pub fn own_bytes(&self) -> u64 {
-        let replicas: u64 = self.replicas.values().map(Replica::own_bytes).sum();
+    /// The heap bytes that it does not share with an earlier clone.
+    pub fn bytes_beyond(&self, earlier: Option<&ReplicaManager>) -> u64 {
+        let bytes = |(topic, partition, replica): (&Name, u32, &Rc<Replica>)| {
+            let partition = TopicPartition { topic: Rc::clone(topic), partition };
+            replica.bytes_beyond(earlier.and_then(|earlier| earlier.get(&partition)))
+        };
+        let replicas = self.replicas.own_bytes() + self.replicas.iter().map(bytes).sum::<u64>();
         let waiting = self.sessions.own_bytes() + self.consumer_fetches.own_bytes() + self.internal.own_bytes();
-        replicas + waiting + (self.delayed.len() * 192 + self.topics.len() * 128) as u64
+        let delayed = heap::tree::<(u64, DelayedProduce)>(self.delayed.len());
+        let delayed = delayed + self.delayed.values().map(DelayedProduce::own_bytes).sum::<u64>();
+        replicas + waiting + delayed + heap::tree::<(Name, TopicConfig)>(self.topics.len())
     }
 
     /// Handles a timer that the replica manager or one of its parts has set.

@@ -212,6 +212,15 @@ impl Metadata {
         Some((asked.broker, asked.reason))
     }
 
+    /// The heap bytes of the topics, unless it shares them with an earlier clone.
+    pub fn bytes_beyond(&self, earlier: Option<&Metadata>) -> u64 {
+        let is_shared =
+            |name, topic| earlier.and_then(|it| it.topics.get(name)).is_some_and(|it| Rc::ptr_eq(it, topic));
+        let own = self.topics.iter().filter(|(name, topic)| !is_shared(name, topic));
+        let partitions: usize = own.map(|(_, topic)| topic.leaders.len()).sum();
+        (self.topics.len() * 96 + partitions * (16 + size_of::<(Name, u32)>())) as u64
+    }
+
     /// The leader of a partition, as far as it is known.
     pub fn leader(&self, topic: &Name, partition: u32) -> Option<u32> {
         self.topics.get(topic)?.leader(partition)

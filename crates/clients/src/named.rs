@@ -87,6 +87,16 @@ impl<T> Named<T> {
         self.list.iter().map(|(name, _)| name)
     }
 
+    /// The values, in the order of their names.
+    pub fn values(&self) -> impl Iterator<Item = &T> {
+        self.list.iter().map(|(_, value)| value)
+    }
+
+    /// The same, to change them.
+    pub fn values_mut(&mut self) -> impl Iterator<Item = &mut T> {
+        self.list.iter_mut().map(|(_, value)| value)
+    }
+
     /// What is kept, in the order of the names.
     pub fn into_values(self) -> impl Iterator<Item = T> {
         self.list.into_iter().map(|(_, value)| value)

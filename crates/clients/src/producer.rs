@@ -15,8 +15,11 @@ mod closing;
 pub(crate) mod draining;
 pub(crate) mod failures;
 pub(crate) mod idempotence;
+mod key_memory;
 pub mod librdkafka;
+mod memory;
 pub(crate) mod metrics;
+mod partition_set;
 pub(crate) mod partitioning;
 pub mod plan;
 pub(crate) mod pool;
@@ -56,8 +59,9 @@ use calls::{Calls, Progress, Wait};
 use config::definitions::Dialect;
 use draining::Lane;
 use idempotence::Idempotence;
+use key_memory::KeyMemories;
 use metrics::Metrics;
-use partitioning::{KeyMemories, Sticky};
+use partitioning::Sticky;
 use pool::BufferPool;
 use sender::InFlight;
 use sending::Waiting;
@@ -429,23 +433,11 @@ impl Producer {
     pub fn waiting_count(&self) -> u64 {
         self.waiting.len() as u64 + self.calls.sends_ahead()
     }
-
-    /// Rough size of what a checkpoint copies, in bytes.
-    pub fn own_bytes(&self) -> u64 {
-        let in_flight: usize = self.in_flight.values().map(InFlight::own_bytes).sum();
-        (1_024
-            + in_flight
-            + self.calls.own_bytes()
-            + self.workload.as_ref().map_or(0, |workload| workload.own_bytes())
-            + self.waiting.len() * 64
-            + self.accumulator.own_bytes()) as u64
-            + self.librdkafka.as_ref().map_or(0, |own| own.own_bytes())
-    }
 }
 
 /// The `ProducerRecord` constructor refuses times before 1970.
 fn negative_timestamp(millis: i64) -> Option<KafkaError> {
     let timestamp = millis.saturating_add(RUN_START_MS);
-    let text = format!("Invalid timestamp: {timestamp}. Timestamp should always be non-negative or null.");
-    (timestamp < 0).then(|| KafkaError::new("", "IllegalArgumentException", text))
+    let text = || format!("Invalid timestamp: {timestamp}. Timestamp should always be non-negative or null.");
+    (timestamp < 0).then(|| KafkaError::new("", "IllegalArgumentException", text()))
 }

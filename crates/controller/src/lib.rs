@@ -27,8 +27,9 @@ use config::view::{ConfigView, StaticConfigs};
 use protocol::command::PartitionOutcome;
 use protocol::error::KafkaError;
 use protocol::event::{Api, EventKind, MessageView};
+use protocol::heap;
 use protocol::ids::{Name, NodeId, Target, TopicPartition};
-use protocol::message::{AdminRequest, ClusterImage, NewTopic, Payload};
+use protocol::message::{AdminRequest, ClusterImage, NewTopic, PartitionImage, Payload};
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
@@ -105,6 +106,21 @@ impl Controller {
     /// The present image.
     pub fn image(&self) -> &Rc<ClusterImage> {
         &self.image
+    }
+
+    /// The heap bytes that it does not share with an earlier clone.
+    pub fn bytes_beyond(&self, earlier: Option<&Controller>) -> u64 {
+        let sessions = heap::tree::<(u32, Session)>(self.sessions.len());
+        if earlier.is_some_and(|earlier| Rc::ptr_eq(&earlier.image, &self.image)) {
+            return sessions;
+        }
+        let topics = self.image.topics.iter().map(|(name, topic)| {
+            let before = earlier.and_then(|earlier| earlier.image.topics.get(name));
+            let copied = topic.partitions.unshared(before.map(|before| &before.partitions)).count();
+            256 + topic.partitions.len() / 4 + copied * (size_of::<PartitionImage>() + 64)
+        });
+        let tracked = heap::tree::<TopicPartition>(self.leaderless.len() + self.off_preferred.len());
+        2 * sessions + tracked + topics.sum::<usize>() as u64
     }
 
     /// The broker whose process is the active controller.

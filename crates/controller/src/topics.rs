@@ -53,7 +53,7 @@ impl Controller {
             topic_id: topic.topic_id.clone().unwrap_or_else(|| self.topic_ids.uuid()),
             replication_factor: partitions.first().map_or(0, |partition| partition.replicas.len() as u32),
             configs: topic.configs.clone(),
-            partitions,
+            partitions: partitions.into(),
         };
         self.next_topic += 1;
         outbox.emit_cause(EventKind::TopicCreated {
@@ -261,7 +261,13 @@ impl Controller {
         self.image.topics.values().map(|topic| replica_count(&topic.partitions)).sum()
     }
 
-    fn tell_leaders(&mut self, topic: &Name, first: u32, partitions: &[PartitionImage], outbox: &mut Outbox) {
+    fn tell_leaders<'a>(
+        &mut self,
+        topic: &Name,
+        first: u32,
+        partitions: impl IntoIterator<Item = &'a PartitionImage>,
+        outbox: &mut Outbox,
+    ) {
         for (number, image) in (first..).zip(partitions) {
             let partition = at(topic, number);
             self.keep_track(&partition, Some(image));
@@ -272,8 +278,8 @@ impl Controller {
     }
 }
 
-fn replica_count(partitions: &[PartitionImage]) -> u64 {
-    partitions.iter().map(|partition| partition.replicas.len() as u64).sum()
+fn replica_count<'a>(partitions: impl IntoIterator<Item = &'a PartitionImage>) -> u64 {
+    partitions.into_iter().map(|partition| partition.replicas.len() as u64).sum()
 }
 
 pub(super) fn check_replica_total(total: u64) -> Result<(), KafkaError> {

@@ -7,6 +7,7 @@ mod client_processes;
 mod configs;
 mod drain;
 mod lookup;
+mod memory;
 mod pipelines;
 mod processes;
 mod read;
@@ -228,19 +229,6 @@ impl Simulation {
     /// A digest of everything that has happened.
     pub fn trace_hash(&self) -> u64 {
         self.runtime.digest.value()
-    }
-
-    /// Rough size of what a clone copies, in bytes.
-    pub fn own_bytes(&self) -> u64 {
-        let brokers: u64 = self.brokers.iter().map(Broker::own_bytes).sum();
-        let processes: u64 = self.processes.iter().map(Process::own_bytes).sum();
-        let producers: u64 = self.producers.iter().map(Producer::own_bytes).sum();
-        let pipelines: usize = self.pipelines.iter().map(Pipeline::own_bytes).sum();
-        let consumers = (self.consumers.len() + self.shares.len()) * 6_144 + pipelines;
-        let queue = (self.runtime.queue.len() + self.frozen.len()) * 64
-            + self.runtime.outcomes.len() * 96
-            + self.drain.own_bytes();
-        brokers + processes + producers + (2_048 + consumers + queue) as u64
     }
 
     fn handle(&mut self, entry: Entry, trace: &mut Vec<Event>) {

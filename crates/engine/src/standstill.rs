@@ -81,6 +81,13 @@ impl DowntimeTracker {
         }
     }
 
+    /// An estimate of the heap bytes of a clone.
+    pub fn own_bytes(&self) -> u64 {
+        // Each partition is in four maps, and has about two finished spans for each time that it moved.
+        let partitions: usize = self.groups.values().map(|group| group.readers.len()).sum();
+        (self.groups.len() * 8_192 + self.groups_of.len() * 64 + partitions * 512) as u64
+    }
+
     /// Whether an event can change what is counted.
     pub fn concerns(event: &EventKind) -> bool {
         match event {

@@ -2,10 +2,12 @@
 //!
 //! Everything here can be thrown away and derived again from the scenario and the commands.
 
+mod advance;
 mod bar;
 mod branches;
 mod checkpoints;
 mod logs;
+mod memory;
 mod trace;
 
 use std::rc::Rc;
@@ -26,16 +28,23 @@ use crate::simulation::{NextEntry, Simulation};
 use bar::Bar;
 use branches::Branches;
 use checkpoints::Checkpoints;
+use memory::Usage;
 use trace::Chunks;
 
 pub use bar::{Mark, MarkKind};
 pub use branches::BranchInfo;
+pub use memory::memory_bytes_of;
 
 /// Something derived from the trace while it is made, kept with every checkpoint, so that it has the
 /// same value at a moment however the moment was reached. The picture's pace is one; `()` is none.
 pub trait Observer: Clone {
     /// One entry was processed; `events` is what happened, perhaps nothing.
     fn observe(&mut self, moment: Moment, events: &[Event]);
+
+    /// An estimate of the heap bytes that it does not share with its value at an earlier checkpoint.
+    fn bytes_beyond(&self, _earlier: &Self) -> u64 {
+        0
+    }
 }
 
 impl Observer for () {
@@ -82,6 +91,13 @@ pub struct Timeline<O: Observer = ()> {
     observer: O,
     /// Events since the last checkpoint before the present moment.
     trace: Vec<Event>,
+    /// The sequence of that checkpoint.
+    chunk_start: u64,
+    /// Set only during a long advance: `trace` is emptied after every entry.
+    drops_events: bool,
+    usage: Usage,
+    /// `usage.logs` at `end`.
+    logs_at_end: u64,
     checkpoints: Checkpoints<O>,
     chunks: Chunks,
     end: Moment,
@@ -111,9 +127,24 @@ impl<O: Observer> Timeline<O> {
             );
         }
         let simulation = Simulation::new(&scenario)?;
-        Ok(Timeline {
-            scenario: Rc::new(scenario),
-            checkpoints: Checkpoints::new(simulation.clone(), observer.clone()),
+        Ok(Timeline::starting(Rc::new(scenario), commands, simulation, observer))
+    }
+
+    /// A timeline whose first checkpoint is `simulation`.
+    fn starting(
+        scenario: Rc<Scenario>,
+        commands: Vec<TimedCommand>,
+        simulation: Simulation,
+        observer: O,
+    ) -> Timeline<O> {
+        let logs = simulation.preload_bytes();
+        Timeline {
+            scenario,
+            chunk_start: simulation.moment().sequence,
+            drops_events: false,
+            usage: Usage { logs, trace: 0 },
+            logs_at_end: logs,
+            checkpoints: Checkpoints::new(simulation.clone(), observer.clone(), logs),
             blank: observer.clone(),
             commands,
             applied: 0,
@@ -126,7 +157,7 @@ impl<O: Observer> Timeline<O> {
             bar: Bar::default(),
             branches: Branches::default(),
             revision: 0,
-        })
+        }
     }
 
     /// Lifts the limit of [`COMMANDS_MAX`] commands, for a run that is never shared or restarted.
@@ -245,8 +276,7 @@ impl<O: Observer> Timeline<O> {
             }
             let happened = self.trace.iter().rev().take_while(|event| event.moment.sequence > before).last();
             // A step that completed a checkpoint has moved its events into a chunk.
-            let moved = || self.chunks.last_events_after(before);
-            if let Some(event) = happened.cloned().or_else(moved) {
+            if let Some(event) = happened.cloned().or_else(|| self.event_before_checkpoint()) {
                 return Some(event);
             }
         }
@@ -281,19 +311,9 @@ impl<O: Observer> Timeline<O> {
         }
     }
 
-    /// Runs to `time`, entries at it included; returns how many were processed.
-    pub fn advance_to(&mut self, time: Time) -> u64 {
-        let before = self.simulation.moment().sequence;
-        while self.step_before(time) {}
-        self.wait_until(time);
-        self.simulation.moment().sequence - before
-    }
-
     /// Goes to `time`, back or forward: the state after the last event at it.
     pub fn seek(&mut self, time: Time) {
-        self.jump(Moment { time, sequence: u64::MAX });
-        self.advance_to(time);
-        self.revision += 1;
+        self.seek_within(time, u64::MAX);
     }
 
     /// Goes to a moment.
@@ -430,23 +450,18 @@ impl<O: Observer> Timeline<O> {
         self.observer.observe(moment, events);
         self.revision += u64::from(!events.is_empty());
         let is_new = moment.sequence > self.end.sequence;
+        self.usage.add(events);
         if is_new {
             self.bar.add(moment, events);
+            self.logs_at_end = self.usage.logs;
         }
         self.end = self.end.max(moment);
-        let boundary = self.checkpoints.boundary(moment.sequence, is_new);
-        if boundary {
-            let start = self.checkpoints.start_before(moment.sequence);
-            // The next chunk will be about as long.
-            let next = Vec::with_capacity(self.trace.len());
-            self.chunks.insert(start, Rc::new(std::mem::replace(&mut self.trace, next)));
-            if is_new {
-                self.checkpoints.push(self.simulation.clone(), self.observer.clone(), self.applied);
-                if self.checkpoints.thin() {
-                    // Chunks reach from checkpoint to checkpoint, so they would not fit any more.
-                    self.chunks.clear();
-                }
-            }
+        if self.drops_events {
+            self.trace.clear();
+            self.usage.trace = 0;
+        }
+        if self.checkpoints.boundary(moment.sequence, is_new) {
+            self.end_chunk(is_new);
         }
     }
 

@@ -5,12 +5,16 @@
 
 #![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
+mod records;
+
 use std::rc::Rc;
 
 use crate::event::{BatchView, Codec};
 use crate::ids::{Moment, Name, TopicPartition};
 use crate::record::Record;
 use crate::transaction::MarkerKind;
+
+pub use records::{Records, Templates};
 
 /// Bytes of a batch header.
 pub const BATCH_OVERHEAD: u32 = 61;
@@ -49,21 +53,33 @@ pub struct Batch {
     /// Records that are left.
     pub count: u32,
     /// The records; empty if they have no content (see `Preload`) although `count` tells how many there are.
-    pub records: Rc<[Rc<Record>]>,
-    /// Offset of each record after compaction; without it the offsets are consecutive.
-    pub offsets: Option<Rc<[u64]>>,
+    pub records: Records,
+    /// Behind a pointer, because most batches are never compacted.
+    pub compacted: Option<Box<Compacted>>,
     /// Timestamp of the first record when it was written, in milliseconds.
     pub base_timestamp: i64,
     pub max_timestamp: i64,
     /// Whether the broker stamped it (`message.timestamp.type=LogAppendTime`).
     pub is_log_append_time: bool,
-    /// When its tombstones may go, in milliseconds.
-    pub delete_horizon: Option<i64>,
     /// When the leader appended it.
     pub appended: Moment,
 }
 
+/// What compaction adds to a batch.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Compacted {
+    /// The offset of each record that is left.
+    pub offsets: Vec<u64>,
+    /// When its tombstones may be removed, in milliseconds.
+    pub delete_horizon: Option<i64>,
+}
+
 impl Batch {
+    /// When its tombstones may be removed, in milliseconds.
+    pub fn delete_horizon(&self) -> Option<i64> {
+        self.compacted.as_ref()?.delete_horizon
+    }
+
     /// The offset after the batch.
     pub fn end(&self) -> u64 {
         self.last_offset + 1
@@ -73,19 +89,20 @@ impl Batch {
     pub fn view(&self, partition: &TopicPartition) -> BatchView {
         BatchView {
             partition: partition.clone(),
-            records: Rc::clone(&self.records),
+            records: self.records.get(),
             size_bytes: self.size_bytes,
             codec: self.codec,
         }
     }
 
     /// Offsets and records that are left; nothing for records without content.
-    pub fn entries(&self) -> impl Iterator<Item = (u64, &Rc<Record>)> {
-        let offset = |index: usize| match &self.offsets {
-            Some(offsets) => offsets[index],
+    pub fn entries(&self) -> impl Iterator<Item = (u64, Rc<Record>)> {
+        let offset = |index: usize| match &self.compacted {
+            Some(compacted) => compacted.offsets[index],
             None => self.base_offset + index as u64,
         };
-        self.records.iter().enumerate().map(move |(index, record)| (offset(index), record))
+        let records = self.records.get();
+        (0..records.len()).map(move |index| (offset(index), Rc::clone(&records[index])))
     }
 }
 

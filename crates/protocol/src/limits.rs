@@ -48,12 +48,18 @@ pub const CHAIN_MAX: u32 = 20_000;
 pub const SILENT_ENTRIES_MAX: u32 = 50_000;
 /// Joins of a consumer that fail at one time before it pauses: more is a loop where the network has no delay.
 pub const JOINS_AT_ONCE_MAX: u32 = 8;
-/// Entries between two checkpoints: a seek repeats at most this many.
+/// Entries between two checkpoints, at least. A seek replays the entries since the last checkpoint.
 pub const CHECKPOINT_ENTRIES: u64 = 2_048;
-/// Bytes of all checkpoints of one timeline; beyond it every second one goes.
-pub const CHECKPOINT_BYTES_MAX: u64 = 256 * 1024 * 1024;
+/// Bytes of all checkpoints of one timeline; beyond it every second one is dropped.
+pub const CHECKPOINT_BYTES_MAX: u64 = 128 << 20;
 /// Events of the trace that are kept in memory; older ones are derived again when they are asked for.
 pub const TRACE_EVENTS_MAX: usize = 200_000;
+/// Bytes of those events.
+pub const TRACE_BYTES_MAX: u64 = 32 << 20;
+/// Bytes of a run that a program advances: half of what a wasm module can address.
+pub const RUN_BYTES_MAX: u64 = 2 << 30;
+/// Bytes of the runs that are played side by side. The playground's undo steps may hold as many again.
+pub const PLAYER_BYTES_MAX: u64 = 768 << 20;
 /// Marks on the time bar.
 pub const MARKS_MAX: usize = 2_000;
 /// Records of a follower in a snapshot: as many as a lane shows.

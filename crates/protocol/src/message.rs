@@ -20,6 +20,7 @@ use crate::error::KafkaError;
 use crate::event::BatchView;
 use crate::ids::{Name, Target, TopicPartition};
 use crate::record::internal::ShareState;
+use crate::shared_list::SharedList;
 use crate::time::Duration;
 use crate::transaction::MarkerKind;
 
@@ -137,6 +138,7 @@ pub enum Payload {
     /// A reader asks for records from these offsets on. A new request of a reader replaces the one that
     /// may still wait at the broker.
     Fetch {
+        /// Sorted by partition.
         from: Vec<(TopicPartition, u64)>,
         /// For each of them the position and the leader epoch of the last record read, to detect truncation.
         last_read: Vec<Option<EpochOffset>>,
@@ -177,6 +179,19 @@ pub enum Payload {
 }
 
 impl Payload {
+    /// An estimate of the heap bytes of a message with this payload.
+    pub fn own_bytes(&self) -> u64 {
+        let items = match self {
+            Payload::Fetch { from, .. } => from.len(),
+            Payload::Produce(produce) => 2 * produce.batches.len(),
+            Payload::FetchResponse { partitions, .. } => 5 * partitions.len(),
+            Payload::ReplicaFetch(fetch) => fetch.partitions.len(),
+            Payload::ReplicaFetchResponse { partitions, .. } => 4 * partitions.len(),
+            _ => 2,
+        };
+        crate::heap::shared::<Payload>(1) + crate::heap::shared::<crate::event::MessageView>(1) + items as u64 * 64
+    }
+
     /// Who waits for the answer, where the request says it.
     pub fn sender(&self) -> Option<Target> {
         match self {
@@ -466,7 +481,7 @@ pub struct TopicImage {
     pub topic_id: Name,
     pub replication_factor: u32,
     pub configs: BTreeMap<Name, Name>,
-    pub partitions: Vec<PartitionImage>,
+    pub partitions: SharedList<PartitionImage>,
 }
 
 /// A partition of the image.
@@ -488,6 +503,15 @@ pub struct PartitionImage {
 
 /// The segments that a leader has copied to remote storage. Only `storage` knows their type.
 pub type RemoteMetadata = Rc<dyn Any>;
+
+impl TopicImage {
+    /// The partitions that differ from an older image of this topic, with their numbers. Without one, all of them.
+    pub fn changes_since<'a>(&'a self, old: Option<&'a TopicImage>) -> impl Iterator<Item = (u32, &'a PartitionImage)> {
+        let old = old.map(|old| &old.partitions);
+        let unshared = self.partitions.unshared(old);
+        unshared.filter(move |(number, state)| old.and_then(|old| old.get(*number as usize)) != Some(state))
+    }
+}
 
 impl ClusterImage {
     /// Whether the topic exists and has this partition.

@@ -32,6 +32,13 @@ impl Processed {
         ranges.splice(at..at + touched, [(from, until)]);
     }
 
+    /// The heap bytes that it does not share with an earlier clone.
+    pub fn bytes_beyond(&self, earlier: Option<&Processed>) -> u64 {
+        let is_shared = earlier.is_some_and(|earlier| Rc::ptr_eq(&earlier.groups, &self.groups));
+        let count = if is_shared { 0 } else { self.groups.len() };
+        protocol::heap::tree::<((Name, TopicPartition), Ranges)>(count) + count as u64 * 32
+    }
+
     /// The parts of a range that the group has worked on before.
     pub fn overlap(&self, group: &Name, partition: &TopicPartition, first: u64, end: u64) -> Vec<(u64, u64)> {
         let ranges = self.groups.get(&(Rc::clone(group), partition.clone()));

@@ -170,6 +170,13 @@ impl Observer for Pace {
             self.recent.push_back((moment, display));
         }
     }
+
+    fn bytes_beyond(&self, earlier: &Pace) -> u64 {
+        let copied =
+            self.recent.len() * size_of::<(Moment, Display)>() + self.flights.len() * 2 * size_of::<(u64, Flight)>();
+        let is_shared = Rc::ptr_eq(&self.standstill, &earlier.standstill);
+        copied as u64 + if is_shared { 0 } else { self.standstill.own_bytes() }
+    }
 }
 
 impl Pace {

@@ -14,6 +14,9 @@ use protocol::record::Record;
 use super::log::{Log, Roll};
 use super::producers::{self, Incoming};
 
+/// The newest batches of a segment stay whole: followers, consumers and pictures read them.
+const WHOLE_BATCHES: usize = 64;
+
 /// That a batch belongs to a transaction, and how it was verified.
 #[derive(Clone, Copy, Debug)]
 pub struct Verified {
@@ -77,8 +80,19 @@ impl Log {
             }
             None => {
                 self.push(batch, moment.time);
+                self.pack_old_batch();
                 Ok(Appended { base_offset, last_offset, roll, duplicate_of })
             }
+        }
+    }
+
+    /// Packs the batch that has just stopped being one of the newest. The cleaner reads a compacted log again and
+    /// again, so that stays whole.
+    fn pack_old_batch(&mut self) {
+        let batches = &self.segments[self.segments.len() - 1].batches;
+        let old = batches.len().checked_sub(WHOLE_BATCHES + 1).and_then(|place| batches.get(place));
+        if let Some(old) = old.filter(|_| !self.settings.is_compacted) {
+            old.batch.records.pack(self.templates.get_or_insert_default());
         }
     }
 
@@ -100,10 +114,10 @@ impl Log {
         let is_transactional = transactional.is_some();
         let incoming = Incoming { stamp, count, is_transactional, lacks_verification, verification };
         let state = self.producer(stamp.producer_id, moment.time);
-        let is_dropped = state.is_none() && self.producers.contains_key(&stamp.producer_id);
+        let is_dropped = state.is_none() && self.producers.get(stamp.producer_id).is_some();
         let duplicate_of = producers::check(state, &incoming)?;
         if is_dropped {
-            Rc::make_mut(&mut self.producers).remove(&stamp.producer_id);
+            Rc::make_mut(&mut self.producers).retain(|id, _| id != stamp.producer_id);
         }
         Ok(duplicate_of)
     }
@@ -125,12 +139,11 @@ impl Log {
             size_bytes: view.size_bytes,
             codec: view.codec,
             count,
-            records: Rc::clone(&view.records),
-            offsets: None,
+            records: Rc::clone(&view.records).into(),
+            compacted: None,
             base_timestamp: times().next().unwrap_or_default(),
             max_timestamp,
             is_log_append_time,
-            delete_horizon: None,
             appended: moment,
         }
     }

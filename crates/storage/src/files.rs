@@ -52,7 +52,7 @@ impl Files {
 
     /// Size of a producer snapshot.
     pub fn snapshot_bytes(states: &ProducerStates) -> u64 {
-        SNAPSHOT_OVERHEAD + SNAPSHOT_ENTRY_BYTES * states.len() as u64
+        SNAPSHOT_OVERHEAD + SNAPSHOT_ENTRY_BYTES * states.iter().count() as u64
     }
 
     /// Files that every log has besides its segments.

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use protocol::batch::{BATCH_OVERHEAD, Batch, Control, stored_size};
+use protocol::batch::{BATCH_OVERHEAD, Batch, Compacted, Control, Records, stored_size};
 use protocol::record::Record;
 use protocol::snapshot::AbortedTransaction;
 use protocol::transaction::MarkerKind;
@@ -90,24 +90,24 @@ impl Filter<'_> {
         if is_discarded {
             return self.stays_empty(batch).then(|| Rc::new(shell(batch)));
         }
-        let retained: Vec<(u64, &Rc<Record>)> =
+        let retained: Vec<(u64, Rc<Record>)> =
             batch.entries().filter(|(offset, record)| self.keeps(batch, *offset, record)).collect();
         if retained.is_empty() {
             return self.stays_empty(batch).then(|| Rc::new(shell(batch)));
         }
         let has_tombstone = retained.iter().any(|(_, record)| record.value.is_none());
-        let sets_horizon = has_tombstone && batch.delete_horizon.is_none();
+        let sets_horizon = has_tombstone && batch.delete_horizon().is_none();
         if retained.len() == batch.count as usize && !sets_horizon {
             return Some(Rc::clone(batch));
         }
         let new_horizon = sets_horizon.then(|| self.now_ms.saturating_add(self.delete_retention_ms));
-        Some(Rc::new(rebuilt(batch, &retained, new_horizon.or(batch.delete_horizon))))
+        Some(Rc::new(rebuilt(batch, &retained, new_horizon.or(batch.delete_horizon()))))
     }
 
     fn keeps(&self, batch: &Batch, offset: u64, record: &Record) -> bool {
         let Some(key) = &record.key else { return false };
         let is_latest = self.keys.get(key).is_none_or(|latest| offset >= *latest);
-        let is_tombstone_kept = batch.delete_horizon.is_none_or(|horizon| self.now_ms < horizon);
+        let is_tombstone_kept = batch.delete_horizon().is_none_or(|horizon| self.now_ms < horizon);
         is_latest && (record.value.is_some() || is_tombstone_kept)
     }
 
@@ -117,14 +117,15 @@ impl Filter<'_> {
             let stays = !is_discarded || self.stays_empty(batch);
             return stays.then(|| Rc::clone(batch));
         }
-        match batch.delete_horizon {
+        match batch.delete_horizon() {
             Some(horizon) if horizon <= self.now_ms => self.stays_empty(batch).then(|| Rc::new(shell(batch))),
             Some(_) => Some(Rc::clone(batch)),
             None => {
                 let horizon = self.now_ms.saturating_add(self.delete_retention_ms);
                 let size_bytes = marker_size(batch.max_timestamp.saturating_sub(horizon));
-                let delete_horizon = Some(horizon);
-                Some(Rc::new(Batch { size_bytes, base_timestamp: horizon, delete_horizon, ..(**batch).clone() }))
+                let offsets = batch.entries().map(|(offset, _)| offset).collect();
+                let compacted = Some(Box::new(Compacted { offsets, delete_horizon: Some(horizon) }));
+                Some(Rc::new(Batch { size_bytes, base_timestamp: horizon, compacted, ..(**batch).clone() }))
             }
         }
     }
@@ -139,7 +140,7 @@ impl Filter<'_> {
     /// epoch.
     fn is_last_of_producer(&self, batch: &Batch) -> bool {
         let Some(stamp) = batch.stamp else { return false };
-        let Some(state) = self.producers.get(&stamp.producer_id) else { return false };
+        let Some(state) = self.producers.get(stamp.producer_id) else { return false };
         match state.last_data_offset() {
             Some(last) => last == batch.last_offset,
             None => batch.control.is_some() && stamp.epoch == state.epoch,
@@ -149,33 +150,26 @@ impl Filter<'_> {
 
 /// The header alone.
 fn shell(batch: &Batch) -> Batch {
-    Batch {
-        size_bytes: BATCH_OVERHEAD,
-        count: 0,
-        records: Rc::new([]),
-        offsets: None,
-        delete_horizon: None,
-        ..batch.clone()
-    }
+    Batch { size_bytes: BATCH_OVERHEAD, count: 0, records: Records::default(), compacted: None, ..batch.clone() }
 }
 
 /// The batch with fewer records or with a delete horizon, which takes the place of its base timestamp.
-fn rebuilt(batch: &Batch, retained: &[(u64, &Rc<Record>)], delete_horizon: Option<i64>) -> Batch {
+fn rebuilt(batch: &Batch, retained: &[(u64, Rc<Record>)], delete_horizon: Option<i64>) -> Batch {
     let timestamp = |record: &Record| if batch.is_log_append_time { batch.max_timestamp } else { record.create_time };
     let base = delete_horizon.or_else(|| retained.first().map(|(_, record)| timestamp(record)));
     let base_timestamp = base.unwrap_or(batch.base_timestamp);
     let sizes = retained.iter().map(|(offset, record)| {
         stored_size(record, (offset - batch.base_offset) as u32, timestamp(record).saturating_sub(base_timestamp))
     });
+    let offsets = retained.iter().map(|(offset, _)| *offset).collect();
     let newest = retained.iter().map(|(_, record)| timestamp(record)).max();
     Batch {
         size_bytes: BATCH_OVERHEAD + sizes.sum::<u32>(),
         count: retained.len() as u32,
         records: retained.iter().map(|(_, record)| Rc::clone(record)).collect(),
-        offsets: Some(retained.iter().map(|(offset, _)| *offset).collect()),
+        compacted: Some(Box::new(Compacted { offsets, delete_horizon })),
         base_timestamp,
         max_timestamp: newest.unwrap_or(batch.max_timestamp),
-        delete_horizon,
         ..batch.clone()
     }
 }

@@ -5,8 +5,9 @@
 
 use std::rc::Rc;
 
-use protocol::batch::Batch;
+use protocol::batch::{Batch, Templates};
 use protocol::event::RollReason;
+use protocol::heap;
 use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
 
@@ -54,6 +55,8 @@ pub struct Log {
     pub(super) clean_until: Option<u64>,
     pub(super) files: Files,
     pub(super) remote: RemoteSegments,
+    /// Absent until a batch is packed.
+    pub(super) templates: Option<Templates>,
 }
 
 impl Log {
@@ -79,6 +82,7 @@ impl Log {
             clean_until: None,
             files: Files::default(),
             remote: RemoteSegments::default(),
+            templates: None,
         }
     }
 
@@ -165,21 +169,21 @@ impl Log {
     /// Drops the producers that the last check would have dropped.
     pub(super) fn forget_producers(&mut self, now: Time) {
         let (expiry, now_ms) = (self.producer_expiry, now.millis() as i64);
-        if self.producers.values().any(|state| expiry.is_over(state, now_ms)) {
+        if self.producers.iter().any(|(_, state)| expiry.is_over(state, now_ms)) {
             Rc::make_mut(&mut self.producers).retain(|_, state| !expiry.is_over(state, now_ms));
         }
     }
 
     /// What is known of a producer, unless the last check would have dropped it.
     pub fn producer(&self, producer_id: u64, now: Time) -> Option<&ProducerState> {
-        let state = self.producers.get(&producer_id)?;
+        let state = self.producers.get(producer_id)?;
         (!self.producer_expiry.is_over(state, now.millis() as i64)).then_some(state)
     }
 
     /// All producers that are known.
     pub fn known_producers(&self, now: Time) -> impl Iterator<Item = (u64, &ProducerState)> {
         let (expiry, now_ms) = (self.producer_expiry, now.millis() as i64);
-        self.producers.iter().filter(move |(_, state)| !expiry.is_over(state, now_ms)).map(|(id, state)| (*id, state))
+        self.producers.iter().filter(move |(_, state)| !expiry.is_over(state, now_ms))
     }
 
     /// The snapshot of a segment that goes is renamed like its other files.
@@ -235,13 +239,23 @@ impl Log {
         }
     }
 
-    /// Bytes that a clone does not share.
+    /// Heap bytes that it does not share with an earlier clone, without its batches and index entries.
+    pub fn bytes_beyond(&self, earlier: Option<&Log>) -> u64 {
+        let lists = heap::list::<Rc<Segment>>(self.segments.len())
+            + heap::list::<(u64, Rc<ProducerStates>)>(self.snapshots.len())
+            + heap::list::<(u32, u64)>(self.leader_epochs().len());
+        let active = match earlier.map(Log::active) {
+            Some(before) if Rc::ptr_eq(before, self.active()) => 0,
+            before => self.active().bytes_beyond(before.unwrap_or(self.active())),
+        };
+        let is_shared = earlier.is_some_and(|earlier| Rc::ptr_eq(&earlier.producers, &self.producers));
+        let producers = if is_shared { 0 } else { self.producers.bytes() };
+        lists + active + producers + self.files.own_bytes() + self.transactions.own_bytes()
+    }
+
+    /// Bytes of a clone that shares only batches and index entries.
     pub fn own_bytes(&self) -> u64 {
-        // The active segment and the producers' state are copied by the first append after a clone.
-        let pointers = self.segments.len() * size_of::<Rc<Segment>>() + self.snapshots.len() * 16;
-        let pointers = pointers + self.producers.len() * size_of::<ProducerState>();
-        let own = self.active().own_bytes() + self.files.own_bytes() + self.transactions.own_bytes();
-        size_of::<Log>() as u64 + pointers as u64 + own
+        self.bytes_beyond(None)
     }
 }
 

@@ -56,20 +56,19 @@ impl Log {
             size_bytes: marker_size(0),
             codec: Codec::None,
             count: 1,
-            records: Rc::new([Rc::new(marker_record(marker.number, now_ms))]),
-            offsets: None,
+            records: [Rc::new(marker_record(marker.number, now_ms))].into_iter().collect(),
+            compacted: None,
             base_timestamp: now_ms,
             max_timestamp: now_ms,
             is_log_append_time: false,
-            delete_horizon: None,
             appended: moment,
         });
         let roll = self.roll_for(&batch, moment.time);
         let state = self.producer(producer_id, moment.time);
-        let is_dropped = state.is_none() && self.producers.contains_key(&producer_id);
+        let is_dropped = state.is_none() && self.producers.get(producer_id).is_some();
         producers::check_marker(state, epoch, marker.control.coordinator_epoch, marker.transaction_version)?;
         if is_dropped {
-            Rc::make_mut(&mut self.producers).remove(&producer_id);
+            Rc::make_mut(&mut self.producers).retain(|id, _| id != producer_id);
         }
         self.push(batch, moment.time);
         Ok(Appended { base_offset: offset, last_offset: offset, roll, duplicate_of: None })

@@ -17,10 +17,15 @@ use super::log::Log;
 /// The producer's number of records that nobody sent.
 const NOBODY: u32 = u32::MAX;
 
+/// How many batches a partition holds at time 0.
+pub fn batch_count(preload: &Preload) -> u64 {
+    preload.records.map_or(preload.keys.len() as u64, |records| records.div_ceil(per_batch(preload)))
+}
+
 /// The batches of a partition, from offset 0 on; the last one is written at time 0. `record_number` tells
 /// records of a run apart and is counted up.
 pub fn batches(preload: &Preload, record_number: &mut u64) -> Vec<Rc<Batch>> {
-    let count = preload.records.map_or(preload.keys.len() as u64, |records| records.div_ceil(per_batch(preload)));
+    let count = batch_count(preload);
     let every = preload.every.map_or(0, |every| every.millis() as i64);
     let timestamp = |number: u64| (number as i64 + 1 - count as i64) * every;
     (0..count)
@@ -56,7 +61,7 @@ fn filled(preload: &Preload, number: u64, timestamp: i64, record_number: u64) ->
     let value = has_value.then(|| values[place % values.len()].as_str());
     let record = Rc::new(record(&keys[place], value, timestamp, record_number));
     let size_bytes = BATCH_OVERHEAD + stored_size(&record, 0, 0);
-    Batch { size_bytes, records: Rc::new([record]), ..empty(number, 1, timestamp) }
+    Batch { size_bytes, records: [record].into_iter().collect(), ..empty(number, 1, timestamp) }
 }
 
 fn record(key: &str, value: Option<&str>, create_time: i64, number: u64) -> Record {
@@ -87,12 +92,11 @@ fn empty(base_offset: u64, count: u32, timestamp: i64) -> Batch {
         size_bytes: 0,
         codec: Codec::None,
         count,
-        records: Rc::new([]),
-        offsets: None,
+        records: Default::default(),
+        compacted: None,
         base_timestamp: timestamp,
         max_timestamp: timestamp,
         is_log_append_time: false,
-        delete_horizon: None,
         appended: Moment::default(),
     }
 }

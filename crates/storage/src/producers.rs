@@ -4,10 +4,11 @@
 //! Follows `ProducerStateEntry` and `ProducerAppendInfo` of Kafka 4.3.1. Which transactions hold readers back
 //! is in `transactions.rs`.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 use protocol::batch::{Batch, Control, ProducerStamp};
 use protocol::error::KafkaError;
+use protocol::heap;
 use protocol::time::{Duration, Time};
 
 /// `NUM_BATCHES_TO_RETAIN`: batches of a producer that are known again.
@@ -15,8 +16,46 @@ const BATCHES_REMEMBERED: usize = 5;
 /// `Short.MAX_VALUE`: the epoch after which a producer id is used up.
 const EPOCH_MAX: u16 = 32_767;
 
-/// The state of all producers of a log, by producer id.
-pub(crate) type ProducerStates = BTreeMap<u64, ProducerState>;
+/// The state of all producers of a log, sorted by producer id. A log has few, and every checkpoint copies them.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct ProducerStates(Vec<(u64, ProducerState)>);
+
+impl ProducerStates {
+    fn place(&self, producer_id: u64) -> Result<usize, usize> {
+        self.0.binary_search_by_key(&producer_id, |(id, _)| *id)
+    }
+
+    pub fn get(&self, producer_id: u64) -> Option<&ProducerState> {
+        self.place(producer_id).ok().map(|place| &self.0[place].1)
+    }
+
+    /// The state of the producer of a batch, in the epoch of that batch.
+    fn of_batch(&mut self, stamp: ProducerStamp, timestamp: i64) -> &mut ProducerState {
+        let place = self.place(stamp.producer_id).unwrap_or_else(|place| {
+            self.0.reserve_exact(1);
+            self.0.insert(place, (stamp.producer_id, ProducerState::new(stamp.epoch, timestamp)));
+            place
+        });
+        let state = &mut self.0[place].1;
+        state.take_epoch(stamp.epoch);
+        state.last_timestamp = timestamp;
+        state
+    }
+
+    pub fn retain(&mut self, is_kept: impl Fn(u64, &ProducerState) -> bool) {
+        self.0.retain(|(id, state)| is_kept(*id, state));
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = (u64, &ProducerState)> {
+        self.0.iter().map(|(id, state)| (*id, state))
+    }
+
+    /// The heap bytes of a copy.
+    pub fn bytes(&self) -> u64 {
+        let batches: u64 = self.iter().map(|(_, state)| heap::list::<KnownBatch>(state.batches.capacity())).sum();
+        heap::shared::<ProducerStates>(1) + heap::list::<(u64, ProducerState)>(self.0.len()) + batches
+    }
+}
 
 /// What is known about one producer.
 #[derive(Clone, Debug, PartialEq)]
@@ -121,14 +160,12 @@ pub(crate) fn remember(states: &mut ProducerStates, batch: &Batch) -> bool {
         last_offset: batch.last_offset,
         timestamp: batch.max_timestamp,
     };
-    let new = || ProducerState::new(stamp.epoch, batch.max_timestamp);
-    let state = states.entry(stamp.producer_id).or_insert_with(new);
-    state.take_epoch(stamp.epoch);
-    state.last_timestamp = batch.max_timestamp;
-    state.batches.push_back(known);
-    if state.batches.len() > BATCHES_REMEMBERED {
+    let state = states.of_batch(stamp, batch.max_timestamp);
+    if state.batches.len() == BATCHES_REMEMBERED {
         state.batches.pop_front();
     }
+    state.batches.reserve_exact(1);
+    state.batches.push_back(known);
     let begins = batch.is_transactional && state.transaction_start.is_none();
     if begins {
         state.transaction_start = Some(batch.base_offset);
@@ -140,11 +177,8 @@ pub(crate) fn remember(states: &mut ProducerStates, batch: &Batch) -> bool {
 /// it ends, if one was open.
 pub(crate) fn complete(states: &mut ProducerStates, batch: &Batch, control: Control) -> Option<u64> {
     let stamp = batch.stamp?;
-    let new = || ProducerState::new(stamp.epoch, batch.max_timestamp);
-    let state = states.entry(stamp.producer_id).or_insert_with(new);
-    state.take_epoch(stamp.epoch);
+    let state = states.of_batch(stamp, batch.max_timestamp);
     state.coordinator_epoch = Some(control.coordinator_epoch);
-    state.last_timestamp = batch.max_timestamp;
     state.transaction_start.take()
 }
 

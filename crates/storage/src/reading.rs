@@ -65,7 +65,7 @@ impl Log {
     /// What became of the transaction of a batch, as far as this log tells.
     fn fate(&self, batch: &Batch) -> Option<Fate> {
         let stamp = batch.stamp.filter(|_| batch.is_transactional && batch.control.is_none())?;
-        let state = self.producers.get(&stamp.producer_id);
+        let state = self.producers.get(stamp.producer_id);
         if state.and_then(|state| state.transaction_start).is_some_and(|start| start <= batch.base_offset) {
             return Some(Fate::Open);
         }
@@ -83,7 +83,7 @@ impl Log {
     /// The last records, oldest first.
     pub fn last_records(&self, count: usize) -> Vec<LogRecord> {
         let mut known: Option<(u64, Option<Fate>)> = None;
-        let record = |(batch, offset, record): (&Batch, u64, &Rc<Record>)| {
+        let record = |(batch, offset, record): (&Batch, u64, Rc<Record>)| {
             let base = batch.base_offset;
             let (_, fate) = match known {
                 Some(known) if known.0 == base => known,
@@ -95,14 +95,14 @@ impl Log {
                 appended: batch.appended,
                 leader_epoch: batch.leader_epoch,
                 origin: batch.stamp.map(|stamp| origin(batch, stamp, (offset - base) as u32, fate)),
-                record: Rc::clone(record),
+                record,
             }
         };
         self.last_entries(count).into_iter().map(record).collect()
     }
 
     /// The last records with their batches and offsets, oldest first.
-    pub fn last_entries(&self, count: usize) -> Vec<(&Batch, u64, &Rc<Record>)> {
+    pub fn last_entries(&self, count: usize) -> Vec<(&Batch, u64, Rc<Record>)> {
         let mut entries = Vec::new();
         let batches = self
             .all_segments()

@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use protocol::batch::Batch;
 use protocol::event::RollReason;
+use protocol::heap;
 use protocol::snapshot::AbortedTransaction;
 use protocol::time::Time;
 
@@ -31,6 +32,8 @@ pub(crate) struct Segment {
     pub offset_index: Shelves<(u32, u32)>,
     /// Timestamp and relative offset.
     pub time_index: Shelves<(i64, u32)>,
+    /// The largest timestamp of the first batch, if there is one. Every append compares with it.
+    first_timestamp: i64,
     /// Largest timestamp, and the last offset of the first batch that has it.
     pub largest: Option<(i64, u64)>,
     pub bytes_since_index: u64,
@@ -54,6 +57,7 @@ impl Segment {
             record_count: 0,
             offset_index: Shelves::default(),
             time_index: Shelves::default(),
+            first_timestamp: 0,
             largest: None,
             bytes_since_index: 0,
             created,
@@ -72,9 +76,9 @@ impl Segment {
     /// Why it must be closed before this batch, if it must.
     pub fn roll_reason(&self, settings: &LogConfig, batch: &Batch, now: Time) -> Option<RollReason> {
         let has_content = self.size_bytes > 0;
-        let waited = match self.batches.first() {
-            Some(first) => batch.max_timestamp.saturating_sub(first.batch.max_timestamp),
-            None => now.since(self.created).millis() as i64,
+        let waited = match self.batches.is_empty() {
+            false => batch.max_timestamp.saturating_sub(self.first_timestamp),
+            true => now.since(self.created).millis() as i64,
         };
         // An empty segment takes a batch of any size; leaders refuse those above segment.bytes before.
         if has_content && self.size_bytes + u64::from(batch.size_bytes) > settings.segment_bytes {
@@ -96,6 +100,9 @@ impl Segment {
     pub fn append(&mut self, batch: Rc<Batch>, index_interval_bytes: u64, now: Time) {
         // A position above 4 GiB is impossible: segment.bytes is an int, and a larger batch stands alone.
         let position = u32::try_from(self.size_bytes).expect("positions fit into 32 bits");
+        if self.batches.is_empty() {
+            self.first_timestamp = batch.max_timestamp;
+        }
         if self.largest.is_none_or(|largest| batch.max_timestamp > largest.0) {
             self.largest = Some((batch.max_timestamp, batch.last_offset));
         }
@@ -164,10 +171,10 @@ impl Segment {
         }
     }
 
-    /// Bytes that a clone does not share.
-    pub fn own_bytes(&self) -> u64 {
-        let lists = self.batches.own_bytes() + self.offset_index.own_bytes() + self.time_index.own_bytes();
-        let aborted = self.aborted.len() * size_of::<AbortedTransaction>();
-        size_of::<Segment>() as u64 + lists + aborted as u64
+    /// Bytes that it does not share with an earlier clone, without its batches and index entries.
+    pub fn bytes_beyond(&self, earlier: &Segment) -> u64 {
+        let indexes = self.offset_index.bytes_beyond(&earlier.offset_index) * 2;
+        let aborted = heap::list::<AbortedTransaction>(self.aborted.len());
+        heap::shared::<Segment>(1) + self.batches.bytes_beyond(&earlier.batches) + indexes + aborted
     }
 }

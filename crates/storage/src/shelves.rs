@@ -1,65 +1,84 @@
 //! A list that grows at its end and is shared between checkpoints.
 //!
-//! Full chunks, and shelves of chunks, are shared by all clones, so a clone costs a pointer for some
-//! thousand items. Nothing in the middle is ever changed.
+//! A clone costs three pointers. Clones share even the last chunk, whose cells are written once: the first list that
+//! appends fills the next cell, and any other one then copies the chunk.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
-/// Items in a shared chunk.
+/// Items in a full chunk.
 const CHUNK: usize = 32;
-/// Chunks in a shared shelf.
-const SHELF_CHUNKS: usize = 64;
-/// Items on a shared shelf.
+/// Chunks in a full shelf.
+const SHELF_CHUNKS: usize = 16;
+/// Items on a full shelf.
 const SHELF: usize = CHUNK * SHELF_CHUNKS;
 
-type Chunk<T> = Rc<[T]>;
+type Chunk<T> = Rc<[OnceCell<T>]>;
+type Shelf<T> = Rc<Vec<Chunk<T>>>;
 
-/// The list.
+/// The list: full shelves, then full chunks, then the tail. Each part is absent until it is needed.
 #[derive(Clone, Debug)]
 pub(crate) struct Shelves<T> {
-    shelves: Vec<Rc<[Chunk<T>]>>,
-    chunks: Vec<Chunk<T>>,
-    tail: Vec<T>,
+    shelves: Option<Rc<Vec<Shelf<T>>>>,
+    chunks: Option<Shelf<T>>,
+    /// Its cells beyond the length of this list may hold the items of a clone.
+    tail: Option<Chunk<T>>,
+    len: usize,
 }
 
 impl<T> Default for Shelves<T> {
     fn default() -> Shelves<T> {
-        Shelves { shelves: Vec::new(), chunks: Vec::new(), tail: Vec::new() }
+        Shelves { shelves: None, chunks: None, tail: None, len: 0 }
     }
 }
 
 impl<T: Clone> Shelves<T> {
     /// How many items there are.
     pub fn len(&self) -> usize {
-        self.shelves.len() * SHELF + self.chunks.len() * CHUNK + self.tail.len()
+        self.len
     }
 
     /// Whether there are none.
     pub fn is_empty(&self) -> bool {
-        self.len() == 0
+        self.len == 0
     }
 
     /// Adds an item at the end.
     pub fn push(&mut self, item: T) {
-        self.tail.push(item);
-        if self.tail.len() == CHUNK {
-            self.chunks.push(std::mem::take(&mut self.tail).into());
+        let used = self.len % CHUNK;
+        match self.tail.as_ref().and_then(|tail| tail.get(used)).filter(|cell| cell.get().is_none()) {
+            Some(cell) => drop(cell.set(item)),
+            None => {
+                // A short list starts small, because a cluster can have thousands of them.
+                let room = (4 * self.len).next_power_of_two().clamp(2, CHUNK);
+                let kept = self.tail.iter().flat_map(|tail| &tail[..used]).cloned();
+                let mut cells = kept.chain([OnceCell::from(item)]);
+                self.tail = Some((0..room).map(|_| cells.next().unwrap_or_default()).collect());
+            }
         }
-        if self.chunks.len() == SHELF_CHUNKS {
-            self.shelves.push(std::mem::take(&mut self.chunks).into());
+        self.len += 1;
+        if self.len.is_multiple_of(CHUNK) {
+            Rc::make_mut(self.chunks.get_or_insert_default()).extend(self.tail.take());
+        }
+        if self.len.is_multiple_of(SHELF) {
+            Rc::make_mut(self.shelves.get_or_insert_default()).extend(self.chunks.take());
         }
     }
 
     /// The item at a place.
     pub fn get(&self, index: usize) -> Option<&T> {
-        let (shelf, rest) = (index / SHELF, index % SHELF);
-        if let Some(shelf) = self.shelves.get(shelf) {
-            return Some(&shelf[rest / CHUNK][rest % CHUNK]);
-        }
-        let rest = index - self.shelves.len() * SHELF;
-        match self.chunks.get(rest / CHUNK) {
-            Some(chunk) => Some(&chunk[rest % CHUNK]),
-            None => self.tail.get(rest - self.chunks.len() * CHUNK),
+        if index < self.len { self.chunk(index)?[index % CHUNK].get() } else { None }
+    }
+
+    fn shelf(&self, index: usize) -> Option<&Shelf<T>> {
+        if index / SHELF == self.len / SHELF { self.chunks.as_ref() } else { self.shelves.as_ref()?.get(index / SHELF) }
+    }
+
+    fn chunk(&self, index: usize) -> Option<&Chunk<T>> {
+        if index / CHUNK == self.len / CHUNK {
+            self.tail.as_ref()
+        } else {
+            self.shelf(index)?.get(index % SHELF / CHUNK)
         }
     }
 
@@ -83,15 +102,17 @@ impl<T: Clone> Shelves<T> {
         self.from(0)
     }
 
-    /// The place of the first item for which `is_before` does not hold, as of slices.
+    /// The place of the first item for which `is_before` does not hold, as of slices. It searches from the end, where
+    /// followers and most consumers read.
     pub fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
-        let (mut low, mut high) = (0, self.len());
+        let (mut low, mut high, mut step) = (0, self.len, 1);
         while low < high {
-            let middle = low + (high - low) / 2;
+            let middle = high.saturating_sub(step).max(low + (high - low) / 2);
             if self.get(middle).is_some_and(&is_before) {
                 low = middle + 1;
             } else {
                 high = middle;
+                step = step.saturating_mul(2);
             }
         }
         low
@@ -99,26 +120,20 @@ impl<T: Clone> Shelves<T> {
 
     /// Drops all items from a place on.
     pub fn truncate(&mut self, len: usize) {
-        if len >= self.len() {
+        if len >= self.len {
             return;
         }
-        // What is left of the broken shelf becomes chunks again, and of the broken chunk, the tail.
-        let rest: Vec<T> = self.from(len - len % CHUNK).take(len % CHUNK).cloned().collect();
-        let shelves = len / SHELF;
-        let mut chunks = (len % SHELF) / CHUNK;
-        if let Some(shelf) = self.shelves.get(shelves) {
-            self.chunks = shelf[..chunks].to_vec();
-            chunks = self.chunks.len();
-        }
-        self.shelves.truncate(shelves);
-        self.chunks.truncate(chunks);
-        self.tail = rest;
+        let tail = self.chunk(len).cloned();
+        let chunks = self.shelf(len).map(|shelf| Rc::new(shelf[..len % SHELF / CHUNK].to_vec()));
+        let shelves = self.shelves.as_ref().map(|shelves| Rc::new(shelves[..len / SHELF].to_vec()));
+        *self = Shelves { shelves, chunks, tail, len };
     }
 
-    /// Bytes that a clone does not share.
-    pub fn own_bytes(&self) -> u64 {
-        let pointers = (self.shelves.len() + self.chunks.len()) * size_of::<Chunk<T>>();
-        (pointers + self.tail.len() * size_of::<T>()) as u64
+    /// Bytes of the lists of chunks and shelves that it does not share with an earlier clone.
+    pub fn bytes_beyond(&self, earlier: &Shelves<T>) -> u64 {
+        let copied = |size: usize, count: usize| if self.len / size == earlier.len / size { 0 } else { 4 + count };
+        let pointers = copied(CHUNK, 2 * (self.len % SHELF / CHUNK)) + copied(SHELF, self.len / SHELF);
+        protocol::heap::list::<Chunk<T>>(pointers)
     }
 }
 
@@ -132,15 +147,20 @@ mod tests {
         let whole = list.clone();
         list.truncate(kept);
         assert!(list.iter().copied().eq(0..kept.min(pushed)), "{pushed} cut to {kept}");
-        (list.len()..pushed + 40).for_each(|number| list.push(number));
-        assert!(list.iter().copied().eq(0..pushed + 40), "{pushed} cut to {kept} and filled again");
+        let cut = list.len();
+        let (mut twin, filled) =
+            (list.clone(), |step| (0..pushed + 40).map(move |at| at + step * usize::from(at >= cut)));
+        filled(1).skip(cut).for_each(|number| list.push(number));
+        filled(2).skip(cut).for_each(|number| twin.push(number));
+        assert!(list.iter().copied().eq(filled(1)), "{pushed} cut to {kept} and filled again");
+        assert!(twin.iter().copied().eq(filled(2)), "{pushed} cut to {kept} and filled differently");
         assert!(whole.iter().copied().eq(0..pushed), "the clone of {pushed} keeps all");
         assert_eq!(whole.partition_point(|number| *number < kept), kept.min(pushed));
     }
 
     #[test]
     fn a_cut_keeps_what_is_before_it_and_leaves_clones_alone() {
-        let lengths = [0, 1, 31, 32, 33, 2_047, 2_048, 2_049, 4_096, 5_000];
+        let lengths = [0, 1, 2, 3, 31, 32, 33, 511, 512, 513, 1_024, 1_300];
         for pushed in lengths {
             for kept in lengths {
                 check(pushed, kept);

@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 
 use protocol::batch::{Batch, ProducerStamp};
+use protocol::heap;
 use protocol::snapshot::AbortedTransaction;
 use protocol::transaction::MarkerKind;
 
@@ -55,7 +56,7 @@ impl Transactions {
 
     /// What the producers' states tell, after they were read from a snapshot.
     pub(super) fn load(&mut self, states: &ProducerStates) {
-        let open = states.iter().filter_map(|(id, state)| Some((state.transaction_start?, *id)));
+        let open = states.iter().filter_map(|(id, state)| Some((state.transaction_start?, id)));
         self.ongoing = open.collect();
         self.are_used |= !self.ongoing.is_empty();
         self.unreplicated.clear();
@@ -63,7 +64,8 @@ impl Transactions {
 
     /// Bytes that a clone copies.
     pub(super) fn own_bytes(&self) -> u64 {
-        ((self.ongoing.len() + self.unreplicated.len()) * 16 + self.verifications.len() * 32) as u64
+        let offsets = heap::tree::<(u64, u64)>(self.ongoing.len()) + heap::tree::<(u64, u64)>(self.unreplicated.len());
+        offsets + heap::tree::<(u64, Verification)>(self.verifications.len())
     }
 
     /// The process ends: nobody is being verified any more.
@@ -102,7 +104,7 @@ impl Log {
 
     /// Whether a producer has a transaction open here, in this epoch.
     pub fn has_ongoing_transaction(&self, producer_id: u64, epoch: u16) -> bool {
-        let state = self.producers.get(&producer_id);
+        let state = self.producers.get(producer_id);
         state.is_some_and(|state| state.transaction_start.is_some() && state.epoch == epoch)
     }
 

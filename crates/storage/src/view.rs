@@ -48,9 +48,7 @@ impl Log {
             snapshots: self
                 .snapshots
                 .iter()
-                .map(|(offset, states)| {
-                    (*offset, states.iter().map(|(id, state)| producer_view((*id, state))).collect())
-                })
+                .map(|(offset, states)| (*offset, states.iter().map(producer_view).collect()))
                 .collect(),
             files: self.file_names(now),
         }
@@ -115,8 +113,8 @@ fn batch_view(stored: &Stored) -> BatchInSegment {
         is_log_append_time: batch.is_log_append_time,
         is_transactional: batch.is_transactional,
         control: batch.control.map(|control| (control.marker, control.coordinator_epoch)),
-        delete_horizon: batch.delete_horizon,
-        records: batch.entries().map(|(offset, record)| (offset, Rc::clone(record))).collect(),
+        delete_horizon: batch.delete_horizon(),
+        records: batch.entries().collect(),
     }
 }
 

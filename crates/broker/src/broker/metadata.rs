@@ -31,10 +31,10 @@ impl Broker {
         if let Some(own) = image.brokers.get(&self.context.id) {
             self.context.broker_epoch = self.context.broker_epoch.max(own.epoch);
         }
-        for partition in self.replicas.all().keys() {
+        if before.topics.is_empty() {
             // A stopped broker misses deletions.
-            if before.topics.is_empty() && !image.topics.contains_key(&partition.topic) {
-                self.remove_replica(&partition, outbox);
+            for partition in self.replicas.all().keys().iter().filter(|it| !image.topics.contains_key(&it.topic)) {
+                self.remove_replica(partition, outbox);
             }
         }
         for (topic, old) in &before.topics {
@@ -46,7 +46,8 @@ impl Broker {
         for (topic, new) in &image.topics {
             let old = before.topics.get(topic).filter(|old| old.number == new.number);
             let is_same = old.is_some_and(|old| Rc::ptr_eq(old, new));
-            if are_defaults_new || old.is_none_or(|old| old.configs != new.configs) {
+            let configured = old.filter(|old| !are_defaults_new && (is_same || old.configs == new.configs));
+            if configured.is_none() {
                 self.replicas.configure_topic(topic, new, &self.context);
             }
             if !is_same {
@@ -54,7 +55,13 @@ impl Broker {
             }
             if are_defaults_new || !is_same {
                 let listener = &mut Listeners { groups: &mut self.groups, shares: &mut self.shares };
-                self.replicas.apply_configs(topic, new, listener, &self.context, outbox);
+                self.replicas.apply_configs(
+                    topic,
+                    new.changes_since(configured.map(|old| &**old)),
+                    listener,
+                    &self.context,
+                    outbox,
+                );
             }
         }
         if before.brokers != image.brokers {
@@ -66,10 +73,7 @@ impl Broker {
     }
 
     fn apply_topic(&mut self, topic: &Name, old: Option<&TopicImage>, new: &TopicImage, outbox: &mut Outbox) {
-        for (number, state) in (0..).zip(&new.partitions) {
-            if old.and_then(|old| old.partitions.get(number as usize)) == Some(state) {
-                continue;
-            }
+        for (number, state) in new.changes_since(old) {
             let partition = TopicPartition { topic: Rc::clone(topic), partition: number };
             if state.replicas.contains(&self.context.id) {
                 self.ensure_replica(&partition, new, outbox);

@@ -65,7 +65,7 @@ pub fn groups(image: &ClusterImage, brokers: &[Broker]) -> Vec<GroupSnapshot> {
 
 /// The partitions of `__consumer_offsets` with their leaders.
 fn group_coordinators<'a>(image: &'a ClusterImage, brokers: &'a [Broker]) -> impl Iterator<Item = (u32, &'a Broker)> {
-    let partitions = image.topics.get(CONSUMER_OFFSETS).map_or(&[][..], |topic| &topic.partitions);
+    let partitions = image.topics.get(CONSUMER_OFFSETS).into_iter().flat_map(|topic| &topic.partitions);
     (0..).zip(partitions).filter_map(move |(number, partition)| {
         let leader = partition.leader?;
         Some((number, brokers.iter().find(|broker| broker.id() == leader)?))

@@ -42,6 +42,13 @@ pub(super) enum WaitingResponse {
     Markers(Vec<Vec<TopicPartition>>),
 }
 
+impl DelayedProduce {
+    /// The heap bytes of a copy, with the request that it keeps alive.
+    pub(super) fn own_bytes(&self) -> u64 {
+        (320 + self.results.len() * (size_of::<ProduceResult>() + 96)) as u64
+    }
+}
+
 impl ReplicaManager {
     /// Responds to a request once nothing of it waits for the high watermark any more.
     #[expect(clippy::too_many_arguments, reason = "it is all that a delayed response consists of")]
@@ -94,7 +101,9 @@ impl ReplicaManager {
             return;
         }
         let Some(delayed) = self.delayed.get_mut(&request) else { return };
-        delayed.waiting.retain(|(other, _)| *other != index);
+        if let Ok(place) = delayed.waiting.binary_search_by_key(&index, |(other, _)| *other) {
+            delayed.waiting.remove(place);
+        }
         if let Some(error) = error {
             delayed.results[index as usize] = Err(error);
         }

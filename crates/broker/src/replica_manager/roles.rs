@@ -118,17 +118,17 @@ impl ReplicaManager {
         self.topics.insert(Rc::clone(topic), settings);
     }
 
-    /// Lets the topic's configs work on its replicas here.
-    pub fn apply_configs(
+    /// Applies the topic's configs to the local replicas of these partitions.
+    pub fn apply_configs<'a>(
         &mut self,
         topic: &Name,
-        image: &TopicImage,
+        partitions: impl Iterator<Item = (u32, &'a PartitionImage)>,
         listener: &mut dyn PartitionListener,
         cx: &Context,
         outbox: &mut Outbox,
     ) {
         let own = cx.id;
-        for (number, state) in (0..).zip(&image.partitions) {
+        for (number, state) in partitions {
             let partition = TopicPartition { topic: Rc::clone(topic), partition: number };
             let Some(settings) = self.topics.get(topic) else { return };
             let Some(replica) = self.replicas.get_mut(&partition) else { continue };

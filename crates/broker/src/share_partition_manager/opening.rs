@@ -127,7 +127,7 @@ fn read(log: &Log, from: u64, until: u64, end_offset: u64, is_committed_only: bo
             continue;
         }
         for (offset, record) in batch.entries().filter(|(offset, _)| *offset >= from) {
-            readable.records.insert(offset, Some(Rc::clone(record)));
+            readable.records.insert(offset, Some(record));
         }
         if batch.records.is_empty() {
             (from.max(batch.base_offset)..batch.base_offset + u64::from(batch.count)).for_each(|offset| {

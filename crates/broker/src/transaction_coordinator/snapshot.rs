@@ -19,18 +19,18 @@ impl TransactionCoordinator {
         &self,
         number: u32,
         partition: &PartitionImage,
-        records: Vec<(&Batch, u64, &Rc<Record>)>,
+        records: Vec<(&Batch, u64, Rc<Record>)>,
         all: &mut BTreeMap<Name, TransactionSnapshot>,
     ) {
         let mut logs: BTreeMap<&Name, Vec<TransactionLogSnapshot>> = BTreeMap::new();
         let mut states: BTreeMap<&Name, Option<&StateRecord>> = BTreeMap::new();
-        for (_, offset, record) in records {
+        for (_, offset, record) in &records {
             let Some(id) = &record.key_text else { continue };
             let state = match record.internal.as_deref() {
                 Some(InternalRecord::State(state)) => Some(state),
                 _ => None,
             };
-            logs.entry(id).or_default().push(log_snapshot(offset, state));
+            logs.entry(id).or_default().push(log_snapshot(*offset, state));
             states.insert(id, state);
         }
         let known = self.partitions.get(&number).and_then(|own| own.ids.as_ref());

@@ -12,7 +12,7 @@ use protocol::ids::Name;
 use protocol::record::Record;
 use protocol::time::Time;
 
-use super::queues::{Queue, Queues, Slot};
+use super::queues::{Queue, Queues, TopicQueues};
 
 /// A topic and a partition inside a producer.
 pub(crate) type Key = (Name, u32);
@@ -229,7 +229,7 @@ impl Accumulator {
         let room = batch.try_append(record, u32::MAX);
         assert!(room.is_some(), "an empty batch takes any record");
         let (bytes, is_full) = (batch.size_bytes, batch.is_full());
-        self.queues.entry(key).push_back(Rc::new(batch));
+        self.queues.add_to(key).push_back(Rc::new(batch));
         self.waiting += 1;
         self.records += 1;
         Appended { bytes, batch_size_bytes: bytes, opened_batch: true, is_full }
@@ -242,15 +242,12 @@ impl Accumulator {
 
     /// Batches waiting for each partition of a topic, once every one of them has had a batch.
     pub fn queue_sizes(&self, topic: &Name, partitions: u32) -> Option<Vec<u32>> {
-        let slots = self.queues.of_topic(topic).get(..partitions as usize)?;
-        // They stand in order, so the last one tells whether there are gaps.
-        let is_whole = slots.last().is_none_or(|slot| slot.key.1 + 1 == partitions);
-        is_whole.then(|| slots.iter().map(|slot| slot.queue.len() as u32).collect())
+        self.queues.sizes(topic, partitions)
     }
 
     /// Puts a batch back in front of its queue; behind those with lower sequences, if it has one.
     pub fn put_back(&mut self, key: &Key, batch: Batch) {
-        let queue = self.queues.entry(key);
+        let queue = self.queues.add_to(key);
         let sequence = |batch: &Batch| batch.stamp.map(|stamp| stamp.base_sequence);
         let is_earlier = |other: &&Rc<Batch>| match (sequence(other), sequence(&batch)) {
             (Some(other), Some(own)) => other < own,
@@ -269,19 +266,16 @@ impl Accumulator {
         if self.retried == 0 {
             return;
         }
-        for slot in self.queues.slots_mut() {
-            if let Some(first) = slot.queue.front_mut()
-                && let Some(epoch) = epoch(&slot.key)
-            {
+        self.queues.change_firsts(|key, first| {
+            if let Some(epoch) = epoch(key) {
                 Rc::make_mut(first).see_leader(epoch);
             }
-        }
+        });
     }
 
     /// Takes the first batch of a partition, if it passes the test.
     pub fn take_first(&mut self, key: &Key, test: impl FnOnce(&Batch) -> bool) -> Option<Batch> {
-        let queue = self.queues.get_mut(key)?;
-        let batch = queue.pop_front_if(|batch| test(batch))?;
+        let batch = self.queues.take_from(key, |queue| queue.pop_front_if(|batch| test(batch)))??;
         self.waiting -= 1;
         self.records -= batch.records.len() as u64;
         self.retried -= u32::from(batch.is_in_retry());
@@ -290,9 +284,12 @@ impl Accumulator {
 
     /// Takes all batches of a partition that pass the test.
     pub fn take_all(&mut self, key: &Key, test: impl Fn(&Batch) -> bool) -> Vec<Batch> {
-        let Some(queue) = self.queues.get_mut(key) else { return Vec::new() };
-        let (taken, left): (Vec<_>, Vec<_>) = queue.drain(..).partition(|batch| test(batch));
-        *queue = left.into();
+        let take = |queue: &mut Queue| {
+            let (taken, left): (Vec<_>, Vec<_>) = queue.drain(..).partition(|batch| test(batch));
+            *queue = left.into();
+            taken
+        };
+        let taken = self.queues.take_from(key, take).unwrap_or_default();
         self.waiting -= taken.len() as u32;
         self.records -= taken.iter().map(|batch| batch.records.len() as u64).sum::<u64>();
         self.retried -= taken.iter().filter(|batch| batch.is_in_retry()).count() as u32;
@@ -314,13 +311,12 @@ impl Accumulator {
 
     /// The first batch of every partition that has one.
     pub fn firsts(&self) -> impl Iterator<Item = (&Key, &Queue)> {
-        let some = (self.waiting > 0).then(|| self.queues.slots()).into_iter().flatten();
-        some.filter(|slot| !slot.queue.is_empty()).map(|slot| (&slot.key, &slot.queue))
+        self.queues.slots().map(|slot| (&slot.key, &slot.queue))
     }
 
-    /// The partitions that have had a batch, by topic; none if nothing waits.
-    pub fn topics(&self) -> impl Iterator<Item = (&Name, &[Slot])> {
-        (self.waiting > 0).then(|| self.queues.topics()).into_iter().flatten()
+    /// The partitions that have had a batch, by topic.
+    pub fn topics(&self) -> impl Iterator<Item = (&Name, &TopicQueues)> {
+        self.queues.topics()
     }
 
     /// Whether nothing waits.
@@ -333,13 +329,9 @@ impl Accumulator {
         self.waiting
     }
 
-    /// Rough size of what a checkpoint copies, in bytes: a pointer for each batch, and the open ones, which change.
+    /// The heap bytes of a copy, which shares the batches.
     pub fn own_bytes(&self) -> usize {
-        let queues = self.queues.slots().map(|slot| {
-            let open = slot.queue.back().map_or(0, |batch| size_of::<Batch>() + batch.records.len() * 8);
-            open + 96
-        });
-        queues.sum::<usize>() + self.waiting as usize * 8
+        self.queues.own_bytes() + self.queues.slots().count() * 32 + self.waiting as usize * 8
     }
 
     /// Records in all queues.

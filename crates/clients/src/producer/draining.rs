@@ -40,7 +40,7 @@ impl Producer {
         for (topic, slots) in self.accumulator.topics() {
             let known = metadata.topics.get(topic);
             let leader = |slot: &Slot| known.and_then(|known| known.leader(slot.key.1));
-            if slots.iter().any(|slot| !slot.queue.is_empty() && leader(slot).is_none()) {
+            if slots.filled().any(|slot| leader(slot).is_none()) {
                 leaderless.push(Rc::clone(topic));
             }
         }
@@ -93,7 +93,7 @@ impl Producer {
         let mut brokers = Vec::new();
         for (topic, slots) in self.accumulator.topics() {
             let Some(known) = self.metadata.topics.get(topic) else { continue };
-            for slot in slots {
+            for slot in slots.filled() {
                 if self.is_ready(&slot.key, &slot.queue, is_hurried, now)
                     && let Some(leader) = known.leader(slot.key.1)
                     && let Err(place) = brokers.binary_search(&leader)
@@ -150,7 +150,7 @@ impl Producer {
             let start = places.partition_point(|(name, _)| compare(name, topic) == Ordering::Less);
             let length = places[start..].partition_point(|(name, _)| compare(name, topic) == Ordering::Equal);
             let own = &places[start..start + length];
-            for slot in slots.iter().filter(|slot| !slot.queue.is_empty()) {
+            for slot in slots.filled() {
                 if let Ok(place) = own.binary_search_by_key(&slot.key.1, |(_, partition)| *partition) {
                     waiting.push(start + place);
                 }

@@ -9,7 +9,8 @@ use std::rc::Rc;
 use protocol::batch::ProducerStamp;
 use protocol::error::KafkaError;
 use protocol::event::{Api, EventKind};
-use protocol::ids::{NodeId, Target};
+use protocol::heap;
+use protocol::ids::{NodeId, Target, TopicPartition};
 use protocol::message::{InitProducerId, Payload, ProducerIdentity};
 use protocol::time::{Duration, Time};
 use protocol::transaction::TransactionEvent;
@@ -34,7 +35,7 @@ struct IdRequest {
 pub(crate) struct Idempotence {
     pub identity: Option<ProducerIdentity>,
     asked: Option<IdRequest>,
-    partitions: BTreeMap<Key, Sequences>,
+    partitions: BTreeMap<TopicPartition, Sequences>,
     /// Partitions where a batch expired after it may have reached the broker, and the sequence after it.
     unresolved: BTreeMap<Key, i32>,
     /// Partitions that need the next epoch, because of a gap in their sequences.
@@ -74,6 +75,12 @@ impl Idempotence {
         Idempotence { taking_part: is_transactional.then(BTreeSet::new), ..Idempotence::default() }
     }
 
+    /// The heap bytes of a copy.
+    pub fn own_bytes(&self) -> u64 {
+        let taking_part = self.taking_part.as_ref().map_or(0, BTreeSet::len);
+        heap::tree::<(TopicPartition, Sequences)>(self.partitions.len()) + heap::tree::<Key>(taking_part)
+    }
+
     /// Whether the first batch of a partition may leave. A batch that is sent again waits until it is the
     /// lowest one; a new one waits while earlier ones are of another epoch or their fate is unknown.
     pub fn may_send(&self, key: &Key, batch: &Batch) -> bool {
@@ -81,7 +88,7 @@ impl Idempotence {
         if self.taking_part.as_ref().is_some_and(|partitions| !partitions.contains(key)) {
             return false;
         }
-        let Some(known) = self.partitions.get(key) else { return true };
+        let Some(known) = self.partitions.get(&partition(key)) else { return true };
         match batch.stamp {
             Some(stamp) => known.in_flight.first().is_none_or(|first| *first == stamp.base_sequence),
             None => {
@@ -94,7 +101,7 @@ impl Idempotence {
     /// Gives a batch that leaves for the first time its sequence.
     pub fn number(&mut self, key: &Key, batch: &mut Batch) {
         let Some(identity) = self.identity.filter(|_| batch.stamp.is_none()) else { return };
-        let known = self.partitions.entry(key.clone()).or_insert_with(|| Sequences::new(identity));
+        let known = self.partitions.entry(partition(key)).or_insert_with(|| Sequences::new(identity));
         if known.identity != identity {
             *known = Sequences::new(identity);
         }
@@ -139,7 +146,7 @@ impl Idempotence {
 
     /// One partition begins again at sequence 0: its leader has forgotten the producer.
     pub fn forget_partition(&mut self, key: &Key) {
-        self.partitions.remove(key);
+        self.partitions.remove(&partition(key));
         self.unresolved.remove(key);
     }
 
@@ -199,7 +206,7 @@ impl Idempotence {
 
     fn known(&mut self, key: &Key, stamp: ProducerStamp) -> Option<&mut Sequences> {
         let identity = ProducerIdentity { producer_id: stamp.producer_id, epoch: stamp.epoch };
-        self.partitions.get_mut(key).filter(|known| known.identity == identity)
+        self.partitions.get_mut(&partition(key)).filter(|known| known.identity == identity)
     }
 
     fn forget(&mut self, key: &Key, stamp: ProducerStamp) {
@@ -215,7 +222,7 @@ impl Idempotence {
             return;
         }
         for key in std::mem::take(&mut self.unresolved) {
-            let Some(known) = self.partitions.get(&key.0) else { continue };
+            let Some(known) = self.partitions.get(&partition(&key.0)) else { continue };
             if !known.in_flight.is_empty() {
                 self.unresolved.insert(key.0, key.1);
             } else if !known.is_next(known.next) {
@@ -289,11 +296,11 @@ impl Producer {
         for key in keys {
             let Some(own) = &mut self.idempotence else { return };
             own.unresolved.remove(&key);
-            let before = own.partitions.remove(&key).map(|known| known.in_flight).unwrap_or_default();
+            let before = own.partitions.remove(&partition(&key)).map(|known| known.in_flight).unwrap_or_default();
             let mut renewed = Sequences::new(identity);
             self.renumber(&key, &before, &mut renewed);
             if let Some(own) = &mut self.idempotence {
-                own.partitions.insert(key, renewed);
+                own.partitions.insert(partition(&key), renewed);
             }
         }
     }
@@ -331,7 +338,7 @@ impl Producer {
         let mut renewed = Sequences { next: stamp.base_sequence, ..known.clone() };
         self.renumber(key, &before, &mut renewed);
         if let Some(own) = &mut self.idempotence {
-            own.partitions.insert(key.clone(), renewed);
+            own.partitions.insert(partition(key), renewed);
         }
     }
 
@@ -405,6 +412,11 @@ impl Producer {
     }
 }
 
+/// Unlike keys, these compare without reading a name that they share.
+fn partition(key: &Key) -> TopicPartition {
+    TopicPartition { topic: Rc::clone(&key.0), partition: key.1 }
+}
+
 fn first_sequence(batch: &Batch) -> Option<i32> {
     batch.stamp.map(|stamp| stamp.base_sequence)
 }
@@ -432,7 +444,7 @@ mod tests {
         let key: Key = ("t".into(), 0);
         let mut own = Idempotence { identity: Some(IDENTITY), ..Idempotence::default() };
         let known = Sequences { identity: IDENTITY, next: 6, last_acknowledged: None, in_flight: vec![0, 2, 4] };
-        own.partitions.insert(key.clone(), known);
+        own.partitions.insert(partition(&key), known);
         script(&mut own, &key);
         own.resolve();
         assert_eq!(!own.bumped.is_empty(), is_bumped, "{what}");

@@ -28,6 +28,7 @@ use std::rc::Rc;
 
 use protocol::error::KafkaError;
 use protocol::event::{EventKind, RefreshReason};
+use protocol::heap;
 use protocol::ids::{Name, NodeId, Target};
 use protocol::record::RecordId;
 use protocol::snapshot::{LastRecord, ProducerState};
@@ -36,18 +37,20 @@ use runtime::outbox::Outbox;
 use runtime::rng::{PartitionerSource, Stream};
 
 use super::Outgoing;
-use super::partitioning::KeyMemories;
+use super::key_memory::KeyMemories;
 use crate::Bootstrap;
 use crate::alarm::Alarm;
 use crate::librdkafka::errors;
+use crate::named::Named;
 use crate::producer::plan::ProducerPlan;
 use brokers::Brokers;
 use identity::Identity;
 use message::{Key, Message, wire_size_max};
 use reports::Report;
 use requests::Requests;
+use sending::InFlight;
 use settings::Settings;
-use topics::{Query, Topic};
+use topics::{Partition, Query, Topic};
 use transactions::{ClientPhase, Offsets, Transactions};
 
 /// One producer object.
@@ -61,7 +64,7 @@ pub struct Librdkafka {
     brokers: Brokers,
     /// Requests to brokers that were lost: broker, and when it is given up.
     probes: BTreeMap<u64, (u32, Time)>,
-    topics: BTreeMap<Name, Topic>,
+    topics: Named<Topic>,
     query: Query,
     requests: Requests,
     /// Where the next pass over the partitions of a broker begins, if the limit of requests in flight has left some
@@ -119,7 +122,7 @@ impl Librdkafka {
             started: Time::ZERO,
             brokers: Brokers::new(Rc::clone(&bootstrap.brokers), backoff, Stream::new(seed, "reconnect", &plan.name)),
             probes: BTreeMap::new(),
-            topics: BTreeMap::new(),
+            topics: Named::default(),
             query: Query::new(plan.metadata_age),
             requests: Requests::default(),
             turns: BTreeMap::new(),
@@ -315,6 +318,7 @@ impl Librdkafka {
             self.wake_soon(outbox);
         }
         self.finish_flush_and_close(outbox);
+        self.topics.values_mut().for_each(Topic::forget_idle);
         self.set_next_wake(outbox);
     }
 
@@ -367,8 +371,7 @@ impl Librdkafka {
             return;
         }
         let now = outbox.now();
-        let ready = self.topics.values().flat_map(|topic| &topic.partitions).filter_map(|it| it.queue.front());
-        let ready = ready.map(|first| self.lingered(first));
+        let ready = self.topics.values().flat_map(Topic::firsts).map(|(_, first)| self.lingered(first));
         let identity = self.identity.as_ref().and_then(Identity::due);
         let txn = self.txn.iter().flat_map(|txn| {
             let deadline = txn.running.as_ref().filter(|running| running.is_awaited).and_then(|it| it.deadline);
@@ -416,6 +419,8 @@ impl Librdkafka {
 
     /// Rough size of what a checkpoint copies, in bytes.
     pub fn own_bytes(&self) -> u64 {
-        1_024 + self.queued_records * 96 + (self.requests.len() as u64) * 160
+        let partitions: u64 = self.topics.values().map(|topic| heap::list::<Partition>(topic.partitions.len())).sum();
+        let requests = heap::tree::<(u64, InFlight)>(self.requests.len()) + self.requests.len() as u64 * 64;
+        heap::list::<Librdkafka>(2) + partitions + requests + heap::list::<Message>(self.queued_records as usize)
     }
 }

@@ -3,13 +3,11 @@
 //! Follows `KafkaProducer.doSend` and `RecordAccumulator.append` of Kafka 4.3.1, the switch of the
 //! sticky partition around the append included. The rules themselves are the `partitioner` crate's.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use partitioner::{Explanation, Keyless, View};
+use partitioner::{Keyless, View};
 use protocol::event::EventKind;
-use protocol::ids::{Name, TopicPartition};
-use protocol::limits::KEYS_REMEMBERED_MAX;
+use protocol::ids::TopicPartition;
 use protocol::record::Decision;
 use protocol::snapshot::LastRecord;
 use protocol::time::Time;
@@ -17,6 +15,7 @@ use runtime::outbox::Outbox;
 
 use super::Producer;
 use super::accumulator::{Appended, Key};
+use super::key_memory::Hashed;
 use super::pool::Allocation;
 use super::sending::{Attempt, Waiting};
 use crate::metadata::KnownTopic;
@@ -29,17 +28,6 @@ pub struct Sticky {
     pub queue_sizes: Option<Vec<u32>>,
     records: u64,
     bytes: u64,
-}
-
-/// Where each key of each topic went last.
-pub(crate) type KeyMemories = BTreeMap<(Name, Rc<[u8]>), KeyMemory>;
-
-/// Where a key went last, and why.
-#[derive(Clone, Debug)]
-pub struct KeyMemory {
-    partition: u32,
-    partitions: u32,
-    explanation: Rc<Explanation>,
 }
 
 /// The partition of a record, and why.
@@ -78,28 +66,6 @@ impl Sticky {
     }
 }
 
-impl KeyMemory {
-    /// What is remembered of a key.
-    pub fn new(partition: u32, partitions: u32, explanation: Rc<Explanation>) -> KeyMemory {
-        KeyMemory { partition, partitions, explanation }
-    }
-
-    /// Whether the key would still go there.
-    pub fn is_for(&self, partitions: u32, client: &str) -> bool {
-        self.partitions == partitions && self.explanation.client == client
-    }
-
-    /// Where the key went.
-    pub fn partition(&self) -> u32 {
-        self.partition
-    }
-
-    /// Why.
-    pub fn explanation(&self) -> Rc<Explanation> {
-        Rc::clone(&self.explanation)
-    }
-}
-
 impl Producer {
     /// Chooses a partition, unless that was done before the record had to wait, and appends.
     pub(super) fn choose_and_append(
@@ -116,9 +82,11 @@ impl Producer {
             Some(choice) => return self.append_keyless(waiting, Some(choice), granted, topic, outbox),
             None => match waiting.partition {
                 Some(partition) => Some(Choice::of(partition, Decision::Explicit, None)),
-                None => self.hashed(waiting, count).map(|(partition, explanation, moved_from)| {
-                    Choice::of(partition, Decision::Hashed { explanation }, moved_from)
-                }),
+                None => self.keys.hash(self.plan.rules, &waiting.topic, waiting.record.key.as_ref(), count).map(
+                    |Hashed { partition, explanation, moved_from }| {
+                        Choice::of(partition, Decision::Hashed { explanation }, moved_from)
+                    },
+                ),
             },
         };
         match fixed {
@@ -129,29 +97,6 @@ impl Producer {
             }
             None => self.append_keyless(waiting, None, granted, topic, outbox),
         }
-    }
-
-    /// The partition that the key's bytes decide, with the arithmetic and the key's partition before.
-    fn hashed(&mut self, waiting: &Waiting, count: u32) -> Option<(u32, Rc<Explanation>, Option<u32>)> {
-        let rules = self.plan.rules;
-        let Some(key) = &waiting.record.key else {
-            let partition = rules.partition(None, count)?;
-            return Some((partition, Rc::new(rules.explain(None, count)), None));
-        };
-        let name = (Rc::clone(&waiting.topic), Rc::clone(key));
-        let known = self.keys.get(&name);
-        if let Some(memory) = known.filter(|memory| memory.partitions == count && memory.explanation.client == rules.id)
-        {
-            return Some((memory.partition, Rc::clone(&memory.explanation), None));
-        }
-        let moved_from = known.map(|memory| memory.partition);
-        let partition = rules.partition(Some(key), count)?;
-        let explanation = Rc::new(rules.explain(Some(key), count));
-        if known.is_some() || self.keys.len() < KEYS_REMEMBERED_MAX {
-            let memory = KeyMemory { partition, partitions: count, explanation: Rc::clone(&explanation) };
-            Rc::make_mut(&mut self.keys).insert(name, memory);
-        }
-        Some((partition, explanation, moved_from.filter(|before| *before != partition)))
     }
 
     fn append_keyless(

@@ -1,4 +1,4 @@
-//! The queues of a producer by topic and partition, laid out for a look at all of them with every pass.
+//! The queues of a producer by topic and partition. A pass visits only those that have a batch.
 //!
 //! What lies in a queue is the accumulator's business.
 
@@ -8,6 +8,7 @@ use std::rc::Rc;
 use protocol::ids::Name;
 
 use super::accumulator::{Batch, Key};
+use super::partition_set::PartitionSet;
 use crate::named::Named;
 
 /// The batches of one partition, oldest first. Checkpoints share what does not change.
@@ -23,65 +24,93 @@ pub struct Slot {
 /// All queues, in the order of topic and partition.
 #[derive(Clone, Debug, Default)]
 pub struct Queues {
-    topics: Named<Vec<Slot>>,
+    topics: Named<TopicQueues>,
+}
+
+/// The queues of one topic.
+#[derive(Clone, Debug, Default)]
+pub struct TopicQueues {
+    /// By partition; absent until it has had a batch.
+    slots: Vec<Option<Slot>>,
+    /// The partitions whose queues are not empty.
+    filled: PartitionSet,
+}
+
+impl TopicQueues {
+    /// The partitions that have a batch.
+    pub fn filled(&self) -> impl Iterator<Item = &Slot> {
+        self.filled.iter().filter_map(|partition| self.slots[partition as usize].as_ref())
+    }
 }
 
 impl Queues {
     /// The queue of a partition, if it has had a batch.
     pub fn get(&self, key: &Key) -> Option<&Queue> {
-        let slots = self.topics.get(&key.0)?;
-        place(slots, key.1).ok().map(|place| &slots[place].queue)
+        Some(&self.topics.get(&key.0)?.slots.get(key.1 as usize)?.as_ref()?.queue)
     }
 
-    /// The same, to change it.
+    /// The same, to change its batches. Use [`Queues::add_to`] to add some, and [`Queues::take_from`] to remove some.
     pub fn get_mut(&mut self, key: &Key) -> Option<&mut Queue> {
-        let slots = self.topics.get_mut(&key.0)?;
-        place(slots, key.1).ok().map(|place| &mut slots[place].queue)
+        Some(&mut self.topics.get_mut(&key.0)?.slots.get_mut(key.1 as usize)?.as_mut()?.queue)
     }
 
-    /// The queue of a partition.
-    pub fn entry(&mut self, key: &Key) -> &mut Queue {
-        let slots = self.topics.entry(&key.0, Vec::new);
-        let place = match place(slots, key.1) {
-            Ok(place) => place,
-            Err(place) => {
-                slots.insert(place, Slot { key: key.clone(), queue: Queue::new() });
-                place
-            }
-        };
-        &mut slots[place].queue
+    /// The queue of a partition that is about to get a batch.
+    pub fn add_to(&mut self, key: &Key) -> &mut Queue {
+        let (topic, index) = (self.topics.entry(&key.0, TopicQueues::default), key.1 as usize);
+        if topic.slots.len() <= index {
+            topic.slots.resize(index + 1, None);
+        }
+        topic.filled.insert(key.1);
+        &mut topic.slots[index].get_or_insert_with(|| Slot { key: key.clone(), queue: Queue::new() }).queue
     }
 
-    /// The partitions of a topic that have had a batch.
-    pub fn of_topic(&self, topic: &Name) -> &[Slot] {
-        self.topics.get(topic).map_or(&[], Vec::as_slice)
+    /// Lets `take` remove batches from the queue of a partition, if it has had one.
+    pub fn take_from<T>(&mut self, key: &Key, take: impl FnOnce(&mut Queue) -> T) -> Option<T> {
+        let topic = self.topics.get_mut(&key.0)?;
+        let queue = &mut topic.slots.get_mut(key.1 as usize)?.as_mut()?.queue;
+        let taken = take(queue);
+        if queue.is_empty() {
+            topic.filled.remove(key.1);
+        }
+        Some(taken)
     }
 
-    /// Topics and their partitions that have had a batch.
-    pub fn topics(&self) -> impl Iterator<Item = (&Name, &[Slot])> {
-        self.topics.iter().map(|(topic, slots)| (topic, slots.as_slice()))
+    /// The lengths of the first queues of a topic, once every one of them has had a batch.
+    pub fn sizes(&self, topic: &Name, partitions: u32) -> Option<Vec<u32>> {
+        let slots = self.topics.get(topic).map_or(&[][..], |topic| &topic.slots).get(..partitions as usize)?;
+        slots.iter().map(|slot| Some(slot.as_ref()?.queue.len() as u32)).collect()
     }
 
-    /// All of them.
+    /// The topics that have had a batch.
+    pub fn topics(&self) -> impl Iterator<Item = (&Name, &TopicQueues)> {
+        self.topics.iter()
+    }
+
+    /// The partitions that have a batch.
     pub fn slots(&self) -> impl Iterator<Item = &Slot> {
-        self.topics.iter().flat_map(|(_, slots)| slots)
+        self.topics.values().flat_map(TopicQueues::filled)
     }
 
-    /// The same, to change them.
-    pub fn slots_mut(&mut self) -> impl Iterator<Item = &mut Slot> {
-        self.topics.iter_mut().flat_map(|(_, slots)| slots)
+    /// Calls `change` with the first batch of each partition.
+    pub fn change_firsts(&mut self, mut change: impl FnMut(&Key, &mut Rc<Batch>)) {
+        for topic in self.topics.values_mut() {
+            for partition in topic.filled.iter() {
+                if let Some(Slot { key, queue }) = &mut topic.slots[partition as usize]
+                    && let Some(first) = queue.front_mut()
+                {
+                    change(key, first);
+                }
+            }
+        }
     }
 
     /// The batches, in the order of their partitions.
     pub fn into_batches(self) -> impl Iterator<Item = Rc<Batch>> {
-        self.topics.into_values().flatten().flat_map(|slot| slot.queue)
+        self.topics.into_values().flat_map(|topic| topic.slots).flatten().flat_map(|slot| slot.queue)
     }
-}
 
-/// Where a partition stands among those of its topic: at its own number, if all before it have had a batch.
-fn place(slots: &[Slot], partition: u32) -> Result<usize, usize> {
-    match slots.get(partition as usize) {
-        Some(slot) if slot.key.1 == partition => Ok(partition as usize),
-        _ => slots.binary_search_by_key(&partition, |slot| slot.key.1),
+    /// The heap bytes of a copy, without the queues' contents.
+    pub fn own_bytes(&self) -> usize {
+        self.topics.values().map(|topic| size_of_val(&topic.slots[..])).sum()
     }
 }

@@ -32,7 +32,11 @@ pub struct InFlight {
 impl InFlight {
     /// Rough size in bytes.
     pub fn own_bytes(&self) -> usize {
-        64 + self.batches.iter().map(|(_, batch, _)| 160 + batch.records.len() * 8).sum::<usize>()
+        64 + self
+            .batches
+            .iter()
+            .map(|(_, batch, _)| size_of::<(Key, Batch, BatchView)>() + 32 + batch.records.len() * 8)
+            .sum::<usize>()
     }
 }
 

@@ -73,6 +73,11 @@ struct JoinTimer {
 }
 
 impl ClassicGroup {
+    /// An estimate of the heap bytes of a copy.
+    pub(super) fn own_bytes(&self) -> u64 {
+        self.members.len() as u64 * (protocol::heap::shared::<Member>(1) + 96)
+    }
+
     /// A group without members.
     fn empty(name: Name, now: Time) -> ClassicGroup {
         ClassicGroup {

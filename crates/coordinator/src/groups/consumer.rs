@@ -105,6 +105,12 @@ struct Timers {
 }
 
 impl ConsumerGroup {
+    /// An estimate of the heap bytes of a copy.
+    pub(super) fn own_bytes(&self) -> u64 {
+        use protocol::heap::tree;
+        1_024 + tree::<(Name, Member)>(self.members.len()) + tree::<(TopicPartition, Name)>(self.owners.len())
+    }
+
     /// A group without members that is written nowhere yet.
     pub fn new(name: Name) -> ConsumerGroup {
         ConsumerGroup {

@@ -32,6 +32,16 @@ pub fn group_mut(slot: &mut Slot) -> Option<&mut Group> {
 }
 
 impl Group {
+    /// An estimate of the heap bytes of a copy.
+    pub fn own_bytes(&self) -> u64 {
+        protocol::heap::shared::<Group>(1)
+            + match self {
+                Group::Classic(group) => group.own_bytes(),
+                Group::Consumer(group) => group.own_bytes(),
+                Group::Share(group) => group.own_bytes(),
+            }
+    }
+
     /// Its protocol.
     pub fn group_type(&self) -> GroupType {
         match self {

@@ -42,6 +42,12 @@ pub struct OffsetState {
 }
 
 impl OffsetState {
+    /// The heap bytes of a copy.
+    pub fn own_bytes(&self) -> u64 {
+        let maps = self.pending.values().chain([&self.committed]);
+        maps.map(|offsets| protocol::heap::tree::<(OffsetKey, Committed)>(offsets.len())).sum()
+    }
+
     /// Whether a group has offsets.
     pub fn knows(&self, group: &str) -> bool {
         self.of(group).next().is_some() || !self.pending_of(group).is_empty()
@@ -80,7 +86,7 @@ impl OffsetState {
                     match record.internal.as_deref() {
                         Some(InternalRecord::Offset(content)) => {
                             groups.insert(Rc::clone(&content.group));
-                            self.take(content, records::leader_epoch(record), offset, record.timestamp, producer);
+                            self.take(content, records::leader_epoch(&record), offset, record.timestamp, producer);
                         }
                         Some(InternalRecord::Group(GroupRecord::OffsetRemoved { group, partition })) => {
                             self.remove(group, partition);

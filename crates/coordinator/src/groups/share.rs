@@ -66,6 +66,12 @@ struct Member {
 }
 
 impl ShareGroup {
+    /// An estimate of the heap bytes of a copy.
+    pub(super) fn own_bytes(&self) -> u64 {
+        use protocol::heap::tree;
+        tree::<(Name, Member)>(self.members.len()) + tree::<TopicPartition>(self.initialized.len() + self.asked.len())
+    }
+
     /// A group without members that is written nowhere yet.
     pub fn new(name: Name) -> ShareGroup {
         ShareGroup {

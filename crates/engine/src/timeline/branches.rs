@@ -47,6 +47,11 @@ impl Branches {
         Branches { list: self.list.iter().map(unplaced).collect(), next_id: self.next_id }
     }
 
+    /// The commands of all branches.
+    pub fn command_count(&self) -> usize {
+        self.list.iter().map(|branch| branch.commands.len()).sum()
+    }
+
     fn push(
         &mut self,
         forked: Moment,
@@ -123,6 +128,7 @@ impl<O: Observer> Timeline<O> {
         self.chunks.truncate(start);
         self.bar.truncate(moment);
         self.end = moment;
+        self.logs_at_end = self.usage.logs;
         self.revision += 1;
     }
 }

@@ -4,11 +4,19 @@
 
 use std::rc::Rc;
 
+use protocol::heap;
 use protocol::ids::Moment;
 use protocol::limits::{CHECKPOINT_BYTES_MAX, CHECKPOINT_ENTRIES};
 
+use super::memory::Usage;
+use super::trace::Chunks;
 use super::{Observer, Timeline};
 use crate::simulation::Simulation;
+
+/// A larger checkpoint is followed by more entries: one for every so many of its bytes.
+const BYTES_PER_ENTRY: u64 = 24;
+/// But by no more than a seek can replay within one frame.
+const ENTRIES_MAX: u64 = 3 * CHECKPOINT_ENTRIES;
 
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoint<O> {
@@ -16,7 +24,10 @@ pub(super) struct Checkpoint<O> {
     pub observer: O,
     /// Commands applied up to here.
     pub applied: usize,
-    bytes: u64,
+    /// [`Usage::logs`] up to here.
+    pub logs: u64,
+    /// What it holds beyond the logs and the checkpoint before it.
+    pub bytes: u64,
 }
 
 impl<O> Checkpoint<O> {
@@ -29,52 +40,53 @@ impl<O> Checkpoint<O> {
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoints<O> {
     pub list: Vec<Rc<Checkpoint<O>>>,
-    spacing: u64,
+    /// How often they were thinned. Each time doubles the distance of later ones.
+    thinned: u32,
     bytes: u64,
 }
 
-impl<O> Checkpoints<O> {
+impl<O: Observer> Checkpoints<O> {
     /// Only the start.
-    pub fn new(simulation: Simulation, observer: O) -> Checkpoints<O> {
-        let first = Checkpoint { simulation, observer, applied: 0, bytes: 0 };
-        Checkpoints { list: vec![Rc::new(first)], spacing: CHECKPOINT_ENTRIES, bytes: 0 }
+    pub fn new(simulation: Simulation, observer: O, logs: u64) -> Checkpoints<O> {
+        let first = Checkpoint { simulation, observer, applied: 0, logs, bytes: 0 };
+        Checkpoints { list: vec![Rc::new(first)], thinned: 0, bytes: 0 }
     }
 
-    /// Adds a checkpoint at the end.
-    pub fn push(&mut self, simulation: Simulation, observer: O, applied: usize) {
-        let bytes = simulation.own_bytes();
-        self.bytes += bytes;
-        self.list.push(Rc::new(Checkpoint { simulation, observer, applied, bytes }));
+    pub fn last(&self) -> &Checkpoint<O> {
+        &self.list[self.list.len() - 1]
     }
 
-    /// Drops every second checkpoint once they take too much memory; true if it did.
-    pub fn thin(&mut self) -> bool {
+    /// Adds a checkpoint at the end, and counts its bytes.
+    fn push(&mut self, mut checkpoint: Checkpoint<O>) {
+        let last = self.last();
+        checkpoint.bytes = heap::shared::<Checkpoint<O>>(1)
+            + checkpoint.simulation.bytes_beyond(Some(&last.simulation))
+            + checkpoint.observer.bytes_beyond(&last.observer);
+        self.bytes += checkpoint.bytes;
+        self.list.push(Rc::new(checkpoint));
+    }
+
+    /// Drops every second checkpoint once they take too much memory, but never the last; true if it did.
+    fn thin(&mut self) -> bool {
         if self.bytes <= CHECKPOINT_BYTES_MAX || self.list.len() < 3 {
             return false;
         }
-        let mut index = 0;
-        self.list.retain(|_| {
-            index += 1;
-            index % 2 == 1
-        });
-        self.bytes = self.list.iter().map(|checkpoint| checkpoint.bytes).sum();
-        self.spacing *= 2;
+        let later = self.list.split_off(1);
+        self.bytes = 0;
+        self.thinned = (self.thinned + 1).min(32);
+        // Those that stay now hold what they shared with the dropped ones.
+        let skipped = (later.len() + 1) % 2;
+        later.into_iter().skip(skipped).step_by(2).for_each(|kept| self.push(Rc::unwrap_or_clone(kept)));
         true
     }
 
     /// Whether a chunk of the trace ends at this sequence: at a checkpoint that is there, or at one to make.
     pub fn boundary(&self, sequence: u64, is_new: bool) -> bool {
-        let last = self.list.last().map_or(0, |checkpoint| checkpoint.moment().sequence);
         if is_new {
-            return sequence - last >= self.spacing;
+            let entries = (self.last().bytes / BYTES_PER_ENTRY).clamp(CHECKPOINT_ENTRIES, ENTRIES_MAX);
+            return sequence - self.last().moment().sequence >= entries << self.thinned;
         }
         self.list.binary_search_by_key(&sequence, |checkpoint| checkpoint.moment().sequence).is_ok()
-    }
-
-    /// Sequence of the last checkpoint before this one.
-    pub fn start_before(&self, sequence: u64) -> u64 {
-        let index = self.list.partition_point(|checkpoint| checkpoint.moment().sequence < sequence);
-        self.list[index - 1].moment().sequence
     }
 
     /// The last checkpoint at or before a moment.
@@ -105,6 +117,36 @@ impl<O: Observer> Timeline<O> {
         self.checkpoints.bytes()
     }
 
+    /// The present moment is a boundary: keeps the events since the last one, and makes a checkpoint if it is new.
+    pub(super) fn end_chunk(&mut self, is_new: bool) {
+        if !self.drops_events {
+            // The next chunk will be about as long.
+            let next = Vec::with_capacity(self.trace.len() + self.trace.len() / 8);
+            self.chunks.insert(self.chunk_start, std::mem::replace(&mut self.trace, next), self.usage.trace);
+        }
+        if !is_new {
+            // A replay has made its own copy of every record. Going on from the checkpoint frees those.
+            let known = self.checkpoints.at_or_before(self.moment()).clone();
+            if cfg!(any(debug_assertions, feature = "invariants")) {
+                assert_eq!(known.simulation.trace_hash(), self.trace_hash(), "a replay differs from the first run");
+            }
+            return self.load(known);
+        }
+        (self.chunk_start, self.usage.trace) = (self.moment().sequence, 0);
+        let (simulation, observer) = (self.simulation.clone(), self.observer.clone());
+        self.checkpoints.push(Checkpoint {
+            simulation,
+            observer,
+            applied: self.applied,
+            logs: self.usage.logs,
+            bytes: 0,
+        });
+        if self.checkpoints.thin() {
+            // Chunks reach from checkpoint to checkpoint, so they no longer fit.
+            self.chunks = Chunks::default();
+        }
+    }
+
     /// Goes to a checkpoint at or before the moment, if that is nearer than the present.
     pub(super) fn jump(&mut self, moment: Moment) {
         let here = self.moment();
@@ -126,6 +168,8 @@ impl<O: Observer> Timeline<O> {
     }
 
     fn load(&mut self, checkpoint: Checkpoint<O>) {
+        self.chunk_start = checkpoint.moment().sequence;
+        self.usage = Usage { logs: checkpoint.logs, trace: 0 };
         self.simulation = checkpoint.simulation;
         self.observer = checkpoint.observer;
         self.applied = checkpoint.applied;

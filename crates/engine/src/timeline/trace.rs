@@ -4,53 +4,67 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::event::Event;
-use protocol::limits::TRACE_EVENTS_MAX;
+use protocol::limits::{TRACE_BYTES_MAX, TRACE_EVENTS_MAX};
 use protocol::time::Time;
 
 use super::{Observer, Timeline};
 
+/// The events between two checkpoints.
+#[derive(Clone, Debug)]
+pub(super) struct Chunk {
+    pub events: Rc<Vec<Event>>,
+    pub bytes: u64,
+}
+
 /// Whole chunks by the sequence of the checkpoint that they start at.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Chunks {
-    chunks: BTreeMap<u64, Rc<Vec<Event>>>,
+    chunks: BTreeMap<u64, Chunk>,
     events: usize,
+    bytes: u64,
 }
 
 impl Chunks {
-    /// Keeps a chunk; the oldest ones go when there are too many events.
-    pub fn insert(&mut self, start: u64, events: Rc<Vec<Event>>) {
+    /// Keeps a chunk. If there is too little room, the ones farthest from it are dropped.
+    pub fn insert(&mut self, start: u64, mut events: Vec<Event>, bytes: u64) -> Rc<Vec<Event>> {
+        events.shrink_to_fit();
+        let events = Rc::new(events);
+        self.remove(start);
         self.events += events.len();
-        if let Some(old) = self.chunks.insert(start, events) {
-            self.events -= old.len();
+        self.bytes += bytes;
+        self.chunks.insert(start, Chunk { events: Rc::clone(&events), bytes });
+        while (self.events > TRACE_EVENTS_MAX || self.bytes > TRACE_BYTES_MAX) && self.chunks.len() > 1 {
+            let first = self.chunks.first_key_value().map_or(start, |(first, _)| *first);
+            let last = self.chunks.last_key_value().map_or(start, |(last, _)| *last);
+            self.remove(if start - first >= last - start { first } else { last });
         }
-        while self.events > TRACE_EVENTS_MAX && self.chunks.len() > 1 {
-            if let Some((_, oldest)) = self.chunks.pop_first() {
-                self.events -= oldest.len();
-            }
+        events
+    }
+
+    fn remove(&mut self, start: u64) {
+        if let Some(chunk) = self.chunks.remove(&start) {
+            self.events -= chunk.events.len();
+            self.bytes -= chunk.bytes;
         }
     }
 
     /// Forgets chunks that start at or after a sequence.
     pub fn truncate(&mut self, start: u64) {
-        for events in self.chunks.split_off(&start).into_values() {
-            self.events -= events.len();
+        while let Some(last) = self.chunks.last_key_value().map(|(last, _)| *last).filter(|last| *last >= start) {
+            self.remove(last);
         }
     }
 
-    /// Forgets everything.
-    pub fn clear(&mut self) {
-        *self = Chunks::default();
+    pub fn iter(&self) -> impl Iterator<Item = &Chunk> {
+        self.chunks.values()
+    }
+
+    pub fn bytes(&self) -> u64 {
+        self.bytes
     }
 
     fn get(&self, start: u64) -> Option<Rc<Vec<Event>>> {
-        self.chunks.get(&start).cloned()
-    }
-
-    /// The first event after `sequence` in the newest chunk.
-    pub fn last_events_after(&self, sequence: u64) -> Option<Event> {
-        let (_, events) = self.chunks.last_key_value()?;
-        let first = events.partition_point(|event| event.moment.sequence <= sequence);
-        events.get(first).cloned()
+        self.chunks.get(&start).map(|chunk| Rc::clone(&chunk.events))
     }
 }
 
@@ -94,6 +108,14 @@ impl<O: Observer> Timeline<O> {
         found
     }
 
+    /// The first event of the entry that was just processed, if that entry completed a chunk.
+    pub(super) fn event_before_checkpoint(&mut self) -> Option<Event> {
+        let sequence = self.moment().sequence;
+        let chunk = (self.chunk_start == sequence).then(|| self.present_chunk().checked_sub(1))??;
+        let events = self.chunk(chunk);
+        events.get(events.partition_point(|event| event.moment.sequence < sequence)).cloned()
+    }
+
     /// Index of the chunk (and checkpoint) that the present moment is in.
     fn present_chunk(&self) -> usize {
         let sequence = self.simulation.moment().sequence;
@@ -108,26 +130,11 @@ impl<O: Observer> Timeline<O> {
             return events;
         }
         let until = self.checkpoints.list[index + 1].moment().sequence;
-        let mut replay = Timeline {
-            commands_max: self.commands_max,
-            simulation: checkpoint.simulation.clone(),
-            observer: self.blank.clone(),
-            applied: checkpoint.applied,
-            commands: self.commands.clone(),
-            checkpoints: super::Checkpoints::new(checkpoint.simulation.clone(), self.blank.clone()),
-            scenario: Rc::clone(&self.scenario),
-            blank: self.blank.clone(),
-            trace: Vec::new(),
-            chunks: Chunks::default(),
-            end: protocol::ids::Moment { time: Time::MAX, sequence: u64::MAX },
-            bar: super::Bar::default(),
-            branches: super::Branches::default(),
-            revision: 0,
-        };
+        let (scenario, commands) = (Rc::clone(&self.scenario), self.commands.clone());
+        let mut replay = Timeline::starting(scenario, commands, checkpoint.simulation.clone(), self.blank.clone());
+        replay.applied = checkpoint.applied;
+        replay.end = protocol::ids::Moment { time: Time::MAX, sequence: u64::MAX };
         while replay.simulation.moment().sequence < until && replay.step_entry() {}
-        let events = Rc::new(std::mem::take(&mut replay.trace));
-        // Where there is no room for so old a chunk it is only handed out.
-        self.chunks.insert(start, Rc::clone(&events));
-        events
+        self.chunks.insert(start, replay.trace, replay.usage.trace)
     }
 }

@@ -80,7 +80,7 @@ fn aborted_records_go_and_their_marker_follows_after_its_horizon() {
         log.clean(now, true).unwrap();
     };
     later(&mut log, 2, HOUR);
-    let marker = log.batches_from(2).next().map(|batch| (batch.delete_horizon, batch.size_bytes));
+    let marker = log.batches_from(2).next().map(|batch| (batch.delete_horizon(), batch.size_bytes));
     assert_eq!(marker, Some((Some(3_601_000), 79)), "nothing of it is left: the marker gets its horizon");
     assert_eq!(log.aborted(), []);
     later(&mut log, 3, HOUR);

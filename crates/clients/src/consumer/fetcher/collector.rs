@@ -40,6 +40,11 @@ struct Polled {
 }
 
 impl CompletedFetch {
+    /// The heap bytes of a copy, with records that were rebuilt for it.
+    pub fn own_bytes(&self) -> u64 {
+        (size_of::<CompletedFetch>() + self.pieces.len() * (size_of::<Piece>() + size_of::<Record>())) as u64
+    }
+
     /// How many records it holds.
     pub fn count(&self) -> u64 {
         let count = |piece: &Piece| match piece {

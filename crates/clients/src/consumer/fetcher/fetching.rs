@@ -171,13 +171,13 @@ impl Fetcher {
             sifted.bytes += u64::from(batch.size_bytes);
             let at = sifted.end;
             let end = batch.end().min(until).max(at);
-            let is_due = |(offset, _): &(u64, &Rc<Record>)| *offset >= at && *offset < end;
+            let is_due = |(offset, _): &(u64, Rc<Record>)| *offset >= at && *offset < end;
             let due = batch.entries().filter(is_due);
             // The position moves over markers and what was aborted, but the application sees nothing of them.
             if aborted.drops(batch) {
                 self.skipped_count += due.count() as u64;
             } else if batch.control.is_none() {
-                sifted.pieces.extend(due.map(|(offset, record)| Piece::Record(offset, Rc::clone(record))));
+                sifted.pieces.extend(due.map(|(offset, record)| Piece::Record(offset, record)));
                 let bare = without_content(batch, at, end);
                 if bare > 0 {
                     sifted.pieces.push(Piece::Bare { from: at, until: at + bare });

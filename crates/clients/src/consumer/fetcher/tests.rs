@@ -61,12 +61,11 @@ fn batch(base_offset: u64, count: u32) -> Rc<Batch> {
         size_bytes: 100,
         codec: protocol::event::Codec::None,
         count,
-        records: records.into(),
-        offsets: None,
+        records: records.into_iter().collect(),
+        compacted: None,
         base_timestamp: 0,
         max_timestamp: 0,
         is_log_append_time: false,
-        delete_horizon: None,
         appended: Moment::default(),
     })
 }

@@ -4,11 +4,10 @@
 
 use std::rc::Rc;
 
-use partitioner::{Explanation, View};
+use partitioner::View;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::{Name, TopicPartition};
-use protocol::limits::KEYS_REMEMBERED_MAX;
 use protocol::record::Decision;
 use protocol::snapshot::LastRecord;
 use runtime::outbox::Outbox;
@@ -17,7 +16,8 @@ use super::Librdkafka;
 use super::message::{Key, Message};
 use super::topics::Existence;
 use crate::librdkafka::errors;
-use crate::producer::partitioning::{KeyMemory, Sticky};
+use crate::producer::key_memory::Hashed;
+use crate::producer::partitioning::Sticky;
 
 /// A partition with the reason for it.
 struct Choice {
@@ -88,34 +88,12 @@ impl Librdkafka {
     }
 
     fn choose(&mut self, name: &Name, message: &Message, count: u32, outbox: &mut Outbox) -> Choice {
-        match self.hashed(name, message, count) {
-            Some((partition, explanation, moved_from)) => {
+        match self.keys.hash(self.plan.rules, name, message.record.key.as_ref(), count) {
+            Some(Hashed { partition, explanation, moved_from }) => {
                 Choice { partition, decision: Decision::Hashed { explanation }, moved_from }
             }
             None => self.drawn(name, message, count, outbox),
         }
-    }
-
-    /// The partition that the key's bytes decide, with the arithmetic and the key's partition before.
-    fn hashed(&mut self, name: &Name, message: &Message, count: u32) -> Option<(u32, Rc<Explanation>, Option<u32>)> {
-        let rules = self.plan.rules;
-        let Some(key) = &message.record.key else {
-            let partition = rules.partition(None, count)?;
-            return Some((partition, Rc::new(rules.explain(None, count)), None));
-        };
-        let place = (Rc::clone(name), Rc::clone(key));
-        let known = self.keys.get(&place);
-        if let Some(memory) = known.filter(|memory| memory.is_for(count, rules.id)) {
-            return Some((memory.partition(), memory.explanation(), None));
-        }
-        let moved_from = known.map(KeyMemory::partition);
-        let partition = rules.partition(Some(key), count)?;
-        let explanation = Rc::new(rules.explain(Some(key), count));
-        if known.is_some() || self.keys.len() < KEYS_REMEMBERED_MAX {
-            let memory = KeyMemory::new(partition, count, Rc::clone(&explanation));
-            Rc::make_mut(&mut self.keys).insert(place, memory);
-        }
-        Some((partition, explanation, moved_from.filter(|before| *before != partition)))
     }
 
     fn drawn(&mut self, name: &Name, message: &Message, count: u32, outbox: &mut Outbox) -> Choice {

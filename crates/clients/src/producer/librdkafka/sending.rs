@@ -51,7 +51,7 @@ impl Librdkafka {
             None => None,
         };
         let mut in_flight: BTreeMap<u32, u32> = BTreeMap::new();
-        for (leader, key) in self.waiting_keys() {
+        for (leader, key) in self.waiting_keys(identity, outbox.now()) {
             if !self.may_send_in_transaction(&key) || !self.renumber(&key, identity) {
                 continue;
             }
@@ -74,8 +74,20 @@ impl Librdkafka {
     /// (`rkb_active_toppar_next`).
     /// Simplified: librdkafka's next send pass starts at the first partition that the in-flight limit skipped. The real
     /// library advances by one partition each time its broker thread wakes up.
-    fn waiting_keys(&mut self) -> Vec<(u32, Key)> {
-        let mut waiting: Vec<(u32, Key)> = self.nonempty().filter_map(|key| self.up_for(key)).collect();
+    fn waiting_keys(&mut self, identity: Option<ProducerIdentity>, now: Time) -> Vec<(u32, Key)> {
+        let mut waiting: Vec<(u32, Key)> = Vec::new();
+        for (name, topic) in self.topics.iter() {
+            for (number, first) in topic.firsts() {
+                let partition = &topic.partitions[number as usize];
+                let is_numbered = partition.numbering.map(|numbering| numbering.identity) == identity;
+                // Turns rotate all partitions that wait, ready or not.
+                if (!is_numbered || !self.turns.is_empty() || self.has_batch(&partition.queue, first, now))
+                    && let Some(leader) = partition.leader.filter(|leader| self.brokers.is_up(*leader))
+                {
+                    waiting.push((leader, (Rc::clone(name), number)));
+                }
+            }
+        }
         for (broker, turn) in std::mem::take(&mut self.turns) {
             let places: Vec<usize> = (0..waiting.len()).filter(|place| waiting[*place].0 == broker).collect();
             let mut own: Vec<Key> = places.iter().map(|place| waiting[*place].1.clone()).collect();
@@ -84,22 +96,6 @@ impl Librdkafka {
             places.into_iter().zip(own).for_each(|(place, key)| waiting[place].1 = key);
         }
         waiting
-    }
-
-    /// The broker that leads a partition, if it is up.
-    fn up_for(&self, key: Key) -> Option<(u32, Key)> {
-        self.leader(&key).filter(|leader| self.brokers.is_up(*leader)).map(|leader| (leader, key))
-    }
-
-    fn nonempty(&self) -> impl Iterator<Item = Key> {
-        let all = self.topics.iter().flat_map(|(name, topic)| {
-            (0..).zip(&topic.partitions).map(move |(number, partition)| (name, number, partition))
-        });
-        all.filter(|(.., partition)| !partition.queue.is_empty()).map(|(name, number, _)| (Rc::clone(name), number))
-    }
-
-    pub(super) fn leader(&self, key: &Key) -> Option<u32> {
-        self.topics.get(&key.0)?.partitions.get(key.1 as usize)?.leader
     }
 
     /// Gives the messages of a partition their sequences under a new identity, once nothing of the one before
@@ -130,7 +126,10 @@ impl Librdkafka {
         let Some(partition) = self.topics.get(&key.0).and_then(|topic| topic.partitions.get(key.1 as usize)) else {
             return false;
         };
-        let Some(first) = partition.queue.front() else { return false };
+        partition.queue.front().is_some_and(|first| self.has_batch(&partition.queue, first, now))
+    }
+
+    fn has_batch(&self, queue: &MessageQueue, first: &Message, now: Time) -> bool {
         if first.not_before > now {
             return false;
         }
@@ -139,8 +138,8 @@ impl Librdkafka {
             || first.batch_end.is_some()
             || self.is_hurried()
             || first.enqueued + settings.linger <= now
-            || partition.queue.len() >= u64::from(settings.batch_records_max)
-            || partition.queue.payload_bytes() >= u64::from(settings.batch_size)
+            || queue.len() >= u64::from(settings.batch_records_max)
+            || queue.payload_bytes() >= u64::from(settings.batch_size)
     }
 
     /// When the first message of a partition has waited for long enough.

@@ -145,7 +145,7 @@ impl Librdkafka {
     /// When the next look finds something.
     pub(super) fn next_scan(&self) -> Option<Time> {
         let queued = self.topics.values().flat_map(|topic| {
-            let waiting = topic.partitions.iter().filter_map(|partition| partition.queue.front());
+            let waiting = topic.firsts().map(|(_, first)| first);
             topic.unassigned.front().into_iter().chain(waiting).filter_map(|message| message.expires)
         });
         let owed = self.owed().into_iter().map(|(_, deadline)| deadline);

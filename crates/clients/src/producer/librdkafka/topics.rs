@@ -15,8 +15,9 @@ use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::Librdkafka;
 use super::identity::Numbering;
-use super::message::{Key, MessageQueue};
+use super::message::{Key, Message, MessageQueue};
 use crate::librdkafka::errors;
+use crate::producer::partition_set::PartitionSet;
 use crate::producer::partitioning::Sticky;
 
 /// What is known of a topic.
@@ -41,6 +42,8 @@ pub(super) struct Topic {
     /// Messages without a partition.
     pub unassigned: MessageQueue,
     pub partitions: Vec<Partition>,
+    /// Includes every partition whose queue is not empty.
+    busy: PartitionSet,
     /// Partitions that have a leader.
     pub available: Vec<u32>,
     pub sticky: Option<Sticky>,
@@ -118,9 +121,21 @@ impl Topic {
             created,
             unassigned: MessageQueue::default(),
             partitions: Vec::new(),
+            busy: PartitionSet::default(),
             available: Vec::new(),
             sticky: None,
         }
+    }
+
+    /// The first message of each partition that has one.
+    pub fn firsts(&self) -> impl Iterator<Item = (u32, &Message)> {
+        self.busy.iter().filter_map(|number| Some((number, self.partitions.get(number as usize)?.queue.front()?)))
+    }
+
+    /// Lets later passes skip the partitions whose queues are empty.
+    pub fn forget_idle(&mut self) {
+        let partitions = &self.partitions;
+        self.busy.retain(|number| partitions.get(number as usize).is_some_and(|partition| !partition.queue.is_empty()));
     }
 
     fn is_settled(&self) -> bool {
@@ -277,8 +292,10 @@ impl Librdkafka {
         }
     }
 
-    /// A partition that is known.
+    /// A partition that is known. Messages get into its queue only this way.
     pub(super) fn partition_mut(&mut self, key: &Key) -> Option<&mut Partition> {
-        self.topics.get_mut(&key.0)?.partitions.get_mut(key.1 as usize)
+        let topic = self.topics.get_mut(&key.0)?;
+        topic.busy.insert(key.1);
+        topic.partitions.get_mut(key.1 as usize)
     }
 }

@@ -14,7 +14,7 @@ use runtime::queue::Timer;
 use super::{Librdkafka, Offsets};
 use crate::producer::Producer;
 use crate::producer::calls::Calling;
-use crate::producer::partitioning::KeyMemories;
+use crate::producer::key_memory::KeyMemories;
 
 impl Librdkafka {
     /// The application makes a call. `timeout_ms` is its argument, where the function has one.

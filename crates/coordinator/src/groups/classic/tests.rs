@@ -48,7 +48,7 @@ impl Bench {
             share_assignment_interval: Duration::from_secs(1),
             offsets_retention: Duration::from_secs(3_600),
         };
-        let topic = TopicImage { partitions: vec![Default::default(); 4], ..TopicImage::default() };
+        let topic = TopicImage { partitions: vec![Default::default(); 4].into(), ..TopicImage::default() };
         let topics = std::collections::BTreeMap::from([(Name::from("t"), Rc::new(topic))]);
         let image = Rc::new(ClusterImage { topics, ..ClusterImage::default() });
         let (slot, askers, log) = (None, Vec::new(), String::new());

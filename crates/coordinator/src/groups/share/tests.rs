@@ -27,7 +27,7 @@ fn bench(partitions: usize) -> Bench {
     let mut image = ClusterImage::default();
     let topic = TopicImage {
         topic_id: format!("{:A>22}", "jobs").into(),
-        partitions: vec![PartitionImage::default(); partitions],
+        partitions: vec![PartitionImage::default(); partitions].into(),
         ..TopicImage::default()
     };
     image.topics.insert("jobs".into(), Rc::new(topic));

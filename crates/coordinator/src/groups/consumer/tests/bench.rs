@@ -52,7 +52,7 @@ impl Bench {
         let known = image.topics.entry(name.into()).or_insert_with(|| {
             Rc::new(TopicImage { number, topic_id: format!("{:A>22}", name).into(), ..TopicImage::default() })
         });
-        Rc::make_mut(known).partitions.resize(partitions as usize, PartitionImage::default());
+        Rc::make_mut(known).partitions = vec![PartitionImage::default(); partitions as usize].into();
     }
 
     pub fn later(&mut self, millis: u64) -> &mut Bench {

@@ -1,0 +1,105 @@
+//! The partition that each key went to last, so that its hash is explained once and a move is noticed.
+//!
+//! No Kafka client keeps this; it is for events only.
+
+use std::rc::Rc;
+
+use partitioner::{Client, Explanation};
+use protocol::ids::Name;
+use protocol::limits::KEYS_REMEMBERED_MAX;
+
+use crate::named::compare;
+
+/// Buckets of the hash table. Nothing iterates over them, so their order affects no run.
+const BUCKETS: usize = KEYS_REMEMBERED_MAX;
+
+/// The first [`KEYS_REMEMBERED_MAX`] keys of a producer.
+#[derive(Clone, Debug, Default)]
+pub struct KeyMemories {
+    memories: Vec<KeyMemory>,
+    /// The index of the newest memory in each bucket.
+    buckets: Vec<Option<u16>>,
+}
+
+#[derive(Clone, Debug)]
+struct KeyMemory {
+    topic: Name,
+    key: Rc<[u8]>,
+    partition: u32,
+    partitions: u32,
+    client: &'static str,
+    explanation: Rc<Explanation>,
+    /// The index of the next memory in the same bucket.
+    next: Option<u16>,
+}
+
+/// The partition that a key's bytes decide.
+pub(super) struct Hashed {
+    pub partition: u32,
+    pub explanation: Rc<Explanation>,
+    /// The partition that the key went to before, if that was another.
+    pub moved_from: Option<u32>,
+}
+
+impl KeyMemories {
+    /// Applies a client's rule for keys to a topic of `partitions`; `None` if the key does not decide.
+    pub(super) fn hash(
+        self: &mut Rc<Self>,
+        rules: &Client,
+        topic: &Name,
+        key: Option<&Rc<[u8]>>,
+        partitions: u32,
+    ) -> Option<Hashed> {
+        let place = key.and_then(|key| self.find(topic, key));
+        let known = place.map(|place| &self.memories[place]);
+        let is_current = |known: &&KeyMemory| {
+            known.partitions == partitions && (std::ptr::eq(known.client, rules.id) || known.client == rules.id)
+        };
+        if let Some(KeyMemory { partition, explanation, .. }) = known.filter(is_current) {
+            return Some(Hashed { partition: *partition, explanation: Rc::clone(explanation), moved_from: None });
+        }
+        let bytes = key.map(|key| &**key);
+        let partition = rules.partition(bytes, partitions)?;
+        let explanation = Rc::new(rules.explain(bytes, partitions));
+        let moved_from = known.map(|known| known.partition).filter(|before| *before != partition);
+        if let Some(key) = key.filter(|_| place.is_some() || self.memories.len() < KEYS_REMEMBERED_MAX) {
+            let (topic, key, explanation) = (Rc::clone(topic), Rc::clone(key), Rc::clone(&explanation));
+            let memory = KeyMemory { topic, key, partition, partitions, client: rules.id, explanation, next: None };
+            Rc::make_mut(self).store(place, memory);
+        }
+        Some(Hashed { partition, explanation, moved_from })
+    }
+
+    fn find(&self, topic: &Name, key: &Rc<[u8]>) -> Option<usize> {
+        let first = (*self.buckets.get(bucket(key))?).map(usize::from);
+        std::iter::successors(first, |place| self.memories[*place].next.map(usize::from)).find(|place| {
+            let memory = &self.memories[*place];
+            (Rc::ptr_eq(&memory.key, key) || memory.key == *key) && compare(&memory.topic, topic).is_eq()
+        })
+    }
+
+    fn store(&mut self, place: Option<usize>, memory: KeyMemory) {
+        if let Some(place) = place {
+            self.memories[place] = KeyMemory { next: self.memories[place].next, ..memory };
+            return;
+        }
+        self.buckets.resize(BUCKETS, None);
+        let next = self.buckets[bucket(&memory.key)].replace(self.memories.len() as u16);
+        self.memories.push(KeyMemory { next, ..memory });
+    }
+
+    /// The heap bytes of a copy.
+    pub(super) fn bytes(&self) -> u64 {
+        (size_of_val(&self.memories[..]) + size_of_val(&self.buckets[..])) as u64
+    }
+}
+
+/// FNV-1a of the end of a key, where the keys of a workload differ.
+fn bucket(key: &[u8]) -> usize {
+    let hash = key
+        .iter()
+        .rev()
+        .take(32)
+        .fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193));
+    (hash ^ hash >> 16) as usize % BUCKETS
+}

@@ -1,0 +1,69 @@
+//! Running forward to a time.
+//!
+//! Only the newest events are kept. A long advance therefore drops events at once while the end is still far away,
+//! which is much faster than freeing them after they have left the processor's cache.
+
+use protocol::limits::TRACE_EVENTS_MAX;
+use protocol::time::Time;
+
+use super::{Observer, Timeline};
+
+/// An advance with fewer events than this keeps them all.
+const EVENTS_SHORT: u64 = TRACE_EVENTS_MAX as u64 / 4;
+
+impl<O: Observer> Timeline<O> {
+    /// Runs to `time`, entries at it included; returns how many were processed.
+    pub fn advance_to(&mut self, time: Time) -> u64 {
+        let before = self.moment().sequence;
+        self.advance_within(time, u64::MAX);
+        self.moment().sequence - before
+    }
+
+    /// As [`Timeline::advance_to`], but it runs no further than it has before once [`Timeline::memory_bytes`] is above
+    /// `bytes_max`. Returns whether it reached `time`.
+    pub fn advance_within(&mut self, time: Time, bytes_max: u64) -> bool {
+        let start = (self.now(), self.simulation.event_count());
+        let mut is_full = false;
+        while self.is_due(time) {
+            is_full = bytes_max < u64::MAX && self.is_at_end() && self.memory_bytes() > bytes_max;
+            if is_full {
+                break;
+            }
+            self.step_before(time);
+            if self.chunk_start == self.moment().sequence {
+                self.drops_events = self.is_far(start, time);
+            }
+        }
+        if std::mem::take(&mut self.drops_events) {
+            // The run became quiet sooner than expected, so the last events are needed after all.
+            self.restore(self.moment().sequence);
+        }
+        if !is_full {
+            self.wait_until(time);
+        }
+        !is_full
+    }
+
+    /// Goes to `time` as [`Timeline::seek`] does, within the memory limit of [`Timeline::advance_within`].
+    pub fn seek_within(&mut self, time: Time, bytes_max: u64) -> bool {
+        self.jump(protocol::ids::Moment { time, sequence: u64::MAX });
+        self.revision += 1;
+        self.advance_within(time, bytes_max)
+    }
+
+    /// Whether the next entry has not been run before, so that it takes more memory.
+    pub fn is_at_end(&self) -> bool {
+        self.moment().sequence >= self.end.sequence
+    }
+
+    fn is_due(&self, limit: Time) -> bool {
+        self.simulation.next_time().is_some_and(|next| next <= limit) || self.due_command(limit).is_some()
+    }
+
+    /// Whether, at the rate since `start`, more events will follow before `time` than are kept.
+    fn is_far(&self, (started, events_before): (Time, u64), time: Time) -> bool {
+        let events = self.simulation.event_count() - events_before;
+        let (passed, left) = (self.now().since(started).0, time.since(self.now()).0);
+        events > EVENTS_SHORT && events.saturating_mul(left) > passed.saturating_mul(TRACE_EVENTS_MAX as u64)
+    }
+}

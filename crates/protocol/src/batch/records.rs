@@ -1,0 +1,189 @@
+//! The records of a batch in a log: whole while they are new, and packed later.
+//!
+//! Most records differ from an earlier one only in their number and time. A packed record stores those two and a
+//! pointer to that earlier record, which is an eighth of a whole one. Reading rebuilds equal records.
+
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+use std::fmt;
+use std::rc::Rc;
+
+use crate::record::{Record, RecordId};
+use crate::time::Time;
+
+/// Templates that one log remembers. With more different records than this, few would be found again.
+const TEMPLATES_MAX: usize = 1_024;
+
+/// The records. Packing changes how they are stored, for every replica and checkpoint, but never what they are.
+#[derive(Default)]
+pub struct Records(Cell<Form>);
+
+#[derive(Default)]
+enum Form {
+    #[default]
+    Empty,
+    Whole(Rc<[Rc<Record>]>),
+    Packed(Box<[Packed]>),
+}
+
+struct Packed {
+    template: Rc<Record>,
+    number: u64,
+    timestamp: Time,
+}
+
+/// Earlier records of a log, by their producer and the addresses of their key and value. It is only a cache, so clones
+/// of a log share it.
+#[derive(Clone, Debug, Default)]
+pub struct Templates(Rc<RefCell<BTreeMap<Content, Rc<Record>>>>);
+
+type Content = (usize, usize, u32);
+
+impl Records {
+    /// The records, rebuilt if they are packed.
+    pub fn get(&self) -> Rc<[Rc<Record>]> {
+        let form = self.0.take();
+        let records = match &form {
+            Form::Empty => Rc::default(),
+            Form::Whole(records) => Rc::clone(records),
+            Form::Packed(packed) => packed.iter().map(Packed::rebuild).collect(),
+        };
+        self.0.set(form);
+        records
+    }
+
+    pub fn is_empty(&self) -> bool {
+        let form = self.0.take();
+        let is_empty = matches!(form, Form::Empty);
+        self.0.set(form);
+        is_empty
+    }
+
+    /// Packs them, unless that was done.
+    pub fn pack(&self, templates: &Templates) {
+        self.0.set(match self.0.take() {
+            Form::Whole(records) => Form::Packed(records.iter().map(|record| templates.pack(record)).collect()),
+            other => other,
+        });
+    }
+}
+
+impl Packed {
+    fn rebuild(&self) -> Rc<Record> {
+        let Packed { template, number, timestamp } = self;
+        if (template.id.number, template.timestamp) == (*number, *timestamp) {
+            return Rc::clone(template);
+        }
+        let id = RecordId { number: *number, ..template.id };
+        Rc::new(Record { id, timestamp: *timestamp, create_time: timestamp.millis() as i64, ..Record::clone(template) })
+    }
+}
+
+impl Templates {
+    /// A record that resembles no earlier one is its own template.
+    fn pack(&self, record: &Rc<Record>) -> Packed {
+        let packed =
+            |template| Packed { template: Rc::clone(template), number: record.id.number, timestamp: record.timestamp };
+        let is_plain = record.headers.is_none() && record.command.is_none() && record.internal.is_none();
+        if !is_plain || record.create_time != record.timestamp.millis() as i64 {
+            return packed(record);
+        }
+        let mut known = self.0.borrow_mut();
+        let content = (address(&record.key), address(&record.value), record.id.producer);
+        let is_alike = |other: &&Rc<Record>| {
+            address(&other.key_text) == address(&record.key_text)
+                && other.value_size == record.value_size
+                && Rc::ptr_eq(&other.producer, &record.producer)
+                && other.id.number != record.id.number
+        };
+        if let Some(template) = known.get(&content).filter(is_alike) {
+            return Packed { template: Rc::clone(template), number: record.id.number, timestamp: record.timestamp };
+        }
+        if known.len() >= TEMPLATES_MAX {
+            known.clear();
+        }
+        known.insert(content, Rc::clone(record));
+        packed(record)
+    }
+}
+
+/// A template keeps its key and value alive, so equal addresses mean equal contents.
+fn address<T: ?Sized>(shared: &Option<Rc<T>>) -> usize {
+    shared.as_ref().map_or(0, |shared| Rc::as_ptr(shared).addr())
+}
+
+impl From<Rc<[Rc<Record>]>> for Records {
+    fn from(records: Rc<[Rc<Record>]>) -> Records {
+        Records(Cell::new(if records.is_empty() { Form::Empty } else { Form::Whole(records) }))
+    }
+}
+
+impl FromIterator<Rc<Record>> for Records {
+    fn from_iter<I: IntoIterator<Item = Rc<Record>>>(records: I) -> Records {
+        Rc::<[Rc<Record>]>::from_iter(records).into()
+    }
+}
+
+impl Clone for Records {
+    fn clone(&self) -> Records {
+        self.get().into()
+    }
+}
+
+impl PartialEq for Records {
+    fn eq(&self, other: &Records) -> bool {
+        self.get() == other.get()
+    }
+}
+
+impl fmt::Debug for Records {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.get().fmt(out)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn packed_records_are_rebuilt_equal_and_only_templates_stay() {
+        let first = Record {
+            id: RecordId { producer: 1, number: 0 },
+            producer: "app".into(),
+            key: Some(b"k".as_slice().into()),
+            key_text: Some("k".into()),
+            value: Some("v".into()),
+            value_size: 1,
+            timestamp: Time::ZERO,
+            create_time: 0,
+            headers: None,
+            command: None,
+            internal: None,
+        };
+        let later = |number: u64| Record {
+            id: RecordId { producer: 1, number },
+            timestamp: Time(number * 1_500),
+            create_time: number as i64 * 3 / 2,
+            ..first.clone()
+        };
+        let all = [
+            first.clone(),
+            later(1),
+            Record { create_time: -5, ..later(2) },
+            Record { command: Some(7), ..later(3) },
+            Record { value: None, ..later(4) },
+            Record { headers: Some([("a".into(), "b".into())].into()), ..later(5) },
+            later(6),
+            Record { value_size: 900, ..later(7) },
+        ];
+        let whole = all.map(Rc::new);
+        let records: Records = whole.iter().cloned().collect();
+        records.pack(&Templates::default());
+        assert_eq!(
+            whole.each_ref().map(|record| Rc::strong_count(record) > 1),
+            [true, false, true, true, true, true, false, true]
+        );
+        assert_eq!(*records.get(), whole);
+    }
+}
