@@ -12,8 +12,9 @@ use super::{Library, errors, seconds};
 /// Time that `flush()` has in the recordings if they do not say it.
 const FLUSH: Duration = Duration::from_secs(30);
 
-/// The most messages of one `send_until_refused` that are made at once, and in all.
-const BURST_MAX: u32 = 4_096;
+/// The messages that `send_until_refused` makes at once.
+const BURST: u32 = 1_024;
+/// When it gives up on a queue that has no limit.
 const ACCEPTED_MAX: u64 = 2_000_000;
 
 /// Messages and events that wait in a producer.
@@ -42,28 +43,29 @@ impl Library {
         let producer = text(step, "p")?.to_owned();
         let key_bytes = step["key_bytes"].as_u64().unwrap_or(0) as usize;
         let before = self.waiting(&producer)?.messages;
-        let mut burst = 1;
         let error = loop {
             let workload = Workload {
                 topic: text(step, "topic")?.to_owned(),
                 partition: step["partition"].as_i64().and_then(|partition| i32::try_from(partition).ok()),
                 keys: (key_bytes > 0).then(|| "k".repeat(key_bytes)).into_iter().collect(),
                 value_size: Some(number(step, "value_bytes")?),
-                burst: Some(burst),
-                count: Some(u64::from(burst)),
+                burst: Some(BURST),
+                count: Some(u64::from(BURST)),
                 ..Workload::default()
             };
             let (seen, queued) = (self.replay.last_event(), self.waiting(&producer)?.messages);
+            let sent = self.sent_count(&producer);
             self.at_once(Command::SetWorkload { producer: producer.clone(), workload: Some(workload) })?;
-            self.pass(Duration::ZERO);
+            // The application's loop is over before any response arrives.
+            let now = self.replay.timeline.now();
+            while self.sent_count(&producer) == sent && self.replay.next_entry(now) {}
             let now_queued = self.waiting(&producer)?.messages;
-            if now_queued < queued + u64::from(burst) {
+            if now_queued < queued + u64::from(BURST) {
                 break self.replay.first_failure(seen).ok_or("a message vanished")?.0;
             }
             if now_queued > ACCEPTED_MAX {
                 return Err("no message was refused".into());
             }
-            burst = (burst * 2).min(BURST_MAX);
         };
         let accepted = self.waiting(&producer)?.messages - before;
         let thrown = errors::raised(&error, "Unable to produce message: ");
@@ -130,6 +132,10 @@ impl Library {
             return Err(format!("saw.returned expected {wanted}, got {}", before.events));
         }
         self.replay.compare("saw", &expected, &json!({ "reports_ok": reported - failed }))
+    }
+
+    fn sent_count(&self, producer: &str) -> u64 {
+        self.replay.producer_named(producer).map_or(0, |found| found.sent_count)
     }
 
     fn failed_count(&self, producer: &str) -> u64 {
