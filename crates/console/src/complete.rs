@@ -405,7 +405,7 @@ mod tests {
         check("kafka-consumer-groups.sh --reset-offsets --group billing --to-d", &["--to-datetime"]);
         check("kafka-groups.sh --list --s", &["--share", "--streams"]);
         check("kafka-groups.sh --list --group-type c", &["classic", "consumer"]);
-        check("kafka-features.sh ", &["--bootstrap-server", "describe"]);
+        check("kafka-features.sh ", &[&["--bootstrap-server"][..], &features::COMMANDS].concat());
         check("kafka-storage.sh ", &["random-uuid", "format"]);
     }
 }

@@ -8,6 +8,7 @@ use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::TopicPartition;
 use protocol::message::PartitionImage;
+use protocol::time::Time;
 use runtime::outbox::Outbox;
 
 use super::Controller;
@@ -68,8 +69,12 @@ impl Controller {
         let adding = without(target, &before.replicas);
         let removing = without(&before.replicas, target);
         let replicas = [target, &removing].concat();
+        // Simplified: at time 0, repeating a reassignment ends it, which is how a pasted cluster starts with replicas
+        // out of sync. In Kafka the reassignment goes on.
+        let ends = outbox.now() == Time::ZERO && replicas == before.replicas;
         // During a reassignment, an empty list leaves the earlier one in place.
-        let or_earlier = |list: Vec<u32>, earlier: &[u32]| if list.is_empty() { earlier.to_vec() } else { list };
+        let or_earlier =
+            |list: Vec<u32>, earlier: &[u32]| if list.is_empty() && !ends { earlier.to_vec() } else { list };
         let (adding, removing) = (or_earlier(adding, &before.adding), or_earlier(removing, &before.removing));
         if (&adding, &removing, &replicas) == (&before.adding, &before.removing, &before.replicas) {
             return Ok(());

@@ -178,7 +178,7 @@ impl Controller {
     ) -> Result<(), KafkaError> {
         let image = self.image.topics.get(topic).ok_or_else(unknown_topic)?;
         let before = image.partitions.len() as u32;
-        let factor = image.partitions[0].replicas.len() as u32;
+        let factor = image.partitions[first_in_hash_order(before) as usize].replicas.len() as u32;
         if count == before as i32 {
             return Err(invalid_partitions(format!("Topic already has {before} partition(s).")));
         }
@@ -290,6 +290,14 @@ pub(super) fn check_replica_total(total: u64) -> Result<(), KafkaError> {
         )));
     }
     Ok(())
+}
+
+/// The partition whose replication factor new partitions get: the first that Kafka's `TimelineHashMap` yields, which is
+/// the last one added to its slot 0.
+fn first_in_hash_order(count: u32) -> u32 {
+    let slots = (count * 3).div_ceil(4).next_power_of_two().max(2);
+    let slot = |partition: u32| u64::from(partition).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> (64 - slots.ilog2());
+    (0..count).rfind(|partition| slot(*partition) == 0).unwrap_or(0)
 }
 
 fn check_count(count: u32) -> Result<(), KafkaError> {

@@ -233,7 +233,9 @@ final class Cluster {
         for (BrokerServer broker : brokers.values()) {
             var waiting = (java.util.Queue<?>) Recorder.field(broker.logManager(), "logsToBeDeleted");
             for (Object entry = waiting.poll(); entry != null; entry = waiting.poll()) {
-                ((UnifiedLog) ((scala.Tuple2<?, ?>) entry)._1()).delete();
+                UnifiedLog log = (UnifiedLog) ((scala.Tuple2<?, ?>) entry)._1();
+                log.closeHandlers();
+                Utils.delete(log.dir());
             }
         }
     }

@@ -22,7 +22,7 @@ struct Steps {
     cut: BTreeSet<(u32, u32)>,
     /// Back to the pasted replicas.
     restore: Vec<Reassignment>,
-    /// Repeating a reassignment ends it, although the added replicas have not caught up.
+    /// At time 0, repeating a reassignment ends it, although the added replicas have not caught up.
     repeat: Vec<Reassignment>,
 }
 

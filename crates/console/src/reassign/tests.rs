@@ -46,7 +46,7 @@ fn an_assignment_is_written_as_kafka_writes_it() {
     let partition = |partition| PartitionName { topic: "payments".to_string(), partition };
     let assignment = [(partition(1), vec![2, 1]), (partition(0), vec![1, 2])];
     assert_eq!(
-        to_json(&assignment, true),
+        to_json(&assignment, &[1, 2]),
         r#"{"version":1,"partitions":[{"topic":"payments","partition":0,"replicas":[1,2],"log_dirs":["/var/lib/kafka/data-1","/var/lib/kafka/data-2"]},{"topic":"payments","partition":1,"replicas":[2,1],"log_dirs":["/var/lib/kafka/data-2","/var/lib/kafka/data-1"]}]}"#
     );
 }
