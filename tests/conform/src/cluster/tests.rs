@@ -61,11 +61,11 @@ fn a_recorded_time_is_not_used_as_the_timeout() {
     let run = |took: u32| {
         let error = json!({ "error": { "name": "_TIMED_OUT" } });
         let steps = json!([
-            { "do": "create_topic", "topic": "t", "assignment": { "0": [1] } },
-            { "do": "producer", "p": "A", "transactional.id": "x" },
-            { "do": "init_transactions", "p": "A" },
-            { "do": "begin_transaction", "p": "A" },
-            { "do": "send", "p": "A", "topic": "t", "partition": 0, "value": "a" },
+            { "do": "create_topic", "topic": "t", "assignment": { "0": [1] }, "saw": { "ok": true } },
+            { "do": "producer", "p": "A", "transactional.id": "x", "saw": { "ok": true } },
+            { "do": "init_transactions", "p": "A", "saw": { "ok": true } },
+            { "do": "begin_transaction", "p": "A", "saw": { "ok": true } },
+            { "do": "send", "p": "A", "topic": "t", "partition": 0, "value": "a", "saw": { "ok": true } },
             { "do": "pause_broker", "broker": 1 },
             { "do": "send_async", "p": "A", "topic": "t", "partition": 0, "value": "b" },
             { "do": "commit_transaction", "p": "A", "saw": { "thrown": error, "took_ms_about": took } },
