@@ -3,9 +3,9 @@
 use protocol::time::Duration;
 use runtime::rng::Stream;
 
-/// Simplified: a backoff of 0 counts as 1 ms, and grows from there. Kafka's clients then retry as fast as the CPU and
-/// the network allow, but simulated work takes no time.
-const SHORTEST: Duration = Duration::from_millis(1);
+/// Simplified: a backoff or heartbeat interval of 0 counts as 1 ms. Kafka's clients then repeat a request as fast as
+/// the CPU and the network allow, but simulated work takes no time.
+pub const SHORTEST_PAUSE: Duration = Duration::from_millis(1);
 
 /// `ExponentialBackoff`: doubles from a first to a longest pause.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -17,7 +17,7 @@ pub struct Backoff {
 impl Backoff {
     /// From a pair of configs such as `retry.backoff.ms` and `retry.backoff.max.ms`.
     pub const fn new(first: Duration, longest: Duration) -> Backoff {
-        let first = if first.0 < SHORTEST.0 { SHORTEST } else { first };
+        let first = if first.0 < SHORTEST_PAUSE.0 { SHORTEST_PAUSE } else { first };
         Backoff { first, longest: if longest.0 < first.0 { first } else { longest } }
     }
 

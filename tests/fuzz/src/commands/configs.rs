@@ -4,9 +4,19 @@ use engine::client::configs::{Definition, Kind, Valid};
 use engine::rng::Stream;
 use serde_json::{Map, Value};
 
-/// Up to `count_max` configs. Nearly all are ones that the simulation acts on.
+/// Up to `count_max` configs. Nearly all are ones that the simulation acts on. Sometimes the retry and reconnect
+/// backoffs are as short as possible as well.
 pub(super) fn some(definitions: &[&Definition], count_max: u64, random: &mut Stream) -> Map<String, Value> {
     let mut configs = Map::new();
+    if random.below(5) == 0 {
+        for definition in definitions
+            .iter()
+            .filter(|definition| definition.name.starts_with("re") && definition.name.contains("backoff"))
+        {
+            let least = if let Valid::Range { min, .. } = definition.valid { min } else { 0 };
+            configs.insert(definition.name.to_string(), least.to_string().into());
+        }
+    }
     for _ in 0..random.below(count_max + 1) {
         let definition = one(definitions, random);
         configs.insert(definition.name.to_string(), value(definition, random).into());

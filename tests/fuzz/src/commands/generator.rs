@@ -8,6 +8,7 @@ use std::sync::LazyLock;
 
 use engine::client::configs::{self as tables, ConfigLibrary, Definition};
 use engine::rng::Stream;
+use engine::{Scenario, Simulation};
 use serde_json::{Map, Value, json};
 
 use super::configs::{self, pick};
@@ -22,10 +23,10 @@ pub fn generate(seed: u64) -> Value {
     let mut generator = Generator::new(seed, scenario);
     let scenario = if generator.random.below(2) == 0 { json!(name) } else { generator.vary(scenario.clone()) };
     let mut commands = Vec::new();
-    let starts = generator.random.below(4);
+    let starts = 1 + generator.random.below(4);
     for index in 0..starts + 3 + generator.random.below(28) {
         generator.now += generator.draw("gap").as_u64().unwrap_or(0);
-        let command = generator.draw(if index < starts { "start_client" } else { "command" });
+        let command = generator.sensible(if index < starts { "start_client" } else { "command" });
         generator.remember(&command);
         commands.push(json!([generator.now, command]));
     }
@@ -38,6 +39,8 @@ pub fn generate(seed: u64) -> Value {
 struct Generator {
     random: Stream,
     now: u64,
+    /// The command that is being made names something that does not exist.
+    is_pointless: bool,
     brokers: Vec<Value>,
     /// Brokers that were stopped, paused or held.
     absent_brokers: Vec<Value>,
@@ -66,6 +69,7 @@ impl Generator {
         Generator {
             random: Stream::new(seed, "fuzz commands", ""),
             now: 0,
+            is_pointless: false,
             brokers: if listed.is_empty() { (1..=count).map(Value::from).collect() } else { listed },
             absent_brokers: Vec::new(),
             topics: all("/topic", "/name"),
@@ -73,7 +77,8 @@ impl Generator {
             consumers: [all("/consumer", "/name"), all("/share_consumer", "/name")].concat(),
             share_consumers: all("/share_consumer", "/name"),
             groups: [groups, vec![json!("g"), json!("sg")]].concat(),
-            transactional_ids: all("/producer", "/configs/transactional.id"),
+            transactional_ids: [all("/producer", "/configs/transactional.id"), vec![json!("tx"), json!("tx2")]]
+                .concat(),
             library: ConfigLibrary::Java,
             topic_config: &tables::topic_definitions()[0],
         }
@@ -94,6 +99,18 @@ impl Generator {
         }
         added.into_iter().for_each(|(name, value)| scenario["cluster"]["configs"][name] = value);
         scenario
+    }
+
+    /// Draws a command, and tries again a few times if it would be refused anyway.
+    fn sensible(&mut self, name: &str) -> Value {
+        for _ in 0..4 {
+            self.is_pointless = false;
+            let command = self.draw(name);
+            if !self.is_pointless && (command["name"].is_null() || is_accepted(&command)) {
+                return command;
+            }
+        }
+        self.draw(name)
     }
 
     fn remember(&mut self, command: &Value) {
@@ -148,7 +165,10 @@ impl Generator {
         let random = &mut self.random;
         // Recent names are likelier, so that several commands meet in one client.
         let mut known = |names: &[Value], otherwise: Value| match names.len() as u64 {
-            0 => otherwise,
+            0 => {
+                self.is_pointless = true;
+                otherwise
+            }
             count => names[random.below(count).max(random.below(count)) as usize].clone(),
         };
         match name {
@@ -157,7 +177,7 @@ impl Generator {
             "producer" => known(&self.producers, json!("p0")),
             "consumer" => known(&self.consumers, json!("c0")),
             "share_consumer" => known(&self.share_consumers, json!("s0")),
-            "scenario_transactional_id" => known(&self.transactional_ids, json!("tx")),
+            "transactional_id" => pick(&self.transactional_ids, random),
             "group" => pick(&self.groups, random),
             "topic" if self.topics.is_empty() || random.below(5) == 0 => self.draw("odd_topic"),
             "topic" => pick(&self.topics, random),
@@ -242,6 +262,13 @@ impl Generator {
         }
         all
     }
+}
+
+/// Whether an empty cluster takes the command without an error. Nothing runs.
+fn is_accepted(command: &Value) -> bool {
+    let command = serde_json::from_value(command.clone()).expect("the templates make well-formed commands");
+    let mut simulation = Simulation::new(&Scenario::empty(1)).expect("an empty cluster is valid");
+    simulation.act(0, &command, &mut Vec::new()).is_ok() && simulation.outcome(0).is_none_or(|it| it.error.is_none())
 }
 
 fn text(value: Value) -> String {

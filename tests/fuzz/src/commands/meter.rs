@@ -2,6 +2,7 @@
 
 use engine::event::Api;
 use engine::share::ShareEvent;
+use engine::standstill::DowntimeTracker;
 use engine::{Event, EventKind, Moment, Observer, Time};
 
 /// Entries and events in one simulated second, besides those that records cause. A client that retries every
@@ -22,6 +23,8 @@ pub(super) struct Meter {
     now: Time,
     /// Of the last request that was an event: a clue to what repeats.
     last_api: Option<(Api, Time)>,
+    /// The JavaScript API keeps one too.
+    downtime: DowntimeTracker,
     idle_at_once: u64,
     work_this_second: u64,
     records_this_second: u64,
@@ -41,7 +44,9 @@ impl Observer for Meter {
         }
         let records: u64 = events.iter().map(|event| records_moved(&event.kind)).sum();
         let work = 1 + events.len() as u64;
-        self.idle_at_once = if moment.time != self.now || records > 0 { 0 } else { self.idle_at_once + 1 };
+        // A broker that returns changes the ISR of each of its partitions.
+        let has_progress = records > 0 || events.iter().any(|event| matches!(event.kind, EventKind::IsrChanged { .. }));
+        self.idle_at_once = if moment.time != self.now || has_progress { 0 } else { self.idle_at_once + 1 };
         self.now = moment.time;
         self.total += work;
         self.work_this_second += work;
@@ -50,6 +55,9 @@ impl Observer for Meter {
             assert!(!event.to_string().is_empty(), "an event has no text");
         }
         for event in events {
+            if DowntimeTracker::concerns(&event.kind) {
+                self.downtime.take(event);
+            }
             if let EventKind::MessageSent { message } = &event.kind {
                 self.last_api = Some((message.api, moment.time));
             }

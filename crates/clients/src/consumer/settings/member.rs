@@ -9,7 +9,7 @@ use protocol::group::GroupType;
 use protocol::ids::Name;
 use protocol::time::Duration;
 
-use crate::backoff::Backoff;
+use crate::backoff::{Backoff, SHORTEST_PAUSE};
 use crate::consumer_call::Topics;
 use protocol::pattern::Pattern;
 
@@ -64,7 +64,7 @@ impl MemberConfig {
             assignors: if protocol == GroupType::Classic { assignors(values)? } else { Vec::new() },
             remote_assignor: values.text("group.remote.assignor").filter(|name| !name.is_empty()).map(Name::from),
             session_timeout: values.millis("session.timeout.ms"),
-            heartbeat_interval: values.millis("heartbeat.interval.ms"),
+            heartbeat_interval: values.millis("heartbeat.interval.ms").max(SHORTEST_PAUSE),
             poll_interval_max: values.millis("max.poll.interval.ms"),
             auto_commit: commits.then(|| values.millis("auto.commit.interval.ms")),
             stores_offsets: true,
@@ -92,7 +92,7 @@ impl MemberConfig {
             assignors: if is_classic { strategy.split(',').filter_map(assignor).collect() } else { Vec::new() },
             remote_assignor: present("group.remote.assignor"),
             session_timeout: values.millis("session.timeout.ms"),
-            heartbeat_interval: values.millis("heartbeat.interval.ms"),
+            heartbeat_interval: values.millis("heartbeat.interval.ms").max(SHORTEST_PAUSE),
             poll_interval_max: values.millis("max.poll.interval.ms"),
             auto_commit: values.boolean("enable.auto.commit").then(|| values.millis("auto.commit.interval.ms")),
             stores_offsets: values.boolean("enable.auto.offset.store"),
