@@ -77,7 +77,7 @@ fn records_moved(kind: &EventKind) -> u64 {
     match kind {
         EventKind::RecordPartitioned { .. }
         | EventKind::BatchReplicated { .. }
-        | EventKind::Share(ShareEvent::RecordsAcquired { .. }) => 1,
+        | EventKind::Share(ShareEvent::RecordsAcquired { .. } | ShareEvent::RecordsArchived { .. }) => 1,
         EventKind::BatchAcknowledged { batch, .. } => batch.records.len() as u64,
         EventKind::SendFailed { records, .. } => records.len() as u64,
         EventKind::RecordsRead { records, .. } => records.len().max(1) as u64,

@@ -19,6 +19,8 @@ use protocol::topic_names::check_name;
 use runtime::outbox::Outbox;
 
 use super::{Classic, Completing, Join, Preparing, Sent, State};
+use crate::backoff::SHORTEST_PAUSE;
+use crate::connections::RETRY;
 use crate::consumer::coordinator::ConsumerCoordinator;
 use crate::consumer::coordinator::commits::Failure;
 use crate::consumer::network_client::NetworkClient;
@@ -399,14 +401,18 @@ impl Classic {
             error,
             "UNKNOWN_MEMBER_ID" | "ILLEGAL_GENERATION" | "REBALANCE_IN_PROGRESS" | "MEMBER_ID_REQUIRED"
         );
-        if is_at_once && self.may_join_at_once(outbox.now()) {
+        if is_at_once {
+            if !self.may_join_at_once(outbox.now()) {
+                // Several requests follow each pause, so it is never shorter than the default backoff.
+                self.not_before = outbox.now() + self.plan.settings.member.retry_backoff.first().max(RETRY.first());
+            }
             return Ok(());
         }
-        if !failure.is_retriable && !is_at_once && self.plan.is_librdkafka() {
+        if !failure.is_retriable && self.plan.is_librdkafka() {
             self.not_before = self.join_interval.after_refusal(outbox.now());
             return Err(failure.error);
         }
-        if !failure.is_retriable && !is_at_once {
+        if !failure.is_retriable {
             return Err(failure.error);
         }
         self.not_before = outbox.now() + self.plan.settings.member.retry_backoff.first();
@@ -414,11 +420,11 @@ impl Classic {
     }
 
     /// Whether a join that failed is tried again without a pause.
-    /// Simplified: a consumer retries a failed JoinGroup without backoff only a few times per instant, because
+    /// Simplified: a consumer retries a failed JoinGroup without backoff only a few times in quick succession, because
     /// simulated requests can take no time. Kafka's client has no such limit.
     fn may_join_at_once(&mut self, now: Time) -> bool {
         let (last, count) = &mut self.failed_joins;
-        *count = if *last == now { *count + 1 } else { 1 };
+        *count = if now.since(*last) < SHORTEST_PAUSE { *count + 1 } else { 1 };
         *last = now;
         *count <= JOINS_AT_ONCE_MAX
     }

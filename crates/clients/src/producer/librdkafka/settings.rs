@@ -90,7 +90,8 @@ impl Settings {
             transaction_timeout,
             propagation_max: millis(&["topic.metadata.propagation.max.ms"]).unwrap_or(Duration::from_secs(30)),
             refresh_fast: millis(&["topic.metadata.refresh.fast.interval.ms"]).unwrap_or(Duration::from_millis(100)),
-            refresh_interval: Some(shared.metadata_age_max).filter(|_| refresh != Some("-1")),
+            refresh_interval: Some(shared.metadata_age_max)
+                .filter(|age| *age > Duration::ZERO && refresh != Some("-1")),
             request_overhead: REQUEST_OVERHEAD + names as u32,
         }
     }
