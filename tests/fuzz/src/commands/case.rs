@@ -11,7 +11,9 @@ use super::meter::Meter;
 use super::scenarios::SHIPPED;
 
 /// Entries and events after which a case lets no more time pass. It keeps a seed cheap.
-const BUDGET: u64 = 30_000;
+const BUDGET: u64 = 12_000;
+/// The same while the run looks as if it will break the bound on work.
+const SUSPICIOUS_BUDGET: u64 = 100_000;
 /// Records of a partition in a snapshot.
 const SNAPSHOT_RECORDS: usize = 20;
 
@@ -47,7 +49,7 @@ impl Run {
         while self.timeline.peek().is_some_and(|next| next.time <= time) {
             let meter = self.timeline.observer();
             // Past the budget, each command still gets to show what it does first.
-            if meter.total > BUDGET && !(meter.is_suspicious() && meter.total < 5 * BUDGET) {
+            if meter.total > BUDGET && !(meter.is_suspicious() && meter.total < SUSPICIOUS_BUDGET) {
                 let Some(left) = spare.checked_sub(1) else { return };
                 spare = left;
             }

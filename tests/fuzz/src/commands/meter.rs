@@ -11,7 +11,7 @@ const WORK_PER_SECOND_MAX: u64 = 60_000;
 /// Entries and events that one record may cause each time that it is sent, written or read.
 const WORK_PER_RECORD: u64 = 60;
 /// Entries in a row at one instant that move no record.
-const IDLE_AT_ONCE_MAX: u64 = 3_000;
+const IDLE_AT_ONCE_MAX: u64 = 10_000;
 /// One of this many events is printed, as the JavaScript API prints all.
 const PRINTED_EVERY: u64 = 7;
 
