@@ -231,6 +231,19 @@ impl Queue {
         self.push_caused(time, entry.target, entry.body, entry.cause);
     }
 
+    /// Removes the messages that are due for a node at `now`, and returns them in order.
+    pub fn take_due_messages(&mut self, now: Time, target: Target) -> Vec<Entry> {
+        let (mut taken, mut others) = (Vec::new(), Vec::new());
+        while self.peek().is_some_and(|next| next.time <= now && matches!(next.body, Body::Message(..)))
+            && let Some(entry) = self.pop()
+        {
+            let is_taken = entry.target == target && entry.incarnation == self.incarnation(target);
+            if is_taken { taken.push(entry) } else { others.push(entry) }
+        }
+        others.into_iter().for_each(|entry| self.heap.push(Reverse(entry)));
+        taken
+    }
+
     /// Adds an entry that the event with the index `cause` led to.
     pub fn push_caused(&mut self, time: Time, target: Target, body: Body, cause: Option<u64>) {
         self.push_chained(time, target, body, cause, 0);

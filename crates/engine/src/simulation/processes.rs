@@ -205,7 +205,11 @@ impl Simulation {
         let now = self.moment.time;
         let process = &mut self.processes[number as usize];
         process.state = BrokerState::Running;
-        let kept = std::mem::take(&mut process.kept);
+        let mut kept = std::mem::take(&mut process.kept);
+        if kept.iter().any(|entry| matches!(entry.body, Body::Message(..))) {
+            // A request that arrives at this very instant must not overtake earlier ones on its connection.
+            kept.extend(self.runtime.queue.take_due_messages(now, Target::Broker(number)));
+        }
         let id = self.brokers[number as usize].id();
         self.runtime.open(self.moment, trace).emit_cause(EventKind::BrokerResumed { broker: id });
         for entry in kept {
