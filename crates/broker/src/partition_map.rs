@@ -46,6 +46,12 @@ impl<T> PartitionMap<T> {
         self.find(partition).map(|(topic, place)| &mut self.topics[topic].1[place].1)
     }
 
+    /// The same partition with this map's own copy of the topic name, which later lookups compare by address.
+    pub fn interned(&self, partition: &TopicPartition) -> TopicPartition {
+        let topic = self.find(partition).map_or(&partition.topic, |(topic, _)| &self.topics[topic].0);
+        TopicPartition { topic: Rc::clone(topic), partition: partition.partition }
+    }
+
     /// Sets the value of a partition.
     pub fn insert(&mut self, partition: &TopicPartition, value: T) {
         let topic = self.topics.binary_search_by(|(name, _)| name.cmp(&partition.topic)).unwrap_or_else(|topic| {

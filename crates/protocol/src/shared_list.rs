@@ -16,7 +16,7 @@ pub struct SharedList<T> {
 #[derive(Clone, Debug)]
 pub struct Iter<'a, T> {
     list: &'a SharedList<T>,
-    next: usize,
+    next: u32,
 }
 
 impl<T> SharedList<T> {
@@ -114,13 +114,13 @@ impl<'a, T> Iterator for Iter<'a, T> {
     type Item = &'a T;
 
     fn next(&mut self) -> Option<&'a T> {
-        let item = self.list.get(self.next)?;
+        let item = self.list.get(self.next as usize)?;
         self.next += 1;
         Some(item)
     }
 
     fn size_hint(&self) -> (usize, Option<usize>) {
-        let left = self.list.len() - self.next;
+        let left = self.list.len() - self.next as usize;
         (left, Some(left))
     }
 }

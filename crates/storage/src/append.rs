@@ -14,8 +14,8 @@ use protocol::record::Record;
 use super::log::{Log, Roll};
 use super::producers::{self, Incoming};
 
-/// The newest batches of a segment stay whole: followers, consumers and pictures read them.
-const WHOLE_BATCHES: usize = 64;
+/// At least so many of the newest batches of a segment stay whole, because followers and consumers read them next.
+const WHOLE_BATCHES: usize = 16;
 
 /// That a batch belongs to a transaction, and how it was verified.
 #[derive(Clone, Copy, Debug)]
@@ -80,19 +80,20 @@ impl Log {
             }
             None => {
                 self.push(batch, moment.time);
-                self.pack_old_batch();
+                self.pack_old_batches();
                 Ok(Appended { base_offset, last_offset, roll, duplicate_of })
             }
         }
     }
 
-    /// Packs the batch that has just stopped being one of the newest. The cleaner reads a compacted log again and
-    /// again, so that stays whole.
-    fn pack_old_batch(&mut self) {
+    /// Packs the batches that are no longer the newest, several at a time while the templates are in the processor's
+    /// cache. The cleaner reads a compacted log again and again, so that stays whole.
+    fn pack_old_batches(&mut self) {
         let batches = &self.segments[self.segments.len() - 1].batches;
-        let old = batches.len().checked_sub(WHOLE_BATCHES + 1).and_then(|place| batches.get(place));
-        if let Some(old) = old.filter(|_| !self.settings.is_compacted) {
-            old.batch.records.pack(self.templates.get_or_insert_default());
+        let is_due = batches.len().is_multiple_of(WHOLE_BATCHES) && !self.settings.is_compacted;
+        if let Some(first) = batches.len().checked_sub(2 * WHOLE_BATCHES).filter(|_| is_due) {
+            let templates = self.templates.get_or_insert_default();
+            batches.from(first).take(WHOLE_BATCHES).for_each(|old| old.batch.records.pack(templates));
         }
     }
 

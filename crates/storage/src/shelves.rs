@@ -23,7 +23,7 @@ pub(crate) struct Shelves<T> {
     chunks: Option<Shelf<T>>,
     /// Its cells beyond the length of this list may hold the items of a clone.
     tail: Option<Chunk<T>>,
-    len: usize,
+    len: u32,
 }
 
 impl<T> Default for Shelves<T> {
@@ -35,7 +35,7 @@ impl<T> Default for Shelves<T> {
 impl<T: Clone> Shelves<T> {
     /// How many items there are.
     pub fn len(&self) -> usize {
-        self.len
+        self.len as usize
     }
 
     /// Whether there are none.
@@ -45,37 +45,41 @@ impl<T: Clone> Shelves<T> {
 
     /// Adds an item at the end.
     pub fn push(&mut self, item: T) {
-        let used = self.len % CHUNK;
+        let used = self.len() % CHUNK;
         match self.tail.as_ref().and_then(|tail| tail.get(used)).filter(|cell| cell.get().is_none()) {
             Some(cell) => drop(cell.set(item)),
             None => {
                 // A short list starts small, because a cluster can have thousands of them.
-                let room = (4 * self.len).next_power_of_two().clamp(2, CHUNK);
+                let room = (4 * self.len()).next_power_of_two().clamp(2, CHUNK);
                 let kept = self.tail.iter().flat_map(|tail| &tail[..used]).cloned();
                 let mut cells = kept.chain([OnceCell::from(item)]);
                 self.tail = Some((0..room).map(|_| cells.next().unwrap_or_default()).collect());
             }
         }
         self.len += 1;
-        if self.len.is_multiple_of(CHUNK) {
+        if self.len().is_multiple_of(CHUNK) {
             Rc::make_mut(self.chunks.get_or_insert_default()).extend(self.tail.take());
         }
-        if self.len.is_multiple_of(SHELF) {
+        if self.len().is_multiple_of(SHELF) {
             Rc::make_mut(self.shelves.get_or_insert_default()).extend(self.chunks.take());
         }
     }
 
     /// The item at a place.
     pub fn get(&self, index: usize) -> Option<&T> {
-        if index < self.len { self.chunk(index)?[index % CHUNK].get() } else { None }
+        if index < self.len() { self.chunk(index)?[index % CHUNK].get() } else { None }
     }
 
     fn shelf(&self, index: usize) -> Option<&Shelf<T>> {
-        if index / SHELF == self.len / SHELF { self.chunks.as_ref() } else { self.shelves.as_ref()?.get(index / SHELF) }
+        if index / SHELF == self.len() / SHELF {
+            self.chunks.as_ref()
+        } else {
+            self.shelves.as_ref()?.get(index / SHELF)
+        }
     }
 
     fn chunk(&self, index: usize) -> Option<&Chunk<T>> {
-        if index / CHUNK == self.len / CHUNK {
+        if index / CHUNK == self.len() / CHUNK {
             self.tail.as_ref()
         } else {
             self.shelf(index)?.get(index % SHELF / CHUNK)
@@ -105,7 +109,7 @@ impl<T: Clone> Shelves<T> {
     /// The place of the first item for which `is_before` does not hold, as of slices. It searches from the end, where
     /// followers and most consumers read.
     pub fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
-        let (mut low, mut high, mut step) = (0, self.len, 1);
+        let (mut low, mut high, mut step) = (0, self.len(), 1);
         while low < high {
             let middle = high.saturating_sub(step).max(low + (high - low) / 2);
             if self.get(middle).is_some_and(&is_before) {
@@ -120,19 +124,19 @@ impl<T: Clone> Shelves<T> {
 
     /// Drops all items from a place on.
     pub fn truncate(&mut self, len: usize) {
-        if len >= self.len {
+        if len >= self.len() {
             return;
         }
         let tail = self.chunk(len).cloned();
         let chunks = self.shelf(len).map(|shelf| Rc::new(shelf[..len % SHELF / CHUNK].to_vec()));
         let shelves = self.shelves.as_ref().map(|shelves| Rc::new(shelves[..len / SHELF].to_vec()));
-        *self = Shelves { shelves, chunks, tail, len };
+        *self = Shelves { shelves, chunks, tail, len: len as u32 };
     }
 
     /// Bytes of the lists of chunks and shelves that it does not share with an earlier clone.
     pub fn bytes_beyond(&self, earlier: &Shelves<T>) -> u64 {
-        let copied = |size: usize, count: usize| if self.len / size == earlier.len / size { 0 } else { 4 + count };
-        let pointers = copied(CHUNK, 2 * (self.len % SHELF / CHUNK)) + copied(SHELF, self.len / SHELF);
+        let copied = |size: usize, count: usize| if self.len() / size == earlier.len() / size { 0 } else { 4 + count };
+        let pointers = copied(CHUNK, 2 * (self.len() % SHELF / CHUNK)) + copied(SHELF, self.len() / SHELF);
         protocol::heap::list::<Chunk<T>>(pointers)
     }
 }

@@ -47,7 +47,7 @@ impl ReplicaManager {
         let mut readable = Vec::new();
         let appended_before = self.appended_count;
         for (index, batch) in (0..).zip(batches) {
-            let partition = &batch.view.partition;
+            let partition = &self.replicas.interned(&batch.view.partition);
             let is_transactional = transactional_id.is_some() && batch.stamp.is_some();
             let appended = match verdict.errors.get(partition) {
                 Some(error) => Err(error.clone()),
@@ -96,7 +96,7 @@ impl ReplicaManager {
         outbox: &mut Outbox,
     ) -> Result<(u64, u64), KafkaError> {
         let batch = &produced.view;
-        let partition = &batch.partition;
+        let partition = &self.replicas.interned(&batch.partition);
         let Some(replica) = self.replicas.get(partition) else { return Err(cx.not_hosted(partition)) };
         let Some(leadership) = replica.leadership() else { return Err(not_leader()) };
         if acks == Acks::All && leadership.is_under_min_isr() {
