@@ -23,7 +23,7 @@ pub use lesson::{
 };
 pub use player::{
     Changed, ConsoleEntry, Drag, FastForward, Interpreter, Player, SPEED_MAX, SPEED_MIN, TerminalScreen, TerminalTab,
-    seek_start,
+    memory_error, seek_start,
 };
 pub use position::Position;
 pub use projector::KeyMoment;

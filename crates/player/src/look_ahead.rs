@@ -16,6 +16,8 @@ use crate::simulated::Simulated;
 /// Queue entries that are processed ahead of the playhead.
 const ENTRIES_AHEAD_MAX: usize = 30_000;
 const ENTRIES_AHEAD_MIN: usize = 300;
+/// The memory that they may take. One entry can be a burst of 100,000 records.
+const BYTES_AHEAD_MAX: u64 = 64 << 20;
 /// Past events that a view is given, and how many are searched for them.
 const PAST_MAX: usize = 20_000;
 const PAST_SEARCHED_MAX: u64 = 50_000;
@@ -53,13 +55,21 @@ fn entries_ahead(timeline: &Timeline<Pace>) -> usize {
     (ENTRIES_AHEAD_MAX / (timeline.partition_count() / PARTITIONS_FEW + 1).pow(2) as usize).max(ENTRIES_AHEAD_MIN)
 }
 
-/// Processes at most so many entries on the way to `end`; whether that was enough.
-fn play(timeline: &mut Timeline<Pace>, end: Moment, entries: usize) -> bool {
-    (0..=entries).any(|_| {
+/// Processes at most so many entries on the way to `end`, and stops when they have taken [`BYTES_AHEAD_MAX`] of memory.
+/// Returns whether that was enough.
+pub(crate) fn play(timeline: &mut Timeline<Pace>, end: Moment, entries: usize) -> bool {
+    let bytes_max = timeline.memory_bytes() + BYTES_AHEAD_MAX;
+    for _ in 0..=entries {
         let is_due =
             timeline.moment().sequence < end.sequence && timeline.peek().is_some_and(|next| next.time <= end.time);
-        !is_due || !timeline.step_entry()
-    })
+        if !is_due || !timeline.step_entry() {
+            return true;
+        }
+        if timeline.memory_bytes() > bytes_max {
+            break;
+        }
+    }
+    false
 }
 
 impl views::Archive for LookAhead {

@@ -5,6 +5,7 @@
 mod clock;
 mod drag;
 mod hurry;
+mod memory;
 mod operate;
 mod screen;
 mod start;
@@ -14,6 +15,7 @@ mod viewing;
 
 pub use drag::Drag;
 pub use hurry::FastForward;
+pub use memory::memory_error;
 pub use start::seek_start;
 pub use terminal::{ConsoleEntry, Interpreter, TerminalScreen, TerminalTab};
 
@@ -75,6 +77,7 @@ pub struct Player {
     /// A cache of the look-ahead and its pictures, filled when somebody looks.
     screen: RefCell<Screen>,
     terminal: Terminal,
+    memory_limit: u64,
 }
 
 #[derive(Clone, Debug)]
@@ -138,6 +141,7 @@ impl Player {
             subject: Subject::default(),
             screen: RefCell::default(),
             terminal: Terminal::default(),
+            memory_limit: engine::limits::PLAYER_BYTES_MAX,
         };
         player.settle(player.sides[0].timeline.now());
         player
@@ -219,9 +223,9 @@ impl Player {
     }
 
     /// Starts playing. At the end of the time bar it goes further, if anything is left to happen there. False, and
-    /// still paused, if nothing is.
+    /// still paused, if nothing is, or at the memory limit.
     pub fn play(&mut self) -> bool {
-        if self.sides.iter().all(|side| side.peek().is_none()) {
+        if self.is_out_of_memory() || self.sides.iter().all(|side| side.peek().is_none()) {
             return false;
         }
         if self.now >= self.horizon {
@@ -314,11 +318,9 @@ impl Player {
         true
     }
 
-    /// To a simulated time, forward or back: the state after the last event at it.
+    /// To a simulated time, forward or back: the state after the last event at it. It stops at the memory limit.
     pub fn seek(&mut self, time: Time) {
-        for side in &mut self.sides {
-            side.timeline.seek(time);
-        }
+        let time = self.seek_within_memory(time);
         self.horizon = self.horizon.max(time);
         self.settle(time);
     }

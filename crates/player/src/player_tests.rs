@@ -226,3 +226,32 @@ fn partitions_of_kafkas_own_topics_do_not_count() {
     assert!(player.snapshot(0, 0).topics.iter().any(|topic| topic.is_internal));
     assert_eq!(player.partition_count(0), 3);
 }
+
+#[test]
+fn playing_and_seeking_stop_at_the_memory_limit_and_say_so() {
+    const LIMIT: u64 = 6 << 20;
+    let mut busy = scenario("java", 3, "1 h");
+    let workload = busy.producers[0].workload.as_mut().expect("it has one");
+    (workload.burst, workload.count) = (Some(500), Some(u64::MAX));
+    for view in [views::View::Cluster, views::View::Topic] {
+        let mut player = Player::new(vec![(busy.clone(), Vec::new()); 3]).expect("the scenarios are valid");
+        player.set_memory_limit(LIMIT);
+        player.seek(Time::from_millis(3_600_000));
+        let stopped = player.now();
+        assert!(Time::ZERO < stopped && stopped < Time::from_millis(60_000), "{stopped}");
+        let message = player.memory_problem().expect("it is at the limit").message;
+        assert_eq!(
+            message,
+            format!("The simulation stopped at {stopped} because it reached the memory limit of 6 MiB.")
+        );
+        assert!(player.timelines().iter().map(Timeline::memory_bytes).sum::<u64>() < 2 * LIMIT);
+        assert!(!player.play());
+
+        player.seek(Time(stopped.0 / 2));
+        player.horizon = stopped + Duration::from_secs(2);
+        player.set_view(view);
+        assert!(player.memory_problem().is_none() && player.play(), "the past can be played");
+        assert!((0..10_000).any(|_| player.tick(100_000, 1_000).finished));
+        assert!(!player.is_playing() && player.memory_problem().is_some() && player.now() < player.horizon());
+    }
+}

@@ -4,8 +4,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use engine::limits::TRACE_EVENTS_MAX;
-use engine::{Event, Scenario, Time, Timeline};
+use engine::{Scenario, Time, Timeline};
 use scene::Pace;
 use views::Sample;
 
@@ -13,8 +12,8 @@ use crate::player::Player;
 use crate::position::Position;
 use crate::sampling;
 
-/// The memory for runs. Those that were used longest ago go first.
-const BYTES_MAX: u64 = 96 << 20;
+/// The memory for runs, their logs included. Those that were used longest ago go first.
+const BYTES_MAX: u64 = 256 << 20;
 /// Lists of samples that are kept.
 const SAMPLED_MAX: usize = 32;
 
@@ -38,11 +37,6 @@ struct Sampled {
     samples: Rc<[Sample]>,
 }
 
-/// Roughly what a run that stands at its end takes.
-fn bytes(run: &Timeline<Pace>) -> u64 {
-    run.checkpoint_bytes() + run.observer().event_count().min(TRACE_EVENTS_MAX as u64) * size_of::<Event>() as u64
-}
-
 impl Simulated {
     /// Moves the player to a position, without simulating what is known already.
     pub(crate) fn go(&self, player: &mut Player, position: Position) {
@@ -57,8 +51,8 @@ impl Simulated {
             known.iter().for_each(|known| own.clone_from(known));
             position.place(side, own);
             let longest = known.filter(|known| known.end() >= own.end());
-            runs.splice(..0, longest.or_else(|| (bytes(own) <= BYTES_MAX).then(|| own.clone())));
-            while runs.iter().map(bytes).sum::<u64>() > BYTES_MAX {
+            runs.splice(..0, longest.or_else(|| (own.memory_bytes() <= BYTES_MAX).then(|| own.clone())));
+            while runs.iter().map(Timeline::memory_bytes).sum::<u64>() > BYTES_MAX {
                 runs.pop();
             }
         }

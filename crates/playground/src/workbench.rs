@@ -160,6 +160,7 @@ impl Workbench {
             Ok(numbers) => {
                 self.status = Some(Status::Given(numbers, headline.filter(|_| commands.len() > 1)));
                 self.history.record(before, Version::of(player, &self.setup));
+                self.history.trim(player.memory_limit());
                 Ok(())
             }
             Err(error) => {
@@ -255,10 +256,10 @@ impl Workbench {
     /// Works for as long as `has_time` allows, and shows the result if that was enough.
     ///
     /// # Errors
-    /// A link's commands do not fit its scenario. The work is dropped.
+    /// A link's commands do not fit its scenario, or the runs reach the memory limit. The work is dropped.
     pub fn advance(&mut self, player: &mut Player, has_time: &mut dyn FnMut() -> bool) -> Result<(), InputError> {
         let Some(mut work) = self.work.take() else { return Ok(()) };
-        let Some(version) = work.advance(has_time)? else {
+        let Some(version) = work.advance(player.memory_limit(), has_time)? else {
             self.work = Some(work);
             return Ok(());
         };
@@ -278,6 +279,7 @@ impl Workbench {
                 self.notices = notices;
             }
         }
+        self.history.trim(player.memory_limit());
         Ok(())
     }
 

@@ -92,7 +92,8 @@ impl Simulation {
     pub fn advance(&mut self, millis: f64) -> Result<f64, JsValue> {
         let before = self.timeline.observer().event_count();
         let target = self.time(self.timeline.now().0 as f64 / 1_000.0 + millis)?;
-        self.timeline.advance_to(target);
+        let has_arrived = self.timeline.advance_within(target, limits::RUN_BYTES_MAX);
+        self.unless_full(has_arrived)?;
         Ok((self.timeline.observer().event_count() - before) as f64)
     }
 
@@ -109,8 +110,8 @@ impl Simulation {
     /// Goes to a time, back or forward.
     pub fn seek(&mut self, millis: f64) -> Result<(), JsValue> {
         let target = self.time(millis)?;
-        self.timeline.seek(target);
-        Ok(())
+        let has_arrived = self.timeline.seek_within(target, limits::RUN_BYTES_MAX);
+        self.unless_full(has_arrived)
     }
 
     /// Events up to now.
@@ -203,6 +204,14 @@ impl Simulation {
         Ok(value::to_js(&self.timeline.act(command)?))
     }
 
+    /// The error for a move that the memory limit has cut short. The simulation stays usable where it stopped.
+    fn unless_full(&self, has_arrived: bool) -> Result<(), JsValue> {
+        if has_arrived {
+            return Ok(());
+        }
+        Err(error::to_js(&player::memory_error(self.timeline.now(), limits::RUN_BYTES_MAX).at("ms")))
+    }
+
     /// A time that a script gave, in milliseconds.
     fn time(&self, millis: f64) -> Result<Time, JsValue> {
         let time = Time((millis * 1_000.0).round() as u64);
@@ -223,6 +232,9 @@ fn open_link(link: &str) -> Result<Simulation, InputError> {
     };
     let replay = course::link::replay(&shared, &scenario)?;
     let mut timeline = Timeline::with_commands(replay.scenario, replay.commands, Pace::default())?;
+    if !timeline.seek_within(Time(replay.moment.time.0.saturating_sub(1)), limits::RUN_BYTES_MAX) {
+        return Err(player::memory_error(timeline.now(), limits::RUN_BYTES_MAX));
+    }
     timeline.seek_moment(replay.moment);
     let origin = Shared { commands: Vec::new(), ..shared };
     Ok(Simulation { link_notices: replay.notices, ..Simulation::running(timeline, origin) })

@@ -23,7 +23,7 @@ impl Player {
         let mut budget = budget_entries.max(1);
         let events_before = self.event_count();
         changed.moved = left > 0;
-        while left > 0 && self.is_playing {
+        while left > 0 && self.is_playing && !self.is_out_of_memory() {
             if budget == 0 {
                 changed.behind = true;
                 break;

@@ -7,6 +7,7 @@ use scene::Pace;
 use views::View;
 
 use super::{Changed, Player};
+use crate::look_ahead;
 use crate::position::Position;
 use crate::projector::{KEY_MOMENTS_MAX, KeyMoment, Projector};
 
@@ -81,7 +82,11 @@ impl Player {
     fn seek_or_hurry(&mut self, time: Time) {
         let goal = Position::after(time).moment(0);
         let first = &mut self.sides[0].timeline;
-        if time <= first.end().time || first.approach(goal, SEEK_ENTRIES_MAX) {
+        if time <= first.end().time {
+            return self.seek(time);
+        }
+        first.seek_moment(first.end());
+        if look_ahead::play(first, goal, SEEK_ENTRIES_MAX) {
             return self.seek(time);
         }
         let reached = first.now();
@@ -115,7 +120,7 @@ impl Player {
     pub fn tick(&mut self, elapsed_us: u64, budget_entries: u64) -> Changed {
         let is_blending = self.screen.get_mut().tick(elapsed_us);
         let mut changed = Changed { moved: self.is_playing, ..Changed::default() };
-        let has_arrived = if !self.is_playing || self.is_terminal_busy() {
+        let has_arrived = if !self.is_playing || self.is_terminal_busy() || self.is_out_of_memory() {
             false
         } else if self.view() == View::Cluster {
             changed = self.tick_cluster(elapsed_us, budget_entries);
@@ -126,6 +131,11 @@ impl Player {
         if has_arrived {
             // A frame may have gone further, or stopped at a keyframe that looks the same.
             self.stop.into_iter().for_each(|stop| self.go(stop));
+            self.pause();
+            self.revision += 1;
+            changed.finished = true;
+        }
+        if self.is_playing && self.is_out_of_memory() {
             self.pause();
             self.revision += 1;
             changed.finished = true;

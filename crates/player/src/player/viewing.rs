@@ -208,6 +208,7 @@ impl Player {
         other.screen = self.screen.take().into();
         other.set_rehearsal(None);
         (other.speed, other.mode, other.revision) = (self.speed, self.mode, self.revision + 1);
+        other.memory_limit = self.memory_limit;
         other.subject = self.subject.clone();
         other.terminal = std::mem::take(&mut self.terminal);
         *self = other;

@@ -1,6 +1,6 @@
 //! The versions that undo and redo lead to.
 
-use engine::timeline::TimedCommand;
+use engine::timeline::{TimedCommand, memory_bytes_of};
 use player::{Player, Position};
 
 use super::version::{Setup, Version};
@@ -49,6 +49,20 @@ impl History {
         self.present = Some(present);
     }
 
+    /// Drops the farthest steps while all versions together hold more than `bytes_max`. The nearest one always stays.
+    pub fn trim(&mut self, bytes_max: u64) {
+        while self.past.len() + self.future.len() > 1 {
+            let runs =
+                || self.past.iter().chain(&self.present).chain(&self.future).flat_map(|version| &version.timelines);
+            // The plain sum counts shared checkpoints many times, but takes much less time.
+            if runs().map(|run| run.memory_bytes()).sum::<u64>() <= bytes_max || memory_bytes_of(runs()) <= bytes_max {
+                return;
+            }
+            let longer = if self.past.len() > self.future.len() { &mut self.past } else { &mut self.future };
+            longer.remove(0);
+        }
+    }
+
     /// Records a step if the player's commands are no longer those of the last change; whether they were not.
     pub fn follow(&mut self, player: &Player, setup: &Setup) -> bool {
         let Some(known) = &self.present else { return false };
@@ -61,6 +75,7 @@ impl History {
         let Some(first) = new.get(shared).or(old.get(shared)) else { return false };
         let before = Version { position: Position::after(first.moment.time), ..known.clone() };
         self.record(before, Version::of(player, setup));
+        self.trim(player.memory_limit());
         true
     }
 }

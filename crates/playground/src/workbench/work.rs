@@ -45,8 +45,12 @@ pub enum Purpose {
 }
 
 impl Work {
-    /// The version, once its runs are at its playhead.
-    pub fn advance(&mut self, has_time: &mut dyn FnMut() -> bool) -> Result<Option<Version>, InputError> {
+    /// The version, once its runs are at its playhead. It fails if they need more than `bytes_max` to get there.
+    pub fn advance(
+        &mut self,
+        bytes_max: u64,
+        has_time: &mut dyn FnMut() -> bool,
+    ) -> Result<Option<Version>, InputError> {
         loop {
             match &mut self.stage {
                 Stage::Placing(link) => {
@@ -61,6 +65,12 @@ impl Work {
                     let (position, mut runs) = (version.position, version.timelines.iter_mut().enumerate());
                     if runs.all(|(side, timeline)| timeline.approach(position.moment(side), ENTRIES)) {
                         return Ok(Some(version.clone()));
+                    }
+                    let share = bytes_max / version.timelines.len() as u64;
+                    let mut growing =
+                        version.timelines.iter().filter(|run| run.is_at_end() && run.now() < position.time);
+                    if let Some(full) = growing.find(|run| run.memory_bytes() > share) {
+                        return Err(player::memory_error(full.now(), bytes_max));
                     }
                 }
             }

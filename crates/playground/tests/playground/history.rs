@@ -96,3 +96,28 @@ fn a_late_link_opens_in_slices_and_can_be_cancelled() {
     assert!(shares.len() > 100 && shares.is_sorted() && shares.last() > Some(&950), "{shares:?}");
     assert_eq!((mark(&page), page.bench.title()), (mark(&source), "Online shop"));
 }
+
+#[test]
+fn undo_steps_and_long_work_stay_within_the_memory_limit() {
+    let mut page = Page::example("online-shop");
+    page.wait(20);
+    let one_run = page.player.timeline(0).memory_bytes();
+    page.player.set_memory_limit(one_run * 7 / 2);
+    (0..5).for_each(|_| {
+        reseed(&mut page);
+        page.finish();
+    });
+    let mut steps = 0;
+    while page.bench.can_undo_and_redo().0 {
+        page.bench.undo(&mut page.player);
+        page.finish();
+        steps += 1;
+    }
+    assert!((1..=3).contains(&steps), "{steps} of 5 steps are kept");
+
+    page.player.set_memory_limit(one_run / 4);
+    let before = mark(&page);
+    reseed(&mut page);
+    let error = page.bench.advance(&mut page.player, &mut || true).expect_err("the new run is too large");
+    assert_eq!((error.code, mark(&page)), ("run.memory_limit", before));
+}

@@ -96,6 +96,7 @@ fn status_of(player: &Player) -> Status {
 pub fn TimeBar(props: &TimeBarProps) -> Html {
     let TimeBarProps { session, parts, .. } = props;
     let status = use_selector(session, Rate::Table, |session| session.read(status_of));
+    let problem = use_selector(session, Rate::Table, |session| session.read(Player::memory_problem));
     let (bar, dialog) = (use_node_ref(), use_node_ref());
     use_effect_with((props.clone(), bar.clone(), dialog.clone()), |(props, bar, dialog)| {
         let dialog = dialog.clone();
@@ -130,6 +131,9 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
             }
             if parts.help {
                 <button type="button" class="time-button time-help" aria-label="Keyboard shortcuts" title="Keyboard shortcuts (?)" onclick={move |_| help::open(&opened)}>{ "?" }</button>
+            }
+            if let Some(problem) = problem {
+                <p class="time-problem" role="alert">{ problem.to_string() }</p>
             }
             { help::dialog(&dialog) }
         </div>

@@ -85,6 +85,14 @@ impl Player {
         if self.is_terminal_idle() {
             return false;
         }
+        if self.is_out_of_memory() {
+            // A command that waits, such as `sleep`, would simulate further.
+            for index in 0..self.terminal.tabs.len() {
+                if self.terminal.tabs[index].has_work() && self.terminal.follower.has_moved {
+                    self.cancel(index);
+                }
+            }
+        }
         let (was_busy, mut has_acted) = (self.is_terminal_busy(), false);
         if was_busy || self.revision != self.terminal.follower.revision {
             self.align();

@@ -1,0 +1,52 @@
+//! The memory limit of a player. Its runs get equal shares, and stop where one of them has used up its share.
+
+use engine::{InputError, Time};
+
+use super::Player;
+
+/// The error of a run that has reached a memory limit.
+pub fn memory_error(time: Time, bytes_max: u64) -> InputError {
+    let message =
+        format!("The simulation stopped at {time} because it reached the memory limit of {} MiB.", bytes_max >> 20);
+    InputError::new("run.memory_limit", message).hint("Go back to an earlier time, or start again with less traffic.")
+}
+
+impl Player {
+    /// The bytes that its runs may hold together.
+    pub fn memory_limit(&self) -> u64 {
+        self.memory_limit
+    }
+
+    /// Replaces the limit, which is [`engine::limits::PLAYER_BYTES_MAX`] at first.
+    pub fn set_memory_limit(&mut self, bytes: u64) {
+        self.memory_limit = bytes;
+    }
+
+    /// Why the playhead cannot go further, if it is at the memory limit. The past can still be played and changed.
+    pub fn memory_problem(&self) -> Option<InputError> {
+        self.is_out_of_memory().then(|| memory_error(self.now, self.memory_limit))
+    }
+
+    pub(super) fn is_out_of_memory(&self) -> bool {
+        let mut runs = self.sides.iter().map(|side| &side.timeline);
+        runs.any(|run| run.moment() >= run.end() && run.memory_bytes() > self.memory_share())
+    }
+
+    /// Moves every run to `time`, or to the earliest time at which one of them reaches the limit. Returns that time.
+    pub(super) fn seek_within_memory(&mut self, mut time: Time) -> Time {
+        let share = self.memory_share();
+        for side in &mut self.sides {
+            if !side.timeline.seek_within(time, share) {
+                time = side.timeline.now();
+            }
+        }
+        for side in self.sides.iter_mut().filter(|side| side.timeline.now() > time) {
+            side.timeline.seek(time);
+        }
+        time
+    }
+
+    fn memory_share(&self) -> u64 {
+        self.memory_limit / self.sides.len() as u64
+    }
+}
