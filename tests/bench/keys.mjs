@@ -62,7 +62,7 @@ try {
     const median = times.sort((one, other) => one - other)[RUNS >> 1];
     if (median > SECONDS_MAX) process.exitCode = 1;
     const what = `seconds for a million keys in the key lab, ${format}`;
-    console.log(`${median <= SECONDS_MAX ? "held    " : "NOT HELD"} ${what.padEnd(72)} ${median.toFixed(2).padStart(8)}  (at most ${SECONDS_MAX}, ratio ${(median / SECONDS_MAX).toFixed(2)})`);
+    console.log(`${median <= SECONDS_MAX ? "met   " : "MISSED"} ${what.padEnd(72)} ${median.toFixed(2).padStart(8)}  (at most ${SECONDS_MAX}, ratio ${(median / SECONDS_MAX).toFixed(2)})`);
   }
 } finally {
   await rm(folder, { recursive: true });

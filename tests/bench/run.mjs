@@ -12,7 +12,7 @@ let failed = 0;
 function judge(what, value, most) {
   const holds = value <= most;
   failed += holds ? 0 : 1;
-  console.log(`${holds ? "held    " : "NOT HELD"} ${what.padEnd(72)} ${value.toFixed(2).padStart(8)}  (at most ${most}${most ? `, ratio ${(value / most).toFixed(2)}` : ""})`);
+  console.log(`${holds ? "met   " : "MISSED"} ${what.padEnd(72)} ${value.toFixed(2).padStart(8)}  (at most ${most}${most ? `, ratio ${(value / most).toFixed(2)}` : ""})`);
 }
 
 // A cluster in which so many records are on their way at any time: each burst travels for a second.

@@ -4,7 +4,6 @@ import { readFile } from "node:fs/promises";
 
 const { instance } = await WebAssembly.instantiate(await readFile(process.argv[2]), {});
 const module = instance.exports;
-const HOUR = 3600;
 // As natively. The first one is also the warm-up.
 const PASSES = 5;
 
@@ -55,13 +54,10 @@ for (const [kind, name] of ["eager", "cooperative", "consumer"].entries()) {
     module.rebalance(kind);
     return performance.now() - start;
   });
-  console.log(`rebalance-ms/${name}`, Math.min(...rounds));
+  console.log(`rebalance-ms/${name}`, rounds.sort((a, b) => a - b)[1]);
 }
 module.forget();
 
-const start = performance.now();
-const entries = Number(module.load());
-console.log("load-entries-per-second", entries / ((performance.now() - start) / 1000));
 for (const [keepsUp, name] of ["fill-the-buffer", "keep-up"].entries()) {
   const rounds = Array.from({ length: 3 }, () => {
     module.forget();
@@ -69,20 +65,7 @@ for (const [keepsUp, name] of ["fill-the-buffer", "keep-up"].entries()) {
     const records = Number(module.fill(keepsUp));
     return { records, seconds: (performance.now() - start) / 1000 };
   });
-  const { records, seconds } = rounds.reduce((best, round) => (round.seconds < best.seconds ? round : best));
+  const { records, seconds } = rounds.sort((a, b) => a.seconds - b.seconds)[1];
   console.log(`${name}-minute-seconds`, seconds);
   console.log(`${name}-records-per-second`, records / seconds);
-}
-module.run(HOUR);
-console.log("checkpoint-mib", Number(module.checkpoint_bytes()) / 1048576);
-let state = 1;
-const random = () => (state = (state * 48271) % 2147483647) / 2147483647;
-const seeks = Array.from({ length: 300 }, () => {
-  const instant = Math.floor(random() * HOUR * 1e6);
-  const start = performance.now();
-  module.seek(instant);
-  return performance.now() - start;
-}).sort((a, b) => a - b);
-for (const [name, share] of [["p50", 0.5], ["p95", 0.95], ["max", 1]]) {
-  console.log(`seek-${name}-ms`, seeks[Math.floor((seeks.length - 1) * share)]);
 }

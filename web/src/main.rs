@@ -2,6 +2,6 @@
 //!
 //! Nothing is started here: pages and elements start what they need through the exports.
 
-use web as _;
+use {allocator as _, web as _};
 
 fn main() {}

@@ -1,10 +1,15 @@
-//! `bench`: starts the measurements, native first, then in Node and in the browser.
+//! `bench`: the engine against its baseline, then partitioners and assignors, then the browser.
 //!
-//! The measurements and their targets are in `tests/bench/`.
+//! What is measured is in `tests/bench/`. Each part prints a few lines, and writes all its figures to `target/bench/`.
 
-use std::process::ExitCode;
+mod programs;
+mod targets;
 
-use anyhow::{Result, bail};
+use std::fs::File;
+use std::path::PathBuf;
+use std::process::{Command, ExitCode};
+
+use anyhow::{Context, Result, bail};
 
 use crate::wasm::{self, Effort};
 use crate::{command, node_suite, site, wasm_target, workspace};
@@ -12,26 +17,54 @@ use crate::{command, node_suite, site, wasm_target, workspace};
 /// The measurements in the browser, each with the option that runs only it.
 const IN_BROWSER: [(&str, &str); 2] = [("--frames", "tests/bench/run.mjs"), ("--keys", "tests/bench/keys.mjs")];
 
-/// `--frames` measures only frames, and `--keys` only the key lab. Other arguments are handed to the native program.
+/// `--engine` measures only the engine's targets, `--frames` only frames, and `--keys` only the key lab.
 pub fn run(arguments: &[String]) -> Result<ExitCode> {
-    if let Some(first) = arguments.iter().find(|argument| !argument.starts_with("--")) {
-        bail!("bench takes options only, got {first:?}");
-    }
-    println!("building the site and the native program (about 11 min from nothing)");
+    let only = match arguments {
+        [] => None,
+        [option] if option == "--engine" || IN_BROWSER.iter().any(|(known, _)| known == option) => {
+            Some(option.as_str())
+        }
+        _ => bail!("bench takes one of --engine, --frames and --keys, or no option; got {arguments:?}"),
+    };
+    let is_wanted = |option: &str| only.is_none_or(|only| only == option);
     let toolchain = wasm_target::ensure()?;
-    site::assemble(toolchain, Effort::Publish, &workspace::dist())?;
-    let holds = |script| command::status(&mut node_suite::browser(script, &workspace::dist())?).map(|it| it.success());
-    if let Some((_, script)) = IN_BROWSER.iter().find(|(option, _)| arguments == [*option]) {
-        return Ok(if holds(script)? { ExitCode::SUCCESS } else { ExitCode::FAILURE });
+    std::fs::create_dir_all(folder()).context("cannot create target/bench")?;
+    let mut is_met = true;
+    if is_wanted("--engine") {
+        is_met &= targets::measure(&programs::build(toolchain)?)?;
     }
-    let module = wasm::bench_module(toolchain)?;
-    let mut native = command::cargo();
-    native.args(["run", "--quiet", "--release", "--package", "bench", "--"]).args(arguments);
-    // A Java machine compiles for the processor that it runs on; so does this.
-    native.env("LOGARIUM_BENCH_WASM", module).env("RUSTFLAGS", "-C target-cpu=native");
-    let mut held = command::status(&mut native)?.success();
-    for (_, script) in IN_BROWSER {
-        held &= holds(script)?;
+    if only.is_none() {
+        let module = wasm::bench_module(toolchain)?;
+        let mut native = command::cargo();
+        native.args(["run", "--quiet", "--release", "--package", "bench", "--target-dir"]).arg(folder().join("cpu"));
+        // A Java machine compiles for the processor that it runs on; so does this.
+        native.env("LOGARIUM_BENCH_WASM", module).env("RUSTFLAGS", "-C target-cpu=native");
+        is_met &= command::status(native.arg("--").arg(folder().join("functions.txt")))?.success();
     }
-    Ok(if held { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    if only != Some("--engine") {
+        println!("building the site (about 11 min from nothing)");
+        site::assemble(toolchain, Effort::Publish, &workspace::dist())?;
+    }
+    for (option, script) in IN_BROWSER.into_iter().filter(|(option, _)| is_wanted(option)) {
+        let mut node = node_suite::browser(script, &workspace::dist())?;
+        is_met &=
+            if only.is_some() { command::status(&mut node)?.success() } else { summarize(&mut node, &option[2..])? };
+    }
+    Ok(if is_met { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+/// Where the baseline, the programs and the reports are.
+fn folder() -> PathBuf {
+    workspace::root().join("target").join("bench")
+}
+
+/// Runs a script that prints a line for each target, and prints only those that were missed.
+fn summarize(script: &mut Command, name: &str) -> Result<bool> {
+    let report = folder().join(format!("{name}.txt"));
+    let is_met = command::status(script.stdout(File::create(&report).context("cannot write a report")?))?.success();
+    let text = site::read_text(&report)?;
+    text.lines().filter(|line| line.starts_with("MISSED")).for_each(|line| println!("{line}"));
+    let met = text.lines().filter(|line| line.starts_with("met")).count();
+    println!("{name} in the browser: {met} targets met; see target/bench/{name}.txt");
+    Ok(is_met)
 }

@@ -48,8 +48,9 @@ Usage: cargo xtask COMMAND
                       development build instead of dist/. A FILTER selects tests by name. ARGUMENTs
                       go to the stage's test runner.
   test hosts          Build and open the examples for MkDocs and other hosts. Not part of the full test.
-  bench [--frames]    Measure speed against the project's targets (about 8 minutes after building).
-                      --frames measures only frame times in the browser.
+  bench [--engine | --frames | --keys]
+                      Measure speed against the project's targets (about 10 minutes after building).
+                      An option measures only the engine, frame times or the key lab.
   fuzz [--seeds N]    Run random commands, scenarios and faults on all cores (2000 seeds by default).
                       --from SEED starts there, --only KIND runs one kind, --case FILE replays a case.
   conform PATH...     Replay recordings of real brokers and clients and count the matches.

@@ -72,11 +72,16 @@ pub fn build(toolchain: Toolchain, effort: Effort, diagnostics: Diagnostics) -> 
     fs::remove_file(new.join("main.js")).context("cannot remove main.js")?;
     if effort == Effort::Publish {
         println!("shrinking the module with wasm-opt (about 1 min)");
-        command::run_quietly(command::new("node").arg(OPTIMIZER).arg(npm::modules_folder("binaryen")?).arg(&new))?;
+        optimize(&new)?;
         pack::pack(&new)?;
     }
     with_module(effort, |folder| site::replace(folder, &new))?;
     site::write(&stamp, inputs.as_bytes())
+}
+
+/// Runs wasm-opt on every module in a folder.
+pub fn optimize(folder: &Path) -> Result<()> {
+    command::run_quietly(command::new("node").arg(OPTIMIZER).arg(npm::modules_folder("binaryen")?).arg(folder))
 }
 
 /// Calls `use_folder` with the folder that holds `glue.js`, `main.wasm`, `parts.json` and the files that it lists. No

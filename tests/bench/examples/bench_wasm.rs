@@ -6,6 +6,7 @@
 
 use std::cell::RefCell;
 
+use allocator as _;
 use bench::{assign, rebalance};
 
 thread_local! {
@@ -37,21 +38,6 @@ pub extern "C" fn place_many(number: u32) -> u64 {
     KEYS.with(|keys| bench::place_many(client(number), &keys.borrow(), &mut Vec::with_capacity(bench::KEYS)))
 }
 
-/// Runs the busy cluster for so many simulated seconds; returns the entries that were processed.
-#[unsafe(no_mangle)]
-pub extern "C" fn run(seconds: u32) -> u64 {
-    let timeline = bench::run(bench::busy(), u64::from(seconds));
-    let entries = timeline.moment().sequence;
-    TIMELINE.with(|kept| *kept.borrow_mut() = Some(timeline));
-    entries
-}
-
-/// Runs the loaded cluster until it has written a million records; returns the entries that were processed.
-#[unsafe(no_mangle)]
-pub extern "C" fn load() -> u64 {
-    bench::run(bench::loaded(), bench::MILLION_RECORDS_SECONDS).moment().sequence
-}
-
 /// Runs a minute of the producer that fills its buffer, or of one that the brokers keep up with; returns the
 /// records in the logs. As natively, taking the run apart is not part of it.
 #[unsafe(no_mangle)]
@@ -67,23 +53,6 @@ pub extern "C" fn fill(keeps_up: u32) -> u64 {
 #[unsafe(no_mangle)]
 pub extern "C" fn forget() {
     TIMELINE.with(|kept| *kept.borrow_mut() = None);
-}
-
-/// Seeks in the cluster that was run; returns the digest of the trace there.
-#[unsafe(no_mangle)]
-pub extern "C" fn seek(micros: f64) -> u64 {
-    TIMELINE.with(|kept| {
-        kept.borrow_mut().as_mut().map_or(0, |timeline| {
-            timeline.seek(engine::Time(micros as u64));
-            timeline.trace_hash()
-        })
-    })
-}
-
-/// Bytes of all checkpoints of the cluster that was run.
-#[unsafe(no_mangle)]
-pub extern "C" fn checkpoint_bytes() -> u64 {
-    TIMELINE.with(|kept| kept.borrow().as_ref().map_or(0, engine::Timeline::checkpoint_bytes))
 }
 
 /// How many assignments are measured.

@@ -1,13 +1,12 @@
-//! What the bench measures, as pure functions that return a checksum: they run natively and in wasm.
+//! Partitioners, assignors, producers and rebalances, as pure functions that return a checksum: they run natively and in wasm.
 //!
-//! Clocks, other programs and verdicts are in `tests/bench/src/bin/bench/`.
+//! Clocks, other programs and verdicts are in `src/bin/bench/`. The engine's own targets are in `workloads/`.
 
 pub mod assign;
 pub mod rebalance;
 
 use std::hint::black_box;
 
-use engine::rng::Stream;
 use engine::scenario::{KeyPattern, ProducerSpec, TopicSpec, Workload};
 use engine::{Duration, Scenario, Time, Timeline};
 
@@ -15,13 +14,6 @@ use engine::{Duration, Scenario, Time, Timeline};
 pub const KEYS: usize = 100_000;
 /// Partitions of the measured topic: not a power of two, as in the Java program.
 pub const PARTITIONS: u32 = 48;
-/// Milliseconds between two records of a producer of the busy cluster.
-const BUSY_EVERY: u64 = 44;
-/// Microseconds between two bursts of a producer of the loaded cluster, and records in each.
-const LOAD_EVERY: u64 = 2_000;
-const LOAD_BURST: u32 = 10;
-/// Simulated seconds under load in which a million records are written.
-pub const MILLION_RECORDS_SECONDS: u64 = 50;
 
 /// Letters from a xorshift generator, one number a letter: the keys of the Java program.
 pub fn keys(length: usize) -> Vec<Vec<u8>> {
@@ -48,48 +40,6 @@ pub fn place_many(client: &str, keys: &[Vec<u8>], out: &mut Vec<i32>) -> u64 {
     out.clear();
     client.partition_many(keys, black_box(PARTITIONS), out);
     out.iter().map(|partition| u64::from(partition.unsigned_abs())).sum()
-}
-
-/// The measured cluster: 3 brokers, 36 partitions, every one on all three, and producers that wait for all.
-/// Each of the four producers sends `burst` records every `every`.
-fn cluster(every: Duration, burst: u32) -> Scenario {
-    let mut scenario = Scenario::empty(3);
-    scenario.topics.push(TopicSpec {
-        name: "events".to_string(),
-        partitions: Some(36),
-        replication_factor: Some(3),
-        configs: [("min.insync.replicas".to_string(), "2".to_string())].into(),
-        ..TopicSpec::default()
-    });
-    for (number, client) in ["java", "librdkafka", "sarama", "java"].into_iter().enumerate() {
-        scenario.producers.push(ProducerSpec {
-            name: format!("producer-{number}"),
-            client: client.to_string(),
-            configs: Default::default(),
-            workload: Some(Workload {
-                topic: "events".to_string(),
-                key_pattern: Some(KeyPattern { prefix: "user-".to_string(), first: 1, count: 1_000 }),
-                value: Some("login".to_string()),
-                every: Some(every),
-                burst: Some(burst),
-                ..Workload::default()
-            }),
-            metadata_age: None,
-            random_start: None,
-            only: Vec::new(),
-        });
-    }
-    scenario
-}
-
-/// The cluster at about 1,000 queue entries in a simulated second: what seeking is measured on.
-pub fn busy() -> Scenario {
-    cluster(Duration::from_millis(BUSY_EVERY), 1)
-}
-
-/// The cluster under load: what speed and memory are measured on.
-pub fn loaded() -> Scenario {
-    cluster(Duration(LOAD_EVERY), LOAD_BURST)
 }
 
 /// Records a second of the producer that fills its buffer, and simulated seconds that are measured.
@@ -146,10 +96,4 @@ pub fn run(scenario: Scenario, seconds: u64) -> Timeline {
 pub fn records(timeline: &Timeline) -> u64 {
     let topics = timeline.snapshot(0).topics;
     topics.iter().flat_map(|topic| &topic.partitions).map(|partition| partition.record_count).sum()
-}
-
-/// Instants to seek to, spread over the whole run.
-pub fn instants(count: u64, seconds: u64) -> Vec<Time> {
-    let mut dice = Stream::new(1, "seek", "");
-    (0..count).map(|_| Time(dice.below(seconds * 1_000_000))).collect()
 }

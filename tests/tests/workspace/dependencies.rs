@@ -44,6 +44,7 @@ const RULES: &[Rule] = &[
         ours: &["broker", "clients", "config", "controller", "coordinator", "protocol", "runtime", "storage"],
         third_party: Some(&["schemars", "serde"]),
     },
+    Rule { package: "allocator", ours: &[], third_party: Some(&["talc"]) },
     Rule { package: "decode", ours: &[], third_party: Some(&[]) },
     Rule { package: "secrets", ours: &["engine"], third_party: Some(&[]) },
     Rule {
@@ -109,6 +110,7 @@ const RULES: &[Rule] = &[
     Rule {
         package: "web",
         ours: &[
+            "allocator",
             "partitioner",
             "assignor",
             "engine",
@@ -162,7 +164,8 @@ const RULES: &[Rule] = &[
     Rule { package: "conform", ours: &["assignor", "console", "engine", "partitioner"], third_party: None },
     Rule { package: "differential", ours: &["conform", "engine"], third_party: None },
     Rule { package: "fuzz", ours: &["engine", "partitioner"], third_party: None },
-    Rule { package: "bench", ours: &["assignor", "engine", "partitioner"], third_party: None },
+    Rule { package: "bench", ours: &["allocator", "assignor", "engine", "partitioner"], third_party: None },
+    Rule { package: "workloads", ours: &["allocator", "engine"], third_party: None },
     // xtask starts programs of the workspace and links none of them.
     Rule { package: "xtask", ours: &[], third_party: None },
     Rule { package: "bindgen", ours: &[], third_party: None },

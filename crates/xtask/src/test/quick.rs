@@ -11,7 +11,8 @@ use super::{Job, stages};
 use crate::{site, workspace};
 
 /// Packages whose tests read nothing from `static/` or `web/`, besides the engine and what it uses.
-const SELF_CONTAINED: [&str; 7] = ["console", "keylab", "assignlab", "conform", "bench", "xtask", "bindgen"];
+const SELF_CONTAINED: [&str; 8] =
+    ["console", "keylab", "assignlab", "conform", "bench", "workloads", "xtask", "bindgen"];
 /// Packages that hold views and what they are drawn with.
 const VIEWS: [&str; 4] = ["picture", "keymap", "scene", "views"];
 /// Parts of the paths of files that the `types` stage depends on.

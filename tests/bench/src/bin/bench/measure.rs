@@ -1,4 +1,4 @@
-//! Clocks, best rounds and verdicts of the bench.
+//! Clocks and rounds.
 //!
 //! It measures whatever it is given and knows none of the subjects.
 
@@ -50,31 +50,9 @@ pub fn timed<T>(body: impl FnOnce() -> (u64, T)) -> (u64, f64, T) {
     (number, start.elapsed().as_secs_f64(), made)
 }
 
-/// Bytes of memory that the process holds; none where the system has no `/proc`.
-pub fn resident_bytes() -> Option<u64> {
-    let status = std::fs::read_to_string("/proc/self/status").ok()?;
-    let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;
-    line.split_whitespace().next()?.parse::<u64>().ok().map(|kib| kib * 1_024)
-}
-
-/// Median, 95th percentile and maximum of seek times in milliseconds.
-pub fn add_seeks(figures: &mut Figures, side: &str, millis: &mut [f64]) {
-    millis.sort_by(f64::total_cmp);
-    let at = |percent: usize| millis[(millis.len() - 1) * percent / 100];
-    for (name, percent) in [("p50", 50), ("p95", 95), ("max", 100)] {
-        figures.insert(format!("{side}/seek-{name}-ms"), at(percent));
-    }
-}
-
-/// Prints one bar and whether it holds.
-pub fn judge(what: &str, value: f64, bar: f64, at_least: bool) -> bool {
-    let holds = if at_least { value >= bar } else { value <= bar };
-    let (verdict, side) = (if holds { "held    " } else { "NOT HELD" }, if at_least { "at least" } else { "at most" });
-    println!("{verdict} {what:<48} {value:>8.2}  ({side} {bar})");
-    holds
-}
-
-/// Prints a comparison that has no bar.
-pub fn compare(what: &str, value: f64) {
-    println!("         {what:<48} {value:>8.2}");
+/// The median of three rounds.
+pub fn median_of_three(mut round: impl FnMut() -> f64) -> f64 {
+    let mut rounds = [round(), round(), round()];
+    rounds.sort_by(f64::total_cmp);
+    rounds[1]
 }

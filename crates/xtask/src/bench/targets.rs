@@ -1,0 +1,139 @@
+//! Measures the engine's cases, and judges the medians of their rounds against the five targets.
+
+use std::collections::BTreeMap;
+
+use anyhow::{Result, ensure};
+
+use super::programs::{BASELINE, Build, Programs};
+use crate::{command, site};
+
+const MIB: f64 = 1_048_576.0;
+
+/// The cases of `tests/bench/workloads`.
+const LOADED: &str = "loaded 50";
+const LOADED_SHORT: &str = "loaded 5";
+const FRAMES: &str = "frames 10";
+const SEEK: &str = "seek";
+const FEW: &str = "partitions 6 400 400";
+const MANY: &str = "partitions 6 4000 400";
+const MANY_BUSY: &str = "partitions 6 4000 4000";
+const LARGEST: &str = "partitions 64 4096 400";
+const ENDLESS: &str = "endless";
+
+/// Each case with its rounds, and whether the baseline runs it too.
+const CASES: [(&str, usize, bool); 9] = [
+    (LOADED, 3, true),
+    (LOADED_SHORT, 3, false),
+    (FRAMES, 3, true),
+    (SEEK, 3, false),
+    (FEW, 3, false),
+    (MANY, 3, false),
+    (MANY_BUSY, 1, false),
+    (LARGEST, 1, false),
+    (ENDLESS, 1, false),
+];
+
+/// The values of each figure's rounds, by case, build and name.
+#[derive(Default)]
+struct Figures(BTreeMap<(&'static str, Build, String), Vec<f64>>);
+
+/// A bound on a figure.
+#[derive(Clone, Copy)]
+enum Target {
+    AtLeast(f64),
+    AtMost(f64),
+    None,
+}
+
+/// A line of the table: what it shows, its decimals, its target, and its value in a build of this engine.
+type Row<'a> = (&'a str, usize, Target, &'a dyn Fn(Build) -> f64);
+
+/// Runs every case and prints the table. Returns whether all targets are met.
+pub fn measure(programs: &Programs) -> Result<bool> {
+    println!("measuring the engine (about 3 min)");
+    let mut figures = Figures::default();
+    // Rounds of one case lie far apart, so that a slow phase of the machine spoils only one of them.
+    for round in 0..3 {
+        for (case, _, has_baseline) in CASES.into_iter().filter(|(_, rounds, _)| round < *rounds) {
+            for (is_wasm, is_baseline) in [(false, false), (false, true), (true, false), (true, true)] {
+                if has_baseline || !is_baseline {
+                    figures.add(programs, case, Build { is_baseline, is_wasm })?;
+                }
+            }
+        }
+    }
+    let (table, is_met) = figures.table();
+    site::write(&super::folder().join("engine.txt"), format!("{table}\n{}", figures.details()).as_bytes())?;
+    println!("{table}Every figure and round: target/bench/engine.txt");
+    Ok(is_met)
+}
+
+impl Figures {
+    fn add(&mut self, programs: &Programs, case: &'static str, build: Build) -> Result<()> {
+        let output = command::capture(&mut programs.command(build, case))?;
+        ensure!(output.success, "the case \"{case}\" failed in {build:?}\n\n{}", command::last_lines(&output.text, 20));
+        for (name, value) in output.text.lines().filter_map(|line| line.split_once(' ')) {
+            self.0.entry((case, build, name.to_owned())).or_default().extend(value.parse::<f64>());
+        }
+        Ok(())
+    }
+
+    /// Not a number if it was not measured, which misses any target.
+    fn median(&self, case: &'static str, build: Build, name: &str) -> f64 {
+        let mut rounds = self.0.get(&(case, build, name.to_owned())).cloned().unwrap_or_default();
+        rounds.sort_by(f64::total_cmp);
+        rounds.get(rounds.len() / 2).copied().unwrap_or(f64::NAN)
+    }
+
+    fn table(&self) -> (String, bool) {
+        let baseline = |build| Build { is_baseline: true, ..build };
+        let speedup = |case, build| self.median(case, baseline(build), "ms") / self.median(case, build, "ms");
+        let per_record = |build| self.median(LOADED, build, "bytes") / self.median(LOADED, build, "records");
+        let growth = |large, small, name, build| self.median(large, build, name) / self.median(small, build, name);
+        let limit = self.median(ENDLESS, Build { is_baseline: false, is_wasm: true }, "limit-bytes") / MIB;
+        let (linear, none) = (Target::AtMost(11.0), Target::None);
+        let rows: [Row; 15] = [
+            ("Loaded cluster: seconds for a million records", 2, none, &|it| self.median(LOADED, it, "ms") / 1e3),
+            ("  times as fast as the baseline", 2, Target::AtLeast(2.0), &|it| speedup(LOADED, it)),
+            ("  the same in steps of 16 ms, as when it plays", 2, none, &|it| speedup(FRAMES, it)),
+            ("Bytes per record", 0, Target::AtMost(400.0), &per_record),
+            ("  in the baseline", 0, none, &|it| per_record(baseline(it))),
+            ("Seek in a one-hour run: p95 in ms", 1, Target::AtMost(16.0), &|it| self.median(SEEK, it, "seek-p95-ms")),
+            ("Ten times the duration: times the time", 1, linear, &|it| growth(LOADED, LOADED_SHORT, "ms", it)),
+            ("  times the memory", 1, linear, &|it| growth(LOADED, LOADED_SHORT, "bytes", it)),
+            ("Ten times the partitions: times the time", 1, linear, &|it| growth(MANY, FEW, "ms", it)),
+            ("  times the memory", 1, linear, &|it| growth(MANY, FEW, "bytes", it)),
+            ("Ten times the partitions and the records: times the time", 1, none, &|it| {
+                growth(MANY_BUSY, FEW, "ms", it)
+            }),
+            ("  times the memory", 1, none, &|it| growth(MANY_BUSY, FEW, "bytes", it)),
+            ("4,096 partitions on 64 brokers: seconds for 30 s", 2, none, &|it| self.median(LARGEST, it, "ms") / 1e3),
+            ("Run until it stops: MiB", 0, Target::AtMost(limit), &|it| self.median(ENDLESS, it, "bytes") / MIB),
+            ("  millions of records", 1, none, &|it| self.median(ENDLESS, it, "records") / 1e6),
+        ];
+        let mut table =
+            format!("{:<58}{:>8}{:>8}  target\n", format!("The engine (baseline: {BASELINE})"), "native", "wasm");
+        let mut is_met = true;
+        for (what, decimals, target, value) in rows {
+            let [native, wasm] = [false, true].map(|is_wasm| value(Build { is_baseline: false, is_wasm }));
+            let judged = match target {
+                Target::AtLeast(least) => Some((format!("at least {least}"), native >= least && wasm >= least)),
+                Target::AtMost(most) => Some((format!("at most {most}"), native <= most && wasm <= most)),
+                Target::None => None,
+            };
+            is_met &= judged.as_ref().is_none_or(|(_, is_met)| *is_met);
+            let verdict = judged.map(|(bound, is_met)| format!("  {bound}: {}", if is_met { "met" } else { "MISSED" }));
+            table += &format!("{what:<58}{native:>8.decimals$}{wasm:>8.decimals$}{}\n", verdict.unwrap_or_default());
+        }
+        (table, is_met)
+    }
+
+    fn details(&self) -> String {
+        let line = |((case, build, name), rounds): (&(&str, Build, String), &Vec<f64>)| {
+            let (engine, platform) =
+                (if build.is_baseline { BASELINE } else { "current" }, if build.is_wasm { "wasm" } else { "native" });
+            format!("{case:<24}{engine:<9}{platform:<8}{name:<18}{rounds:.1?}\n")
+        };
+        self.0.iter().map(line).collect()
+    }
+}

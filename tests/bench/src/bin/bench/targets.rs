@@ -1,0 +1,60 @@
+//! The targets. Each covers several cases, such as key lengths or group sizes, and is met if all of them meet it.
+
+use bench::{assign, rebalance};
+
+use crate::LENGTHS;
+use crate::measure::Figures;
+
+const MINUTES: [&str; 2] = ["fill-the-buffer", "keep-up"];
+
+/// Prints a line for each target that was measured. Returns whether all are met.
+pub fn judge(figures: &Figures) -> bool {
+    let ratios = |of: &str, by: &str, cases: &[String]| -> Vec<f64> {
+        let ratio = |case| Some(figures.get(&format!("{of}{case}"))? / figures.get(&format!("{by}{case}"))?);
+        cases.iter().filter_map(ratio).collect()
+    };
+    let on_both = |cases: &[String]| -> Vec<f64> {
+        let names = cases.iter().flat_map(|case| [format!("native/{case}"), format!("wasm/{case}")]);
+        names.filter_map(|name| figures.get(&name).copied()).collect()
+    };
+    let lengths = LENGTHS.map(|length| length.to_string());
+    let hashes: Vec<String> =
+        ["one", "many"].iter().flat_map(|way| LENGTHS.map(|it| format!("murmur2-{way}/{it}"))).collect();
+    let groups: Vec<String> = assign::rows().map(|(number, case, size)| assign::figure(number, case, size)).collect();
+    let rates = MINUTES.map(|name| format!("{name}-records-per-second"));
+    let (java, one) = ("java/murmur2/", "native/murmur2-one/");
+    let at_least = [
+        ("murmur2, keys up to 16 bytes: times as fast as Java", ratios(java, one, &lengths[..2]), 1.5),
+        ("murmur2, longer keys: times as fast as Java", ratios(java, one, &lengths[2..]), 1.0),
+        (
+            "murmur2, a SIMD batch: times as fast as Java's scalar loop",
+            ratios(java, "native/murmur2-many/", &lengths),
+            3.0,
+        ),
+        ("murmur2 in wasm: share of the native speed", ratios("native/", "wasm/", &hashes), 0.7),
+        ("crc32: times as fast as librdkafka", ratios("librdkafka/crc32/", "native/crc32-one/", &lengths), 1.0),
+        ("Assignors: times as fast as Java", ratios("java/", "native/", &groups), 3.0),
+        ("Assignors in wasm: share of the native speed", ratios("native/", "wasm/", &groups), 0.5),
+        ("A busy producer in wasm: share of the native speed", ratios("wasm/", "native/", &rates), 0.6),
+    ];
+    let at_most = [
+        ("A busy producer: seconds for a minute", on_both(&MINUTES.map(|name| format!("{name}-minute-seconds"))), 1.0),
+        (
+            "A member joins 200 others: ms",
+            on_both(&rebalance::KINDS.map(|(name, ..)| format!("rebalance-ms/{name}"))),
+            100.0,
+        ),
+    ];
+    let at_least = at_least.iter().map(|(what, values, bound)| line(what, values, "at least", *bound, f64::ge));
+    let at_most = at_most.iter().map(|(what, values, bound)| line(what, values, "at most", *bound, f64::le));
+    at_least.chain(at_most).filter(|is_met| !is_met).count() == 0
+}
+
+/// Prints the range of the values, unless there are none because a program is not installed.
+fn line(what: &str, values: &[f64], side: &str, bound: f64, holds: fn(&f64, &f64) -> bool) -> bool {
+    let is_met = values.iter().all(|value| holds(value, &bound));
+    if let Some((low, high)) = values.iter().copied().reduce(f64::min).zip(values.iter().copied().reduce(f64::max)) {
+        println!("{what:<60}{low:>6.2} to {high:<6.2} {side} {bound}: {}", if is_met { "met" } else { "MISSED" });
+    }
+    is_met
+}

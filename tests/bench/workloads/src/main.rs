@@ -1,0 +1,32 @@
+//! `workloads CASE`: measures one case natively, and prints a name and a number on each line.
+
+use std::process::ExitCode;
+use std::time::Instant;
+
+struct Native(Instant);
+
+impl workloads::Host for Native {
+    fn now_ms(&self) -> f64 {
+        self.0.elapsed().as_secs_f64() * 1_000.0
+    }
+
+    /// The peak resident size; not a number on a system without `/proc`.
+    fn peak_bytes(&self) -> f64 {
+        let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
+        let kib = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.split_whitespace().next()?.parse().ok());
+        kib.unwrap_or(f64::NAN) * 1_024.0
+    }
+
+    fn report(&self, name: &str, value: f64) {
+        println!("{name} {value}");
+    }
+}
+
+fn main() -> ExitCode {
+    let case = std::env::args().nth(1).unwrap_or_default();
+    if workloads::measure(&case, &Native(Instant::now())) {
+        return ExitCode::SUCCESS;
+    }
+    eprintln!("There is no case \"{case}\". Try \"loaded 50\", \"seek\" or \"partitions 6 400 400\".");
+    ExitCode::FAILURE
+}
