@@ -26,6 +26,19 @@ fn records_in_a_batch_that_cannot_be_split_expire() {
 }
 
 #[test]
+fn a_transaction_that_fails_while_its_commit_has_timed_out_is_aborted() {
+    let workload = json!({ "topic": "t", "every": "200 s", "count": 2, "records_per_transaction": 1 });
+    let scenario = json!({
+        "cluster": { "brokers": 3 },
+        "topic": [{ "name": "t" }],
+        "producer": [{ "name": "p", "configs": { "transactional.id": "tx" }, "workload": workload }],
+    });
+    let stall = |at, is_stalled| (at, json!({ "do": "set_batch_time", "is_stalled": is_stalled }));
+    let (_, trace) = run(scenario, &[stall(0, true), stall(150_000, false)], 250_000);
+    assert!(trace.iter().any(|event| event.kind.to_string().contains("p is ABORTING_TRANSACTION")));
+}
+
+#[test]
 fn a_consumer_that_stays_behind_reads_on_after_a_commit() {
     let scenario = json!({
         "topic": [{ "name": "t" }],

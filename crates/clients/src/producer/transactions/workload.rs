@@ -131,13 +131,19 @@ impl Producer {
     fn recover(&mut self, error: &KafkaError, init_on_fence: bool, outbox: &mut Outbox) -> bool {
         let is_timeout = error.exception == "TimeoutException";
         let is_fenced = error.exception == "ProducerFencedException";
-        let Some(state) = self.transactions.as_ref().map(|own| own.state) else { return false };
-        let step = match state {
+        let Some(own) = &self.transactions else { return false };
+        // After a call has timed out, the client accepts only that call, even if the transaction has failed since.
+        let unfinished = own.transition.as_ref().filter(|call| !call.is_acknowledged).map(|call| call.state);
+        let step = match own.state {
             ClientState::FatalError if init_on_fence && is_fenced => {
                 self.build_again(outbox);
                 Step::Init
             }
-            ClientState::AbortableError => Step::Abort,
+            ClientState::AbortableError => match unfinished {
+                Some(ClientState::CommittingTransaction) => Step::Commit,
+                Some(ClientState::Initializing) => return false,
+                _ => Step::Abort,
+            },
             // The call that timed out has to be made again.
             ClientState::CommittingTransaction if is_timeout => Step::Commit,
             ClientState::AbortingTransaction if is_timeout => Step::Abort,
