@@ -3,8 +3,8 @@
 use protocol::time::Duration;
 use runtime::rng::Stream;
 
-/// Simplified: a backoff or heartbeat interval of 0 counts as 1 ms. Kafka's clients then repeat a request as fast as
-/// the CPU and the network allow, but simulated work takes no time.
+/// Simplified: a backoff, heartbeat interval or auto-commit interval of 0 counts as 1 ms. Kafka's clients then repeat a
+/// request as fast as the CPU and the network allow, but simulated work takes no time.
 pub const SHORTEST_PAUSE: Duration = Duration::from_millis(1);
 
 /// `ExponentialBackoff`: doubles from a first to a longest pause.

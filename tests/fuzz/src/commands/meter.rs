@@ -63,7 +63,9 @@ impl Observer for Meter {
             }
         }
         let api = self.last_api.filter(|(_, time)| moment.time.since(*time).millis() < 5).map(|(api, _)| api);
-        assert!(self.idle_at_once <= IDLE_AT_ONCE_MAX, "[{api:?}] repeats at one instant, at {}", self.now);
+        // The timers that moving records has left behind all fire after the last message of the instant.
+        let idle_max = IDLE_AT_ONCE_MAX + 4 * self.records_this_second;
+        assert!(self.idle_at_once <= idle_max, "[{api:?}] repeats at one instant, at {}", self.now);
         let allowed = WORK_PER_SECOND_MAX + WORK_PER_RECORD * self.records_this_second;
         assert!(
             self.work_this_second <= allowed,

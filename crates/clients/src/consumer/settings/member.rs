@@ -66,7 +66,7 @@ impl MemberConfig {
             session_timeout: values.millis("session.timeout.ms"),
             heartbeat_interval: values.millis("heartbeat.interval.ms").max(SHORTEST_PAUSE),
             poll_interval_max: values.millis("max.poll.interval.ms"),
-            auto_commit: commits.then(|| values.millis("auto.commit.interval.ms")),
+            auto_commit: commits.then(|| values.millis("auto.commit.interval.ms").max(SHORTEST_PAUSE)),
             stores_offsets: true,
             api_timeout: values.millis("default.api.timeout.ms"),
             request_timeout: values.millis("request.timeout.ms"),
@@ -94,7 +94,11 @@ impl MemberConfig {
             session_timeout: values.millis("session.timeout.ms"),
             heartbeat_interval: values.millis("heartbeat.interval.ms").max(SHORTEST_PAUSE),
             poll_interval_max: values.millis("max.poll.interval.ms"),
-            auto_commit: values.boolean("enable.auto.commit").then(|| values.millis("auto.commit.interval.ms")),
+            // In librdkafka, an interval of 0 turns the periodic commit off.
+            auto_commit: values.boolean("enable.auto.commit").then(|| match values.millis("auto.commit.interval.ms") {
+                Duration::ZERO => Duration::from_millis(u64::MAX),
+                interval => interval,
+            }),
             stores_offsets: values.boolean("enable.auto.offset.store"),
             api_timeout: values.millis("socket.timeout.ms"),
             request_timeout: values.millis("socket.timeout.ms"),
