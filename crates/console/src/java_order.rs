@@ -25,12 +25,17 @@ pub(crate) fn sized_hash_order<T>(entries: Vec<T>, hash: impl Fn(&T) -> i32) -> 
     bucket_order(entries, 1, hash)
 }
 
+/// The same for an empty table that took all entries of another at once, and sized itself for them.
+pub(crate) fn copied_hash_order<T>(entries: Vec<T>, hash: impl Fn(&T) -> i32) -> Vec<T> {
+    let capacity = entries.len() * 4 / 3 + 1;
+    bucket_order(entries, capacity, hash)
+}
+
 /// Topics as the result of `Admin.describeTopics` has them.
 pub(crate) fn in_response_order(topics: Vec<&TopicSnapshot>) -> Vec<&TopicSnapshot> {
     let hash = |topic: &&TopicSnapshot| string_hash(&topic.name);
     // They pass through three maps. The second is a copy, which may be larger, and that decides the order in a bucket.
-    let copy_capacity = topics.len() * 4 / 3 + 1;
-    sized_hash_order(bucket_order(topics, copy_capacity, hash), hash)
+    sized_hash_order(copied_hash_order(topics, hash), hash)
 }
 
 /// Topics as the result of `Admin.listTopics` has them. Within a bucket, the broker's order is by hash.

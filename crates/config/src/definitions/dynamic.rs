@@ -134,6 +134,12 @@ pub fn check_dynamic(
         let text = "Cannot update these configs at default cluster level, broker id must be specified";
         refuse_names(after, text, is_per_broker)?;
     }
+    let is_zero = after.get("max.connections.per.ip").is_some_and(|limit| limit.trim() == "0");
+    if is_zero && !after.contains_key("max.connections.per.ip.overrides") {
+        let text = "requirement failed: max.connections.per.ip can be set to zero only if \
+                    max.connections.per.ip.overrides property is set.";
+        return Err(invalid_request(text.to_string()));
+    }
     for (name, value) in after {
         let is_number = definition(name).is_some_and(|definition| definition.kind == Kind::Int);
         if let Some(after) = value.trim().parse::<i64>().ok().filter(|_| is_number) {

@@ -16,7 +16,7 @@ use super::service::{Service, committed, group, partition, unknown_topic};
 use super::{describe, list, print_error, when};
 use crate::exception::Exception;
 use crate::get_offsets::first_not_older;
-use crate::java_order::{hash_order, partition_hash, string_hash};
+use crate::java_order::{copied_hash_order, hash_order, partition_hash, string_hash};
 use crate::options::Options;
 use crate::place::unix_millis;
 use crate::stop::Stop;
@@ -71,7 +71,11 @@ pub(super) fn reset<O: Observer>(
         }
         let reset = Reset { arguments, settings, input, group: &id, logs: Logs { snapshot: &snapshot } };
         let offsets = reset.offsets(service, printed)?;
-        let offsets = hash_order(offsets, |(name, _)| hash(name));
+        let mut offsets = hash_order(offsets, |(name, _)| hash(name));
+        let is_committed = |(known, _): &(TopicPartition, _)| offsets.iter().any(|(name, _)| name == known);
+        if options.has("to-current") && !committed(&snapshot, &id).iter().any(is_committed) {
+            offsets = copied_hash_order(offsets, |(name, _)| hash(name));
+        }
         if options.has("execute") && !options.has("dry-run") {
             alter(service, &offsets, |offsets| Command::AlterConsumerGroupOffsets { group: id.clone(), offsets })?;
         }

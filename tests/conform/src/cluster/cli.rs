@@ -96,6 +96,10 @@ impl Replay {
         {
             return format!("{text}{}", sorted(&set.replace(['[', ']', ',', '"'], ""), " "));
         }
+        // The coordinator in `--state` leads a randomly placed partition.
+        if let Some((start, rest)) = line.split_once(" broker:1909").filter(|(_, rest)| rest.contains("  (")) {
+            return format!("{start} any broker{}", rest.split_once(')').map_or(rest, |(_, end)| end));
+        }
         if !line.contains("\tPartitionCount: ") && !line.contains("\tPartition: ") {
             return partitions_in_order(line);
         }

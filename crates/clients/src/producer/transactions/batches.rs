@@ -35,6 +35,8 @@ impl Producer {
     }
 
     /// `maybeAddPartition`.
+    /// Simplified: when `send` throws because no transaction is open, the record is dropped. The Java producer leaves
+    /// it in its buffer, where it can block later sends until it expires.
     fn try_add_partition(&mut self, key: &Key) -> Result<(), KafkaError> {
         let identity = self.identity();
         let Some(own) = &mut self.transactions else { return Ok(()) };
