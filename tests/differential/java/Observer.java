@@ -41,7 +41,7 @@ final class Observer {
         for (JsonNode name : partitions) {
             TopicPartition partition = partition(name.asText());
             var state = cluster.partitions().get(partition);
-            if (state == null) {
+            if (state == null || !state.hasLeader()) {
                 continue;
             }
             UnifiedLog log = cluster.log(state.leader, partition);
