@@ -39,7 +39,8 @@ pub(super) fn steps(recording: &Recording, got: &[Seen], lag: u64) -> Result<(),
         }
         let before = &recording.steps[number - 1];
         let place = format!("after step {} {}", number - 1, before.verb);
-        if let Some(partition) = &found.twice {
+        // An evicted member believes that it owns its partitions until it polls again, also in a recording.
+        if let Some(partition) = found.twice.as_ref().filter(|_| wanted.twice.is_none()) {
             return Err((at, format!("{place}: {partition} has two owners")));
         }
         if wanted.counts != found.counts {
@@ -144,6 +145,7 @@ mod tests {
         check([&["t-0", "t-1"], &["t-2"]], [&["t-0", "t-1", "t-2"], &[]], Some(text));
         let text = "after step 0 leave: t-1 has two owners";
         check([&["t-0", "t-1"], &["t-2"]], [&["t-0", "t-1"], &["t-1"]], Some(text));
+        check([&["t-0", "t-1"], &["t-1"]], [&["t-0", "t-1"], &["t-0"]], None);
     }
 
     #[test]

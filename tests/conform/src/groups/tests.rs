@@ -2,11 +2,14 @@
 
 use std::path::Path;
 
+use engine::Time;
 use serde_json::{Value, json};
 
 use super::compare::{self, Waits};
+use super::play::Play;
 use super::recording::{Recording, Seen};
 use super::{heartbeat, states};
+use crate::draw::Draw;
 
 /// The recordings of a family.
 fn recordings(family: &str) -> Vec<Recording> {
@@ -90,4 +93,42 @@ fn a_state_that_lasts_cannot_be_another() {
         }
     }
     assert!(changed > 100, "{changed}");
+}
+
+/// The format allows these verbs for librdkafka, but only Java's recordings use them.
+#[test]
+fn a_librdkafka_member_takes_the_verbs_of_a_java_member() {
+    let steps = [
+        json!({ "do": "join", "member": "A", "pattern": "t.*", "commit_in_lost": true }),
+        json!({ "do": "join", "member": "B", "assign": ["t-0"] }),
+        json!({ "do": "pause", "member": "A", "partition": "t-1" }),
+        json!({ "do": "produce", "partition": "t-0", "count": 3 }),
+        json!({ "do": "produce", "topic": "t", "partition": 1, "count": 2 }),
+        json!({ "do": "positions", "member": "A" }),
+        json!({ "do": "resume", "member": "A", "partition": "t-1" }),
+        json!({ "do": "seek", "member": "A", "partition": "t-0", "offset": 1 }),
+        json!({ "do": "pause_poll", "member": "A", "ms": 100 }),
+        json!({ "do": "commit_async", "member": "A" }),
+        json!({ "do": "cli", "args": "groups:--list" }),
+    ];
+    let timed = steps.into_iter().zip((0..).step_by(4_000)).map(|(mut step, at_ms): (Value, u64)| {
+        step["at_ms"] = json!(at_ms);
+        step
+    });
+    let case = json!({ "group": "g", "library": "librdkafka 2.16.0", "configs": { "member_defaults":
+                       { "enable.auto.commit": false } }, "topics": { "t": { "partitions": 2 } },
+                       "steps": timed.collect::<Value>(), "saw": [], "final": {} });
+    let (recording, draw) = (Recording::read(&case).unwrap(), Draw::default());
+    let mut play = Play::new(&recording, &draw).unwrap();
+    play.run_to(Time::from_millis(44_000)).unwrap();
+    let fields = |member: &str, event: &str, field: &str| -> Value {
+        let seen = play.seen.iter().filter(|seen| seen.member == member && seen.event == event);
+        seen.map(|seen| seen.fields[field].clone()).collect()
+    };
+    assert_eq!(fields("A", "assigned", "partitions"), json!([["t-0", "t-1"]]));
+    assert_eq!(fields("A", "positions", "offsets"), json!([{ "t-0": 3, "t-1": "-1001" }]));
+    assert_eq!(fields("A", "records", "batches"), json!([[["t-0", 0, 2]], [["t-1", 0, 1]], [["t-0", 1, 2]]]));
+    assert_eq!(fields("B", "records", "batches"), json!([[["t-0", 0, 2]]]));
+    assert_eq!(fields("A", "committed", "offsets"), json!([{ "t-0": 3, "t-1": 2 }]));
+    assert!(fields("", "cli", "text")[0].as_str().unwrap().contains("Classic"));
 }

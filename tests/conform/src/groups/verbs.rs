@@ -21,6 +21,9 @@ const PRODUCER: &str = "recorder";
 /// A member that is told to go on after errors closes at the third.
 const ERRORS_MAX: u32 = 2;
 
+/// What librdkafka returns for a missing offset.
+const NO_OFFSET: &str = "-1001";
+
 /// Where the classes of assignors are, which the recordings leave out.
 const PACKAGE: &str = "org.apache.kafka.clients.consumer.";
 
@@ -161,6 +164,13 @@ impl Play<'_> {
         }
         let mut offsets = Map::new();
         for partition in consumer.membership.as_ref().map_or(&[][..], |own| &own.owned) {
+            let application = self.application(member);
+            if application.is_library {
+                // librdkafka has no position until the application has read a record.
+                let read = application.read.get(&partition.to_string());
+                offsets.insert(partition.to_string(), read.map_or(json!(NO_OFFSET), |offset| json!(offset)));
+                continue;
+            }
             let found = consumer
                 .positions
                 .iter()
@@ -178,8 +188,7 @@ impl Play<'_> {
         if !self.is_outside_callbacks(member) {
             return Ok(false);
         }
-        // librdkafka has a number for no offset.
-        let none = if self.application(member).is_library { "-1001" } else { "null" };
+        let none = if self.application(member).is_library { NO_OFFSET } else { "null" };
         let snapshot = self.timeline.snapshot(0);
         let consumer = snapshot.consumers.iter().find(|consumer| *consumer.name == *member);
         let own = consumer.and_then(|consumer| consumer.membership.as_ref());
