@@ -142,7 +142,7 @@ impl<'a> ConfigView<'a> {
             name: name.to_string(),
             value: id
                 .or_else(|| text(definition, value))
-                .filter(|value| !is_sensitive && !(value.is_empty() && synonyms.is_empty())),
+                .filter(|value| !(is_sensitive || value.is_empty() && synonyms.is_empty())),
             source: source_of(&synonyms),
             is_sensitive,
             is_read_only: !definitions::is_dynamic(name),
