@@ -42,7 +42,7 @@ impl Log {
             if let Some(limit) = self.retention_ms() {
                 let now_ms = now.millis() as i64;
                 self.delete_while(self.reason(DeleteReason::Time), now, &mut outcome, |segment, _| {
-                    now_ms - segment.newest_ms() > limit
+                    now_ms.saturating_sub(segment.newest_ms()) > limit
                 });
             }
         }
