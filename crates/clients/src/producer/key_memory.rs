@@ -12,6 +12,8 @@ use crate::named::compare;
 
 /// Buckets of the hash table. Nothing iterates over them, so their order affects no run.
 const BUCKETS: usize = KEYS_REMEMBERED_MAX;
+/// The steps of a key's hash, without copies of the key.
+const EXPLANATION_BYTES: usize = 512;
 
 /// The first [`KEYS_REMEMBERED_MAX`] keys of a producer.
 #[derive(Clone, Debug, Default)]
@@ -88,9 +90,11 @@ impl KeyMemories {
         self.memories.push(KeyMemory { next, ..memory });
     }
 
-    /// The heap bytes of a copy.
-    pub(super) fn bytes(&self) -> u64 {
-        (size_of_val(&self.memories[..]) + size_of_val(&self.buckets[..])) as u64
+    /// The heap bytes of a copy, and of the explanations that an earlier one lacks.
+    pub(super) fn bytes_beyond(&self, earlier: Option<&KeyMemories>) -> u64 {
+        let new = self.memories.iter().skip(earlier.map_or(0, |earlier| earlier.memories.len()));
+        let explanations: usize = new.map(|memory| EXPLANATION_BYTES + 2 * memory.key.len()).sum();
+        (size_of_val(&self.memories[..]) + size_of_val(&self.buckets[..]) + explanations) as u64
     }
 }
 

@@ -36,7 +36,7 @@ impl Producer {
         let new = queued.min(sent - sent_before);
         let batches = u64::from(self.accumulator.waiting()) * new / queued.max(1) * (heap::shared::<Batch>(1) + 128);
         let is_shared = earlier.is_some_and(|earlier| Rc::ptr_eq(earlier.own_keys(), self.own_keys()));
-        let keys = if is_shared { 0 } else { self.own_keys().bytes() };
+        let keys = if is_shared { 0 } else { self.own_keys().bytes_beyond(earlier.map(|it| &**it.own_keys())) };
         let metadata = self.metadata.bytes_beyond(earlier.map(|earlier| &earlier.metadata));
         self.copied_bytes() + lost * RECORD_BYTES + new * 8 + batches + keys + metadata
     }
