@@ -1,6 +1,6 @@
 //! The consume-transform-produce application: the configs that turn a consumer into one, and how to recognize it.
 //!
-//! Its loop is in `client/pipeline.rs`. It is configured through a consumer's configs, as a real application often is,
+//! Its loop is in `clients::pipeline`. It is configured through a consumer's configs, as a real application often is,
 //! because a new field on [`ConsumerSpec`](protocol::spec::ConsumerSpec) would break programs that build one.
 
 use protocol::record::Record;

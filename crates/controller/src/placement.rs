@@ -1,6 +1,8 @@
 //! Where the replicas of new partitions go: striped over racks and brokers.
 //!
 //! Follows `StripedReplicaPlacer` of Kafka 4.3.1. Who leads the new partitions is not decided here.
+//!
+//! It draws from the random source of Kafka's own tests, so published placements can be reproduced.
 
 use std::collections::BTreeMap;
 

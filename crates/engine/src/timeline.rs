@@ -1,6 +1,9 @@
 //! Time travel: one timeline owns one simulation, its commands, its checkpoints and its branches.
 //!
 //! Everything here can be thrown away and derived again from the scenario and the commands.
+//!
+//! An [`Observer`] is kept in every checkpoint, so what it knows at a moment does not depend on how that moment was
+//! reached.
 
 mod advance;
 mod bar;

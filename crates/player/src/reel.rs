@@ -1,4 +1,8 @@
 //! A reel: the keyframes of one view over a stretch of one to three runs, and the look-ahead to draw them from.
+//!
+//! The player copies the timelines, plays the copies ahead, asks the view for its beats and gives each beat display
+//! time. During playback the real timelines follow from keyframe to keyframe, so panels and the API see the state that
+//! the picture has reached. A command or a change of view discards the reel.
 
 use engine::{Snapshot, Time, Timeline};
 use picture::{Picture, Size};

@@ -1,4 +1,6 @@
 //! The playground without its page: what can be clicked, what a click does, and how it is undone.
+//!
+//! An action card is a function of the selected item's id and the snapshot, so it is the same in every view.
 
 pub mod cards;
 mod change;

@@ -2,6 +2,8 @@
 //!
 //! The player belongs to the page and is passed in. A change that has to simulate becomes [`work::Work`] on copies of the
 //! runs. The page advances that in slices, and the player is untouched until it is done, so it can be cancelled.
+//!
+//! Undo keeps whole timelines, which share their checkpoints, so it also restores branches.
 
 mod commands;
 mod history;

@@ -2,6 +2,9 @@
 //!
 //! A [`Quiz`] or an [`Attempt`] decides what is on screen and returns it as a [`Scene`], which the lesson runner plays.
 //! Nothing here loads files or knows a browser.
+//!
+//! A learner's commands become part of the scenario's script, and each check runs a copy of that system through a
+//! fault. So checks judge outcomes, not configs.
 
 mod attempt;
 mod catalog;

@@ -1,6 +1,6 @@
 //! The words of groups: states, callbacks, and what happened to members and their partitions.
 //!
-//! Plain values for events, snapshots and messages. Who decides what is in `coordinator/` and in `client/`.
+//! Plain values for events, snapshots and messages. Who decides what is in `coordinator` and `clients`.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,6 @@
 //! A partition's folder opened: segments, indexes, producer state, and the way a lookup takes.
 //!
-//! Read models only, made when somebody opens a partition; the log itself is in `storage/`.
+//! Read models only, made when somebody opens a partition; the log itself is in the `storage` crate.
 
 use serde::Serialize;
 

@@ -1,7 +1,7 @@
 //! The words of share groups (KIP-932): states of records, acknowledgements, and what happened to records and members.
 //!
-//! Plain values for events, snapshots and messages. Who decides what is in `broker/share/`, `coordinator/share/` and
-//! `client/share_consumer/`. Joining, leaving and assignments are told as [`crate::group::GroupEvent`].
+//! Plain values for events, snapshots and messages. Who decides what is in `broker`, `coordinator::shares` and
+//! `clients::share_consumer`. Joining, leaving and assignments are told as [`crate::group::GroupEvent`].
 
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! The words of transactions: states, markers, calls, and what happened to them.
 //!
-//! Plain values for events, snapshots and messages. Who decides what is in `coordinator/` and in
-//! `client/producer/transactions.rs`.
+//! Plain values for events, snapshots and messages. Who decides what is in `coordinator` and in
+//! `clients`.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,5 +1,8 @@
 //! All that a node may do to the world while it handles something: tell what happened, send, and set
 //! timers. It gives no access to other nodes.
+//!
+//! A message's arrival time is fixed when it is sent, so a view can draw it in flight. Each queue entry carries the
+//! event that led to it, so `Event::cause` leads back across messages and timers.
 
 use std::rc::Rc;
 

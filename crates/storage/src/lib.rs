@@ -2,6 +2,8 @@
 //!
 //! Follows the `storage` module of Kafka 4.3.1. Who may append or read is decided by the broker, and when
 //! retention and the cleaner run, too.
+//!
+//! Batches have their real sizes. Lookups, rolling, retention, compaction and `kafka-dump-log.sh` read one structure.
 
 #![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 

@@ -1,6 +1,6 @@
 //! Consume-transform-produce applications: a consumer and a producer that are one process.
 //!
-//! What such an application does is in `client/pipeline.rs`.
+//! What such an application does is in `clients::pipeline`.
 
 use std::rc::Rc;
 

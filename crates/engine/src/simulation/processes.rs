@@ -4,6 +4,10 @@
 //! What a broker does while its process runs is in `broker`.
 //! Simplified: every broker is also a controller, and one running broker is enough for an active controller. KRaft
 //! needs a majority.
+//!
+//! A restarted process does nothing until the controller has registered it, which may wait for the old process's
+//! session. An image that arrives meanwhile still shows the old process as a leader, and applying it would let two
+//! logs of one epoch differ.
 
 use std::rc::Rc;
 

@@ -1,6 +1,6 @@
 //! Share consumers of a run: started, found by their names, and told what an application calls.
 //!
-//! What they do is in `client/share_consumer/`.
+//! What they do is in `clients::share_consumer`.
 
 use std::rc::Rc;
 

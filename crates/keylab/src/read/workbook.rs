@@ -1,4 +1,7 @@
 //! Finds the sheet with the keys in an .xlsx workbook and reads it as CSV, in steps.
+//!
+//! It uses a zip and an XML library because `calamine` builds 50 crates, adds 0.8 MB of wasm and cannot open a
+//! workbook in steps.
 
 use super::archive::{Archive, Node, Xml, attribute, damaged};
 use super::rows::Split;

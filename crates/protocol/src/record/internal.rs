@@ -1,6 +1,6 @@
 //! What records of Kafka's own topics hold: states of transactional ids, and committed offsets.
 //!
-//! Plain values, kept beside the bytes that a record stands for. Who writes and reads them is in `coordinator/`.
+//! Plain values, kept beside the bytes that a record stands for. Who writes and reads them is in `coordinator`.
 
 mod group;
 mod share;

@@ -1,6 +1,6 @@
 //! A consumer of a scenario: by hand without a group, or a member of one.
 //!
-//! What its settings mean is decided in `client/`.
+//! What its settings mean is decided in `clients`.
 
 use std::collections::BTreeMap;
 

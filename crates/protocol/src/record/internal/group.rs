@@ -1,6 +1,6 @@
 //! Records of groups in `__consumer_offsets`, one variant for each key.
 //!
-//! A record without a value is a tombstone. Who writes and reads them is in `coordinator/groups/`.
+//! A record without a value is a tombstone. Who writes and reads them is in `coordinator::groups`.
 
 use std::rc::Rc;
 

@@ -1,6 +1,6 @@
 //! Records of share partitions in `__share_group_state`.
 //!
-//! Plain values; who writes and reads them is in `coordinator/share/`.
+//! Plain values; who writes and reads them is in `coordinator::shares`.
 
 use serde::Serialize;
 
