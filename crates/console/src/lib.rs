@@ -31,6 +31,7 @@ mod java_order;
 mod json;
 mod kcat;
 mod leader_election;
+pub mod line_editor;
 mod log_dirs;
 mod options;
 pub mod paste;

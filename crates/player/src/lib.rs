@@ -4,6 +4,7 @@
 //! player through the steps of a lesson, for the app, the widget and the tests alike.
 
 mod archive;
+pub mod event_filter;
 mod export;
 mod lesson;
 mod look_ahead;

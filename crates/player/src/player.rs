@@ -4,7 +4,7 @@
 
 mod clock;
 mod drag;
-mod hurry;
+mod fast_forward;
 mod memory;
 mod operate;
 mod screen;
@@ -14,7 +14,7 @@ mod transport;
 mod viewing;
 
 pub use drag::Drag;
-pub use hurry::FastForward;
+pub use fast_forward::FastForward;
 pub use memory::memory_error;
 pub use start::seek_start;
 pub use terminal::{ConsoleEntry, Interpreter, TerminalScreen, TerminalTab};
@@ -70,7 +70,7 @@ pub struct Player {
     /// Real time that was too short for a microsecond of display, in thousandths.
     rest: u64,
     /// In a run that gets faster the longer it takes.
-    hurry: Option<FastForward>,
+    fast_forward: Option<FastForward>,
     /// Where playing ends, if not at the horizon.
     stop: Option<Position>,
     subject: Subject,
@@ -136,7 +136,7 @@ impl Player {
             is_playing: false,
             revision: 0,
             rest: 0,
-            hurry: None,
+            fast_forward: None,
             stop: None,
             subject: Subject::default(),
             screen: RefCell::default(),
@@ -232,23 +232,23 @@ impl Player {
             self.horizon = self.now + EXTENSION;
             self.screen.get_mut().invalidate();
         }
-        (self.hurry, self.stop) = (None, None);
+        (self.fast_forward, self.stop) = (None, None);
         self.is_playing = true;
         true
     }
 
     /// Starts playing up to a time that may be days away: for some seconds at the chosen speed, and then faster and
-    /// faster. The time bar reaches that far from now on. Pausing ends the hurry.
+    /// faster. The time bar reaches that far from now on. Pausing ends the fast-forward.
     pub fn hurry_to(&mut self, until: Time) {
         self.horizon = self.horizon.max(until);
-        self.hurry = Some(FastForward::default());
+        self.fast_forward = Some(FastForward::default());
         self.is_playing = true;
     }
 
     /// Stops playing.
     pub fn pause(&mut self) {
         self.is_playing = false;
-        (self.hurry, self.stop) = (None, None);
+        (self.fast_forward, self.stop) = (None, None);
     }
 
     /// One event forward, on every side on which one happens at that time. The events, by side; none are left if

@@ -14,7 +14,7 @@ type Graph = BTreeMap<String, BTreeSet<String>>;
 fn crates() -> BTreeMap<String, Vec<(Vec<String>, String)>> {
     let mut crates: BTreeMap<String, Vec<_>> = BTreeMap::new();
     for source in sources::with_extension(&["rs"]) {
-        let Some((name, file)) = source.path.strip_prefix("crates/").and_then(|path| path.split_once("/src/")) else {
+        let Some((name, file)) = source.path.trim_start_matches("crates/").split_once("/src/") else {
             continue;
         };
         let parts = file.trim_end_matches(".rs").split('/').filter(|part| !["lib", "main", "mod"].contains(part));

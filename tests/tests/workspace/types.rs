@@ -50,10 +50,10 @@ fn event_kinds() -> Vec<String> {
 
 #[test]
 fn a_query_takes_every_event_kind() {
-    let listed = block(&sources::read("web/src/api/query.rs"), "pub const KINDS");
+    let listed = block(&sources::read("crates/course/src/event_query.rs"), "pub const KINDS");
     let is_missing = |name: &String| !listed.contains(&format!("    \"{name}\","));
     let missing: Vec<String> = event_kinds().into_iter().filter(is_missing).collect();
-    sources::assert_none(&missing, "KINDS in web/src/api/query.rs lacks");
+    sources::assert_none(&missing, "KINDS in crates/course/src/event_query.rs lacks");
 }
 
 #[test]

@@ -13,7 +13,6 @@ pub mod lesson;
 pub mod panic;
 pub mod picture;
 pub mod poster;
-pub mod query;
 pub mod simulation;
 pub mod value;
 

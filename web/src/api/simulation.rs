@@ -9,8 +9,8 @@ use secrets::Dropped;
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 
-use super::query::Query;
 use super::{catalog, error, picture, value};
+use course::event_query::Query;
 
 /// Events of one answer, unless the query says how many.
 const EVENTS_DEFAULT: usize = 10_000;

@@ -16,7 +16,7 @@ impl Player {
             return changed;
         }
         let speed = u64::from(self.speed);
-        let speed = self.hurry.as_mut().map_or(speed, |hurry| hurry.speed(speed, elapsed_us));
+        let speed = self.fast_forward.as_mut().map_or(speed, |fast_forward| fast_forward.speed(speed, elapsed_us));
         let thousandths = elapsed_us.saturating_mul(speed).saturating_add(self.rest);
         let mut left = thousandths / 1_000;
         self.rest = thousandths % 1_000;

@@ -41,11 +41,11 @@ mod tests {
 
     #[test]
     fn time_that_passes_counts() {
-        let mut hurry = FastForward::default();
+        let mut fast_forward = FastForward::default();
         for _ in 0..5 {
-            assert_eq!(hurry.speed(2_000, 1_000_000), 2_000);
+            assert_eq!(fast_forward.speed(2_000, 1_000_000), 2_000);
         }
-        assert_eq!(hurry.speed(2_000, DOUBLING), 2_000);
-        assert_eq!(hurry.speed(2_000, 0), 4_000);
+        assert_eq!(fast_forward.speed(2_000, DOUBLING), 2_000);
+        assert_eq!(fast_forward.speed(2_000, 0), 4_000);
     }
 }

@@ -6,8 +6,8 @@ use views::View;
 use yew::{Html, Properties, component, html};
 
 use crate::app::panels::log::sentence;
-use crate::app::panels::log_filter::is_notable;
 use crate::app::session::{Rate, Session, use_selector};
+use player::event_filter::is_notable;
 
 /// Events that are looked through for one worth telling.
 const SEARCHED_MAX: u64 = 200;

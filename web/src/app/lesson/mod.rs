@@ -5,7 +5,6 @@
 mod caption;
 mod closing;
 pub mod drawer;
-mod guess;
 pub mod guide;
 mod latest;
 mod load;

@@ -7,8 +7,8 @@ use player::LessonRunner;
 use web_sys::HtmlInputElement;
 use yew::{AttrValue, Callback, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, html};
 
-use super::guess::{Edit, Guess, outcome};
 use crate::app::prose;
+use course::guess::{Edit, Guess, outcome};
 
 /// Numbers up to this one get a button each; a larger range gets a text field.
 const NUMBER_BUTTONS_MAX: u64 = 12;

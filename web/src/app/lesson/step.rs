@@ -11,10 +11,10 @@ use web_sys::{Element, HtmlElement};
 use yew::{AttrValue, Callback, Component, Context, Html, NodeRef, Properties, classes, html};
 
 use super::caption::Caption;
-use super::guess::{Edit, Guess};
 use super::guide::Guide;
 use super::question::{Question, verdict};
 use crate::app::icons::Icon;
+use course::guess::{Edit, Guess};
 
 /// What the button does when the lesson is over.
 #[derive(Clone, Debug, PartialEq)]

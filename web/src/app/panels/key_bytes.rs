@@ -5,8 +5,8 @@ use partitioner::{Client, Decision};
 use yew::{Html, Properties, component, html};
 
 use super::inspector::hex;
-use super::stage_keys::first_key;
 use crate::app::session::{Rate, Session, use_session};
+use course::stage_keys::first_key;
 
 /// Of what.
 #[derive(Clone, Debug, PartialEq, Properties)]

@@ -11,9 +11,9 @@ use yew::{
     use_mut_ref, use_node_ref, use_state, use_state_eq,
 };
 
-use super::log_filter::{KindGroup, concerns, is_replication_traffic, nodes};
 use crate::app::controls::{Choice, Select};
 use crate::app::session::{Rate, Session, use_session};
+use player::event_filter::{KindGroup, concerns, is_replication_traffic, nodes};
 
 /// Rows that are in the document at once; older ones are a click away.
 const WINDOW: usize = 120;

@@ -13,8 +13,8 @@ use yew::{
     UseForceUpdateHandle, component, html, use_force_update, use_mut_ref,
 };
 
-use super::prompt::{Key, Pressed, Prompt, Surroundings};
 use crate::app::session::Session;
+use console::line_editor::{Key, Pressed, Prompt, Surroundings};
 
 /// Lines of the field that are seen at once.
 const ROWS_MAX: usize = 4;

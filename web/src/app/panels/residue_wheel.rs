@@ -6,8 +6,8 @@ use partitioner::Decision;
 use yew::{Html, Properties, component, html};
 
 use super::key_text_chip;
-use super::stage_keys::{StageKey, stage_keys};
 use crate::app::session::{Rate, Session, use_session};
+use course::stage_keys::{StageKey, stage_keys};
 
 /// Places of a wheel that can be drawn; a larger one is only counted.
 const PLACES_MAX: u64 = 240;

@@ -6,8 +6,8 @@ use partitioner::{HashFunction, HashValue, SignRule};
 use yew::{Html, Properties, component, html};
 
 use super::key_text_chip;
-use super::stage_keys::stage_keys;
 use crate::app::session::{Rate, Session, use_session};
+use course::stage_keys::stage_keys;
 
 /// Of what.
 #[derive(Clone, Debug, PartialEq, Properties)]

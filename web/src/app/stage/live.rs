@@ -6,8 +6,8 @@ use std::rc::Rc;
 use engine::event::Event;
 use yew::{Html, Properties, component, html, use_memo};
 
-use crate::app::panels::log_filter::is_notable;
 use crate::app::session::{Rate, Session, use_session};
+use player::event_filter::is_notable;
 
 /// Events that are looked back on.
 const LOOKED_BACK: usize = 60;

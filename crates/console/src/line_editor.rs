@@ -1,6 +1,6 @@
 //! The line of a terminal while it is typed: what each key does to it. Runs nothing and draws nothing.
 
-use console::{Activity, Awaited};
+use crate::{Activity, Awaited};
 
 /// The line and what is offered for it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -202,7 +202,7 @@ mod tests {
             candidates: &|_| vec!["kafka-topics.sh".to_owned()],
             awaits: &|line| match line {
                 "producer" => Awaited::Input,
-                _ => console::Shell::default().awaits(line),
+                _ => crate::Shell::default().awaits(line),
             },
         };
         prompt.press(key, &around)

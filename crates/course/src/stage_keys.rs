@@ -48,7 +48,7 @@ mod tests {
     fn check(workload: &str, expected: &[(&str, &str)]) {
         let text =
             format!("name = \"keys\"\n[[topic]]\nname = \"t\"\n[[producer]]\nname = \"p\"\nworkload = {workload}");
-        let scenario = course::scenario_from_text(&text).expect("the scenario is valid");
+        let scenario = crate::scenario_from_text(&text).expect("the scenario is valid");
         let found: Vec<(String, String)> = stage_keys(&scenario)
             .into_iter()
             .map(|key| (key.text, key.bytes.iter().map(|byte| format!("{byte:02x}")).collect()))

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use course::{Answer, Form};
+use crate::{Answer, Form};
 
 /// An answer that is not submitted yet.
 #[derive(Clone, Debug, Default, PartialEq)]

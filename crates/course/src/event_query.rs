@@ -2,7 +2,7 @@
 //!
 //! Names and bounds only; the timeline finds the events.
 
-use course::condition::kind_of;
+use crate::condition::kind_of;
 use engine::{Event, InputError};
 
 /// Every kind of event, as the field `kind` of an event names it. A workspace test compares it with the engine.
@@ -116,7 +116,7 @@ impl Query {
     pub fn new(kinds: Option<Vec<String>>) -> Result<Query, InputError> {
         let unknown = kinds.iter().flatten().find(|kind| !KINDS.contains(&kind.as_str()));
         if let Some(kind) = unknown {
-            let hint = course::suggest::hint(kind, KINDS.iter().copied());
+            let hint = crate::suggest::hint(kind, KINDS.iter().copied());
             let message = format!("There is no event kind \"{kind}\".");
             return Err(InputError::new("query.kinds", message).at("query.kinds").hint(hint));
         }
