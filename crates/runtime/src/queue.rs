@@ -294,6 +294,10 @@ impl Queue {
         self.heap.len() + usize::from(self.front.is_some())
     }
 
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
     /// Every entry, the next one first and the rest in no order.
     pub fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.front.iter().chain(self.heap.iter().map(|entry| &entry.0))

@@ -133,7 +133,7 @@ impl Calls {
     }
 
     /// The call that has waited for longest while the process stood still.
-    pub fn next(&mut self) -> Option<(Calling, Option<u64>)> {
+    pub fn pop(&mut self) -> Option<(Calling, Option<u64>)> {
         self.queue.pop_front()
     }
 

@@ -107,7 +107,7 @@ impl Producer {
     pub fn wake_librdkafka(&mut self, timer: Timer, outbox: &mut Outbox) -> bool {
         let worked = match timer {
             Timer::Wake if self.librdkafka.is_some() => {
-                while let Some((calling, command)) = self.calls.next() {
+                while let Some((calling, command)) = self.calls.pop() {
                     self.call_librdkafka(&calling, command, None, outbox);
                 }
                 self.within(|own| own.rang(outbox))
