@@ -334,7 +334,7 @@ impl Simulation {
             (Target::Consumer(number), _) => self.consumers[number as usize].group_response(payload, &mut outbox),
             (Target::Share(number), payload) => self.shares[number as usize].receive(payload, &mut outbox),
             (Target::Admin, payload) => self.deliver_to_admin(payload, trace),
-            (target, payload) => panic!("{target:?} does not handle {payload:?}"),
+            (target, _) => panic!("{target:?} does not handle this message"),
         }
     }
 
@@ -367,7 +367,7 @@ impl Simulation {
             Payload::AdminResponse { request, result, partitions } => {
                 self.admin.answer(*request, result, partitions, &mut outbox);
             }
-            other => panic!("the Admin client does not handle {other:?}"),
+            _ => panic!("the Admin client does not handle this message"),
         }
     }
 

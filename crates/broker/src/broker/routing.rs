@@ -123,7 +123,7 @@ impl Broker {
                 transactions.handle_markers_response(*request, results, replicas, cx, outbox)
             }
             Payload::ShareStateResponse { request, result } => self.route_share_state(*request, result, outbox),
-            other => panic!("a broker does not handle {other:?}"),
+            _ => panic!("a broker does not handle this message"),
         }
     }
 

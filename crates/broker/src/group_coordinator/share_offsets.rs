@@ -61,7 +61,7 @@ impl GroupCoordinator {
         let (group, is_deletion) = match payload {
             Payload::AlterShareOffsets(alter) => (Rc::clone(&alter.group), false),
             Payload::DeleteShareOffsets(delete) => (Rc::clone(&delete.group), true),
-            other => panic!("{other:?} changes no offsets of share groups"),
+            _ => panic!("the request changes no offsets of share groups"),
         };
         let partition = group_partition(&group, cx);
         if !is_deletion {

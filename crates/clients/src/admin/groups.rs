@@ -42,7 +42,7 @@ impl Admin {
             Payload::DeleteGroupResponse { request, result } => (*request, result.clone().map(|()| Vec::new())),
             Payload::LeaveGroupResponse { request, result } => (*request, left(result)),
             Payload::ShareOffsetsResponse { request, result } => (*request, result.clone()),
-            other => panic!("a coordinator does not answer {other:?}"),
+            _ => panic!("a coordinator does not send this response"),
         };
         let Some((command, sent)) = self.take(request) else { return };
         self.heard(sent);

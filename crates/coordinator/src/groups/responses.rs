@@ -25,7 +25,7 @@ pub fn whose(payload: &Payload) -> (Name, Target) {
         Payload::ShareGroupHeartbeat(asked) => &asked.group,
         Payload::AlterShareOffsets(asked) => &asked.group,
         Payload::DeleteShareOffsets(asked) => &asked.group,
-        other => panic!("{other:?} is not for a group"),
+        _ => panic!("the request is not for a group"),
     };
     (Rc::clone(group), payload.sender().expect("requests of groups have a sender"))
 }
@@ -59,7 +59,7 @@ pub fn refused(request: &Payload, id: u64, error: &KafkaError) -> Payload {
         Payload::AlterShareOffsets(_) | Payload::DeleteShareOffsets(_) => {
             Payload::ShareOffsetsResponse { request: id, result: Err(error) }
         }
-        other => panic!("{other:?} is not for a group"),
+        _ => panic!("the request is not for a group"),
     }
 }
 

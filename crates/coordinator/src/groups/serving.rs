@@ -66,7 +66,7 @@ pub fn serve(slot: &mut Slot, request: &Request, context: &GroupContext, effects
         Payload::OffsetCommit(asked) => commit(slot, requester, asked, context, effects),
         Payload::DeleteGroup(asked) => delete_group(slot, requester, asked, request.offsets, context, effects),
         Payload::OffsetDelete(asked) => delete_offsets(slot, requester, asked, request.offsets, context, effects),
-        other => panic!("{other:?} is not for a group"),
+        _ => panic!("the request is not for a group"),
     }
 }
 

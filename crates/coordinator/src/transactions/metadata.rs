@@ -224,7 +224,7 @@ impl TransactionMetadata {
     }
 
     fn prepare(&mut self, step: Transit) -> Transit {
-        assert!(self.pending.is_none(), "one step at a time: {:?} is on its way", self.pending);
+        assert!(self.pending.is_none(), "another transition is still pending");
         assert!(is_valid(self.state, step.state), "there is no way from {:?} to {:?}", self.state, step.state);
         self.pending = Some(step.state);
         step

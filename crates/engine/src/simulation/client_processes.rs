@@ -32,7 +32,7 @@ impl Simulation {
             Command::Freeze { client } => (client, ProcessFault::Freeze),
             Command::Thaw { client } => (client, ProcessFault::Thaw),
             Command::Crash { client } => (client, ProcessFault::Crash),
-            other => unreachable!("{other:?} is not for a client's process"),
+            _ => unreachable!("the command is not for a client's process"),
         };
         let target = match (self.find_producer(name), self.find_consumer(name), self.find_share(name)) {
             (Some(producer), ..) => Target::Producer(producer),

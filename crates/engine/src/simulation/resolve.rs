@@ -199,7 +199,7 @@ impl Simulation {
             Command::Purge { producer, in_flight } => Act::Purge(self.polled(producer)?, in_flight.unwrap_or(true)),
             Command::Poll { producer } => Act::Poll(self.polled(producer)?),
             Command::Disconnect { producer } => Act::Disconnect(self.awake(producer)?),
-            other => unreachable!("{other:?} is not for a producer"),
+            _ => unreachable!("the command is not for a producer"),
         })
     }
 
@@ -253,10 +253,7 @@ impl Simulation {
                 Some(share) => Act::ResumeShare(share),
                 None => Act::ResumePoll(self.consumer(consumer)?),
             },
-            other => {
-                let text = format!("{other:?} is not simulated yet.");
-                return Err(InputError::new("command.unsupported", text).at("do"));
-            }
+            _ => return Err(InputError::new("command.unsupported", "This command is not simulated.").at("do")),
         })
     }
 
@@ -464,7 +461,7 @@ fn resolve_admin(command: &Command) -> Result<AdminRequest, InputError> {
             election: *election,
             partitions: partitions.as_ref().map(|list| list.iter().map(by_name).collect()),
         },
-        other => unreachable!("{other:?} is no Admin request"),
+        _ => unreachable!("the command is not an Admin request"),
     })
 }
 

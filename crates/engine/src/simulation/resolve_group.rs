@@ -97,7 +97,7 @@ fn resolve_admin(command: &Command) -> Result<GroupAct, InputError> {
         Command::RemoveMembers { group, instances } => {
             GroupAct::RemoveMembers { group: shared(group), instances: instances.iter().map(|id| shared(id)).collect() }
         }
-        other => unreachable!("{other:?} is not for a group"),
+        _ => unreachable!("the command is not for a group"),
     })
 }
 

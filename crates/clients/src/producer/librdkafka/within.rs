@@ -55,7 +55,7 @@ impl Librdkafka {
             Payload::AddOffsetsToTxnResponse { request, result } => self.add_offsets_response(*request, result, outbox),
             Payload::EndTxnResponse { request, result } => self.end_response(*request, result, outbox),
             Payload::TxnOffsetCommitResponse { request, results } => self.offsets_response(*request, results, outbox),
-            other => panic!("a producer does not handle {other:?}"),
+            _ => panic!("a producer does not handle this message"),
         }
     }
 }

@@ -39,7 +39,7 @@ impl Producer {
             Payload::AddOffsetsToTxnResponse { result, .. } => self.offsets_added(request, result, outbox),
             Payload::EndTxnResponse { result, .. } => self.transaction_ended(request, result, outbox),
             Payload::TxnOffsetCommitResponse { results, .. } => self.offsets_committed(request, results, outbox),
-            other => unreachable!("{other:?} answers no request of a transaction"),
+            _ => unreachable!("the response belongs to no transactional request"),
         }
         self.run(outbox);
     }
