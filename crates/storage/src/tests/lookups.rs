@@ -92,6 +92,6 @@ fn preloads_with_content_hold_one_record_a_batch() {
 fn preloads_without_values_are_tombstones() {
     let spec = Preload { keys: vec!["a".to_string()], ..Preload::default() };
     let batches = preload::batches(&spec, &mut 0);
-    let told: Vec<_> = batches.iter().map(|batch| (batch.size_bytes, batch.records[0].value.is_none())).collect();
+    let told: Vec<_> = batches.iter().map(|batch| (batch.size_bytes, batch.records.get()[0].value.is_none())).collect();
     assert_eq!(told, [(69, true)]);
 }
