@@ -20,8 +20,10 @@ enum Run {
     /// The recording determines the run.
     Once(fn(&Value, Option<&Mode>) -> Result<(), String>),
     /// The run also depends on a draw. The function replays the one that it is given, or else searches.
-    Drawn(fn(&Value, Option<&Mode>, Option<&Draw>) -> Result<Match, String>),
+    Drawn(ReplayDraw),
 }
+
+type ReplayDraw = fn(&Value, Option<&Mode>, Option<&Draw>) -> Result<Match, String>;
 
 /// How the cases of one file are run and judged.
 pub(super) struct Rules<'a> {

@@ -27,7 +27,7 @@ fn random_commands_neither_panic_nor_hang() {
 
 /// The names that serde expects instead of an unknown one.
 fn variants(command: Value) -> BTreeSet<String> {
-    let error = serde_json::from_value::<Command>(command).unwrap_err().to_string();
+    let error = serde_json::from_value::<Command>(command).expect_err("the verb is unknown").to_string();
     error.split('`').skip(3).step_by(2).map(str::to_string).collect()
 }
 
