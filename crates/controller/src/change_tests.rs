@@ -1,6 +1,6 @@
 //! The worked examples of elections, eligible replicas and reassignments, one partition at a time.
 //!
-//! Sequences through the whole controller are in `tests.rs`.
+//! Sequences through the whole controller are in `controller/tests.rs`.
 
 use super::*;
 

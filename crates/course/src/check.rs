@@ -338,7 +338,7 @@ pub enum Check {
         expected_ms: u64,
     },
     /// How long partitions of a group stood still, summed over them, from an instant to the end of the run.
-    DowntimeTracker {
+    Standstill {
         /// The run.
         stage: Stage,
         /// The group.
@@ -529,7 +529,7 @@ impl Check {
             | Check::Rebuilt { stage, .. }
             | Check::EventAt { stage, .. }
             | Check::EventCount { stage, .. }
-            | Check::DowntimeTracker { stage, .. }
+            | Check::Standstill { stage, .. }
             | Check::Log { stage, .. }
             | Check::Calls { stage, .. }
             | Check::CallFails { stage, .. }

@@ -7,32 +7,19 @@
 
 #![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
-mod append;
 mod checkpoint;
-mod cleaner;
 mod epochs;
 mod files;
-mod filter;
 pub(crate) mod log;
-mod lookup;
-pub mod markers;
-pub mod preload;
 pub(crate) mod producers;
-mod reading;
-mod remote;
-mod restart;
-mod retention;
 mod segment;
 pub mod settings;
 mod shelves;
-mod transactions;
-mod truncation;
-mod view;
 
 #[cfg(test)]
 mod tests;
 
-pub use append::Verified;
-pub use log::{Log, Roll};
-pub use retention::RetentionOutcome;
+pub use log::append::Verified;
+pub use log::retention::RetentionOutcome;
+pub use log::{Log, Roll, markers, preload};
 pub use settings::LogConfig;

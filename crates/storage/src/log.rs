@@ -3,6 +3,20 @@
 //! Follows `UnifiedLog` and `LocalLog` of Kafka 4.3.1. Segments are shared between checkpoints, so a clone
 //! of a log costs a pointer for each. When its passes run is the broker's business.
 
+pub(crate) mod append;
+mod cleaner;
+mod filter;
+mod lookup;
+pub mod markers;
+pub mod preload;
+mod reading;
+mod remote;
+mod restart;
+pub(crate) mod retention;
+mod transactions;
+mod truncation;
+mod view;
+
 use std::rc::Rc;
 
 use protocol::batch::{Batch, Templates};
@@ -15,10 +29,10 @@ use super::checkpoint::Checkpoint;
 use super::epochs::LeaderEpochs;
 use super::files::Files;
 use super::producers::{ProducerExpiry, ProducerState, ProducerStates};
-use super::remote::RemoteSegments;
 use super::segment::Segment;
 use super::settings::LogConfig;
-use super::transactions::Transactions;
+use remote::RemoteSegments;
+use transactions::Transactions;
 
 /// A new segment was opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -22,7 +22,7 @@ use protocol::record::{Record, RecordId};
 use protocol::time::Time;
 use runtime::rng::Stream;
 
-use super::append::Appended;
+use super::log::append::Appended;
 use super::settings::tests::settings;
 use super::{Log, RetentionOutcome};
 

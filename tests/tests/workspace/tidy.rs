@@ -34,9 +34,9 @@ fn opens_with_comment(source: &Source) -> bool {
 }
 
 #[test]
-fn only_the_partitioner_asks_for_its_target() {
+fn only_the_partitioner_and_the_allocator_ask_for_their_target() {
     let asks = |line: &str| line.contains("cfg") && ["target_", "unix"].iter().any(|word| line.contains(word));
-    let exempt = ["crates/partitioner/", "crates/xtask/", "tests/"];
+    let exempt = ["crates/allocator/", "crates/partitioner/", "crates/xtask/", "tests/"];
     let broken: Vec<String> = sources::with_extension(&["rs"])
         .into_iter()
         .filter(|source| !exempt.iter().any(|folder| source.path.starts_with(folder)) && source.text.lines().any(asks))

@@ -4,7 +4,7 @@ use crate::sources;
 
 /// The part of a file that is not its tests.
 fn source(name: &str) -> String {
-    let text = sources::read(&format!("crates/engine/src/{name}"));
+    let text = sources::read(&format!("crates/protocol/src/{name}"));
     text.split("#[cfg(test)]").next().unwrap_or_default().to_owned()
 }
 

@@ -39,7 +39,7 @@ pub(super) fn finding(check: &Check, ctx: &Context<'_>) -> Result<Finding, Input
             let fits = of_kind(event, contains);
             Ok(compared(expected, &(run.events.iter().filter(|event| fits(event)).count() as u64)))
         }
-        Check::DowntimeTracker { stage: run, group, from, expected_ms, partitions, stopped, moved, given } => {
+        Check::Standstill { stage: run, group, from, expected_ms, partitions, stopped, moved, given } => {
             let stood = stage(ctx, run)?.stood(group, *from);
             let or = |wanted: &Option<u32>, found: u32| wanted.unwrap_or(found);
             let expected = [or(stopped, stood.stopped), or(moved, stood.moved), or(given, stood.given)];

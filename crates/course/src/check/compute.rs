@@ -48,7 +48,7 @@ pub(super) fn finding(check: &Check, ctx: &Context<'_>) -> Result<Finding, Input
         | Check::Rebuilt { .. }
         | Check::EventAt { .. }
         | Check::EventCount { .. }
-        | Check::DowntimeTracker { .. }
+        | Check::Standstill { .. }
         | Check::Lookup { .. }
         | Check::IndexEntries { .. }
         | Check::Files { .. }

@@ -98,8 +98,7 @@ impl Simulation {
             | Command::ElectLeaders { .. } => resolve_admin(command).map(Act::Admin),
             Command::DeleteRecords { topic, partition, before_offset } => {
                 let partition = self.named_partition(topic, *partition)?;
-                let before_offset = *before_offset;
-                Ok(Act::Admin(AdminRequest::DeleteRecords { partition, before_offset }))
+                Ok(Act::Admin(AdminRequest::DeleteRecords { partition, before_offset: *before_offset }))
             }
             Command::Request(request) => {
                 check_request(request)?;

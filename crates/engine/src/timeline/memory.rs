@@ -94,6 +94,10 @@ impl<O: Observer> Timeline<O> {
     /// An estimate of the bytes that this timeline holds, up to the end of what was run. It is cheap enough to ask for
     /// after every entry.
     pub fn memory_bytes(&self) -> u64 {
+        with_margin(self.counted_bytes())
+    }
+
+    fn counted_bytes(&self) -> u64 {
         let commands = self.commands.len() + self.branches.command_count();
         let commands = heap::list::<TimedCommand>(commands) + self.commands.len() as u64 * DETAILS_BYTES;
         // The present state differs from the last checkpoint about as much as that does from the one before.
@@ -118,7 +122,12 @@ pub fn memory_bytes_of<'a, O: Observer + 'a>(timelines: impl IntoIterator<Item =
         for chunk in timeline.chunks.iter().filter(|chunk| !seen.insert(Rc::as_ptr(&chunk.events).addr())) {
             shared += chunk.bytes;
         }
-        total += timeline.memory_bytes().saturating_sub(shared + shared_logs);
+        total += timeline.counted_bytes().saturating_sub(shared + shared_logs);
     }
-    total
+    with_margin(total)
+}
+
+/// Adds an eighth for the small allocations that nothing counts.
+fn with_margin(bytes: u64) -> u64 {
+    bytes + bytes / 8
 }

@@ -43,7 +43,7 @@ mod tests {
         let graph = graph().unwrap();
         for package in graph.keys() {
             let is_in = |folder: &str| workspace::root().join(folder).join(package).join("Cargo.toml").exists();
-            assert!(is_in("crates") || is_in("tests") || is_in("."), "{package}");
+            assert!(["crates", "tests", "tests/bench", "."].into_iter().any(is_in), "{package}");
         }
         let users = dependents("keymap", &graph);
         assert!(users.contains("player") && users.contains("web") && !users.contains("engine"), "{users:?}");

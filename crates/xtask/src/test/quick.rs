@@ -210,7 +210,7 @@ impl Plan {
             "format" | "lints" | "docs" => self.rust.then_some(all),
             "scripts" => self.scripts.then_some(all),
             "types" => self.types.then_some(all),
-            "web lints" => self.packages.contains("partitioner").then_some(all),
+            "web lints" => ["partitioner", "allocator"].iter().any(|name| self.packages.contains(*name)).then_some(all),
             "native" => Some(Options {
                 packages: Some(self.packages.iter().cloned().collect()),
                 lesson: self.lesson.clone(),

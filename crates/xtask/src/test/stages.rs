@@ -73,7 +73,17 @@ fn web_lints(_: &Options) -> Result<Count> {
     let target = workspace::tool_version("wasm-target")?;
     let mut cargo = toolchain.cargo();
     // A tidy test ensures that no other crate has target-specific code, so `lints` covers the rest.
-    cargo.args(["clippy", "--quiet", "--package", "partitioner", "--target", &target, "--target-dir"]);
+    cargo.args([
+        "clippy",
+        "--quiet",
+        "--package",
+        "partitioner",
+        "--package",
+        "allocator",
+        "--target",
+        &target,
+        "--target-dir",
+    ]);
     check(cargo.arg(workspace::web_target()).args(["--", "--deny", "warnings"]))
 }
 

@@ -222,15 +222,8 @@ fn request(verb: &str, words: &[&str], group: Option<&Group>) -> Payload {
         }
         "commit" => {
             let offsets = vec![(TopicPartition { topic: "t".into(), partition: 0 }, 5)];
-            Payload::OffsetCommit(OffsetCommit {
-                group: group_name,
-                generation,
-                member,
-                instance,
-                offsets,
-                leader_epochs: Default::default(),
-                sender,
-            })
+            let (group, leader_epochs) = (group_name, Default::default());
+            Payload::OffsetCommit(OffsetCommit { group, generation, member, instance, offsets, leader_epochs, sender })
         }
         other => panic!("{other}"),
     }

@@ -12,11 +12,11 @@ use protocol::time::Time;
 use runtime::outbox::Outbox;
 
 use super::Controller;
-use super::change::{Change, Election};
 use super::elections::outcome;
 use super::isr::is_moving;
-use super::refusals::{Code, invalid_assignment, invalid_factor, unknown_partition};
 use super::topics::check_replica_total;
+use crate::change::{Change, Election};
+use crate::refusals::{Code, invalid_assignment, invalid_factor, unknown_partition};
 
 impl Controller {
     /// Each partition by itself: some may be refused and the others move.

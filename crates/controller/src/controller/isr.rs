@@ -9,8 +9,8 @@ use protocol::message::{AlterPartition, PartitionImage, Payload};
 use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::Controller;
-use super::change::Election;
-use super::refusals::{Code, unknown_topic};
+use crate::change::Election;
+use crate::refusals::{Code, unknown_topic};
 
 impl Controller {
     pub(super) fn alter_partition(&mut self, message: &MessageView, request: &AlterPartition, outbox: &mut Outbox) {

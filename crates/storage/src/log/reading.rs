@@ -9,9 +9,9 @@ use protocol::batch::{Batch, ProducerStamp};
 use protocol::record::Record;
 use protocol::snapshot::{AbortedTransaction, Fate, LogRecord, RecordOrigin};
 
-use super::log::Log;
-use super::producers::sequence_after;
-use super::segment::Segment;
+use super::Log;
+use crate::producers::sequence_after;
+use crate::segment::Segment;
 
 impl Log {
     /// Batches from the one that holds `offset` on: whole ones that end at or before the offset `below`, at
@@ -36,7 +36,7 @@ impl Log {
     }
 
     /// Batches from the one that holds `offset` on; those that are no longer on the local disk, too.
-    pub(super) fn batches_from(&self, offset: u64) -> impl Iterator<Item = &Rc<Batch>> {
+    pub(crate) fn batches_from(&self, offset: u64) -> impl Iterator<Item = &Rc<Batch>> {
         let local_base = self.segments[0].base_offset;
         let remote = self.remote.partition_point(|segment| segment.end() <= offset);
         let remote = self.remote[remote..].iter().take_while(move |segment| segment.base_offset < local_base);
@@ -47,7 +47,7 @@ impl Log {
     }
 
     /// All segments, oldest first: remote ones that are no longer on the local disk, and the local ones.
-    pub(super) fn all_segments(&self) -> impl DoubleEndedIterator<Item = &Rc<Segment>> {
+    pub(crate) fn all_segments(&self) -> impl DoubleEndedIterator<Item = &Rc<Segment>> {
         let local_base = self.segments[0].base_offset;
         let remote_only = self.remote.partition_point(|segment| segment.base_offset < local_base);
         self.remote[..remote_only].iter().chain(&self.segments)

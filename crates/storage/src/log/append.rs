@@ -11,8 +11,8 @@ use protocol::event::BatchView;
 use protocol::ids::Moment;
 use protocol::record::Record;
 
-use super::log::{Log, Roll};
-use super::producers::{self, Incoming};
+use super::{Log, Roll};
+use crate::producers::{self, Incoming};
 
 /// At least so many of the newest batches of a segment stay whole, because followers and consumers read them next.
 const WHOLE_BATCHES: usize = 16;

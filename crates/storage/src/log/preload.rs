@@ -12,7 +12,7 @@ use protocol::record::{Record, RecordId};
 use protocol::scenario::Preload;
 use protocol::time::Time;
 
-use super::log::Log;
+use super::Log;
 
 /// The producer's number of records that nobody sent.
 const NOBODY: u32 = u32::MAX;

@@ -13,9 +13,9 @@ use protocol::message::ProducerIdentity;
 use protocol::record::{Record, RecordId};
 use protocol::time::Time;
 
+use super::Log;
 use super::append::Appended;
-use super::log::Log;
-use super::producers;
+use crate::producers;
 
 /// The producer's number of records that coordinators wrote.
 const COORDINATOR: u32 = u32::MAX - 1;
@@ -76,7 +76,7 @@ impl Log {
 }
 
 /// Bytes of a marker's batch. Its timestamp is counted from the batch's base, which a delete horizon moves.
-pub(super) fn marker_size(timestamp_delta_millis: i64) -> u32 {
+pub(crate) fn marker_size(timestamp_delta_millis: i64) -> u32 {
     BATCH_OVERHEAD + record_size(0, timestamp_delta_millis, Some(KEY_BYTES), Some(VALUE_BYTES), &[])
 }
 

@@ -13,9 +13,9 @@ use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
 use super::Controller;
-use super::change::Election;
 use super::partitions::at;
-use super::refusals::{Code, no_such_partition};
+use crate::change::Election;
+use crate::refusals::{Code, no_such_partition};
 
 impl Controller {
     /// ElectLeaders. When all partitions are meant, those that need no election are not answered.

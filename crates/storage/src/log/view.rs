@@ -9,10 +9,10 @@ use protocol::log_view::{BatchInSegment, LogView, ProducerStateView, SegmentView
 use protocol::snapshot::ProducerStateSnapshot;
 use protocol::time::Time;
 
-use super::files::Files;
-use super::log::Log;
-use super::producers::{ProducerState, sequence_after};
-use super::segment::{Segment, Stored};
+use super::Log;
+use crate::files::Files;
+use crate::producers::{ProducerState, sequence_after};
+use crate::segment::{Segment, Stored};
 
 impl Log {
     /// What is known of the producers, as a snapshot tells it.

@@ -12,10 +12,10 @@ use protocol::snapshot::AbortedTransaction;
 use protocol::transaction::MarkerKind;
 
 use super::markers::marker_size;
-use super::producers::ProducerStates;
+use crate::producers::ProducerStates;
 
 /// One cleaning's rules.
-pub(super) struct Filter<'a> {
+pub(crate) struct Filter<'a> {
     /// The last offset of each key in the dirty part; a key that is not in it imposes no limit.
     pub keys: BTreeMap<Rc<[u8]>, u64>,
     /// The end of the cleaned part: its last batch stays, even empty, so that the offset is not lost.
@@ -27,7 +27,7 @@ pub(super) struct Filter<'a> {
 
 /// The transactions that a pass over a log has met, in the order of their offsets.
 #[derive(Debug, Default)]
-pub(super) struct PassedTransactions {
+pub(crate) struct PassedTransactions {
     /// Aborted ones that are still ahead, the nearest first.
     ahead: BTreeMap<u64, AbortedTransaction>,
     /// Aborted ones that have begun, by producer, and whether one of their batches was met.

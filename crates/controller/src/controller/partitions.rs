@@ -10,7 +10,7 @@ use protocol::message::{PartitionImage, TopicImage};
 use runtime::outbox::Outbox;
 
 use super::Controller;
-use super::change::{Change, Election, Rules};
+use crate::change::{Change, Election, Rules};
 
 /// A broker that no longer counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -11,14 +11,14 @@ use protocol::heap;
 use protocol::snapshot::AbortedTransaction;
 use protocol::transaction::MarkerKind;
 
-use super::log::Log;
-use super::producers::{self, ProducerStates};
+use super::Log;
+use crate::producers::{self, ProducerStates};
 
 /// What the log of a replica knows besides the state of its producers.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Transactions {
     /// Whether anything in this log was ever part of a transaction.
-    pub(super) are_used: bool,
+    pub(crate) are_used: bool,
     /// First offsets of open transactions, and whose they are (`ongoingTxns`).
     ongoing: BTreeMap<u64, u64>,
     /// Finished ones whose marker may still be lost: first offset, and offset of the marker (`unreplicatedTxns`).
@@ -48,14 +48,14 @@ impl Transactions {
     }
 
     /// The high watermark has passed these markers.
-    pub(super) fn replicated(&mut self, high_watermark: u64) {
+    pub(crate) fn replicated(&mut self, high_watermark: u64) {
         if !self.unreplicated.is_empty() {
             self.unreplicated.retain(|_, marker| *marker >= high_watermark);
         }
     }
 
     /// What the producers' states tell, after they were read from a snapshot.
-    pub(super) fn load(&mut self, states: &ProducerStates) {
+    pub(crate) fn load(&mut self, states: &ProducerStates) {
         let open = states.iter().filter_map(|(id, state)| Some((state.transaction_start?, id)));
         self.ongoing = open.collect();
         self.are_used |= !self.ongoing.is_empty();
@@ -63,24 +63,24 @@ impl Transactions {
     }
 
     /// Bytes that a clone copies.
-    pub(super) fn own_bytes(&self) -> u64 {
+    pub(crate) fn own_bytes(&self) -> u64 {
         let offsets = heap::tree::<(u64, u64)>(self.ongoing.len()) + heap::tree::<(u64, u64)>(self.unreplicated.len());
         offsets + heap::tree::<(u64, Verification)>(self.verifications.len())
     }
 
     /// The process ends: nobody is being verified any more.
-    pub(super) fn forget_verifications(&mut self) {
+    pub(crate) fn forget_verifications(&mut self) {
         self.verifications.clear();
     }
 
     /// What the verification of a producer has seen: the lowest sequence, and whether it is of transaction
     /// version 2.
-    pub(super) fn verification(&self, producer_id: u64) -> Option<(i32, bool)> {
+    pub(crate) fn verification(&self, producer_id: u64) -> Option<(i32, bool)> {
         self.verifications.get(&producer_id).map(|entry| (entry.lowest_sequence, entry.supports_epoch_bump))
     }
 
     /// Whether a guard is still the producer's.
-    pub(super) fn is_verified(&self, producer_id: u64, guard: Option<u64>) -> bool {
+    pub(crate) fn is_verified(&self, producer_id: u64, guard: Option<u64>) -> bool {
         let own = self.verifications.get(&producer_id).map(|entry| entry.guard);
         own.is_some() && own == guard
     }
@@ -133,7 +133,7 @@ impl Log {
 
     /// Takes the producer of an appended batch in. Gives the entry of the index of aborted transactions, if
     /// the batch is the end of one.
-    pub(super) fn note_producer(&mut self, batch: &Batch) -> Option<AbortedTransaction> {
+    pub(crate) fn note_producer(&mut self, batch: &Batch) -> Option<AbortedTransaction> {
         let stamp = batch.stamp?;
         let states = std::rc::Rc::make_mut(&mut self.producers);
         if batch.is_transactional {

@@ -8,9 +8,9 @@ use std::rc::Rc;
 use protocol::batch::Batch;
 use protocol::time::Time;
 
-use super::log::{Log, draw_jitter};
-use super::segment::Segment;
 use super::transactions::Transactions;
+use super::{Log, draw_jitter};
+use crate::segment::Segment;
 
 impl Log {
     /// Cuts off everything from an offset on.

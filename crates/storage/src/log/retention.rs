@@ -6,8 +6,8 @@
 use protocol::event::{DeleteReason, RollReason};
 use protocol::time::Time;
 
-use super::log::{Log, Roll};
-use super::segment::Segment;
+use super::{Log, Roll};
+use crate::segment::Segment;
 
 /// What a pass did.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -163,6 +163,6 @@ impl Segment {
 }
 
 /// The first instant that a clock shows as that many milliseconds; before the start of the run, its start.
-pub(super) fn time_of(millis: i64) -> Time {
+pub(crate) fn time_of(millis: i64) -> Time {
     Time(u64::try_from(millis).unwrap_or(0).saturating_mul(1_000))
 }

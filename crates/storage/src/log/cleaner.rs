@@ -9,10 +9,10 @@ use std::rc::Rc;
 
 use protocol::time::Time;
 
+use super::Log;
 use super::filter::{Filter, PassedTransactions};
-use super::log::Log;
 use super::retention::time_of;
-use super::segment::Segment;
+use crate::segment::Segment;
 
 /// One, in the units of `min.cleanable.dirty.ratio`.
 const WHOLE: u128 = 1_000_000_000;

@@ -16,8 +16,8 @@ use runtime::outbox::Outbox;
 
 use super::Controller;
 use super::partitions::at;
-use super::placement::{self, UsableBroker};
-use super::refusals::{invalid_assignment, invalid_factor, invalid_partitions, invalid_request, policy, unknown_topic};
+use crate::placement::{self, UsableBroker};
+use crate::refusals::{invalid_assignment, invalid_factor, invalid_partitions, invalid_request, policy, unknown_topic};
 
 /// The name of the KRaft log.
 const METADATA_TOPIC: &str = "__cluster_metadata";

@@ -10,9 +10,9 @@ use protocol::event::DeleteReason;
 use protocol::message::RemoteMetadata;
 use protocol::time::Time;
 
-use super::log::Log;
+use super::Log;
 use super::retention::{RetentionOutcome, time_of};
-use super::segment::Segment;
+use crate::segment::Segment;
 
 /// The segments of a partition in remote storage, oldest first. All replicas see the same ones.
 pub(crate) type RemoteSegments = Rc<Vec<Rc<Segment>>>;

@@ -15,7 +15,7 @@ use runtime::outbox::Outbox;
 
 use super::Controller;
 use super::partitions::at;
-use super::refusals::{invalid_config, invalid_request, unknown_partition};
+use crate::refusals::{invalid_config, invalid_request, unknown_partition};
 
 const MIN_ISR: &str = "min.insync.replicas";
 
@@ -43,7 +43,7 @@ impl Controller {
             ConfigResource::Broker(broker) => self.check_broker_configs(Some(*broker), &after, changes)?,
             ConfigResource::Brokers => self.check_broker_configs(None, &after, changes)?,
             ConfigResource::Group(group) => self.check_group_configs(group, &after)?,
-            ConfigResource::Quotas => super::quotas::check(changes, &after)?,
+            ConfigResource::Quotas => crate::quotas::check(changes, &after)?,
         }
         let image = Rc::make_mut(&mut self.image);
         match resource {

@@ -8,8 +8,8 @@ use std::rc::Rc;
 
 use protocol::time::{Duration, Time};
 
-use super::log::Log;
-use super::segment::Segment;
+use super::Log;
+use crate::segment::Segment;
 
 impl Log {
     /// The process ends. In order: the high watermark goes to its checkpoint and the indexes are closed;

@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 use protocol::log_view::{Lookup, TimestampLookup};
 
-use super::log::Log;
-use super::segment::{Segment, Stored};
+use super::Log;
+use crate::segment::{Segment, Stored};
 
 impl Log {
     /// The way to an offset on the local disk; nothing if the log does not hold it there.

@@ -15,8 +15,8 @@ use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 
 use super::Controller;
-use super::change::Election;
 use super::partitions::Loss;
+use crate::change::Election;
 
 /// Between the first heartbeat of a fenced broker that goes on and the record that unfences it: the active
 /// controller writes it down and the others copy it. What is in the broker's sockets is done by then.
