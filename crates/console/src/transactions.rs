@@ -81,7 +81,8 @@ fn list<O: Observer>(
     let snapshot = snapshot(timeline, "listTransactions", what)?;
     let now = timeline.now();
     let is_wanted = |known: &&TransactionSnapshot| {
-        let age = known.started.map_or(-1, |started| now.since(started).millis() as i64);
+        // An id without a transaction has the start time -1, so Kafka counts it as decades old.
+        let age = unix_time(now) - known.started.map_or(-1, unix_time);
         let is_long = duration.is_none_or(|least| least < 0 || age > least);
         let is_matching = pattern.as_ref().is_none_or(|pattern| pattern.is_match(&known.transactional_id));
         known.state != TransactionState::Dead && is_long && is_matching

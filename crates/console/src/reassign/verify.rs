@@ -122,6 +122,19 @@ fn clear<O: Observer>(
     throttle::clear(timeline, &brokers, &topics, &mut printed.stdout)
 }
 
+/// What the Admin client checks before it sends ListPartitionReassignments.
+fn check_listable(name: &PartitionName) -> Result<(), Exception> {
+    let index = name.partition.cast_signed();
+    if name.topic.is_empty() {
+        return check_topic_name(&name.topic);
+    }
+    if index < 0 {
+        let text = format!("The given partition index {index} is not valid.");
+        return Err(Exception::new("org.apache.kafka.common.errors.InvalidTopicException", text).in_future());
+    }
+    Ok(())
+}
+
 /// Runs `--cancel`.
 pub(super) fn cancel<O: Observer>(
     timeline: &mut Timeline<O>,
@@ -130,6 +143,7 @@ pub(super) fn cancel<O: Observer>(
     printed: &mut Printed,
 ) -> Result<(), Stop> {
     let targets = targets(json)?;
+    targets.iter().try_for_each(|target| check_listable(&target.partition))?;
     let snapshot = cluster(timeline, "listPartitionReassignments")?;
     let mut active: Vec<PartitionName> = targets
         .iter()
