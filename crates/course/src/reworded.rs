@@ -98,7 +98,6 @@ const REWORDED: &[(&str, &str)] = &[
         "Report a plan's progress, and remove throttles once it is complete.",
         "Tell how far a plan has come, and remove throttles when it is done.",
     ),
-    (" is not a valid partition number:", " is no partition:"),
     ("Delete an inactive share group's offsets for some topics.", "Have a share group without members forget topics."),
     ("Apply the reset.", "Set what a reset shows."),
     ("Reset the start offsets of an inactive share group.", "Let a share group without members start elsewhere."),

@@ -17,8 +17,10 @@ use crate::producer::Producer;
 use crate::producer::calls::Calling;
 use crate::producer::idempotence::Idempotence;
 
-/// How long the application waits before it handles a second exception at the same instant.
+/// How long the application waits once it has handled `ERRORS_AT_ONCE_MAX` exceptions at one instant.
 const ERROR_PAUSE: Duration = Duration::from_millis(100);
+/// An ordinary recovery takes fewer: a fenced producer throws from its send, and again from its abort.
+const ERRORS_AT_ONCE_MAX: u32 = 8;
 
 /// What the application does next.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -41,8 +43,8 @@ pub(crate) struct TransactionLoop {
     left: u32,
     /// When the next burst is due.
     next_burst: Time,
-    /// When a call last threw.
-    failed: Option<Time>,
+    /// When a call last threw, and how many did at that instant.
+    failed: (Time, u32),
     /// The application does nothing before this.
     not_before: Time,
 }
@@ -153,7 +155,9 @@ impl Producer {
         if let Some(workload) = &mut self.workload {
             let own = &mut workload.transactions;
             (own.step, own.records) = (step, 0);
-            if own.failed.replace(outbox.now()) == Some(outbox.now()) {
+            let before = if own.failed.0 == outbox.now() { own.failed.1 } else { 0 };
+            own.failed = (outbox.now(), before + 1);
+            if own.failed.1 >= ERRORS_AT_ONCE_MAX {
                 own.not_before = outbox.now() + ERROR_PAUSE;
             }
         }
