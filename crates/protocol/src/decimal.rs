@@ -2,7 +2,7 @@
 //!
 //! No floating point, so the same text means the same everywhere. Infinity and NaN are not read.
 
-/// A number with up to [`PLACES`] decimals, in units of its last place; further ones are cut.
+/// A number with up to `PLACES` decimals, in units of its last place; further ones are cut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Decimal(i128);
 
