@@ -4,10 +4,8 @@
 //! Simplified: topic patterns in the tools do not support lookaround, backreferences or other Java regex features that
 //! need backtracking.
 
+use engine::topic_names::INTERNAL_TOPICS;
 use regex_lite::Regex;
-
-/// Names that hold Kafka's own data.
-const INTERNAL: [&str; 3] = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
 
 /// Which topics a `--topic` argument means.
 #[derive(Debug)]
@@ -34,7 +32,7 @@ impl TopicPattern {
 
 /// Whether the topic is one of Kafka's own.
 pub(crate) fn is_internal(topic: &str) -> bool {
-    INTERNAL.contains(&topic)
+    INTERNAL_TOPICS.contains(&topic)
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@ use engine::Snapshot;
 use engine::event::{Api, Event, EventKind, NodeId};
 use engine::group::GroupEvent;
 use engine::share::ShareEvent;
+use engine::topic_names::INTERNAL_TOPICS;
 use engine::transaction::TransactionEvent;
 
 /// A group of event kinds.
@@ -130,7 +131,7 @@ fn is_failure(event: &TransactionEvent) -> bool {
 
 /// Whether a topic is one of Kafka's own: each of them has fifty partitions.
 fn is_internal(topic: &str) -> bool {
-    matches!(topic, "__transaction_state" | "__consumer_offsets" | "__share_group_state")
+    INTERNAL_TOPICS.contains(&topic)
 }
 
 /// Whether it is the steady traffic of replication: every append brings a fetch, a copy and a high watermark for each

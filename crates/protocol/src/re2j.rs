@@ -7,8 +7,7 @@ mod parse;
 
 pub use parse::check;
 
-/// Characters in a topic name.
-const NAME_LENGTH_MAX: u32 = 249;
+use crate::topic_names::NAME_LENGTH_MAX;
 
 /// One step of a pattern.
 #[derive(Clone, Debug, PartialEq)]
@@ -69,7 +68,7 @@ impl Node {
             Node::Any(nodes) => format!("(?:{})", join(nodes, "|")),
             Node::Repeat { node, min, max } => {
                 // A bound that no name can reach would only make the matcher larger.
-                let max = max.filter(|max| *max < NAME_LENGTH_MAX).map(|max| max.to_string());
+                let max = max.filter(|max| (*max as usize) < NAME_LENGTH_MAX).map(|max| max.to_string());
                 format!("(?:{}){{{min},{}}}", node.translate(), max.unwrap_or_default())
             }
         }

@@ -14,7 +14,8 @@ pub const SHARE_GROUP_STATE: &str = "__share_group_state";
 /// States of transactional ids.
 pub const TRANSACTION_STATE: &str = "__transaction_state";
 
-const NAME_LENGTH_MAX: usize = 249;
+/// Characters in a topic name.
+pub const NAME_LENGTH_MAX: usize = 249;
 
 /// Kafka's refusal of an illegal name.
 pub fn check_name(name: &str) -> Result<(), KafkaError> {

@@ -131,8 +131,8 @@ impl OutgoingMessage {
 pub struct Outbox<'a> {
     pub moment: Moment,
     pub cause: Option<u64>,
-    pub runtime: &'a mut Runtime,
-    pub trace: &'a mut Vec<Event>,
+    runtime: &'a mut Runtime,
+    trace: &'a mut Vec<Event>,
 }
 
 impl Outbox<'_> {

@@ -8,9 +8,8 @@ use engine::scenario::{BrokerSpec, ConsumerSpec, ProducerSpec, Scripted};
 
 use super::Report;
 use super::lines::is_name_letter;
+use engine::topic_names::NAME_LENGTH_MAX;
 
-/// Kafka's limit for the name of a topic.
-const TOPIC_NAME_MAX: usize = 249;
 /// The engine's limit for the name of a client, less room for a number.
 const CLIENT_NAME_MAX: usize = 58;
 /// The topic of clients whose topic the text does not name.
@@ -83,7 +82,7 @@ impl Draft {
         if let Some(index) = self.topics.iter().rposition(|topic| topic.name == name) {
             return Ok(&mut self.topics[index]);
         }
-        if name.is_empty() || name.len() > TOPIC_NAME_MAX || !name.chars().all(is_name_letter) {
+        if name.is_empty() || name.len() > NAME_LENGTH_MAX || !name.chars().all(is_name_letter) {
             return Err("Expected a topic name of letters, digits, dots, underscores and dashes.".to_string());
         }
         // Leave room for the three internal topics.

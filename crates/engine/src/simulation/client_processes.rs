@@ -98,7 +98,8 @@ impl Simulation {
                 continue;
             }
             let cause = trace.last().map(|event| event.index);
-            let mut outbox = Outbox { cause, ..self.runtime.open(self.moment, trace) };
+            let mut outbox = self.runtime.open(self.moment, trace);
+            outbox.cause = cause;
             producer.call_send(Outgoing::copy(&record, topic), &mut outbox);
             producer.run(&mut outbox);
         }
