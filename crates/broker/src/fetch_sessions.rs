@@ -65,7 +65,7 @@ struct Parked {
 }
 
 /// A partition of a session.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 struct Followed {
     fetch_offset: u64,
     sent_high_watermark: Option<u64>,
@@ -109,21 +109,15 @@ impl Session {
 
     /// A request names the partition.
     fn name(&mut self, fetch: &ReplicaFetchPartition) {
-        if self.partitions.get(&fetch.partition).is_none() {
-            let followed = Followed {
-                fetch_offset: 0,
-                sent_high_watermark: None,
-                sent_log_start: 0,
-                sent_remote_end: 0,
-                is_listed: false,
-                is_named: false,
-            };
-            self.partitions.insert(&fetch.partition, followed);
-        }
-        let followed = self.partitions.get_mut(&fetch.partition).expect("it was just inserted");
+        let Some(followed) = self.partitions.get_mut(&fetch.partition) else {
+            self.partitions.insert(&fetch.partition, Followed::default());
+            return self.name(fetch);
+        };
         followed.fetch_offset = fetch.fetch_offset;
         followed.is_named = true;
-        self.list(&fetch.partition);
+        if !std::mem::replace(&mut followed.is_listed, true) {
+            self.changed.push_back(fetch.partition.clone());
+        }
     }
 
     /// When the parked fetch would end, as a time to set a timer for; nothing if one is set already.

@@ -1,5 +1,6 @@
 //! A map by partition, as sorted lists: its size follows from what it holds, not from the partitions' numbers.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use protocol::heap;
@@ -12,38 +13,57 @@ const TOPICS_FEW: usize = 8;
 #[derive(Clone, Debug)]
 pub struct PartitionMap<T> {
     topics: Vec<(Name, Vec<(u32, T)>)>,
+    /// The places that were found last. A request looks a partition up many times in a row.
+    last: Cell<(u32, u32)>,
 }
 
 impl<T> Default for PartitionMap<T> {
     fn default() -> PartitionMap<T> {
-        PartitionMap { topics: Vec::new() }
+        PartitionMap { topics: Vec::new(), last: Cell::default() }
     }
 }
 
 impl<T> PartitionMap<T> {
     /// The place of a partition's topic, and its own place in that topic's list.
+    #[inline(always)]
     fn find(&self, partition: &TopicPartition) -> Option<(usize, usize)> {
+        let (topic, place) = self.last.get();
+        let (topic, number) = (topic as usize, partition.partition);
+        if let Some((name, list)) = self.topics.get(topic)
+            && Rc::ptr_eq(name, &partition.topic)
+        {
+            // A broker often has every partition of a topic.
+            for place in [number as usize, place as usize] {
+                if place < list.len() && list[place].0 == number {
+                    return Some((topic, place));
+                }
+            }
+        }
+        self.search(partition)
+    }
+
+    #[inline(never)]
+    fn search(&self, partition: &TopicPartition) -> Option<(usize, usize)> {
         let topic = if self.topics.len() <= TOPICS_FEW {
             self.topics.iter().position(|(name, _)| is_same(name, &partition.topic))?
         } else {
             self.topics.binary_search_by(|(name, _)| name.cmp(&partition.topic)).ok()?
         };
-        let (list, number) = (&self.topics[topic].1, partition.partition);
-        // A broker often has every partition of a topic.
-        if list.get(number as usize).is_some_and(|(other, _)| *other == number) {
-            return Some((topic, number as usize));
-        }
-        Some((topic, list.binary_search_by_key(&number, |(other, _)| *other).ok()?))
+        let place = self.topics[topic].1.binary_search_by_key(&partition.partition, |(other, _)| *other).ok()?;
+        self.last.set((topic as u32, place as u32));
+        Some((topic, place))
     }
 
     /// The value of a partition.
     pub fn get(&self, partition: &TopicPartition) -> Option<&T> {
-        self.find(partition).map(|(topic, place)| &self.topics[topic].1[place].1)
+        let (topic, place) = self.find(partition)?;
+        Some(&self.topics[topic].1[place].1)
     }
 
     /// The value of a partition, to be changed.
     pub fn get_mut(&mut self, partition: &TopicPartition) -> Option<&mut T> {
-        self.find(partition).map(|(topic, place)| &mut self.topics[topic].1[place].1)
+        let (topic, place) = self.find(partition)?;
+        Some(&mut self.topics[topic].1[place].1)
     }
 
     /// The same partition with this map's own copy of the topic name, which later lookups compare by address.
@@ -109,6 +129,7 @@ impl<T> PartitionMap<T> {
 }
 
 /// Topic names are short and mostly shared, so this is faster than a call of `memcmp`.
+#[inline(always)]
 fn is_same(one: &Name, other: &Name) -> bool {
     Rc::ptr_eq(one, other) || (one.len() == other.len() && one.bytes().zip(other.bytes()).all(|(a, b)| a == b))
 }

@@ -288,7 +288,7 @@ impl ShareConsumer {
             Payload::ShareAcknowledgeResponse { request, result } => {
                 self.acknowledge_answered(*request, result, outbox);
             }
-            other => panic!("a share consumer does not handle {other:?}"),
+            _ => panic!("a share consumer does not handle this message"),
         }
         self.run(outbox);
     }

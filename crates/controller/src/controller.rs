@@ -148,7 +148,7 @@ impl Controller {
                 self.registration(message, *broker, *is_clean, outbox);
             }
             Payload::ControlledShutdown { broker } => self.controlled_shutdown(message, *broker, outbox),
-            other => panic!("the controller does not handle {other:?}"),
+            _ => panic!("the controller does not handle this {:?} message", message.api),
         }
         self.publish(outbox);
     }

@@ -11,6 +11,8 @@ use protocol::ids::Target;
 use protocol::message::Payload;
 use protocol::time::Time;
 
+const AGE_BITS: u32 = 62;
+
 /// A message to oneself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
@@ -164,6 +166,7 @@ pub enum Body {
 #[derive(Clone, Debug)]
 pub struct Entry {
     pub time: Time,
+    /// The body's rank, above [`AGE_BITS`] bits that count the entries.
     order: u64,
     pub target: Target,
     /// Of a broker's process, when the entry was made: it dies with the process.
@@ -175,17 +178,23 @@ pub struct Entry {
     pub body: Body,
 }
 
-impl Entry {
-    /// Messages come before timers of the same instant: with no network delay a request and its answer
+impl Body {
+    /// Messages come before timers of the same instant: with no network delay a request and its response
     /// take no time, so they are over before anything else that is due at that instant. Scripted commands come
     /// last, as those do that a person gives at that time.
-    fn key(&self) -> (Time, u8, u64) {
-        let rank = match self.body {
+    fn rank(&self) -> u64 {
+        match self {
             Body::Message(..) => 0,
             Body::Timer(Timer::Scripted { .. }) => 2,
             Body::Timer(_) => 1,
-        };
-        (self.time, rank, self.order)
+        }
+    }
+}
+
+impl Entry {
+    #[inline]
+    fn key(&self) -> (u64, u64) {
+        (self.time.0, self.order)
     }
 }
 
@@ -251,7 +260,7 @@ impl Queue {
 
     /// The same for a link of a chain.
     pub(crate) fn push_chained(&mut self, time: Time, target: Target, body: Body, cause: Option<u64>, chain: u32) {
-        let order = self.next_order;
+        let order = body.rank() << AGE_BITS | self.next_order;
         self.next_order += 1;
         let incarnation = self.incarnation(target);
         let entry = Entry { time, order, target, incarnation, cause, chain, body };
@@ -346,7 +355,7 @@ mod tests {
             left.extend(next);
         }
         left.extend(std::iter::from_fn(|| queue.pop()).map(|entry| entry.key()));
-        left.sort_unstable_by_key(|key| key.2);
-        assert!(left.iter().map(|key| key.2).eq(0..300), "each leaves once");
+        left.sort_unstable_by_key(|key| key.1);
+        assert!(left.iter().map(|key| key.1 % (1 << AGE_BITS)).eq(0..300), "each leaves once");
     }
 }

@@ -91,6 +91,7 @@ impl FetchSessions {
                 || followed.sent_remote_end != replica.log.remote_end();
             let has_more = batches.is_empty() && followed.fetch_offset < replica.log.log_end_offset;
             if !batches.is_empty() || (is_named && has_offsets) {
+                partitions.reserve(session.changed.len() + 1);
                 partitions.push(partition_response(partition.clone(), replica, followed, batches));
             } else if has_offsets {
                 quiet.push(partition.clone());
@@ -132,8 +133,9 @@ fn respond(
 ) {
     let mut views: Vec<BatchView> = Vec::new();
     for fetched in &partitions {
-        if let ReplicaResponse::Records { batches, .. } = &fetched.answer {
-            views.extend(batches.iter().map(|batch| batch.view(&fetched.partition)));
+        let ReplicaResponse::Records { batches, .. } = &fetched.answer else { continue };
+        for batch in batches {
+            views.push(batch.view(&fetched.partition));
         }
     }
     let bytes = views.iter().map(|view| u64::from(view.size_bytes)).sum();

@@ -11,7 +11,7 @@ use protocol::event::{Event, EventKind};
 use protocol::ids::{NodeId, Target};
 use protocol::snapshot::{ClientProcess, ProducerState};
 use protocol::transaction::TransactionEvent;
-use runtime::outbox::{Copied, Outbox};
+use runtime::outbox::Copied;
 use runtime::queue::{Body, Entry, Timer};
 
 use super::Simulation;

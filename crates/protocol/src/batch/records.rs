@@ -4,7 +4,6 @@
 //! pointer to that earlier record, which is an eighth of a whole one. Reading rebuilds equal records.
 
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
@@ -35,9 +34,14 @@ struct Packed {
 /// Earlier records of a log, by their producer and the addresses of their key and value. It is only a cache, so clones
 /// of a log share it.
 #[derive(Clone, Debug, Default)]
-pub struct Templates(Rc<RefCell<BTreeMap<Content, Rc<Record>>>>);
+pub struct Templates(Rc<RefCell<Table>>);
 
-type Content = (usize, usize, u32);
+/// A hash table with linear probing, at most half full. Nothing iterates over it, so its order affects no run.
+#[derive(Debug, Default)]
+struct Table {
+    slots: Vec<Option<(u32, Rc<Record>)>>,
+    len: u32,
+}
 
 impl Records {
     /// The records, rebuilt if they are packed.
@@ -88,28 +92,67 @@ impl Templates {
         if !is_plain || record.create_time != record.timestamp.millis() as i64 {
             return packed(record);
         }
-        let mut known = self.0.borrow_mut();
-        let content = (address(&record.key), address(&record.value), record.id.producer);
-        let is_alike = |other: &&Rc<Record>| {
-            address(&other.key_text) == address(&record.key_text)
-                && other.value_size == record.value_size
-                && Rc::ptr_eq(&other.producer, &record.producer)
-                && other.id.number != record.id.number
-        };
-        if let Some(template) = known.get(&content).filter(is_alike) {
-            return Packed { template: Rc::clone(template), number: record.id.number, timestamp: record.timestamp };
+        let (mut known, hash) = (self.0.borrow_mut(), content_hash(record));
+        known.make_room();
+        let slot = known.slot(hash);
+        match slot {
+            Some((_, template)) if is_alike(template, record) => {
+                return Packed { template: Rc::clone(template), number: record.id.number, timestamp: record.timestamp };
+            }
+            Some((_, template)) => *template = Rc::clone(record),
+            None => {
+                *slot = Some((hash, Rc::clone(record)));
+                known.len += 1;
+            }
         }
-        if known.len() >= TEMPLATES_MAX {
-            known.clear();
-        }
-        known.insert(content, Rc::clone(record));
         packed(record)
     }
 }
 
+impl Table {
+    /// The slot that has this hash, or the free one where it belongs.
+    fn slot(&mut self, hash: u32) -> &mut Option<(u32, Rc<Record>)> {
+        let mask = self.slots.len() - 1;
+        let mut place = hash as usize & mask;
+        while matches!(self.slots[place], Some((other, _)) if other != hash) {
+            place = (place + 1) & mask;
+        }
+        &mut self.slots[place]
+    }
+
+    fn make_room(&mut self) {
+        if self.len as usize >= TEMPLATES_MAX {
+            *self = Table::default();
+        }
+        if 2 * self.len as usize >= self.slots.len() {
+            let larger = vec![None; (2 * self.slots.len()).max(8)];
+            for (hash, template) in std::mem::replace(&mut self.slots, larger).into_iter().flatten() {
+                *self.slot(hash) = Some((hash, template));
+            }
+        }
+    }
+}
+
+fn content_hash(record: &Record) -> u32 {
+    let mix = |hash: u64, word: u64| (hash.rotate_left(32) ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+    let hash = mix(mix(u64::from(record.id.producer), address(&record.key)), address(&record.value));
+    (hash >> 32) as u32
+}
+
+/// Whether a record can be rebuilt from a template.
+fn is_alike(template: &Record, record: &Record) -> bool {
+    address(&template.key) == address(&record.key)
+        && address(&template.key_text) == address(&record.key_text)
+        && address(&template.value) == address(&record.value)
+        && template.value_size == record.value_size
+        && Rc::ptr_eq(&template.producer, &record.producer)
+        && template.id.producer == record.id.producer
+        && template.id.number != record.id.number
+}
+
 /// A template keeps its key and value alive, so equal addresses mean equal contents.
-fn address<T: ?Sized>(shared: &Option<Rc<T>>) -> usize {
-    shared.as_ref().map_or(0, |shared| Rc::as_ptr(shared).addr())
+fn address<T: ?Sized>(shared: &Option<Rc<T>>) -> u64 {
+    shared.as_ref().map_or(0, |shared| Rc::as_ptr(shared).addr() as u64)
 }
 
 impl From<Rc<[Rc<Record>]>> for Records {
