@@ -13,7 +13,7 @@ use engine::{Command, KafkaError, Observer, Timeline};
 
 use crate::client::{API_TIMEOUT, live_brokers, read, send};
 use crate::exception::Exception;
-use crate::java_order::in_response_order;
+use crate::java_order::{in_request_order, in_response_order};
 use crate::pattern::{TopicPattern, is_internal};
 use crate::stop::Stop;
 use crate::{Printed, describe, settings};
@@ -95,7 +95,7 @@ fn create<O: Observer>(timeline: &mut Timeline<O>, arguments: &Arguments, printe
 fn alter<O: Observer>(timeline: &mut Timeline<O>, arguments: &Arguments) -> Result<(), Stop> {
     let details = arguments.details()?;
     let snapshot = read(timeline, "listTopics", API_TIMEOUT).map_err(Stop::Failed)?;
-    let topics = in_response_order(arguments.named_topics(&snapshot)?);
+    let topics = in_request_order(arguments.named_topics(&snapshot)?);
     let partitions = details.partitions.unwrap_or_default();
     let commands = topics.into_iter().map(|topic| {
         // The list names all partitions; those that exist are skipped.

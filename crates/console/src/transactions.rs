@@ -77,8 +77,13 @@ fn list<O: Observer>(
     let what = "Failed to list transactions";
     let whole = |text: &str| Regex::new(&format!("^(?:{text})$"));
     let pattern = pattern.filter(|text| !text.is_empty()).map(whole).transpose();
-    let pattern = pattern.map_err(|_| failed(what.to_string(), "The regular expression is not valid."))?;
     let snapshot = snapshot(timeline, "listTransactions", what)?;
+    let pattern = pattern.map_err(|_| {
+        // Every broker refuses the pattern, and the tool names the one that responds first.
+        let broker = snapshot.brokers.iter().find(|broker| !broker.is_fenced).map_or(1, |broker| broker.id);
+        let why = format!("ListTransactions request sent to broker {broker} failed with an unexpected exception");
+        failed(what.to_string(), &why)
+    })?;
     let now = timeline.now();
     let is_wanted = |known: &&TransactionSnapshot| {
         // An id without a transaction has the start time -1, so Kafka counts it as decades old.

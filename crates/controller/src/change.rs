@@ -128,8 +128,9 @@ impl<'a> Change<'a> {
         if !self.rules.elr {
             return;
         }
-        // A reassignment that ends here may leave fewer replicas than the minimum.
-        if self.isr.len() >= self.replicas.len().min(self.rules.min_isr as usize) {
+        // The minimum is from before this change. As in Kafka, a reassignment to fewer replicas than that leaves the
+        // removed ones listed as eligible, though they can never be elected.
+        if self.isr.len() >= self.rules.min_isr as usize {
             self.elr.clear();
             return;
         }

@@ -31,9 +31,7 @@ pub(super) fn check(seed: u64, timeline: &mut Watched) {
 /// The commands that end the faults of a moment.
 pub(super) fn cures(snapshot: &Snapshot, were_elrs_cleared: bool) -> Vec<Command> {
     let mut cures = Vec::new();
-    if were_elrs_cleared {
-        cures.extend(last_means(snapshot));
-    }
+    cures.extend(last_means(snapshot, were_elrs_cleared));
     for link in &snapshot.links {
         cures.push(Command::HealLink { from: link.from.in_commands(), to: link.to.in_commands() });
     }
@@ -55,11 +53,13 @@ pub(super) fn cures(snapshot: &Snapshot, were_elrs_cleared: bool) -> Vec<Command
 }
 
 /// A change of `min.insync.replicas` clears the ELR and the last known leader. A partition that had no leader
-/// then gets one from an unclean election only.
-fn last_means(snapshot: &Snapshot) -> Option<Command> {
+/// then gets one from an unclean election only. So does one whose ELR has only brokers that a reassignment removed.
+fn last_means(snapshot: &Snapshot, were_elrs_cleared: bool) -> Option<Command> {
     let nobody_may_lead = |partition: &&PartitionSnapshot| {
-        let is_empty = partition.isr.is_empty() && partition.elr.is_empty() && partition.last_known_elr.is_empty();
-        partition.leader.is_none() && is_empty
+        let PartitionSnapshot { leader, replicas, isr, elr, last_known_elr, .. } = partition;
+        let is_cleared = were_elrs_cleared && elr.is_empty() && last_known_elr.is_empty();
+        let is_stale = !elr.is_empty() && elr.iter().all(|broker| !replicas.contains(broker));
+        leader.is_none() && isr.is_empty() && (is_cleared || is_stale)
     };
     let hopeless = snapshot.topics.iter().flat_map(|topic| {
         let partitions = topic.partitions.iter().filter(nobody_may_lead);

@@ -31,7 +31,7 @@ impl Replay {
             arguments.extend(["--bootstrap-server".to_owned(), "broker:19091".to_owned()]);
         }
         arguments.extend(given.iter().map(|word| word.as_str().map_or_else(|| word.to_string(), str::to_owned)));
-        let is_assigned = arguments.iter().any(|word| word.starts_with("--replica-assignment"));
+        let is_assigned = has_assignment(&arguments);
         self.settle_instant();
         let fields = step.as_object().into_iter().flatten();
         let files = fields.filter(|(field, _)| FILES.iter().any(|ending| field.ends_with(ending)));
@@ -96,6 +96,10 @@ impl Replay {
         {
             return format!("{text}{}", sorted(&set.replace(['[', ']', ',', '"'], ""), " "));
         }
+        // A request to all brokers fails with the error of the one that responds first.
+        if let Some((start, rest)) = line.split_once("ListTransactions request sent to broker ") {
+            return format!("{start}ListTransactions to any broker{}", rest.trim_start_matches(char::is_numeric));
+        }
         // The coordinator in `--state` leads a randomly placed partition.
         if let Some((start, rest)) = line.split_once(" broker:1909").filter(|(_, rest)| rest.contains("  (")) {
             return format!("{start} any broker{}", rest.split_once(')').map_or(rest, |(_, end)| end));
@@ -116,6 +120,12 @@ impl Replay {
         });
         fields.collect::<Vec<_>>().join("\t")
     }
+}
+
+/// Whether kafka-topics.sh is told where to put replicas. A list of only commas is empty to it.
+fn has_assignment(arguments: &[String]) -> bool {
+    let mut rest = arguments.iter().skip_while(|word| !word.starts_with("--replica-assignment"));
+    rest.next().is_some() && !rest.next().is_some_and(|list| list.chars().all(|letter| letter == ','))
 }
 
 /// Sorts the partitions that kafka-delete-records.sh and kafka-log-dirs.sh list. Their order varies between runs.
