@@ -27,6 +27,7 @@ mod tests;
 
 use std::rc::Rc;
 
+use engine::limits::RUN_BYTES_MAX;
 use engine::{Observer, Time, Timeline};
 
 use crate::{Invocation, Printed};
@@ -67,13 +68,19 @@ pub enum Awaited {
 
 impl Shell {
     /// Runs a text against the cluster of a timeline. Tools wait for their responses, so simulated time may pass.
+    /// The text fails if the run reaches [`RUN_BYTES_MAX`].
     pub fn run<O: Observer>(&mut self, timeline: &mut Timeline<O>, text: &str) -> Printed {
-        self.run_on(timeline, text)
+        self.run_on(&mut Limited { timeline, bytes_max: RUN_BYTES_MAX }, text)
     }
 
     fn run_on(&mut self, cluster: &mut dyn Cluster, text: &str) -> Printed {
         self.remember(text);
-        self.drive(cluster, Coroutine::new(text, false), usize::MAX).link.printed.take()
+        let mut printed = self.drive(cluster, Coroutine::new(text, false), usize::MAX).link.printed.take();
+        if cluster.is_full() {
+            printed.err(&format!("The simulation stopped at {} because it reached its memory limit.\n", cluster.now()));
+            printed.exit = 1;
+        }
+        printed
     }
 
     /// Answers at most so many requests of a text, each at once.
@@ -84,7 +91,10 @@ impl Shell {
             match request {
                 Request::Tool(request) => reply = Reply::Exit(cluster.invoke(&request.invocation)),
                 Request::Sleep(until) => cluster.advance_to(until),
-                Request::Yield | Request::Output => {}
+                Request::Yield | Request::Output => continue,
+            }
+            if cluster.is_full() {
+                break;
             }
         }
         script
@@ -134,19 +144,30 @@ trait Cluster {
     fn invoke(&mut self, invocation: &Invocation) -> Printed;
     fn now(&self) -> Time;
     fn advance_to(&mut self, time: Time);
+    /// Whether the run may not grow any further.
+    fn is_full(&self) -> bool;
 }
 
-impl<O: Observer> Cluster for Timeline<O> {
+struct Limited<'a, O: Observer> {
+    timeline: &'a mut Timeline<O>,
+    bytes_max: u64,
+}
+
+impl<O: Observer> Cluster for Limited<'_, O> {
     fn invoke(&mut self, invocation: &Invocation) -> Printed {
-        crate::invoke(self, invocation)
+        crate::invoke(self.timeline, invocation)
     }
 
     fn now(&self) -> Time {
-        Timeline::now(self)
+        self.timeline.now()
     }
 
     fn advance_to(&mut self, time: Time) {
-        Timeline::advance_to(self, time);
+        self.timeline.advance_within(time, self.bytes_max);
+    }
+
+    fn is_full(&self) -> bool {
+        self.timeline.is_at_end() && self.timeline.memory_bytes() > self.bytes_max
     }
 }
 
@@ -163,4 +184,8 @@ impl Cluster for NoCluster {
     }
 
     fn advance_to(&mut self, _: Time) {}
+
+    fn is_full(&self) -> bool {
+        false
+    }
 }

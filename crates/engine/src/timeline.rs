@@ -36,7 +36,7 @@ use trace::Chunks;
 
 pub use bar::{Mark, MarkKind};
 pub use branches::BranchInfo;
-pub use memory::memory_bytes_of;
+pub use memory::{log_bytes_of, memory_bytes_of};
 
 /// Something derived from the trace while it is made, kept with every checkpoint, so that it has the
 /// same value at a moment however the moment was reached. The picture's pace is one; `()` is none.

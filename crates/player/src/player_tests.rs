@@ -236,7 +236,10 @@ fn playing_and_seeking_stop_at_the_memory_limit_and_say_so() {
     for view in [views::View::Cluster, views::View::Topic] {
         let mut player = Player::new(vec![(busy.clone(), Vec::new()); 3]).expect("the scenarios are valid");
         player.set_memory_limit(LIMIT);
-        player.seek(Time::from_millis(3_600_000));
+        match view {
+            views::View::Cluster => player.seek(Time::from_millis(3_600_000)),
+            _ => player.go(crate::Position::after(Time::from_millis(3_600_000))),
+        }
         let stopped = player.now();
         assert!(Time::ZERO < stopped && stopped < Time::from_millis(60_000), "{stopped}");
         let message = player.memory_problem().expect("it is at the limit").message;

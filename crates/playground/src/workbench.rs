@@ -258,7 +258,7 @@ impl Workbench {
     /// Works for as long as `has_time` allows, and shows the result if that was enough.
     ///
     /// # Errors
-    /// A link's commands do not fit its scenario, or the runs reach the memory limit. The work is dropped.
+    /// A link's commands do not fit its scenario, or a change needs more than the memory limit. The work is dropped.
     pub fn advance(&mut self, player: &mut Player, has_time: &mut dyn FnMut() -> bool) -> Result<(), InputError> {
         let Some(mut work) = self.work.take() else { return Ok(()) };
         let Some(version) = work.advance(player.memory_limit(), has_time)? else {

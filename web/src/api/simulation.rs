@@ -230,7 +230,7 @@ fn open_link(link: &str) -> Result<Simulation, InputError> {
         LinkScenario::Name(name) => catalog::scenario(name)?,
         LinkScenario::Full(scenario) => (**scenario).clone(),
     };
-    let replay = course::link::replay(&shared, &scenario)?;
+    let replay = course::link::Placing::new(shared.clone(), &scenario)?.finish(limits::RUN_BYTES_MAX);
     let mut timeline = Timeline::with_commands(replay.scenario, replay.commands, Pace::default())?;
     if !timeline.seek_within(Time(replay.moment.time.0.saturating_sub(1)), limits::RUN_BYTES_MAX) {
         return Err(player::memory_error(timeline.now(), limits::RUN_BYTES_MAX));

@@ -15,16 +15,22 @@ pub(super) struct Cursor {
     /// The sequence number before the current instant.
     before_instant: u64,
     commands: u64,
+    log_bytes: u64,
 }
 
 impl Cursor {
     pub fn new(scenario: &Scenario) -> Result<Cursor, InputError> {
         let simulation = Simulation::new(scenario)?;
-        Ok(Cursor { simulation, events: Vec::new(), sequence: 0, before_instant: 0, commands: 0 })
+        Ok(Cursor { simulation, events: Vec::new(), sequence: 0, before_instant: 0, commands: 0, log_bytes: 0 })
     }
 
     pub fn moment(&self) -> Moment {
         Moment { time: self.simulation.now(), sequence: self.sequence }
+    }
+
+    /// An estimate of what its logs hold. A timeline holds more than that at the same moment.
+    pub fn log_bytes(&self) -> u64 {
+        self.log_bytes
     }
 
     /// Entries processed at the current instant.
@@ -100,5 +106,6 @@ impl Cursor {
     fn step(&mut self) {
         self.events.clear();
         self.sequence += u64::from(self.simulation.step(&mut self.events));
+        self.log_bytes += engine::timeline::log_bytes_of(&self.events);
     }
 }

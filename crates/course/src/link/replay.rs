@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use engine::limits::TIME_MAX;
+use engine::limits::{PLAYER_BYTES_MAX, TIME_MAX};
 use engine::timeline::TimedCommand;
 use engine::{Command, InputError, Moment, Scenario, Simulation, Time};
 use secrets::Dropped;
@@ -28,14 +28,15 @@ pub struct Replay {
     pub notices: Vec<String>,
 }
 
-/// Places a link's commands and playhead at once; see [`Placing::new`].
+/// Queue entries between two checks of the memory limit.
+const ENTRIES: usize = 16;
+
+/// Places a link's commands and playhead at once, for a player; see [`Placing::new`].
 ///
 /// # Errors
 /// As for [`Placing::new`].
 pub fn replay(shared: &Shared, scenario: &Scenario) -> Result<Replay, InputError> {
-    let mut placing = Placing::new(shared.clone(), scenario)?;
-    while !placing.advance(usize::MAX) {}
-    Ok(placing.replay())
+    Ok(Placing::new(shared.clone(), scenario)?.finish(PLAYER_BYTES_MAX))
 }
 
 /// Places a link's commands and playhead in steps, because that means simulating the run up to them.
@@ -62,18 +63,29 @@ impl Placing {
         Ok(Placing { shared, scenario, cursor, playhead, commands: Vec::new(), moved: Vec::new() })
     }
 
-    /// Works toward the next command or the playhead, for about so many queue entries. True once all are placed.
-    pub fn advance(&mut self, entries: usize) -> bool {
+    /// Works toward the next command or the playhead, for a few queue entries. True once all are placed.
+    ///
+    /// No run of at most `bytes_max` gets past the point where the logs alone are that large. What lies beyond it is
+    /// placed by time, without simulating.
+    pub fn advance(&mut self, bytes_max: u64) -> bool {
         let Placing { cursor, playhead, .. } = self;
-        let saved = self.shared.commands.get(self.commands.len());
+        let left = &self.shared.commands[self.commands.len()..];
+        if cursor.log_bytes() > bytes_max {
+            self.commands.extend(left.iter().map(|saved| TimedCommand {
+                moment: Moment { time: saved.moment.time, sequence: 0 },
+                command: Rc::clone(&saved.command),
+            }));
+            return true;
+        }
+        let saved = left.first();
         if playhead.pending.is_some() && saved.is_none_or(|saved| playhead.moment.time < saved.moment.time) {
-            if cursor.approach(playhead.moment.time, entries) {
+            if cursor.approach(playhead.moment.time, ENTRIES) {
                 playhead.place(cursor);
             }
             return false;
         }
         let Some(saved) = saved else { return true };
-        if cursor.approach(saved.moment.time, entries) {
+        if cursor.approach(saved.moment.time, ENTRIES) {
             if !cursor.run_to_command(saved.moment) {
                 self.moved.push(saved.moment.time);
             }
@@ -81,6 +93,12 @@ impl Placing {
             self.commands.push(TimedCommand { moment, command: Rc::clone(&saved.command) });
         }
         false
+    }
+
+    /// Places everything at once.
+    pub fn finish(mut self, bytes_max: u64) -> Replay {
+        while !self.advance(bytes_max) {}
+        self.replay()
     }
 
     /// The simulated time that it has reached, and the time that it has to reach.

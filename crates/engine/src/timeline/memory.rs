@@ -74,6 +74,13 @@ impl Usage {
     }
 }
 
+/// An estimate of the bytes that some events have added to the logs, for a run without a timeline.
+pub fn log_bytes_of(events: &[Event]) -> u64 {
+    let mut usage = Usage::default();
+    usage.add(events);
+    usage.logs
+}
+
 fn batch_bytes(records: &[Rc<Record>]) -> u64 {
     let own: u64 = records.iter().map(|record| record_bytes(record)).sum();
     heap::shared::<Batch>(1) + heap::shared::<Rc<Record>>(records.len()) + own

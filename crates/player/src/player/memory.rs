@@ -3,6 +3,7 @@
 use engine::{InputError, Time};
 
 use super::Player;
+use crate::Position;
 
 /// The error of a run that has reached a memory limit.
 pub fn memory_error(time: Time, bytes_max: u64) -> InputError {
@@ -44,6 +45,16 @@ impl Player {
             side.timeline.seek(time);
         }
         time
+    }
+
+    /// Runs up to the instant of a position that is new. Returns that position, or the one where the limit is reached.
+    pub(super) fn approach_within_memory(&mut self, position: Position) -> Position {
+        let before = Time(position.time.0.saturating_sub(1));
+        if self.sides.iter().all(|side| side.timeline.end().time >= before) {
+            return position;
+        }
+        let reached = self.seek_within_memory(before);
+        if reached < before { Position::after(reached) } else { position }
     }
 
     fn memory_share(&self) -> u64 {

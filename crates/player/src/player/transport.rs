@@ -26,8 +26,9 @@ impl Player {
         position
     }
 
-    /// Goes to a position.
+    /// Goes to a position, or as far toward it as the memory limit allows.
     pub fn go(&mut self, position: Position) {
+        let position = self.approach_within_memory(position);
         self.sides.iter_mut().enumerate().for_each(|(index, side)| position.place(index, &mut side.timeline));
         self.horizon = self.horizon.max(position.time);
         self.settle(position.time);

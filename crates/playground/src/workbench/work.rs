@@ -2,6 +2,7 @@
 
 use course::link::Placing;
 use engine::{InputError, Time};
+use player::Position;
 
 use super::opening::Opening;
 use super::version::Version;
@@ -45,7 +46,8 @@ pub enum Purpose {
 }
 
 impl Work {
-    /// The version, once its runs are at its playhead. It fails if they need more than `bytes_max` to get there.
+    /// The version, once its runs are at its playhead. If they need more than `bytes_max` to get there, an
+    /// opening ends at that limit, and other work fails.
     pub fn advance(
         &mut self,
         bytes_max: u64,
@@ -54,7 +56,7 @@ impl Work {
         loop {
             match &mut self.stage {
                 Stage::Placing(link) => {
-                    if link.0.advance(ENTRIES) {
+                    if link.0.advance(bytes_max) {
                         let opening = link.1.clone().placed(link.0.replay());
                         self.done = self.progress().thousandths;
                         self.stage = Stage::Running(opening.version()?);
@@ -70,7 +72,10 @@ impl Work {
                     let mut growing =
                         version.timelines.iter().filter(|run| run.is_at_end() && run.now() < position.time);
                     if let Some(full) = growing.find(|run| run.memory_bytes() > share) {
-                        return Err(player::memory_error(full.now(), bytes_max));
+                        if !matches!(self.purpose, Purpose::Open { .. }) {
+                            return Err(player::memory_error(full.now(), bytes_max));
+                        }
+                        version.position = Position::after(full.now());
                     }
                 }
             }

@@ -98,6 +98,26 @@ fn a_late_link_opens_in_slices_and_can_be_cancelled() {
 }
 
 #[test]
+fn a_link_past_the_memory_limit_opens_at_the_limit_with_its_commands() {
+    let mut source = Page::example("online-shop");
+    source.wait(300);
+    source.click("broker:3", "Kill");
+    let shared = course::link::decode(&source.bench.link(&source.player)).expect("the link is valid");
+    let run = source.player.timeline(0);
+    // With the first limit the command is still placed exactly. The second is less than the logs hold by then.
+    for limit in [run.memory_bytes() / 2, 64 << 10] {
+        let mut page = Page { bench: Workbench::default(), player: Workbench::blank_player() };
+        page.player.set_memory_limit(limit);
+        page.bench.open_link(&mut page.player, shared.clone(), run.scenario()).expect("the link fits");
+        page.finish();
+        assert_eq!(page.bench.title(), "Online shop");
+        assert!(page.player.now() < run.now() && page.player.memory_problem().is_some(), "{limit}");
+        let times: Vec<Time> = page.player.timeline(0).commands().iter().map(|timed| timed.moment.time).collect();
+        assert_eq!(times, [run.commands()[0].moment.time]);
+    }
+}
+
+#[test]
 fn undo_steps_and_long_work_stay_within_the_memory_limit() {
     let mut page = Page::example("online-shop");
     page.wait(20);
