@@ -3,6 +3,7 @@
 //! A broken invariant of the engine is neither: it panics.
 
 mod protocol;
+pub mod rejected_records;
 pub mod reworded;
 
 use std::fmt;

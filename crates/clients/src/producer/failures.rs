@@ -3,8 +3,11 @@
 //!
 //! The errors themselves come from brokers, with the texts of the Java client.
 
+use std::rc::Rc;
+
 use config::definitions::Dialect;
-use protocol::error::KafkaError;
+use protocol::error::{KafkaError, rejected_records};
+use protocol::record::Record;
 
 /// Errors whose exception is an `InvalidMetadataException` of the Java client.
 const STALE_METADATA: [&str; 8] = [
@@ -55,6 +58,17 @@ pub(super) fn as_told_by(dialect: Dialect, error: KafkaError) -> KafkaError {
         Dialect::Java => error,
         Dialect::Librdkafka | Dialect::Other => KafkaError { exception: String::new(), ..error },
     }
+}
+
+/// The error of a batch as a whole. If only one record was bad, that record's error has its own message instead.
+pub(super) fn of_batch(error: KafkaError, records: &[Rc<Record>]) -> KafkaError {
+    let is_timestamp = error.error == "INVALID_TIMESTAMP";
+    if !(is_timestamp || error.error == "INVALID_RECORD") || error.message.starts_with(rejected_records::START) {
+        return error;
+    }
+    // Other than by its timestamp, a record can only be invalid by lacking a key.
+    let index = records.iter().position(|record| record.key.is_none()).unwrap_or(0) as u64;
+    KafkaError { message: rejected_records::message(is_timestamp, &[(index, error.message)]), ..error }
 }
 
 #[cfg(test)]

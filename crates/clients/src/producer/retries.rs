@@ -148,7 +148,7 @@ impl Producer {
         }
         let told = failures::as_told_by(self.plan.dialect, error.clone());
         self.fail(&batch.records, told, outbox);
-        self.transactional_batch_failed(key, batch, &error, is_gap, outbox);
+        self.transactional_batch_failed(key, batch, &failures::of_batch(error, &batch.records), is_gap, outbox);
     }
 
     /// The connection to a broker broke, or could not be made: the broker is down.

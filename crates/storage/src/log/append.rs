@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use protocol::batch::{Batch, ProducerStamp};
-use protocol::error::KafkaError;
+use protocol::error::{KafkaError, rejected_records};
 use protocol::event::BatchView;
 use protocol::ids::Moment;
 use protocol::record::Record;
@@ -159,37 +159,23 @@ impl Log {
     /// Simplified: when a record is invalid, every record in its batch fails with the same error. Kafka's client gives
     /// the valid records a different error.
     fn check_records(&self, view: &BatchView, now_ms: i64) -> Result<(), KafkaError> {
-        let found = (0..).zip(view.records.iter()).filter_map(|(index, record)| {
-            self.fault(view, index, record, now_ms).map(|(is_timestamp, text)| (index, is_timestamp, text))
-        });
-        let faults: Vec<(u64, bool, String)> = found.collect();
-        let is_timestamp = faults.iter().any(|fault| fault.1);
-        let (error, exception) = if is_timestamp {
-            ("INVALID_TIMESTAMP", "InvalidTimestampException")
-        } else {
-            ("INVALID_RECORD", "InvalidRecordException")
-        };
-        match &faults[..] {
-            [] => Ok(()),
-            [(_, _, text)] => Err(KafkaError::new(error, exception, text)),
-            _ if is_timestamp => {
-                let text = "One or more records have been rejected due to invalid timestamp";
-                Err(KafkaError::new(error, exception, text))
-            }
-            faults => {
-                let shown = faults.iter().take(3);
-                let shown: Vec<String> = shown
-                    .map(|(index, _, text)| format!("RecordError(batchIndex={index}, message='{text}')"))
-                    .collect();
-                let text = format!(
-                    "One or more records have been rejected due to {} record errors in total, and only showing the \
-                     first three errors at most: [{}]",
-                    faults.len(),
-                    shown.join(", ")
-                );
-                Err(KafkaError::new(error, exception, text))
+        let (mut faults, mut has_bad_timestamp) = (Vec::new(), false);
+        for (index, record) in (0..).zip(view.records.iter()) {
+            if let Some((is_timestamp, text)) = self.fault(view, index, record, now_ms) {
+                has_bad_timestamp |= is_timestamp;
+                faults.push((index, text));
             }
         }
+        let text = match &faults[..] {
+            [] => return Ok(()),
+            [(_, text)] => text.clone(),
+            faults => rejected_records::message(has_bad_timestamp, faults),
+        };
+        Err(if has_bad_timestamp {
+            KafkaError::new("INVALID_TIMESTAMP", "InvalidTimestampException", text)
+        } else {
+            KafkaError::new("INVALID_RECORD", "InvalidRecordException", text)
+        })
     }
 
     /// What is wrong with a record: whether it is its timestamp, and the text.
