@@ -28,6 +28,10 @@ impl Cluster for Recorder {
     fn advance_to(&mut self, time: Time) {
         self.now = time;
     }
+
+    fn is_full(&self) -> bool {
+        false
+    }
 }
 
 #[track_caller]
@@ -173,4 +177,17 @@ fn secrets_reach_no_tool_no_output_and_no_history() {
         "kafka-console-producer.sh <<EOF\ntoken:1\n{\"password\": 1}\nEOF",
         &["ConsoleProducer <token:1 <{\"password\": 1}"],
     );
+}
+
+#[test]
+fn a_snippet_fails_where_the_run_reaches_its_memory_limit() {
+    let workload = serde_json::json!({ "topic": "t", "every": "1 ms", "burst": 100 });
+    let producer = serde_json::json!({ "name": "p", "client": "java", "workload": workload });
+    let scenario = serde_json::json!({ "name": "x", "cluster": { "brokers": 1 }, "topic": [{ "name": "t" }], "producer": [producer] });
+    let mut timeline = engine::Timeline::new(serde_json::from_value(scenario).unwrap(), ()).unwrap();
+    let mut cluster = crate::shell::Limited { timeline: &mut timeline, bytes_max: 4 << 20 };
+    let printed = Shell::default().run_on(&mut cluster, "echo before; sleep 3600; echo after");
+    let message = format!("The simulation stopped at {} because it reached its memory limit.\n", timeline.now());
+    assert_eq!((printed.exit, printed.stdout.as_str(), printed.stderr), (1, "before\n", message));
+    assert!(timeline.now() < Time::from_millis(10_000));
 }
