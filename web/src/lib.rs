@@ -9,12 +9,14 @@ pub mod api;
 pub mod app;
 pub mod element;
 pub mod import;
+pub mod options;
 pub mod parts;
+mod split;
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Mounts the app inside `root` and replaces what is there. [`parts::Part::Shell`] must be loaded.
 #[wasm_bindgen]
 pub fn start(root: web_sys::Element) {
-    parts::shell()(root);
+    app::tables::shell()(root);
 }

@@ -15,11 +15,10 @@ use std::rc::Rc;
 
 use engine::event::TopicPartition;
 use engine::{Duration, NodeId, Observer, Time, Timeline};
-use secrets::Dropped;
 
+use crate::Printed;
 use crate::options::OptionSpec;
 use crate::stop::Stop;
-use crate::{Invocation, Printed, Tool, console_consumer, kcat, perf_test, scrub};
 pub(crate) use consumer::{Consumer, Item, Source, Start};
 pub(crate) use message::Message;
 
@@ -117,24 +116,9 @@ impl History {
 }
 
 impl Process {
-    /// Starts a tool. Secrets in its arguments are dropped, and a line on standard error names them.
-    pub fn start<O: Observer>(timeline: &mut Timeline<O>, invocation: &Invocation) -> Process {
-        let start = match invocation.tool {
-            Tool::ConsoleConsumer => console_consumer::start,
-            Tool::ConsumerPerfTest => perf_test::consumer::start,
-            Tool::Kcat => kcat::start,
-            _ => return Process::exited(crate::invoke(timeline, invocation)),
-        };
-        // The topics of time 0 exist only once the cluster has started.
-        if timeline.moment().sequence == 0 {
-            timeline.advance_to(Time::ZERO);
-        }
-        let mut dropped = Dropped::default();
-        let mut process = start(timeline, &scrub::arguments(invocation, &mut dropped), &invocation.input);
-        if let Some(notice) = dropped.notice() {
-            process.printed.err(&format!("{notice}\n"));
-        }
-        process
+    /// Writes to its standard error.
+    pub(crate) fn warn(&mut self, text: &str) {
+        self.printed.err(text);
     }
 
     /// A process that is over and has left this output.

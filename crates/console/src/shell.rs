@@ -33,7 +33,7 @@ use engine::{Observer, Time, Timeline};
 use crate::{Invocation, Printed};
 use coroutine::{Coroutine, Reply, Request};
 pub use files::Files;
-pub use job::{Activity, Job, Progress};
+pub use job::Job;
 use limits::{DRY_RUN_STEPS_MAX, HISTORY_MAX};
 pub use masking::without_secrets;
 use scope::Scope;

@@ -45,7 +45,7 @@ impl Task {
         let kind = if matches!(invocation.tool, Tool::ConsoleProducer | Tool::ProducerPerfTest) {
             start_producer(timeline, invocation, reads_prompt, &mut printed).unwrap_or(Kind::Exited)
         } else {
-            let process = Box::new(Process::start(timeline, invocation).without_repeats(is_foreground));
+            let process = Box::new(crate::start(timeline, invocation).without_repeats(is_foreground));
             Kind::Consumer { process, is_foreground, is_live: false }
         };
         let mut task = Task { kind, origin: None, printed };

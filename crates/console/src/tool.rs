@@ -2,7 +2,7 @@
 //!
 //! What each one does is in a module of its own.
 
-use crate::{Input, console_producer, kcat};
+use crate::Input;
 
 /// A program of Kafka's `bin` folder, or kcat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -104,13 +104,15 @@ impl Tool {
     pub fn reads_lines(self) -> bool {
         matches!(self, Tool::ConsoleProducer | Tool::Kcat)
     }
+}
 
-    /// Whether it would read standard input with these arguments: they are valid, and ask it to produce.
-    pub(crate) fn waits_for_lines(self, arguments: &[String], input: &Input) -> bool {
-        match self {
-            Tool::ConsoleProducer => console_producer::takes(arguments, input),
-            Tool::Kcat => kcat::takes(arguments, input),
-            _ => false,
-        }
-    }
+/// What a command line asks for: a tool and its arguments, quotes removed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Invocation {
+    /// Which tool.
+    pub tool: Tool,
+    /// The words after its name.
+    pub arguments: Vec<String>,
+    /// What it reads besides: lines that were typed after the command, and files.
+    pub input: Input,
 }

@@ -1,18 +1,12 @@
 //! Acceptance checks of a lesson: what to compute from the stage, and the value it must have.
-//!
-//! Deliberately not here: any table of results. Each check runs the engine or the partitioner, in `check/compute.rs`.
 
-mod cluster;
-mod compute;
-mod logs;
 mod stage;
 
 use std::collections::BTreeMap;
 
-use engine::{Duration, InputError, Scenario, Timeline};
+use engine::Duration;
 use serde::Deserialize;
 
-use crate::lesson::Lesson;
 use crate::predict::Answer;
 use crate::probe::Reading;
 use crate::settings::Settings;
@@ -510,7 +504,7 @@ pub enum Check {
 
 impl Check {
     /// The run that it looks at, unless it is about keys, a timeline, files or a question.
-    fn stage(&self) -> Option<&Stage> {
+    pub(crate) fn stage(&self) -> Option<&Stage> {
         match self {
             Check::Lanes { stage, .. }
             | Check::Lies { stage, .. }
@@ -537,45 +531,6 @@ impl Check {
             _ => None,
         }
     }
-}
-
-/// What a check found.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
-    /// What the lesson says.
-    pub expected: String,
-    /// What was computed.
-    pub got: String,
-}
-
-impl Finding {
-    /// Whether both are equal.
-    pub fn holds(&self) -> bool {
-        self.expected == self.got
-    }
-}
-
-/// Recomputes all checks of a lesson; the findings are in the order of the checks. `scenarios` holds those of the
-/// lesson's acts by name. Checks that look at the same run at several instants share it.
-pub fn run(lesson: &Lesson, scenarios: &BTreeMap<String, Scenario>) -> Vec<Result<Finding, InputError>> {
-    let ctx = compute::Context::new(lesson, scenarios);
-    let stages: Vec<Option<&Stage>> = lesson.checks.iter().map(|named| named.check.stage()).collect();
-    let group = |stage: &Stage| stages.iter().position(|other| other.is_some_and(|other| other.is_same_run(stage)));
-    let mut order: Vec<usize> = (0..lesson.checks.len()).collect();
-    order.sort_by_key(|place| stages[*place].map(|stage| (group(stage), stage.until)));
-    let mut findings: Vec<_> =
-        order.iter().map(|place| (*place, compute::finding(&lesson.checks[*place].check, &ctx))).collect();
-    findings.sort_by_key(|(place, _)| *place);
-    findings.into_iter().map(|(_, finding)| finding).collect()
-}
-
-/// The simulation at the end of a stage, for a check that types into a terminal.
-pub fn timeline(
-    stage: &Stage,
-    lesson: &Lesson,
-    scenarios: &BTreeMap<String, Scenario>,
-) -> Result<Timeline, InputError> {
-    cluster::timeline(stage, &compute::Context::new(lesson, scenarios))
 }
 
 fn java() -> String {

@@ -2,6 +2,7 @@
 //!
 //! Deliberately not here: what is true. Answers and numbers are computed from the stage, by `predict` and `check`.
 
+mod panel_views;
 mod validate;
 
 use std::collections::BTreeMap;
@@ -15,7 +16,7 @@ use serde::{Deserialize, Serialize};
 use crate::check::Check;
 use crate::claim::{self, Claim};
 use crate::condition::Condition;
-use crate::panel::{self, Panel};
+use crate::panel::Panel;
 use crate::predict::{Prediction, Question};
 use crate::settings::Settings;
 
@@ -55,7 +56,7 @@ pub struct Lesson {
     /// It comes from a teacher's file. No link can name it, and its progress is not stored.
     #[serde(skip)]
     pub is_own: bool,
-    /// Acceptance values: recomputed by [`crate::check::run`], never looked up.
+    /// Acceptance values: recomputed by [`crate::acceptance::run`], never looked up.
     #[cfg(feature = "check")]
     #[serde(default, rename = "check")]
     pub checks: Vec<NamedCheck>,
@@ -323,7 +324,7 @@ impl Lesson {
         validate::lesson(&self)?;
         self.take_questions();
         self.take_claims();
-        self.acts.iter_mut().for_each(panel::replace_by_views);
+        self.acts.iter_mut().for_each(panel_views::replace_by_views);
         Ok(self)
     }
 

@@ -5,6 +5,8 @@
 //! Deliberately not here: anything that loads files, draws or keeps time. Callers pass text in and get values.
 
 #[cfg(feature = "check")]
+pub mod acceptance;
+#[cfg(feature = "check")]
 pub mod check;
 pub mod claim;
 pub mod condition;

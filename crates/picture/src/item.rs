@@ -1,7 +1,7 @@
 //! An item: one object of a picture, which keeps its identity from one picture to the next.
 
+use crate::action::Action;
 use crate::color::Tone;
-use crate::control::Action;
 use crate::geometry::{Area, Point};
 use crate::part::{Part, Shape};
 

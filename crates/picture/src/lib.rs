@@ -3,6 +3,7 @@
 //! A view lays out a resting [`Picture`]. Motion is not its job: [`tween()`] moves every [`Item`] from its place in one
 //! picture to its place in the next, by id. This crate knows neither the simulator nor a browser.
 
+mod action;
 pub mod check;
 mod color;
 mod control;
@@ -18,8 +19,9 @@ mod picture;
 mod svg;
 mod tween;
 
+pub use action::{Action, Handle};
 pub use color::{Color, Shade, Theme, Tone};
-pub use control::{Action, Control, ControlKind, Handle, Segment};
+pub use control::{Control, ControlKind, Segment};
 pub use font::Face;
 pub use geometry::{Area, Point, Size, along, curve, point};
 pub use icon::Icon;

@@ -1,7 +1,8 @@
 //! Marks that look the same in every view: cards, lanes, key chips, pills, markers and the empty state.
 
+use crate::action::Action;
 use crate::color::{Color, Shade, Tone};
-use crate::control::{Action, Control, ControlKind};
+use crate::control::{Control, ControlKind};
 use crate::font::{self, Face};
 use crate::geometry::{Area, Point, Size, point};
 use crate::icon::Icon;

@@ -8,8 +8,6 @@ use engine::{Scenario, Time, Timeline};
 use scene::Pace;
 use views::Sample;
 
-use crate::player::Player;
-use crate::position::Position;
 use crate::sampling;
 
 /// The memory for runs, their logs included. Those that were used longest ago go first.
@@ -38,25 +36,21 @@ struct Sampled {
 }
 
 impl Simulated {
-    /// Moves the player to a position, without simulating what is known already.
-    pub(crate) fn go(&self, player: &mut Player, position: Position) {
-        let runs = &mut self.0.borrow_mut().runs;
-        for side in 0..player.sides() {
-            let own = player.timeline_mut(side);
-            if !own.commands().is_empty() || !own.branches().is_empty() || position.time <= own.end().time {
-                continue;
-            }
-            let known = runs.iter().position(|run| run.scenario() == own.scenario()).map(|place| runs.remove(place));
-            let known = known.filter(|known| known.end() > own.end());
-            known.iter().for_each(|known| own.clone_from(known));
-            position.place(side, own);
-            let longest = known.filter(|known| known.end() >= own.end());
-            runs.splice(..0, longest.or_else(|| (own.memory_bytes() <= BYTES_MAX).then(|| own.clone())));
-            while runs.iter().map(Timeline::memory_bytes).sum::<u64>() > BYTES_MAX {
-                runs.pop();
-            }
+    /// Moves a run with `go`, which reaches `time` at most. What is known already is not simulated again.
+    pub(crate) fn advance(&self, own: &mut Timeline<Pace>, time: Time, go: impl FnOnce(&mut Timeline<Pace>)) {
+        if !own.commands().is_empty() || !own.branches().is_empty() || time <= own.end().time {
+            return;
         }
-        player.go(position);
+        let runs = &mut self.0.borrow_mut().runs;
+        let known = runs.iter().position(|run| run.scenario() == own.scenario()).map(|place| runs.remove(place));
+        let known = known.filter(|known| known.end() > own.end());
+        known.iter().for_each(|known| own.clone_from(known));
+        go(own);
+        let longest = known.filter(|known| known.end() >= own.end());
+        runs.splice(..0, longest.or_else(|| (own.memory_bytes() <= BYTES_MAX).then(|| own.clone())));
+        while runs.iter().map(Timeline::memory_bytes).sum::<u64>() > BYTES_MAX {
+            runs.pop();
+        }
     }
 
     /// The samples of a run at these times and at its turning points. The timeline may end up anywhere.

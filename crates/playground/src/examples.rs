@@ -1,10 +1,6 @@
 //! The examples that the playground offers. Their scenarios are the files in `examples/`.
 
-use engine::{Scenario, Time};
-use player::Position;
 use views::View;
-
-use crate::Opening;
 
 /// A running system to start from.
 #[derive(Debug)]
@@ -15,11 +11,11 @@ pub struct Example {
     pub title: &'static str,
     /// What to look at or try.
     pub text: &'static str,
-    view: View,
-    focus: Option<&'static str>,
+    pub(crate) view: View,
+    pub(crate) focus: Option<&'static str>,
     /// Where it opens, so that the first picture makes its point.
-    seconds: u64,
-    source: &'static str,
+    pub(crate) seconds: u64,
+    pub(crate) source: &'static str,
 }
 
 macro_rules! example {
@@ -120,23 +116,4 @@ impl Example {
     pub fn find(id: &str) -> Option<&'static Example> {
         EXAMPLES.iter().find(|example| example.id == id)
     }
-
-    /// Running, in its view.
-    ///
-    /// # Panics
-    /// If its file is invalid, which a test rules out.
-    pub fn opening(&self) -> Opening {
-        Opening {
-            view: Some(self.view),
-            focus: self.focus.map(str::to_owned),
-            position: Position::after(Time::from_millis(self.seconds * 1_000)),
-            plays: true,
-            ..Opening::new(course::scenario_from_text(self.source).expect("the examples are valid"))
-        }
-    }
-}
-
-/// Three brokers and nothing else.
-pub fn empty() -> Opening {
-    Opening::new(Scenario { name: "playground".to_owned(), seed: 1, ..Scenario::empty(3) })
 }

@@ -7,7 +7,6 @@ use std::fmt;
 use std::rc::Rc;
 
 use crate::class::Class;
-use crate::palette;
 
 /// A picture.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -315,7 +314,7 @@ fn draw_key(area: (f32, f32, f32, f32), glyph: Option<u8>, text: &str, paint: &m
 }
 
 fn draw_glyph(x: f32, y: f32, radius: f32, glyph: u8, paint: &mut dyn FnMut(Primitive<'_>)) {
-    paint(Primitive::Glyph(x, y, radius, palette::figure(glyph)));
+    paint(Primitive::Glyph(x, y, radius, crate::glyph::figure(glyph)));
 }
 
 impl Item {

@@ -20,11 +20,11 @@ use engine::{Snapshot, Time};
 
 use crate::class::{Class, Mark, Role};
 use crate::display::{ChipForm, DisplayList, Item, Shape};
-use crate::log::Log;
+use crate::log::partition_of;
 use crate::pace::{Display, Pace, PaceMode};
 use crate::palette::Palette;
 use crate::stage::{Area, LaneBox, Point, Stage, Window, is_arc, point_on};
-use crate::still::{FAULTS, chip, diamond, partition_of, slow_links};
+use crate::still::{FAULTS, chip, diamond, slow_links};
 use crate::text;
 use heads::Heads;
 
@@ -496,7 +496,7 @@ impl Draw<'_> {
         let state = partition_of(self.input.snapshot, topic, *partition);
         lane.zip(state).map_or_else(
             || Goal::Place(Area::new(end.0, end.1, 0.0, 0.0)),
-            |(lane, state)| Goal::Lane(lane, lane.landing(&Log::of(lane, state), count), count),
+            |(lane, state)| Goal::Lane(lane, lane.landing(&lane.log(state), count), count),
         )
     }
 }

@@ -53,7 +53,7 @@ fn records_ride_with_their_request_to_the_next_free_place_of_their_lane() {
     let snapshot = sample::placed("events", 3, &[("user-2", 0)]);
     let stage = layout(&snapshot, &LayoutOptions { chip_width: 74.0, ..LayoutOptions::new(960.0) });
     let lane = stage.lane("events", 0).expect("the partition has a lane");
-    let log = crate::log::Log::of(lane, &snapshot.topics[0].partitions[0]);
+    let log = lane.log(&snapshot.topics[0].partitions[0]);
     assert_eq!(places[4], lane.landed(lane.landing(&log, 1), 0, 1).x);
 }
 
@@ -224,7 +224,7 @@ fn fetched_records_fly_to_the_followers_lane() {
     let list = moving(&snapshot, 1_180.0, 1_000_000);
     let stage = layout(&snapshot, &LayoutOptions { chip_width: 74.0, ..LayoutOptions::new(1_180.0) });
     let lane = stage.replica("page-views", 0, 1).expect("a follower");
-    let log = crate::log::Log::of(lane, &snapshot.topics[0].partitions[0]);
+    let log = lane.log(&snapshot.topics[0].partitions[0]);
     let chips: Vec<f32> = list
         .items
         .iter()

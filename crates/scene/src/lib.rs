@@ -3,6 +3,8 @@
 //! Nothing here knows a browser, a clock or a painter: the same list is painted on a canvas, becomes
 //! an SVG, and is compared as text in tests. Read the modules in this order.
 
+mod glyph;
+
 pub mod display;
 
 pub mod class;
@@ -26,6 +28,8 @@ mod members;
 mod share;
 
 pub mod stage;
+
+mod shapes;
 
 pub mod layout;
 

@@ -4,7 +4,7 @@
 
 use engine::snapshot::{LogRecord, PartitionSnapshot, ReplicaSnapshot};
 
-use crate::stage::{LaneBox, LaneKind};
+use engine::Snapshot;
 
 /// What a lane shows of a log.
 #[derive(Clone, Copy, Debug)]
@@ -26,14 +26,6 @@ pub struct Log<'a> {
 }
 
 impl<'a> Log<'a> {
-    /// The log on a lane.
-    pub fn of(lane: &LaneBox, partition: &'a PartitionSnapshot) -> Log<'a> {
-        match (lane.kind, lane.broker) {
-            (LaneKind::Follower, Some(broker)) => Log::of_replica(partition, broker),
-            _ => Log::of_leader(partition),
-        }
-    }
-
     /// The leader's log: the partition as clients see it.
     pub fn of_leader(partition: &'a PartitionSnapshot) -> Log<'a> {
         let replica = partition.leader.and_then(|leader| replica_of(partition, leader));
@@ -103,4 +95,10 @@ pub fn replica_of(partition: &PartitionSnapshot, broker: u32) -> Option<&Replica
 
 fn active_base_offset(replica: &ReplicaSnapshot) -> Option<u64> {
     (replica.segment_count > 1).then_some(replica.active_base_offset)
+}
+
+/// A partition of a snapshot.
+pub(crate) fn partition_of<'a>(snapshot: &'a Snapshot, topic: &str, partition: u32) -> Option<&'a PartitionSnapshot> {
+    let topic = snapshot.topics.iter().find(|one| &*one.name == topic)?;
+    topic.partitions.get(partition as usize)
 }

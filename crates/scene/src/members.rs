@@ -15,7 +15,7 @@ use engine::snapshot::{
 };
 
 use crate::class::MEMBERS;
-use crate::still::partition_of;
+use crate::log::partition_of;
 
 /// Letters of a member's sign, at most.
 const LETTERS: usize = 3;

@@ -9,9 +9,9 @@ use engine::snapshot::BufferSnapshot;
 
 use crate::class::{Class, Mark, Role};
 use crate::display::{Anchor, Face, Item};
+use crate::shapes::{line, rect};
 use crate::stage::Area;
-use crate::still::{counted, line, rect};
-use crate::text;
+use crate::text::{self, counted};
 
 /// Pieces of a bar, at most; partitions beyond them share the last one.
 const PIECES: usize = 24;

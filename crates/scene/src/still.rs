@@ -26,8 +26,8 @@ pub(crate) use links::{FAULTS, slow_links};
 pub(crate) use producer::{call_area, clock_bar, clock_end, producer_words};
 pub(crate) use record::{chip, diamond, marker_of};
 pub(crate) use share::shared_words;
-pub(crate) use transaction::{identity_words, state_area};
-pub(crate) use words::{broker_states, counted, describe, record_words, records, transaction_words};
+pub(crate) use transaction::state_area;
+pub(crate) use words::{broker_states, describe, record_words, records, transaction_words};
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -36,11 +36,14 @@ use engine::Snapshot;
 use engine::event::Name;
 use engine::snapshot::PartitionSnapshot;
 
-use crate::class::{Class, Role};
-use crate::display::{Anchor, DisplayList, Face, Item, Shape};
+use crate::class::Role;
+use crate::display::{Anchor, DisplayList, Face};
+use crate::log::partition_of;
 use crate::members::Groups;
 use crate::palette::Palette;
+use crate::shapes::{line, rect};
 use crate::stage::{BrokerBox, LaneBox, Stage};
+use crate::text::counted;
 
 /// Keys, as topic and bytes, that land in another partition on the other side; see `Comparison::elsewhere`.
 pub type DiffKeys = BTreeSet<(Name, Rc<[u8]>)>;
@@ -114,27 +117,6 @@ impl Draw<'_> {
 pub(crate) fn head_room(stage: &Stage, snapshot: &Snapshot, palette: &Palette, broker: &BrokerBox) -> (f32, f32) {
     // Nothing in a head depends on groups.
     Draw { stage, snapshot, options: &StillOptions::new(palette), groups: Groups::default() }.head_room(broker)
-}
-
-/// A partition of a snapshot.
-pub(crate) fn partition_of<'a>(snapshot: &'a Snapshot, topic: &str, partition: u32) -> Option<&'a PartitionSnapshot> {
-    let topic = snapshot.topics.iter().find(|one| &*one.name == topic)?;
-    topic.partitions.get(partition as usize)
-}
-
-pub(crate) fn rect(area: crate::stage::Area, radius: f32) -> Shape {
-    Shape::Rect { x: area.x, y: area.y, width: area.width, height: area.height, radius }
-}
-
-pub(crate) fn line(
-    class: impl Into<Class>,
-    (x, y): (f32, f32),
-    text: Rc<str>,
-    size: f32,
-    face: Face,
-    anchor: Anchor,
-) -> Item {
-    Item::new(class, Shape::Text { x, y, text, size, face, anchor })
 }
 
 #[cfg(test)]

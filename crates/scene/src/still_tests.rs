@@ -1,7 +1,9 @@
 //! Pictures of replicated clusters as text: what is told of brokers, replicas, offsets and links.
 
 use super::*;
+use crate::class::Class;
 use crate::class::Mark;
+use crate::display::{Item, Shape};
 use crate::sample::{self, groups, replicas, transactions};
 use crate::{LayoutOptions, layout};
 

@@ -8,6 +8,7 @@ use std::rc::Rc;
 use engine::time::Duration;
 
 use crate::display::{CHIP_TEXT_END, CHIP_TEXT_SIZE, CHIP_TEXT_X, Face};
+use engine::snapshot::TransactionSnapshot;
 
 /// Width of a character of the monospaced face, in ems: DejaVu Sans Mono and Menlo are the widest.
 const MONO_EM: f32 = 0.605;
@@ -145,6 +146,18 @@ pub fn waited(micros: u64) -> String {
 pub fn tenths(duration: Duration) -> String {
     let tenths = (duration.0 + 50_000) / 100_000;
     format!("{}.{}", tenths / 10, tenths % 10)
+}
+
+pub(crate) fn counted(number: u64, one: &str, many: &str) -> String {
+    format!("{} {}", count(number), if number == 1 { one } else { many })
+}
+
+/// The producer id and the epoch that count for a transactional id.
+pub(crate) fn identity_words(transaction: &TransactionSnapshot) -> String {
+    match transaction.epoch {
+        Some(epoch) => format!("id {}, epoch {epoch}", transaction.producer_id),
+        None => "no producer id".to_string(),
+    }
 }
 
 #[cfg(test)]

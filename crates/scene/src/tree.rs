@@ -6,13 +6,14 @@ use std::rc::Rc;
 
 use engine::Snapshot;
 
-use crate::log::Log;
+use crate::log::partition_of;
 use crate::members::{Groups, Member, membership};
 use crate::stage::{BrokerBox, CardBox, CardForm, LaneBox, LaneForm, Stage};
 use crate::still::{
-    broker_states, counted, describe, group_words, marker_of, member_words, partition_of, places_words, producer_words,
-    reader_words, record_words, shared_words, transaction_words,
+    broker_states, describe, group_words, marker_of, member_words, places_words, producer_words, reader_words,
+    record_words, shared_words, transaction_words,
 };
+use crate::text::counted;
 
 /// A thing on the stage.
 #[derive(Clone, Debug, PartialEq)]
@@ -135,7 +136,7 @@ fn lane_node(lane: &LaneBox, snapshot: &Snapshot, groups: &Groups<'_>) -> Option
         };
         return Some(Node::leaf(&lane.id, label));
     }
-    let log = Log::of(lane, partition);
+    let log = lane.log(partition);
     let shown = &log.records[log.records.len() - lane.window(&log).shown..];
     let children = shown.iter().map(|record| {
         let id = match marker_of(record) {

@@ -3,7 +3,7 @@
 use engine::{Event, Scenario, Snapshot};
 use picture::Tone;
 
-use crate::input::Subject;
+use crate::input::{Cue, Subject};
 
 /// One run as a whole, from which a view picks its beats.
 #[derive(Clone, Copy, Debug)]
@@ -16,15 +16,6 @@ pub struct Trace<'a> {
     pub last: &'a Snapshot,
     /// What the view is about. Beats do not depend on the selection.
     pub subject: &'a Subject,
-}
-
-/// Which beat a picture is drawn for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Cue {
-    /// The `index` of its event.
-    pub event: u64,
-    /// For an event that is shown in several stages, which of them.
-    pub phase: u8,
 }
 
 /// A change worth seeing. Its picture shows the state after the queue entry that produced the event.

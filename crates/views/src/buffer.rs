@@ -18,10 +18,8 @@ mod brokers;
 mod chart;
 mod layout;
 mod model;
-mod partitions;
 mod pipes;
 mod pool;
-mod sample;
 mod summary;
 mod thread;
 mod units;
@@ -31,7 +29,6 @@ use picture::{Area, Item, Picture, Tone, marks, text};
 use crate::{Definition, Input, logs, words};
 use layout::Layout;
 use model::Model;
-pub use sample::Sample;
 
 pub const DEFINITION: Definition = Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: true, draw };
 

@@ -9,10 +9,9 @@ use engine::standstill::DowntimeTracker;
 use engine::{Event, MessageDetails, Scenario, Snapshot, Time};
 use picture::Size;
 
-use crate::beat::Cue;
-use crate::buffer::Sample;
 use crate::disks::Disks;
 use crate::key_styles::KeyStyles;
+use crate::sample::Sample;
 
 /// The input of a view.
 #[derive(Clone, Copy, Debug)]
@@ -129,4 +128,13 @@ impl Subject {
     pub fn may_adjust(&self, setting: &str) -> bool {
         self.adjustable.as_ref().is_none_or(|settings| settings.iter().any(|other| other == setting))
     }
+}
+
+/// Which beat a picture is drawn for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cue {
+    /// The `index` of its event.
+    pub event: u64,
+    /// For an event that is shown in several stages, which of them.
+    pub phase: u8,
 }

@@ -5,6 +5,7 @@
 
 mod beat;
 mod buffer;
+mod definition;
 mod describe;
 mod disks;
 mod group;
@@ -17,6 +18,7 @@ mod playground;
 mod producer;
 mod registry;
 mod replication;
+mod sample;
 mod sequence;
 mod storage;
 mod timeline;
@@ -24,14 +26,15 @@ mod topic;
 mod transaction;
 pub mod words;
 
-pub use beat::{Beat, Cue, Trace};
-pub use buffer::Sample;
+pub use beat::{Beat, Trace};
+pub use definition::{Definition, SIZE_MIN};
 pub use describe::describe;
 pub use disks::Disks;
 pub use group::assignments;
-pub use input::{Archive, Baseline, Input, Run, Subject};
+pub use input::{Archive, Baseline, Cue, Input, Run, Subject};
 pub use key_styles::KeyStyles;
 pub use playground::{SHOWN_RUN, has_card};
-pub use registry::{Definition, SIZE_MIN, View};
+pub use registry::View;
+pub use sample::Sample;
 pub use storage::{QUERY, parse_query};
 pub use topic::actions::{Menu, of_broker, of_consumer};

@@ -2,30 +2,14 @@
 
 use std::sync::OnceLock;
 
-use engine::{Command, Event, Scenario};
-use picture::{Picture, Size, marks};
+use engine::{Command, Scenario};
+use picture::{Picture, marks};
 
-use crate::beat::{Beat, Trace};
+use crate::definition::{Definition, SIZE_MIN};
 use crate::input::Input;
 use crate::{buffer, group, keys, playground, producer, replication, sequence, storage, timeline, topic, transaction};
 
-/// The smallest size that views lay themselves out for. Below it, a picture is its summary in words.
-pub const SIZE_MIN: Size = Size::new(300.0, 280.0);
-
 static INSTALLED: [OnceLock<&Definition>; View::ALL.len()] = [const { OnceLock::new() }; View::ALL.len()];
-
-/// What a view consists of.
-#[derive(Clone, Copy, Debug)]
-pub struct Definition {
-    /// Whether the view needs this event. It is given no others.
-    pub keeps: fn(&Event) -> bool,
-    /// What takes display time, in the order of the events.
-    pub beats: fn(&Trace<'_>) -> Vec<Beat>,
-    /// Whether the picture changes as simulated time passes, so that waiting takes display time too.
-    pub has_clock: bool,
-    /// The resting picture.
-    pub draw: fn(&Input<'_>) -> Picture,
-}
 
 /// A view, by the question that it answers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

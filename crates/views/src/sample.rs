@@ -1,5 +1,7 @@
 //! Samples: the memory of each producer at one time, and the turning points between two samples.
 
+pub(crate) mod partitions;
+
 use std::rc::Rc;
 
 use engine::event::{EventKind, Name};
@@ -8,7 +10,6 @@ use engine::transaction::{Call, TransactionEvent, WaitReason};
 use engine::{Event, KafkaError, Snapshot, Time};
 use picture::Tone;
 
-use super::partitions;
 use crate::words;
 
 /// A call that has waited this many microseconds is blocked. Shorter waits only slow the application down.
@@ -24,7 +25,7 @@ pub struct Sample {
 
 /// One producer in a sample.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Level {
+pub(crate) struct Level {
     name: Name,
     /// The share of its memory that is in use, and the share that stuck partitions hold.
     pub used: f32,
@@ -45,12 +46,12 @@ pub(super) struct Level {
 }
 
 /// Whether the error says that the record found no room in the producer.
-pub(super) fn is_refusal(error: &KafkaError) -> bool {
+pub(crate) fn is_refusal(error: &KafkaError) -> bool {
     error.error == "_QUEUE_FULL" || error.exception == "BufferExhaustedException"
 }
 
 /// The exception class, or librdkafka's name for the error.
-pub(super) fn error_name(error: &KafkaError) -> &str {
+pub(crate) fn error_name(error: &KafkaError) -> &str {
     if error.exception.is_empty() { error.error.trim_start_matches('_') } else { &error.exception }
 }
 
@@ -148,7 +149,7 @@ impl Sample {
         self.levels.iter().find_map(|level| level.turning_point(before.level(&level.name)?))
     }
 
-    pub(super) fn level(&self, producer: &str) -> Option<&Level> {
+    pub(crate) fn level(&self, producer: &str) -> Option<&Level> {
         self.levels.iter().find(|level| *level.name == *producer)
     }
 }

@@ -11,8 +11,9 @@ use std::process::{Command, ExitCode};
 
 use anyhow::{Context, Result, bail};
 
-use crate::wasm::{self, Effort};
-use crate::{command, node_suite, site, wasm_target, workspace};
+use crate::effort::Effort;
+use crate::wasm;
+use crate::{command, files, node_suite, site, wasm_target, workspace};
 
 /// The measurements in the browser, each with the option that runs only it.
 const IN_BROWSER: [(&str, &str); 2] = [("--frames", "tests/bench/run.mjs"), ("--keys", "tests/bench/keys.mjs")];
@@ -62,7 +63,7 @@ fn folder() -> PathBuf {
 fn summarize(script: &mut Command, name: &str) -> Result<bool> {
     let report = folder().join(format!("{name}.txt"));
     let is_met = command::status(script.stdout(File::create(&report).context("cannot write a report")?))?.success();
-    let text = site::read_text(&report)?;
+    let text = files::read_text(&report)?;
     text.lines().filter(|line| line.starts_with("MISSED")).for_each(|line| println!("{line}"));
     let met = text.lines().filter(|line| line.starts_with("met")).count();
     println!("{name} in the browser: {met} targets met; see target/bench/{name}.txt");

@@ -8,7 +8,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 
-use crate::{command, site, tool_cache, workspace};
+use crate::{command, files, tool_cache, workspace};
 
 /// `crates/bindgen/src/main.rs` as a program.
 pub fn bindgen() -> Result<PathBuf> {
@@ -24,7 +24,7 @@ fn own_tool(name: &str, source: &str, library: &str, opt_level: &str) -> Result<
     let version = workspace::pinned_version(library)?;
     // The program's own source is part of the key: a change of it must not meet an old binary.
     let mut checksum = flate2::Crc::new();
-    checksum.update(site::read_text(&workspace::root().join("crates/bindgen/src").join(source))?.as_bytes());
+    checksum.update(files::read_text(&workspace::root().join("crates/bindgen/src").join(source))?.as_bytes());
     let folder = tool_cache::entry(library, &format!("{version}-{:08x}-O{opt_level}", checksum.sum()), |folder| {
         println!("building {library} {version}, once (about 2 min)");
         let target = folder.join("target");

@@ -2,7 +2,7 @@
 
 use anyhow::{Result, bail};
 
-use crate::wasm::Effort;
+use crate::effort::Effort;
 use crate::{budget, site, wasm_target, workspace};
 
 /// Runs `build [--dev]`.

@@ -152,16 +152,26 @@ fn describe(command: &Command) -> String {
     format!("`{text}`")
 }
 
+/// Refuses arguments of a command that takes none.
+pub fn expect_no_arguments(command: &str, arguments: &[String]) -> Result<()> {
+    match arguments.first() {
+        None => Ok(()),
+        Some(first) => {
+            anyhow::bail!("{command} takes no arguments, but got {first:?}; see `cargo xtask help`")
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::find_in;
-    use crate::{site, tool_cache};
+    use crate::{files, tool_cache};
 
     #[test]
     fn programs_are_found_under_the_names_that_the_system_can_start() {
         let root = std::env::temp_dir().join(format!("logarium-path-{}", std::process::id()));
         for file in ["a/npm", "a/npm.cmd", "a/git/readme", "b/npm.exe", "b/node.cmd", "b/node.exe", "b/git"] {
-            site::write(&root.join(file), b"").unwrap();
+            files::write(&root.join(file), b"").unwrap();
         }
         let cases = [
             ("windows", "npm", Some("a/npm.cmd")),

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, ensure};
 
 use crate::command;
-use crate::wasm::Effort;
+use crate::effort::Effort;
 
 /// Node includes the reference Brotli encoder, already optimized. Its defaults are the best compression.
 const BROTLI_SIZES: &str = "for (const file of process.argv.slice(1)) \

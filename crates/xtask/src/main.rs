@@ -11,6 +11,8 @@ mod command;
 mod compress;
 mod conform;
 mod differential;
+mod effort;
+mod files;
 mod fuzz;
 mod mutants;
 mod node_suite;
@@ -108,14 +110,4 @@ fn run(arguments: &[String]) -> Result<ExitCode> {
         other => bail!("unknown command {other:?}; see `cargo xtask help`"),
     }
     Ok(ExitCode::SUCCESS)
-}
-
-/// Refuses arguments of a command that takes none.
-fn expect_no_arguments(command: &str, arguments: &[String]) -> Result<()> {
-    match arguments.first() {
-        None => Ok(()),
-        Some(first) => {
-            bail!("{command} takes no arguments, but got {first:?}; see `cargo xtask help`")
-        }
-    }
 }

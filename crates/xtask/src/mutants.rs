@@ -9,8 +9,8 @@ use std::process::ExitCode;
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::Value;
 
-use crate::site::read_text;
-use crate::{command, workspace};
+use crate::{command, files, workspace};
+use files::read_text;
 
 /// The folders of `tests/conformance` whose recordings are searched.
 const FOLDERS: [&str; 5] = ["rebalances", "group-cli", "librdkafka-groups", "share", "group-edges"];

@@ -6,7 +6,7 @@ use std::sync::{Mutex, PoisonError};
 
 use anyhow::Result;
 
-use crate::{command, site, system, tool_cache, workspace};
+use crate::{command, files, system, tool_cache, workspace};
 
 /// Installs the test and lint tools of `package-lock.json`, unless that was already done for this lock file.
 pub fn ensure_dev_packages() -> Result<()> {
@@ -19,7 +19,7 @@ pub fn ensure_packages(folder: &str) -> Result<()> {
     let _one_stage_at_a_time = INSTALLING.lock().unwrap_or_else(PoisonError::into_inner);
     system::ensure_node()?;
     let (lock, folder) = (Path::new(folder).join("package-lock.json"), workspace::root().join(folder));
-    let wanted = site::read_text(&workspace::root().join(&lock))?;
+    let wanted = files::read_text(&workspace::root().join(&lock))?;
     let stamp = folder.join("node_modules/.installed-lock.json");
     if fs::read_to_string(&stamp).is_ok_and(|installed| installed == wanted) {
         return Ok(());
@@ -27,7 +27,7 @@ pub fn ensure_packages(folder: &str) -> Result<()> {
     println!("installing the packages of {}", lock.display());
     let flags = ["--prefer-offline", "--no-audit", "--no-fund", "--ignore-scripts", "--include=dev"];
     command::run_quietly(command::new("npm").arg("ci").args(flags).current_dir(folder))?;
-    site::write(&stamp, wanted.as_bytes())
+    files::write(&stamp, wanted.as_bytes())
 }
 
 /// The `node_modules` folder in the tool cache that holds `package`, at the version that `Cargo.toml` names.

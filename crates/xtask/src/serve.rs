@@ -15,7 +15,8 @@ use std::time::Instant;
 
 use anyhow::{Context, Result, bail};
 
-use crate::wasm::{self, Diagnostics, Effort};
+use crate::effort::Effort;
+use crate::wasm::{self, Diagnostics};
 use crate::wasm_target::{self, Toolchain};
 use crate::workspace;
 use live::Live;

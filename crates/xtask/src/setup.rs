@@ -12,7 +12,7 @@ type Step = fn() -> Result<String>;
 
 /// Installs and builds what is missing and says where it is.
 pub fn run(arguments: &[String]) -> Result<()> {
-    crate::expect_no_arguments("setup", arguments)?;
+    crate::command::expect_no_arguments("setup", arguments)?;
     println!("fetching the crates of Cargo.lock (about 1 min the first time)");
     command::run(command::cargo().args(["fetch", "--locked", "--quiet"]))?;
     let steps: [(&str, Step); 9] = [

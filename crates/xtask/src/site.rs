@@ -14,9 +14,11 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 
-use crate::wasm::{self, Diagnostics, Effort};
+use crate::effort::Effort;
+use crate::files;
+use crate::wasm::{self, Diagnostics};
 use crate::wasm_target::{self, Toolchain};
-use crate::{tool_cache, workspace};
+use crate::workspace;
 pub use packed::{is_page as is_self_contained, write_pages as write_self_contained_pages};
 pub use publish::Needs;
 pub use staged::{Staged, stage};
@@ -32,14 +34,14 @@ pub fn run(arguments: &[String]) -> Result<()> {
     let built = workspace::web_target().join("pages");
     assemble(wasm_target::ensure()?, if is_debug { Effort::Develop } else { Effort::Publish }, &built)?;
     let trunks_page = fs::read_to_string(folder.join("index.html")).unwrap_or_default();
-    copy_folder(&built, &folder)?;
+    files::copy_folder(&built, &folder)?;
     // `trunk serve` reloads through an inline script, which our policy would block.
     if let Some(start) = trunks_page.find("<script>")
         && let Some(end) = trunks_page.rfind("</script>")
     {
-        let page = staged::without_policy(&read_text(&folder.join("index.html"))?);
+        let page = staged::without_policy(&files::read_text(&folder.join("index.html"))?);
         let page = page.replace("</body>", &format!("{}</script></body>", &trunks_page[start..end]));
-        write(&folder.join("index.html"), page.as_bytes())?;
+        files::write(&folder.join("index.html"), page.as_bytes())?;
     }
     Ok(())
 }
@@ -54,55 +56,4 @@ pub fn assemble(toolchain: Toolchain, effort: Effort, out: &Path) -> Result<(Sta
     };
     site.move_to(out)?;
     Ok((site, needs))
-}
-
-/// Replaces the folder `out` with the folder `new`.
-pub fn replace(out: &Path, new: &Path) -> Result<()> {
-    tool_cache::remove(out)?;
-    fs::rename(new, out).with_context(|| format!("cannot replace {}", out.display()))
-}
-
-fn copy_folder(from: &Path, to: &Path) -> Result<()> {
-    relative_files(from)?.iter().try_for_each(|file| write(&to.join(file), &read(&from.join(file))?))
-}
-
-/// The bytes of a file; an error names it.
-pub fn read(path: &Path) -> Result<Vec<u8>> {
-    fs::read(path).with_context(|| format!("cannot read {}", path.display()))
-}
-
-/// Writes a file and makes its folder.
-pub fn write(path: &Path, bytes: &[u8]) -> Result<()> {
-    if let Some(folder) = path.parent() {
-        fs::create_dir_all(folder).with_context(|| format!("cannot make {}", folder.display()))?;
-    }
-    fs::write(path, bytes).with_context(|| format!("cannot write {}", path.display()))
-}
-
-/// The text of a file; an error names it.
-pub fn read_text(path: &Path) -> Result<String> {
-    fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))
-}
-
-/// All files below a folder, sorted.
-pub fn files(folder: &Path) -> Result<Vec<PathBuf>> {
-    let mut found = Vec::new();
-    let mut open = vec![folder.to_owned()];
-    while let Some(next) = open.pop() {
-        for entry in fs::read_dir(&next).with_context(|| format!("cannot read {}", next.display()))? {
-            let path = entry.with_context(|| format!("cannot read {}", next.display()))?.path();
-            if path.is_dir() { open.push(path) } else { found.push(path) }
-        }
-    }
-    found.sort();
-    Ok(found)
-}
-
-/// Paths below `folder` as they stand in a URL, sorted.
-pub fn relative_files(folder: &Path) -> Result<Vec<String>> {
-    let relative = |file: &PathBuf| {
-        let path = file.strip_prefix(folder).expect("a file of the folder");
-        path.components().map(|part| part.as_os_str().to_string_lossy()).collect::<Vec<_>>().join("/")
-    };
-    Ok(files(folder)?.iter().map(relative).collect())
 }

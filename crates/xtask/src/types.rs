@@ -8,7 +8,7 @@ use crate::{command, npm, workspace};
 
 /// Rewrites `web/logarium.d.ts` and the JSON Schemas in `static/`.
 pub fn run(arguments: &[String]) -> Result<()> {
-    crate::expect_no_arguments("types", arguments)?;
+    crate::command::expect_no_arguments("types", arguments)?;
     command::run(&mut node("tests/types/generate.mjs")?)
 }
 

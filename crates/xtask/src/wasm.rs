@@ -8,20 +8,12 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 
+use crate::effort::Effort;
 use crate::wasm_target::Toolchain;
-use crate::{binary, command, npm, site, system, tool_cache, workspace};
+use crate::{binary, command, files, npm, system, tool_cache, workspace};
 
 const PROGRAM: &str = "logarium_wasm";
 const OPTIMIZER: &str = "crates/xtask/scripts/optimize.mjs";
-
-/// How much work goes into the module.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Effort {
-    /// Quick to compile, for `serve` and `--dev`.
-    Develop,
-    /// Small and fast, for publishing.
-    Publish,
-}
 
 impl Effort {
     /// The folder with the last module that was built with this effort.
@@ -52,7 +44,7 @@ pub fn build(toolchain: Toolchain, effort: Effort, diagnostics: Diagnostics) -> 
     let bindgen = binary::bindgen()?;
     let splitter = (effort == Effort::Publish).then(binary::splitter).transpose()?;
     let modified = fs::metadata(&compiled).and_then(|file| file.modified()).context("cargo wrote no module")?;
-    let optimizer = (workspace::tool_version("binaryen")?, site::read_text(&workspace::root().join(OPTIMIZER))?);
+    let optimizer = (workspace::tool_version("binaryen")?, files::read_text(&workspace::root().join(OPTIMIZER))?);
     let steps = [include_str!("wasm/glue.rs"), include_str!("wasm/pack.rs")];
     let inputs = format!("{modified:?} {bindgen:?} {splitter:?} {optimizer:?} {steps:?}");
     let stamp = effort.folder().with_extension("inputs");
@@ -64,19 +56,19 @@ pub fn build(toolchain: Toolchain, effort: Effort, diagnostics: Diagnostics) -> 
     let main = new.join("main.wasm");
     match &splitter {
         Some(splitter) => command::run_quietly(command::new(splitter).arg(&compiled).arg(&new))?,
-        None => site::write(&new.join("parts.json"), b"{}")?,
+        None => files::write(&new.join("parts.json"), b"{}")?,
     }
     command::run_quietly(command::new(bindgen).arg(if splitter.is_some() { &main } else { &compiled }).arg(&new))?;
     fs::rename(new.join("main_bg.wasm"), &main).context("wasm-bindgen wrote no module")?;
-    site::write(&new.join("glue.js"), glue::as_function(&site::read_text(&new.join("main.js"))?)?.as_bytes())?;
+    files::write(&new.join("glue.js"), glue::as_function(&files::read_text(&new.join("main.js"))?)?.as_bytes())?;
     fs::remove_file(new.join("main.js")).context("cannot remove main.js")?;
     if effort == Effort::Publish {
         println!("shrinking the module with wasm-opt (about 1 min)");
         optimize(&new)?;
         pack::pack(&new)?;
     }
-    with_module(effort, |folder| site::replace(folder, &new))?;
-    site::write(&stamp, inputs.as_bytes())
+    with_module(effort, |folder| files::replace(folder, &new))?;
+    files::write(&stamp, inputs.as_bytes())
 }
 
 /// Runs wasm-opt on every module in a folder.

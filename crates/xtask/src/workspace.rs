@@ -5,6 +5,7 @@
 use std::env;
 use std::path::{Path, PathBuf};
 
+use crate::files;
 use anyhow::{Context, Result};
 
 /// The folder that holds the root `Cargo.toml`.
@@ -57,6 +58,6 @@ pub fn pinned_version(name: &str) -> Result<String> {
 
 fn manifest() -> Result<toml::Table> {
     let path = root().join("Cargo.toml");
-    let text = crate::site::read_text(&path)?;
+    let text = files::read_text(&path)?;
     text.parse().with_context(|| format!("cannot understand {}", path.display()))
 }

@@ -6,13 +6,9 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use serde_json::Value;
 
-use super::{
-    Outcome,
-    draw::{Draw, Match, Search},
-    failure,
-    relaxed::{Mode, Relaxed},
-    settle,
-};
+use crate::draw::{Draw, Match, Search};
+use crate::outcome::{Outcome, failure, settle};
+use crate::relaxed::{Mode, Relaxed};
 
 /// Runs one case; the error is the first difference.
 #[derive(Clone, Copy)]

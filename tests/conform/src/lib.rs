@@ -7,6 +7,7 @@ mod discover;
 mod draw;
 mod families;
 mod groups;
+mod outcome;
 mod partitioners;
 mod pins;
 mod relaxed;
@@ -24,8 +25,9 @@ pub use pins::write_pins;
 pub use report::{Case, Report, Verdict};
 
 use families::Rules;
+use outcome::{Outcome, failure, settle};
 use pins::Pins;
-use relaxed::{Mode, Relaxed};
+use relaxed::Relaxed;
 
 /// Runs every recording under `paths`: files, and folders with all that is below them.
 ///
@@ -74,14 +76,6 @@ fn run_file(path: &Path, search: Search, pins: &mut Pins, report: &mut Report) {
     }
 }
 
-/// A case without its file.
-struct Outcome {
-    family: String,
-    id: String,
-    verdict: Verdict,
-    searched: Option<Match>,
-}
-
 fn run_document(text: &str, rules: &Rules<'_>) -> Vec<Outcome> {
     let document: Value = match serde_json::from_str(text) {
         Ok(document) => document,
@@ -126,23 +120,6 @@ fn run_lines(text: &str, rules: &Rules<'_>) -> Vec<Outcome> {
         })
         .collect();
     if outcomes.is_empty() { vec![failure("unreadable", "", "the file has no line".into())] } else { outcomes }
-}
-
-/// The verdict of a comparison under the rule for cases in which Kafka itself is not always reproducible.
-fn settle(family: &str, id: String, result: Result<(), String>, mode: Option<&Mode>) -> Outcome {
-    let verdict = match (mode, result) {
-        (Some(Mode::Report(reason)), Ok(())) => Verdict::LeftOut(format!("no difference; not counted: {reason}")),
-        (Some(Mode::Report(reason)), Err(difference)) => {
-            Verdict::LeftOut(format!("{difference}; not counted: {reason}"))
-        }
-        (_, Ok(())) => Verdict::Passed,
-        (_, Err(difference)) => Verdict::Failed(difference),
-    };
-    Outcome { family: family.into(), id, verdict, searched: None }
-}
-
-fn failure(family: &str, id: &str, reason: String) -> Outcome {
-    Outcome { family: family.into(), id: id.into(), verdict: Verdict::Failed(reason), searched: None }
 }
 
 fn unusable(path: &Path, reason: &str) -> Case {

@@ -19,10 +19,7 @@ use std::collections::BTreeMap;
 use engine::rng::Stream;
 use engine::{Duration, Scenario, Time, Timeline};
 
-use model::Watch;
-
-/// A timeline whose events are checked while they happen.
-type Watched = Timeline<Watch>;
+use model::{Watch, Watched};
 
 /// Runs one seed; panics with the rule that it breaks.
 pub fn run(seed: u64) {

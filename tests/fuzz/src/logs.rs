@@ -8,8 +8,8 @@ use std::rc::Rc;
 use engine::event::{Record, RecordId};
 use engine::snapshot::{PartitionSnapshot, ReplicaSnapshot, Snapshot, TopicSnapshot};
 
-use super::Watched;
 use super::model::{Known, Promise};
+use crate::model::Watched;
 
 /// High watermarks that leaders have told their readers, by topic id, partition and leader epoch.
 pub(super) type Marks = BTreeMap<(String, u32, u32), u64>;

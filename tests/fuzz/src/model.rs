@@ -239,3 +239,6 @@ fn promise(topic: &TopicSpec) -> Promise {
     let replicas = topic.replication_factor.unwrap_or(1);
     Promise { is_clean, keeps: is_clean && has_no_gaps && replicas.min(min_isr) >= 2, has_no_gaps }
 }
+
+/// A timeline whose events are checked while they happen.
+pub type Watched = engine::Timeline<Watch>;

@@ -6,7 +6,7 @@ use engine::command::{ElectionKind, PartitionName};
 use engine::snapshot::{BrokerState, PartitionSnapshot, Snapshot, TopicSnapshot};
 use engine::{Command, Duration};
 
-use super::Watched;
+use crate::model::Watched;
 
 /// How much simulated time healing may take: sessions, retries with their back-off, and catching up.
 const PATIENCE: Duration = Duration::from_secs(120);

@@ -7,7 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use course::check::{Check, Finding};
+use course::acceptance::Finding;
+use course::check::Check;
 use course::lesson::Control;
 use course::{Condition, Glossary, Index, Lesson, Settings};
 use engine::Scenario;
@@ -99,7 +100,7 @@ fn acceptance_values_hold_when_they_are_recomputed() {
     let chosen = chosen();
     for (slug, (lesson, _)) in lessons().into_iter().filter(|(slug, _)| chosen.as_ref().is_none_or(|only| only == slug))
     {
-        let found = course::check::run(&lesson, &scenarios);
+        let found = course::acceptance::run(&lesson, &scenarios);
         for (number, (check, found)) in lesson.checks.iter().map(|named| &named.check).zip(found).enumerate() {
             count += 1;
             match printed(check, &lesson, &scenarios).unwrap_or(found) {
@@ -123,7 +124,7 @@ fn printed(
     scenarios: &BTreeMap<String, Scenario>,
 ) -> Option<Result<Finding, engine::InputError>> {
     let Check::Console { stage, line, expected } = check else { return None };
-    Some(course::check::timeline(stage, lesson, scenarios).map(|mut timeline| {
+    Some(course::acceptance::timeline(stage, lesson, scenarios).map(|mut timeline| {
         let printed = console::run(&mut timeline, line);
         let mut got = printed.stdout + &printed.stderr;
         for topic in &timeline.snapshot(0).topics {

@@ -37,9 +37,9 @@ fn no_crate_is_too_large() {
 }
 
 #[test]
-fn the_modules_of_the_simulator_form_no_cycle() {
+fn the_modules_of_a_crate_form_no_cycle() {
     let mut broken = Vec::new();
-    for (name, files) in crates().into_iter().filter(|(name, _)| sources::SIMULATOR.contains(&name.as_str())) {
+    for (name, files) in crates() {
         let cyclic = cyclic(graph(&files));
         broken.extend(cyclic.iter().map(|(module, used)| format!("{name}::{module} uses {used:?}")));
     }

@@ -8,7 +8,12 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 use super::simulation::Simulation;
 use super::{assign, catalog, import, key_file, keys, lesson, picture, poster};
-use crate::parts;
+use crate::parts::tables;
+
+tables! {
+    keys_api, LOADED_KEYS_API: &'static KeysApi;
+    api, LOADED_API: &'static Api;
+}
 
 macro_rules! functions {
     ($Table:ident, $TABLE:ident, $table:expr => $(fn $name:ident($($argument:ident: $type:ty),*) -> $result:ty = $function:expr;)*) => {
@@ -30,7 +35,7 @@ macro_rules! functions {
 }
 
 functions! {
-    KeysApi, KEYS_API, parts::widget().api =>
+    KeysApi, KEYS_API, keys_api() =>
     fn api_clients() -> JsValue = keys::clients;
     fn api_partition(client: &str, key: Option<Vec<u8>>, partitions: u32) -> Result<Option<u32>, JsValue> = keys::partition;
     fn api_explain(client: &str, key: Option<Vec<u8>>, partitions: u32) -> Result<JsValue, JsValue> = keys::explain;
@@ -39,7 +44,7 @@ functions! {
 }
 
 functions! {
-    Api, API, parts::tools().api =>
+    Api, API, api() =>
     fn api_open(scenarios: &str, lessons: &str) -> Result<(), JsValue> = catalog::open;
     fn api_scenarios() -> JsValue = catalog::scenarios;
     fn api_lessons() -> JsValue = catalog::lessons;

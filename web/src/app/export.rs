@@ -15,7 +15,8 @@ use yew::{
 
 use super::figure::icon;
 use super::router::{Location, Route};
-use crate::parts::{self, Part};
+use crate::app::tables;
+use crate::parts::Part;
 use save::Format;
 
 /// The attributes of a widget, by name.
@@ -52,7 +53,7 @@ pub fn ExportMenu(props: &ExportMenuProps) -> Html {
             close.emit(());
             spawn_local(async move {
                 let is_refused = Part::Home.load().await.is_err()
-                    || (parts::home().save)(props.name, props.svg.emit(save::theme()), format).await.is_err();
+                    || (tables::home().save)(props.name, props.svg.emit(save::theme()), format).await.is_err();
                 has_failed.set(is_refused);
                 if is_refused {
                     set_open(&menu, true);

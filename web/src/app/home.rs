@@ -13,7 +13,8 @@ use super::data;
 use super::figure::icon;
 use super::lesson::progress;
 use super::router::{Location, Route};
-use crate::parts::{self, Part, lazy};
+use crate::app::tables;
+use crate::parts::{Part, lazy};
 
 const FIRST_LESSON: &str = "log-not-queue";
 const ARROW: &str = "M3 8h10M9 4l4 4-4 4";
@@ -46,7 +47,7 @@ pub fn HomePage() -> Html {
                 </p>
             </div>
             <div class="home-course">
-                if *wants_list { { lazy(Part::Home, move || (parts::home().course_list)(Callback::clone(&on_start))) } }
+                if *wants_list { { lazy(Part::Home, move || (tables::home().course_list)(Callback::clone(&on_start))) } }
             </div>
             <Labs />
         </div>

@@ -29,6 +29,7 @@ pub mod panels;
 pub mod paste;
 pub mod play;
 pub mod practice;
+pub mod prefetch;
 pub mod reveal;
 pub mod router;
 pub mod search;
@@ -40,6 +41,7 @@ pub mod size;
 pub mod stage;
 pub mod statistics;
 pub mod store;
+pub(crate) mod tables;
 pub mod theme;
 
 use yew::{AttrValue, Html};

@@ -17,7 +17,8 @@ use super::home::cards;
 use super::icons::Icon;
 use super::router::{Location, Route};
 use super::{data, glossary};
-use crate::parts::{self, Part};
+use crate::app::tables;
+use crate::parts::Part;
 
 const DIALOG: &str = "search-dialog";
 const EXAMPLES: &str =
@@ -57,7 +58,7 @@ pub fn SearchDialog() -> Html {
             let (search, is_requested) = (search.clone(), Rc::clone(&is_requested));
             spawn_local(async move {
                 let loaded = match Part::LessonPage.load().await {
-                    Ok(()) => (parts::lesson_page().search)().await,
+                    Ok(()) => (tables::lesson_page().search)().await,
                     Err(error) => Err(error.to_string()),
                 };
                 // After a failure, the next focus tries again.

@@ -6,7 +6,8 @@ use course::link::without_secrets;
 
 use super::router::{Location, Route};
 use super::store;
-use crate::parts::{self, Part};
+use crate::app::tables;
+use crate::parts::Part;
 
 /// The name under which the last state of the playground is stored, as a link.
 pub const REMEMBERED: &str = "play";
@@ -35,7 +36,7 @@ pub fn scrub_soon(location: &Location) {
     }
     wasm_bindgen_futures::spawn_local(async {
         if Part::Simulator.load().await.is_ok() {
-            (parts::simulator().scrub_links)();
+            (tables::simulator().scrub_links)();
         }
     });
 }

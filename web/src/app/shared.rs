@@ -4,7 +4,8 @@ use course::link::decode;
 use yew::{AttrValue, Html, Properties, component, html};
 
 use super::lesson::LessonPage;
-use crate::parts::{self, Part, lazy};
+use crate::app::tables;
+use crate::parts::{Part, lazy};
 
 /// The link.
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -20,7 +21,7 @@ pub fn SharedPage(props: &SharedProps) -> Html {
     match decode(&props.link) {
         Ok(shared) => match shared.lesson {
             Some(slug) => html! { <LessonPage {slug} link={Some(link)} /> },
-            None => lazy(Part::Tools, move || (parts::tools().shared_playground)(link.clone())),
+            None => lazy(Part::Tools, move || (tables::tools().shared_playground)(link.clone())),
         },
         Err(reason) => html! {
             <section class="notice" role="alert">

@@ -10,7 +10,8 @@ use super::not_found::NotFoundPage;
 use super::router::{Location, Route, Watch};
 use super::search::SearchDialog;
 use super::share;
-use crate::parts::{self, Part, lazy, use_loaded};
+use crate::app::tables;
+use crate::parts::{Part, lazy, use_loaded};
 
 /// Renders the app in place of the content of `root`.
 pub fn start(root: web_sys::Element) {
@@ -34,7 +35,7 @@ pub fn App() -> Html {
             <Header route={location.route.clone()} />
             <main id="main" tabindex="-1">{ page(&location) }</main>
             <Footer />
-            if has_simulator { { (parts::simulator().overlays)(&location) } }
+            if has_simulator { { (tables::simulator().overlays)(&location) } }
             <SearchDialog />
         </>
     }
@@ -96,8 +97,8 @@ fn page(location: &Location) -> Html {
         Route::Home => html! { <HomePage /> },
         Route::Unknown(address) => html! { <NotFoundPage address={address.clone()} /> },
         Route::Learn(_) | Route::Glossary(_) | Route::Shared(_) => {
-            lazy(Part::LessonPage, move || (parts::lesson_page().page)(&location))
+            lazy(Part::LessonPage, move || (tables::lesson_page().page)(&location))
         }
-        _ => lazy(Part::Tools, move || (parts::tools().page)(&location)),
+        _ => lazy(Part::Tools, move || (tables::tools().page)(&location)),
     }
 }

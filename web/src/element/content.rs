@@ -8,7 +8,7 @@ use wasm_bindgen::JsValue;
 use web_sys::Element;
 
 use super::host::Host;
-use super::options::Options;
+use crate::options::Options;
 
 /// A request to show something.
 pub struct Mount {

@@ -14,9 +14,10 @@ use web_sys::Element;
 
 use super::content::{Content, Mount, Mounted, Simulation};
 use super::host::Host;
-use super::options::Options;
 use crate::api::error;
-use crate::parts::{self, Part};
+use crate::element::tables;
+use crate::options::Options;
+use crate::parts::Part;
 
 /// One mounted widget. Freeing it removes the widget's content.
 #[wasm_bindgen]
@@ -38,7 +39,7 @@ enum State {
 #[wasm_bindgen]
 pub fn mount_widget(root: Element, attributes: JsValue, host: JsValue) -> WidgetHandle {
     let handle = WidgetHandle { host: Host::new(host), root, state: Rc::new(RefCell::new(State::Gone)) };
-    handle.open((parts::widget().options)(attributes));
+    handle.open((tables::widget().options)(attributes));
     handle
 }
 
@@ -100,7 +101,7 @@ impl WidgetHandle {
 
     /// The page changed attributes.
     pub fn set_attributes(&self, attributes: JsValue) -> Result<(), JsValue> {
-        let (options, problems) = (parts::widget().options)(attributes);
+        let (options, problems) = (tables::widget().options)(attributes);
         let Some(result) = self.content().and_then(|content| content.set_options(&options)) else {
             self.open((options, problems));
             return Ok(());
@@ -151,12 +152,12 @@ impl WidgetHandle {
 async fn show(mount: Mount) -> Mounted {
     if mount.options.practice.is_some() {
         Part::Tools.load().await?;
-        (parts::tools().practice_widget)(mount).await
+        (tables::tools().practice)(mount).await
     } else if mount.options.source.is_some() {
         Part::LessonWidget.load().await?;
-        parts::lesson_widget()(mount).await
+        tables::lesson_widget()(mount).await
     } else {
-        (parts::widget().keys)(&mount)
+        (tables::widget().keys)(&mount)
     }
 }
 

@@ -9,10 +9,10 @@ use engine::{InputError, Moment, Scenario};
 use player::Opening;
 use views::View;
 
-use super::options::{Options, Source};
 use super::topic;
 use crate::app::data;
 use crate::app::opening::{self, Opened};
+use crate::options::{Options, Source};
 
 /// All that a widget needs to start, and to start again.
 #[derive(Clone, Debug)]

@@ -11,13 +11,13 @@ use yew::{Callback, hook, use_effect_with, use_force_update};
 
 use super::host::Host;
 use super::load::Loaded;
-use super::options::Options;
 use super::playback::{self, Clip};
 use super::{reports, settings};
 use crate::api::error;
 use crate::app::lesson::guide::Guide;
 use crate::app::opening::write_link;
 use crate::app::session::{Rate, Subscription};
+use crate::options::Options;
 
 /// A shared handle; two are equal if they are of the same widget.
 #[derive(Clone)]

@@ -7,9 +7,9 @@ use engine::Time;
 use gloo_timers::callback::Timeout;
 use player::{LessonRunner, Player};
 
-use super::options::{Options, Steps};
 use crate::app::lesson::guide::Guide;
 use crate::app::session::{Rate, Session, Subscription};
+use crate::options::{Options, Steps};
 
 /// How long the last frame of a loop stays on screen.
 const HOLD_MS: u32 = 1_200;

@@ -8,11 +8,11 @@ use yew::{Callback, Html, Properties, classes, component, html};
 
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::host::Host;
-use super::options::Options;
 use super::simulation_widget::Running;
 use crate::app::glossary::TermDialog;
 use crate::app::practice::board::Board;
 use crate::app::practice::desk::{Desk, Given, Report, use_desk};
+use crate::options::Options;
 
 #[derive(Serialize)]
 struct PredictDetail<'a> {

@@ -6,7 +6,7 @@ use course::{Choice, Control, Settings};
 use player::Opening;
 use views::View;
 
-use super::options::Options;
+use crate::options::Options;
 
 /// What a widget without a lesson offers for a partition count.
 const COUNTS: [&str; 5] = ["3", "4", "6", "8", "12"];

@@ -9,19 +9,19 @@ use wasm_bindgen::JsValue;
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::load::load;
 use super::model::Model;
-use super::options::Options;
 use super::view::{WidgetProps, WidgetView};
 use crate::api::simulation::Told;
 use crate::api::{error, value};
 use crate::app::lesson::guide::Guide;
-use crate::parts::{self, Part};
+use crate::options::Options;
+use crate::parts::Part;
 
 /// Loads what the attributes name and shows it.
 pub async fn open(mount: Mount) -> Mounted {
     let options = &mount.options;
     let Some(source) = &options.source else { return Ok(None) };
     let loaded = load(source, options).await?;
-    parts::load_for(&loaded.opening(options)?).await?;
+    crate::app::prefetch::load_for(&loaded.opening(options)?).await?;
     if options.has_panels() {
         Part::Tools.load().await?;
     }

@@ -6,7 +6,6 @@ use views::View;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, use_state_eq};
 
 use super::model::{Model, use_model};
-use super::options::{Options, Steps};
 use super::settings;
 use crate::app::controls;
 use crate::app::drawer::Tab;
@@ -23,7 +22,9 @@ use crate::app::panels::lesson_panel::lesson_panel;
 use crate::app::panels::log::Log;
 use crate::app::stage::strip::HashStrip;
 use crate::app::statistics;
-use crate::parts::{self, Part, lazy};
+use crate::element::tables;
+use crate::options::{Options, Steps};
+use crate::parts::{Part, lazy};
 
 /// More view tabs than this do not fit a phone, and become a drop-down list.
 const TABS_MAX: usize = 3;
@@ -56,7 +57,7 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
     let tabs: Rc<[Tab]> = state.panels.iter().copied().map(Tab::Panel).collect();
     let panels = options.has_panels().then(|| {
         let model = model.clone();
-        lazy(Part::Tools, move || (parts::tools().widget_panels)(&model, generation))
+        lazy(Part::Tools, move || (tables::tools().panels)(&model, generation))
     });
     html! {
         <>

@@ -4,17 +4,32 @@
 use player::Interpreter;
 use views::{Definition, View};
 
-use super::home::{HOME, Home};
-use super::lesson_page::{LESSON_PAGE, LessonPage};
-use super::simulator::{SIMULATOR, Simulator};
-use super::tools::{TOOLS, Tools};
-use super::widget::{WIDGET, Widget};
-use super::{LessonWidget, Shell};
+use crate::api::exports::{API, Api, KEYS_API, KeysApi};
 use crate::app::shell;
-use crate::element::simulation_widget;
+use crate::app::tables::home::{HOME, Home};
+use crate::app::tables::lesson_page::{LESSON_PAGE, LessonPage};
+use crate::app::tables::simulator::{SIMULATOR, Simulator};
+use crate::app::tables::{self as app, Shell};
+use crate::element::tables::{self as element, LESSON_WIDGET_CODE, LessonWidget, WIDGET_CODE, Widget};
+use crate::parts::Failed;
 
-/// A download has failed.
-pub struct Failed;
+/// The tables of everything that a lesson does not need.
+pub struct Tools {
+    /// Installs every view and the console.
+    pub install: fn(),
+    pub app: &'static app::tools::Tools,
+    pub element: &'static element::Tools,
+    pub api: &'static Api,
+}
+
+static TOOLS: Tools = Tools { install, app: &app::tools::TOOLS, element: &element::TOOLS_CODE, api: &API };
+
+fn install() {
+    for view in View::ALL {
+        view.code().into_iter().for_each(|code| view.install(code));
+    }
+    Interpreter::CODE.install();
+}
 
 #[cfg(feature = "split")]
 impl From<wasm_split_helpers::SplitLoaderError> for Failed {
@@ -47,10 +62,10 @@ type ViewCode = WithSimulator<Option<&'static Definition>>;
 parts! {
     shell: Shell = shell::start;
     home: &'static Home = &HOME;
-    widget: &'static Widget = &WIDGET;
+    widget: (&'static Widget, &'static KeysApi) = (&WIDGET_CODE, &KEYS_API);
     simulator: &'static Simulator = &SIMULATOR;
     lesson_page: WithSimulator<&'static LessonPage> = (&SIMULATOR, &LESSON_PAGE);
-    lesson_widget: WithSimulator<LessonWidget> = (&SIMULATOR, |mount| Box::pin(simulation_widget::open(mount)));
+    lesson_widget: WithSimulator<LessonWidget> = (&SIMULATOR, LESSON_WIDGET_CODE);
     console: WithSimulator<&'static Interpreter> = (&SIMULATOR, Interpreter::CODE);
     tools: WithSimulator<&'static Tools> = (&SIMULATOR, &TOOLS);
     keys: ViewCode = (&SIMULATOR, View::Keys.code());

@@ -49,7 +49,7 @@ fn pass(timeline: &mut Timeline, seconds: u64) {
 }
 
 fn start(timeline: &mut Timeline, arguments: &str) -> Process {
-    Process::start(timeline, &invocation(Tool::ConsoleConsumer, arguments))
+    crate::start(timeline, &invocation(Tool::ConsoleConsumer, arguments))
 }
 
 /// Writes one record to each of three partitions, and returns how many records each process prints for it.

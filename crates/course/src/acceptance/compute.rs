@@ -57,7 +57,7 @@ pub(super) fn finding(check: &Check, ctx: &Context<'_>) -> Result<Finding, Input
         Check::Log { .. } | Check::Calls { .. } | Check::CallFails { .. } | Check::Refused { .. } => {
             super::logs::finding(check, ctx)
         }
-        Check::Console { .. } => Err(failed("the console is not here; see `check::timeline`")),
+        Check::Console { .. } => Err(failed("the console is not here; see `acceptance::timeline`")),
         _ => of_runs(check, ctx),
     }
 }

@@ -26,12 +26,12 @@ pub struct Stage {
 
 impl Stage {
     /// Whether both are the same run, seen at any instant.
-    pub(super) fn is_same_run(&self, other: &Stage) -> bool {
+    pub(crate) fn is_same_run(&self, other: &Stage) -> bool {
         (&self.act, &self.settings, &self.commands) == (&other.act, &other.settings, &other.commands)
     }
 
     /// Whether this is the beginning of another run: the same up to here, and every command was given.
-    pub(super) fn is_begun(&self, other: &Stage) -> bool {
+    pub(crate) fn is_begun(&self, other: &Stage) -> bool {
         let given = self.commands.iter().all(|planned| planned.at <= self.until);
         self.is_same_run(other) && self.until <= other.until && given
     }

@@ -134,7 +134,7 @@ impl Script<'_> {
     /// commands.
     pub fn finish(&self, taken: &mut Taken, player: &mut Player) {
         if self.act.view.as_deref().and_then(View::from_id).is_some_and(View::is_sampled) {
-            self.simulated.go(player, taken.stop);
+            player.go_through(self.simulated, taken.stop);
         } else {
             player.go(taken.stop);
         }

@@ -57,7 +57,7 @@ impl Player {
         if reached < before { Position::after(reached) } else { position }
     }
 
-    fn memory_share(&self) -> u64 {
+    pub(super) fn memory_share(&self) -> u64 {
         self.memory_limit / self.sides.len() as u64
     }
 }

@@ -10,6 +10,7 @@ use super::{Changed, Player};
 use crate::look_ahead;
 use crate::position::Position;
 use crate::projector::{KEY_MOMENTS_MAX, KeyMoment, Projector};
+use crate::simulated::Simulated;
 
 /// Queue entries that a click on the time bar may process at once.
 const SEEK_ENTRIES_MAX: usize = 50_000;
@@ -32,6 +33,19 @@ impl Player {
         self.sides.iter_mut().enumerate().for_each(|(index, side)| position.place(index, &mut side.timeline));
         self.horizon = self.horizon.max(position.time);
         self.settle(position.time);
+    }
+
+    /// The same, without simulating what is known already.
+    pub(crate) fn go_through(&mut self, simulated: &Simulated, position: Position) {
+        let (before, share) = (Time(position.time.0.saturating_sub(1)), self.memory_share());
+        for (index, side) in self.sides.iter_mut().enumerate() {
+            simulated.advance(&mut side.timeline, position.time, |run| {
+                if run.seek_within(before, share) {
+                    position.place(index, run);
+                }
+            });
+        }
+        self.go(position);
     }
 
     /// Whether the playhead is at a position or beyond it. The first run decides.

@@ -10,7 +10,7 @@ use scene::Pace;
 use views::View;
 
 use super::version::{Setup, Version};
-use crate::examples::EXAMPLES;
+use crate::examples::Example;
 
 /// A scenario and its first picture.
 #[derive(Clone, Debug)]
@@ -51,7 +51,26 @@ impl Opening {
         }
     }
 
-    /// The same for a scenario that ships with the site.
+    /// Three brokers and nothing else.
+    pub fn empty() -> Opening {
+        Opening::new(Scenario { name: "playground".to_owned(), seed: 1, ..Scenario::empty(3) })
+    }
+
+    /// An example, running, in its view.
+    ///
+    /// # Panics
+    /// If its file is invalid, which a test rules out.
+    pub fn of_example(example: &Example) -> Opening {
+        Opening {
+            view: Some(example.view),
+            focus: example.focus.map(str::to_owned),
+            position: Position::after(Time::from_millis(example.seconds * 1_000)),
+            plays: true,
+            ..Opening::new(course::scenario_from_text(example.source).expect("the examples are valid"))
+        }
+    }
+
+    /// As [`Opening::new`], for a scenario that ships with the site.
     pub fn of_file(name: &str, scenario: Scenario) -> Opening {
         Opening { file: Some((name.to_owned(), Rc::new(scenario.clone()))), ..Opening::new(scenario) }
     }
@@ -75,7 +94,7 @@ impl Opening {
     pub(super) fn version(&self) -> Result<Version, InputError> {
         let Opening { scenario, commands, .. } = self;
         let suiting = || View::suiting(scenario, commands.iter().map(|timed| &*timed.command))[0];
-        let example = EXAMPLES.iter().find(|example| example.id == scenario.name);
+        let example = Example::find(&scenario.name);
         let setup = Setup {
             title: example.map_or(scenario.name.as_str(), |example| example.title).to_owned(),
             file: self.file.clone(),

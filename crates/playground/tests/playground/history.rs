@@ -3,7 +3,7 @@
 use engine::snapshot::BrokerState;
 use engine::{Duration, Time};
 use playground::examples::Example;
-use playground::{Change, Workbench};
+use playground::{Change, Opening, Workbench};
 use views::View;
 
 use crate::Page;
@@ -27,7 +27,7 @@ fn every_kind_of_change_is_one_step_back_and_forth() {
         |page| drop(page.player.run_console("kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t")),
         |page| {
             page.bench
-                .open(&mut page.player, Example::find("rebalancing").expect("it exists").opening())
+                .open(&mut page.player, Opening::of_example(Example::find("rebalancing").expect("it exists")))
                 .expect("it opens")
         },
     ];

@@ -31,7 +31,7 @@ impl Page {
     }
 
     fn example(id: &str) -> Page {
-        Page::open(Example::find(id).expect("there is such an example").opening())
+        Page::open(Opening::of_example(Example::find(id).expect("there is such an example")))
     }
 
     fn finish(&mut self) {

@@ -3,8 +3,9 @@
 use course::{OwnLesson, Side};
 use engine::{Command, Duration, Snapshot};
 use player::{LessonRunner, Player};
+use playground::Opening;
 use playground::cards::{self, Effect};
-use playground::examples::{self, EXAMPLES};
+use playground::examples::EXAMPLES;
 use playground::recording::{Caption, Recording};
 use views::View;
 
@@ -66,7 +67,7 @@ fn open(text: &str) -> (LessonRunner, Player) {
 
 #[test]
 fn a_short_recording_is_a_short_file() {
-    let mut page = Page::open(examples::empty());
+    let mut page = Page::open(Opening::empty());
     let first = page.caption("Three brokers", "Nothing has happened yet.");
     page.kill(2);
     page.wait(1);
@@ -202,7 +203,7 @@ fn typed_text_stays_text() {
         "- y",
     ];
     for text in texts {
-        let mut page = Page::open(examples::empty());
+        let mut page = Page::open(Opening::empty());
         page.caption(text, text);
         let export = page.bench.recording.export(&page.player, None).expect("it is valid");
         assert!(!export.text.contains("</") && !export.text.contains("<!"), "{}", export.text);
@@ -216,7 +217,7 @@ fn typed_text_stays_text() {
 
 #[test]
 fn secrets_reach_neither_the_file_nor_the_storage() {
-    let mut page = Page::open(examples::empty());
+    let mut page = Page::open(Opening::empty());
     page.caption("Log in", "Set ssl.key.password=hunter2\nThen connect.");
     page.type_line("echo ssl.key.password=hunter2");
     page.caption("Done", "");
@@ -238,7 +239,7 @@ fn a_stored_recording_and_its_link_export_the_same_lesson() {
     page.type_line("kafka-topics.sh --bootstrap-server b --create --topic refunds");
     let steps = [first, page.caption("End", "")];
     let shared = course::link::decode(&page.bench.link(&page.player)).expect("it is valid");
-    let mut reloaded = Page::open(examples::empty());
+    let mut reloaded = Page::open(Opening::empty());
     reloaded.bench.open_link(&mut reloaded.player, shared, page.player.timeline(0).scenario()).expect("it is valid");
     reloaded.finish();
     reloaded.bench.recording =
@@ -249,7 +250,7 @@ fn a_stored_recording_and_its_link_export_the_same_lesson() {
 
 #[test]
 fn a_step_needs_a_heading_and_its_text_stays() {
-    let mut page = Page::open(examples::empty());
+    let mut page = Page::open(Opening::empty());
     page.bench.recording.draft.text = "Typed".to_owned();
     assert_eq!(page.bench.recording.add_step(&mut page.player), Err("Give the step a heading.".to_owned()));
     assert_eq!(page.bench.recording.draft.text, "Typed");

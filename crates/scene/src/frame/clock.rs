@@ -10,8 +10,10 @@ use engine::snapshot::CallSnapshot;
 use super::FrameInput;
 use crate::class::{Class, Mark, Role};
 use crate::display::{Anchor, Face, Item};
+use crate::shapes::line;
+use crate::shapes::rect;
 use crate::stage::{Area, Stage};
-use crate::still::{call_area, clock_bar, clock_end, line, rect};
+use crate::still::{call_area, clock_bar, clock_end};
 use crate::text;
 
 /// Clocks on one stage, at most: there are not more cards with code.

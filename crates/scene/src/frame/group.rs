@@ -15,9 +15,10 @@ use super::{Draw, Moving, age, share};
 use crate::class::{Class, Mark, Role};
 use crate::display::{Anchor, CHIP_TEXT_SIZE, Face, Item, Shape};
 use crate::layout::WIDE_HEAD;
+use crate::shapes::line;
 use crate::stage::{Area, CardBox, CardForm, GroupBox, Stage, point_on};
-use crate::still::{counted, line};
 use crate::text;
+use crate::text::counted;
 
 /// Labels of callbacks in one frame, at most: the newest.
 const TOASTS: usize = 16;

@@ -11,9 +11,10 @@ use engine::transaction::{TransactionEvent, TransactionState};
 use super::{FrameInput, age, group, lost, notice, share};
 use crate::class::{Class, Role};
 use crate::display::{Item, Shape};
-use crate::log::Log;
+use crate::log::partition_of;
+use crate::shapes::rect;
 use crate::stage::{Area, Stage, point_on};
-use crate::still::{head_pill, partition_of, rect, seat_pill, state_area};
+use crate::still::{head_pill, seat_pill, state_area};
 
 /// How long a ring is seen, in microseconds of display.
 const RING: u64 = 600_000;
@@ -259,7 +260,7 @@ fn record_area(
     if !lane.form.has_records() {
         return follower.is_none().then_some(lane.area);
     }
-    let log = Log::of(lane, partition_of(input.snapshot, topic, partition)?);
+    let log = lane.log(partition_of(input.snapshot, topic, partition)?);
     let window = lane.window(&log);
     let visible = &log.records[log.records.len() - window.shown..];
     let index = visible.iter().position(|record| record.offset == offset)?;

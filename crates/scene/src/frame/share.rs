@@ -9,11 +9,11 @@ use engine::share::{AcknowledgeType, ArchiveReason, RecordState, ShareEvent};
 use super::FrameInput;
 use crate::class::{Class, Mark, Role};
 use crate::display::Item;
-use crate::log::Log;
+use crate::log::partition_of;
 use crate::members::Groups;
+use crate::shapes::rect;
 use crate::share::sharings;
 use crate::stage::{Area, LaneKind, Stage};
-use crate::still::{partition_of, rect};
 use crate::text;
 
 /// Bars of locks in one frame, at most.
@@ -36,7 +36,7 @@ pub(super) fn locks(stage: &Stage, input: &FrameInput<'_>) -> Vec<Item> {
         let Some(partition) = lane.partitions.first().and_then(|at| partition_of(snapshot, &lane.topic, *at)) else {
             continue;
         };
-        let log = Log::of(lane, partition);
+        let log = lane.log(partition);
         let window = lane.window(&log);
         let visible = &log.records[log.records.len() - window.shown..];
         for sharing in sharings(snapshot, &groups, &lane.topic, partition.partition).iter().take(1) {

@@ -365,7 +365,7 @@ impl Layout<'_> {
         if held.kind == LaneKind::Leader {
             return true;
         }
-        let partition = partitions.first().and_then(|one| crate::still::partition_of(self.snapshot, &held.topic, *one));
+        let partition = partitions.first().and_then(|one| crate::log::partition_of(self.snapshot, &held.topic, *one));
         partition.is_some_and(|partition| {
             let is_known = |id: &u32| self.snapshot.brokers.iter().any(|broker| broker.id == *id);
             let leads = partition.leader.as_ref().is_some_and(is_known);

@@ -11,8 +11,8 @@ use super::quiet::Quiet;
 use super::{CHIP_MAX, CHIP_MIN, NAMES_ABOVE};
 use crate::display::Face;
 use crate::stage::{LaneForm, LaneKind, LayoutOptions, TAB_PITCH, is_transactional, shown_topics, shown_transactions};
-use crate::still::identity_words;
 use crate::text;
+use crate::text::identity_words;
 
 /// Lanes with chips and rulers, at most, where partitions have no followers; more become rows.
 const FULL_LANES: usize = 16;

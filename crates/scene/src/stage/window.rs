@@ -2,7 +2,9 @@
 //!
 //! Knows offsets and widths only; the chips are drawn by `still/lane.rs`.
 
-use super::{Area, LaneBox, LaneForm};
+use engine::snapshot::PartitionSnapshot;
+
+use super::{Area, LaneBox, LaneForm, LaneKind};
 use crate::log::Log;
 
 /// Space at both ends of a lane.
@@ -117,10 +119,19 @@ impl LaneBox {
     }
 }
 
+impl LaneBox {
+    /// The log that this lane shows.
+    pub fn log<'a>(&self, partition: &'a PartitionSnapshot) -> Log<'a> {
+        match (self.kind, self.broker) {
+            (LaneKind::Follower, Some(broker)) => Log::of_replica(partition, broker),
+            _ => Log::of_leader(partition),
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::LaneKind;
 
     fn lane(width: f32) -> LaneBox {
         LaneBox {

@@ -7,13 +7,14 @@ use std::rc::Rc;
 use engine::snapshot::{BrokerSnapshot, BrokerState};
 
 use super::replica::{Tag, tags_from};
-use super::words::{broker_states, counted};
+use super::words::broker_states;
 use super::{Draw, line, rect};
 use crate::class::{Class, Mark, Role};
 use crate::display::{Anchor, Face, Item, Shape};
 use crate::palette::CROWN;
 use crate::stage::{BrokerBox, LaneForm, RackBox, shown_topics};
 use crate::text;
+use crate::text::counted;
 
 const PAD: f32 = 16.0;
 /// Room for the crown at the right end of a head.

@@ -7,13 +7,14 @@ use std::rc::Rc;
 use engine::snapshot::PartitionSnapshot;
 
 use super::lane::paused_tile;
-use super::words::{counted, records};
+use super::words::records;
 use super::{Draw, line, rect};
 use crate::class::{Class, Mark, Role};
 use crate::display::{Anchor, Face, Item, Shape};
 use crate::layout::{STRIP_FOOT, STRIP_HEAD};
 use crate::stage::{Area, BrokerBox, LaneBox, LaneForm, QuietBox, shown_topics};
 use crate::text;
+use crate::text::counted;
 
 /// Replicas of one broker, counted.
 #[derive(Default)]

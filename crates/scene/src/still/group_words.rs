@@ -7,9 +7,10 @@ use engine::event::TopicPartition;
 use engine::group::{ClientMemberState, GroupType, MemberState};
 use engine::snapshot::{ClientProcess, PartitionSnapshot};
 
-use super::words::{counted, records};
+use super::words::records;
 use crate::members::{Group, Groups, Member};
 use crate::text;
+use crate::text::counted;
 
 /// An application that works on what it polled for so long is told to be busy, in microseconds.
 const BUSY: u64 = 500_000;

@@ -24,7 +24,7 @@ impl Draw<'_> {
         if lane.kind == LaneKind::Follower {
             return Some(self.follower(lane, partition));
         }
-        let log = Log::of(lane, partition);
+        let log = lane.log(partition);
         let window = lane.window(&log);
         let mut children = self.lane_words(lane, partition);
         children.extend(self.leader_tags(lane, partition));

@@ -122,7 +122,7 @@ impl Draw<'_> {
     /// A follower's log, or that of a replica while nobody leads.
     pub(super) fn follower(&self, lane: &LaneBox, partition: &PartitionSnapshot) -> Item {
         let broker = lane.broker.unwrap_or_default();
-        let log = Log::of(lane, partition);
+        let log = lane.log(partition);
         let window = lane.window(&log);
         let mut states = replica_states(partition, broker);
         if lane.form == LaneForm::Row {
@@ -174,7 +174,7 @@ impl Draw<'_> {
         match (lane.form, tags.first()) {
             (LaneForm::Row, Some(tag)) => items.push(tag.item(outer.right() - tag.width(), middle - TAG_HEIGHT / 2.0)),
             (LaneForm::Row, None) => {
-                let words = text::count(Log::of(lane, partition).log_end_offset).into();
+                let words = text::count(lane.log(partition).log_end_offset).into();
                 let at = (outer.right(), middle + 4.0);
                 items.push(line(Role::LaneCount, at, words, 11.0, Face::Mono, Anchor::End));
             }

@@ -7,7 +7,6 @@ use std::rc::Rc;
 use engine::share::RecordState;
 use engine::snapshot::{InFlightRecord, PartitionSnapshot};
 
-use super::words::counted;
 use super::{Draw, flags, line, rect};
 use crate::class::{Class, Mark, Role};
 use crate::display::{Anchor, Face, Item, Shape};
@@ -17,6 +16,7 @@ use crate::members::Groups;
 use crate::share::{Sharing, sharings};
 use crate::stage::{Area, LaneBox, Window};
 use crate::text;
+use crate::text::counted;
 
 /// The sign at a record: in its member's color while it is held.
 const SIGN: f32 = 8.0;

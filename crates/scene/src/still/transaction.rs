@@ -17,6 +17,7 @@ use crate::layout::CROWN_WIDTH;
 use crate::palette::CROWN;
 use crate::stage::{Area, CoordinatorBox, LaneBox, LaneForm};
 use crate::text;
+use crate::text::identity_words;
 
 const PILL_HEIGHT: f32 = 24.0;
 const PILL_GAP: f32 = 6.0;
@@ -146,14 +147,6 @@ impl Draw<'_> {
             }
             _ => None,
         }
-    }
-}
-
-/// The producer id and the epoch that count for a transactional id.
-pub(crate) fn identity_words(transaction: &TransactionSnapshot) -> String {
-    match transaction.epoch {
-        Some(epoch) => format!("id {}, epoch {epoch}", transaction.producer_id),
-        None => "no producer id".to_string(),
     }
 }
 

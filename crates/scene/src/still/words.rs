@@ -10,15 +10,11 @@ use engine::transaction::{MarkerKind, WaitReason};
 
 use crate::log::{Log, replica_of};
 use crate::stage::{LaneBox, LaneKind};
-use crate::text;
+use crate::text::counted;
 
 /// "1 record", "12 records".
 pub(crate) fn records(count: u64) -> String {
     counted(count, "record", "records")
-}
-
-pub(crate) fn counted(count: u64, one: &str, many: &str) -> String {
-    format!("{} {}", text::count(count), if count == 1 { one } else { many })
 }
 
 /// "1", "1, 2 and 3".

@@ -8,8 +8,8 @@ use picture::{
 
 use super::layout::{Layout, PIPE_Y};
 use super::model::Model;
-use super::partitions::{self, Outage, Partition};
 use super::pipes::BRANCH;
+use crate::sample::partitions::{self, Outage, Partition};
 use crate::{logs, words};
 
 /// The least height of a card in a column, and the least width of one in a row.

@@ -4,7 +4,7 @@ use engine::Time;
 use picture::{Action, Area, Dash, Face, Item, Part, Picture, Point, Shade, Tone, font, marks, point, text};
 
 use super::model::Model;
-use super::sample::Level;
+use crate::sample::Level;
 use crate::words;
 
 /// The least distance between two ticks of the time axis.

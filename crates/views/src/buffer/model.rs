@@ -6,9 +6,9 @@ use engine::transaction::{Call, WaitReason};
 use engine::{KafkaError, Time};
 use picture::{Action, Tone};
 
-use super::partitions::{self, Partition};
-use super::sample::{Level, is_refusal};
 use super::units;
+use crate::sample::partitions::{self, Partition};
+use crate::sample::{Level, is_refusal};
 use crate::{Input, Run, words};
 
 /// Rates are measured over at least this many microseconds.

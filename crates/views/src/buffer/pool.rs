@@ -4,8 +4,9 @@ use picture::{Area, Color, ControlKind, Face, Item, Part, Picture, Shade, Swatch
 
 use super::layout::Layout;
 use super::model::Model;
-use super::{partitions, pipes};
+use super::pipes;
 use crate::logs;
+use crate::sample::partitions;
 use crate::words;
 
 /// The most cells for batches and for messages, and the least area of one. Beyond that, a cell stands for several.

@@ -3,8 +3,9 @@
 use picture::Picture;
 
 use super::model::{Model, State};
-use super::sample::error_name;
-use super::{partitions, pool, thread};
+use super::{pool, thread};
+use crate::sample::error_name;
+use crate::sample::partitions;
 use crate::words;
 
 fn library<'a>(model: &Model<'a>) -> &'a str {

@@ -9,7 +9,7 @@ use picture::{Area, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, m
 
 use super::layout::{Layout, PIPE_Y};
 use super::model::{Model, State};
-use super::sample::error_name;
+use crate::sample::error_name;
 use crate::words;
 
 /// Straight pieces of the countdown's arc.

@@ -8,7 +8,7 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 
 use crate::wasm_target::Toolchain;
-use crate::{command, site, system, tool_cache, wasm, workspace};
+use crate::{command, files, system, tool_cache, wasm, workspace};
 
 /// The release that speed is compared with.
 pub const BASELINE: &str = "2b72a79";
@@ -65,16 +65,16 @@ fn export_baseline() -> Result<PathBuf> {
         fs::remove_file(&archive).and_then(|()| fs::rename(&new, &folder)).context("cannot move the baseline")?;
     }
     let (source, package) = (workspace::root().join(SOURCE), folder.join("crates/workloads"));
-    for name in site::relative_files(&source)? {
+    for name in files::relative(&source)? {
         let copy = match name.as_str() {
             "baseline.toml" => package.join("Cargo.toml"),
             name if name.starts_with("src/") || name.starts_with("examples/") => package.join(name),
             _ => continue,
         };
         // Writing an unchanged file would make cargo compile it again.
-        let bytes = site::read(&source.join(&name))?;
+        let bytes = files::read(&source.join(&name))?;
         if fs::read(&copy).ok().as_ref() != Some(&bytes) {
-            site::write(&copy, &bytes)?;
+            files::write(&copy, &bytes)?;
         }
     }
     Ok(folder)
@@ -91,11 +91,11 @@ fn compile(toolchain: Toolchain, root: &Path, name: &str) -> Result<[PathBuf; 2]
     let compiled = web.join(&target).join("web/examples/workloads_wasm.wasm");
     let folder = super::folder().join(format!("{name}-module"));
     let (optimized, stamp) = (folder.join("workloads.wasm"), folder.join("input"));
-    let input = site::read(&compiled)?;
+    let input = files::read(&compiled)?;
     if fs::read(&stamp).ok().as_ref() != Some(&input) {
-        site::write(&optimized, &input)?;
+        files::write(&optimized, &input)?;
         wasm::optimize(&folder)?;
-        site::write(&stamp, &input)?;
+        files::write(&stamp, &input)?;
     }
     Ok([native.join(format!("release/workloads{EXE_SUFFIX}")), optimized])
 }

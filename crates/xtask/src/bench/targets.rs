@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use anyhow::{Result, ensure};
 
 use super::programs::{BASELINE, Build, Programs};
-use crate::{command, site};
+use crate::{command, files};
 
 const MIB: f64 = 1_048_576.0;
 
@@ -63,7 +63,7 @@ pub fn measure(programs: &Programs) -> Result<bool> {
         }
     }
     let (table, is_met) = figures.table();
-    site::write(&super::folder().join("engine.txt"), format!("{table}\n{}", figures.details()).as_bytes())?;
+    files::write(&super::folder().join("engine.txt"), format!("{table}\n{}", figures.details()).as_bytes())?;
     println!("{table}Every figure and round: target/bench/engine.txt");
     Ok(is_met)
 }

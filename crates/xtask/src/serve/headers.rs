@@ -39,7 +39,7 @@ mod tests {
 
     #[test]
     fn the_site_can_be_embedded_from_any_origin() {
-        let text = crate::site::read_text(&crate::workspace::root().join("static/_headers")).expect("the file");
+        let text = crate::files::read_text(&crate::workspace::root().join("static/_headers")).expect("the file");
         assert_eq!(Vec::from_iter(Headers::parse(&text).expect("headers").all()), [(ORIGINS, "*")]);
     }
 

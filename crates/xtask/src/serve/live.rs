@@ -7,8 +7,9 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use anyhow::Result;
 
 use super::headers::Headers;
+use crate::effort::Effort;
+use crate::files;
 use crate::site::{self, Staged};
-use crate::wasm::Effort;
 
 /// What open pages are told.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -47,7 +48,7 @@ impl Site {
 
     fn copy_files(&mut self) -> Result<()> {
         let mut staged = site::stage(Effort::Develop, &self.folder)?;
-        self.headers = Headers::parse(&site::read_text(&staged.path("_headers"))?)?;
+        self.headers = Headers::parse(&files::read_text(&staged.path("_headers"))?)?;
         staged.move_to(&self.folder)?;
         self.is_built = true;
         self.unfinished = Some(staged);

@@ -105,7 +105,7 @@ mod tests {
     use std::path::Path;
 
     use super::{Kind, Watcher};
-    use crate::{site, tool_cache};
+    use crate::{files, tool_cache};
 
     #[test]
     fn each_edit_is_reported_once_and_to_one_watcher() {
@@ -113,7 +113,7 @@ mod tests {
         let (mut code, mut assets) = (Watcher::new(&root, Kind::Code), Watcher::new(&root, Kind::Assets));
         let mut edit = |file: &str, text: Option<&str>| {
             match text {
-                Some(text) => site::write(&root.join(file), text.as_bytes()).unwrap(),
+                Some(text) => files::write(&root.join(file), text.as_bytes()).unwrap(),
                 None => std::fs::remove_file(root.join(file)).unwrap(),
             }
             [code.poll(), assets.poll()].map(|seen| seen.map(|seen| seen == Path::new(file)))

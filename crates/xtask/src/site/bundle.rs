@@ -6,8 +6,8 @@ use std::path::Path;
 
 use anyhow::{Context, Result};
 
-use super::{Staged, read, read_text, relative_files, write};
-use crate::{command, npm, tool_cache};
+use super::Staged;
+use crate::{command, files, npm, tool_cache};
 
 /// Browsers that are too old for the site can still parse this, and then show a message.
 const TARGET: &str = "--target=es2020";
@@ -35,15 +35,15 @@ fn run(site: &Staged, entry: &str, generated: &[(&str, &str)], options: &[&str])
     let scratch = site.folder.with_extension("scripts");
     tool_cache::remove(&scratch)?;
     for name in source_scripts(site)? {
-        write(&scratch.join(&name), &read(&site.path(&name))?)?;
+        files::write(&scratch.join(&name), &files::read(&site.path(&name))?)?;
     }
-    generated.iter().try_for_each(|(name, text)| write(&scratch.join(name), text.as_bytes()))?;
+    generated.iter().try_for_each(|(name, text)| files::write(&scratch.join(name), text.as_bytes()))?;
     let mut esbuild = esbuild()?;
     esbuild.current_dir(&scratch).args([entry, "--bundle", "--format=esm", "--minify", TARGET]).args(options);
     command::run_quietly(esbuild.args(["--external:./packs/*", "--outdir=out", "--log-level=warning"]))?;
     let out = scratch.join("out");
     let scripts =
-        relative_files(&out)?.into_iter().map(|name| Ok((name.clone(), read_text(&out.join(name))?))).collect();
+        files::relative(&out)?.into_iter().map(|name| Ok((name.clone(), files::read_text(&out.join(name))?))).collect();
     tool_cache::remove(&scratch).and(scripts)
 }
 

@@ -11,8 +11,9 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use super::staged::{PAGES, without_policy};
-use super::{Staged, bundle, read, read_text, stylesheet, write};
+use super::{Staged, bundle, stylesheet};
 use crate::compress;
+use crate::files;
 
 /// The self-contained forms of [`PAGES`].
 const SELF_CONTAINED: [&str; 2] = ["logarium.html", "embed.html"];
@@ -39,7 +40,7 @@ pub fn write_pages(site: &Staged) -> Result<()> {
     for ((source, entry), target) in PAGES.into_iter().zip(SELF_CONTAINED) {
         let script = bundle::script(site, entry, &[("build.js", &site.build_script(FILES_IN_PAGE, false))])?;
         let script = script.replace("<!--", "\\x3C!--");
-        let (html, styles) = inlined(site, &without_policy(&read_text(&site.path(source))?), &pack)?;
+        let (html, styles) = inlined(site, &without_policy(&files::read_text(&site.path(source))?), &pack)?;
         let head = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{}\">\n", policy(&script, &styles));
         let tail = format!(
             "<script type=\"application/json\" id=\"logarium-files\">{files}</script>\n\
@@ -47,7 +48,7 @@ pub fn write_pages(site: &Staged) -> Result<()> {
         );
         let (before, after) = html.rsplit_once("</body>").with_context(|| format!("{source} has no </body>"))?;
         let before = before.replacen("<meta name=\"viewport\"", &format!("{head}<meta name=\"viewport\""), 1);
-        write(&site.path(target), [&before, &tail, after].concat().as_bytes())?;
+        files::write(&site.path(target), [&before, &tail, after].concat().as_bytes())?;
     }
     Ok(())
 }
@@ -69,7 +70,7 @@ pub fn write_for_bundlers(site: &Staged) -> Result<()> {
         packs.entry(pack).or_default().insert(path, text);
     }
     for (name, pack) in &packs {
-        write(
+        files::write(
             &site.path(&format!("bundler/packs/{name}.js")),
             format!("export default {};\n", json!(pack)).as_bytes(),
         )?;
@@ -85,7 +86,7 @@ pub fn write_for_bundlers(site: &Staged) -> Result<()> {
         let only_main = "import { fromPacks } from './files_packed.js';\n\
                          export const files = fromPacks(async () => (await import('./packs/main.js')).default);";
         let build = site.build_script(if entry == "logarium.js" { &files } else { only_main }, false);
-        write(
+        files::write(
             &site.path(&format!("bundler/{entry}")),
             bundle::script(site, entry, &[("build.js", &build)])?.as_bytes(),
         )?;
@@ -110,15 +111,15 @@ fn pack_of(site: &Staged, path: &str) -> &'static str {
 fn data(site: &Staged) -> Result<BTreeMap<String, String>> {
     let is_data = |path: &String| DATA.contains(&path.rsplit('.').next().unwrap_or_default());
     let text = |path: String| {
-        let text = read_text(&site.path(&path))?;
-        let font = |name: &str| read(&site.path(&format!("assets/fonts/{name}")));
+        let text = files::read_text(&site.path(&path))?;
+        let font = |name: &str| files::read(&site.path(&format!("assets/fonts/{name}")));
         Ok((path.clone(), if path.ends_with("/fonts.css") { stylesheet::inline_fonts(&text, font)? } else { text }))
     };
     site.files()?.into_iter().filter(is_data).map(text).collect()
 }
 
 fn packed_module(site: &Staged, path: &str) -> Result<String> {
-    Ok(BASE64_STANDARD.encode(compress::gzip(&read(&site.path(path))?, site.effort)?))
+    Ok(BASE64_STANDARD.encode(compress::gzip(&files::read(&site.path(path))?, site.effort)?))
 }
 
 /// A page without its script and with its styles and icon inside, and those styles. Each such tag has a line to itself.

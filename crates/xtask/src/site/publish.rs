@@ -7,8 +7,9 @@ use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
 use super::staged::PAGES;
-use super::{Staged, bundle, packed, read_text, write};
+use super::{Staged, bundle, packed};
 use crate::command;
+use crate::files;
 
 /// By the slug of a lesson: the `parts` of the module and the `scenarios` that it loads before it opens.
 pub type Needs = BTreeMap<String, BTreeMap<String, Vec<String>>>;
@@ -36,8 +37,8 @@ pub fn finish(site: &mut Staged) -> Result<Needs> {
         let scripts = bundle::scripts(site, entry, &[("build.js", &build)])?;
         bundles.extend(scripts.into_iter().map(|(name, script)| (format!("assets/{name}"), script)));
         let hashed = format!("src=\"./assets/{}/{entry}\"", site.version);
-        let html = read_text(&site.path(page))?.replace(&format!("src=\"./{entry}\""), &hashed);
-        write(&site.path(page), html.replace("all_site.css", "first_screen.css").as_bytes())?;
+        let html = files::read_text(&site.path(page))?.replace(&format!("src=\"./{entry}\""), &hashed);
+        files::write(&site.path(page), html.replace("all_site.css", "first_screen.css").as_bytes())?;
     }
     let sources = bundle::source_scripts(site)?;
     let kept = site.files()?.into_iter().filter(|path| !sources.contains(path));
@@ -46,7 +47,7 @@ pub fn finish(site: &mut Staged) -> Result<Needs> {
         fs::remove_file(site.path(source)).with_context(|| format!("cannot remove {source}"))?;
     }
     bundles.push(("sw.js".to_owned(), worker));
-    bundles.iter().try_for_each(|(path, script)| write(&site.path(path), script.as_bytes()))?;
+    bundles.iter().try_for_each(|(path, script)| files::write(&site.path(path), script.as_bytes()))?;
     Ok(needs)
 }
 

@@ -7,9 +7,10 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 use sha2::{Digest, Sha256};
 
-use super::{read, read_text, relative_files, stylesheet, write};
-use crate::wasm::{self, Effort};
-use crate::{tool_cache, workspace};
+use super::stylesheet;
+use crate::effort::Effort;
+use crate::wasm;
+use crate::{files, tool_cache, workspace};
 
 /// The stylesheets that pages and widgets load. The others are imported by these.
 const STYLES: [&str; 6] =
@@ -37,28 +38,30 @@ pub fn stage(effort: Effort, out: &Path) -> Result<Staged> {
     tool_cache::remove(&folder)?;
     let sources = sources()?;
     let site = wasm::with_module(effort, |module| {
-        let (names, mut hash) = (relative_files(module)?, Sha256::new());
+        let (names, mut hash) = (files::relative(module)?, Sha256::new());
         for (path, bytes) in &sources {
             hash = hash.chain_update(path).chain_update(bytes.len().to_le_bytes()).chain_update(bytes);
         }
         // Hashing the development module would take longer than all the rest of an update.
         for name in names.iter().filter(|_| effort == Effort::Publish) {
-            hash.update(read(&module.join(name))?);
+            hash.update(files::read(&module.join(name))?);
         }
         let version = if effort == Effort::Publish { format!("{:.12x}", hash.finalize()) } else { "dev".to_owned() };
-        let parts = serde_json::from_slice(&read(&module.join("parts.json"))?).context("cannot read parts.json")?;
+        let parts =
+            serde_json::from_slice(&files::read(&module.join("parts.json"))?).context("cannot read parts.json")?;
         let site = Staged { folder, effort, version, parts, posters: Vec::new() };
-        write(&site.path("glue.js"), &read(&module.join("glue.js"))?)?;
+        files::write(&site.path("glue.js"), &files::read(&module.join("glue.js"))?)?;
         for name in names.iter().filter(|name| name.ends_with(".wasm")) {
             link(&module.join(name), &site.path(&format!("assets/{name}")))?;
         }
         Ok(site)
     })?;
-    sources.iter().try_for_each(|(path, bytes)| write(&site.path(path), bytes))?;
-    write(&site.path("build.js"), site.build_script(&site.files_in_folder("./"), false).as_bytes())?;
+    sources.iter().try_for_each(|(path, bytes)| files::write(&site.path(path), bytes))?;
+    files::write(&site.path("build.js"), site.build_script(&site.files_in_folder("./"), false).as_bytes())?;
     for (page, _) in PAGES {
-        let html = read_text(&site.path(page))?.replace("\"./styles/", &format!("\"./assets/{}/styles/", site.version));
-        write(&site.path(page), html.as_bytes())?;
+        let html =
+            files::read_text(&site.path(page))?.replace("\"./styles/", &format!("\"./assets/{}/styles/", site.version));
+        files::write(&site.path(page), html.as_bytes())?;
     }
     site.write_whole_module()?;
     Ok(site)
@@ -67,23 +70,23 @@ pub fn stage(effort: Effort, out: &Path) -> Result<Staged> {
 /// Every file of the site that is not built, by its path there.
 fn sources() -> Result<BTreeMap<String, Vec<u8>>> {
     let (root, mut files) = (workspace::root(), BTreeMap::new());
-    for path in relative_files(&root.join("static"))? {
-        let bytes = read(&root.join("static").join(&path))?;
+    for path in files::relative(&root.join("static"))? {
+        let bytes = files::read(&root.join("static").join(&path))?;
         files.insert(if path.starts_with("fonts/") { format!("assets/{path}") } else { path }, bytes);
     }
-    for path in relative_files(&root.join("docs"))? {
-        files.insert(format!("docs/{path}"), read(&root.join("docs").join(&path))?);
+    for path in files::relative(&root.join("docs"))? {
+        files.insert(format!("docs/{path}"), files::read(&root.join("docs").join(&path))?);
     }
     // The released address of that page.
-    files.insert("docs/embed.md".to_owned(), read(&root.join("docs/embedding.md"))?);
+    files.insert("docs/embed.md".to_owned(), files::read(&root.join("docs/embedding.md"))?);
     for entry in fs::read_dir(root.join("web")).context("cannot read web/")?.flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
         if !name.starts_with('.') && [".js", ".html", ".d.ts"].iter().any(|ending| name.ends_with(ending)) {
-            files.insert(name, read(&entry.path())?);
+            files.insert(name, files::read(&entry.path())?);
         }
     }
     for name in STYLES {
-        let css = stylesheet::with_imports(name, |name| read_text(&root.join("web/styles").join(name)))?;
+        let css = stylesheet::with_imports(name, |name| files::read_text(&root.join("web/styles").join(name)))?;
         files.insert(format!("assets/styles/{name}"), css.into_bytes());
     }
     Ok(files)
@@ -101,12 +104,12 @@ impl Staged {
     /// Every file, in the same notation.
     pub fn files(&self) -> Result<Vec<String>> {
         let assets = format!("assets/{}/", self.version);
-        Ok(relative_files(&self.folder)?.iter().map(|path| path.replace(&assets, "assets/")).collect())
+        Ok(files::relative(&self.folder)?.iter().map(|path| path.replace(&assets, "assets/")).collect())
     }
 
     /// Replaces the folder `out` with this site.
     pub fn move_to(&mut self, out: &Path) -> Result<()> {
-        super::replace(out, &self.folder)?;
+        files::replace(out, &self.folder)?;
         out.clone_into(&mut self.folder);
         Ok(())
     }
@@ -135,12 +138,12 @@ impl Staged {
         if self.parts.is_empty() {
             return link(&main, &whole);
         }
-        let mut module = read(&main)?;
+        let mut module = files::read(&main)?;
         for name in self.parts.values().flatten().collect::<std::collections::BTreeSet<_>>() {
-            let part = read(&self.path(&format!("assets/{name}")))?;
+            let part = files::read(&self.path(&format!("assets/{name}")))?;
             module.extend(wasm::pack::custom_section(name, &part));
         }
-        write(&whole, &module)
+        files::write(&whole, &module)
     }
 }
 
@@ -153,5 +156,5 @@ pub(super) fn without_policy(html: &str) -> String {
 fn link(from: &Path, to: &Path) -> Result<()> {
     fs::create_dir_all(to.parent().unwrap_or(to))
         .with_context(|| format!("cannot make the folder of {}", to.display()))?;
-    fs::hard_link(from, to).or_else(|_| write(to, &read(from)?))
+    fs::hard_link(from, to).or_else(|_| files::write(to, &files::read(from)?))
 }

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 use sha2::{Digest, Sha256};
 
-use crate::{command, site, workspace};
+use crate::{command, files, workspace};
 
 /// Folders that hold no sources.
 const SKIPPED: [&str; 5] = [".git", "target", "dist", "node_modules", "tests/browser/artifacts"];
@@ -25,7 +25,7 @@ impl Snapshot {
 
     /// Records that the tests passed on these files.
     pub fn save_as_tested(&self) -> Result<()> {
-        site::write(&record(), &serde_json::to_vec(&self.0)?)
+        files::write(&record(), &serde_json::to_vec(&self.0)?)
     }
 
     /// The files that were added, changed or removed since the last passing run, whether committed or not.

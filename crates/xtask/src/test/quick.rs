@@ -8,7 +8,7 @@ use super::options::Options;
 use super::packages::{Graph, dependents, graph};
 use super::views::Modules;
 use super::{Job, stages};
-use crate::{site, workspace};
+use crate::{files, workspace};
 
 /// Packages whose tests read nothing from `static/` or `web/`, besides the engine and what it uses.
 const SELF_CONTAINED: [&str; 8] =
@@ -88,9 +88,9 @@ pub fn jobs(changed: &BTreeSet<String>) -> Result<Vec<Job>> {
     }
     let mut plan = Plan::new(&changed.iter().map(String::as_str).collect::<Vec<_>>(), &graph()?);
     plan.only_views = Modules::read()?.redrawn_by(changed);
-    for file in site::relative_files(&workspace::root().join("static"))? {
+    for file in files::relative(&workspace::root().join("static"))? {
         if let Some(slug) = lesson_slug(&format!("static/{file}")) {
-            plan.add_lesson_if_redrawn(slug, &site::read_text(&workspace::root().join("static").join(&file))?);
+            plan.add_lesson_if_redrawn(slug, &files::read_text(&workspace::root().join("static").join(&file))?);
         }
     }
     Ok(stages::ALL.iter().filter_map(|stage| Some(Job { stage, options: plan.options(stage.name)? })).collect())

@@ -10,7 +10,7 @@ use super::native;
 use super::options::Options;
 use super::report::{self, Count};
 use super::stages::check;
-use crate::{command, node_suite, npm, site, workspace};
+use crate::{command, files, node_suite, npm, workspace};
 
 /// The sections of `tests/released/check.mjs`. The script itself would pass an unknown one without checking anything.
 const RELEASED_SECTIONS: [&str; 10] =
@@ -38,7 +38,7 @@ pub fn wasm(options: &Options) -> Result<Count> {
     let mut suites: Vec<String> = options.runner_arguments().cloned().collect();
     if options.dev && suites.is_empty() {
         // The `module` suite checks how the published module is packaged.
-        let files = site::relative_files(&workspace::root().join("tests/wasm/suites"))?;
+        let files = files::relative(&workspace::root().join("tests/wasm/suites"))?;
         let names = files.iter().filter_map(|file| file.strip_suffix(".mjs"));
         suites.extend(names.filter(|name| *name != "module").map(String::from));
     }
@@ -81,7 +81,7 @@ fn offer_chromium(node: &mut Command) -> Result<()> {
 
     let folder = workspace::root().join("target").join("chromium");
     let script = folder.join("chromium");
-    site::write(&script, b"#!/bin/sh\nexec \"$LOGARIUM_CHROMIUM\" \"$@\"\n")?;
+    files::write(&script, b"#!/bin/sh\nexec \"$LOGARIUM_CHROMIUM\" \"$@\"\n")?;
     fs::set_permissions(&script, fs::Permissions::from_mode(0o755)).context("cannot make a script executable")?;
     node.env("PATH", command::path_with(&[&folder])?);
     Ok(())
@@ -113,7 +113,7 @@ pub fn playwright(options: &Options, folder: &str, tools: &[(&str, PathBuf)]) ->
     playwright.args(["test", "--config", folder, reporters]).env("PLAYWRIGHT_JSON_OUTPUT_FILE", &results);
     playwright.envs(tools.iter().cloned());
     let status = command::status(playwright.args(options.playwright_arguments()))?;
-    let count = report::playwright(&site::read_text(&results).context("Playwright wrote no report")?);
+    let count = report::playwright(&files::read_text(&results).context("Playwright wrote no report")?);
     fs::remove_file(&results).with_context(|| format!("cannot remove {}", results.display()))?;
     Ok(count.with_exit(status.success()))
 }
@@ -121,11 +121,11 @@ pub fn playwright(options: &Options, folder: &str, tools: &[(&str, PathBuf)]) ->
 #[cfg(test)]
 mod tests {
     use super::RELEASED_SECTIONS;
-    use crate::{site, workspace};
+    use crate::{files, workspace};
 
     #[test]
     fn the_released_sections_are_those_of_the_check() {
-        let script = site::read_text(&workspace::root().join("tests/released/check.mjs")).unwrap();
+        let script = files::read_text(&workspace::root().join("tests/released/check.mjs")).unwrap();
         let sections = script.lines().filter_map(|line| Some(line.strip_prefix("  async ")?.split_once("({")?.0));
         assert_eq!(sections.collect::<Vec<_>>(), RELEASED_SECTIONS);
     }

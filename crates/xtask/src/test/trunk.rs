@@ -7,7 +7,7 @@ use anyhow::{Result, ensure};
 
 use super::options::Options;
 use super::report::Count;
-use crate::{binary, command, site, workspace};
+use crate::{binary, command, files, workspace};
 
 /// Builds the site with Trunk and compares every file with `dist/`. That is one test.
 pub fn same_site(_: &Options) -> Result<Count> {
@@ -16,8 +16,7 @@ pub fn same_site(_: &Options) -> Result<Count> {
     let theirs = workspace::web_target().join("trunk");
     let mut build = command::new(binary::trunk_folder()?.join("trunk"));
     command::run(build.args(["build", "--release", "--offline", "--dist"]).arg(&theirs).env_remove("NO_COLOR"))?;
-    let files: BTreeSet<String> =
-        site::relative_files(&ours)?.into_iter().chain(site::relative_files(&theirs)?).collect();
+    let files: BTreeSet<String> = files::relative(&ours)?.into_iter().chain(files::relative(&theirs)?).collect();
     let differs = |file: &&String| fs::read(ours.join(file)).ok() != fs::read(theirs.join(file)).ok();
     let different: Vec<&String> = files.iter().filter(differs).collect();
     ensure!(different.is_empty(), "these files differ between Trunk's site and dist/: {different:?}");

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Result;
 
-use crate::{site, workspace};
+use crate::{files, workspace};
 
 /// The text of each top-level module of the crate, with that of its submodules.
 pub struct Modules(BTreeMap<String, String>);
@@ -13,9 +13,9 @@ impl Modules {
     pub fn read() -> Result<Self> {
         let folder = workspace::root().join("crates/views/src");
         let mut modules = BTreeMap::<String, String>::new();
-        for file in site::relative_files(&folder)? {
+        for file in files::relative(&folder)? {
             let name = file.split(['/', '.']).next().unwrap_or_default();
-            modules.entry(name.to_owned()).or_default().push_str(&site::read_text(&folder.join(&file))?);
+            modules.entry(name.to_owned()).or_default().push_str(&files::read_text(&folder.join(&file))?);
         }
         Ok(Self(modules))
     }

@@ -9,7 +9,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result};
 
-use crate::site;
+use crate::files;
 
 const EMPTY_MODULE: &[u8] = b"\0asm\x01\0\0\0";
 
@@ -17,7 +17,7 @@ const EMPTY_MODULE: &[u8] = b"\0asm\x01\0\0\0";
 pub fn pack(folder: &Path) -> Result<()> {
     let list = folder.join("parts.json");
     let parts: BTreeMap<String, Vec<String>> =
-        serde_json::from_slice(&site::read(&list)?).context("cannot read parts.json")?;
+        serde_json::from_slice(&files::read(&list)?).context("cannot read parts.json")?;
     let mut users: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for (part, modules) in &parts {
         modules.iter().for_each(|module| _ = users.entry(module).or_default().insert(part));
@@ -27,13 +27,13 @@ pub fn pack(folder: &Path) -> Result<()> {
         parts.keys().map(|part| (part.as_str(), BTreeSet::new())).collect();
     for (module, users) in users {
         let (name, path) = (format!("{}.wasm", pack_name(&users)), folder.join(module));
-        let section = custom_section("chunk", &site::read(&path)?);
+        let section = custom_section("chunk", &files::read(&path)?);
         packs.entry(name.clone()).or_insert_with(|| EMPTY_MODULE.into()).extend(section);
         users.iter().for_each(|part| _ = packs_of.entry(part).or_default().insert(name.clone()));
         fs::remove_file(&path).with_context(|| format!("cannot remove {module}"))?;
     }
-    packs.iter().try_for_each(|(name, bytes)| site::write(&folder.join(name), bytes))?;
-    site::write(&list, serde_json::json!(packs_of).to_string().as_bytes())
+    packs.iter().try_for_each(|(name, bytes)| files::write(&folder.join(name), bytes))?;
+    files::write(&list, serde_json::json!(packs_of).to_string().as_bytes())
 }
 
 /// The pack for a module that these parts use. The earlier a part loads, the less it may get that it does not need.

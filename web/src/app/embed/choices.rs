@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use course::{Control, Settings};
 
 use crate::app::router::Location;
-use crate::element::options::Options;
+use crate::options::Options;
 
 /// The lesson that the page opens with.
 const FIRST_LESSON: &str = "one-key-two-libraries";

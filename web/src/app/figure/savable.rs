@@ -7,7 +7,7 @@ use super::OnAction;
 use super::picture_figure::{PictureFigure, PictureFigureProps};
 use super::surface::Surface;
 use crate::app::export::{Attributes, ExportMenu};
-use crate::parts;
+use crate::app::tables;
 
 /// Properties of [`SavableFigure`]. The first four are those of [`PictureFigure`].
 #[derive(Clone, PartialEq, Properties)]
@@ -33,7 +33,7 @@ pub struct SavableFigureProps {
 pub fn SavableFigure(props: &SavableFigureProps) -> Html {
     let SavableFigureProps { draw, on_action, selected, label, name, embed } = props.clone();
     let surface = Surface::clone(&use_memo((), |()| Surface::default()));
-    let svg = use_callback(surface.clone(), |theme: Theme, surface| (parts::home().svg)(&surface.picture(), theme));
+    let svg = use_callback(surface.clone(), |theme: Theme, surface| (tables::home().svg)(&surface.picture(), theme));
     let figure = PictureFigureProps { draw, on_action, selected, highlight: None, label, surface: Some(surface) };
     html! {
         <>

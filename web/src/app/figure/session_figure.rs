@@ -15,7 +15,8 @@ use super::picture_box::PictureBox;
 use super::surface::Surface;
 use super::{OnAction, colors};
 use crate::app::session::{Rate, Session, use_selector};
-use crate::parts::{self, Part, lazy};
+use crate::app::tables;
+use crate::parts::{Part, lazy};
 
 /// What is shown and where its actions go.
 #[derive(Clone, PartialEq, Properties)]
@@ -49,7 +50,7 @@ pub fn Figure(props: &FigureProps) -> Html {
     use_effect_with(node.clone(), |node| node.get().iter().for_each(colors::adopt));
     let props = props.clone();
     let content = lazy(Part::View(view), move || match view {
-        View::Cluster => (parts::tools().cluster)(&props),
+        View::Cluster => (tables::tools().cluster)(&props),
         _ => html! { <SessionPicture ..props.clone() /> },
     });
     html! { <div class="figure" data-view={view.id()} ref={node}>{ content }</div> }

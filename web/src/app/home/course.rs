@@ -14,8 +14,9 @@ use crate::app::figure::icon;
 use crate::app::icons::Icon;
 use crate::app::lesson::progress;
 use crate::app::router::{Location, Route};
+use crate::app::tables;
 use crate::app::{data, search};
-use crate::parts::{self, Part};
+use crate::parts::Part;
 
 /// The course and the user's progress in it.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -40,7 +41,7 @@ fn use_overview() -> Rc<Overview> {
             let mut overview = Overview { chapters, ..Overview::default() };
             setter.set(Rc::new(overview.clone()));
             if progress::exists() && Part::Simulator.load().await.is_ok() {
-                overview.completions = (parts::simulator().completions)(overview.chapters.clone()).await;
+                overview.completions = (tables::simulator().completions)(overview.chapters.clone()).await;
                 setter.set(Rc::new(overview.clone()));
             }
             // The thumbnails are by far the largest file, and are not on the first screen.

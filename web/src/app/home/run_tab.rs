@@ -60,7 +60,7 @@ impl Clip {
         let scenarios = [(lesson.acts[opened.act].scenario.clone(), opened.scenario)].into();
         let (step, adjustable) = (Some(self.step.to_owned()), Some(Vec::new()));
         let opening = Opening { step, adjustable, ..Opening::new(lesson, scenarios) };
-        crate::parts::load_for(&opening).await?;
+        crate::app::prefetch::load_for(&opening).await?;
         Ok(LessonRunner::open(opening)?.1)
     }
 

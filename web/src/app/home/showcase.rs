@@ -8,7 +8,8 @@ use super::keys_tab::KeysTab;
 use super::run_tab::{COMMIT, REBALANCE};
 use super::{ARROW, lesson_address};
 use crate::app::figure::icon;
-use crate::parts::{self, Part, lazy};
+use crate::app::tables;
+use crate::parts::{Part, lazy};
 
 struct Tab {
     id: &'static str,
@@ -34,7 +35,7 @@ const TABS: [Tab; 3] = [
         icon: "M8 2l6 6-6 6-6-6z",
         lesson: "commit-in-two-phases",
         lesson_title: "How a transaction commits",
-        content: || lazy(Part::Simulator, || (parts::simulator().run_tab)(&COMMIT)),
+        content: || lazy(Part::Simulator, || (tables::simulator().run_tab)(&COMMIT)),
     },
     Tab {
         id: "tab-rebalances",
@@ -42,7 +43,7 @@ const TABS: [Tab; 3] = [
         icon: "M2 5h11M10.5 2.5L13 5l-2.5 2.5M14 11H3M5.5 8.5L3 11l2.5 2.5",
         lesson: "consumer-protocol-rebalance",
         lesson_title: "Rebalancing with KIP-848",
-        content: || lazy(Part::Simulator, || (parts::simulator().run_tab)(&REBALANCE)),
+        content: || lazy(Part::Simulator, || (tables::simulator().run_tab)(&REBALANCE)),
     },
 ];
 

@@ -14,7 +14,8 @@ use super::latest::Latest;
 use crate::app::drawer::{Dock, DrawerAction, DrawerState, SessionPanelProps, Tab, use_inspector_for_selection};
 use crate::app::header::TRADEMARK;
 use crate::app::prose;
-use crate::parts::{self, Part, lazy};
+use crate::app::tables;
+use crate::parts::{Part, lazy};
 
 /// Properties of [`Drawer`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -49,7 +50,7 @@ pub fn Drawer(props: &DrawerProps) -> Html {
 }
 
 fn panel(guide: &Guide, tab: Tab, settings: &Settings) -> Html {
-    let (tools, session) = (parts::tools(), guide.session().clone());
+    let (tools, session) = (tables::tools(), guide.session().clone());
     let children = match tab {
         Tab::FinePrint => {
             let text = guide.read(|runner, _| prose(&runner.lesson().fine_print));

@@ -48,7 +48,7 @@ pub async fn load(props: &LessonProps) -> Result<Loaded, InputError> {
         Vec::new()
     };
     let index = Rc::new(index().await?);
-    crate::parts::load_for(&start).await?;
+    crate::app::prefetch::load_for(&start).await?;
     Ok(Loaded { guide: Guide::open(start)?, index, notices })
 }
 

@@ -36,13 +36,13 @@ impl Wanted {
             Wanted::Link(link) => open_link(playground, link).await,
             Wanted::Scenario(name, view) => {
                 let opening = match Example::find(name) {
-                    Some(example) => example.opening(),
+                    Some(example) => Opening::of_example(example),
                     None => Opening::of_file(name, opening::scenario(name).await?.scenario),
                 };
                 playground.open(Opening { view: view.or(opening.view), ..opening })
             }
             Wanted::Nothing => {
-                let mut opening = EXAMPLES[0].opening();
+                let mut opening = Opening::of_example(&EXAMPLES[0]);
                 if let Some(link) = store::get(share::REMEMBERED) {
                     let Err(error) = open_link(playground, &link).await else { return Ok(()) };
                     opening.notices.push(format!("Your last state could not be opened. {error}"));

@@ -130,7 +130,7 @@ impl Playground {
 
     fn open_default(&self) {
         if !self.0.bench.borrow().is_open() {
-            self.report(self.open(EXAMPLES[0].opening()));
+            self.report(self.open(Opening::of_example(&EXAMPLES[0])));
         }
     }
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground::Opening;
-use playground::examples::{self, EXAMPLES, Example};
+use playground::examples::{EXAMPLES, Example};
 use serde::Deserialize;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
@@ -33,7 +33,7 @@ pub fn Scenarios(SheetsProps { playground, state }: &SheetsProps) -> Html {
     };
     let example = |example: &'static Example| {
         html! {
-            <li><button type="button" onclick={open.reform(|_| example.opening())}><b>{ example.title }</b><span>{ example.text }</span></button></li>
+            <li><button type="button" onclick={open.reform(|_| Opening::of_example(example))}><b>{ example.title }</b><span>{ example.text }</span></button></li>
         }
     };
     let leads_to = |label: &'static str, sheet: Sheet| {
@@ -61,7 +61,7 @@ pub fn Scenarios(SheetsProps { playground, state }: &SheetsProps) -> Html {
             <div class="button-row">
                 { leads_to("Paste tool output or configs", Sheet::Paste) }
                 <label class="button file-button">{ "Open a file" }<input type="file" class="hidden-visually" onchange={onfile} /></label>
-                <button type="button" class="button" onclick={open.reform(|_| examples::empty())}>{ "Start empty" }</button>
+                <button type="button" class="button" onclick={open.reform(|_| Opening::empty())}>{ "Start empty" }</button>
                 <LessonScenarios playground={playground.clone()} onopen={close} />
             </div>
             <h3>{ "This scenario" }</h3>

@@ -12,8 +12,9 @@ use super::frame::moving;
 use super::titles::titles;
 use super::view::{StageViewProps, still_layer};
 use crate::app::session::Session;
+use crate::app::tables;
 use crate::app::theme;
-use crate::parts::{self, Part};
+use crate::parts::Part;
 
 /// The size of a figure that has not been painted yet.
 const UNPAINTED: Size = Size::new(1_012.0, 480.0);
@@ -23,7 +24,7 @@ pub fn svg(session: &Session, theme: Theme) -> String {
     match session.picture().or_else(|| session.apply(|player| player.picture(UNPAINTED))) {
         Some(picture) => picture::svg(&picture, theme),
         None if session.read(Player::view) == View::Cluster && Part::Tools.is_loaded() => {
-            (parts::tools().cluster_svg)(session, theme)
+            (tables::tools().cluster_svg)(session, theme)
         }
         // The view is still loading, so there is nothing to save.
         None => String::new(),

@@ -1,12 +1,12 @@
-//! The table of [`super::Part::Home`].
+//! The table of [`crate::parts::Part::Home`].
 
 use picture::{Picture, Theme};
 use wasm_bindgen::JsValue;
 use yew::{AttrValue, Callback, Html};
 
-use super::Task;
 use crate::app::export::save::{self, Format};
 use crate::app::home::course;
+use crate::parts::Task;
 
 type Saving = Task<Result<(), JsValue>>;
 
@@ -20,7 +20,7 @@ pub struct Home {
     pub save: fn(AttrValue, String, Format) -> Saving,
 }
 
-pub(super) static HOME: Home = Home {
+pub(crate) static HOME: Home = Home {
     course_list: course::list,
     svg: picture::svg,
     save: |name, document, format| Box::pin(async move { save::save(&name, &document, format).await }),

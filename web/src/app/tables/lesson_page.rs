@@ -1,13 +1,13 @@
-//! The table of [`super::Part::LessonPage`].
+//! The table of [`crate::parts::Part::LessonPage`].
 
 use yew::{Html, html};
 
-use super::Task;
 use crate::app::glossary::GlossaryPage;
 use crate::app::lesson::{self, Place};
 use crate::app::router::{Location, Route};
 use crate::app::search;
 use crate::app::shared::SharedPage;
+use crate::parts::Task;
 
 /// The site's pages that need the simulator but no tools.
 pub struct LessonPage {
@@ -17,7 +17,7 @@ pub struct LessonPage {
     pub search: fn() -> Task<Result<search::Finder, String>>,
 }
 
-pub(super) static LESSON_PAGE: LessonPage = LessonPage { page, search: || Box::pin(search::load()) };
+pub(crate) static LESSON_PAGE: LessonPage = LessonPage { page, search: || Box::pin(search::load()) };
 
 fn page(location: &Location) -> Html {
     match &location.route {

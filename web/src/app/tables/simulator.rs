@@ -1,16 +1,16 @@
-//! The table of [`super::Part::Simulator`].
+//! The table of [`crate::parts::Part::Simulator`].
 
 use std::collections::BTreeMap;
 
 use yew::{Html, html};
 
-use super::Task;
 use crate::app::glossary::TermDialog;
 use crate::app::home::cards::{self, Chapter, Completion};
 use crate::app::home::run_tab::{Clip, RunTab};
 use crate::app::overlay::Overlay;
 use crate::app::router::Location;
 use crate::app::share;
+use crate::parts::Task;
 
 /// The ways into the simulator.
 pub struct Simulator {
@@ -24,7 +24,7 @@ pub struct Simulator {
     pub scrub_links: fn(),
 }
 
-pub(super) static SIMULATOR: Simulator = Simulator {
+pub(crate) static SIMULATOR: Simulator = Simulator {
     run_tab: |clip| html! { <RunTab key={clip.lesson} {clip} /> },
     overlays: |location| html! { <><TermDialog /><Overlay is_asked={location.option("debug").is_some()} /></> },
     completions: |chapters| Box::pin(async move { cards::completions(&chapters).await }),

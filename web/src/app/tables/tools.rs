@@ -1,14 +1,10 @@
-//! The table of [`super::Part::Tools`].
+//! The table of [`crate::parts::Part::Tools`].
 
 use std::rc::Rc;
 
 use course::{Panel, Settings};
-use player::Interpreter;
-use views::View;
 use yew::{AttrValue, Html, html};
 
-use super::Task;
-use crate::api::exports::{API, Api};
 use crate::app::assign::AssignPage;
 use crate::app::docs::DocsPage;
 use crate::app::drawer::{SessionPanel, SessionPanelProps};
@@ -25,16 +21,9 @@ use crate::app::router::{Location, Route};
 use crate::app::session::Session;
 use crate::app::size::SizePage;
 use crate::app::stage::cluster::ClusterFrame;
-use crate::element::content::{Mount, Mounted};
-use crate::element::model::Model;
-use crate::element::{practice_widget, view};
 
 /// The ways into everything that a lesson does not need.
 pub struct Tools {
-    /// Installs every view and the console.
-    pub(super) install: fn(),
-    /// The functions of the JavaScript API.
-    pub api: &'static Api,
     /// The playground, a lab, or another page that the simulator does not have.
     pub page: fn(&Location) -> Html,
     /// The playground at a share link.
@@ -47,15 +36,9 @@ pub struct Tools {
     pub session_panel: fn(SessionPanelProps) -> Html,
     /// A panel that a lesson opens.
     pub lesson_panel: fn(Panel, &Session, &Settings) -> Option<Html>,
-    /// The panels below a widget, for a generation of its model.
-    pub widget_panels: fn(&Model, u32) -> Html,
-    /// A widget with a question or a challenge.
-    pub practice_widget: fn(Mount) -> Task<Mounted>,
 }
 
-pub(super) static TOOLS: Tools = Tools {
-    install,
-    api: &API,
+pub(crate) static TOOLS: Tools = Tools {
     page,
     shared_playground: |link| html! { <PlayPage link={Some(link)} /> },
     cluster: |props| {
@@ -67,16 +50,7 @@ pub(super) static TOOLS: Tools = Tools {
     cluster_svg: crate::app::stage::picture::cluster,
     session_panel: |props| html! { <SessionPanel key={props.tab.name()} ..props.clone() /> },
     lesson_panel,
-    widget_panels: view::panels,
-    practice_widget: |mount| Box::pin(practice_widget::open(mount)),
 };
-
-fn install() {
-    for view in View::ALL {
-        view.code().into_iter().for_each(|code| view.install(code));
-    }
-    Interpreter::CODE.install();
-}
 
 fn page(location: &Location) -> Html {
     match &location.route {

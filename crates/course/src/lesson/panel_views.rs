@@ -1,0 +1,48 @@
+//! Turns the panels of an act that stand for a view into that view.
+
+use super::Act;
+use crate::panel::Panel;
+
+/// Gives an act and its steps the views that their panels stand for, unless they name a view themselves. A panel
+/// stays open, so the view of a step's panel holds for the rest of the act.
+pub(super) fn replace_by_views(act: &mut Act) {
+    let is_view = |panel: &Panel| panel.view().is_some();
+    let show = |panel: Option<Panel>, view: &mut Option<String>, focus: &mut Option<String>| {
+        let Some(panel) = panel.filter(|_| view.is_none()) else { return };
+        *view = panel.view().map(str::to_owned);
+        *focus = focus.take().or(panel.focus().map(str::to_owned));
+    };
+    let mut open = act.panels.iter().copied().find(is_view).filter(|_| act.view.is_none());
+    // Steps inherit the act's focus, so only an act without steps takes the panel's.
+    match act.steps.is_empty() {
+        true => show(open, &mut act.view, &mut act.focus),
+        false => show(open, &mut act.view, &mut None),
+    }
+    for step in &mut act.steps {
+        open = step.action.iter().flat_map(|offer| &offer.open).copied().rfind(is_view).or(open);
+        show(open, &mut step.view, &mut step.focus);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_panel_that_stands_for_a_view_shows_it_until_the_next_one_opens() {
+        let mut act: Act = serde_json::from_str(
+            r#"{ "id": "a", "title": "", "scenario": "", "panels": ["terminal", "coordinator-hash"], "step": [
+                { "id": "first", "caption": "" },
+                { "id": "opens", "caption": "", "action": { "open": ["shelf", "counter"] } },
+                { "id": "own", "caption": "", "view": "cluster" },
+                { "id": "last", "caption": "" }
+            ] }"#,
+        )
+        .unwrap();
+        replace_by_views(&mut act);
+        assert_eq!((act.view.as_deref(), act.focus), (Some("group"), None));
+        let shown: Vec<_> =
+            act.steps.iter().map(|step| (step.view.as_deref().unwrap(), step.focus.as_deref())).collect();
+        assert_eq!(shown, [("group", Some("coordinator:")), ("storage", None), ("cluster", None), ("storage", None)]);
+    }
+}

@@ -1,0 +1,32 @@
+//! What a user can ask for in a picture.
+
+/// What a user asks for in a picture.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// Select the item with this id, or clear the selection if it is selected already.
+    Select(String),
+    /// Change a setting, by name and value, such as `client` to `librdkafka`.
+    Set(String, String),
+    /// Make the view about this topic, partition, group or producer.
+    Focus(String),
+    /// Give commands now: a JSON array of the engine's commands.
+    Run(String),
+    /// Go to the simulated time under the pointer, on an axis from the first to the second microsecond that spans the
+    /// item's body.
+    SeekAlong(u64, u64),
+    /// Pause after a queue entry, given by its time in microseconds and its sequence number.
+    Seek(u64, u64),
+    /// As [`Action::Run`], but pause, so that the changed future can be looked at.
+    Insert(String),
+    /// The item is a handle. Dragging it up or down leads to the items that have an [`Action::Seek`].
+    Drag(Handle),
+}
+
+/// What dragging moves.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Handle {
+    /// The playhead alone.
+    Playhead,
+    /// The user's last command, and the playhead with it.
+    LastCommand,
+}

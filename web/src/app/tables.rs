@@ -1,0 +1,19 @@
+//! The ways into the site's code that is in a [part](crate::parts) of its own.
+
+pub(crate) mod home;
+pub(crate) mod lesson_page;
+pub(crate) mod simulator;
+pub(crate) mod tools;
+
+use crate::parts::tables;
+
+/// Renders the site.
+pub type Shell = fn(web_sys::Element);
+
+tables! {
+    shell, SHELL: Shell;
+    home, HOME: &'static home::Home;
+    simulator, SIMULATOR: &'static simulator::Simulator;
+    lesson_page, LESSON_PAGE: &'static lesson_page::LessonPage;
+    tools, TOOLS: &'static tools::Tools;
+}

@@ -1,0 +1,85 @@
+//! Ties the [parts](crate::parts) to the code of the site, the widget and the API, and installs them.
+
+mod key_map;
+mod points;
+
+use std::sync::OnceLock;
+
+use views::{Definition, View};
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+use crate::api::exports;
+use crate::app::tables::{self as app, simulator::Simulator};
+use crate::element::tables as element;
+use crate::parts::{self, Failed, Part};
+
+/// For scripts: loads a part by its name in `split/points.rs`.
+#[wasm_bindgen]
+pub async fn load_part(name: String) -> Result<(), JsValue> {
+    std::hint::black_box(&key_map::CODE);
+    parts::set_installer(|part| Box::pin(install(part)));
+    let part = match name.as_str() {
+        "shell" => Part::Shell,
+        "home" => Part::Home,
+        "widget" => Part::Widget,
+        "lesson_page" => Part::LessonPage,
+        "tools" => Part::Tools,
+        _ => return Err(format!("Scripts cannot load the part {name}.").into()),
+    };
+    part.load().await.map_err(|error| crate::api::error::to_js(&error))
+}
+
+async fn install(part: Part) -> Result<(), Failed> {
+    match part {
+        Part::Shell => keep(&app::SHELL, points::shell().await?),
+        Part::Home => keep(&app::HOME, points::home().await?),
+        Part::Widget => {
+            let (widget, api) = points::widget().await?;
+            keep(&element::WIDGET, widget);
+            keep(&exports::LOADED_KEYS_API, api);
+        }
+        Part::Simulator => keep(&app::SIMULATOR, points::simulator().await?),
+        Part::LessonPage => keep(&app::LESSON_PAGE, with_simulator(points::lesson_page().await?)),
+        Part::LessonWidget => keep(&element::LESSON_WIDGET, with_simulator(points::lesson_widget().await?)),
+        Part::Console => with_simulator(points::console().await?).install(),
+        Part::View(view) if view != View::Cluster => {
+            with_simulator(load_view(view).await?).into_iter().for_each(|code| view.install(code));
+        }
+        Part::Tools | Part::View(_) => {
+            let tools = with_simulator(points::tools().await?);
+            (tools.install)();
+            keep(&app::TOOLS, tools.app);
+            keep(&element::TOOLS, tools.element);
+            keep(&exports::LOADED_API, tools.api);
+            Part::Tools.mark_loaded();
+        }
+    }
+    Ok(())
+}
+
+fn keep<T>(place: &OnceLock<T>, table: T) {
+    place.get_or_init(|| table);
+}
+
+fn with_simulator<T>((simulator, rest): (&'static Simulator, T)) -> T {
+    keep(&app::SIMULATOR, simulator);
+    Part::Simulator.mark_loaded();
+    rest
+}
+
+async fn load_view(view: View) -> Result<(&'static Simulator, Option<&'static Definition>), Failed> {
+    match view {
+        View::Keys => points::keys().await,
+        View::Producer => points::producer().await,
+        View::Topic => points::topic().await,
+        View::Transaction => points::transaction().await,
+        View::Group => points::group().await,
+        View::Timeline => points::timeline().await,
+        View::Sequence => points::sequence().await,
+        View::Replication => points::replication().await,
+        View::Storage => points::storage().await,
+        View::Buffer => points::buffer().await,
+        View::Cluster => Ok((points::simulator().await?, None)),
+    }
+}
