@@ -140,6 +140,7 @@ impl ProduceQueue {
         request: u64,
         replicas: &mut ReplicaManager,
         cx: &Context,
+        outbox: &mut Outbox,
     ) -> Option<Verification> {
         let held = self.held.get_mut(&request)?;
         let produce = as_produce(&held.payload);
@@ -149,13 +150,18 @@ impl ProduceQueue {
         for batch in &produce.batches {
             let Some(stamp) = batch.stamp else { continue };
             let partition = &batch.view.partition;
-            identity = Some(ProducerIdentity { producer_id: stamp.producer_id, epoch: stamp.epoch });
+            let own = *identity.insert(ProducerIdentity { producer_id: stamp.producer_id, epoch: stamp.epoch });
             let Some(replica) = replicas.get(partition) else {
                 verdict.errors.insert(partition.clone(), cx.not_hosted(partition));
                 continue;
             };
             if replica.leadership().is_none() {
                 verdict.errors.insert(partition.clone(), not_leader());
+            } else if replica.log.producer(own.producer_id, outbox.now()).is_some_and(|known| own.epoch < known.epoch) {
+                // The log has seen a newer epoch, so the leader need not ask the coordinator.
+                let error = KafkaError::protocol("INVALID_PRODUCER_EPOCH");
+                replicas.emit_producer_fenced(partition, own, &error, cx, outbox);
+                verdict.errors.insert(partition.clone(), error);
             } else if !replica.log.has_ongoing_transaction(stamp.producer_id, stamp.epoch)
                 && let Some(guard) = replicas.start_verification(partition, stamp, is_added)
             {

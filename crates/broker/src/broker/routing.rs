@@ -230,7 +230,7 @@ impl Broker {
     }
 
     fn verify_produce(&mut self, request: u64, outbox: &mut Outbox) {
-        match self.produces.start_verification(request, &mut self.replicas, &self.context) {
+        match self.produces.start_verification(request, &mut self.replicas, &self.context, outbox) {
             Some(verification) => self.request_verification(verification, outbox),
             None => self.resume_produce(request, outbox),
         }

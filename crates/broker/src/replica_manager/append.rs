@@ -125,7 +125,7 @@ impl ReplicaManager {
     }
 
     /// A batch or a marker of an older epoch was refused.
-    pub(super) fn emit_producer_fenced(
+    pub fn emit_producer_fenced(
         &self,
         partition: &TopicPartition,
         identity: ProducerIdentity,
