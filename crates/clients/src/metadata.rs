@@ -44,6 +44,7 @@ struct Asked {
     reason: RefreshReason,
     broker: u32,
     deadline: Time,
+    is_partial: bool,
 }
 
 /// The client's view of the cluster.
@@ -72,6 +73,10 @@ pub struct Metadata {
     age_at_start: Duration,
     /// A topic that does not exist is asked for again soon.
     pub tries_missing: bool,
+    /// A request for a new topic leaves out those that are known, as in the Java producer. Their metadata stay as they
+    /// are, and keep aging.
+    pub has_partial_updates: bool,
+    needs_full_update: bool,
     /// A topic that was not used for that long is forgotten.
     idle_max: Duration,
     backoff: Backoff,
@@ -96,6 +101,8 @@ impl Metadata {
             due_by_age: None,
             age_at_start,
             tries_missing: true,
+            has_partial_updates: false,
+            needs_full_update: false,
             idle_max,
             backoff,
         }
@@ -146,9 +153,20 @@ impl Metadata {
         self.wanted.keys().cloned().collect()
     }
 
+    /// The topics that a request sent now asks for.
+    pub fn to_request(&self, now: Time) -> Vec<Name> {
+        let is_partial = self.is_partial(now);
+        self.wanted.keys().filter(|topic| !is_partial || !self.topics.contains_key(topic)).cloned().collect()
+    }
+
+    fn is_partial(&self, now: Time) -> bool {
+        self.has_partial_updates && !self.needs_full_update && self.due_by_age.is_some_and(|at| at > now)
+    }
+
     /// Asks for a refresh as soon as the backoff allows it.
     pub fn request(&mut self, reason: RefreshReason) {
         self.requested.get_or_insert(reason);
+        self.needs_full_update |= reason != RefreshReason::FirstUse;
     }
 
     /// When the next request is due; `None` while one is on its way or nothing is wanted.
@@ -163,10 +181,11 @@ impl Metadata {
         }
     }
 
-    /// A request left for a broker; it is given up at the deadline.
-    pub fn sent(&mut self, request: u64, reason: RefreshReason, broker: u32, deadline: Time) {
-        self.in_flight = Some(Asked { request, reason, broker, deadline });
-        self.requested = None;
+    /// A request left for a broker; it is given up after the timeout.
+    pub fn sent(&mut self, request: u64, reason: RefreshReason, broker: u32, now: Time, timeout: Duration) {
+        let (deadline, is_partial) = (now + timeout, self.is_partial(now));
+        self.in_flight = Some(Asked { request, reason, broker, deadline, is_partial });
+        (self.requested, self.needs_full_update) = (None, false);
     }
 
     /// The broker that owes an answer, and when it is given up.
@@ -178,6 +197,7 @@ impl Metadata {
     pub fn lost(&mut self, broker: u32, now: Time) {
         if let Some(asked) = self.in_flight.take_if(|asked| asked.broker == broker) {
             self.request(asked.reason);
+            self.needs_full_update = true;
             self.not_before = self.not_before.min(now);
         }
     }
@@ -189,7 +209,8 @@ impl Metadata {
         self.wanted.retain(|_, used| *used + self.idle_max > now);
         let mut topics = Named::default();
         for topic in self.wanted.keys() {
-            if let Some(known) = known(image, topic) {
+            let kept = self.topics.get(topic).filter(|_| asked.is_partial).cloned();
+            if let Some(known) = kept.or_else(|| known(image, topic)) {
                 topics.insert(Rc::clone(topic), known);
             }
         }
@@ -201,13 +222,16 @@ impl Metadata {
             self.led = led(&self.topics);
         }
         self.racks = BTreeMap::from_iter(image.brokers.iter().map(|(id, broker)| (*id, broker.rack.clone())));
-        self.refreshed = Some(now);
-        self.due_by_age = Some(now + self.age_max - std::mem::take(&mut self.age_at_start));
+        if !asked.is_partial {
+            self.refreshed = Some(now);
+            self.due_by_age = Some(now + self.age_max - std::mem::take(&mut self.age_at_start));
+        }
         let is_complete = self.topics.len() == self.wanted.len();
         self.tries = if is_complete && is_news { 0 } else { self.tries + 1 };
         self.not_before = now + self.wait();
         if !is_complete && self.tries_missing {
             self.request(RefreshReason::FirstUse);
+            self.needs_full_update = true;
         }
         Some((asked.broker, asked.reason))
     }

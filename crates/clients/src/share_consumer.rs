@@ -267,7 +267,7 @@ impl ShareConsumer {
             if self.plan.member.settings.member.allows_auto_create { self.topics.clone() } else { Vec::new() };
         let payload = Payload::Metadata { creates, sender: self.target() };
         let id = self.send(Api::Metadata, broker, payload, outbox);
-        self.metadata.sent(id, reason, broker, outbox.now() + REQUEST_TIMEOUT);
+        self.metadata.sent(id, reason, broker, outbox.now(), REQUEST_TIMEOUT);
     }
 
     fn send(&mut self, api: Api, broker: u32, payload: Payload, outbox: &mut Outbox) -> u64 {

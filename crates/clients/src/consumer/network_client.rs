@@ -98,7 +98,7 @@ impl NetworkClient {
         let Some(broker) = self.connections.choose(outbox.now()) else { return };
         let payload = Payload::Metadata { creates: creates(), sender: Target::Consumer(self.number) };
         let id = self.send(Api::Metadata, broker, payload, true, outbox);
-        self.metadata.sent(id, reason, broker, outbox.now() + REQUEST_TIMEOUT);
+        self.metadata.sent(id, reason, broker, outbox.now(), REQUEST_TIMEOUT);
     }
 
     pub fn send(&mut self, api: Api, broker: u32, payload: Payload, is_notable: bool, outbox: &mut Outbox) -> u64 {

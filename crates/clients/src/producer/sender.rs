@@ -45,11 +45,11 @@ impl Producer {
     pub(super) fn refresh_metadata(&mut self, outbox: &mut Outbox) {
         let Some((_, reason)) = self.metadata.due().filter(|(at, _)| *at <= outbox.now()) else { return };
         let Some(broker) = self.connections.choose(outbox.now()) else { return };
-        let payload = Payload::Metadata { creates: self.metadata.wanted(), sender: Target::Producer(self.number) };
+        let creates = self.metadata.to_request(outbox.now());
+        let payload = Payload::Metadata { creates, sender: Target::Producer(self.number) };
         let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
         let id = outbox.send(OutgoingMessage::request(Api::Metadata, self.node(), to, target, payload, true));
-        let deadline = outbox.now() + self.plan.settings.answer_timeout;
-        self.metadata.sent(id, reason, broker, deadline);
+        self.metadata.sent(id, reason, broker, outbox.now(), self.plan.settings.answer_timeout);
         self.connections.sent(broker);
     }
 
