@@ -17,7 +17,7 @@ use crate::SizeClasses;
 
 const PAGE_BYTES: usize = 64 * 1024;
 /// The memory grows by at least its size divided by this.
-const GROWTH_DIVISOR: usize = 16;
+const GROWTH_DIVISOR: usize = 8;
 
 #[global_allocator]
 static ALLOCATOR: Allocator = SizeClasses::new(TalcSyncCell::new_wasm(Growth { end: None }));

@@ -8,18 +8,22 @@ use protocol::ids::{Name, TopicPartition};
 
 /// Up to this many topics are compared one by one.
 const TOPICS_FEW: usize = 8;
+/// Handling a record takes dozens of lookups, so the map remembers where it found this many partitions.
+const HINTS: usize = 64;
 
 /// A map from partitions to values, in the order of topic and number.
 #[derive(Clone, Debug)]
 pub struct PartitionMap<T> {
     topics: Vec<(Name, Vec<(u32, T)>)>,
-    /// The places that were found last. A request looks a partition up many times in a row.
-    last: Cell<(u32, u32)>,
+    /// The place of the topic that was found last.
+    topic_hint: Cell<u16>,
+    /// The places at which partitions were found last, by their number modulo [`HINTS`]. Each is checked before use.
+    hints: [Cell<u16>; HINTS],
 }
 
 impl<T> Default for PartitionMap<T> {
     fn default() -> PartitionMap<T> {
-        PartitionMap { topics: Vec::new(), last: Cell::default() }
+        PartitionMap { topics: Vec::new(), topic_hint: Cell::new(0), hints: [const { Cell::new(0) }; HINTS] }
     }
 }
 
@@ -27,17 +31,14 @@ impl<T> PartitionMap<T> {
     /// The place of a partition's topic, and its own place in that topic's list.
     #[inline(always)]
     fn find(&self, partition: &TopicPartition) -> Option<(usize, usize)> {
-        let (topic, place) = self.last.get();
-        let (topic, number) = (topic as usize, partition.partition);
+        let topic = usize::from(self.topic_hint.get());
+        let place = usize::from(self.hints[partition.partition as usize % HINTS].get());
         if let Some((name, list)) = self.topics.get(topic)
             && Rc::ptr_eq(name, &partition.topic)
+            && place < list.len()
+            && list[place].0 == partition.partition
         {
-            // A broker often has every partition of a topic.
-            for place in [number as usize, place as usize] {
-                if place < list.len() && list[place].0 == number {
-                    return Some((topic, place));
-                }
-            }
+            return Some((topic, place));
         }
         self.search(partition)
     }
@@ -49,8 +50,13 @@ impl<T> PartitionMap<T> {
         } else {
             self.topics.binary_search_by(|(name, _)| name.cmp(&partition.topic)).ok()?
         };
-        let place = self.topics[topic].1.binary_search_by_key(&partition.partition, |(other, _)| *other).ok()?;
-        self.last.set((topic as u32, place as u32));
+        let (list, hint) = (&self.topics[topic].1, &self.hints[partition.partition as usize % HINTS]);
+        let mut place = usize::from(hint.get());
+        if list.get(place).is_none_or(|(number, _)| *number != partition.partition) {
+            place = list.binary_search_by_key(&partition.partition, |(other, _)| *other).ok()?;
+        }
+        self.topic_hint.set(topic as u16);
+        hint.set(place as u16);
         Some((topic, place))
     }
 
@@ -153,5 +159,15 @@ mod tests {
         assert_eq!((map.get(&partition("b", 1)), map.get(&partition("c", 0))), (None, None));
         assert_eq!(map.remove(&partition("a", 7)), Some(70));
         assert_eq!((map.remove(&partition("a", 7)), map.values().count()), (None, 2));
+    }
+
+    #[test]
+    fn a_partition_is_found_after_others_have_moved_it_or_taken_its_hint() {
+        let (mut map, topic) = (PartitionMap::default(), Name::from("t"));
+        let key = |partition| TopicPartition { topic: Rc::clone(&topic), partition };
+        for number in (0..200).rev() {
+            map.insert(&key(number), number);
+            assert!((0..200).all(|other| map.get(&key(other)) == (other >= number).then_some(&other)));
+        }
     }
 }

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use protocol::event::{Api, MessageView};
 use protocol::heap;
 use protocol::ids::{NodeId, TopicPartition};
-use protocol::message::{Payload, ReplicaFetch, ReplicaFetchPartition};
+use protocol::message::{Payload, ReplicaFetch, ReplicaFetchPartition, ReplicaFetched};
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
@@ -218,43 +218,35 @@ impl ReplicaFetcherManager {
         if is_current {
             fetcher.in_flight = None;
         }
-        let mut readable = Vec::new();
-        for fetched in partitions {
-            let partition = &fetched.partition;
-            let following = self.fetchers.get(&leader).and_then(|fetcher| fetcher.partitions.get(partition));
-            if following.is_none_or(|following| request < following.first_request) {
+        let (mut readable, now) = (Vec::new(), outbox.now());
+        for ReplicaFetched { partition, answer } in partitions {
+            let Some(following) = fetcher.partitions.get_mut(partition) else { continue };
+            if request < following.first_request {
                 continue;
             }
-            let before = replicas.get(partition).map(|replica| replica.log.high_watermark);
-            let next = replicas.apply_fetch_response(partition, &fetched.answer, cx, outbox);
-            if replicas.get(partition).map(|replica| replica.log.high_watermark) > before {
+            let (next, is_readable) = replicas.apply_fetch_response(partition, answer, cx, outbox);
+            if is_readable {
                 readable.push(partition.clone());
             }
-            self.plan_next(leader, partition, next, cx, outbox);
-        }
-        replicas.complete_fetches(&readable, listener, cx, outbox);
-        let has_changed = self.fetchers.get(&leader).is_some_and(|fetcher| !fetcher.changed.is_empty());
-        if is_current || has_changed {
-            self.send_fetch(leader, false, replicas, cx, outbox);
-        }
-    }
-
-    fn plan_next(&mut self, leader: u32, partition: &TopicPartition, next: Next, cx: &Context, outbox: &Outbox) {
-        let now = outbox.now();
-        let fetcher = self.fetchers.get_mut(&leader).expect("its response is being handled");
-        let following = fetcher.partitions.get_mut(partition).expect("its response is being handled");
-        match next {
-            Next::Quiet => return,
-            Next::Fetch => {}
-            Next::Throttled(_) if !self.follower_throttle.is_on() => {}
-            Next::Throttled(bytes) => following.not_before = self.follower_throttle.take(now, fetcher.sent, bytes),
-            Next::Later => following.not_before = now + cx.config.fetch_backoff,
-            Next::Never => {
-                following.is_failed = true;
-                return;
+            match next {
+                Next::Quiet => continue,
+                Next::Fetch => {}
+                Next::Throttled(_) if !self.follower_throttle.is_on() => {}
+                Next::Throttled(bytes) => following.not_before = self.follower_throttle.take(now, fetcher.sent, bytes),
+                Next::Later => following.not_before = now + cx.config.fetch_backoff,
+                Next::Never => {
+                    following.is_failed = true;
+                    continue;
+                }
+            }
+            if !std::mem::replace(&mut following.is_changed, true) {
+                fetcher.changed.push(partition.clone());
             }
         }
-        fetcher.change(partition);
+        replicas.complete_fetches(&readable, listener, cx, outbox);
+        if is_current || !fetcher.changed.is_empty() {
+            self.send_fetch(leader, false, replicas, cx, outbox);
+        }
     }
 
     /// Partitions that had to wait are asked for again.

@@ -3,7 +3,7 @@
 //! It does not know what an entry means; the simulation does.
 
 use std::cmp::{Ordering, Reverse};
-use std::collections::{BTreeMap, BinaryHeap};
+use std::collections::{BTreeMap, BinaryHeap, VecDeque};
 use std::rc::Rc;
 
 use protocol::event::MessageView;
@@ -221,8 +221,9 @@ impl Ord for Entry {
 /// Entries to come.
 #[derive(Clone, Debug, Default)]
 pub struct Queue {
-    /// Comes before everything in the heap: what is set for soon leaves next, nearly always, and never goes in.
-    front: Option<Entry>,
+    /// Messages in order. Most arrive in the order in which they were sent, and need no heap.
+    messages: VecDeque<Entry>,
+    /// Timers, and messages that overtake another.
     heap: BinaryHeap<Reverse<Entry>>,
     next_order: u64,
     /// How often the process of each broker has ended, by the broker's place in the plan.
@@ -264,12 +265,10 @@ impl Queue {
         self.next_order += 1;
         let incarnation = self.incarnation(target);
         let entry = Entry { time, order, target, incarnation, cause, chain, body };
-        let later = match self.peek() {
-            Some(first) if *first < entry => Some(entry),
-            _ => self.front.replace(entry),
-        };
-        if let Some(later) = later {
-            self.heap.push(Reverse(later));
+        if matches!(entry.body, Body::Message(..)) && self.messages.back().is_none_or(|last| last.time <= time) {
+            self.messages.push_back(entry);
+        } else {
+            self.heap.push(Reverse(entry));
         }
     }
 
@@ -290,26 +289,30 @@ impl Queue {
 
     /// The next entry.
     pub fn peek(&self) -> Option<&Entry> {
-        self.front.as_ref().or_else(|| self.heap.peek().map(|entry| &entry.0))
+        if self.is_heap_next() { self.heap.peek().map(|entry| &entry.0) } else { self.messages.front() }
     }
 
     /// Takes the next entry.
     pub fn pop(&mut self) -> Option<Entry> {
-        self.front.take().or_else(|| self.heap.pop().map(|entry| entry.0))
+        if self.is_heap_next() { self.heap.pop().map(|entry| entry.0) } else { self.messages.pop_front() }
+    }
+
+    fn is_heap_next(&self) -> bool {
+        self.messages.front().is_none_or(|message| self.heap.peek().is_some_and(|other| other.0 < *message))
     }
 
     /// Entries waiting.
     pub fn len(&self) -> usize {
-        self.heap.len() + usize::from(self.front.is_some())
+        self.heap.len() + self.messages.len()
     }
 
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// Every entry, the next one first and the rest in no order.
+    /// Every entry, in no order.
     pub fn entries(&self) -> impl Iterator<Item = &Entry> {
-        self.front.iter().chain(self.heap.iter().map(|entry| &entry.0))
+        self.messages.iter().chain(self.heap.iter().map(|entry| &entry.0))
     }
 
     /// Messages on their way, oldest first.
@@ -340,6 +343,25 @@ mod tests {
         assert_eq!(order, [Target::Broker(3), Target::Broker(1), Target::Broker(0), Target::Broker(2)]);
     }
 
+    fn message() -> Body {
+        let view = MessageView {
+            id: 0,
+            api: protocol::event::Api::Fetch,
+            version: None,
+            is_response: true,
+            from: protocol::ids::NodeId::Controller,
+            to: protocol::ids::NodeId::Controller,
+            sent: Default::default(),
+            arrives: Time::ZERO,
+            batches: Vec::new(),
+            is_notable: false,
+            error: None,
+            end: None,
+            markers: Vec::new(),
+        };
+        Body::Message(Rc::new(view), Rc::new(Payload::ControlledShutdownResponse))
+    }
+
     #[test]
     fn what_is_pushed_between_two_pops_finds_its_place() {
         let mut queue = Queue::default();
@@ -347,15 +369,16 @@ mod tests {
         for round in 0..200_u64 {
             for step in 0..round % 4 {
                 let millis = round + (round * 7 + step * 5) % 11;
-                queue.push(Time::from_millis(millis), Target::Admin, Body::Timer(Timer::Wake));
+                let body = if (round + step) % 3 == 0 { Body::Timer(Timer::Wake) } else { message() };
+                queue.push(Time::from_millis(millis), Target::Admin, body);
             }
-            let rest = queue.heap.iter().map(|entry| entry.0.key()).min();
+            let first = queue.entries().map(Entry::key).min();
             let next = queue.pop().map(|entry| entry.key());
-            assert!(rest.is_none_or(|rest| next.is_some_and(|next| next <= rest)), "round {round}");
+            assert_eq!(next, first, "round {round}");
             left.extend(next);
         }
         left.extend(std::iter::from_fn(|| queue.pop()).map(|entry| entry.key()));
-        left.sort_unstable_by_key(|key| key.1);
+        left.sort_unstable_by_key(|key| key.1 % (1 << AGE_BITS));
         assert!(left.iter().map(|key| key.1 % (1 << AGE_BITS)).eq(0..300), "each leaves once");
     }
 }

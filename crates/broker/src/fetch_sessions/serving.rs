@@ -91,7 +91,9 @@ impl FetchSessions {
                 || followed.sent_remote_end != replica.log.remote_end();
             let has_more = batches.is_empty() && followed.fetch_offset < replica.log.log_end_offset;
             if !batches.is_empty() || (is_named && has_offsets) {
-                partitions.reserve(session.changed.len() + 1);
+                if partitions.capacity() == 0 {
+                    *partitions = Vec::with_capacity(session.changed.len() + 1);
+                }
                 partitions.push(partition_response(partition.clone(), replica, followed, batches));
             } else if has_offsets {
                 quiet.push(partition.clone());

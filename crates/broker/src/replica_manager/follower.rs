@@ -29,18 +29,18 @@ pub(crate) enum Next {
 }
 
 impl ReplicaManager {
-    /// What a leader says about one partition.
+    /// Applies what a leader says about one partition. Also returns whether its high watermark has advanced.
     pub fn apply_fetch_response(
         &mut self,
         partition: &TopicPartition,
         response: &ReplicaResponse,
         cx: &Context,
         outbox: &mut Outbox,
-    ) -> Next {
-        match response {
+    ) -> (Next, bool) {
+        let next = match response {
             ReplicaResponse::Records { batches, high_watermark, log_start_offset, remote } => {
                 self.learn_remote(partition, remote, cx, outbox);
-                self.append_fetched(partition, batches, *high_watermark, *log_start_offset, cx, outbox)
+                return self.append_fetched(partition, batches, *high_watermark, *log_start_offset, cx, outbox);
             }
             ReplicaResponse::Diverging { epoch, end_offset } => {
                 let log = &self.replicas.get(partition).expect("what is followed is a replica").log;
@@ -58,14 +58,15 @@ impl ReplicaManager {
                     self.truncate(partition, *log_end_offset, cx, outbox)
                 } else if log.log_end_offset < *log_start_offset {
                     self.start_at(partition, *log_start_offset, cx, outbox);
-                    Next::Fetch
+                    return (Next::Fetch, true);
                 } else {
                     Next::Later
                 }
             }
             ReplicaResponse::Failed(error) if error.error == "FENCED_LEADER_EPOCH" => Next::Never,
             ReplicaResponse::Failed(_) => Next::Later,
-        }
+        };
+        (next, false)
     }
 
     fn append_fetched(
@@ -76,7 +77,7 @@ impl ReplicaManager {
         leader_start: u64,
         cx: &Context,
         outbox: &mut Outbox,
-    ) -> Next {
+    ) -> (Next, bool) {
         let now = outbox.now();
         let replica = Rc::make_mut(self.replicas.get_mut(partition).expect("what is followed is a replica"));
         let is_throttled = replica.is_throttled_follower();
@@ -119,12 +120,13 @@ impl ReplicaManager {
         if is_advanced {
             self.log_manager.high_watermark_moved(partition, high_watermark_before, &mut self.replicas, cx, outbox);
         }
-        match (end > before, is_throttled) {
+        let next = match (end > before, is_throttled) {
             (true, true) => Next::Throttled(bytes),
             (true, false) => Next::Fetch,
             (false, _) if has_start => Next::Fetch,
             (false, _) => Next::Quiet,
-        }
+        };
+        (next, is_advanced)
     }
 
     /// What the leader has copied to remote storage need not stay on the disk here.

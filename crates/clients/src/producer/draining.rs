@@ -40,7 +40,8 @@ impl Producer {
         for (topic, slots) in self.accumulator.topics() {
             let known = metadata.topics.get(topic);
             let leader = |slot: &Slot| known.and_then(|known| known.leader(slot.key.1));
-            if slots.filled().any(|slot| leader(slot).is_none()) {
+            let has_all = known.is_some_and(|known| known.available.len() >= known.leaders.len().max(slots.span()));
+            if !has_all && slots.filled().any(|slot| leader(slot).is_none()) {
                 leaderless.push(Rc::clone(topic));
             }
         }

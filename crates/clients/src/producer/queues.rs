@@ -37,6 +37,11 @@ pub struct TopicQueues {
 }
 
 impl TopicQueues {
+    /// One more than the highest partition that has had a batch.
+    pub fn span(&self) -> usize {
+        self.slots.len()
+    }
+
     /// The partitions that have a batch.
     pub fn filled(&self) -> impl Iterator<Item = &Slot> {
         self.filled.iter().filter_map(|partition| self.slots[partition as usize].as_ref())
