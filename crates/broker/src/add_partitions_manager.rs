@@ -14,10 +14,9 @@ use protocol::internal_partition::coordinator_of;
 use protocol::message::{AddPartitionsToTxn, PartitionResults, Payload, ProducerIdentity};
 use protocol::time::Time;
 use protocol::topic_names::TRANSACTION_STATE;
+use replication::context::Context;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
-
-use crate::context::Context;
 
 /// The version of AddPartitionsToTxn that brokers use.
 const ADD_PARTITIONS_VERSION: u16 = 5;

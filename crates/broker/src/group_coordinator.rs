@@ -34,13 +34,13 @@ use protocol::internal_partition::partition_for;
 use protocol::message::{Payload, TxnOffsetCommit};
 use protocol::time::{Duration, Time};
 use protocol::topic_names::CONSUMER_OFFSETS;
+use replication::context::{Context, partition_count};
+use replication::replica_manager::ReplicaManager;
+use replication::responses::send_response;
 use runtime::outbox::Outbox;
 use runtime::rng::Stream;
 
-use crate::context::{Context, partition_count};
 use crate::persister::Persister;
-use crate::replica_manager::ReplicaManager;
-use crate::responses::send_response;
 use share_offsets::{Changing, forget_share_states, initialize_share_partitions};
 use writing::Append;
 

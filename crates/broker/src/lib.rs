@@ -11,8 +11,8 @@
 //! | `share_partition_manager` | Record locks and share sessions | `log_reader`, `persister` |
 //! | `produce_queue` | Produce requests before their append | `replica_manager` |
 //! | `add_partitions_manager` | Verification requests to transaction coordinators | |
-//! | `replica_fetcher` | Fetching from leaders | `replica_manager` |
-//! | `replica_manager` | Replicas, appends, ISR | `log_manager`, `fetch_sessions`, `consumer_fetches` |
+//!
+//! The replicas themselves are in the `replication` crate.
 //!
 //! A broker learns about other nodes only through messages. The `engine` crate simulates its process and connections.
 //! An idle broker sets no timers: long polls, checkpoints and periodic tasks keep Kafka's schedule, but are computed
@@ -22,27 +22,15 @@
 
 mod add_partitions_manager;
 mod broker;
-mod configs;
-mod consumer_fetches;
-mod context;
-mod fetch_sessions;
 mod group_coordinator;
-mod log_manager;
-mod log_reader;
 mod metadata_requests;
-mod partition_map;
 mod persister;
 mod produce_queue;
-mod replica;
-mod replica_fetcher;
-mod replica_manager;
-mod responses;
 mod share_coordinator;
 mod share_partition_manager;
-mod throttle;
 mod transaction_coordinator;
 
 pub use broker::{Broker, snapshots};
-pub use log_manager::Preloads;
-pub use partition_map::PartitionMap;
-pub use replica::{Replica, Replicas};
+pub use replication::log_manager::Preloads;
+pub use replication::partition_map::PartitionMap;
+pub use replication::replica::{Replica, Replicas};

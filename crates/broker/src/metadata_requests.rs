@@ -12,9 +12,8 @@ use protocol::ids::{Name, NodeId, Target};
 use protocol::internal_partition::coordinator_of;
 use protocol::message::{AdminRequest, CoordinatorKind, FindCoordinator, NewTopic, Payload};
 use protocol::topic_names::{CONSUMER_OFFSETS, TRANSACTION_STATE};
+use replication::context::Context;
 use runtime::outbox::{Outbox, OutgoingMessage};
-
-use crate::context::Context;
 
 /// FindCoordinator.
 pub(crate) fn find_coordinator(message: &MessageView, request: &FindCoordinator, cx: &Context, outbox: &mut Outbox) {

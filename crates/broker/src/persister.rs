@@ -16,10 +16,9 @@ use protocol::message::{ClusterImage, Payload, ShareStateAsked, ShareStateReques
 use protocol::record::internal::{ShareKey, ShareState};
 use protocol::time::{Duration, Time};
 use protocol::topic_names::SHARE_GROUP_STATE;
+use replication::context::Context;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
-
-use crate::context::Context;
 
 /// `REQUEST_BACKOFF_MS` and `REQUEST_BACKOFF_MAX_MS`.
 const BACKOFF: Duration = Duration::from_secs(1);

@@ -10,13 +10,13 @@ use protocol::event::MessageView;
 use protocol::ids::{NodeId, TopicPartition};
 use protocol::message::{Payload, Produce, ProducerIdentity};
 use protocol::time::{Duration, Time};
+use replication::context::Context;
+use replication::replica_manager::{ReplicaManager, Verdict};
+use replication::responses::not_leader;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
 use crate::add_partitions_manager::{Verification, VerificationResult};
-use crate::context::Context;
-use crate::replica_manager::{ReplicaManager, Verdict};
-use crate::responses::not_leader;
 
 /// From this version of Produce on the leader adds the partition itself: transaction version 2.
 const ADDS_PARTITIONS: u16 = 12;

@@ -21,13 +21,13 @@ use protocol::message::{Payload, ShareStateRequest};
 use protocol::record::internal::{InternalRecord, ShareKey, ShareState, ShareStateRecord};
 use protocol::share::ShareEvent;
 use protocol::topic_names::SHARE_GROUP_STATE;
+use replication::context::{Context, partition_count};
+use replication::replica_manager::{NoListener, ReplicaManager};
+use replication::responses::{client_error, send_reply};
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
-use crate::context::{Context, partition_count};
 use crate::persister::coordinator_key;
-use crate::replica_manager::{NoListener, ReplicaManager};
-use crate::responses::{client_error, send_reply};
 
 /// The states of share partitions, by whose they are.
 type States = BTreeMap<ShareKey, Rc<ShareState>>;

@@ -23,10 +23,10 @@ use protocol::ids::{Name, Target, TopicPartition};
 use protocol::record::internal::ShareKey;
 use protocol::share::ShareEvent;
 use protocol::time::Duration;
+use replication::context::Context;
+use replication::log_reader::LogReader;
 use runtime::outbox::Outbox;
 
-use crate::context::Context;
-use crate::log_reader::LogReader;
 use crate::persister::{CallFor, Persister};
 use fetching::Serving;
 use partition::{ShareEffects, SharePartition, ShareRules};

@@ -25,11 +25,11 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::internal_partition::partition_for;
 use protocol::time::Time;
 use protocol::topic_names::TRANSACTION_STATE;
+use replication::context::{Context, partition_count};
+use replication::replica_manager::ReplicaManager;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
-use crate::context::{Context, partition_count};
-use crate::replica_manager::ReplicaManager;
 use markers::Markers;
 use writing::Append;
 

@@ -183,12 +183,12 @@ impl Producer {
         let transactional_id = settings.transactional_id.clone().filter(|_| plan.dialect != Dialect::Librdkafka);
         let transactions = transactional_id.map(|id| Box::new(Transactions::new(id, Rc::clone(&plan.name))));
         let backoff = settings.reconnect_backoff();
-            let mut metadata = Metadata::new(
-                settings.metadata_age_max,
-                plan.metadata_age,
-                settings.metadata_idle_max,
-                settings.retry_backoff(),
-            );
+        let mut metadata = Metadata::new(
+            settings.metadata_age_max,
+            plan.metadata_age,
+            settings.metadata_idle_max,
+            settings.retry_backoff(),
+        );
         metadata.has_partial_updates = plan.dialect == Dialect::Java;
         Producer {
             number,
@@ -198,7 +198,7 @@ impl Producer {
             process: ClientProcess::Running,
             connected_since: 0,
             breaks_next: false,
-metadata,
+            metadata,
             transaction_version: bootstrap.transaction_version,
             connections: Connections::new(bootstrap, backoff, Stream::new(seed, "reconnect", &plan.name)),
             idempotence: settings.is_idempotent.then(|| Idempotence::new(transactions.is_some())),

@@ -26,12 +26,17 @@ const RULES: &[Rule] = &[
     },
     Rule { package: "config", ours: &["assignor", "partitioner", "protocol"], third_party: Some(&["serde"]) },
     Rule { package: "runtime", ours: &["partitioner", "protocol"], third_party: Some(&[]) },
+    Rule {
+        package: "replication",
+        ours: &["config", "coordinator", "protocol", "runtime", "storage"],
+        third_party: Some(&[]),
+    },
     Rule { package: "storage", ours: &["config", "protocol", "runtime"], third_party: Some(&[]) },
     Rule { package: "controller", ours: &["config", "partitioner", "protocol", "runtime"], third_party: Some(&[]) },
     Rule { package: "coordinator", ours: &["assignor", "config", "protocol"], third_party: Some(&[]) },
     Rule {
         package: "broker",
-        ours: &["config", "coordinator", "protocol", "runtime", "storage"],
+        ours: &["config", "coordinator", "protocol", "replication", "runtime", "storage"],
         third_party: Some(&[]),
     },
     Rule {

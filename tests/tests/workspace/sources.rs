@@ -9,8 +9,18 @@ use std::path::{Path, PathBuf};
 const SKIPPED: [&str; 6] = ["target", "dist", "artifacts", "conformance", "released", "node_modules"];
 
 /// The crates of the simulator.
-pub const SIMULATOR: [&str; 9] =
-    ["protocol", "config", "runtime", "storage", "controller", "coordinator", "broker", "clients", "engine"];
+pub const SIMULATOR: [&str; 10] = [
+    "protocol",
+    "config",
+    "runtime",
+    "storage",
+    "controller",
+    "coordinator",
+    "replication",
+    "broker",
+    "clients",
+    "engine",
+];
 
 /// One text file.
 pub struct Source {

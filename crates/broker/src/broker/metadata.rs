@@ -9,11 +9,11 @@ use std::rc::Rc;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{ClusterImage, PartitionImage, TopicImage};
 use protocol::topic_names::{CONSUMER_OFFSETS, SHARE_GROUP_STATE, TRANSACTION_STATE};
+use replication::replica::{Leadership, Role};
+use replication::replica_manager::RoleChange;
 use runtime::outbox::Outbox;
 
 use super::{Broker, Listeners};
-use crate::replica::{Leadership, Role};
-use crate::replica_manager::RoleChange;
 
 impl Broker {
     /// Applies an image.

@@ -10,6 +10,7 @@ use protocol::ids::{NodeId, Target};
 use protocol::message::{AdminRequest, Payload};
 use protocol::record::internal::ShareState;
 use protocol::topic_names::{CONSUMER_OFFSETS, SHARE_GROUP_STATE};
+use replication::replica_manager::Verdict;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
@@ -18,7 +19,6 @@ use crate::add_partitions_manager::{Verification, VerificationResult};
 use crate::metadata_requests::{find_coordinator, handle_metadata};
 use crate::persister::CallFor;
 use crate::produce_queue::{Admission, as_produce};
-use crate::replica_manager::Verdict;
 
 impl Broker {
     /// Handles a message.

@@ -11,10 +11,10 @@ use coordinator::requester::Requester;
 use protocol::error::KafkaError;
 use protocol::ids::TopicPartition;
 use protocol::message::{FetchedOffsets, LeaderEpochs, OffsetFetch, Payload};
+use replication::responses::send_response;
 use runtime::outbox::Outbox;
 
 use super::GroupCoordinator;
-use crate::responses::send_response;
 
 impl GroupCoordinator {
     /// OffsetFetch. Whoever needs stable offsets waits for what is being written.

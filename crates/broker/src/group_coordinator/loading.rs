@@ -18,13 +18,13 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::record::internal::{GroupRecord, InternalRecord, ShareGroupRecord};
 use protocol::time::{Duration, Time};
 use protocol::topic_names::CONSUMER_OFFSETS;
+use replication::context::Context;
+use replication::replica_manager::{PartitionListener, ReplicaManager};
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
 use super::{GroupCoordinator, GroupPartition, group_config, offsets_partition};
-use crate::context::Context;
 use crate::persister::Persister;
-use crate::replica_manager::{PartitionListener, ReplicaManager};
 
 impl GroupCoordinator {
     /// This broker leads a partition of `__consumer_offsets` from now on.

@@ -16,13 +16,13 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::message::{ClusterImage, PartitionResults, Payload};
 use protocol::record::internal::ShareKey;
 use protocol::share::ShareEvent;
+use replication::context::Context;
+use replication::replica_manager::ReplicaManager;
+use replication::responses::send_response;
 use runtime::outbox::Outbox;
 
 use super::{GroupCoordinator, Place, group_partition};
-use crate::context::Context;
 use crate::persister::{CallFor, Persister};
-use crate::replica_manager::ReplicaManager;
-use crate::responses::send_response;
 
 /// A request whose partitions are with their share coordinators.
 #[derive(Clone, Debug)]

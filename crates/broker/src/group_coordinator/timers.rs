@@ -10,14 +10,14 @@ use coordinator::groups::group::Group;
 use coordinator::groups::serving;
 use protocol::ids::Name;
 use protocol::time::{Duration, Time};
+use replication::context::Context;
+use replication::replica_manager::ReplicaManager;
+use replication::responses::send_reply;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
 use super::{GroupCoordinator, GroupPartition, Place};
-use crate::context::Context;
 use crate::persister::Persister;
-use crate::replica_manager::ReplicaManager;
-use crate::responses::send_reply;
 
 /// A timer whose records could not be written comes again after that (`CoordinatorTimerImpl`).
 const RETRY: Duration = Duration::from_millis(500);

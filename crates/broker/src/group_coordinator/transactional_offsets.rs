@@ -15,14 +15,14 @@ use protocol::ids::TopicPartition;
 use protocol::message::{ClusterImage, PartitionResults, Payload, TxnOffsetCommit};
 use protocol::record::internal::{InternalRecord, OffsetRecord};
 use protocol::time::Duration;
+use replication::context::Context;
+use replication::replica_manager::ReplicaManager;
+use replication::responses::{client_error, send_response};
 use runtime::outbox::Outbox;
 
 use super::writing::{Append, Appending};
 use super::{GroupCoordinator, group_partition, offsets_partition};
 use crate::add_partitions_manager::Verification;
-use crate::context::Context;
-use crate::replica_manager::ReplicaManager;
-use crate::responses::{client_error, send_response};
 
 /// From this version of TxnOffsetCommit on the coordinator adds its partition to the transaction itself.
 const ADDS_PARTITION: u16 = 5;

@@ -12,14 +12,14 @@ use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::group::GroupEvent;
 use protocol::message::{OffsetFetch, Payload, TxnOffsetCommit};
+use replication::context::Context;
+use replication::replica_manager::ReplicaManager;
+use replication::responses::{client_error, send_reply, send_response};
 use runtime::outbox::Outbox;
 
 use super::transactional_offsets::offsets_settled;
 use super::{GroupCoordinator, Place, offsets_partition};
-use crate::context::Context;
 use crate::persister::Persister;
-use crate::replica_manager::ReplicaManager;
-use crate::responses::{client_error, send_reply, send_response};
 
 /// Records that are not replicated yet.
 #[derive(Clone, Debug)]

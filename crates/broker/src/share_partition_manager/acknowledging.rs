@@ -12,13 +12,13 @@ use protocol::event::MessageView;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{Acknowledgements, Payload, ShareAcknowledge};
 use protocol::record::internal::ShareKey;
+use replication::context::Context;
+use replication::log_reader::LogReader;
+use replication::responses::send_response;
 use runtime::outbox::Outbox;
 
 use super::fetching::Serving;
 use super::{FINAL_EPOCH, SharePartitionManager, emit_all, share_rules};
-use crate::context::Context;
-use crate::log_reader::LogReader;
-use crate::responses::send_response;
 
 impl SharePartitionManager {
     /// ShareAcknowledge.

@@ -14,14 +14,14 @@ use protocol::message::{PartitionResults, Payload, ShareFetch, ShareFetched};
 use protocol::record::internal::ShareKey;
 use protocol::share::DeliveredRecord;
 use protocol::time::{Duration, Time};
+use replication::context::Context;
+use replication::log_reader::LogReader;
+use replication::responses::send_response;
 use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::acquiring::Wanted;
 use super::opening::{readable, share_end};
 use super::{SharePartitionManager, emit_all, share_rules};
-use crate::context::Context;
-use crate::log_reader::LogReader;
-use crate::responses::send_response;
 
 /// What came of the partitions that records were wanted from.
 type Records = Vec<(TopicPartition, Result<Vec<DeliveredRecord>, KafkaError>)>;

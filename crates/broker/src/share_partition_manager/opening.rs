@@ -11,14 +11,14 @@ use protocol::event::EventKind;
 use protocol::message::OffsetSpec;
 use protocol::record::internal::{ShareKey, ShareState};
 use protocol::share::ShareEvent;
+use replication::context::Context;
+use replication::log_reader::LogReader;
 use runtime::outbox::Outbox;
 use storage::Log;
 
 use super::acquiring::Readable;
 use super::partition::SharePartition;
 use super::{Hosted, SharePartitionManager};
-use crate::context::Context;
-use crate::log_reader::LogReader;
 use crate::persister::CallFor;
 
 impl SharePartitionManager {

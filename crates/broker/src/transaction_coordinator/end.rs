@@ -13,14 +13,14 @@ use protocol::event::MessageView;
 use protocol::ids::Name;
 use protocol::message::{EndTxn, Payload, ProducerIdentity};
 use protocol::transaction::TransactionState;
+use replication::context::Context;
+use replication::replica_manager::ReplicaManager;
+use replication::responses::send_response;
 use runtime::outbox::Outbox;
 
 use super::requests::{emit_fenced, error_for, respond_with_identity};
 use super::writing::Then;
 use super::{Place, TransactionCoordinator, partition_of};
-use crate::context::Context;
-use crate::replica_manager::ReplicaManager;
-use crate::responses::send_response;
 
 /// From this version of EndTxn on every end raises the epoch.
 const RAISES_EPOCHS: u16 = 5;

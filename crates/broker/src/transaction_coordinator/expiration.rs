@@ -12,14 +12,14 @@ use protocol::event::EventKind;
 use protocol::ids::Name;
 use protocol::time::{Duration, Time};
 use protocol::transaction::{MarkerKind, TransactionEvent};
+use replication::context::Context;
+use replication::replica_manager::{NoListener, ReplicaManager};
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
 use super::end::{Ending, Waiting};
 use super::writing::{Append, Appending};
 use super::{TransactionCoordinator, state_partition};
-use crate::context::Context;
-use crate::replica_manager::{NoListener, ReplicaManager};
 
 impl TransactionCoordinator {
     /// Ids of a partition changed: the scans may have something to do.

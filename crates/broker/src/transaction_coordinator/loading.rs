@@ -15,12 +15,12 @@ use protocol::event::EventKind;
 use protocol::ids::{Name, TopicPartition};
 use protocol::record::internal::InternalRecord;
 use protocol::transaction::{TransactionEvent, TransactionState};
+use replication::context::Context;
+use replication::replica_manager::ReplicaManager;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
 use super::{Coordinated, Place, TransactionCoordinator, state_partition};
-use crate::context::Context;
-use crate::replica_manager::ReplicaManager;
 
 impl TransactionCoordinator {
     /// This broker leads a partition of `__transaction_state`, in a new epoch.

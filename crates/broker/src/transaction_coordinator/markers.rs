@@ -11,13 +11,13 @@ use protocol::ids::{Name, NodeId, TopicPartition};
 use protocol::message::{ClusterImage, PartitionResults, Payload, ProducerIdentity, TxnMarkers};
 use protocol::time::{Duration, Time};
 use protocol::transaction::{MarkerKind, TransactionEvent};
+use replication::context::Context;
+use replication::replica_manager::ReplicaManager;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 
 use super::writing::Then;
 use super::{Place, TransactionCoordinator, partition_of};
-use crate::context::Context;
-use crate::replica_manager::ReplicaManager;
 
 /// Simplified: a transaction marker that a leader rejects is resent after 50 ms. Kafka resends it immediately, so the
 /// timing differs by a few round trips.

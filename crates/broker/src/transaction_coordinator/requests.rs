@@ -18,14 +18,14 @@ use protocol::message::{AddOffsetsToTxn, AddPartitionsToTxn, InitProducerId, Pay
 use protocol::time::Duration;
 use protocol::topic_names::CONSUMER_OFFSETS;
 use protocol::transaction::{MarkerKind, TransactionEvent};
+use replication::context::{Context, partition_count};
+use replication::replica_manager::ReplicaManager;
+use replication::responses::send_response;
 use runtime::outbox::Outbox;
 
 use super::end::{Ending, Waiting};
 use super::writing::Then;
 use super::{Place, TransactionCoordinator, partition_of};
-use crate::context::{Context, partition_count};
-use crate::replica_manager::ReplicaManager;
-use crate::responses::send_response;
 
 /// From this version of AddPartitionsToTxn on a partition's leader asks.
 const ADDED_BY_LEADERS: u16 = 4;

@@ -13,13 +13,13 @@ use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::{Name, TopicPartition};
 use protocol::transaction::TransactionEvent;
+use replication::context::Context;
+use replication::replica_manager::{NoListener, ReplicaManager, writer};
 use runtime::outbox::Outbox;
 
 use super::end::Ending;
 use super::requests::{respond_to_add_offsets, respond_to_add_partitions, respond_with_identity};
 use super::{Place, TransactionCoordinator, state_partition};
-use crate::context::Context;
-use crate::replica_manager::{NoListener, ReplicaManager, writer};
 
 /// Records on their way into the log.
 #[derive(Clone, Debug)]

@@ -110,6 +110,8 @@ pub(super) struct Arguments {
     pub(super) names: Vec<String>,
     pub(super) shows_all: bool,
     pub(super) set: BTreeMap<String, String>,
+    /// The names in `set`, in the order in which they were typed.
+    pub(super) typed: Vec<String>,
     pub(super) delete: Vec<String>,
 }
 
@@ -150,19 +152,24 @@ impl Arguments {
             return Err(wrong("An entity name must be specified for every entity type"));
         }
         let mut set = BTreeMap::new();
-        let mut delete = Vec::new();
+        let (mut typed, mut delete) = (Vec::new(), Vec::new());
         if action == Action::Alter {
             if let Some(file) = options.text("add-config-file").map_err(rejected)? {
                 set = input.properties(file).map_err(Stop::Failed)?;
+                typed.extend(set.keys().cloned());
             }
             if let Some(pairs) = options.text("add-config").map_err(rejected)? {
-                set.extend(added(pairs)?);
+                for (name, value) in added(pairs)? {
+                    if set.insert(name.clone(), value).is_none() {
+                        typed.push(name);
+                    }
+                }
             }
             check_names(set.keys())?;
             let listed = options.all("delete-config").iter().flat_map(|list| list.split(','));
             delete = listed.filter(|name| !name.is_empty()).map(|name| name.trim().to_string()).collect();
         }
-        Ok(Arguments { action, subject, names, shows_all: options.has("all"), set, delete })
+        Ok(Arguments { action, subject, names, shows_all: options.has("all"), set, typed, delete })
     }
 }
 

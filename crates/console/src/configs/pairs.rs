@@ -2,14 +2,12 @@
 //!
 //! Follows `ConfigCommand.parseConfigsToBeAdded` of 4.3.1.
 
-use std::collections::BTreeMap;
-
 use crate::exception::Exception;
 use crate::stop::Stop;
 
 /// The settings of `--add-config`.
-pub(super) fn added(text: &str) -> Result<BTreeMap<String, String>, Stop> {
-    let mut pairs = BTreeMap::new();
+pub(super) fn added(text: &str) -> Result<Vec<(String, String)>, Stop> {
+    let mut pairs = Vec::new();
     // As Java splits: empty parts at the end do not count.
     let mut parts = split(text, ',');
     while !text.is_empty() && parts.last().is_some_and(|part| part.is_empty()) {
@@ -22,7 +20,7 @@ pub(super) fn added(text: &str) -> Result<BTreeMap<String, String>, Stop> {
             return Err(Stop::Failed(Exception::of_argument(text)));
         };
         let value = value.replace(['[', ']'], "");
-        pairs.insert(name.trim().to_string(), value.trim().to_string());
+        pairs.push((name.trim().to_string(), value.trim().to_string()));
     }
     Ok(pairs)
 }
@@ -61,7 +59,7 @@ mod tests {
     use super::*;
 
     fn check(text: &str, expected: Option<&[(&str, &str)]>) {
-        let found = added(text).ok().map(|pairs| pairs.into_iter().collect::<Vec<_>>());
+        let found = added(text).ok();
         let expected = expected
             .map(|pairs| pairs.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect::<Vec<_>>());
         assert_eq!(found, expected, "{text}");
@@ -69,7 +67,7 @@ mod tests {
 
     #[test]
     fn brackets_keep_commas_together() {
-        check("retention.ms=5,min.insync.replicas = 2", Some(&[("min.insync.replicas", "2"), ("retention.ms", "5")]));
+        check("retention.ms=5,min.insync.replicas = 2", Some(&[("retention.ms", "5"), ("min.insync.replicas", "2")]));
         check("cleanup.policy=[compact,delete]", Some(&[("cleanup.policy", "compact,delete")]));
         check("a=[x=1,y=2],b=3", Some(&[("a", "x=1,y=2"), ("b", "3")]));
         check("a=", Some(&[("a", "")]));

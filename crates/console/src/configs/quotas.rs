@@ -43,8 +43,8 @@ pub(super) fn alter<O: Observer>(
     arguments: &Arguments,
     printed: &mut Printed,
 ) -> Result<(), Stop> {
-    let Arguments { names, set, delete, .. } = arguments;
-    let added: Vec<&str> = hash_order(set.keys().map(String::as_str).collect(), |name| string_hash(name));
+    let Arguments { names, set, typed, delete, .. } = arguments;
+    let added: Vec<&str> = hash_order(typed.iter().map(String::as_str).collect(), |name| string_hash(name));
     let deleted: Vec<&str> = delete.iter().map(String::as_str).collect();
     check_names(types, &added, &deleted)?;
     let existing = matching(timeline, types, names)?;

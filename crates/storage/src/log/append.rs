@@ -15,7 +15,7 @@ use super::{Log, Roll};
 use crate::producers::{self, Incoming};
 
 /// At least so many of the newest batches of a segment stay whole, because followers and consumers read them next.
-const WHOLE_BATCHES: usize = 16;
+const WHOLE_BATCHES: usize = 4;
 
 /// That a batch belongs to a transaction, and how it was verified.
 #[derive(Clone, Copy, Debug)]

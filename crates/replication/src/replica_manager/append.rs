@@ -23,7 +23,7 @@ use crate::responses::not_leader;
 
 /// What came of the verification of a Produce request.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Verdict {
+pub struct Verdict {
     /// Partitions that are refused, and why.
     pub errors: BTreeMap<TopicPartition, KafkaError>,
     /// Partitions that were verified, with their guards.

@@ -15,7 +15,7 @@ use crate::context::Context;
 use crate::log_manager::emit_roll;
 
 /// What a response means for a partition of the fetcher.
-pub(crate) enum Next {
+pub enum Next {
     /// Nothing changed.
     Quiet,
     /// The next request names it.

@@ -178,7 +178,7 @@ impl ReplicaManager {
 }
 
 /// The identity of the internal record that is numbered by a ticket.
-pub(crate) fn writer(ticket: u64, now: Time, cx: &Context) -> Writer {
+pub fn writer(ticket: u64, now: Time, cx: &Context) -> Writer {
     Writer { broker: cx.id, number: cx.number, record: ticket & !TICKET, now }
 }
 

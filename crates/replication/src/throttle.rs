@@ -8,7 +8,7 @@ use protocol::time::{Duration, Time};
 
 /// Something that lets so many bytes a second through.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Throttle {
+pub struct Throttle {
     /// Bytes a second; without it bytes take no time.
     rate: Option<u64>,
     /// When the present run of bytes without a pause began.

@@ -15,7 +15,7 @@ const BACKOFF_MIN: Duration = Duration::from_millis(1);
 
 /// Configs of one broker.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct BrokerConfig {
+pub struct BrokerConfig {
     pub auto_create_topics: bool,
     /// `replica.lag.time.max.ms`.
     pub lag_max: Duration,
@@ -71,7 +71,7 @@ pub(crate) struct BrokerConfig {
 
 /// Configs of one topic.
 #[derive(Clone, Debug)]
-pub(crate) struct TopicConfig {
+pub struct TopicConfig {
     pub log: Rc<LogConfig>,
     pub min_isr: u32,
     pub leader_throttled: Throttled,
@@ -80,7 +80,7 @@ pub(crate) struct TopicConfig {
 
 /// Replicas that a throttle is for.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Throttled {
+pub enum Throttled {
     /// `*`.
     All,
     /// Partitions and brokers.

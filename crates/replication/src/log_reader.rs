@@ -4,7 +4,7 @@ use crate::replica::Replicas;
 use crate::throttle::Throttle;
 
 /// What serving a share fetch needs from the replica manager.
-pub(crate) struct LogReader<'a> {
+pub struct LogReader<'a> {
     pub replicas: &'a Replicas,
     pub uplink: &'a mut Throttle,
 }

@@ -34,13 +34,13 @@ use crate::throttle::Throttle;
 use delayed_produce::DelayedProduce;
 use internal_appends::InternalAppends;
 
-pub(crate) use append::Verdict;
-pub(crate) use follower::Next;
-pub(crate) use internal_appends::writer;
-pub(crate) use roles::RoleChange;
+pub use append::Verdict;
+pub use follower::Next;
+pub use internal_appends::writer;
+pub use roles::RoleChange;
 
 /// Reacts to changes of a partition while the replica manager is still handling the request that caused them.
-pub(crate) trait PartitionListener {
+pub trait PartitionListener {
     /// The high watermark of a partition that this broker leads has advanced.
     fn on_high_watermark(&mut self, _: &TopicPartition, _: &ReplicaManager, _: &Context, _: &mut Outbox) {}
 
@@ -49,13 +49,13 @@ pub(crate) trait PartitionListener {
 }
 
 /// For appends to a topic whose high watermark no part follows.
-pub(crate) struct NoListener;
+pub struct NoListener;
 
 impl PartitionListener for NoListener {}
 
 /// A broker's replicas, and the requests that wait for them.
 #[derive(Clone, Debug)]
-pub(crate) struct ReplicaManager {
+pub struct ReplicaManager {
     replicas: Replicas,
     topics: BTreeMap<Name, TopicConfig>,
     log_manager: LogManager,

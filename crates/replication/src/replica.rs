@@ -223,7 +223,7 @@ impl Replica {
     }
 
     /// Whether what it fetches counts against the follower's throttle: only while it is not in sync.
-    pub(crate) fn is_throttled_follower(&self) -> bool {
+    pub fn is_throttled_follower(&self) -> bool {
         self.follower_throttled && !matches!(self.role, Role::Follower { is_in_sync: true, .. })
     }
 

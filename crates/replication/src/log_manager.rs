@@ -25,7 +25,7 @@ pub type Preloads = BTreeMap<TopicPartition, (Vec<Rc<Batch>>, Vec<u64>)>;
 
 /// The schedule of a broker's log tasks.
 #[derive(Clone, Debug)]
-pub(crate) struct LogManager {
+pub struct LogManager {
     seed: u64,
     preloads: Rc<Preloads>,
     /// When the first image has arrived. A topic that is created again later starts empty.
@@ -150,7 +150,7 @@ impl LogManager {
     }
 
     /// `kafka-log-retention`.
-    pub fn check_retention(
+    pub(crate) fn check_retention(
         &mut self,
         replicas: &mut Replicas,
         sessions: &mut FetchSessions,
@@ -197,7 +197,7 @@ impl LogManager {
 
     /// The leader's tasks for tiered topics: copies closed segments to remote storage, and deletes there what
     /// is too old or too much.
-    pub fn run_remote_tasks(
+    pub(crate) fn run_remote_tasks(
         &mut self,
         replicas: &mut Replicas,
         sessions: &mut FetchSessions,
@@ -258,13 +258,7 @@ fn report_retention(
     }
 }
 
-pub(crate) fn clean(
-    partition: &TopicPartition,
-    is_forced: bool,
-    replicas: &mut Replicas,
-    cx: &Context,
-    outbox: &mut Outbox,
-) {
+pub fn clean(partition: &TopicPartition, is_forced: bool, replicas: &mut Replicas, cx: &Context, outbox: &mut Outbox) {
     let (broker, now) = (cx.id, outbox.now());
     let replica = Rc::make_mut(replicas.get_mut(partition).expect("the caller has it"));
     if let Some(cleaned) = replica.log.clean(now, is_forced) {
@@ -279,7 +273,7 @@ pub(crate) fn clean(
 }
 
 /// A segment was opened.
-pub(crate) fn emit_roll(partition: &TopicPartition, roll: Option<Roll>, cx: &Context, outbox: &mut Outbox) {
+pub fn emit_roll(partition: &TopicPartition, roll: Option<Roll>, cx: &Context, outbox: &mut Outbox) {
     if let Some(Roll { base_offset, reason }) = roll {
         let (broker, partition) = (cx.id, partition.clone());
         outbox.emit(EventKind::SegmentRolled { broker, partition, base_offset, reason });

@@ -7,24 +7,24 @@ use protocol::message::Payload;
 use runtime::outbox::{Outbox, OutgoingMessage};
 
 /// The error for requests that only a leader handles.
-pub(crate) fn not_leader() -> KafkaError {
+pub fn not_leader() -> KafkaError {
     KafkaError::protocol("NOT_LEADER_OR_FOLLOWER")
 }
 
 /// Sends a response to the sender of a request.
-pub(crate) fn send_response(requester: &Requester, payload: Payload, error: Option<KafkaError>, outbox: &mut Outbox) {
+pub fn send_response(requester: &Requester, payload: Payload, error: Option<KafkaError>, outbox: &mut Outbox) {
     let outgoing =
         OutgoingMessage::response(&requester.message, requester.sender, payload, requester.message.is_notable);
     outbox.send(OutgoingMessage { error, ..outgoing });
 }
 
 /// Sends a response that a coordinator has prepared.
-pub(crate) fn send_reply(reply: Reply, outbox: &mut Outbox) {
+pub fn send_reply(reply: Reply, outbox: &mut Outbox) {
     send_response(&reply.requester, reply.payload, reply.error, outbox);
 }
 
 /// `handleOperationException`: what a failed write or verification means to the client.
-pub(crate) fn client_error(error: &KafkaError) -> KafkaError {
+pub fn client_error(error: &KafkaError) -> KafkaError {
     match error.error.as_str() {
         "UNKNOWN_TOPIC_OR_PARTITION"
         | "NOT_ENOUGH_REPLICAS"

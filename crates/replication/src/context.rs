@@ -16,7 +16,7 @@ use crate::responses::not_leader;
 
 /// Only `Broker` changes this. The parts get a shared reference.
 #[derive(Clone, Debug)]
-pub(crate) struct Context {
+pub struct Context {
     pub id: u32,
     pub rack: Option<Name>,
     /// The broker's position in the plan.
@@ -79,6 +79,6 @@ impl Context {
 }
 
 /// How many partitions an internal topic has; none before it exists.
-pub(crate) fn partition_count(image: &ClusterImage, topic: &str) -> Option<u32> {
+pub fn partition_count(image: &ClusterImage, topic: &str) -> Option<u32> {
     image.topics.get(topic).map(|topic| topic.partitions.len() as u32)
 }

@@ -24,7 +24,7 @@ use crate::throttle::Throttle;
 
 /// A broker's fetchers.
 #[derive(Clone, Debug)]
-pub(crate) struct ReplicaFetcherManager {
+pub struct ReplicaFetcherManager {
     /// By leader.
     fetchers: BTreeMap<u32, Fetcher>,
     /// The user has stopped automatic fetching.

@@ -15,7 +15,7 @@ use crate::context::Context;
 use crate::replica::{Leadership, Replica, Role};
 
 /// How a new partition state has changed the local replica.
-pub(crate) enum RoleChange {
+pub enum RoleChange {
     /// It leads.
     Leader { is_new_epoch: bool },
     /// It follows `leader`, or is idle without one.
