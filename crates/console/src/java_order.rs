@@ -41,7 +41,7 @@ pub(crate) fn in_response_order(topics: Vec<&TopicSnapshot>) -> Vec<&TopicSnapsh
 /// Topics as the result of `Admin.createPartitions` has them. The first one that fails gives the error.
 pub(crate) fn in_request_order(topics: Vec<&TopicSnapshot>) -> Vec<&TopicSnapshot> {
     let hash = |topic: &&TopicSnapshot| string_hash(&topic.name);
-    sized_hash_order(hash_order(topics, hash), hash)
+    copied_hash_order(sized_hash_order(hash_order(topics, hash), hash), hash)
 }
 
 /// Topics as the result of `Admin.listTopics` has them. Within a bucket, the broker's order is by hash.
