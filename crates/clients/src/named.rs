@@ -22,7 +22,10 @@ impl<T> Default for Named<T> {
 
 impl<T> Named<T> {
     fn place(&self, name: &Name) -> Result<usize, usize> {
-        self.list.binary_search_by(|(own, _)| compare(own, name))
+        match self.list.first() {
+            Some((first, _)) if Rc::ptr_eq(first, name) => Ok(0),
+            _ => self.list.binary_search_by(|(own, _)| compare(own, name)),
+        }
     }
 
     /// What is kept under a name.

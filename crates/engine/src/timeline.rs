@@ -425,6 +425,7 @@ impl<O: Observer> Timeline<O> {
     }
 
     /// The time of the next command, if it comes before the next entry and not after `limit`.
+    #[inline(always)]
     fn due_command(&self, limit: Time) -> Option<Time> {
         let Moment { time, sequence } = self.commands.get(self.applied)?.moment;
         if self.simulation.moment().sequence == 0 {

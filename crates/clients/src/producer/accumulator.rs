@@ -3,6 +3,7 @@
 //! Follows `RecordAccumulator` and `ProducerBatch` of Kafka 4.3.1 as far as the partition choice and the
 //! sending need it. How much memory there is for batches is in `pool.rs`.
 
+use std::cell::Cell;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -12,7 +13,7 @@ use protocol::ids::Name;
 use protocol::record::Record;
 use protocol::time::Time;
 
-use super::queues::{Queue, Queues, TopicQueues};
+use super::queues::{Queue, Queues, Slot, TopicQueues};
 
 /// A topic and a partition inside a producer.
 pub(crate) type Key = (Name, u32);
@@ -181,9 +182,20 @@ pub struct Accumulator {
     records: u64,
     /// Those of them that were sent before.
     retried: u32,
+    /// Kept up to date by appends, and computed again after a batch has left or come back.
+    summary: Cell<Option<Summary>>,
     compresses: bool,
     /// What compression is expected to leave of a topic's records, in millionths.
     estimates: BTreeMap<Name, u32>,
+}
+
+/// What the sender must know of the first batches, so that most of its turns need not look at each.
+#[derive(Clone, Copy, Debug)]
+pub struct Summary {
+    /// When the oldest was created; [`Time::MAX`] if there is none.
+    pub oldest: Time,
+    /// Whether one of them does not wait for `linger.ms`: it is full, has a successor, or was sent before.
+    pub has_urgent: bool,
 }
 
 impl Accumulator {
@@ -202,10 +214,30 @@ impl Accumulator {
         };
     }
 
+    pub fn summary(&self) -> Summary {
+        if let Some(known) = self.summary.get() {
+            return known;
+        }
+        let mut summary = Summary { oldest: Time::MAX, has_urgent: false };
+        for (_, slots) in self.queues.topics() {
+            for Slot { queue, .. } in slots.filled() {
+                let Some(first) = queue.front() else { continue };
+                summary.oldest = summary.oldest.min(first.created);
+                summary.has_urgent |= queue.len() > 1 || first.is_full() || first.is_in_retry();
+            }
+        }
+        self.summary.set(Some(summary));
+        summary
+    }
+
     /// Appends to the open batch of a partition. `None`: it has no room (and is closed now), or there is none.
     pub fn append_open(&mut self, key: &Key, record: &Rc<Record>, records_max: u32) -> Option<Appended> {
         let last = Rc::make_mut(self.queues.get_mut(key)?.back_mut()?);
-        match last.try_append(record, records_max) {
+        let bytes = last.try_append(record, records_max);
+        if let Some(summary) = self.summary.get_mut() {
+            summary.has_urgent |= bytes.is_none() || last.is_full();
+        }
+        match bytes {
             Some(bytes) => {
                 self.records += 1;
                 Some(Appended {
@@ -229,7 +261,12 @@ impl Accumulator {
         let room = batch.try_append(record, u32::MAX);
         assert!(room.is_some(), "an empty batch takes any record");
         let (bytes, is_full) = (batch.size_bytes, batch.is_full());
-        self.queues.add_to(key).push_back(Rc::new(batch));
+        let queue = self.queues.add_to(key);
+        if let Some(summary) = self.summary.get_mut() {
+            summary.oldest = summary.oldest.min(now);
+            summary.has_urgent |= is_full || !queue.is_empty();
+        }
+        queue.push_back(Rc::new(batch));
         self.waiting += 1;
         self.records += 1;
         Appended { bytes, batch_size_bytes: bytes, opened_batch: true, is_full }
@@ -258,6 +295,7 @@ impl Accumulator {
         self.waiting += 1;
         self.records += batch.records.len() as u64;
         queue.insert(place, Rc::new(batch));
+        self.summary.set(None);
     }
 
     /// Tells the first batch of each partition the leader epoch that is known. Those that leave for the first
@@ -276,6 +314,7 @@ impl Accumulator {
     /// Takes the first batch of a partition, if it passes the test.
     pub fn take_first(&mut self, key: &Key, test: impl FnOnce(&Batch) -> bool) -> Option<Batch> {
         let batch = self.queues.take_from(key, |queue| queue.pop_front_if(|batch| test(batch)))??;
+        self.summary.set(None);
         self.waiting -= 1;
         self.records -= batch.records.len() as u64;
         self.retried -= u32::from(batch.is_in_retry());
@@ -290,6 +329,7 @@ impl Accumulator {
             taken
         };
         let taken = self.queues.take_from(key, take).unwrap_or_default();
+        self.summary.set(None);
         self.waiting -= taken.len() as u32;
         self.records -= taken.iter().map(|batch| batch.records.len() as u64).sum::<u64>();
         self.retried -= taken.iter().filter(|batch| batch.is_in_retry()).count() as u32;

@@ -92,6 +92,9 @@ impl Producer {
         let is_exhausted = self.pool.as_ref().is_some_and(|pool| pool.waiting() > 0);
         let is_hurried = is_exhausted || self.is_hurried();
         let mut brokers = Vec::new();
+        if !is_hurried && self.all_linger_until().is_some_and(|until| until > now) {
+            return brokers;
+        }
         for (topic, slots) in self.accumulator.topics() {
             let Some(known) = self.metadata.topics.get(topic) else { continue };
             for slot in slots.filled() {
@@ -199,5 +202,11 @@ impl Producer {
 
     pub(super) fn lingered(&self, batch: &Batch) -> Time {
         batch.created + self.plan.settings.linger
+    }
+
+    /// When the first batch has lingered long enough, if every batch waits for that.
+    pub(super) fn all_linger_until(&self) -> Option<Time> {
+        let summary = self.accumulator.summary();
+        (!summary.has_urgent).then(|| summary.oldest + self.plan.settings.linger)
     }
 }

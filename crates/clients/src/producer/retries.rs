@@ -267,6 +267,9 @@ impl Producer {
     fn expire_queued(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
         let timeout = self.plan.settings.delivery_timeout;
+        if self.accumulator.summary().oldest + timeout > now {
+            return;
+        }
         let is_expired = |batch: &Batch| batch.created + timeout <= now;
         let late = self.accumulator.firsts().filter(|(_, queue)| queue.front().is_some_and(|first| is_expired(first)));
         let late: Vec<Key> = late.map(|(key, _)| key.clone()).collect();

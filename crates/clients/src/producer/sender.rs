@@ -135,10 +135,15 @@ impl Producer {
                 next = at;
             }
         };
-        for batch in self.accumulator.firsts().filter_map(|(_, queue)| queue.front()) {
-            // A batch that is ready already waits for an answer that makes room, not for a timer.
-            due(if batch.is_in_retry() { batch.not_before } else { self.lingered(batch) });
-            due(batch.created + timeout);
+        let expiry = self.accumulator.summary().oldest + timeout;
+        if let Some(first) = self.all_linger_until().map(|until| until.min(expiry)).filter(|at| *at > self.ran_at) {
+            due(first);
+        } else {
+            for batch in self.accumulator.firsts().filter_map(|(_, queue)| queue.front()) {
+                // A batch that is ready already waits for an answer that makes room, not for a timer.
+                due(if batch.is_in_retry() { batch.not_before } else { self.lingered(batch) });
+                due(batch.created + timeout);
+            }
         }
         self.sent_expiries().for_each(&mut due);
         let metadata = self.metadata.due().map(|(at, _)| at).filter(|at| *at > self.ran_at);

@@ -64,6 +64,7 @@ impl Drain {
 
 impl Simulation {
     /// Puts a Produce request in line; returns any other entry.
+    #[inline(always)]
     pub(super) fn queue_up(&mut self, entry: Entry, trace: &mut Vec<Event>) -> Option<Entry> {
         if !self.drain.is_on() {
             return Some(entry);

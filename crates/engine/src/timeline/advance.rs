@@ -56,6 +56,7 @@ impl<O: Observer> Timeline<O> {
         self.moment().sequence >= self.end.sequence
     }
 
+    #[inline(always)]
     fn is_due(&self, limit: Time) -> bool {
         self.simulation.next_time().is_some_and(|next| next <= limit) || self.due_command(limit).is_some()
     }

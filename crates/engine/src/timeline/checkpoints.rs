@@ -52,6 +52,7 @@ impl<O: Observer> Checkpoints<O> {
         Checkpoints { list: vec![Rc::new(first)], thinned: 0, bytes: 0 }
     }
 
+    #[inline(always)]
     pub fn last(&self) -> &Checkpoint<O> {
         &self.list[self.list.len() - 1]
     }

@@ -88,12 +88,17 @@ impl Commits {
     /// When it has to be looked at.
     pub fn due(&self, commits_automatically: bool) -> Option<Time> {
         let auto = self.next_auto.filter(|_| commits_automatically);
-        self.sent.values().map(|sent| sent.deadline).chain(auto).min()
+        self.oldest().map(|sent| sent.deadline).into_iter().chain(auto).min()
     }
 
     /// A broker that owes a response for too long.
     pub fn late(&self, now: Time) -> Option<u32> {
-        self.sent.values().find(|sent| sent.deadline <= now).map(|sent| sent.broker)
+        self.oldest().filter(|sent| sent.deadline <= now).map(|sent| sent.broker)
+    }
+
+    /// All commits have the same timeout, so this one is due first.
+    fn oldest(&self) -> Option<&Sent> {
+        self.sent.values().next()
     }
 
     /// Whether automatic commits are in flight.

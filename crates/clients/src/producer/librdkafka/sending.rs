@@ -129,6 +129,7 @@ impl Librdkafka {
         partition.queue.front().is_some_and(|first| self.has_batch(&partition.queue, first, now))
     }
 
+    #[inline(always)]
     fn has_batch(&self, queue: &MessageQueue, first: &Message, now: Time) -> bool {
         if first.not_before > now {
             return false;
@@ -143,6 +144,7 @@ impl Librdkafka {
     }
 
     /// When the first message of a partition has waited for long enough.
+    #[inline(always)]
     pub(super) fn lingered(&self, first: &Message) -> Time {
         if first.retries > 0 { first.not_before } else { first.enqueued + self.settings.linger }
     }
