@@ -35,6 +35,8 @@ pub enum Part {
     LessonPage,
     /// A widget with a simulation.
     LessonWidget,
+    /// Reading a teacher's own lesson file.
+    OwnLessons,
     /// One view. The cluster view is in [`Part::Tools`].
     View(View),
     /// Kafka's command-line tools.

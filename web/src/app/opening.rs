@@ -10,6 +10,8 @@ use engine::{InputError, Moment, Scenario};
 use player::{Opening, Player};
 
 use super::data::{self, DataError};
+use super::tables;
+use crate::parts::Part;
 
 /// What is shown.
 #[derive(Clone, Debug, PartialEq)]
@@ -89,7 +91,8 @@ pub async fn lesson(slug: &str) -> Result<Opened, InputError> {
 /// # Errors
 /// The first mistake that is found without playing the steps.
 pub async fn own(name: &str, bytes: &[u8]) -> Result<(OwnLesson, Opening), FileError> {
-    let own = OwnLesson::read(name, bytes)?;
+    Part::OwnLessons.load().await.map_err(|error| FileError::new(name, error))?;
+    let own = (tables::own_lessons().read)(name, bytes)?;
     let mut shipped = Vec::new();
     for name in own.lesson.scenarios() {
         if own.scenario.as_ref().is_none_or(|inline| inline.name != name) {
@@ -103,7 +106,7 @@ pub async fn own(name: &str, bytes: &[u8]) -> Result<(OwnLesson, Opening), FileE
         Some((_, result)) => result.clone(),
         None => Err(InputError::new("scenario.unknown", format!("There is no scenario \"{wanted}\"."))),
     };
-    let opening = Opening::of_own(&own, &find)?;
+    let opening = (tables::own_lessons().open)(&own, &find)?;
     Ok((own, opening))
 }
 

@@ -66,6 +66,7 @@ parts! {
     simulator: &'static Simulator = &SIMULATOR;
     lesson_page: WithSimulator<&'static LessonPage> = (&SIMULATOR, &LESSON_PAGE);
     lesson_widget: WithSimulator<LessonWidget> = (&SIMULATOR, LESSON_WIDGET_CODE);
+    own_lessons: WithSimulator<&'static app::OwnLessons> = (&SIMULATOR, &app::OWN_LESSONS_CODE);
     console: WithSimulator<&'static Interpreter> = (&SIMULATOR, Interpreter::CODE);
     tools: WithSimulator<&'static Tools> = (&SIMULATOR, &TOOLS);
     keys: ViewCode = (&SIMULATOR, View::Keys.code());
