@@ -20,10 +20,12 @@ const MANY_BUSY: &str = "partitions 6 4000 4000";
 const LARGEST: &str = "partitions 64 4096 400";
 const ENDLESS: &str = "endless";
 
+const ROUNDS_MAX: usize = 5;
+
 /// Each case with its rounds, and whether the baseline runs it too.
 const CASES: [(&str, usize, bool); 9] = [
-    (LOADED, 3, true),
-    (LOADED_SHORT, 3, false),
+    (LOADED, ROUNDS_MAX, true),
+    (LOADED_SHORT, ROUNDS_MAX, false),
     (FRAMES, 3, true),
     (SEEK, 3, false),
     (FEW, 3, false),
@@ -50,10 +52,11 @@ type Row<'a> = (&'a str, usize, Target, &'a dyn Fn(Build) -> f64);
 
 /// Runs every case and prints the table. Returns whether all targets are met.
 pub fn measure(programs: &Programs) -> Result<bool> {
-    println!("measuring the engine (about 3 min)");
+    println!("measuring the engine (about 6 min)");
     let mut figures = Figures::default();
     // Rounds of one case lie far apart, so that a slow phase of the machine spoils only one of them.
-    for round in 0..3 {
+    for round in 0..ROUNDS_MAX {
+        println!("  round {} of {ROUNDS_MAX}", round + 1);
         for (case, _, has_baseline) in CASES.into_iter().filter(|(_, rounds, _)| round < *rounds) {
             for (is_wasm, is_baseline) in [(false, false), (false, true), (true, false), (true, true)] {
                 if has_baseline || !is_baseline {
@@ -80,22 +83,29 @@ impl Figures {
 
     /// Not a number if it was not measured, which misses any target.
     fn median(&self, case: &'static str, build: Build, name: &str) -> f64 {
-        let mut rounds = self.0.get(&(case, build, name.to_owned())).cloned().unwrap_or_default();
-        rounds.sort_by(f64::total_cmp);
-        rounds.get(rounds.len() / 2).copied().unwrap_or(f64::NAN)
+        median(self.rounds(case, build, name).collect())
+    }
+
+    fn rounds(&self, case: &'static str, build: Build, name: &str) -> impl Iterator<Item = f64> {
+        self.0.get(&(case, build, name.to_owned())).into_iter().flatten().copied()
+    }
+
+    /// The baseline runs right after this engine in each round, so the machine's speed is most alike within a round.
+    fn speedup(&self, case: &'static str, build: Build) -> f64 {
+        let baseline = self.rounds(case, Build { is_baseline: true, ..build }, "ms");
+        median(baseline.zip(self.rounds(case, build, "ms")).map(|(baseline, own)| baseline / own).collect())
     }
 
     fn table(&self) -> (String, bool) {
         let baseline = |build| Build { is_baseline: true, ..build };
-        let speedup = |case, build| self.median(case, baseline(build), "ms") / self.median(case, build, "ms");
         let per_record = |build| self.median(LOADED, build, "bytes") / self.median(LOADED, build, "records");
         let growth = |large, small, name, build| self.median(large, build, name) / self.median(small, build, name);
         let limit = self.median(ENDLESS, Build { is_baseline: false, is_wasm: true }, "limit-bytes") / MIB;
         let (linear, none) = (Target::AtMost(11.0), Target::None);
         let rows: [Row; 15] = [
             ("Loaded cluster: seconds for a million records", 2, none, &|it| self.median(LOADED, it, "ms") / 1e3),
-            ("  times as fast as the baseline", 2, Target::AtLeast(2.0), &|it| speedup(LOADED, it)),
-            ("  the same in steps of 16 ms, as when it plays", 2, none, &|it| speedup(FRAMES, it)),
+            ("  times as fast as the baseline", 2, Target::AtLeast(2.0), &|it| self.speedup(LOADED, it)),
+            ("  the same in steps of 16 ms, as when it plays", 2, none, &|it| self.speedup(FRAMES, it)),
             ("Bytes per record", 0, Target::AtMost(400.0), &per_record),
             ("  in the baseline", 0, none, &|it| per_record(baseline(it))),
             ("Seek in a one-hour run: p95 in ms", 1, Target::AtMost(16.0), &|it| self.median(SEEK, it, "seek-p95-ms")),
@@ -136,4 +146,9 @@ impl Figures {
         };
         self.0.iter().map(line).collect()
     }
+}
+
+fn median(mut values: Vec<f64>) -> f64 {
+    values.sort_by(f64::total_cmp);
+    values.get(values.len() / 2).copied().unwrap_or(f64::NAN)
 }
