@@ -116,3 +116,15 @@ test("a link to day 30 shows its progress and can be cancelled", async ({ page, 
   await dialog.getByRole("button", { name: "Cancel" }).click();
   await expect(tool(page, "Scenario: Online shop")).toBeVisible();
 });
+
+test("a link past the memory limit opens at the limit, says so, and can go back", async ({ page }) => {
+  // Each record has a large key of its own, so a few simulated seconds fill the memory.
+  const workload = { topic: "events", key_pattern: { prefix: "k".repeat(4_000), first: 1, count: 900_000 }, every: "10 ms", burst: 50 };
+  const scenario = { full: { name: "heavy", topic: [{ name: "events" }], producer: [{ name: "busy", workload }] } };
+  await page.goto(`#/s/${seal(2, { scenario, view: "topic", moment: { time: 3_600_000 } })}`);
+  const problem = page.getByText(/reached the memory limit of 768 MiB/);
+  await expect(problem).toBeVisible({ timeout: 120_000 });
+  await expect(tool(page, "Scenario: heavy")).toBeVisible();
+  await page.getByRole("slider").first().press("Home");
+  await expect(problem).toBeHidden();
+});

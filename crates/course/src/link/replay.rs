@@ -208,7 +208,8 @@ fn origin_notices(shared: &Shared, scenario: &Scenario) -> Vec<String> {
     notices
 }
 
-/// Version 2 differs from version 1 only in what consumers do: those of librdkafka, and all after an unclean election.
+/// Apart from rare corrections, version 2 differs from version 1 only for consumers: those of librdkafka, and all after
+/// an unclean election.
 fn engine_may_differ(shared: &Shared, scenario: &Scenario) -> bool {
     if shared.engine != 1 {
         return shared.engine != ENGINE_VERSION;
