@@ -11,7 +11,7 @@ use engine::{Command, Observer, Timeline};
 use super::plan::{Target, targets};
 use super::{check_topic_name, cluster, find, is_moving, moving, throttle};
 use crate::Printed;
-use crate::client::{API_TIMEOUT, live_brokers, send};
+use crate::client::{API_TIMEOUT, ask, live_brokers};
 use crate::describe::{ids, partition_name};
 use crate::exception::Exception;
 use crate::java_order::{hash_order, string_hash};
@@ -155,17 +155,14 @@ pub(super) fn cancel<O: Observer>(
     if active.is_empty() {
         printed.stdout.push_str("None of the specified partition reassignments are active.\n");
     } else {
-        let outcome = send(timeline, Command::CancelReassignment { partitions: active.clone() }, API_TIMEOUT)?;
-        let failed: Vec<String> = match outcome {
-            Ok(outcome) => outcome
-                .partitions
-                .iter()
-                .filter_map(|done| {
-                    Some(format!("{}: {}", partition_name(&done.partition), done.error.as_ref()?.message))
-                })
-                .collect(),
-            Err(error) => active.iter().map(|name| format!("{}: {}", partition_name(name), error.message)).collect(),
+        let outcome = ask(timeline, Command::CancelReassignment { partitions: active.clone() }, API_TIMEOUT)?
+            .ok_or_else(|| Exception::timeout("alterPartitionReassignments"))?;
+        let error_of = |name: &PartitionName| match outcome.partitions.iter().find(|done| done.partition == *name) {
+            Some(done) => done.error.as_ref(),
+            None => outcome.error.as_ref(),
         };
+        let line = |name: &PartitionName| Some(format!("{}: {}", partition_name(name), error_of(name)?.message));
+        let failed: Vec<String> = active.iter().filter_map(line).collect();
         let plural = |count: usize| if count == 1 { "" } else { "s" };
         if !failed.is_empty() {
             let text = format!("Error cancelling partition reassignment{} for:\n", plural(failed.len()));
