@@ -1,4 +1,4 @@
-//! Ties the [parts](crate::parts) to the code of the site, the widget and the API, and installs them.
+//! Ties the [`parts`] to the code of the site, the widget and the API, and installs them.
 
 mod key_map;
 mod points;

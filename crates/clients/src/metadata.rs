@@ -148,11 +148,6 @@ impl Metadata {
         self.missing.contains(topic)
     }
 
-    /// Topics in use.
-    pub fn wanted(&self) -> Vec<Name> {
-        self.wanted.keys().cloned().collect()
-    }
-
     /// The topics that a request sent now asks for.
     pub fn to_request(&self, now: Time) -> Vec<Name> {
         let is_partial = self.is_partial(now);
