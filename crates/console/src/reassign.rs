@@ -16,10 +16,10 @@ mod tests;
 use engine::command::PartitionName;
 use engine::snapshot::{PartitionSnapshot, Snapshot, TopicSnapshot};
 use engine::topic_names::check_name;
-use engine::{Observer, Timeline};
+use engine::{Command, KafkaError, Observer, Timeline};
 
-use crate::client::{API_TIMEOUT, read};
-use crate::describe::ids;
+use crate::client::{API_TIMEOUT, ask, read};
+use crate::describe::{ids, partition_name};
 use crate::exception::Exception;
 use crate::java_order::{sized_hash_order, string_hash};
 use crate::stop::Stop;
@@ -105,6 +105,21 @@ fn list<O: Observer>(timeline: &mut Timeline<O>, printed: &mut Printed) -> Resul
 /// The cluster's state, or the timeout of the call that would have asked for it.
 fn cluster<O: Observer>(timeline: &mut Timeline<O>, call: &str) -> Result<Snapshot, Stop> {
     read(timeline, call, API_TIMEOUT).map_err(|error| Stop::Failed(error.in_future()))
+}
+
+/// Starts or cancels the reassignments of some partitions. Returns a line for each partition that was refused.
+fn alter<'a, O: Observer>(
+    timeline: &mut Timeline<O>,
+    command: Command,
+    names: impl Iterator<Item = &'a PartitionName>,
+) -> Result<Vec<String>, Stop> {
+    let outcome =
+        ask(timeline, command, API_TIMEOUT)?.ok_or_else(|| Exception::timeout("alterPartitionReassignments"))?;
+    let line = |name: &PartitionName, error: &KafkaError| format!("{}: {}", partition_name(name), error.message);
+    if let Some(error) = outcome.error.as_ref().filter(|_| outcome.partitions.is_empty()) {
+        return Ok(names.map(|name| line(name, error)).collect());
+    }
+    Ok(outcome.partitions.iter().filter_map(|done| Some(line(&done.partition, done.error.as_ref()?))).collect())
 }
 
 /// Whether a reassignment of the partition is going on.

@@ -7,9 +7,9 @@ use engine::{Command, Observer, Timeline};
 
 use super::arguments::Arguments;
 use super::plan::{Target, check_to_execute, targets, to_json};
-use super::{cluster, describe_topics, find, moving, throttle, unknown};
+use super::{alter, cluster, describe_topics, find, moving, throttle, unknown};
 use crate::Printed;
-use crate::client::{API_TIMEOUT, ask, live_brokers};
+use crate::client::live_brokers;
 use crate::describe::partition_name;
 use crate::exception::Exception;
 use crate::java_order::{hash_order, partition_hash};
@@ -91,19 +91,7 @@ fn start<O: Observer>(timeline: &mut Timeline<O>, targets: &[Target], allows_fac
         partitions: partitions.collect(),
         allow_replication_factor_change: (!allows_factor_change).then_some(false),
     };
-    let outcome =
-        ask(timeline, command, API_TIMEOUT)?.ok_or_else(|| Exception::timeout("alterPartitionReassignments"))?;
-    if let Some(error) = outcome.error.as_ref().filter(|_| outcome.partitions.is_empty()) {
-        let line = |target: &Target| format!("{}: {}", partition_name(&target.partition), error.message);
-        return Err(refused(targets.iter().map(line).collect()));
-    }
-    let failed: Vec<String> = outcome
-        .partitions
-        .iter()
-        .filter_map(|outcome| {
-            Some(format!("{}: {}", partition_name(&outcome.partition), outcome.error.as_ref()?.message))
-        })
-        .collect();
+    let failed = alter(timeline, command, targets.iter().map(|target| &target.partition))?;
     if failed.is_empty() { Ok(()) } else { Err(refused(failed)) }
 }
 

@@ -9,9 +9,9 @@ use engine::snapshot::Snapshot;
 use engine::{Command, Observer, Timeline};
 
 use super::plan::{Target, targets};
-use super::{check_topic_name, cluster, find, is_moving, moving, throttle};
+use super::{alter, check_topic_name, cluster, find, is_moving, moving, throttle};
 use crate::Printed;
-use crate::client::{API_TIMEOUT, ask, live_brokers};
+use crate::client::live_brokers;
 use crate::describe::{ids, partition_name};
 use crate::exception::Exception;
 use crate::java_order::{hash_order, string_hash};
@@ -155,14 +155,7 @@ pub(super) fn cancel<O: Observer>(
     if active.is_empty() {
         printed.stdout.push_str("None of the specified partition reassignments are active.\n");
     } else {
-        let outcome = ask(timeline, Command::CancelReassignment { partitions: active.clone() }, API_TIMEOUT)?
-            .ok_or_else(|| Exception::timeout("alterPartitionReassignments"))?;
-        let error_of = |name: &PartitionName| match outcome.partitions.iter().find(|done| done.partition == *name) {
-            Some(done) => done.error.as_ref(),
-            None => outcome.error.as_ref(),
-        };
-        let line = |name: &PartitionName| Some(format!("{}: {}", partition_name(name), error_of(name)?.message));
-        let failed: Vec<String> = active.iter().filter_map(line).collect();
+        let failed = alter(timeline, Command::CancelReassignment { partitions: active.clone() }, active.iter())?;
         let plural = |count: usize| if count == 1 { "" } else { "s" };
         if !failed.is_empty() {
             let text = format!("Error cancelling partition reassignment{} for:\n", plural(failed.len()));
