@@ -22,6 +22,7 @@ mod verdicts;
 pub use check::{LessonReport, Problem, Severity, check_lesson, check_opened};
 pub use formats::{FORMATS, Format};
 pub use opening::Opening;
+pub use own::Shipped;
 pub use page::Page;
 pub use poster::Poster;
 pub use preview::Preview;

@@ -20,7 +20,7 @@ pub mod sizing;
 
 pub use lesson::{
     FORMATS, Format, LessonReport, LessonRunner, News, Opening, Page, Poster, Preview, Problem, ReviewedStep, Severity,
-    Verdict, Verdicts, check_lesson, check_opened, review, shown_names,
+    Shipped, Verdict, Verdicts, check_lesson, check_opened, review, shown_names,
 };
 pub use player::{
     Changed, ConsoleEntry, Drag, FastForward, Interpreter, Player, SPEED_MAX, SPEED_MIN, TerminalScreen, TerminalTab,

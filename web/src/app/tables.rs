@@ -6,8 +6,7 @@ pub(crate) mod simulator;
 pub(crate) mod tools;
 
 use course::{FileError, OwnLesson};
-use engine::{InputError, Scenario};
-use player::Opening;
+use player::{Opening, Shipped};
 
 use crate::parts::tables;
 
@@ -19,8 +18,6 @@ pub struct OwnLessons {
     pub read: fn(&str, &[u8]) -> Result<OwnLesson, FileError>,
     pub open: fn(&OwnLesson, Shipped<'_>) -> Result<Opening, FileError>,
 }
-
-type Shipped<'a> = &'a dyn Fn(&str) -> Result<Scenario, InputError>;
 
 pub const OWN_LESSONS_CODE: OwnLessons = OwnLessons { read: OwnLesson::read, open: Opening::of_own };
 
