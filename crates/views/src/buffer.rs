@@ -1,7 +1,8 @@
 //! The `buffer` view: why does `send()` block?
 //!
 //! Records flow from the application thread into a producer's pool, where each batch has the color of its partition,
-//! and out to the brokers. These runs have too many events to show one by one, so the view works from [`Sample`]s.
+//! and out to the brokers. These runs have too many events to show one by one, so the view works from
+//! [`Sample`](crate::Sample)s.
 //! The focus may name a producer. Compared runs are drawn beside or below each other.
 //!
 //! Names: `thread`, `in`, `pool`, `out`, `chart`, `broker:N` and `partition:T-N`. `stuck` is the partitions whose leader
