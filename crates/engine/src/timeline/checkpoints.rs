@@ -1,6 +1,6 @@
 //! Checkpoints: clones of the world, from which any moment is reached by running forward.
 //!
-//! They are thinned under a bound of memory; log chunks are shared between them.
+//! They share log chunks. At the memory limit, each new checkpoint displaces an old one, so seeks slow down gradually.
 
 use std::rc::Rc;
 
@@ -9,7 +9,6 @@ use protocol::ids::Moment;
 use protocol::limits::{CHECKPOINT_BYTES_MAX, CHECKPOINT_ENTRIES};
 
 use super::memory::Usage;
-use super::trace::Chunks;
 use super::{Observer, Timeline};
 use crate::simulation::Simulation;
 
@@ -40,8 +39,8 @@ impl<O> Checkpoint<O> {
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoints<O> {
     pub list: Vec<Rc<Checkpoint<O>>>,
-    /// How often they were thinned. Each time doubles the distance of later ones.
-    thinned: u32,
+    /// The entries in the gap that the last dropped checkpoint left. New ones are at least this far apart.
+    gap: u64,
     bytes: u64,
 }
 
@@ -49,7 +48,7 @@ impl<O: Observer> Checkpoints<O> {
     /// Only the start.
     pub fn new(simulation: Simulation, observer: O, logs: u64) -> Checkpoints<O> {
         let first = Checkpoint { simulation, observer, applied: 0, logs, bytes: 0 };
-        Checkpoints { list: vec![Rc::new(first)], thinned: 0, bytes: 0 }
+        Checkpoints { list: vec![Rc::new(first)], gap: 0, bytes: 0 }
     }
 
     #[inline(always)]
@@ -57,35 +56,44 @@ impl<O: Observer> Checkpoints<O> {
         &self.list[self.list.len() - 1]
     }
 
-    /// Adds a checkpoint at the end, and counts its bytes.
-    fn push(&mut self, mut checkpoint: Checkpoint<O>) {
-        let last = self.last();
+    /// Adds a checkpoint at an index after the first, and counts its bytes.
+    fn insert(&mut self, index: usize, mut checkpoint: Checkpoint<O>) {
+        let before = &self.list[index - 1];
         checkpoint.bytes = heap::shared::<Checkpoint<O>>(1)
-            + checkpoint.simulation.bytes_beyond(Some(&last.simulation))
-            + checkpoint.observer.bytes_beyond(&last.observer);
+            + checkpoint.simulation.bytes_beyond(Some(&before.simulation))
+            + checkpoint.observer.bytes_beyond(&before.observer);
         self.bytes += checkpoint.bytes;
-        self.list.push(Rc::new(checkpoint));
+        self.list.insert(index, Rc::new(checkpoint));
     }
 
-    /// Drops every second checkpoint once they take too much memory, but never the last; true if it did.
-    fn thin(&mut self) -> bool {
-        if self.bytes <= CHECKPOINT_BYTES_MAX || self.list.len() < 3 {
-            return false;
+    fn remove(&mut self, index: usize) -> Rc<Checkpoint<O>> {
+        self.bytes -= self.list[index].bytes;
+        self.list.remove(index)
+    }
+
+    /// If they take too much memory, drops the one that leaves the smallest gap, but never the first or the last.
+    /// Returns the sequences of the one before it and of itself.
+    fn drop_one(&mut self) -> Option<[u64; 2]> {
+        if self.bytes <= CHECKPOINT_BYTES_MAX {
+            return None;
         }
-        let later = self.list.split_off(1);
-        self.bytes = 0;
-        self.thinned = (self.thinned + 1).min(32);
-        // Those that stay now hold what they shared with the dropped ones.
-        let skipped = (later.len() + 1) % 2;
-        later.into_iter().skip(skipped).step_by(2).for_each(|kept| self.push(Rc::unwrap_or_clone(kept)));
-        true
+        let sequence = |index: usize| self.list[index].moment().sequence;
+        let gaps = (1..self.list.len() - 1).map(|index| (sequence(index + 1) - sequence(index - 1), index));
+        let (gap, index) = gaps.min()?;
+        let starts = [sequence(index - 1), sequence(index)];
+        self.gap = gap;
+        self.remove(index);
+        // The next one now holds what it shared with the dropped one.
+        let next = Rc::unwrap_or_clone(self.remove(index));
+        self.insert(index, next);
+        Some(starts)
     }
 
     /// Whether a chunk of the trace ends at this sequence: at a checkpoint that is there, or at one to make.
     pub fn boundary(&self, sequence: u64, is_new: bool) -> bool {
         if is_new {
             let entries = (self.last().bytes / BYTES_PER_ENTRY).clamp(CHECKPOINT_ENTRIES, ENTRIES_MAX);
-            return sequence - self.last().moment().sequence >= entries << self.thinned;
+            return sequence - self.last().moment().sequence >= entries.max(self.gap);
         }
         self.list.binary_search_by_key(&sequence, |checkpoint| checkpoint.moment().sequence).is_ok()
     }
@@ -102,7 +110,11 @@ impl<O: Observer> Checkpoints<O> {
 
     /// Forgets checkpoints after a sequence.
     pub fn truncate(&mut self, sequence: u64) {
+        if self.last().moment().sequence <= sequence {
+            return;
+        }
         self.list.retain(|checkpoint| checkpoint.moment().sequence <= sequence);
+        self.gap = 0;
         self.bytes = self.list.iter().map(|checkpoint| checkpoint.bytes).sum();
     }
 
@@ -135,16 +147,11 @@ impl<O: Observer> Timeline<O> {
         }
         (self.chunk_start, self.usage.trace) = (self.moment().sequence, 0);
         let (simulation, observer) = (self.simulation.clone(), self.observer.clone());
-        self.checkpoints.push(Checkpoint {
-            simulation,
-            observer,
-            applied: self.applied,
-            logs: self.usage.logs,
-            bytes: 0,
-        });
-        if self.checkpoints.thin() {
-            // Chunks reach from checkpoint to checkpoint, so they no longer fit.
-            self.chunks = Chunks::default();
+        let checkpoint = Checkpoint { simulation, observer, applied: self.applied, logs: self.usage.logs, bytes: 0 };
+        self.checkpoints.insert(self.checkpoints.list.len(), checkpoint);
+        while let Some(starts) = self.checkpoints.drop_one() {
+            // A chunk reaches from one checkpoint to the next, so these two no longer fit.
+            starts.into_iter().for_each(|start| self.chunks.remove(start));
         }
     }
 

@@ -41,7 +41,7 @@ impl Chunks {
         events
     }
 
-    fn remove(&mut self, start: u64) {
+    pub fn remove(&mut self, start: u64) {
         if let Some(chunk) = self.chunks.remove(&start) {
             self.events -= chunk.events.len();
             self.bytes -= chunk.bytes;

@@ -6,6 +6,7 @@
 
 mod buffers;
 mod causes;
+mod checkpoints;
 mod client_behavior;
 mod consumer_protocol;
 mod consumers;
