@@ -167,7 +167,7 @@ impl<O: Observer> Cluster for Limited<'_, O> {
     }
 
     fn is_full(&self) -> bool {
-        self.timeline.is_at_end() && self.timeline.memory_bytes() > self.bytes_max
+        self.timeline.is_full(self.bytes_max)
     }
 }
 

@@ -25,7 +25,7 @@ impl<O: Observer> Timeline<O> {
         let start = (self.now(), self.simulation.event_count());
         let mut is_full = false;
         while self.is_due(time) {
-            is_full = bytes_max < u64::MAX && self.is_at_end() && self.memory_bytes() > bytes_max;
+            is_full = bytes_max < u64::MAX && self.is_full(bytes_max);
             if is_full {
                 break;
             }
@@ -51,9 +51,9 @@ impl<O: Observer> Timeline<O> {
         self.advance_within(time, bytes_max)
     }
 
-    /// Whether the next entry has not been run before, so that it takes more memory.
-    pub fn is_at_end(&self) -> bool {
-        self.moment().sequence >= self.end.sequence
+    /// Whether it holds more than `bytes_max` and the next entry would take more, because it has not been run before.
+    pub fn is_full(&self, bytes_max: u64) -> bool {
+        self.moment().sequence >= self.end.sequence && self.memory_bytes() > bytes_max
     }
 
     #[inline(always)]

@@ -30,7 +30,7 @@ impl Player {
 
     pub(super) fn is_out_of_memory(&self) -> bool {
         let mut runs = self.sides.iter().map(|side| &side.timeline);
-        runs.any(|run| run.moment() >= run.end() && run.memory_bytes() > self.memory_share())
+        runs.any(|run| run.now() >= run.end().time && run.is_full(self.memory_share()))
     }
 
     /// Moves every run to `time`, or to the earliest time at which one of them reaches the limit. Returns that time.

@@ -69,9 +69,8 @@ impl Work {
                         return Ok(Some(version.clone()));
                     }
                     let share = bytes_max / version.timelines.len() as u64;
-                    let mut growing =
-                        version.timelines.iter().filter(|run| run.is_at_end() && run.now() < position.time);
-                    if let Some(full) = growing.find(|run| run.memory_bytes() > share) {
+                    let mut behind = version.timelines.iter().filter(|run| run.now() < position.time);
+                    if let Some(full) = behind.find(|run| run.is_full(share)) {
                         if !matches!(self.purpose, Purpose::Open { .. }) {
                             return Err(player::memory_error(full.now(), bytes_max));
                         }
