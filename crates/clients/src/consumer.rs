@@ -75,15 +75,19 @@ pub struct Consumer {
 impl Consumer {
     /// An estimate of the heap bytes that it does not share with an earlier clone.
     pub fn bytes_beyond(&self, earlier: Option<&Consumer>) -> u64 {
-        let SubscriptionState { partitions, buffer, .. } = &self.subscriptions;
+        let partitions = &self.subscriptions.partitions;
         // A partition is also in a fetch, and in the member's assignment.
         let states =
             protocol::heap::tree::<(protocol::ids::TopicPartition, subscriptions::PartitionState)>(partitions.len())
                 + partitions.len() as u64 * 96;
-        let buffered: u64 = buffer.iter().map(|completed| completed.own_bytes()).sum();
         let recent = self.fetcher.recent.len() * size_of::<protocol::snapshot::ReadRecord>();
         let metadata = self.client.metadata.bytes_beyond(earlier.map(|earlier| &earlier.client.metadata));
-        (3_072 + recent + self.client.metadata.racks.len() * 256) as u64 + states + buffered + metadata
+        (3_072 + recent + self.client.metadata.racks.len() * 256) as u64 + states + self.fetched_bytes() + metadata
+    }
+
+    /// The bytes of the records that it has fetched and `poll` has not returned yet.
+    pub fn fetched_bytes(&self) -> u64 {
+        self.subscriptions.buffer.iter().map(|completed| completed.own_bytes()).sum()
     }
 
     /// A consumer that has not started.

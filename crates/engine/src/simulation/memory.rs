@@ -41,9 +41,10 @@ impl Simulation {
             + (pipelines + shares + self.drain.own_bytes()) as u64
     }
 
-    /// The bytes of the records that producers still hold.
-    pub(crate) fn unsent_bytes(&self) -> u64 {
-        self.producers.iter().map(Producer::unsent_bytes).sum()
+    /// The bytes of the records that clients hold, which can grow a lot between two checkpoints.
+    pub(crate) fn buffered_bytes(&self) -> u64 {
+        let unsent: u64 = self.producers.iter().map(Producer::unsent_bytes).sum();
+        unsent + self.consumers.iter().map(Consumer::fetched_bytes).sum::<u64>()
     }
 
     /// The bytes of the batches that logs hold at time 0.

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use protocol::batch::Batch;
 use protocol::event::{BatchView, Event, EventKind, MessageView};
 use protocol::heap;
-use protocol::ids::NodeId;
+use protocol::ids::{Name, NodeId};
 use protocol::record::internal::InternalRecord;
 use protocol::record::{Decision, Record};
 use protocol::transaction::TransactionEvent;
@@ -57,7 +57,11 @@ impl Usage {
                 }
                 EventKind::SegmentRolled { .. } => self.logs += SEGMENT_BYTES,
                 EventKind::LogCleaned { kept, .. } => self.logs += SEGMENT_BYTES + kept * STORED_BYTES,
-                EventKind::RecordsRead { records, .. } => self.trace += heap::list::<Rc<Record>>(records.capacity()),
+                EventKind::RecordsRead { records, .. } => {
+                    // Records that were unpacked for a consumer now belong to the event alone.
+                    let own = records.iter().filter(|record| Rc::strong_count(record) == 1).count() as u64;
+                    self.trace += heap::list::<Rc<Record>>(records.capacity()) + own * heap::shared::<Record>(1);
+                }
                 EventKind::SendFailed { records, .. } => self.trace += DETAILS_BYTES + batch_bytes(records),
                 _ => self.trace += DETAILS_BYTES,
             }
@@ -88,13 +92,15 @@ fn batch_bytes(records: &[Rc<Record>]) -> u64 {
 
 /// Most records share their key and value with their workload.
 fn record_bytes(record: &Record) -> u64 {
-    let own = |text: &Option<Rc<str>>| match text {
-        Some(text) if Rc::strong_count(text) == 1 => heap::shared::<u8>(text.len()),
-        _ => 0,
-    };
+    let own = |text: &Name| if Rc::strong_count(text) == 1 { heap::shared::<u8>(text.len()) } else { 0 };
     let internal =
         record.internal.as_ref().map_or(0, |_| heap::shared::<InternalRecord>(1) + 2 * u64::from(record.value_size));
-    heap::shared::<Record>(1) + 2 * own(&record.key_text) + own(&record.value) + internal
+    let headers = record.headers.as_ref().filter(|headers| Rc::strong_count(headers) == 1).map_or(0, |headers| {
+        let texts: u64 = headers.iter().map(|(name, value)| own(name) + own(value)).sum();
+        heap::shared::<(Name, Name)>(headers.len()) + texts
+    });
+    let (key, value) = (record.key_text.as_ref().map_or(0, own), record.value.as_ref().map_or(0, own));
+    heap::shared::<Record>(1) + 2 * key + value + headers + internal
 }
 
 impl<O: Observer> Timeline<O> {
@@ -108,7 +114,7 @@ impl<O: Observer> Timeline<O> {
         let commands = self.commands.len() + self.branches.command_count();
         let commands = heap::list::<TimedCommand>(commands) + self.commands.len() as u64 * DETAILS_BYTES;
         // The present state differs from the last checkpoint about as much as that does from the one before.
-        let present = self.checkpoints.last().bytes + self.simulation.unsent_bytes();
+        let present = self.checkpoints.last().bytes + self.simulation.buffered_bytes();
         let trace = self.chunks.bytes() + self.usage.trace.max(heap::list::<Event>(self.trace.capacity()));
         self.logs_at_end + self.checkpoints.bytes() + trace + present + commands
     }

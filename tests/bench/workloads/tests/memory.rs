@@ -1,6 +1,6 @@
 //! Checks a timeline's estimates against what the allocator counts, and that work grows linearly with partitions.
 
-use engine::scenario::Scenario;
+use engine::scenario::{CopyTo, Scenario};
 use engine::timeline::memory_bytes_of;
 use engine::{Time, Timeline};
 use workloads::scenarios::{busy, loaded, partitioned, run_with_failure, start};
@@ -18,11 +18,23 @@ fn run(scenario: Scenario, millis: u64) -> Timeline {
     timeline
 }
 
+/// The consumers are applications that write each record to another topic, with a header.
+fn transforming() -> Scenario {
+    let mut scenario = partitioned(3, 6, 2_000);
+    for consumer in &mut scenario.consumers {
+        consumer.configs.insert("app.output.topic".to_string(), "output".to_string());
+    }
+    scenario
+}
+
 #[test]
 fn the_estimate_is_near_what_a_run_holds() {
-    for (name, scenario, millis) in
-        [("loaded", loaded(), 500), ("busy", busy(), 20_000), ("group", partitioned(6, 200, 200), 8_000)]
-    {
+    for (name, scenario, millis) in [
+        ("loaded", loaded(), 500),
+        ("busy", busy(), 20_000),
+        ("group", partitioned(6, 200, 200), 8_000),
+        ("applications", transforming(), 8_000),
+    ] {
         let (bytes, timeline) = held(|| run(scenario, millis));
         let estimate = timeline.memory_bytes();
         assert!(bytes * 9 / 10 <= estimate && estimate <= bytes * 3 / 2, "{name}: {estimate} for {bytes} bytes");
@@ -56,6 +68,19 @@ fn a_long_advance_keeps_the_last_events_and_stops_at_its_limit() {
     assert!(limited.now() < Time::from_millis(800) && limited.memory_bytes() < 6 << 20);
     assert!(limited.advance_within(far.now(), u64::MAX));
     assert_eq!(limited.trace_hash(), far.trace_hash());
+}
+
+#[test]
+fn a_topic_that_is_copied_into_itself_stops_at_the_limit() {
+    let mut scenario = partitioned(3, 6, 40);
+    let copy_to = CopyTo { producer: scenario.producers[0].name.clone(), topic: scenario.topics[0].name.clone() };
+    for consumer in &mut scenario.consumers {
+        consumer.configs.insert("group.id".to_string(), consumer.name.clone());
+        consumer.copy_to = Some(copy_to.clone());
+    }
+    let (mut timeline, limit) = (start(scenario), 32 << 20);
+    let counted = allocation_counter::measure(|| assert!(!timeline.advance_within(Time::from_millis(60_000), limit)));
+    assert!(counted.bytes_max < limit * 3 / 2, "{} bytes", counted.bytes_max);
 }
 
 #[test]
