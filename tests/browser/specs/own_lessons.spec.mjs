@@ -38,6 +38,19 @@ test.describe("own lessons", () => {
     await log.hear(/an HTML page/);
   });
 
+  test("a failed download of the lesson parser offers a retry", async ({ page, course, log }) => {
+    await page.route("**/mine.toml", (route) => route.fulfill({ body: LESSON }));
+    const widget = await course('<logarium-widget view="keys"></logarium-widget>');
+    await page.route(/own_lessons\.wasm$/, (route) => route.abort(), { times: 1 });
+    await widget.evaluate((element) => {
+      element.removeAttribute("view");
+      element.src = "mine.toml";
+    });
+    await widget.getByRole("button", { name: "Try again" }).click();
+    await expect(widget.getByRole("button", { name: "Make a prediction" })).toBeVisible();
+    await log.hear(/ERR_FAILED/);
+  });
+
   test("a frame shows the error in a file, but does not quote the file to the page around it", async ({ page, host, baseURL, log }) => {
     await page.route("**/private.toml", (route) => route.fulfill({ body: 'title = "T"\npayroll = 1\n[scenario]', headers: { "Access-Control-Allow-Origin": "*" } }));
     await page.goto(host(`<!doctype html><html lang="en"><title>Course</title>
