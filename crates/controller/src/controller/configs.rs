@@ -29,8 +29,8 @@ impl Controller {
         changes: &Changes,
         outbox: &mut Outbox,
     ) -> Result<(), KafkaError> {
-        let names: BTreeSet<&Name> = changes.iter().map(|(name, _)| name).collect();
-        if names.len() < changes.len() && *resource != ConfigResource::Quotas {
+        let mut names = BTreeSet::new();
+        if changes.iter().any(|(name, _)| !names.insert(Rc::clone(name))) && *resource != ConfigResource::Quotas {
             return Err(invalid_request("Error due to duplicate config keys"));
         }
         if let ConfigResource::Topic(topic) = resource {

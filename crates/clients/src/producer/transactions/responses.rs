@@ -133,7 +133,8 @@ impl Producer {
             let error = (*error).clone();
             return self.refused(Request { is_hasty, ..request }, &error, "", outbox);
         }
-        let keys: BTreeSet<Key> = results.iter().map(|(at, _)| (Rc::clone(&at.topic), at.partition)).collect();
+        let mut keys: BTreeSet<Key> = BTreeSet::new();
+        keys.extend(results.iter().map(|(at, _)| (Rc::clone(&at.topic), at.partition)));
         own.pending_partitions.retain(|key| !keys.contains(key));
         if let Some(error) = named(&["TOPIC_AUTHORIZATION_FAILED"]) {
             return self.fail_abortable(&request, error, outbox);

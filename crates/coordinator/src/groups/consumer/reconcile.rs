@@ -53,7 +53,7 @@ fn drop_unsubscribed(current: &CurrentValue, step: &Step<'_>) -> CurrentValue {
         return current.clone();
     }
     let mut revoking = [current.revoking.clone(), dropped].concat();
-    revoking.sort_by(|one, other| one.0.cmp(&other.0));
+    revoking.sort();
     if step.owns_any(&revoking) {
         moved(current, current.epoch, MemberState::UnrevokedPartitions, assigned, revoking)
     } else {
@@ -77,7 +77,7 @@ fn go_on(current: &CurrentValue, step: &Step<'_>) -> CurrentValue {
         wanted.into_iter().filter(|partition| epoch_of(&assigned, partition).is_none()).collect();
     let (taken, free): (Vec<_>, Vec<_>) = missing.into_iter().partition(|partition| (step.is_taken)(partition));
     assigned.extend(free.into_iter().map(|partition| (partition.clone(), step.target_epoch)));
-    assigned.sort_by(|one, other| one.0.cmp(&other.0));
+    assigned.sort();
     let state = if taken.is_empty() { MemberState::Stable } else { MemberState::UnreleasedPartitions };
     moved(current, step.target_epoch, state, assigned, Vec::new())
 }
