@@ -20,7 +20,7 @@ const MANY_BUSY: &str = "partitions 6 4000 4000";
 const LARGEST: &str = "partitions 64 4096 400";
 const ENDLESS: &str = "endless";
 
-const ROUNDS_MAX: usize = 5;
+const ROUNDS_MAX: usize = 9;
 
 /// Each case with its rounds, and whether the baseline runs it too.
 const CASES: [(&str, usize, bool); 9] = [
@@ -52,7 +52,7 @@ type Row<'a> = (&'a str, usize, Target, &'a dyn Fn(Build) -> f64);
 
 /// Runs every case and prints the table. Returns whether all targets are met.
 pub fn measure(programs: &Programs) -> Result<bool> {
-    println!("measuring the engine (about 6 min)");
+    println!("measuring the engine (about 9 min)");
     let mut figures = Figures::default();
     // Rounds of one case lie far apart, so that a slow phase of the machine spoils only one of them.
     for round in 0..ROUNDS_MAX {
