@@ -245,7 +245,7 @@ impl Simulation {
                     return;
                 }
                 if view.is_notable {
-                    outbox.emit_cause(EventKind::MessageArrived { message: Rc::clone(view) });
+                    outbox.cause = Some(outbox.emit_with(|| EventKind::MessageArrived { message: Rc::clone(view) }));
                 }
                 entry.cause = outbox.cause;
                 if let Some(entry) = self.queue_up(entry, trace) {

@@ -29,18 +29,16 @@ impl<T> Default for PartitionMap<T> {
 
 impl<T> PartitionMap<T> {
     /// The place of a partition's topic, and its own place in that topic's list.
-    #[inline(always)]
     fn find(&self, partition: &TopicPartition) -> Option<(usize, usize)> {
+        self.hinted(partition).or_else(|| self.search(partition))
+    }
+
+    #[inline(always)]
+    fn hinted(&self, partition: &TopicPartition) -> Option<(usize, usize)> {
         let topic = usize::from(self.topic_hint.get());
         let place = usize::from(self.hints[partition.partition as usize % HINTS].get());
-        if let Some((name, list)) = self.topics.get(topic)
-            && Rc::ptr_eq(name, &partition.topic)
-            && place < list.len()
-            && list[place].0 == partition.partition
-        {
-            return Some((topic, place));
-        }
-        self.search(partition)
+        let (name, list) = self.topics.get(topic)?;
+        (Rc::ptr_eq(name, &partition.topic) && list.get(place)?.0 == partition.partition).then_some((topic, place))
     }
 
     #[inline(never)]
@@ -62,13 +60,28 @@ impl<T> PartitionMap<T> {
 
     /// The value of a partition.
     pub fn get(&self, partition: &TopicPartition) -> Option<&T> {
-        let (topic, place) = self.find(partition)?;
+        let Some((topic, place)) = self.hinted(partition) else { return self.get_searched(partition) };
+        Some(&self.topics[topic].1[place].1)
+    }
+
+    /// Apart from [`PartitionMap::get`], so that a lookup with a good hint needs no stack frame.
+    #[cold]
+    #[inline(never)]
+    fn get_searched(&self, partition: &TopicPartition) -> Option<&T> {
+        let (topic, place) = self.search(partition)?;
         Some(&self.topics[topic].1[place].1)
     }
 
     /// The value of a partition, to be changed.
     pub fn get_mut(&mut self, partition: &TopicPartition) -> Option<&mut T> {
-        let (topic, place) = self.find(partition)?;
+        let Some((topic, place)) = self.hinted(partition) else { return self.get_mut_searched(partition) };
+        Some(&mut self.topics[topic].1[place].1)
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn get_mut_searched(&mut self, partition: &TopicPartition) -> Option<&mut T> {
+        let (topic, place) = self.search(partition)?;
         Some(&mut self.topics[topic].1[place].1)
     }
 

@@ -36,7 +36,11 @@ impl Digest {
     fn text(&mut self, text: &str) {
         let (words, rest) = text.as_bytes().as_chunks::<8>();
         words.iter().for_each(|word| self.word(u64::from_le_bytes(*word)));
-        if !rest.is_empty() {
+        if let (Some(first), Some(last)) = (rest.first_chunk(), rest.last_chunk()) {
+            // The two overlap, and agree where they do.
+            let half = |bytes: &[u8; 4]| u64::from(u32::from_le_bytes(*bytes));
+            self.word(half(first) | half(last) << (8 * (rest.len() - 4)));
+        } else if !rest.is_empty() {
             self.word(rest.iter().rev().fold(0, |word, byte| word << 8 | u64::from(*byte)));
         }
         self.word(text.len() as u64);
@@ -162,5 +166,24 @@ impl Digest {
     fn sent(&mut self, kind: u64, message: &MessageView) {
         self.word(kind);
         self.message(message);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_text_counts_as_little_endian_words_and_its_length() {
+        for len in 0..=20 {
+            let text = &"__transaction_state-7"[..len];
+            let (mut digest, mut expected) = (Digest::default(), Digest::default());
+            digest.text(text);
+            for chunk in text.as_bytes().chunks(8) {
+                expected.word((0..).zip(chunk).map(|(place, byte)| u64::from(*byte) << (8 * place)).sum());
+            }
+            expected.word(len as u64);
+            assert_eq!(digest, expected, "{text}");
+        }
     }
 }

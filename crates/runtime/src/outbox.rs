@@ -71,7 +71,7 @@ pub struct OutgoingMessage {
     pub from: NodeId,
     pub to: NodeId,
     pub target: Target,
-    pub payload: Payload,
+    pub payload: Rc<Payload>,
     pub batches: Vec<BatchView>,
     pub is_response: bool,
     pub is_notable: bool,
@@ -108,7 +108,7 @@ impl OutgoingMessage {
             from,
             to,
             target,
-            payload,
+            payload: Rc::new(payload),
             batches: Vec::new(),
             is_response: false,
             is_notable,
@@ -120,10 +120,9 @@ impl OutgoingMessage {
     /// The response to a request.
     pub fn response(request: &MessageView, target: Target, payload: Payload, is_notable: bool) -> OutgoingMessage {
         let (from, to) = (request.to.clone(), request.from.clone());
-        OutgoingMessage {
-            is_response: true,
-            ..OutgoingMessage::request(request.api, from, to, target, payload, is_notable)
-        }
+        let mut response = OutgoingMessage::request(request.api, from, to, target, payload, is_notable);
+        response.is_response = true;
+        response
     }
 }
 
@@ -153,6 +152,16 @@ impl Outbox<'_> {
         self.runtime.events += 1;
         self.runtime.digest.event(self.moment, &kind);
         self.trace.push(Event { moment: self.moment, index, cause: self.cause, kind });
+        index
+    }
+
+    /// As [`Outbox::emit`], for the events of every record and batch: the event is built in the trace, not copied.
+    #[inline(always)]
+    pub fn emit_with(&mut self, kind: impl FnOnce() -> EventKind) -> u64 {
+        let (moment, index, cause) = (self.moment, self.runtime.events, self.cause);
+        self.trace.extend(std::iter::once_with(|| Event { moment, index, cause, kind: kind() }));
+        self.runtime.events += 1;
+        self.runtime.digest.event(moment, &self.trace[self.trace.len() - 1].kind);
         index
     }
 
@@ -186,8 +195,8 @@ impl Outbox<'_> {
             end: outgoing.payload.end(),
             markers: outgoing.payload.markers(),
         });
-        let sent = view.is_notable.then(|| self.emit(EventKind::MessageSent { message: Rc::clone(&view) }));
-        let body = Body::Message(view, Rc::new(outgoing.payload));
+        let sent = view.is_notable.then(|| self.emit_with(|| EventKind::MessageSent { message: Rc::clone(&view) }));
+        let body = Body::Message(view, outgoing.payload);
         self.runtime.queue.push_chained(arrives, outgoing.target, body, sent.or(self.cause), chain);
         id
     }

@@ -97,7 +97,7 @@ impl<T: Clone> Shelves<T> {
     }
 
     /// The items from a place on.
-    pub fn from(&self, start: usize) -> impl Iterator<Item = &T> {
+    pub fn from(&self, start: usize) -> impl Iterator<Item = &T> + Clone {
         (start..self.len()).map_while(|index| self.get(index))
     }
 

@@ -2,6 +2,8 @@
 //!
 //! No Kafka client keeps this; it is for events only.
 
+use std::cell::Cell;
+use std::hint::black_box;
 use std::rc::Rc;
 
 use partitioner::{Client, Explanation};
@@ -12,6 +14,8 @@ use crate::named::compare;
 
 /// Buckets of the hash table. Nothing iterates over them, so their order affects no run.
 const BUCKETS: usize = KEYS_REMEMBERED_MAX;
+/// Memories that are read together while keys come in order.
+const READ_AHEAD: usize = 16;
 /// The steps of a key's hash, without copies of the key.
 const EXPLANATION_BYTES: usize = 512;
 
@@ -21,6 +25,8 @@ pub struct KeyMemories {
     memories: Vec<KeyMemory>,
     /// The index of the newest memory in each bucket.
     buckets: Vec<Option<u16>>,
+    /// The index after the memory that was found last. A workload repeats its keys in order, so that is tried first.
+    expected: Cell<usize>,
 }
 
 #[derive(Clone, Debug)]
@@ -73,11 +79,23 @@ impl KeyMemories {
     }
 
     fn find(&self, topic: &Name, key: &Rc<[u8]>) -> Option<usize> {
-        let first = (*self.buckets.get(bucket(key))?).map(usize::from);
-        std::iter::successors(first, |place| self.memories[*place].next.map(usize::from)).find(|place| {
-            let memory = &self.memories[*place];
-            (Rc::ptr_eq(&memory.key, key) || memory.key == *key) && compare(&memory.topic, topic).is_eq()
-        })
+        let is_expected = |memory: &KeyMemory| Rc::ptr_eq(&memory.key, key) && Rc::ptr_eq(&memory.topic, topic);
+        let mut place = self.expected.get();
+        if !self.memories.get(place).is_some_and(is_expected) {
+            let first = (*self.buckets.get(bucket(key))?).map(usize::from);
+            let mut chain = std::iter::successors(first, |place| self.memories[*place].next.map(usize::from));
+            place = chain.find(|place| {
+                let memory = &self.memories[*place];
+                memory.key == *key && compare(&memory.topic, topic).is_eq()
+            })?;
+        } else if place.is_multiple_of(READ_AHEAD) {
+            // The processor waits for all of these at once, instead of for one with each of the next records.
+            for next in self.memories[place..].iter().take(READ_AHEAD) {
+                black_box(Rc::strong_count(&next.explanation) + Rc::strong_count(&next.key));
+            }
+        }
+        self.expected.set(place + 1);
+        Some(place)
     }
 
     fn store(&mut self, place: Option<usize>, memory: KeyMemory) {
@@ -106,4 +124,23 @@ fn bucket(key: &[u8]) -> usize {
         .take(32)
         .fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193));
     (hash ^ hash >> 16) as usize % BUCKETS
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_key_is_found_in_any_order_and_only_for_its_topic() {
+        let (java, topic, other) = (partitioner::client("java").unwrap(), Name::from("t"), Name::from("u"));
+        let keys: Vec<Rc<[u8]>> = (0..40).map(|number| format!("user-{number}").as_bytes().into()).collect();
+        let mut memories = Rc::<KeyMemories>::default();
+        let mut explain = |topic, key: &Rc<[u8]>| memories.hash(java, topic, Some(key), 6).unwrap().explanation;
+        let first: Vec<_> = keys.iter().map(|key| explain(&topic, key)).collect();
+        for place in (0..40).chain(0..40).chain((0..40).rev()) {
+            assert!(Rc::ptr_eq(&explain(&topic, &keys[place]), &first[place]), "key {place}");
+        }
+        assert!(!Rc::ptr_eq(&explain(&other, &keys[1]), &first[1]));
+        assert!(Rc::ptr_eq(&explain(&topic, &keys[7].to_vec().into()), &first[7]));
+    }
 }

@@ -225,7 +225,7 @@ impl Producer {
             decision: decision.clone(),
         });
         let (key, record) = ((Rc::clone(&waiting.topic), partition), Rc::clone(&waiting.record));
-        outbox.emit(EventKind::RecordPartitioned {
+        outbox.emit_with(|| EventKind::RecordPartitioned {
             record: waiting.record,
             producer: Rc::clone(&self.plan.name),
             partition: TopicPartition { topic: waiting.topic, partition },

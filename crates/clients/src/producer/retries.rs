@@ -76,7 +76,7 @@ impl Producer {
     /// Tells that a batch is written.
     pub(super) fn acknowledge(&mut self, view: &BatchView, base_offset: Option<u64>, outbox: &mut Outbox) {
         self.acknowledged_count += view.records.len() as u64;
-        outbox.emit(EventKind::BatchAcknowledged {
+        outbox.emit_with(|| EventKind::BatchAcknowledged {
             producer: Rc::clone(&self.plan.name),
             batch: view.clone(),
             base_offset,

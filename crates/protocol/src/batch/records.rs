@@ -5,6 +5,7 @@
 
 use std::cell::{Cell, RefCell};
 use std::fmt;
+use std::hint::black_box;
 use std::rc::Rc;
 
 use crate::record::{Record, RecordId};
@@ -64,7 +65,7 @@ impl Records {
     }
 
     /// Packs them, unless that was done.
-    pub fn pack(&self, templates: &Templates) {
+    fn pack(&self, templates: &Templates) {
         self.0.set(match self.0.take() {
             Form::Whole(records) => Form::Packed(records.iter().map(|record| templates.pack(record)).collect()),
             other => other,
@@ -84,6 +85,29 @@ impl Packed {
 }
 
 impl Templates {
+    /// Packs the records of several batches.
+    pub fn pack_all<'a>(&self, batches: impl Iterator<Item = &'a Records> + Clone) {
+        batches.clone().for_each(|records| self.prefetch(records));
+        batches.for_each(|records| records.pack(self));
+    }
+
+    /// Reads the templates that the records probably have. Most are not in the processor's cache, and in a loop that
+    /// does nothing else it waits for many of them at once.
+    fn prefetch(&self, records: &Records) {
+        let (known, form) = (self.0.borrow(), records.0.take());
+        if let Form::Whole(whole) = &form {
+            for record in whole.iter() {
+                let place = content_hash(record) as usize & known.slots.len().wrapping_sub(1);
+                if let Some(Some((_, template))) = known.slots.get(place) {
+                    black_box(
+                        Rc::strong_count(template) ^ template.value_size as usize ^ address(&template.key) as usize,
+                    );
+                }
+            }
+        }
+        records.0.set(form);
+    }
+
     /// A record that resembles no earlier one is its own template.
     fn pack(&self, record: &Rc<Record>) -> Packed {
         let packed =
@@ -222,7 +246,7 @@ mod tests {
         ];
         let whole = all.map(Rc::new);
         let records: Records = whole.iter().cloned().collect();
-        records.pack(&Templates::default());
+        Templates::default().pack_all([&records].into_iter());
         assert_eq!(
             whole.each_ref().map(|record| Rc::strong_count(record) > 1),
             [true, false, true, true, true, true, false, true]

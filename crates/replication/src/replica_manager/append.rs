@@ -118,7 +118,8 @@ impl ReplicaManager {
         }
         self.appended_count += 1;
         emit_roll(partition, appended.roll, cx, outbox);
-        outbox.emit_cause(EventKind::BatchAppended { broker: cx.id, batch: batch.clone(), base_offset });
+        outbox.cause =
+            Some(outbox.emit_with(|| EventKind::BatchAppended { broker: cx.id, batch: batch.clone(), base_offset }));
         self.sessions.mark_changed(partition, true, &self.replicas, cx, outbox);
         self.arm_isr_check(partition, cx, outbox);
         Ok((base_offset, appended.last_offset + 1))

@@ -104,11 +104,15 @@ impl ReplicaManager {
         rolls.into_iter().for_each(|roll| emit_roll(partition, Some(roll), cx, outbox));
         let broker = cx.id;
         if end > before {
-            outbox.emit(EventKind::BatchReplicated { broker, partition: partition.clone(), log_end_offset: end });
+            outbox.emit_with(|| EventKind::BatchReplicated {
+                broker,
+                partition: partition.clone(),
+                log_end_offset: end,
+            });
         }
         if is_advanced {
             let partition = partition.clone();
-            outbox.emit(EventKind::FollowerHighWatermarkAdvanced { broker, partition, high_watermark });
+            outbox.emit_with(|| EventKind::FollowerHighWatermarkAdvanced { broker, partition, high_watermark });
         }
         if has_start {
             let partition = partition.clone();

@@ -42,7 +42,7 @@ impl ReplicaManager {
         let reached_count = leadership.waiting.partition_point(|(end, _, _)| *end <= offset);
         let reached: Vec<_> = leadership.waiting.drain(..reached_count).collect();
         let is_enough = leadership.maximal_isr().len() as u32 >= leadership.min_isr;
-        outbox.emit(EventKind::HighWatermarkAdvanced { partition: partition.clone(), high_watermark: offset });
+        outbox.emit_with(|| EventKind::HighWatermarkAdvanced { partition: partition.clone(), high_watermark: offset });
         if let Some(last_stable_offset) = stable {
             let partition = partition.clone();
             let event = TransactionEvent::LastStableOffsetAdvanced { partition, last_stable_offset };

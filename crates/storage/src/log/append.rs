@@ -16,6 +16,8 @@ use crate::producers::{self, Incoming};
 
 /// At least so many of the newest batches of a segment stay whole, because followers and consumers read them next.
 const WHOLE_BATCHES: usize = 4;
+/// Batches that are packed together, so that their templates are read from memory together.
+const PACKED_AT_ONCE: usize = 8;
 
 /// That a batch belongs to a transaction, and how it was verified.
 #[derive(Clone, Copy, Debug)]
@@ -86,14 +88,14 @@ impl Log {
         }
     }
 
-    /// Packs the batches that are no longer the newest, several at a time while the templates are in the processor's
-    /// cache. The cleaner reads a compacted log again and again, so that stays whole.
+    /// Packs the batches that are no longer the newest. The cleaner reads a compacted log again and again, so that
+    /// stays whole.
     fn pack_old_batches(&mut self) {
         let batches = &self.segments[self.segments.len() - 1].batches;
-        let is_due = batches.len().is_multiple_of(WHOLE_BATCHES) && !self.settings.is_compacted;
-        if let Some(first) = batches.len().checked_sub(2 * WHOLE_BATCHES).filter(|_| is_due) {
+        let is_due = batches.len().is_multiple_of(PACKED_AT_ONCE) && !self.settings.is_compacted;
+        if let Some(first) = batches.len().checked_sub(WHOLE_BATCHES + PACKED_AT_ONCE).filter(|_| is_due) {
             let templates = self.templates.get_or_insert_default();
-            batches.from(first).take(WHOLE_BATCHES).for_each(|old| old.batch.records.pack(templates));
+            templates.pack_all(batches.from(first).take(PACKED_AT_ONCE).map(|old| &old.batch.records));
         }
     }
 

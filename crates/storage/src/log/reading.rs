@@ -17,17 +17,19 @@ impl Log {
     /// Batches from the one that holds `offset` on: whole ones that end at or before the offset `below`, at
     /// most `bytes_max` of them but at least one if there is any.
     pub fn read(&self, offset: u64, bytes_max: u32, below: u64) -> Vec<Rc<Batch>> {
-        let mut batches: Vec<Rc<Batch>> = Vec::new();
         let mut bytes = 0;
-        for batch in self.batches_from(offset) {
-            let size = u64::from(batch.size_bytes);
-            if batch.end() > below || (bytes > 0 && bytes + size > u64::from(bytes_max)) {
-                break;
-            }
-            bytes += size;
-            batches.push(Rc::clone(batch));
+        let fits = |batch: &&Rc<Batch>| {
+            let is_first = bytes == 0;
+            bytes += u64::from(batch.size_bytes);
+            batch.end() <= below && (is_first || bytes <= u64::from(bytes_max))
+        };
+        let active = self.active();
+        if offset >= active.base_offset {
+            // Followers and most consumers read here.
+            let rest = active.batches.from(active.place_of(offset));
+            return rest.map(|stored| &stored.batch).take_while(fits).cloned().collect();
         }
-        batches
+        self.batches_from(offset).take_while(fits).cloned().collect()
     }
 
     /// The batch that holds an offset, or the next one.

@@ -74,7 +74,7 @@ impl Librdkafka {
             partition: choice.partition,
             decision: choice.decision.clone(),
         });
-        outbox.emit(EventKind::RecordPartitioned {
+        outbox.emit_with(|| EventKind::RecordPartitioned {
             record,
             producer: Rc::clone(&self.plan.name),
             partition: TopicPartition { topic: Rc::clone(name), partition: choice.partition },

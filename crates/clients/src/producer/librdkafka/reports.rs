@@ -43,7 +43,7 @@ impl Librdkafka {
             return;
         }
         self.acknowledged_count += count;
-        outbox.emit(EventKind::BatchAcknowledged {
+        outbox.emit_with(|| EventKind::BatchAcknowledged {
             producer: Rc::clone(&self.plan.name),
             batch: request.view.clone(),
             base_offset,
