@@ -26,7 +26,7 @@ pub struct KeyMemories {
     /// The index of the newest memory in each bucket.
     buckets: Vec<Option<u16>>,
     /// The index after the memory that was found last. A workload repeats its keys in order, so that is tried first.
-    expected: Cell<usize>,
+    expected: Cell<u16>,
 }
 
 #[derive(Clone, Debug)]
@@ -80,7 +80,7 @@ impl KeyMemories {
 
     fn find(&self, topic: &Name, key: &Rc<[u8]>) -> Option<usize> {
         let is_expected = |memory: &KeyMemory| Rc::ptr_eq(&memory.key, key) && Rc::ptr_eq(&memory.topic, topic);
-        let mut place = self.expected.get();
+        let mut place = usize::from(self.expected.get());
         if !self.memories.get(place).is_some_and(is_expected) {
             let first = (*self.buckets.get(bucket(key))?).map(usize::from);
             let mut chain = std::iter::successors(first, |place| self.memories[*place].next.map(usize::from));
@@ -94,7 +94,7 @@ impl KeyMemories {
                 black_box(Rc::strong_count(&next.explanation) + Rc::strong_count(&next.key));
             }
         }
-        self.expected.set(place + 1);
+        self.expected.set(place as u16 + 1);
         Some(place)
     }
 
