@@ -110,7 +110,9 @@ impl MessageQueue {
             return Vec::new();
         }
         let (late, rest): (Vec<_>, Vec<_>) = self.take_all().into_iter().partition(|message| message.is_expired(now));
-        self.put_back(rest);
+        // Messages that wait for metadata have no numbers yet, so only their places keep their order.
+        rest.iter().for_each(|message| self.count(message, true));
+        self.list = rest.into();
         late
     }
 

@@ -193,6 +193,19 @@ fn what_is_too_old_is_found_once_a_second() {
 }
 
 #[test]
+fn messages_that_wait_for_metadata_keep_their_order_when_one_times_out() {
+    let mut harness = producer(&[("message.timeout.ms", "30000")]);
+    produce(&mut harness, 0, 10, 0);
+    harness.run(29_000, |_| Reply::Refuse);
+    (1..4).for_each(|command| produce(&mut harness, command, 10, 0));
+    harness.run(31_000, |_| Reply::Refuse);
+    assert_eq!(outcome(&harness, 0), "_MSG_TIMED_OUT");
+    harness.run(55_000, |asked| healthy(&asked, |_| Ok(Some(0))));
+    let offsets = [1, 2, 3].map(|command| harness.outcome(command).and_then(|outcome| outcome.record?.offset));
+    assert_eq!(offsets, [Some(0), Some(1), Some(2)]);
+}
+
+#[test]
 fn any_failed_batch_leads_to_the_next_epoch() {
     let mut harness = producer(&[("enable.idempotence", "true"), ("linger.ms", "0")]);
     let mut stamps = Vec::new();
