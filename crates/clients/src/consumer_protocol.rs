@@ -119,7 +119,7 @@ pub(crate) struct Member {
     current: Assignment,
     /// What it was told to own.
     target: Assignment,
-    /// `assignment()`, as far as the application has been told.
+    /// `assignment()`, once the application has run the callbacks that wait for it.
     owned: BTreeSet<TopicPartition>,
     /// Topics of assignments that it has seen in the metadata once.
     seen: BTreeSet<Name>,
@@ -264,6 +264,8 @@ impl Member {
     }
 
     /// `onPartitionsLost` of everything; not called without partitions.
+    /// Simplified: `onPartitionsLost` includes partitions whose `onPartitionsAssigned` still waits for `poll`. Java's
+    /// consumer runs that callback too, but leaves them out of `onPartitionsLost`.
     fn lose(&mut self, purpose: Purpose) {
         if self.owned.is_empty() {
             return self.released(purpose);
@@ -339,12 +341,6 @@ impl Member {
             self.enter(ClientMemberState::PrepareLeaving);
             self.leave_now();
         }
-    }
-
-    /// What `close` calls before: nothing without partitions.
-    pub fn callback_on_close(&self) -> Option<(Callback, Vec<TopicPartition>)> {
-        let callback = if self.generation > 0 { Callback::Revoked } else { Callback::Lost };
-        (!self.owned.is_empty()).then(|| (callback, self.owned.iter().cloned().collect()))
     }
 
     fn leave_outside(&mut self) {

@@ -405,10 +405,11 @@ impl BackgroundThread {
             self.member.unsubscribe();
             return self.take_steps(client, subscriptions, coordinator, thread, outbox);
         }
-        if let Some((callback, partitions)) = self.member.callback_on_close() {
-            let callback = if thread.library.is_late { Callback::Lost } else { callback };
+        // An assignment that still waited for `poll` never reached the application, so it is not revoked.
+        if subscriptions.subscription.is_some() && !subscriptions.partitions.is_empty() {
+            let is_member = self.member.generation() > 0 && !thread.library.is_late;
             self.requested.push_back(Requested::Close);
-            thread.call_back(callback, partitions);
+            thread.call_back(if is_member { Callback::Revoked } else { Callback::Lost }, subscriptions.owned());
         }
     }
 

@@ -293,3 +293,16 @@ fn playing_and_going_back_give_the_same_trace() {
     played.seek(at(30_000));
     assert_eq!((played.trace_hash(), played.snapshot(0)), (hash, snapshot));
 }
+
+#[test]
+fn close_revokes_only_what_the_application_was_given() {
+    let mut timeline = timeline(vec![consumer("A", 1_000, &[]), consumer("B", 8_400, &[])]);
+    assert_eq!(has(&mut timeline, 14_000, "B").1, [3, 4, 5]);
+    timeline.act(Command::StopPoll { consumer: "B".to_string() }).unwrap();
+    timeline.act(close("A")).unwrap();
+    // B has been assigned all six, but does not poll.
+    assert_eq!(has(&mut timeline, 20_000, "B"), (4, vec![3, 4, 5]));
+    timeline.act(close("B")).unwrap();
+    timeline.advance_to(at(21_000));
+    assert_eq!(callbacks(&mut timeline).pop(), Some(("B".to_string(), 20_000, Callback::Revoked, vec![3, 4, 5])));
+}
