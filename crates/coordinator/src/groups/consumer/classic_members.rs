@@ -209,7 +209,7 @@ impl ConsumerGroup {
             return Err(KafkaError::protocol("INCONSISTENT_GROUP_PROTOCOL"));
         }
         // A member that has to give partitions up first has joined already.
-        if self.epoch > member.current.epoch && member.current.state != MemberState::UnrevokedPartitions {
+        if self.assignment_epoch > member.current.epoch && member.current.state != MemberState::UnrevokedPartitions {
             self.await_join(id, context);
             return Err(KafkaError::protocol("REBALANCE_IN_PROGRESS"));
         }
@@ -223,7 +223,7 @@ impl ConsumerGroup {
         let id = &asked.member;
         let member = self.check_classic(id, asked.instance.as_ref(), asked.generation)?;
         let has_to_join = match member.current.state {
-            _ if member.current.epoch < self.epoch => true,
+            _ if member.current.epoch < self.assignment_epoch => true,
             MemberState::Stable => false,
             MemberState::UnrevokedPartitions => true,
             MemberState::UnreleasedPartitions => !self.waits(id, member),

@@ -250,3 +250,20 @@ fn a_converted_group_comes_back_out_of_its_records() {
     };
     assert_eq!(strip(&other), strip(bench.group()));
 }
+
+#[test]
+fn a_classic_member_rejoins_only_once_the_new_assignment_is_computed() {
+    let mut bench = Bench::new(&[("t", 2)]);
+    let id = classic(&mut bench);
+    bench.later(5_000).join("B", &["t"]);
+    assert_eq!(join_classic(&mut bench, join_request(&id, &["range"], &[])).1, Ok(2));
+
+    // C joins within the assignment interval.
+    bench.later(100).join("C", &["t"]);
+    assert_eq!(bench.stands(), (3, 2, "Assigning"));
+    assert_eq!(sync(&mut bench, &id, 2, &[]).map(|own| own.len()), Ok(1));
+    assert_eq!(beat_classic(&mut bench, &id, 2), Ok(()));
+
+    bench.later(5_000).beat("B", 2);
+    assert_eq!(beat_classic(&mut bench, &id, 2), Err("REBALANCE_IN_PROGRESS".to_string()));
+}
