@@ -19,7 +19,7 @@ use crate::digest::Digest;
 use crate::links::Links;
 use crate::processed::Processed;
 use crate::queue::{Body, Queue, Timer};
-use crate::transport::Transport;
+use crate::transport::{CONNECTION_TIMEOUT, Transport};
 use protocol::ids::TopicPartition;
 
 /// What each link of a chain takes beyond [`CHAIN_MAX`].
@@ -205,10 +205,11 @@ impl Outbox<'_> {
     fn arrival(&mut self, OutgoingMessage { from, to, held_until, .. }: &OutgoingMessage) -> (Time, u32) {
         let now = self.now();
         let mut due = now.max(*held_until);
-        let mut extra = Duration::ZERO;
+        let (mut slow, mut extra) = (Duration::ZERO, Duration::ZERO);
         // What a broker sends to itself does not cross the network.
         if from != to {
-            let latency = Duration(self.runtime.delay.0.saturating_add(self.runtime.links.delay(from, to).0));
+            slow = self.runtime.links.delay(from, to);
+            let latency = Duration(self.runtime.delay.0.saturating_add(slow.0));
             due = due + latency;
             // The first entry gives the brokers the scenario's initial state, which they must all have at once.
             if self.moment.sequence > 1 {
@@ -218,8 +219,9 @@ impl Outbox<'_> {
         let (time, chain) = self.schedule(due + extra);
         let arrives = self.runtime.transport.in_order(from, to, time, now);
         // A message that is held back has not entered its connection yet.
-        if arrives > due && *held_until <= now {
-            self.runtime.transport.block(from, to, arrives);
+        if (arrives > due || slow > Duration::ZERO) && *held_until <= now {
+            let until = if arrives > due { arrives } else { arrives.min(now + CONNECTION_TIMEOUT) };
+            self.runtime.transport.block(from, to, until);
         }
         (arrives, chain)
     }

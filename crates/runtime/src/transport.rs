@@ -1,4 +1,4 @@
-//! TCP between the nodes: jitter and retransmissions delay messages, but never reorder them.
+//! TCP between the nodes: jitter, retransmissions and slow links delay messages, but never reorder them.
 //!
 //! Simplified: two nodes share one connection, a message is one packet, and a lost packet is repeated after a timeout
 //! until it arrives. Kafka opens several connections to a broker, and TCP also has fast retransmits and congestion
@@ -15,6 +15,9 @@ use crate::rng::Stream;
 const RETRANSMISSION_TIMEOUT_MIN: Duration = Duration::from_millis(200);
 /// The timeout doubles up to this.
 const RETRANSMISSION_TIMEOUT_MAX: Duration = Duration::from_secs(120);
+/// A message on a slow link holds up later ones for at most this long, which matters once the link is healed. By then a
+/// client with the default `request.timeout.ms` has opened a new connection.
+pub(crate) const CONNECTION_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The state of all connections.
 #[derive(Clone, Debug, Default)]

@@ -1,7 +1,8 @@
-//! Jitter and packet loss delay messages, but neither drop nor reorder them.
+//! Jitter, packet loss and slow links delay messages, but neither drop nor reorder them.
 
 use std::collections::BTreeMap;
 
+use engine::event::Api;
 use engine::{EventKind, Scenario, Simulation};
 use serde_json::{Value, json};
 
@@ -61,4 +62,33 @@ fn values_out_of_range_are_refused() {
         let error = Simulation::new(&scenario).unwrap_err();
         assert!(error.message.contains(expected), "{error}");
     }
+}
+
+/// When each Produce request arrives, in milliseconds, if the link is slow for the first of two records.
+fn arrivals_around_a_heal(delay: &str) -> Vec<u64> {
+    let configs = json!({ "acks": "0", "linger.ms": "0" });
+    let scenario = json!({ "topic": [{ "name": "t" }], "producer": [{ "name": "p", "configs": configs }] });
+    let send = json!({ "do": "send", "producer": "p", "topic": "t", "value_bytes": 1 });
+    let script = [
+        (0, send.clone()),
+        (1_000, json!({ "do": "slow_link", "from": "p", "to": "broker-1", "delay": delay })),
+        (1_000, send.clone()),
+        (1_100, json!({ "do": "heal_link", "from": "p", "to": "broker-1" })),
+        (1_200, send),
+    ];
+    let arrivals = run(scenario, &script, 70_000).1.into_iter().filter_map(|event| match event.kind {
+        EventKind::MessageSent { message } if message.api == Api::Produce => Some(message.arrives.millis()),
+        _ => None,
+    });
+    arrivals.skip(1).collect()
+}
+
+#[test]
+fn a_message_on_a_healed_link_does_not_overtake_a_slow_one() {
+    assert_eq!(arrivals_around_a_heal("2 s"), [3_000, 3_000]);
+}
+
+#[test]
+fn a_very_slow_message_holds_up_a_healed_link_for_30_s() {
+    assert_eq!(arrivals_around_a_heal("60 s"), [61_000, 31_000]);
 }
