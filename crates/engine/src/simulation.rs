@@ -297,7 +297,12 @@ impl Simulation {
             (Target::Producer(number), payload)
                 if self.producers[number as usize].answer_librdkafka(payload, &mut outbox) => {}
             (Target::Controller, payload) => self.controller.handle(view, payload, &mut outbox),
-            (Target::Broker(number), Payload::ControlledShutdownResponse) => self.stop_process(number, true, trace),
+            (Target::Broker(number), Payload::ControlledShutdownResponse) => {
+                // A response to the previous process does not stop this one.
+                if self.processes[number as usize].is_stopping {
+                    self.stop_process(number, true, trace);
+                }
+            }
             (Target::Broker(number), payload_of_broker) => {
                 self.brokers[number as usize].handle(view, payload, &mut outbox);
                 if matches!(payload_of_broker, Payload::BrokerRegistrationResponse { .. }) {

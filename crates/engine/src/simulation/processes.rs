@@ -32,6 +32,8 @@ pub(crate) struct Process {
     is_heard: bool,
     /// Whether the controller has registered this process.
     is_registered: bool,
+    /// It got SIGTERM and waits for the controller's permission to stop, also while it is paused.
+    pub is_stopping: bool,
     /// Whether it shut down in order the last time.
     is_clean: bool,
     /// What arrived or was due while it stood still.
@@ -54,6 +56,7 @@ impl Default for Process {
             started: Time::ZERO,
             is_heard: true,
             is_registered: true,
+            is_stopping: false,
             is_clean: true,
             kept: Vec::new(),
         }
@@ -166,7 +169,11 @@ impl Simulation {
             self.stop_process(number, true, trace);
             return;
         }
-        process.state = BrokerState::ShuttingDown;
+        (process.state, process.is_stopping) = (BrokerState::ShuttingDown, true);
+        self.request_shutdown(number, trace);
+    }
+
+    fn request_shutdown(&mut self, number: u32, trace: &mut Vec<Event>) {
         let broker = self.brokers[number as usize].id();
         let payload = Payload::ControlledShutdown { broker };
         let (from, to) = (NodeId::Broker { id: broker }, NodeId::Controller);
@@ -208,7 +215,7 @@ impl Simulation {
     pub(super) fn resume_process(&mut self, number: u32, trace: &mut Vec<Event>) {
         let now = self.moment.time;
         let process = &mut self.processes[number as usize];
-        process.state = BrokerState::Running;
+        process.state = if process.is_stopping { BrokerState::ShuttingDown } else { BrokerState::Running };
         let mut kept = std::mem::take(&mut process.kept);
         if kept.iter().any(|entry| matches!(entry.body, Body::Message(..))) {
             // A request that arrives at this very instant must not overtake earlier ones on its connection.
@@ -346,6 +353,10 @@ impl Simulation {
         if process.is_registered {
             self.controller.contact_restored(id, &mut outbox);
             self.brokers[number as usize].resend_proposals(&mut outbox);
+            // Every heartbeat repeats the request, in case it or its response was lost.
+            if process.is_stopping {
+                self.request_shutdown(number, trace);
+            }
             return;
         }
         let payload = Payload::BrokerRegistration { broker: id, is_clean: process.is_clean };

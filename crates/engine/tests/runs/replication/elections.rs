@@ -35,6 +35,44 @@ fn a_dead_leader_is_replaced_after_its_session() {
 }
 
 #[test]
+fn a_broker_repeats_its_shutdown_request_if_the_response_is_lost() {
+    for is_paused in [false, true] {
+        let mut run = slow_shutdown();
+        run.until(1_500);
+        run.act(r#"{ "do": "cut_link", "from": "broker-2", "to": "controller" }"#);
+        if is_paused {
+            run.broker("pause_broker", 2);
+        }
+        run.until(3_000);
+        if is_paused {
+            run.broker("resume_broker", 2);
+        }
+        assert_eq!(run.0.snapshot(0).brokers[1].state, BrokerState::ShuttingDown);
+        run.act(r#"{ "do": "heal_link", "from": "broker-2", "to": "controller" }"#);
+        run.until(3_100);
+        assert_eq!(run.0.snapshot(0).brokers[1].state, BrokerState::Stopped);
+    }
+}
+
+#[test]
+fn a_late_shutdown_response_does_not_stop_the_next_process() {
+    let mut run = slow_shutdown();
+    run.until(500);
+    run.broker("kill_broker", 2);
+    run.broker("start_broker", 2);
+    run.until(30_000);
+    assert_eq!(run.0.snapshot(0).brokers[1].state, BrokerState::Running);
+}
+
+/// Broker 2 shuts down, and its request and the controller's response take a second each.
+fn slow_shutdown() -> Run {
+    let mut run = Run::new(ONE_TOPIC);
+    run.act(r#"{ "do": "slow_link", "from": "broker-2", "to": "controller", "delay": "1 s" }"#);
+    run.broker("stop_broker", 2);
+    run
+}
+
+#[test]
 fn a_leader_that_shuts_down_hands_over_at_once() {
     let mut run = Run::new(ONE_TOPIC);
     for _ in 0..3 {
