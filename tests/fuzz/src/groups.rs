@@ -5,6 +5,7 @@
 
 mod acts;
 mod calm;
+mod races;
 mod rest;
 mod stage;
 mod watch;
@@ -99,6 +100,7 @@ impl Run {
     fn pass(&mut self, time: Duration) -> Result<(), String> {
         let until = self.simulation.now() + time;
         self.simulation.run_until(until, &mut self.trace);
+        crate::trace::print(&self.trace);
         for event in self.trace.drain(..) {
             self.standstill.take(&event);
             self.watch.take(&event).map_err(|broken| format!("at {}: {broken}", event.moment.time))?;

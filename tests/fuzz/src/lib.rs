@@ -12,6 +12,7 @@ pub mod groups;
 mod logs;
 mod model;
 mod recovery;
+mod trace;
 pub mod transactions;
 
 use std::collections::BTreeMap;

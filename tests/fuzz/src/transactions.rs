@@ -3,6 +3,7 @@
 //! The rules are those of the crash matrix (`crash.rs`), for any number of transactions and any faults.
 
 mod acts;
+mod orphans;
 mod rules;
 mod stage;
 
@@ -25,8 +26,9 @@ const CURES_MAX: u64 = 900;
 /// What is remembered of a run.
 #[derive(Default)]
 struct Seen {
-    /// Partitions that got no marker because nobody led them.
+    /// Partitions that got no marker, because nobody led them or because no coordinator knew of the transaction.
     skipped: BTreeSet<TopicPartition>,
+    orphans: orphans::Orphans,
     /// What each reader got of each partition, in order.
     read: BTreeMap<String, BTreeMap<TopicPartition, Vec<RecordId>>>,
 }
@@ -38,6 +40,7 @@ impl Seen {
                 EventKind::Transaction(TransactionEvent::MarkerSkipped { partition, .. }) => {
                     self.skipped.insert(partition);
                 }
+                EventKind::Transaction(event) => self.orphans.take(&event),
                 EventKind::RecordsRead { consumer, partition, records, .. } => {
                     let read = self.read.entry(consumer.to_string()).or_default().entry(partition).or_default();
                     read.extend(records.iter().map(|record| record.id));
@@ -106,6 +109,7 @@ impl Run {
     fn pass(&mut self, time: Duration) {
         let until = self.simulation.now() + time;
         self.simulation.run_until(until, &mut self.trace);
+        crate::trace::print(&self.trace);
         self.seen.take(&mut self.trace);
     }
 
@@ -132,6 +136,7 @@ pub fn run(seed: u64) {
         rules::while_it_runs(&run).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
     }
     settle(&mut run);
+    run.seen.skipped.extend(run.seen.orphans.partitions(&run.simulation.snapshot(rules::RECORDS)));
     rules::at_rest(&run).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
 }
 

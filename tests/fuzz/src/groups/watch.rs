@@ -9,11 +9,12 @@ use engine::group::{Callback, ClientMemberState, GroupEvent, GroupState, Removal
 use engine::scenario::ConsumerSpec;
 use engine::snapshot::{GroupOffsetsSnapshot, Snapshot};
 use engine::transaction::TransactionEvent;
-use engine::{Command, Event, EventKind, NodeId};
+use engine::{Command, Event, EventKind, NodeId, Time};
 
+use super::races::Races;
 use super::stage::{self, Way};
 
-type Partitions = BTreeSet<TopicPartition>;
+pub(super) type Partitions = BTreeSet<TopicPartition>;
 type Check = Result<(), String>;
 
 /// What is known of a run.
@@ -29,6 +30,8 @@ pub(super) struct Watch {
     present: BTreeSet<(Name, Name)>,
     /// Assignments of a generation, by group and generation: a coordinator that was deposed may make one too.
     made: BTreeMap<(Name, i32), Vec<BTreeMap<Name, Partitions>>>,
+    /// When each group got its newest assignment.
+    assigned_at: BTreeMap<Name, Time>,
     /// Groups that were deleted: their generations begin anew.
     reborn: BTreeSet<Name>,
     /// Classic groups with a static member that came back, until their next generation.
@@ -57,6 +60,7 @@ struct Consumer {
     /// What its coordinator has told it to give up.
     withdrawn: Partitions,
     told: Partitions,
+    races: Races,
     /// The application changed what it wants: then it lets go of what it likes.
     is_changed: bool,
     /// Another process has its instance id, and poll throws each time.
@@ -83,15 +87,25 @@ impl Watch {
             callback: None,
             withdrawn: Partitions::new(),
             told: Partitions::new(),
+            races: Races::default(),
             is_changed: false,
             is_fenced: false,
         };
         self.consumers.insert(spec.name.as_str().into(), consumer);
     }
 
-    /// Whether another process has a consumer's instance id, as far as its last poll knows.
+    /// Whether another process has a consumer's instance id. `poll` may throw that after the consumer has won it back.
     pub fn is_fenced(&self, name: &Name) -> bool {
-        self.consumers.get(name).is_some_and(|consumer| consumer.is_fenced)
+        self.consumers.get(name).is_some_and(|consumer| consumer.is_fenced && !self.is_present(consumer))
+    }
+
+    fn is_present(&self, consumer: &Consumer) -> bool {
+        self.present.contains(&(consumer.group.clone(), consumer.member.clone()))
+    }
+
+    /// When a group got its newest assignment.
+    pub fn assigned_at(&self, group: &str) -> Time {
+        self.assigned_at.get(group).copied().unwrap_or_default()
     }
 
     /// Whether a static member came back that its group has not rebalanced for since. If it subscribes to something
@@ -124,7 +138,7 @@ impl Watch {
     /// Takes the next event in; an error names the rule that it breaks.
     pub fn take(&mut self, event: &Event) -> Check {
         match &event.kind {
-            EventKind::Group(kind) => self.group_event(kind),
+            EventKind::Group(kind) => self.group_event(kind, event.moment.time),
             EventKind::RecordsRead { consumer, partition, first_offset, records } => {
                 self.records_read(consumer, partition, *first_offset, records.len() as u64)
             }
@@ -165,7 +179,7 @@ impl Watch {
         }
     }
 
-    fn group_event(&mut self, event: &GroupEvent) -> Check {
+    fn group_event(&mut self, event: &GroupEvent, now: Time) -> Check {
         match event {
             GroupEvent::MemberJoined { group, member, .. } => {
                 self.present.insert((group.clone(), member.clone()));
@@ -184,6 +198,10 @@ impl Watch {
                 Ok(())
             }
             GroupEvent::AssignmentMade { group, epoch, assignor, assignment, .. } => {
+                self.assigned_at.insert(group.clone(), now);
+                if &**assignor == "cooperative-sticky" {
+                    self.revocations_ordered(assignment);
+                }
                 self.assignment_made(group, *epoch, assignment, self.may_mislead(assignor))
             }
             GroupEvent::GenerationStarted { group, generation, members, .. } => {
@@ -209,7 +227,9 @@ impl Watch {
                 self.ended(consumer);
                 Ok(())
             }
-            GroupEvent::ClientMemberStateChanged { consumer, state, .. } => self.state_changed(consumer, *state),
+            GroupEvent::ClientMemberStateChanged { consumer, before, state } => {
+                self.state_changed(consumer, *before, *state)
+            }
             GroupEvent::OffsetsRemoved { group, partitions, .. } => {
                 for partition in partitions {
                     self.committed.remove(&(group.clone(), partition.clone()));
@@ -261,6 +281,15 @@ impl Watch {
         Ok(())
     }
 
+    /// Cooperative: each member has to revoke what the assignment leaves out.
+    fn revocations_ordered(&mut self, assignment: &[(Name, Vec<TopicPartition>)]) {
+        for consumer in self.consumers.values_mut() {
+            if let Some((_, kept)) = assignment.iter().find(|(member, _)| *member == consumer.member) {
+                consumer.races.unrevoked = consumer.owned.iter().filter(|own| !kept.contains(own)).cloned().collect();
+            }
+        }
+    }
+
     /// Eager: whoever is in a generation has let everything go. A static member may be in it without having joined.
     fn generation_started(&self, generation: i32, members: &[Name]) -> Check {
         let is_eager = |consumer: &&Consumer| consumer.way == Way::Eager && consumer.instance.is_none();
@@ -278,6 +307,9 @@ impl Watch {
         let now: Partitions = assigned.iter().cloned().collect();
         for consumer in self.consumers.values_mut().filter(|consumer| consumer.member == *member) {
             let before = std::mem::replace(&mut consumer.told, now.clone());
+            if consumer.way == Way::Consumer {
+                consumer.races.assigned(&before, &now);
+            }
             // A group that was converted tells nothing of what its members had.
             let taken = before.union(&consumer.owned).filter(|partition| !now.contains(partition)).cloned();
             let taken: Vec<TopicPartition> = taken.collect();
@@ -325,16 +357,17 @@ impl Watch {
         let consumer = self.of(name)?;
         if let Some((Callback::Revoked | Callback::Lost, given)) = consumer.callback.take() {
             consumer.owned.retain(|partition| !given.contains(partition));
+            consumer.races.released(&given);
             consumer.released.extend(given);
         }
         Ok(())
     }
 
     /// A member gets only what no other member owns. A process that was removed may not know it yet; it may even be
-    /// called with an assignment that has waited for it.
+    /// called with an assignment that has waited for it. The other exceptions are in `races.rs`.
     fn nobody_else_owns(&self, name: &Name, given: &Partitions, generation: i32) -> Check {
         let Some(own) = self.consumers.get(name) else { return Ok(()) };
-        if !self.present.contains(&(own.group.clone(), own.member.clone())) || self.misled.contains(&own.group) {
+        if !self.is_present(own) || self.misled.contains(&own.group) {
             return Ok(());
         }
         for (other_name, other) in &self.consumers {
@@ -342,9 +375,13 @@ impl Watch {
             if other_name == name || is_same || other.group != own.group {
                 continue;
             }
-            let is_present = self.present.contains(&(other.group.clone(), other.member.clone()));
+            let is_present = self.is_present(other);
             let is_of_generation = other.generation == generation && !self.reborn.contains(&own.group);
-            let shared = other.owned.intersection(given).next();
+            let is_race = |partition: &TopicPartition| {
+                let is_converted = own.told.contains(partition) && other.races.unrevoked.contains(partition);
+                is_converted || [own, other].iter().any(|one| one.races.cancelled.contains(partition))
+            };
+            let shared = other.owned.intersection(given).find(|partition| !is_race(partition));
             // A static member stays in the group even if it did not join in time.
             if let Some(partition) = shared.filter(|_| is_of_generation || (is_present && other.instance.is_none())) {
                 let (member, of) = (&other.member, other.generation);
@@ -389,8 +426,11 @@ impl Watch {
     }
 
     /// Eager: who waits for an assignment owns nothing.
-    fn state_changed(&mut self, name: &Name, state: ClientMemberState) -> Check {
+    fn state_changed(&mut self, name: &Name, before: ClientMemberState, state: ClientMemberState) -> Check {
         let consumer = self.of(name)?;
+        if before == ClientMemberState::Acknowledging {
+            consumer.races.reported(&consumer.owned);
+        }
         let waits = consumer.way == Way::Eager && state == ClientMemberState::CompletingRebalance;
         if waits && !consumer.owned.is_empty() {
             return Err(format!("{name} waits for its assignment and owns {:?}", consumer.owned));

@@ -1,6 +1,7 @@
 //! What must be true: at any time of a producer's memory, at rest of logs, readers, coordinators and outcomes.
 //!
-//! A partition that got no marker because nobody led it is excused: Kafka leaves its transaction open.
+//! A partition that got no marker because nobody led it is excused: Kafka leaves its transaction open. So is one
+//! whose transaction the coordinator has lost (`orphans.rs`).
 
 use std::collections::BTreeMap;
 
@@ -14,7 +15,7 @@ use super::Run;
 use crate::at_rest::{ends_clean, is_committed, is_data};
 
 /// Records of a partition that are looked at, at most: more than a run can write.
-const RECORDS: usize = 10_000;
+pub(super) const RECORDS: usize = 10_000;
 
 /// Partitions at rest, by name.
 type Partitions = BTreeMap<TopicPartition, PartitionSnapshot>;

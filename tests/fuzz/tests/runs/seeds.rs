@@ -23,3 +23,18 @@ fn random_groups_keep_the_rules() {
 fn groups_that_broke_once_keep_the_rules() {
     [919, 923, 407, 507].into_iter().for_each(fuzz::groups::run);
 }
+
+/// Seeds in which Kafka's own races give a partition two owners (`groups/races.rs`), or leave a hanging transaction
+/// (`transactions/orphans.rs`).
+#[test]
+fn the_rules_allow_the_races_of_kafka() {
+    [3361, 3782, 4331, 4414].into_iter().for_each(fuzz::groups::run);
+    fuzz::transactions::run(2235);
+}
+
+/// A member that times out while it revokes, a regex that is resolved late, and a fenced member that gets its instance
+/// id back.
+#[test]
+fn the_rules_allow_late_and_fenced_members() {
+    [3127, 3442, 4220, 4435].into_iter().for_each(fuzz::groups::run);
+}
