@@ -38,3 +38,10 @@ fn the_rules_allow_the_races_of_kafka() {
 fn the_rules_allow_late_and_fenced_members() {
     [3127, 3442, 4220, 4435].into_iter().for_each(fuzz::groups::run);
 }
+
+/// A heartbeat error resets a cooperative member while its JoinGroup waits. If it then synced that generation, the
+/// partitions that it had claimed and lost would stay without an owner.
+#[test]
+fn a_member_that_is_reset_during_its_join_joins_again() {
+    fuzz::groups::run(5983);
+}

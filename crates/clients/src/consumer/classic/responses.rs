@@ -80,6 +80,11 @@ impl Classic {
         let Some(sent) = self.sent_join(response.request, client) else { return };
         self.emit_join(response, outbox);
         match &response.result {
+            // The member was reset while it waited, so the partitions that its request claimed are lost.
+            Ok(_) if self.state != State::Preparing => {
+                let error = KafkaError::new("", "UnjoinedGroupException", "null");
+                self.join = Join::Failed(Failure { error, is_retriable: true });
+            }
             Ok(joined) => {
                 self.take_member_id(response, outbox);
                 self.joined(joined, client, subscriptions, coordinator, thread, outbox);
