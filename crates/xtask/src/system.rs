@@ -3,15 +3,24 @@
 //! On Debian and Ubuntu they are installed when they are missing and that is allowed; elsewhere a sentence names them.
 
 use std::path::PathBuf;
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use anyhow::{Context, Result, bail};
 
 use crate::{command, workspace};
 
+/// Stages run side by side. apt-get refuses to run twice at once, and a program that is still being installed can
+/// already be on the `PATH`, so the lock covers the search too.
+fn one_stage_at_a_time() -> MutexGuard<'static, ()> {
+    static INSTALLING: Mutex<()> = Mutex::new(());
+    INSTALLING.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
 /// Node and npm are there, and new enough.
 pub fn ensure_node() -> Result<()> {
+    let _lock = one_stage_at_a_time();
     if !node_is_usable()? {
-        install("Node and npm", &["nodejs", "npm"])?;
+        apt_install("Node and npm", &["nodejs", "npm"])?;
     }
     if node_is_usable()? {
         return Ok(());
@@ -34,12 +43,13 @@ pub fn node_is_usable() -> Result<bool> {
 
 /// The path of a Chromium or Chrome. Its headless shell is taken first: that opens pages without a window around them.
 pub fn chromium() -> Result<PathBuf> {
+    let _lock = one_stage_at_a_time();
     if let Some(found) = find_chromium() {
         return Ok(found);
     }
     // Not every distribution packages the shell.
-    install("Chromium", &["chromium-headless-shell", "fonts-noto-core"])
-        .or_else(|_| install("Chromium", &["chromium", "fonts-noto-core"]))?;
+    apt_install("Chromium", &["chromium-headless-shell", "fonts-noto-core"])
+        .or_else(|_| apt_install("Chromium", &["chromium", "fonts-noto-core"]))?;
     find_chromium().context("Chromium was installed, yet no chromium is on the PATH")
 }
 
@@ -71,14 +81,20 @@ fn chrome_locations(os: &str, folder: impl Fn(&str) -> Option<PathBuf>) -> Vec<P
 
 /// On Linux, `cc` is there: native builds link with it. Elsewhere Rust's installer asks for the system's linker.
 pub fn ensure_c_compiler() -> Result<()> {
+    let _lock = one_stage_at_a_time();
     if cfg!(target_os = "linux") && command::find("cc").is_none() {
-        install("a C compiler", &["gcc", "libc6-dev"])?;
+        apt_install("a C compiler", &["gcc", "libc6-dev"])?;
     }
     Ok(())
 }
 
 /// Installs Debian packages, or says what to install.
 pub fn install(what: &str, packages: &[&str]) -> Result<()> {
+    let _lock = one_stage_at_a_time();
+    apt_install(what, packages)
+}
+
+fn apt_install(what: &str, packages: &[&str]) -> Result<()> {
     let list = packages.join(" ");
     if command::find("apt-get").is_none() {
         bail!("cannot find {what}: install it with your system's package manager (Debian's name: {list})");
@@ -97,7 +113,8 @@ pub fn install(what: &str, packages: &[&str]) -> Result<()> {
     if let Err(error) = apt(&["update"]) {
         println!("apt-get update failed, trying with the lists at hand: {error:#}");
     }
-    let mut arguments = vec!["install", "--yes", "--no-install-recommends"];
+    // A new machine may be running its automatic updates.
+    let mut arguments = vec!["install", "--yes", "--no-install-recommends", "-o", "DPkg::Lock::Timeout=300"];
     arguments.extend(packages);
     apt(&arguments).with_context(|| format!("cannot install {what}: install {list} by hand, then repeat the command"))
 }
