@@ -48,11 +48,13 @@ test("the home page's key map reacts within 300 KB", async ({ page, baseURL }) =
   await expectKeysToReact(page);
 });
 
-test("a keys widget reacts within 300 KB, in frame.html too", async ({ page, host, baseURL }) => {
+test("a keys widget reacts within 300 KB", async ({ page, host, baseURL }) => {
   await allowOnly(page, baseURL, 300);
   await page.goto(host(coursePage(baseURL, '<logarium-widget view="keys" keys="alice,bob,carol"></logarium-widget>')));
   await expectKeysToReact(page);
-  await page.unrouteAll();
+});
+
+test("the key map in frame.html reacts within 300 KB", async ({ page, baseURL }) => {
   await allowOnly(page, baseURL, 300);
   await page.goto("frame.html?view=keys");
   await expectKeysToReact(page);
