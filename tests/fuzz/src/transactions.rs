@@ -136,8 +136,9 @@ pub fn run(seed: u64) {
         rules::while_it_runs(&run).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
     }
     settle(&mut run);
-    run.seen.skipped.extend(run.seen.orphans.partitions(&run.simulation.snapshot(rules::RECORDS)));
-    rules::at_rest(&run).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
+    let snapshot = run.simulation.snapshot(rules::RECORDS);
+    run.seen.skipped.extend(run.seen.orphans.partitions(&snapshot));
+    rules::at_rest(&run, &snapshot).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
 }
 
 /// Ends every fault and waits until nothing more is to be expected.

@@ -54,7 +54,7 @@ fn join(run: &mut Run, group: &str, way: Way, spec: ConsumerSpec) -> Result<(), 
         run.pass(OTHERS_DONE)?;
         // The coordinator may resolve the newcomer's regex late, and the others cannot start before its assignment.
         let done = run.watch.assigned_at(group) + OTHERS_DONE;
-        run.pass(done.max(run.simulation.now()).since(run.simulation.now()))?;
+        run.pass(done.since(run.simulation.now()))?;
         // A member that was removed for a slow callback no longer holds its partitions.
         if run.watch.removed() == removed {
             nobody_waits(&run.simulation.snapshot(0), group, slow)?;

@@ -30,8 +30,7 @@ pub(super) fn while_it_runs(run: &Run) -> Result<(), String> {
     }
 }
 
-pub(super) fn at_rest(run: &Run) -> Result<(), String> {
-    let snapshot = run.simulation.snapshot(RECORDS);
+pub(super) fn at_rest(run: &Run, snapshot: &Snapshot) -> Result<(), String> {
     let mut partitions = Partitions::new();
     for topic in &snapshot.topics {
         for partition in &topic.partitions {
@@ -39,7 +38,7 @@ pub(super) fn at_rest(run: &Run) -> Result<(), String> {
             partitions.insert(name, partition.clone());
         }
     }
-    coordinators(&snapshot)?;
+    coordinators(snapshot)?;
     for (name, partition) in &partitions {
         let in_words = |broken: String| format!("{}-{}: {broken}", name.topic, name.partition);
         sequences(partition).map_err(in_words)?;
@@ -47,10 +46,10 @@ pub(super) fn at_rest(run: &Run) -> Result<(), String> {
             continue;
         }
         ends_clean(partition).map_err(in_words)?;
-        markers(&snapshot, name, partition).map_err(in_words)?;
+        markers(snapshot, name, partition).map_err(in_words)?;
         readers(run, name, partition).map_err(in_words)?;
     }
-    producers(run, &snapshot)?;
+    producers(run, snapshot)?;
     outcomes(run, &partitions)?;
     once(run, &partitions)
 }
