@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 
 use crate::compress;
 use crate::site::{Needs, Staged};
@@ -18,8 +18,8 @@ struct Budget {
     visits: Vec<(String, Visit)>,
 }
 
-/// Prints one line per budget, and fails if one is exceeded.
-pub fn check(site: &Staged, needs: &Needs) -> Result<()> {
+/// Prints one line per budget, and returns the names of those that are exceeded.
+pub fn check(site: &Staged, needs: &Needs) -> Result<Vec<String>> {
     let budgets = budgets(site, needs)?;
     let files = budgets.iter().flat_map(|budget| &budget.visits).flat_map(|(_, visit)| visit);
     let files: Vec<&String> = files.collect::<BTreeSet<_>>().into_iter().collect();
@@ -31,10 +31,9 @@ pub fn check(site: &Staged, needs: &Needs) -> Result<()> {
         let totals = visits.iter().map(|(name, visit)| (visit.iter().map(|file| sizes[file]).sum::<usize>(), name));
         let Some((bytes, name)) = totals.max() else { continue };
         println!("{until:<48} {:>8} {kilobytes:>8}  {name}", bytes.div_ceil(1000));
-        exceeded.extend((bytes > kilobytes * 1000).then_some(*until));
+        exceeded.extend((bytes > kilobytes * 1000).then(|| (*until).to_owned()));
     }
-    ensure!(exceeded.is_empty(), "over budget: {}. See web/src/parts.rs.", exceeded.join("; "));
-    Ok(())
+    Ok(exceeded)
 }
 
 fn budgets(site: &Staged, needs: &Needs) -> Result<[Budget; 4]> {

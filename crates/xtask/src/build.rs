@@ -1,4 +1,4 @@
-//! `build`: writes the site to `dist/` and checks its size budgets. `site.rs` puts the files together.
+//! `build`: writes the site to `dist/` and prints its sizes. `site.rs` puts the files together.
 
 use anyhow::{Result, bail};
 
@@ -8,7 +8,7 @@ use crate::{budget, site, wasm_target, workspace};
 /// Runs `build [--dev]`.
 pub fn run(arguments: &[String]) -> Result<()> {
     match arguments {
-        [] => release(),
+        [] => release().map(drop),
         [option] if option == "--dev" => development(),
         _ => bail!("build takes only --dev"),
     }
@@ -22,10 +22,14 @@ pub fn development() -> Result<()> {
     Ok(())
 }
 
-/// Builds the site for publishing and prints its sizes.
-pub fn release() -> Result<()> {
+/// Builds the site for publishing and prints its sizes. Returns the exceeded budgets, which only `test` enforces.
+pub fn release() -> Result<Vec<String>> {
     let dist = workspace::dist();
     let (site, needs) = site::assemble(wasm_target::ensure()?, Effort::Publish, &dist)?;
     println!("the site is in {}", dist.display());
-    budget::check(&site, &needs)
+    let exceeded = budget::check(&site, &needs)?;
+    if !exceeded.is_empty() {
+        println!("warning: over budget: {}", exceeded.join("; "));
+    }
+    Ok(exceeded)
 }

@@ -17,6 +17,7 @@ mod fuzz;
 mod mutants;
 mod node_suite;
 mod npm;
+mod reference;
 mod rustc_wrapper;
 mod serve;
 mod setup;
@@ -39,7 +40,7 @@ Usage: cargo xtask COMMAND
 
   serve [--port N]    Serve a development build and reload the page after every edit.
                       Needs neither Node nor a browser. The first build takes about 6 minutes.
-  build               Build the optimized site into dist/ and check its size budgets (about 12 minutes).
+  build               Build the optimized site into dist/ and print its sizes (about 12 minutes).
   build --dev         Build the development site into target/dev/.
   shots [LESSON...]   Draw lesson steps on a contact sheet, without building wasm.
   test                Run every check. This is what CI runs.

@@ -7,6 +7,7 @@ use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
@@ -39,6 +40,12 @@ impl Toolchain {
         cargo
     }
 
+    /// What `rustc --version` prints.
+    pub fn version(self) -> Result<String> {
+        let output = self.rustc().arg("--version").output().context("cannot start rustc")?;
+        Ok(String::from_utf8_lossy(&output.stdout).trim().to_owned())
+    }
+
     /// Sets the environment in which a program finds this toolchain's compiler.
     fn prepare(self, command: &mut Command) {
         if self == Self::Debian {
@@ -54,8 +61,17 @@ impl Toolchain {
     }
 }
 
-/// Finds or makes a toolchain for the browser.
+/// Finds or makes a toolchain for the browser. Stages that ask at the same time wait for the first one's answer.
 pub fn ensure() -> Result<Toolchain> {
+    static CHOSEN: Mutex<Option<Toolchain>> = Mutex::new(None);
+    let mut chosen = CHOSEN.lock().unwrap_or_else(PoisonError::into_inner);
+    match *chosen {
+        Some(toolchain) => Ok(toolchain),
+        None => Ok(*chosen.insert(choose()?)),
+    }
+}
+
+fn choose() -> Result<Toolchain> {
     let target = workspace::tool_version("wasm-target")?;
     let route = std::env::var("LOGARIUM_WASM_TOOLCHAIN").unwrap_or_default();
     match route.as_str() {

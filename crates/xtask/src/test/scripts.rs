@@ -10,7 +10,7 @@ use super::native;
 use super::options::Options;
 use super::report::{self, Count};
 use super::stages::check;
-use crate::{command, files, node_suite, npm, workspace};
+use crate::{command, files, node_suite, npm, reference, wasm_target, workspace};
 
 /// The sections of `tests/released/check.mjs`. The script itself would pass an unknown one without checking anything.
 const RELEASED_SECTIONS: [&str; 10] =
@@ -112,6 +112,7 @@ pub fn playwright(options: &Options, folder: &str, tools: &[(&str, PathBuf)]) ->
     let reporters = if options.filters.is_empty() { "--reporter=dot,json" } else { "--reporter=list,json" };
     playwright.args(["test", "--config", folder, reporters]).env("PLAYWRIGHT_JSON_OUTPUT_FILE", &results);
     playwright.envs(tools.iter().cloned());
+    playwright.env("LOGARIUM_ENFORCE_BUDGETS", if reference::is(wasm_target::ensure()?)? { "1" } else { "0" });
     let status = command::status(playwright.args(options.playwright_arguments()))?;
     let count = report::playwright(&files::read_text(&results).context("Playwright wrote no report")?);
     fs::remove_file(&results).with_context(|| format!("cannot remove {}", results.display()))?;

@@ -2,13 +2,13 @@
 
 use std::process::Command;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 
 use super::options::Options;
 use super::report::Count;
 use super::{firefox, hosts, native, scripts, trunk};
 use crate::wasm_target::Toolchain;
-use crate::{build, command, tool_cache, wasm_target, workspace};
+use crate::{build, command, reference, tool_cache, wasm_target, workspace};
 
 /// One step of the test command.
 pub struct Stage {
@@ -60,7 +60,13 @@ fn docs(_: &Options) -> Result<Count> {
 fn site(options: &Options) -> Result<Count> {
     // If the build fails, later stages must not test the site of an earlier run.
     tool_cache::remove(&options.site())?;
-    if options.dev { build::development() } else { build::release() }?;
+    if options.dev {
+        return build::development().map(|()| Count::one(true));
+    }
+    let exceeded = build::release()?;
+    if reference::is(wasm_target::ensure()?)? {
+        ensure!(exceeded.is_empty(), "over budget: {}. See web/src/parts.rs.", exceeded.join("; "));
+    }
     Ok(Count::one(true))
 }
 
