@@ -1,13 +1,14 @@
 //! Reads a paste or a file into a scenario, for the playground and for `importScenario`.
 //!
-//! A scenario file goes to `course`, and everything else to `console::paste`.
+//! A scenario file goes to `course`, and everything else to the `import` crate.
 
 use std::rc::Rc;
 
-use console::paste::{self, Pasted, Reading, Report};
 use course::scenario_file::{FILE_BYTES_MAX, is_scenario, with_line};
 use decode::Encoding;
 use engine::{InputError, Simulation};
+pub use import::{Pasted, Skipped};
+use import::{Reading, Report};
 
 /// The source in the report of a scenario file.
 pub const SCENARIO_FILE: &str = "A scenario";
@@ -40,7 +41,7 @@ pub fn decode(bytes: &[u8]) -> Result<FileText, InputError> {
 
 /// Reads a text of any kind. A scenario in the result is one that the engine accepts.
 pub fn read(input: &FileText) -> Pasted {
-    let pasted = if is_scenario(&input.text) { scenario_file(&input.text) } else { paste::read(&input.text) };
+    let pasted = if is_scenario(&input.text) { scenario_file(&input.text) } else { import::read(&input.text) };
     with_note(pasted, input)
 }
 

@@ -35,7 +35,6 @@ mod leader_election;
 pub mod line_editor;
 mod log_dirs;
 mod options;
-pub mod paste;
 mod pattern;
 mod perf_test;
 pub mod place;
@@ -43,7 +42,7 @@ mod printed;
 mod process;
 mod producer;
 mod progress;
-mod properties;
+pub mod properties;
 mod reassign;
 #[cfg(test)]
 mod recorded;

@@ -12,18 +12,19 @@ const PEM_END: &str = "-----END ";
 
 /// One logical line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Entry<'a> {
+pub struct Entry<'a> {
     /// The numbers of its lines, from 1.
-    pub(crate) lines: RangeInclusive<usize>,
+    pub lines: RangeInclusive<usize>,
     /// Its first line as written.
-    pub(crate) text: &'a str,
-    pub(crate) name: String,
+    pub text: &'a str,
+    /// The text before the separator.
+    pub name: String,
     /// `None` if the line is a single word.
-    pub(crate) value: Option<String>,
+    pub value: Option<String>,
 }
 
 /// The entries of a text, in order.
-pub(crate) fn entries(text: &str) -> impl Iterator<Item = Entry<'_>> {
+pub fn entries(text: &str) -> impl Iterator<Item = Entry<'_>> {
     let mut lines = (1..).zip(text.lines()).peekable();
     std::iter::from_fn(move || {
         let (first, text) = lines.find(|(_, line)| !line.trim().is_empty() && !line.trim().starts_with(['#', '!']))?;

@@ -1,6 +1,6 @@
 //! Secrets are dropped wherever configs enter, are named in a notice, and never reach a link or a file.
 
-use console::{Input, paste};
+use console::Input;
 use course::link::{LinkScenario, Shared, decode, encode, replay, without_secrets};
 use course::{Settings, read_scenario, scenario_to_json, scenario_to_toml};
 use engine::{Command, Scenario, Time, Timeline};
@@ -130,7 +130,7 @@ ssl.keystore.location=/etc/kafka/server.jks
 #[test]
 fn pasted_properties_lose_their_secrets() {
     for text in [PROPERTIES.to_string(), PROPERTIES.replace('\n', "\r\n")] {
-        let pasted = paste::read(&text);
+        let pasted = import::read(&text);
         assert_clean(&format!("{pasted:?}"));
         let (configs, report) = (pasted.scenario.expect("a broker's file").cluster.configs, pasted.report);
         assert_eq!(configs.keys().collect::<Vec<_>>(), ["num.partitions", "ssl.keystore.location"]);
@@ -148,9 +148,9 @@ fn secrets_among_other_pasted_text_are_not_echoed() {
         "export KAFKA_SSL_KEY_PASSWORD=hunter2\nprops.put(\"sasl.password\", \"hunter2\");".to_string(),
     ];
     for text in &texts {
-        assert_clean(&format!("{:?}", paste::read(text)));
+        assert_clean(&format!("{:?}", import::read(text)));
     }
-    let pasted = paste::read(describe);
+    let pasted = import::read(describe);
     let topics = pasted.scenario.expect("a topic").topics;
     assert_eq!((topics[0].configs.len(), pasted.report.dropped.names().count()), (1, 1));
 }

@@ -1,4 +1,4 @@
-// `importScenario` on the files of tests/imports. What each paste builds is tested natively, in the console crate.
+// `importScenario` on the files of tests/imports. What each paste builds is tested natively, in the import crate.
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { pathToFileURL } from "node:url";

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use console::paste::{Pasted, Skipped};
 use engine::scenario::Brokers;
 use engine::{InputError, Scenario};
 use gloo_timers::callback::Interval;
@@ -14,7 +13,7 @@ use yew::{
 };
 
 use super::frame_loop::time_slice;
-use crate::import::{self, FileText};
+use crate::import::{self, FileText, Pasted, Skipped};
 
 /// Skipped lines that are listed. The others are counted.
 const SKIPPED_MAX: usize = 100;
@@ -37,7 +36,7 @@ pub struct PasteDialogProps {
     pub file: Option<Rc<FileText>>,
     /// Replaces the current scenario.
     pub on_build: Accept,
-    /// Adds to the current scenario, usually with `console::paste::merge`. Without it there is no such button.
+    /// Adds to the current scenario, usually with `import::merge`. Without it there is no such button.
     #[prop_or_default]
     pub on_add: Option<Accept>,
     /// Asks for the dialog to be closed.

@@ -161,7 +161,7 @@ fn described(text: &str) -> Vec<(String, Present)> {
         let own = topic.configs.into_iter().filter(|(name, value)| (&**name, &**value) != ("min.insync.replicas", "1"));
         (topic.name, Present { assignment: topic.assignment.unwrap_or_default(), configs: own.collect() })
     };
-    console::paste::read(text).scenario.into_iter().flat_map(|scenario| scenario.topics).map(present).collect()
+    import::read(text).scenario.into_iter().flat_map(|scenario| scenario.topics).map(present).collect()
 }
 
 #[cfg(test)]

@@ -174,7 +174,7 @@ mod tests {
         let partition = PartitionSnapshot { replicas: vec![2, 1], ..PartitionSnapshot::default() };
         let topic = TopicSnapshot { name: "t".into(), partitions: vec![partition], ..TopicSnapshot::default() };
         let text = plan(&Snapshot { topics: vec![topic], ..Snapshot::default() });
-        let scenario = console::paste::read(&text).scenario.expect("it is a plan");
+        let scenario = import::read(&text).scenario.expect("it is a plan");
         assert_eq!(scenario.topics[0].assignment, Some(vec![vec![2, 1]]));
     }
 }

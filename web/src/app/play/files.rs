@@ -1,6 +1,5 @@
 //! Opens and saves scenario files. Nothing is sent anywhere.
 
-use console::paste::Pasted;
 use course::scenario_file::is_scenario;
 use engine::InputError;
 use playground::Opening;
@@ -10,7 +9,7 @@ use yew::UseReducerDispatcher;
 use super::handle::Playground;
 use super::sheets::{SheetAction, SheetState};
 use crate::app::controls::save_file;
-use crate::import::{self, FileText};
+use crate::import::{self, FileText, Pasted};
 
 /// The format of a saved scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -96,7 +96,7 @@ pub fn Sheets(props: &SheetsProps) -> Html {
         playground.open(Opening { notices, ..Opening::new(scenario) })
     });
     let on_add = use_callback(playground.clone(), |(pasted, notices), playground| {
-        let merged = console::paste::merge(playground.session().scenario(0), &pasted);
+        let merged = import::merge(playground.session().scenario(0), &pasted);
         playground.update(|bench, player| {
             bench.change(player, Change::Scenario(Box::new(merged)))?;
             bench.note(notices);

@@ -8,9 +8,9 @@ use std::collections::BTreeSet;
 use engine::Command;
 use engine::command::{ElectionKind, PartitionName, Reassignment};
 
-use super::draft::{Draft, Health, Partition};
-use super::layout::initial_replicas;
-use super::report::list;
+use crate::draft::{Draft, Health, Partition};
+use crate::layout::initial_replicas;
+use crate::report::list;
 
 /// What has to happen, in the order of the fields.
 #[derive(Default)]
@@ -27,7 +27,7 @@ struct Steps {
 }
 
 /// The brokers that hold a replica, but neither lead a partition nor are in sync with a leader.
-pub(super) fn down_brokers(draft: &Draft) -> BTreeSet<u32> {
+pub(crate) fn down_brokers(draft: &Draft) -> BTreeSet<u32> {
     let (mut down, mut running) = (BTreeSet::new(), draft.running.clone());
     for partition in draft.topics.iter().flat_map(|topic| topic.partitions.values()) {
         if let Some(health) = &partition.health {
@@ -39,7 +39,7 @@ pub(super) fn down_brokers(draft: &Draft) -> BTreeSet<u32> {
     down
 }
 
-pub(super) fn commands(draft: &mut Draft, down: &BTreeSet<u32>) -> Vec<Command> {
+pub(crate) fn commands(draft: &mut Draft, down: &BTreeSet<u32>) -> Vec<Command> {
     let mut steps = Steps::default();
     let mut stopped_last = BTreeSet::new();
     let (mut offline, mut online, mut lagging, mut uneven) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());

@@ -6,9 +6,9 @@ use engine::client::configs::{ConfigLibrary, consumer_definitions, definitions};
 use engine::limits::{CONSUMERS_MAX, PRODUCERS_MAX};
 use engine::scenario::{ConsumerSpec, ProducerSpec};
 
-use super::Report;
-use super::draft::Draft;
-use super::names::{self, CONCURRENCY, Config, DEFAULT_TOPIC, Role, is_in};
+use crate::Report;
+use crate::draft::Draft;
+use crate::names::{self, CONCURRENCY, Config, DEFAULT_TOPIC, Role, is_in};
 
 /// Partitions of the topic that is added for a client.
 const PARTITIONS: u32 = 3;
@@ -63,7 +63,7 @@ const JAVA_ONLY: [&str; 14] = [
     "value.",
 ];
 
-pub(super) fn add(configs: Vec<Config>, draft: &mut Draft) {
+pub(crate) fn add(configs: Vec<Config>, draft: &mut Draft) {
     if configs.is_empty() {
         return;
     }

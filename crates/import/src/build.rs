@@ -6,10 +6,10 @@ use engine::limits::BROKERS_MAX;
 use engine::scenario::{Brokers, Cluster, Scripted};
 use engine::{Command, Duration, InputError, Scenario, Simulation};
 
-use super::draft::Draft;
-use super::reading::pause;
-use super::report::list;
-use super::{Report, health, layout, members};
+use crate::draft::Draft;
+use crate::reading::pause;
+use crate::report::list;
+use crate::{Report, health, layout, members};
 
 /// Brokers of a cluster whose size the text does not show. It is also the default replication factor of internal topics.
 const DEFAULT_BROKERS: u32 = 3;
@@ -19,7 +19,7 @@ const REPAIRS_MAX: usize = 100;
 const OFFSETS_FACTOR: &str = "offsets.topic.replication.factor";
 const TRANSACTIONS_FACTOR: &str = "transaction.state.log.replication.factor";
 
-pub(super) async fn scenario(draft: &mut Draft) -> Result<Scenario, InputError> {
+pub(crate) async fn scenario(draft: &mut Draft) -> Result<Scenario, InputError> {
     layout::limit(draft);
     let down = health::down_brokers(draft);
     let brokers = brokers(draft, &down)?;
@@ -60,7 +60,7 @@ fn brokers(draft: &mut Draft, down: &BTreeSet<u32>) -> Result<Brokers, InputErro
     let named = draft.brokers.len();
     let factor = |name: &str| draft.configs.get(name).and_then(|factor| factor.parse::<u32>().ok()).unwrap_or(1);
     let default = factor("default.replication.factor");
-    let unplaced = |topic: &super::draft::Topic| if topic.partitions.is_empty() { default } else { 1 };
+    let unplaced = |topic: &crate::draft::Topic| if topic.partitions.is_empty() { default } else { 1 };
     let needs = draft.topics.iter().map(|topic| topic.factor.unwrap_or_else(|| unplaced(topic))).chain([
         if is_listed { 1 } else { DEFAULT_BROKERS },
         if has_groups(draft) { factor(OFFSETS_FACTOR) } else { 1 },

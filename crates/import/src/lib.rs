@@ -50,7 +50,7 @@ pub struct Pasted {
 /// Reads tool output, reassignment plans and config files.
 ///
 /// ```
-/// let pasted = console::paste::read("bootstrap.servers=localhost:9092\nacks=1\n");
+/// let pasted = import::read("bootstrap.servers=localhost:9092\nacks=1\n");
 /// assert_eq!(pasted.scenario.map(|scenario| scenario.producers[0].configs["acks"].clone()), Ok("1".into()));
 /// ```
 pub fn read(text: &str) -> Pasted {

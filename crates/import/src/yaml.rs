@@ -5,10 +5,10 @@ use std::ops::Range;
 
 use saphyr_parser::{Event, Parser};
 
-use super::Report;
-use super::configs::Setting;
-use super::names::is_variable;
-use super::reading::pause;
+use crate::Report;
+use crate::configs::Setting;
+use crate::names::is_variable;
+use crate::reading::pause;
 
 /// Lines with syntax errors that are skipped. Each one costs another pass over the text.
 const ERRORS_MAX: usize = 16;
@@ -37,7 +37,7 @@ struct Anchors {
 }
 
 /// Whether a text has nested keys or is one object. Flat `name: value` lines are also valid properties.
-pub(super) fn is_yaml(lines: &[String]) -> bool {
+pub(crate) fn is_yaml(lines: &[String]) -> bool {
     let content = || lines.iter().filter(|line| !line.trim().is_empty() && !line.trim_start().starts_with('#'));
     let indent = |line: &str| line.len() - line.trim_start().len();
     let opens = |(line, next): (&String, &String)| {
@@ -50,7 +50,7 @@ pub(super) fn is_yaml(lines: &[String]) -> bool {
 }
 
 /// The settings of each document. A line with a syntax error is skipped, so that the others can be read.
-pub(super) async fn documents(lines: &[String], report: &mut Report) -> Vec<Vec<Setting>> {
+pub(crate) async fn documents(lines: &[String], report: &mut Report) -> Vec<Vec<Setting>> {
     let mut lines: Vec<String> = lines.iter().map(|line| line.replace('\t', "  ")).collect();
     let mut errors = 0;
     loop {

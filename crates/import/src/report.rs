@@ -36,13 +36,13 @@ pub struct Skipped {
 }
 
 impl Report {
-    pub(super) fn found(&mut self, source: &'static str) {
+    pub(crate) fn found(&mut self, source: &'static str) {
         if !self.sources.contains(&source) {
             self.sources.push(source);
         }
     }
 
-    pub(super) fn note(&mut self, text: impl AsRef<str>) {
+    pub(crate) fn note(&mut self, text: impl AsRef<str>) {
         let is_full = self.notes.len() >= NOTES_MAX;
         let text = shorten(if is_full { "There are more notes than can be listed." } else { text.as_ref() });
         if !self.notes.contains(&text) {
@@ -51,13 +51,13 @@ impl Report {
     }
 
     /// Adds `lead: a, b, c.` unless there are no items.
-    pub(super) fn note_list(&mut self, lead: &str, items: &[String]) {
+    pub(crate) fn note_list(&mut self, lead: &str, items: &[String]) {
         if !items.is_empty() {
             self.note(format!("{lead}: {}.", list(items)));
         }
     }
 
-    pub(super) fn skip(&mut self, number: usize, text: &str, reason: impl AsRef<str>) {
+    pub(crate) fn skip(&mut self, number: usize, text: &str, reason: impl AsRef<str>) {
         let text = match secrets::redact(text) {
             Some(redacted) => shorten(redacted.trim()),
             None if secrets::is_secret_name(text) => HIDDEN.to_string(),
@@ -66,7 +66,7 @@ impl Report {
         self.skipped.push(Skipped { number, text, reason: shorten(reason.as_ref()) });
     }
 
-    pub(super) fn finish(mut self) -> Report {
+    pub(crate) fn finish(mut self) -> Report {
         self.notes.splice(0..0, self.dropped.notice());
         self.skipped.sort_by_key(|line| line.number);
         self
@@ -81,7 +81,7 @@ fn shorten(text: &str) -> String {
 }
 
 /// The first items, and the number of the others.
-pub(super) fn list<T: Display>(items: impl IntoIterator<Item = T>) -> String {
+pub(crate) fn list<T: Display>(items: impl IntoIterator<Item = T>) -> String {
     let mut items = items.into_iter();
     let listed = items.by_ref().take(LISTED_MAX).map(|item| item.to_string()).collect::<Vec<_>>().join(", ");
     match items.count() {

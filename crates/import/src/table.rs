@@ -7,10 +7,10 @@ const MAY_BE_EMPTY: [&str; 2] = ["GROUP-INSTANCE-ID", "ASSIGNMENT-STRATEGY"];
 
 /// The columns of a table, each with the byte at which it starts.
 #[derive(Debug)]
-pub(super) struct Header(Vec<(String, usize)>);
+pub(crate) struct Header(Vec<(String, usize)>);
 
 /// One row, by column.
-pub(super) struct Row<'a>(Vec<(&'a str, &'a str)>);
+pub(crate) struct Row<'a>(Vec<(&'a str, &'a str)>);
 
 impl<'a> Row<'a> {
     /// `None` for a cell that is missing, empty or a placeholder.

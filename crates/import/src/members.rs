@@ -6,18 +6,18 @@ use engine::limits::{CONSUMERS_MAX, PARTITIONS_MAX, PRELOAD_RECORDS_MAX};
 use engine::scenario::{ConsumerSpec, Scripted};
 use engine::{Command, Duration};
 
-use super::draft::Draft;
-use super::groups::{Group, Groups, Member};
-use super::reading::pause;
+use crate::draft::Draft;
+use crate::groups::{Group, Groups, Member};
+use crate::reading::pause;
 
 /// When the offsets are committed.
 const COMMIT_AT: Duration = Duration::from_millis(200);
 /// When consumers start. Kafka only lets an admin commit offsets for a group without members.
-pub(super) const START_AT: Duration = Duration::from_millis(1_000);
+pub(crate) const START_AT: Duration = Duration::from_millis(1_000);
 /// The largest lag that members consume at once. A larger one would stall the simulation.
 const INSTANT_LAG_MAX: u64 = 10_000;
 
-pub(super) async fn add(groups: Groups, draft: &mut Draft) {
+pub(crate) async fn add(groups: Groups, draft: &mut Draft) {
     for (name, mut group) in groups {
         pause().await;
         let lag = commit(&name, &group, draft);

@@ -1,24 +1,24 @@
 //! Reads config files, and decides whether each is a broker's or a client's.
 
-use super::draft::Draft;
-use super::lines::{is_command, is_name_letter};
-use super::names::{self, Config};
-use super::reading::pause;
-use super::{Report, brokers, clients, yaml};
-use crate::properties::entries;
+use crate::draft::Draft;
+use crate::lines::{is_command, is_name_letter};
+use crate::names::{self, Config};
+use crate::reading::pause;
+use crate::{Report, brokers, clients, yaml};
+use console::properties::entries;
 
 /// Configs that are read from one text.
 const SETTINGS_MAX: usize = 5_000;
 
 /// A name and a value as they are written.
 #[derive(Clone, Debug)]
-pub(super) struct Setting {
+pub(crate) struct Setting {
     pub line: usize,
     pub name: String,
     pub value: String,
 }
 
-pub(super) async fn read(lines: &[String], draft: &mut Draft) {
+pub(crate) async fn read(lines: &[String], draft: &mut Draft) {
     let files = match yaml::is_yaml(lines) {
         true => vec![active_profile(yaml::documents(lines, &mut draft.report).await, &mut draft.report)],
         false => properties(lines, &mut draft.report).await,

@@ -2,11 +2,11 @@
 
 use engine::client::configs::{broker_definitions, topic_definitions, validate_broker};
 
-use super::draft::{Draft, broker_id};
-use super::names::{Config, is_client, is_in};
-use super::reading::pause;
+use crate::draft::{Draft, broker_id};
+use crate::names::{Config, is_client, is_in};
+use crate::reading::pause;
 
-pub(super) const ID_NAMES: [&str; 2] = ["node.id", "broker.id"];
+pub(crate) const ID_NAMES: [&str; 2] = ["node.id", "broker.id"];
 
 /// The topic that gets configs which only topics have.
 const TOPIC: &str = "pasted";
@@ -26,11 +26,11 @@ const ABOUT_HOSTS: [&str; 11] = [
     "zookeeper.",
 ];
 
-pub(super) fn is_about_host(name: &str) -> bool {
+pub(crate) fn is_about_host(name: &str) -> bool {
     ABOUT_HOSTS.iter().any(|start| name.starts_with(start))
 }
 
-pub(super) async fn add(configs: Vec<Config>, draft: &mut Draft) {
+pub(crate) async fn add(configs: Vec<Config>, draft: &mut Draft) {
     let is_topic_config = |config: &Config| is_in(topic_definitions(), &config.name);
     let is_broker_config = |config: &Config| is_in(broker_definitions(), &config.name);
     let is_topic_file = configs.iter().any(|config| is_topic_config(config) && !is_broker_config(config))
@@ -65,7 +65,7 @@ pub(super) async fn add(configs: Vec<Config>, draft: &mut Draft) {
 }
 
 /// Sets a config of one broker, or of all.
-pub(super) fn set(broker: Option<u32>, name: &str, value: &str, draft: &mut Draft) -> Result<(), String> {
+pub(crate) fn set(broker: Option<u32>, name: &str, value: &str, draft: &mut Draft) -> Result<(), String> {
     if draft.report.dropped.catches(name, value) {
         return Ok(());
     }

@@ -5,9 +5,9 @@ use engine::client::configs::{
     ConfigLibrary, Definition, broker_definitions, consumer_definitions, definitions, topic_definitions,
 };
 
-use super::Report;
-use super::configs::Setting;
-use super::reading::pause;
+use crate::Report;
+use crate::configs::Setting;
+use crate::reading::pause;
 
 /// Consumer configs that librdkafka has and the Java client does not.
 const LIBRDKAFKA_CONSUMER: [&str; 10] = [
@@ -45,18 +45,18 @@ const SPRING: [(&str, &str); 4] = [
     ("template.default-topic", DEFAULT_TOPIC),
     ("listener.concurrency", CONCURRENCY),
 ];
-pub(super) const DEFAULT_TOPIC: &str = "template.default-topic";
-pub(super) const CONCURRENCY: &str = "listener.concurrency";
+pub(crate) const DEFAULT_TOPIC: &str = "template.default-topic";
+pub(crate) const CONCURRENCY: &str = "listener.concurrency";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Role {
+pub(crate) enum Role {
     Producer,
     Consumer,
 }
 
 /// A setting under Kafka's name.
 #[derive(Clone, Debug)]
-pub(super) struct Config {
+pub(crate) struct Config {
     pub line: usize,
     pub name: String,
     /// `None` for a secret, whose name still helps to recognize the file.
@@ -87,39 +87,39 @@ impl Config {
     }
 }
 
-pub(super) fn is_in(table: &[Definition], name: &str) -> bool {
+pub(crate) fn is_in(table: &[Definition], name: &str) -> bool {
     table.iter().any(|definition| definition.name == name)
 }
 
-pub(super) fn is_java(name: &str) -> bool {
+pub(crate) fn is_java(name: &str) -> bool {
     is_in(definitions(ConfigLibrary::Java), name) || is_in(consumer_definitions(), name)
 }
 
-pub(super) fn is_librdkafka_consumer(name: &str) -> bool {
+pub(crate) fn is_librdkafka_consumer(name: &str) -> bool {
     LIBRDKAFKA_CONSUMER.contains(&name)
 }
 
-pub(super) fn is_librdkafka_only(name: &str) -> bool {
+pub(crate) fn is_librdkafka_only(name: &str) -> bool {
     is_in(definitions(ConfigLibrary::Librdkafka), name) && !is_java(name)
         || is_librdkafka_consumer(name)
         || LIBRDKAFKA_CONNECTION.iter().any(|start| name.starts_with(start))
 }
 
-pub(super) fn is_client(name: &str) -> bool {
+pub(crate) fn is_client(name: &str) -> bool {
     is_java(name) || is_librdkafka_only(name)
 }
 
 fn is_server(name: &str) -> bool {
-    is_in(broker_definitions(), name) || is_in(topic_definitions(), name) || super::brokers::is_about_host(name)
+    is_in(broker_definitions(), name) || is_in(topic_definitions(), name) || crate::brokers::is_about_host(name)
 }
 
 /// Whether a name is that of an environment variable, such as `KAFKA_NUM_PARTITIONS`.
-pub(super) fn is_variable(name: &str) -> bool {
+pub(crate) fn is_variable(name: &str) -> bool {
     name.contains('_') && name.chars().all(|letter| matches!(letter, 'A'..='Z' | '0'..='9' | '_'))
 }
 
 /// Drops secrets, expands placeholders and translates names.
-pub(super) async fn resolve(settings: Vec<Setting>, report: &mut Report) -> Vec<Config> {
+pub(crate) async fn resolve(settings: Vec<Setting>, report: &mut Report) -> Vec<Config> {
     let (secret, plain): (Vec<Setting>, Vec<Setting>) = settings
         .into_iter()
         .map(|setting| Setting { name: setting.name.replace(".[", ".").replace('[', ".").replace(']', ""), ..setting })

@@ -6,16 +6,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use engine::limits::CONSUMERS_MAX;
 
-use super::draft::{Draft, broker_id, check_partition};
-use super::lines::is_command;
-use super::reading::pause;
-use super::table::{Header, Row};
+use crate::draft::{Draft, broker_id, check_partition};
+use crate::lines::is_command;
+use crate::reading::pause;
+use crate::table::{Header, Row};
 
 /// Groups that are built.
 const GROUPS_MAX: usize = 256;
 
 #[derive(Debug, Default)]
-pub(super) struct Member {
+pub(crate) struct Member {
     pub id: String,
     pub client_id: Option<String>,
     pub instance_id: Option<String>,
@@ -25,7 +25,7 @@ pub(super) struct Member {
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Group {
+pub(crate) struct Group {
     /// In the order of the text.
     pub members: Vec<Member>,
     /// `#MEMBERS`, which includes members that own no partition.
@@ -38,9 +38,9 @@ pub(super) struct Group {
     pub is_rebalancing: bool,
 }
 
-pub(super) type Groups = BTreeMap<String, Group>;
+pub(crate) type Groups = BTreeMap<String, Group>;
 
-pub(super) async fn read(lines: &mut [String], draft: &mut Draft) -> Groups {
+pub(crate) async fn read(lines: &mut [String], draft: &mut Draft) -> Groups {
     let mut groups = Groups::new();
     let mut header = None;
     // Tables of old versions have no GROUP column, but the command or a notice names the group.

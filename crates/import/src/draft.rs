@@ -6,8 +6,8 @@ use engine::client::configs::validate_topic;
 use engine::limits::{PARTITIONS_MAX, TOPICS_MAX};
 use engine::scenario::{BrokerSpec, ConsumerSpec, ProducerSpec, Scripted};
 
-use super::Report;
-use super::lines::is_name_letter;
+use crate::Report;
+use crate::lines::is_name_letter;
 use engine::topic_names::NAME_LENGTH_MAX;
 
 /// The engine's limit for the name of a client, less room for a number.
@@ -16,7 +16,7 @@ const CLIENT_NAME_MAX: usize = 58;
 const GUESSED_TOPIC: &str = "events";
 
 #[derive(Debug, Default)]
-pub(super) struct Draft {
+pub(crate) struct Draft {
     /// The brokers that the text names.
     pub brokers: BTreeMap<u32, BrokerSpec>,
     /// Brokers that are known to run, whatever the partitions show.
@@ -35,7 +35,7 @@ pub(super) struct Draft {
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Topic {
+pub(crate) struct Topic {
     pub name: String,
     pub id: Option<String>,
     /// The declared number of partitions.
@@ -50,14 +50,14 @@ pub(super) struct Topic {
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Partition {
+pub(crate) struct Partition {
     pub replicas: Vec<u32>,
     /// `None` if the text does not show it.
     pub health: Option<Health>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Health {
+pub(crate) struct Health {
     pub leader: Option<u32>,
     /// The ISR. For a partition without a leader, the replicas that were in sync last.
     pub in_sync: Vec<u32>,
@@ -152,17 +152,17 @@ impl Draft {
     }
 }
 
-pub(super) fn check_partition(number: u32) -> Result<u32, String> {
+pub(crate) fn check_partition(number: u32) -> Result<u32, String> {
     let error = || format!("Only the first {PARTITIONS_MAX} partitions of a topic are built.");
     (number < PARTITIONS_MAX).then_some(number).ok_or_else(error)
 }
 
 /// Reads `1,2,3`.
-pub(super) fn broker_ids(text: &str) -> Option<Vec<u32>> {
+pub(crate) fn broker_ids(text: &str) -> Option<Vec<u32>> {
     text.split(',').map(str::trim).filter(|part| !part.is_empty()).map(broker_id).collect()
 }
 
 /// Broker ids are Java integers, and not negative.
-pub(super) fn broker_id(text: &str) -> Option<u32> {
+pub(crate) fn broker_id(text: &str) -> Option<u32> {
     text.parse::<i32>().ok().and_then(|id| u32::try_from(id).ok())
 }

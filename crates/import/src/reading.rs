@@ -5,7 +5,7 @@
 use std::pin::Pin;
 use std::task::{Context, Poll, Waker};
 
-use super::Pasted;
+use crate::Pasted;
 
 /// Pauses between two calls of `has_time`, which may cost more than reading a line.
 const PAUSES_PER_CHECK: usize = 16;
@@ -16,7 +16,7 @@ pub struct Reading(Option<Pin<Box<dyn Future<Output = Pasted>>>>);
 impl Reading {
     /// Nothing is read before [`Reading::advance`].
     pub fn new(text: String) -> Reading {
-        Reading(Some(Box::pin(async move { super::read_all(&text).await })))
+        Reading(Some(Box::pin(async move { crate::read_all(&text).await })))
     }
 
     /// Reads a little, and then for as long as `has_time` returns true. The call that finishes returns the result.
@@ -37,7 +37,7 @@ impl Reading {
 }
 
 /// A place where a slice may end. Every loop over the lines or configs of a text has one.
-pub(super) async fn pause() {
+pub(crate) async fn pause() {
     let mut has_paused = false;
     std::future::poll_fn(|_| if std::mem::replace(&mut has_paused, true) { Poll::Ready(()) } else { Poll::Pending })
         .await;

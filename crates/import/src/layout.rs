@@ -4,9 +4,9 @@ use engine::limits::{PARTITIONS_MAX, PRELOAD_RECORDS_MAX};
 use engine::scenario::{Preload, TopicSpec};
 use engine::size::Bytes;
 
-use super::Report;
-use super::draft::{Draft, Partition, Topic};
-use super::report::list;
+use crate::Report;
+use crate::draft::{Draft, Partition, Topic};
+use crate::report::list;
 
 /// Partitions of all topics together. A few lines could otherwise ask for a million.
 const PARTITIONS_TOTAL_MAX: u32 = 16_384;
@@ -17,7 +17,7 @@ const BATCH_RECORDS_MAX: u64 = 1_000_000_000;
 const SIZED_FROM: u64 = 10_000;
 
 /// Sets the number of partitions of each topic, and leaves out what is past the limits.
-pub(super) fn limit(draft: &mut Draft) {
+pub(crate) fn limit(draft: &mut Draft) {
     let Draft { topics, report, .. } = draft;
     let (mut total, mut left_out) = (0, Vec::new());
     topics.retain_mut(|topic| {
@@ -44,7 +44,7 @@ pub(super) fn limit(draft: &mut Draft) {
 }
 
 /// Guesses the replicas of missing partitions by going round the brokers, as Kafka roughly does.
-pub(super) fn fill(topic: &mut Topic, brokers: &[u32], report: &mut Report) {
+pub(crate) fn fill(topic: &mut Topic, brokers: &[u32], report: &mut Report) {
     let name = &topic.name;
     let Some((first, known)) = topic.partitions.first_key_value() else {
         if topic.factor.is_some() {
@@ -70,7 +70,7 @@ pub(super) fn fill(topic: &mut Topic, brokers: &[u32], report: &mut Report) {
 
 /// The replicas that each partition is created with. Kafka only creates a topic whose partitions have the same number
 /// of replicas, so short lists are padded here, and `health` reassigns them.
-pub(super) fn initial_replicas(topic: &Topic) -> Vec<Vec<u32>> {
+pub(crate) fn initial_replicas(topic: &Topic) -> Vec<Vec<u32>> {
     let lists = topic.partitions.values().map(|partition| &partition.replicas);
     let longest = lists.clone().max_by_key(|replicas| replicas.len()).map_or(&[][..], Vec::as_slice);
     let padded = |replicas: &Vec<u32>| {
@@ -80,7 +80,7 @@ pub(super) fn initial_replicas(topic: &Topic) -> Vec<Vec<u32>> {
     lists.map(padded).collect()
 }
 
-pub(super) fn spec(topic: &Topic, report: &mut Report) -> TopicSpec {
+pub(crate) fn spec(topic: &Topic, report: &mut Report) -> TopicSpec {
     let name = &topic.name;
     if topic.ends.values().any(|end| *end > PRELOAD_RECORDS_MAX) {
         report

@@ -4,7 +4,7 @@
 
 use serde_json::Value;
 
-use super::draft::{Draft, Partition, broker_id};
+use crate::draft::{Draft, Partition, broker_id};
 
 /// Lines that the tool prints around a plan.
 const AROUND: [&str; 6] = [
@@ -22,7 +22,7 @@ const ERRORS_MAX: usize = 16;
 /// The entries of a plan, each with the number of the line on which its JSON value starts.
 type Plan = Vec<(usize, Value)>;
 
-pub(super) fn read(lines: &mut [String], draft: &mut Draft) {
+pub(crate) fn read(lines: &mut [String], draft: &mut Draft) {
     let text = lines.join("\n");
     if !text.contains("\"replicas\"") || !text.contains("\"partition\"") {
         return;

@@ -1,9 +1,9 @@
 //! Reads the output of `kcat -L` and `kafka-configs.sh --describe`. In both, a heading names a topic or a broker, and
 //! the lines below it are about that one.
 
-use super::brokers;
-use super::draft::{Draft, Health, Partition, broker_id, broker_ids};
-use super::reading::pause;
+use crate::brokers;
+use crate::draft::{Draft, Health, Partition, broker_id, broker_ids};
+use crate::reading::pause;
 
 /// What the last heading named.
 enum Heading {
@@ -13,7 +13,7 @@ enum Heading {
     BrokerConfigs(Option<u32>),
 }
 
-pub(super) async fn read(lines: &mut [String], draft: &mut Draft) {
+pub(crate) async fn read(lines: &mut [String], draft: &mut Draft) {
     let mut heading = None;
     for (number, line) in (1..).zip(lines) {
         pause().await;

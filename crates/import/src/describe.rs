@@ -3,9 +3,9 @@
 //! Fields are found by their labels, so columns may be missing or unknown, tabs may have become spaces, and lines may
 //! have been wrapped or joined.
 
-use super::draft::{Draft, Health, Partition, broker_id, broker_ids};
-use super::lines::is_command;
-use super::reading::pause;
+use crate::draft::{Draft, Health, Partition, broker_id, broker_ids};
+use crate::lines::is_command;
+use crate::reading::pause;
 
 /// Labels that may start the second half of a wrapped line.
 const CONTINUING: [&str; 12] = [
@@ -43,7 +43,7 @@ impl Record {
     }
 }
 
-pub(super) async fn read(lines: &mut [String], draft: &mut Draft) {
+pub(crate) async fn read(lines: &mut [String], draft: &mut Draft) {
     let records = take_records(lines).await;
     let has_isr = records.iter().any(|record| record.get("Isr").is_some());
     let (mut moving, mut unsure) = (Vec::new(), Vec::new());

@@ -1,9 +1,9 @@
 //! Removes what terminals, chats and web pages add to copied text.
 
-use super::reading::pause;
+use crate::reading::pause;
 
 /// The lines of a text. A reader takes a line by clearing it, so that line numbers stay valid.
-pub(super) async fn clean(text: &str) -> Vec<String> {
+pub(crate) async fn clean(text: &str) -> Vec<String> {
     let mut lines = Vec::new();
     for line in text.lines() {
         pause().await;
@@ -42,11 +42,11 @@ fn without_prefix(line: &str) -> &str {
 }
 
 /// Whether a character may be part of the name of a topic or a config.
-pub(super) fn is_name_letter(letter: char) -> bool {
+pub(crate) fn is_name_letter(letter: char) -> bool {
     letter.is_ascii_alphanumeric() || "._-".contains(letter)
 }
 
 /// Whether a line is the command that printed the output.
-pub(super) fn is_command(line: &str) -> bool {
+pub(crate) fn is_command(line: &str) -> bool {
     line.trim_start().starts_with("$ ") || line.contains("kafka-") && line.contains(" --") || line.contains("kcat -")
 }
