@@ -394,6 +394,11 @@ fn librdkafka_consumer(name: &str) -> Option<&'static Definition> {
     librdkafka::LIBRDKAFKA_CONSUMER.iter().chain(of_both).find(|found| found.name == name)
 }
 
+/// Whether librdkafka has a config of this name, for producers or for consumers.
+pub fn is_librdkafka_config(name: &str) -> bool {
+    librdkafka_consumer(librdkafka_more::without_topic_prefix(name)).is_some()
+}
+
 /// Reads a consumer setting as its library does. A setting of producers is taken by librdkafka, which warns.
 pub(crate) fn validate_library_consumer(
     library: ConfigLibrary,

@@ -1,5 +1,7 @@
 //! The definition of a secret: by the name of a config, or by what its value contains.
 
+use crate::url;
+
 /// Stands in for the value of a secret in text that is shown.
 pub const HIDDEN: &str = "***";
 
@@ -42,9 +44,12 @@ const SECRET_ENDINGS: [&str; 26] = [
 ];
 
 /// Whether a config must not be kept: its name is that of a secret, or its value contains a private key, a JAAS
-/// login, `password=…` or a URL with a password. A value that has been replaced by [`HIDDEN`] counts too.
+/// login, `password=…` or a URL with credentials. A value that has been replaced by [`HIDDEN`] counts too.
 pub fn is_secret(name: &str, value: &str) -> bool {
-    is_secret_name(name) || value == HIDDEN || secret_start(value, &['=']).is_some()
+    is_secret_name(name)
+        || value == HIDDEN
+        || secret_start(value, &['=']).is_some()
+        || has_login_before_host(name, value)
 }
 
 /// Whether a config of this name holds a secret. Case does not matter, and words may be separated by dots,
@@ -94,7 +99,8 @@ fn dotted(name: &str) -> String {
 /// The byte at which the first secret inside a text starts.
 fn secret_start(text: &str, separators: &[char]) -> Option<usize> {
     let markers = [text.find("-----BEGIN "), text.find("LoginModule ").map(|at| at + "LoginModule ".len())];
-    markers.into_iter().chain([assigned_secret(text, separators), url_password(text)]).flatten().min()
+    let in_url = url::credentials(text).first().map(|range| range.start);
+    markers.into_iter().chain([assigned_secret(text, separators), in_url]).flatten().min()
 }
 
 /// The byte after the first separator that follows the name of a secret.
@@ -110,12 +116,11 @@ fn assigned_secret(text: &str, separators: &[char]) -> Option<usize> {
     None
 }
 
-/// The first byte of `user:password` in `https://user:password@host`.
-fn url_password(text: &str) -> Option<usize> {
-    text.match_indices("://").map(|(at, found)| at + found.len()).find(|start| {
-        let authority = text[*start..].split(['/', ',', ' ']).next().unwrap_or_default();
-        authority.rsplit_once('@').is_some_and(|(user, _)| user.contains(':'))
-    })
+/// `user:password@host` in a list of addresses, which need no scheme.
+fn has_login_before_host(name: &str, value: &str) -> bool {
+    let has_login = |address: &str| address.split_once('@').is_some_and(|(user, _)| user.contains(':'));
+    [".servers", ".broker.list", ".url"].iter().any(|end| name.ends_with(end))
+        && value.split(',').any(|address| !address.contains("://") && has_login(address))
 }
 
 #[cfg(test)]
@@ -176,6 +181,7 @@ mod tests {
         assert!(is_secret("plugin.options", "user=a;Password = x"));
         assert!(is_secret("plugin.identity", "-----BEGIN PRIVATE KEY-----\nMIIE"));
         assert!(is_secret("schema.registry.url", "https://a:x@example.org"));
+        assert!(is_secret("bootstrap.servers", "one:9092,a:x@two:9092"));
     }
 
     #[test]

@@ -1,4 +1,5 @@
-//! Recognizes configs that hold credentials, and removes them from scenarios and commands.
+//! Decides what may be stored: the value of a config only if the config is known and not secret, and no URL's
+//! credentials. [`Dropped::stored`] is the rule for one config.
 //!
 //! The simulation has no authentication or encryption, so a secret never changes a run. It could only leak into a
 //! share link, a saved file or local storage. Every reader and writer of configs uses the one definition here.
@@ -14,6 +15,10 @@
 
 mod detect;
 mod dropped;
+mod known;
+mod url;
 
 pub use detect::{HIDDEN, is_secret, is_secret_name, redact};
-pub use dropped::Dropped;
+pub use dropped::{Dropped, NOT_STORED};
+pub use known::is_known;
+pub use url::hide_url_credentials;
