@@ -26,8 +26,9 @@ function merged({ width, light, dark }) {
 const needs = {};
 mkdirSync(join(assets, "posters"));
 for (const { slug } of api.lessons()) {
-  const { parts, scenarios, poster } = JSON.parse(glue.api_poster(readFileSync(join(site, `lessons/${slug}.toml`), "utf8")));
+  const [text, index] = [`${slug}.toml`, "index.json"].map((name) => readFileSync(join(site, "lessons", name), "utf8"));
+  const { acts, scenarios, poster } = JSON.parse(glue.api_poster(text, index, Uint32Array.of(341, 400, 638, 400, 958, 400), false));
   writeFileSync(join(assets, `posters/${slug}.json`), JSON.stringify({ ...poster, pictures: poster.pictures.map(merged) }));
-  needs[slug] = { parts, scenarios };
+  needs[slug] = { parts: acts[0].parts, scenarios };
 }
 process.stdout.write(JSON.stringify(needs));

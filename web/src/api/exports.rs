@@ -55,7 +55,7 @@ functions! {
     fn api_check_lesson(name: &str, bytes: &[u8]) -> String = lesson::check_lesson;
     fn api_render_lesson(name: &str, bytes: &[u8], step: Option<String>, at: Option<f64>, options: &str) -> Result<String, JsValue> =
         lesson::render_lesson;
-    fn api_poster(lesson: &str) -> Result<String, JsValue> = poster::poster;
+    fn api_poster(lesson: &str, index: &str, sizes: &[u32], is_clip: bool) -> Result<String, JsValue> = poster::poster;
     fn simulation_from_name(name: &str, seed: Option<f64>) -> Result<ApiSimulation, JsValue> =
         |name, seed| Simulation::from_name(name, seed).map(ApiSimulation::new);
     fn simulation_from_data(json: &str, seed: Option<f64>) -> Result<ApiSimulation, JsValue> =

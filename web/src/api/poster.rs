@@ -1,27 +1,90 @@
-//! A shipped lesson's poster, which the build asks for. It is not part of the public API.
+//! What the build needs to know to make a shipped lesson's posters. It is not part of the public API.
 
 use std::rc::Rc;
 
-use course::Lesson;
+use course::{Act, Index, Lesson};
 use engine::InputError;
-use player::{Opening, Poster};
+use picture::Size;
+use player::{LessonRunner, Opening, Player, Poster};
+use serde_json::{Value, json};
 use views::View;
 use wasm_bindgen::JsValue;
 
 use super::{catalog, error};
+use crate::app::home::run_tab::{COMMIT, REBALANCE};
+use crate::app::lesson::{drawer, page, settings, sidebar};
 
 /// The poster of the lesson with this text, and what the lesson loads before it opens, as JSON.
-pub fn poster(text: &str) -> Result<String, JsValue> {
-    describe(text).map(|json| json.to_string()).map_err(|error| error::to_js(&error))
+///
+/// `index` is the list of lessons, and `sizes` has a width and a height for each picture. With `is_clip`, the poster
+/// is that of the home page's tab which plays this lesson, or `null` if there is none.
+pub fn poster(text: &str, index: &str, sizes: &[u32], is_clip: bool) -> Result<String, JsValue> {
+    let sizes: Vec<Size> = sizes.chunks(2).map(|pair| Size::new(pair[0] as f32, pair[1] as f32)).collect();
+    let json = opening(text)
+        .and_then(|opening| if is_clip { of_clip(opening, &sizes) } else { of_lesson(opening, index, &sizes) });
+    json.map(|json| json.to_string()).map_err(|error| error::to_js(&error))
 }
 
-fn describe(text: &str) -> Result<serde_json::Value, InputError> {
-    let mut opening = Opening::new(Rc::new(Lesson::from_toml(text)?), Default::default());
-    for name in opening.lesson.scenarios() {
+fn opening(text: &str) -> Result<Opening, InputError> {
+    let lesson = Rc::new(Lesson::from_toml(text)?);
+    let mut opening = Opening::new(Rc::clone(&lesson), Default::default());
+    for name in lesson.scenarios() {
         opening.scenarios.insert(name.to_owned(), catalog::scenario(name)?);
     }
-    let views = opening.views().into_iter().map(|view| if view == View::Cluster { "tools" } else { view.id() });
-    let parts: Vec<&str> = views.chain(opening.uses_console().then_some("console")).collect();
+    Ok(opening)
+}
+
+fn of_lesson(opening: Opening, index: &str, sizes: &[Size]) -> Result<Value, InputError> {
+    let describe = |act: &Act| {
+        let steps: Vec<&String> = act.steps.iter().map(|step| &step.id).collect();
+        let parts = parts(&Opening { act: Some(act.id.clone()), ..opening.clone() });
+        json!({ "id": act.id, "steps": steps, "parts": parts })
+    };
+    let acts: Vec<Value> = opening.lesson.acts.iter().map(describe).collect();
     let scenarios: Vec<String> = opening.scenarios.keys().cloned().collect();
-    Ok(serde_json::json!({ "parts": parts, "scenarios": scenarios, "poster": Poster::of(opening)? }))
+    let (runner, player) = LessonRunner::open(opening)?;
+    let (poster, page) = (Poster::of(&runner, &player, sizes), of_page(&runner, &player, &Index::from_json(index)?));
+    Ok(json!({ "acts": acts, "scenarios": scenarios, "poster": poster, "page": page }))
+}
+
+/// What decides the layout of the lesson page around the step and the picture.
+fn of_page(runner: &LessonRunner, player: &Player, index: &Index) -> Value {
+    let setting = |control: &course::Control| {
+        let value = settings::effective(&control.setting, runner.settings(), runner.scenario());
+        let choices = settings::choices(control, &value);
+        let labels: Vec<&str> = choices.iter().map(|choice| choice.label.as_str()).collect();
+        let chosen = choices.iter().position(|choice| choice.value == value);
+        let is_row = settings::fits_in_a_row(&control.label, &choices);
+        json!({ "label": control.label, "value": value, "choices": labels, "chosen": chosen, "isRow": is_row })
+    };
+    let settings: Vec<Value> = sidebar::controls(runner).0.iter().map(setting).collect();
+    let views: Vec<&str> = runner.views(player).into_iter().map(View::title).collect();
+    let panel = runner.page(player).step.and_then(|step| Some(drawer::suggested_panel(runner.act(), &step)?.0));
+    json!({
+        "crumb": page::crumb(index, &runner.lesson().slug),
+        "countsActs": runner.lesson().counts_acts,
+        "view": player.view().title(),
+        "views": views,
+        "settings": settings,
+        "hasOpenDrawer": panel.is_some(),
+        "command": player.transcript().last().map(|entry| json!({ "line": entry.line, "output": entry.output })),
+    })
+}
+
+fn of_clip(opening: Opening, sizes: &[Size]) -> Result<Value, InputError> {
+    let Some(clip) = [&COMMIT, &REBALANCE].into_iter().find(|clip| clip.lesson == opening.lesson.slug) else {
+        return Ok(Value::Null);
+    };
+    let opening = clip.opening(opening);
+    let parts = parts(&opening);
+    let (runner, player) = LessonRunner::open(opening)?;
+    let poster = Poster::of(&runner, &player, sizes);
+    Ok(
+        json!({ "headline": clip.headline, "detail": clip.detail, "button": clip.finish, "parts": parts, "poster": poster }),
+    )
+}
+
+/// The names of the parts that an opening waits for, as in `split/points.rs`.
+fn parts(opening: &Opening) -> Vec<&'static str> {
+    opening.views().into_iter().map(|view| if view == View::Cluster { "tools" } else { view.id() }).collect()
 }

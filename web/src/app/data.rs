@@ -40,6 +40,11 @@ impl fmt::Display for DataError {
     }
 }
 
+/// Starts to download a file that [`load`] will be asked for, which then reports any error.
+pub fn prefetch(path: String) {
+    wasm_bindgen_futures::spawn_local(async move { drop(load(&path).await) });
+}
+
 /// The text of a file of the site, such as `lessons/key-bytes.toml`.
 pub async fn load(path: &str) -> Result<Rc<str>, DataError> {
     if let Some(known) = LOADED.with_borrow(|loaded| loaded.get(path).cloned()) {

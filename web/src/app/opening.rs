@@ -83,6 +83,7 @@ pub async fn lesson(slug: &str) -> Result<Opened, InputError> {
     }
     let text = data::load(&format!("lessons/{slug}.toml")).await.map_err(|error| unreachable(&error))?;
     let lesson = Rc::new(Lesson::from_toml(&text)?);
+    lesson.scenarios().into_iter().map(scenario_path).for_each(data::prefetch);
     act(lesson, 0).await
 }
 
@@ -121,9 +122,13 @@ pub async fn act(lesson: Rc<Lesson>, place: usize) -> Result<Opened, InputError>
 /// A scenario file by its name.
 pub async fn scenario(name: &str) -> Result<Opened, InputError> {
     let known = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
-    let text = if name.chars().all(known) { data::load(&format!("scenarios/{name}.toml")).await.ok() } else { None };
+    let text = if name.chars().all(known) { data::load(&scenario_path(name)).await.ok() } else { None };
     let Some(text) = text else { return Err(why_missing(name).await) };
     Ok(Opened { named: LinkScenario::Name(name.to_string()), ..full_scenario(&course::scenario_from_text(&text)?) })
+}
+
+fn scenario_path(name: &str) -> String {
+    format!("scenarios/{name}.toml")
 }
 
 /// Across origins, a missing file can look like a failed connection. The list of lessons tells them apart.
@@ -135,7 +140,7 @@ async fn why_missing(name: &str) -> InputError {
     let entries = index.iter().flat_map(|index| index.built());
     let names: Vec<&str> = entries.flat_map(|(_, entry)| entry.scenarios.iter().map(String::as_str)).collect();
     if names.contains(&name) {
-        return unreachable(&DataError { path: format!("scenarios/{name}.toml"), is_missing: false });
+        return unreachable(&DataError { path: scenario_path(name), is_missing: false });
     }
     let hint = course::suggest::hint(name, names.iter().copied());
     InputError::new("scenario.unknown", format!("There is no scenario \"{name}\".")).at("scenario").hint(hint)

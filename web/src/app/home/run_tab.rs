@@ -19,10 +19,10 @@ pub struct Clip {
     pub lesson: &'static str,
     /// The step at whose end it opens.
     step: &'static str,
-    headline: &'static str,
-    detail: &'static str,
+    pub(crate) headline: &'static str,
+    pub(crate) detail: &'static str,
     /// The button's label while there is more to play, and at the end.
-    finish: &'static str,
+    pub(crate) finish: &'static str,
     replay: &'static str,
     start: Time,
     end: Time,
@@ -58,10 +58,14 @@ impl Clip {
         let opened = opening::lesson(self.lesson).await?;
         let lesson = opened.lesson.expect("a lesson was asked for");
         let scenarios = [(lesson.acts[opened.act].scenario.clone(), opened.scenario)].into();
-        let (step, adjustable) = (Some(self.step.to_owned()), Some(Vec::new()));
-        let opening = Opening { step, adjustable, ..Opening::new(lesson, scenarios) };
+        let opening = self.opening(Opening::new(lesson, scenarios));
         crate::app::prefetch::load_for(&opening).await?;
         Ok(LessonRunner::open(opening)?.1)
+    }
+
+    /// Where the clip opens, given the start of its lesson.
+    pub(crate) fn opening(&self, start: Opening) -> Opening {
+        Opening { step: Some(self.step.to_owned()), adjustable: Some(Vec::new()), ..start }
     }
 
     fn toggle(&self, player: &mut Player) {

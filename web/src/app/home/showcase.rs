@@ -75,7 +75,10 @@ pub fn Showcase() -> Html {
                 <div role="tablist" aria-label="Examples">{ for TABS.iter().enumerate().map(button) }</div>
                 <a href={lesson_address(tab.lesson)}>{ format!("Lesson: {}", tab.lesson_title) }{ icon(ARROW) }</a>
             </div>
-            <div class="showcase-panel" id="showcase-panel" role="tabpanel" aria-labelledby={tab.id}>{ (tab.content)() }</div>
+            // `site_poster.js` covers the panel with the poster of `data-lesson` until the figure is drawn.
+            <div class="showcase-panel" id="showcase-panel" role="tabpanel" aria-labelledby={tab.id} data-lesson={tab.lesson}>
+                { (tab.content)() }
+            </div>
         </section>
     }
 }

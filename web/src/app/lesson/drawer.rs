@@ -74,8 +74,9 @@ fn usual_tabs(guide: &Guide, state: &GuideState) -> Rc<[Tab]> {
 }
 
 /// The panel to show at a step, and the id of the step or act that asked for it. A step with a heading is about the
-/// picture, so it gets only a panel that it opens itself; other steps keep the last one of their act.
-fn suggested_panel<'a>(act: &'a Act, step: &str) -> Option<(Panel, &'a str)> {
+/// picture, so it gets only a panel that it opens itself, and [`StepCommand`] shows its command. Other steps keep the
+/// last panel of their act.
+pub(crate) fn suggested_panel<'a>(act: &'a Act, step: &str) -> Option<(Panel, &'a str)> {
     let steps = &act.steps[..=act.steps.iter().position(|one| one.id == step)?];
     let is_panel = |panel: &Panel| panel.view().is_none();
     let asked = |step: &'a Step| {

@@ -8,12 +8,12 @@ pub mod drawer;
 pub mod guide;
 mod latest;
 mod load;
-mod page;
+pub(crate) mod page;
 pub mod progress;
 mod question;
 pub mod settings;
 mod sharing;
-mod sidebar;
+pub(crate) mod sidebar;
 pub mod step;
 
 use std::cell::Cell;

@@ -105,7 +105,7 @@ fn stage_label(scenario: &Scenario) -> String {
 }
 
 /// Such as "Transactions · Lesson 2 of 8".
-fn crumb(index: &Index, slug: &str) -> String {
+pub(crate) fn crumb(index: &Index, slug: &str) -> String {
     let Some((group, _)) = index.built().find(|(_, entry)| entry.slug == slug) else { return "Course".to_owned() };
     let built: Vec<_> = group.lessons.iter().filter(|entry| !entry.later).collect();
     let number = built.iter().take_while(|entry| entry.slug != slug).count() + 1;

@@ -84,12 +84,12 @@ fn Row(props: &RowProps) -> Html {
     }
 }
 
-fn fits_in_a_row(label: &str, choices: &[Choice]) -> bool {
+pub(crate) fn fits_in_a_row(label: &str, choices: &[Choice]) -> bool {
     let padded = |text: &str| font::width(text, 13.0, Face::Sans) + 18.0;
     padded(label) + choices.iter().map(|choice| padded(&choice.label)).sum::<f32>() <= ROW_WIDTH
 }
 
-fn choices(control: &Control, current: &str) -> Rc<[Choice]> {
+pub(crate) fn choices(control: &Control, current: &str) -> Rc<[Choice]> {
     let mut choices: Vec<Choice> =
         control.choices.iter().map(|choice| Choice::new(choice.value.clone(), choice.label().to_owned())).collect();
     if control.all_clients {

@@ -92,7 +92,7 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
 }
 
 /// The controls that are always visible, and the others.
-fn controls(runner: &LessonRunner) -> (Rc<[Control]>, Rc<[Control]>) {
+pub(crate) fn controls(runner: &LessonRunner) -> (Rc<[Control]>, Rc<[Control]>) {
     let mut visible: Vec<Control> =
         runner.controls().into_iter().filter(|control| meets(&control.setting, runner.scenario())).cloned().collect();
     let mut rest = visible.split_off(visible.len().min(VISIBLE_MAX));
