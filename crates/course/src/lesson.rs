@@ -298,7 +298,24 @@ pub struct Constant {
     pub reason: String,
 }
 
+impl Act {
+    /// Whether a step shows the latest command line and its output. It does if it runs one. In an act that has the
+    /// terminal among its panels, the output also stays for the following steps that leave the run as it is.
+    pub fn shows_command(&self, step: &str) -> bool {
+        let Some(index) = self.steps.iter().position(|one| one.id == step) else { return false };
+        let stays = self.panels.contains(&Panel::Terminal);
+        let steps = &self.steps[if stays { 0 } else { index }..=index];
+        let latest = steps.iter().filter_map(|step| step.action.as_ref()).rfind(|offer| offer.changes_run());
+        latest.is_some_and(|offer| offer.console.is_some())
+    }
+}
+
 impl Offer {
+    fn changes_run(&self) -> bool {
+        let plays = self.run || self.run_to.is_some() || self.step_to.is_some();
+        plays || self.reset || self.settings.is_some() || self.console.is_some() || !self.commands.is_empty()
+    }
+
     /// The line for the terminal under the settings in force.
     pub fn console_line(&self, settings: &Settings) -> Option<String> {
         let grow = settings.grow.map(|count| count.to_string()).unwrap_or_default();
@@ -340,6 +357,7 @@ impl Lesson {
                 compute: Question::Given { choices, answer },
                 commands: Vec::new(),
                 after: explanation,
+                follows: None,
             });
         }
     }

@@ -1,6 +1,6 @@
 //! Predictions: asked before running, answered by computing from the stage.
 //!
-//! A changed control changes the answer, unless the author of the question gives it.
+//! A changed control changes the answer if the question follows it, unless the author of the question gives the answer.
 
 mod cluster;
 
@@ -39,6 +39,10 @@ pub struct Prediction {
     /// An explanation in Markdown, shown after the answer. Leave out the result, which can change with the settings.
     #[serde(default)]
     pub after: String,
+    /// The settings under which the question and its explanation stay true. The learner's other changes are undone
+    /// before it is asked. The default is every setting.
+    #[serde(default)]
+    pub follows: Option<Vec<String>>,
 }
 
 /// How the answer is computed. The field `what` names the method.
@@ -330,6 +334,11 @@ impl Prediction {
     /// The answer on a scenario under the settings in force: `grow` and `compare` override the question's own count
     /// and client.
     pub fn answer(&self, scenario: &Scenario, settings: &Settings) -> Result<Answer, InputError> {
+        crate::slices::at_once(self.answer_in_slices(scenario, settings))
+    }
+
+    /// The same, as work with [pauses](crate::slices).
+    pub async fn answer_in_slices(&self, scenario: &Scenario, settings: &Settings) -> Result<Answer, InputError> {
         let stage = &settings.apply(scenario)?;
         match &self.compute {
             Question::Given { answer, .. } => Ok(Answer::choice(answer)),
@@ -341,26 +350,26 @@ impl Prediction {
             },
             Question::KeysThatDisagree { client } => disagreeing(stage, client, settings),
             Question::PartitionsUsed { at } => {
-                let run = StageRun::new(stage, &self.commands, *at)?;
+                let run = StageRun::in_slices(stage, &self.commands, *at).await?;
                 let partitions = run.snapshot.topics.iter().flat_map(|topic| &topic.partitions);
                 Ok(Answer::Number(partitions.filter(|partition| partition.log_end_offset > 0).count() as u64))
             }
             Question::FirstRun { within } => {
-                let runs = StageRun::new(stage, &self.commands, *within)?.runs(None);
+                let runs = StageRun::in_slices(stage, &self.commands, *within).await?.runs(None);
                 Ok(Answer::Number(runs.first().map_or(0, |(_, records)| *records)))
             }
             Question::StandsStillLeast { group, from, to } => {
-                stands_still_least(scenario, settings, group, [*from, *to])
+                stands_still_least(scenario, settings, group, [*from, *to]).await
             }
             Question::SameForEncodings { key, first, second } => same_for_encodings(stage, key, first, second),
             Question::PartitionsOfKey { key, from, to } => {
-                let run = StageRun::new(stage, &self.commands, *to)?;
+                let run = StageRun::in_slices(stage, &self.commands, *to).await?;
                 let records = run.placed().filter(|placed| placed.time.0 >= from.0 && placed.key == Some(key));
                 let mut partitions = BTreeSet::new();
                 partitions.extend(records.map(|placed| placed.partition));
                 Ok(Answer::Number(partitions.len() as u64))
             }
-            other => cluster::answer(other, stage, &self.commands),
+            other => cluster::answer(other, stage, &self.commands).await,
         }
     }
 }
@@ -407,7 +416,7 @@ fn disagreeing(stage: &Scenario, client: &str, settings: &Settings) -> Result<An
     Ok(Answer::Keys(answer))
 }
 
-fn stands_still_least(
+async fn stands_still_least(
     scenario: &Scenario,
     settings: &Settings,
     group: &str,
@@ -418,7 +427,7 @@ fn stands_still_least(
         let settings = Settings { compare: Some(Side::Protocols(vec![protocol])), ..settings.clone() };
         let others = settings.apply_compare(scenario)?;
         for stage in &others {
-            let stood = StageRun::new(stage, &[], to)?.stood(group, from);
+            let stood = StageRun::in_slices(stage, &[], to).await?.stood(group, from);
             found.push((stood.partition_time.0, protocol.text()));
         }
     }

@@ -4,6 +4,7 @@
 //! which lets views reserve room for them and binds a caption to the end of its step. Going back or changing a setting
 //! replays the act up to the step.
 
+mod asking;
 mod check;
 mod focus;
 mod formats;

@@ -33,6 +33,8 @@ pub struct Page {
     pub is_running: bool,
     /// The id of the prediction to ask now, in place of the text.
     pub question: Option<String>,
+    /// The question is about the lesson's run, so asking it undid changes of the user.
+    pub has_undone: bool,
     /// The id of the prediction that this step has settled.
     pub verdict: Option<String>,
     /// The label of the button; `None` on the last step.
@@ -63,6 +65,7 @@ impl LessonRunner {
             is_off_story: !self.objections(player).is_empty(),
             is_running: player.is_playing_to(self.taken.stop),
             question: self.open_question().filter(|_| self.is_asking),
+            has_undone: self.is_asking && self.has_undone,
             verdict: self.step().and_then(|step| step.ask.clone()).filter(|id| has_ended && self.is_settled(id)),
             is_finished: next.is_none() && has_ended && self.step().is_some(),
             next,
@@ -150,13 +153,17 @@ impl LessonRunner {
         self.verdicts().of(slug, prediction).is_some() || self.progress().answered(slug, prediction).is_some()
     }
 
-    /// The prediction of the next step, unless it was answered or skipped.
+    fn is_open(&self, prediction: &String) -> bool {
+        !self.is_settled(prediction) && !self.unfit_questions.contains(prediction)
+    }
+
+    /// The prediction of the next step, unless it was answered or skipped, or does not fit the page's settings.
     pub(super) fn open_question(&self) -> Option<String> {
-        self.next_step()?.ask.clone().filter(|id| !self.is_settled(id))
+        self.next_step()?.ask.clone().filter(|id| self.is_open(id))
     }
 
     pub(super) fn has_question_ahead(&self) -> bool {
         let ahead = &self.act().steps[self.place.1.map_or(0, |step| step + 1)..];
-        ahead.iter().filter_map(|step| step.ask.as_ref()).any(|id| !self.is_settled(id))
+        ahead.iter().filter_map(|step| step.ask.as_ref()).any(|id| self.is_open(id))
     }
 }

@@ -3,12 +3,14 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use course::slices::{at_once, pause};
 use course::{Act, Answer, Control, Lesson, Panel, Progress, Settings, Step};
 use engine::timeline::TimedCommand;
 use engine::{InputError, Moment, Scenario};
 use picture::Action;
 use views::{Subject, View};
 
+use super::needs::Deferred;
 use super::opening::{Opening, Place};
 use super::script::{self, Script, Taken};
 use super::story::{self, Sources, Story};
@@ -43,6 +45,8 @@ pub enum News {
 }
 
 /// An open lesson. It drives a [`Player`] that its caller owns, and may replace that player's runs.
+///
+/// Its `async` methods are work with [pauses](course::slices). In a pause, runner and player are not fit to be shown.
 #[derive(Clone, Debug)]
 pub struct LessonRunner {
     pub(super) opening: Opening,
@@ -61,7 +65,15 @@ pub struct LessonRunner {
     pub(super) summary: String,
     /// The story's view, if the story was bound without it.
     pub(super) missing_view: Option<View>,
+    /// What the user has asked for while the console was missing.
+    pub(super) deferred: Option<Deferred>,
+    /// The rehearsal was made without the console, which the act uses.
+    pub(super) is_rehearsal_short: bool,
     pub(super) is_asking: bool,
+    /// Asking the question undid changes of the user.
+    pub(super) has_undone: bool,
+    /// The predictions that are not asked under the settings that the lesson was opened with.
+    pub(super) unfit_questions: Vec<String>,
     is_reported: bool,
     news: Vec<News>,
 }
@@ -70,13 +82,21 @@ impl LessonRunner {
     /// Opens a lesson, paused.
     ///
     /// # Errors
-    /// An unknown act or step, or settings that do not fit the scenario.
-    pub fn open(mut opening: Opening) -> Result<(LessonRunner, Player), InputError> {
+    /// An unknown act or step, settings that do not fit the scenario, or a [missing console](Opening::needs_console).
+    pub fn open(opening: Opening) -> Result<(LessonRunner, Player), InputError> {
+        at_once(LessonRunner::open_in_slices(opening))
+    }
+
+    /// [`LessonRunner::open`] with pauses.
+    pub async fn open_in_slices(mut opening: Opening) -> Result<(LessonRunner, Player), InputError> {
         let place = opening.find(opening.act.as_deref(), opening.step.as_deref())?;
+        if opening.lacks_console(place) {
+            return Err(InputError::new("file.unreachable", "This step needs the terminal, which has not loaded."));
+        }
         let (saved, given) = (opening.saved.take(), opening.settings.clone());
         let script = opening.script(place.0, &given)?;
         let own = story::without(&given, &script.written_settings(place.1), |own, written| own == written);
-        let (mut player, taken) = Script { own: &own, ..script }.replay(place.1)?;
+        let (mut player, taken) = Script { own: &own, ..script }.replay(place.1).await?;
         opening.settings = if saved.is_some() { Settings::default() } else { own.clone() };
         let mut runner = LessonRunner {
             opening,
@@ -90,14 +110,18 @@ impl LessonRunner {
             next_label: String::new(),
             summary: String::new(),
             missing_view: None,
+            deferred: None,
+            is_rehearsal_short: false,
             is_asking: false,
+            has_undone: false,
+            unfit_questions: Vec::new(),
             is_reported: false,
             news: Vec::new(),
         };
         // A link records the view that was on screen. If that is the lesson's own, later steps keep theirs.
         let written = runner.written_view(&player);
         runner.opening.view.take_if(|view| *view == written && saved.is_some());
-        runner.arrive(&mut player, taken, true);
+        runner.arrive(&mut player, taken, true).await;
         if let Some((commands, moment)) = saved {
             runner.restore(&mut player, &given, &commands, moment)?;
         }
@@ -130,58 +154,82 @@ impl LessonRunner {
 
     /// Presses the step's button: asks the next prediction, or takes the next step.
     pub fn advance(&mut self, player: &mut Player) {
+        at_once(self.advance_in_slices(player));
+    }
+
+    /// Takes the next step on copies, so that its runs and its prediction are known when the button is pressed.
+    pub async fn prepare_next(mut self, mut player: Player) {
+        self.is_asking = true;
+        self.advance_in_slices(&mut player).await;
+        player.prepare().await;
+    }
+
+    /// [`LessonRunner::advance`] with pauses.
+    pub async fn advance_in_slices(&mut self, player: &mut Player) {
         let Some(next) = self.next_place() else { return };
         let has_story = self.step().is_some_and(|step| step.heading.is_some());
         let is_forked = self.is_forked(player);
         if !is_forked && (has_story || !player.has_reached(self.taken.stop)) {
             player.pause();
-            player.go(self.taken.stop);
+            player.go_in_slices(self.taken.stop, None).await;
             self.sync(player);
         }
         match self.open_question() {
-            Some(_) if !self.is_asking => return self.is_asking = true,
-            Some(id) => self.answer(player, &id, None),
+            Some(id) if !self.is_asking => {
+                self.has_undone = self.return_to_question(player, &id).await;
+                return self.is_asking = true;
+            }
+            Some(id) => self.answer_in_slices(player, &id, None).await,
             None => {}
         }
-        let (true, Some(index)) = (next.0 == self.place.0, next.1) else { return self.enter_act(player, next) };
+        if self.opening.lacks_console(next) {
+            return self.deferred = Some(Deferred::Advance);
+        }
+        let (true, Some(index)) = (next.0 == self.place.0, next.1) else { return self.enter_act(player, next).await };
         // The next text is about the lesson's run, not about one that the user has changed by commands.
         if is_forked && self.act().steps[index].heading.is_some() {
-            self.revisit(player, self.place, self.own.clone()).ok();
+            self.revisit(player, self.place, self.own.clone()).await.ok();
         }
         let offer = self.act().steps[index].action.clone().unwrap_or_default();
         if let Some(written) = &offer.settings {
             // The step shows its change against the lesson's run, even if the user has made that change already.
             let own = story::without(&self.own, written, |_, _| true);
             if own != self.own {
-                self.revisit(player, self.place, own).ok();
+                self.revisit(player, self.place, own).await.ok();
             }
         }
         let Ok(script) = self.opening.script(next.0, &self.own) else { return };
         let begins_bar = script::begins_bar(&self.act().steps[index], player.now());
         let before = if begins_bar { Vec::new() } else { script.bar(self.place.1, &self.taken) };
-        let mut taken = Taken { before, ..script.take(index, player) };
+        let mut taken = Taken { before, ..script.take(index, player).await };
         self.place = next;
         let is_run = offer.run || offer.run_to.is_some();
         let is_drawn = self.opening.view.unwrap_or(self.written_view(player)) != View::Cluster;
         let plays = !offer.instant && (is_run || is_drawn);
         if is_drawn {
             // The step is simulated once, here. Its copies and the playback then find checkpoints.
-            script.finish(&mut taken, player);
+            script.finish(&mut taken, player).await;
         }
-        player.go(if plays { taken.start } else { taken.stop });
+        player.go_in_slices(if plays { taken.start } else { taken.stop }, None).await;
         if plays && taken.start != taken.stop {
             player.play_to(taken.stop);
         }
-        self.arrive(player, taken, begins_bar);
+        self.arrive(player, taken, begins_bar).await;
         self.sync(player);
     }
 
     /// Goes to the end of the step before.
     pub fn back(&mut self, player: &mut Player) {
+        at_once(self.back_in_slices(player));
+    }
+
+    /// [`LessonRunner::back`] with pauses.
+    pub async fn back_in_slices(&mut self, player: &mut Player) {
+        self.deferred = None;
         match self.previous_place() {
             _ if self.is_asking => self.is_asking = false,
-            Some(place) if place.0 != self.place.0 => self.enter_act(player, place),
-            Some(place) => drop(self.revisit(player, place, self.own.clone())),
+            Some(place) if place.0 != self.place.0 => self.enter_act(player, place).await,
+            Some(place) => drop(self.revisit(player, place, self.own.clone()).await),
             None => {}
         }
     }
@@ -191,7 +239,7 @@ impl LessonRunner {
         if !self.act().steps.is_empty() {
             self.opening.settings = Settings::default();
         }
-        self.revisit(player, self.place, self.opening.settings.clone()).ok();
+        at_once(self.revisit(player, self.place, self.opening.settings.clone())).ok();
     }
 
     /// The play button: pauses, resumes the step, or plays it again. Without steps it plays the run.
@@ -222,7 +270,7 @@ impl LessonRunner {
     /// # Errors
     /// If there is no such act.
     pub fn open_act(&mut self, player: &mut Player, id: &str) -> Result<(), InputError> {
-        self.opening.find(Some(id), None).map(|place| self.enter_act(player, place))
+        self.opening.find(Some(id), None).map(|place| at_once(self.enter_act(player, place)))
     }
 
     /// Goes to the end of a step, by its id.
@@ -230,7 +278,7 @@ impl LessonRunner {
     /// # Errors
     /// If there is no such step.
     pub fn open_step(&mut self, player: &mut Player, id: &str) -> Result<(), InputError> {
-        self.opening.find(None, Some(id)).map(|place| self.enter_act(player, place))
+        self.opening.find(None, Some(id)).map(|place| at_once(self.enter_act(player, place)))
     }
 
     /// Changes a setting and shows the same step under it.
@@ -243,7 +291,7 @@ impl LessonRunner {
         script::new_player(self.scenario(), &self.opening.script(self.place.0, &own)?.settings(self.place.1), &[])?;
         let (before, view, subject) = (script::baseline(player), player.view(), player.subject().clone());
         let (now, is_playing, commands) = (player.now(), player.is_playing(), player.timeline(0).commands().to_vec());
-        self.revisit(player, self.place, own)?;
+        at_once(self.revisit(player, self.place, own))?;
         if self.place.1.is_none() {
             // No step says where to be, so the run keeps its commands and its time.
             let by_time =
@@ -259,7 +307,7 @@ impl LessonRunner {
         }
         player.set_baseline(Some(before).filter(|before| before.scenario != *player.timeline(0).scenario()));
         player.set_subject(subject);
-        self.retell(player, view);
+        at_once(self.retell(player, view));
         Ok(())
     }
 
@@ -271,7 +319,7 @@ impl LessonRunner {
         match action {
             Action::Set(name, value) if name != views::QUERY => self.set(player, name, value),
             Action::Set(..) | Action::Select(_) | Action::Focus(_) => {
-                player.perform(action).map(|()| self.retell(player, player.view()))
+                player.perform(action).map(|()| at_once(self.retell(player, player.view())))
             }
             _ => player.perform(action),
         }
@@ -279,12 +327,19 @@ impl LessonRunner {
 
     /// Answers a prediction, or skips it with `None`. The next press of the button takes its step.
     pub fn answer(&mut self, player: &mut Player, id: &str, answer: Option<Answer>) {
+        at_once(self.answer_in_slices(player, id, answer));
+    }
+
+    /// [`LessonRunner::answer`] with pauses.
+    pub async fn answer_in_slices(&mut self, player: &mut Player, id: &str, answer: Option<Answer>) {
         let lesson = Rc::clone(&self.opening.lesson);
         let Some(prediction) = lesson.prediction(id) else { return };
+        self.return_to_question(player, id).await;
         let act = prediction.act.as_deref().and_then(|act| lesson.act(act)).unwrap_or(self.act());
         let settings = if act.id == self.act().id { self.settings.clone() } else { act.settings.clone() };
         let Some(scenario) = self.opening.scenarios.get(&act.scenario).cloned() else { return };
-        let verdict = self.opening.verdicts.freeze(&lesson.slug, prediction, &scenario, &settings).clone();
+        let Opening { verdicts, simulated, .. } = &mut self.opening;
+        let verdict = verdicts.freeze(&lesson.slug, prediction, (&scenario, &settings), simulated).await;
         if let Some(answer) = &answer {
             self.opening.progress.answer(&lesson.slug, id, answer.clone());
         }
@@ -317,38 +372,44 @@ impl LessonRunner {
     pub fn forget(&mut self, player: &mut Player) {
         self.opening.progress.lessons.remove(&self.opening.lesson.slug);
         self.opening.verdicts.forget(&self.opening.lesson.slug);
-        self.enter_act(player, self.opening.entrance(if self.opening.only_act { self.place.0 } else { 0 }));
+        at_once(self.enter_act(player, self.opening.entrance(if self.opening.only_act { self.place.0 } else { 0 })));
     }
 
     /// The settings that the lesson was opened with carry over to another act if they fit it.
-    fn enter_act(&mut self, player: &mut Player, place: Place) {
-        let entered = self.revisit(player, place, self.opening.settings.clone());
-        if let Err(error) = entered.or_else(|_| self.revisit(player, place, Settings::default())) {
+    pub(super) async fn enter_act(&mut self, player: &mut Player, place: Place) {
+        if self.opening.lacks_console(place) {
+            self.deferred = Some(Deferred::Enter(place));
+        } else if self.revisit(player, place, self.opening.settings.clone()).await.is_err()
+            && let Err(error) = self.revisit(player, place, Settings::default()).await
+        {
             self.taken.refused = Some(error);
         }
     }
 
     /// Goes to the end of a step at once.
-    fn revisit(&mut self, player: &mut Player, place: Place, own: Settings) -> Result<(), InputError> {
-        let (fresh, taken) = self.opening.script(place.0, &own)?.replay(place.1)?;
+    pub(super) async fn revisit(&mut self, player: &mut Player, place: Place, own: Settings) -> Result<(), InputError> {
+        let (fresh, taken) = self.opening.script(place.0, &own)?.replay(place.1).await?;
         let baseline = fresh.baseline();
         player.replace_with_replay(fresh);
         player.set_baseline(baseline);
         (self.place, self.own) = (place, own);
-        self.arrive(player, taken, true);
+        self.arrive(player, taken, true).await;
         self.sync(player);
         Ok(())
     }
 
     /// Sets everything that follows from the place.
-    fn arrive(&mut self, player: &mut Player, taken: Taken, is_new_bar: bool) {
+    async fn arrive(&mut self, player: &mut Player, taken: Taken, is_new_bar: bool) {
         let Ok(script) = self.opening.script(self.place.0, &self.own) else { return };
-        if is_new_bar || !player.has_rehearsal() {
-            player.set_rehearsal(script.rehearse(self.place.1, &taken, player));
+        if is_new_bar || !player.has_rehearsal() || (self.is_rehearsal_short && script.has_console) {
+            let rehearsal = script.rehearse(self.place.1, &taken, player).await;
+            player.set_rehearsal(rehearsal);
+            self.is_rehearsal_short = !script.has_console && script.act.steps.iter().any(script::uses_console);
         }
         (self.settings, self.panels) = (script.settings(self.place.1), script.panels(self.place.1));
         (self.taken, self.scripted) = (taken, Some(given(player)));
-        (self.is_asking, self.is_reported) = (false, false);
+        (self.is_asking, self.is_reported, self.deferred) = (false, false, None);
+        self.unfit_questions = self.find_unfit_questions();
         let (act, step) = (self.act(), self.step());
         let settings = self.controls().into_iter().map(|control| control.setting.clone());
         let commands = act.hands_on.then(|| "commands".to_owned());
@@ -361,11 +422,11 @@ impl LessonRunner {
             ..Subject::default()
         });
         player.set_hides_future(self.has_question_ahead());
-        self.retell(player, self.opening.view.unwrap_or(self.written_view(player)));
+        self.retell(player, self.opening.view.unwrap_or(self.written_view(player))).await;
     }
 
     /// Binds the step's text to its own view at its end, and then shows `shown`.
-    pub(super) fn retell(&mut self, player: &mut Player, shown: View) {
+    pub(super) async fn retell(&mut self, player: &mut Player, shown: View) {
         player.set_view(shown);
         let view = self.written_view(player);
         self.missing_view = view.definition().is_none().then_some(view);
@@ -374,10 +435,11 @@ impl LessonRunner {
         self.next_label = self.next_offer_label();
         if let Some((step, heading)) = self.step().and_then(|step| Some((step, step.heading.as_ref()?))) {
             let mut copy = player.understudy(view);
-            copy.go(self.taken.stop);
+            copy.go_in_slices(self.taken.stop, None).await;
             // In the rehearsal, the end of that instant would include the commands of the next step.
             let stop = copy.position();
-            let picture = if shown == view { player.picture_at(stop) } else { copy.picture_at(stop) };
+            let picture = (if shown == view { &*player } else { &copy }).picture_at(stop).await;
+            pause().await;
             let sources =
                 Sources { picture: picture.as_deref(), snapshot: &copy.snapshot(0, 64), settings: &self.settings };
             story = sources.tell(step, heading);

@@ -11,8 +11,9 @@ use web_sys::{Element, HtmlElement};
 use yew::{AttrValue, Callback, Component, Context, Html, NodeRef, Properties, classes, html};
 
 use super::caption::Caption;
-use super::guide::Guide;
+use super::guide::{Guide, Move, Wait};
 use super::question::{Question, verdict};
+use super::waiting::Waiting;
 use crate::app::icons::Icon;
 use course::guess::{Edit, Guess};
 
@@ -64,6 +65,9 @@ pub struct StepCard {
     page: Rc<Page>,
     /// By prediction id, so that going back loses nothing.
     guesses: BTreeMap<String, Guess>,
+    /// The question that was answered last. Its guess stays on screen until the next step is there.
+    answered: Option<String>,
+    is_waiting: bool,
     shows_closing: bool,
     /// At any time since `rendered` last ran. Yew may update the card again before it runs.
     had_focus: bool,
@@ -85,6 +89,8 @@ impl Component for StepCard {
         StepCard {
             page: ctx.props().guide.page(),
             guesses: BTreeMap::new(),
+            answered: None,
+            is_waiting: false,
             shows_closing: false,
             had_focus: false,
             has_new_text: false,
@@ -99,12 +105,16 @@ impl Component for StepCard {
         let guide = &ctx.props().guide;
         self.had_focus |= self.has_focus();
         let before = self.place();
+        if matches!(message, Message::Next | Message::Back) {
+            // What a button does depends on where the last press has led.
+            guide.session().finish_work();
+        }
         self.follow(guide);
         match message {
             Message::Changed => {}
             Message::Next => self.next(ctx.props()),
             Message::Back if self.shows_closing => self.shows_closing = false,
-            Message::Back if self.page.can_go_back => guide.apply(LessonRunner::back),
+            Message::Back if self.page.can_go_back => guide.take(Move::Back),
             Message::Back => {}
             Message::Edit(edit) => {
                 if let Some(id) = &self.page.question {
@@ -134,11 +144,13 @@ impl Component for StepCard {
                     { ctx.props().preface.clone() }
                     <div aria-live="polite">{ self.content(ctx) }</div>
                 </div>
+                <Waiting guide={ctx.props().guide.clone()} />
                 <div class="step-buttons">
                     <button type="button" class="button step-back" aria-label="Previous step"
                         aria-disabled={(!can_go_back).then_some("true")}
                         onclick={ctx.link().callback(|_| Message::Back)}>{ Icon::Back.html() }</button>
                     <button type="button" class="button primary step-next" ref={self.button.clone()}
+                        aria-busy={self.is_waiting.then_some("true")}
                         onclick={ctx.link().callback(|_| Message::Next)}>
                         <span>{ self.label(ctx.props()) }</span>{ Icon::Forward.html() }
                     </button>
@@ -167,6 +179,10 @@ impl StepCard {
         let page = guide.page();
         self.shows_closing &= page.next.is_none() && (&page.act, &page.step) == (&self.page.act, &self.page.step);
         self.page = page;
+        self.is_waiting = matches!(guide.state().wait, Some(Wait::Simulation | Wait::Terminal));
+        if let Some(id) = self.answered.take_if(|_| !self.is_waiting) {
+            self.guesses.remove(&id);
+        }
     }
 
     /// Changes when other text replaces the current one.
@@ -180,6 +196,7 @@ impl StepCard {
 
     fn state_name(&self) -> &'static str {
         match &*self.page {
+            _ if self.is_waiting => "running",
             _ if self.shows_closing => "end",
             Page { question: Some(_), .. } => "question",
             Page { is_running: true, .. } => "running",
@@ -212,16 +229,13 @@ impl StepCard {
             let guess = self.guesses.entry(prediction.id.clone()).or_default();
             match guess.answer(&form) {
                 Ok(answer) => {
-                    self.guesses.remove(&prediction.id);
-                    guide.apply(|runner, player| {
-                        runner.answer(player, &prediction.id, answer);
-                        runner.advance(player);
-                    });
+                    self.answered = Some(prediction.id.clone());
+                    guide.take(Move::Answer(prediction.id, answer));
                 }
                 Err(error) => guess.error = Some(error),
             }
         } else if self.page.next.is_some() {
-            guide.apply(LessonRunner::advance);
+            guide.take(Move::Next);
         } else if self.has_closing_ahead(props) {
             if let Some(id) = self.page.step.as_ref().filter(|_| !self.page.is_finished) {
                 // Skips to the end of the step, which completes it. The id is the runner's own, so it is known.
@@ -245,6 +259,9 @@ impl StepCard {
             return html! {
                 <div key="question">
                     <h2>{ "Make a prediction" }</h2>
+                    if page.has_undone {
+                        <p class="step-problem">{ "This question is about the lesson's run, so your changes were undone." }</p>
+                    }
                     <Question text={prediction.question} {form} {guess} {onedit} {onsubmit} />
                 </div>
             };
