@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use course::Panel;
 use views::View;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, use_state_eq};
 
@@ -11,10 +12,12 @@ use crate::app::controls;
 use crate::app::drawer::Tab;
 use crate::app::figure::{BarParts, Figure, Offered, TimeBar, ViewTabs};
 use crate::app::glossary::TermDialog;
+use crate::app::lesson::command::StepCommand;
 use crate::app::lesson::drawer::Drawer;
 use crate::app::lesson::guide::{Guide, use_guide};
 use crate::app::lesson::settings::SettingFields;
 use crate::app::lesson::step::StepCard;
+use crate::app::lesson::waiting::Waiting;
 use crate::app::notices::Notices;
 use crate::app::panels::code::Code;
 use crate::app::panels::describe::Describe;
@@ -73,7 +76,12 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
                     <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()} point_at={Rc::clone(&state.point_at)}
                         strip={options.panels.is_none()} {label} />
                     <TimeBar session={session.clone()} parts={bar_parts(&options)} {on_toggle_play} />
-                    if has_drawer { <Drawer key={generation} guide={guide.clone()} {tabs} /> }
+                    if !has_steps { <Waiting guide={guide.clone()} /> }
+                    if has_drawer {
+                        <Drawer key={generation} guide={guide.clone()} {tabs} />
+                    } else if has_steps && !options.named_panels().any(|panel| panel == Panel::Terminal) {
+                        <StepCommand key={generation} guide={guide.clone()} />
+                    }
                 </div>
                 if has_steps { <StepCard key={generation} guide={guide.clone()} {onhighlight} is_embedded=true /> }
             </div>

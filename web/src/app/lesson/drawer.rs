@@ -5,10 +5,9 @@ use std::rc::Rc;
 use course::{Act, CodeLanguage, Panel, Settings, Step};
 use scene::code::Language;
 use views::View;
-use yew::{
-    Html, Properties, UseReducerDispatcher, UseReducerHandle, component, hook, html, use_effect_with, use_reducer_eq,
-};
+use yew::{Html, Properties, UseReducerHandle, component, hook, html, use_effect_with, use_reducer_eq};
 
+use super::command::StepCommand;
 use super::guide::{Guide, GuideState, use_guide};
 use super::latest::Latest;
 use crate::app::drawer::{Dock, DrawerAction, DrawerState, SessionPanelProps, Tab, use_inspector_for_selection};
@@ -30,14 +29,14 @@ pub struct DrawerProps {
     pub state: Option<UseReducerHandle<DrawerState>>,
 }
 
-/// A row of tabs, and below it the open panel.
+/// A row of tabs, and below it the open panel. While no panel is open, the command of the step is above the tabs.
 #[component]
 pub fn Drawer(props: &DrawerProps) -> Html {
     let guide = &props.guide;
     let lesson = use_guide(guide);
     let own = use_reducer_eq(DrawerState::default);
     let state = props.state.as_ref().unwrap_or(&own);
-    use_suggestions(guide, &lesson, state.dispatcher());
+    use_suggestions(guide, &lesson, state);
     use_inspector_for_selection(guide.session(), state.dispatcher());
     let tabs = props.tabs.clone().unwrap_or_else(|| usual_tabs(guide, &lesson));
     let session = guide.session();
@@ -46,7 +45,13 @@ pub fn Drawer(props: &DrawerProps) -> Html {
         lazy(Part::Tools, move || panel(&guide, tab, &settings))
     });
     let aside = html! { if props.tabs.is_none() { <Latest session={session.clone()} /> } };
-    html! { <Dock {tabs} state={state.clone()} {aside}>{ panel }</Dock> }
+    let is_closed = state.open.is_none_or(|tab| !tabs.contains(&tab));
+    html! {
+        <>
+            if is_closed { <StepCommand guide={guide.clone()} /> }
+            <Dock {tabs} state={state.clone()} {aside}>{ panel }</Dock>
+        </>
+    }
 }
 
 fn panel(guide: &Guide, tab: Tab, settings: &Settings) -> Html {
@@ -94,14 +99,21 @@ pub(crate) fn suggested_panel<'a>(act: &'a Act, step: &str) -> Option<(Panel, &'
     }
 }
 
-/// Opens the panel that a step asks for.
+/// Opens the panel that a step asks for. A step that runs a command closes a panel that would hide it.
 #[hook]
-fn use_suggestions(guide: &Guide, state: &GuideState, drawer: UseReducerDispatcher<DrawerState>) {
+fn use_suggestions(guide: &Guide, state: &GuideState, drawer: &UseReducerHandle<DrawerState>) {
     let page = &state.page;
+    let runs_command = guide.read(|runner, _| runner.step()?.action.as_ref()?.console.as_ref().and(page.step.clone()));
+    let (open, drawer) = (drawer.open, drawer.dispatcher());
     let wanted = guide.read(|runner, _| {
         suggested_panel(runner.act(), page.step.as_deref()?).map(|(panel, step)| (Tab::Panel(panel), step.to_owned()))
     });
-    use_effect_with(wanted, move |wanted| drawer.dispatch(DrawerAction::Suggest(wanted.as_ref().map(|(tab, _)| *tab))));
+    use_effect_with((wanted, runs_command), move |(wanted, runs_command)| {
+        if let Some(tab) = open.filter(|tab| runs_command.is_some() && *tab != Tab::Panel(Panel::Terminal)) {
+            drawer.dispatch(DrawerAction::Toggle(tab));
+        }
+        drawer.dispatch(DrawerAction::Suggest(wanted.as_ref().map(|(tab, _)| *tab)));
+    });
 }
 
 fn language(language: &CodeLanguage) -> Language {

@@ -4,6 +4,7 @@
 
 mod caption;
 mod closing;
+pub mod command;
 pub mod drawer;
 pub mod guide;
 mod latest;
@@ -15,6 +16,7 @@ pub mod settings;
 mod sharing;
 pub(crate) mod sidebar;
 pub mod step;
+pub mod waiting;
 
 use std::cell::Cell;
 use std::rc::Rc;
