@@ -2,8 +2,8 @@
 
 /** Where the site's files come from. Paths are relative to the site, without the hash in `assets/HASH/`. */
 export interface Files {
-  text(path: string): Promise<string>;
-  module(path: string): Promise<WebAssembly.Module>;
+  text(path: string, priority?: RequestPriority): Promise<string>;
+  module(path: string, priority?: RequestPriority): Promise<WebAssembly.Module>;
   /** The address of a file, against which the URLs inside it are resolved. */
   url(path: string): URL;
 }
@@ -13,5 +13,7 @@ export const files: Files;
 export const parts: Record<string, string[]>;
 /** The lessons that have a poster. */
 export const posters: string[];
+/** The paths of the files that each tab of the home page waits for, by the slug of its lesson. */
+export const tabs: Record<string, string[]>;
 /** Whether this is the published `index.html`, which has a service worker and starts with only some of its styles. */
 export const isPublishedSite: boolean;

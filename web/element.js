@@ -183,7 +183,7 @@ class LogariumWidget extends Base {
     progress.hidden = false;
     try {
       // The poster is small, and would otherwise have to share the connection with the module.
-      if (!resume) await this.#parts.poster.show();
+      if (!resume) await this.#parts.poster.showAndPreload();
       const [glue, file] = await Promise.all([instanceWith(["widget"]), loadLessonFile(this), adoptStyles(shadow, loadText)]);
       if (this.#mounting !== mounting) return;
       this.#file = file;

@@ -2,10 +2,11 @@
 // @ts-check
 import { posters } from "./build.js";
 import { adoptStyles } from "./element_styles.js";
-import { loadText } from "./instance.js";
+import { loadText, preload } from "./instance.js";
+import { colorWords, filesAt, rememberPress } from "./poster.js";
 
 /**
- * `player::Poster`, after `posters.mjs` has merged its themes.
+ * `player::Poster`, as `posters.mjs` writes it.
  * @typedef {object} Data
  * @property {string} title
  * @property {string} question
@@ -15,6 +16,7 @@ import { loadText } from "./instance.js";
  * @property {number} steps
  * @property {string | null} button
  * @property {{ width: number, svg: string }[]} pictures
+ * @property {import("./poster.js").Act[]} acts
  */
 
 // With one of these, the widget does not open on the lesson's first frame.
@@ -24,6 +26,7 @@ export class Poster {
   /** @type {HTMLElement | null} */
   #node = null;
   #key = "";
+  /** @type {Promise<Data | void>} */
   #shown = Promise.resolve();
   #element;
   #fallback;
@@ -50,12 +53,19 @@ export class Poster {
     const loading = Promise.all(posters.includes(slug) ? [loadText(`assets/posters/${slug}.json`), adoptStyles(element.shadowRoot, loadText)] : []);
     this.#shown = loading.then(([json]) => {
       if (!json || key !== this.#key || this.#node) return;
-      const [width, isFirstFrame] = [element.clientWidth, !CHANGES.some(text)];
-      this.#node = draw(JSON.parse(json), width, isFirstFrame, text("steps") !== "none");
+      const [data, width, isFirstFrame] = [JSON.parse(json), element.clientWidth, !CHANGES.some(text)];
+      this.#node = draw(data, width, isFirstFrame, text("steps") !== "none");
       this.#fallback.before(this.#node);
       this.#fallback.hidden = true;
+      return data;
     }, () => {});
     return this.#shown;
+  }
+
+  /** Shows the poster, and then requests at once all the files that its lesson waits for. */
+  async showAndPreload() {
+    const data = await this.show();
+    if (data) preload(filesAt(data.acts, this.#element.getAttribute("lesson-act"), this.#element.getAttribute("step")));
   }
 
   /**
@@ -117,16 +127,12 @@ function draw(data, width, isFirstFrame, hasSteps) {
 function step(data, isFirstFrame, status) {
   const caption = make("div", "caption");
   caption.innerHTML = isFirstFrame ? data.text : data.question;
-  // Links and marked words do nothing yet.
-  for (const word of caption.querySelectorAll("a, [tabindex]")) word.replaceWith(make(word.matches("a") ? "span" : "strong", "", ...word.childNodes));
+  colorWords(caption);
   const text = make("div", "step-text", make("h2", "", isFirstFrame ? data.heading : data.title), caption);
   text.tabIndex = 0;
   if (!isFirstFrame || !data.button) return make("div", "step", text);
   const button = make("button", "button primary step-next", make("span", "", data.button));
-  button.addEventListener("click", () => {
-    button.setAttribute("aria-busy", "true");
-    status.textContent = "Starting as soon as the simulation has loaded …";
-  });
+  rememberPress(button, status);
   status.setAttribute("role", "status");
   const meter = make("p", "step-meter", make("span", "", data.step > 0 ? `Step ${data.step} of ${data.steps}` : "Introduction"));
   return make("div", "step", meter, text, make("div", "step-buttons", make("span", "poster-back"), button));

@@ -1,17 +1,20 @@
 // The one wasm instance behind all that a page uses: loading it once, noticing when it traps, starting a fresh one.
 // What runs inside is not known here: neither the API's functions nor the widgets.
 import { files } from "./build.js";
-import { counted, firstScreenDone } from "./downloads.js";
+import { counted, firstScreenDone, once } from "./downloads.js";
 import { LogariumError } from "./error.js";
 import { compile as compileFile } from "./files_folder.js";
 import createGlue from "./glue.js";
-import { partLoaders, prefetch } from "./parts.js";
+import { partLoaders, prefetch, prefetchFile } from "./parts.js";
 
 export { LogariumError };
 
 const crashListeners = new Set();
 
+const texts = new Map();
+
 let compiled = null;
+let hasOwnSource = false;
 let current = null;
 let generation = 0;
 
@@ -113,11 +116,21 @@ async function start(source, number) {
 }
 
 async function compile(source) {
+  hasOwnSource = Boolean(source);
   if (source instanceof ArrayBuffer || ArrayBuffer.isView(source)) return WebAssembly.compile(source);
   return counted(source ? compileFile(new URL(source, files.url("index.html"))) : files.module("assets/main.wasm"));
 }
 
-// The text of a data file of the site, by its path.
-export function loadText(path) {
-  return counted(files.text(path));
+// The text of a data file of the site, by its path. Each is downloaded once.
+export function loadText(path, priority) {
+  return once(texts, path, () => counted(files.text(path, priority)));
+}
+
+// Starts to download parts and data files, by their paths. Whoever needs one later reports its error.
+export function preload(paths) {
+  for (const path of paths) {
+    if (!path.endsWith(".wasm")) loadText(path);
+    // A module that a program has passed to `init` holds every part.
+    else if (!hasOwnSource) prefetchFile(path.replace("assets/", ""));
+  }
 }

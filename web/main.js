@@ -1,6 +1,9 @@
 // Starts the app on index.html and draws the crash card. Everything else is Rust.
 import { loadTheRest } from "./background.js";
+import { isPublishedSite } from "./build.js";
+import { afterPoster } from "./downloads.js";
 import { instanceWith, onCrash } from "./instance.js";
+import { showPosters } from "./site_poster.js";
 import { isTooOld } from "./support.js";
 
 const root = document.getElementById("app");
@@ -16,11 +19,25 @@ if (!isTooOld()) start();
 
 async function start() {
   try {
+    if (isPublishedSite) {
+      applyStoredTheme();
+      showPosters(root);
+      await afterPoster();
+    }
     const glue = await instanceWith(["shell"]);
     glue.start(root);
     loadTheRest(glue);
   } catch (error) {
     showFailure(error);
+  }
+}
+
+// The app does the same when it starts, but a poster is shown before that.
+function applyStoredTheme() {
+  try {
+    document.documentElement.dataset.theme = localStorage.getItem("logarium.theme") ?? "auto";
+  } catch {
+    // A sandboxed frame has no storage.
   }
 }
 

@@ -1,10 +1,12 @@
 // Loads the parts of the split module into a running instance. `src/parts.rs` decides when.
 // @ts-check
 import { files, isPublishedSite, parts } from "./build.js";
-import { counted } from "./downloads.js";
+import { afterPoster, counted, once } from "./downloads.js";
 
 /** @type {Map<string, Promise<WebAssembly.Module[]>>} */
 const compiled = new Map();
+/** @type {Map<string, Promise<unknown>>} */
+const stylesheets = new Map();
 
 /**
  * A file is a wasm module without code, whose custom sections are the splitter's modules.
@@ -14,15 +16,36 @@ async function unpack(file) {
   return Promise.all(WebAssembly.Module.customSections(await file, "chunk").map((chunk) => WebAssembly.compile(chunk)));
 }
 
-/** @param {string} file */
-const download = (file) => unpack(counted(files.module(`assets/${file}`)));
+/**
+ * @param {string} file
+ * @param {RequestPriority} [priority]
+ */
+const download = (file, priority) => unpack(afterPoster().then(() => files.module(`assets/${file}`, priority)));
 
 /**
  * Starts to download a part, without waiting for the main module.
  * @param {string} name
  */
 export function prefetch(name) {
-  for (const file of parts[name] ?? []) once(compiled, file, download);
+  parts[name]?.forEach(prefetchFile);
+}
+
+/** @param {string} file */
+export function prefetchFile(file) {
+  counted(once(compiled, file, download)).catch(() => {});
+}
+
+/**
+ * Downloads a file that nothing on screen waits for.
+ * @param {string} file
+ */
+export function loadInBackground(file) {
+  return once(compiled, file, () => download(file, "low"));
+}
+
+/** The published site starts with only the styles of its first screen. This adds the rest. */
+export function loadSiteStyles() {
+  return once(stylesheets, "all_site.css", addStylesheet);
 }
 
 /**
@@ -41,13 +64,13 @@ export function partLoaders(main, running) {
   };
   /** @param {string} file */
   const install = async (file) => {
-    const modules = await once(compiled, file, compile);
+    const modules = await counted(once(compiled, file, compile));
     const imports = { __wasm_split: running() ?? {} };
     return Promise.all(modules.map((module) => WebAssembly.instantiate(module, imports)));
   };
   /** @param {string} name */
   const loader = (name) => async (/** @type {number} */ callback, /** @type {number} */ data) => {
-    const styles = isPublishedSite && name !== "shell" ? once(installed, "all_site.css", addStylesheet) : null;
+    const styles = isPublishedSite && name !== "shell" ? loadSiteStyles() : null;
     const outcomes = await Promise.allSettled([styles, ...parts[name].map((file) => once(installed, file, install))]);
     const table = /** @type {WebAssembly.Table | undefined} */ (running()?.__indirect_function_table);
     table?.get(callback)(data, outcomes.every(({ status }) => status === "fulfilled"));
@@ -63,21 +86,4 @@ function addStylesheet(name) {
     link.addEventListener("error", reject);
     document.head.append(link);
   });
-}
-
-/**
- * Remembers a result, but not a failure.
- * @template T
- * @param {Map<string, Promise<T>>} known
- * @param {string} key
- * @param {(key: string) => Promise<T>} make
- */
-function once(known, key, make) {
-  let result = known.get(key);
-  if (!result) {
-    result = make(key);
-    known.set(key, result);
-    result.catch(() => known.delete(key));
-  }
-  return result;
 }

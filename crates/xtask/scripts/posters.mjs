@@ -1,34 +1,79 @@
-// `posters.mjs SITE ASSETS`: draws the poster of each lesson into ASSETS/posters, with the site's unbundled scripts.
-// Prints, as JSON, the parts of the module and the scenarios that each lesson needs.
+// `posters.mjs SITE ASSETS`: draws the posters of each lesson into ASSETS/posters, with the site's unbundled scripts.
+// Prints, as JSON, the files that each lesson page, widget and home tab needs to be live, besides the main module.
 // @ts-check
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
 
+import { lessonPage, pageSizes, plainWords, TAB_SIZES, tabPanel } from "./poster_markup.mjs";
+
 const [site, assets] = process.argv.slice(2);
-const api = await import(pathToFileURL(join(site, "logarium.js")).href);
+const script = (/** @type {string} */ name) => import(pathToFileURL(join(site, name)).href);
+const api = await script("logarium.js");
 await api.default();
-const glue = await (await import(pathToFileURL(join(site, "instance.js")).href)).instance();
+const [glue, { parts }] = [await (await script("instance.js")).instance(), await script("build.js")];
 
 const COLOR = /(?<= (?:fill|stroke)=")#\w+/g;
+const INDEX = "lessons/index.json";
+// The form in which the app requests lessons and scenarios; see web/src/app/opening.rs.
+const DATA_EXTENSION = "toml";
+// The room for the picture in a widget on a phone, in a text column, and on a wide page.
+const WIDGET_SIZES = [[341, 400], [638, 400], [958, 400]];
 
 /**
  * One picture that follows the page's color scheme. The two differ only in their colors.
- * @param {{ width: number, light: string, dark: string }} picture
+ * @param {{ width: number, height: number, light: string, dark: string }} picture
  */
-function merged({ width, light, dark }) {
+function merged({ width, height, light, dark }) {
   const darkColors = [...(dark.match(COLOR) ?? [])];
-  return { width, svg: light.replace(COLOR, (color) => `light-dark(${color},${darkColors.shift()})`) };
+  const svg = light.replace(COLOR, (color) => `light-dark(${color},${darkColors.shift()})`);
+  // The items of a poster cannot be selected, so they need neither ids nor labels.
+  return { width, height, svg: svg.replace(/<g data-id="[^"]*"([^>]*)>(?:<title>[^<]*<\/title>)?/g, "<g$1>") };
 }
 
-/** @type {Record<string, unknown>} */
-const needs = {};
-mkdirSync(join(assets, "posters"));
+/**
+ * What `api/poster.rs` says about a lesson, or about the home tab that plays it.
+ * @param {string} slug
+ * @param {number[][]} sizes
+ */
+function describe(slug, sizes, isTab = false) {
+  const [text, index] = [`lessons/${slug}.toml`, INDEX].map((path) => readFileSync(join(site, path), "utf8"));
+  const found = JSON.parse(glue.api_poster(text, index, Uint32Array.from(sizes.flat()), isTab));
+  return found && { ...found, pictures: found.poster.pictures.map(merged) };
+}
+
+/**
+ * @param {string} name
+ * @param {object} poster
+ */
+function write(name, poster) {
+  const path = join(assets, `posters/${name}.json`);
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, JSON.stringify(poster));
+}
+
+/** @type {Record<"page" | "widget" | "tab", Record<string, string[]>>} */
+const needs = { page: {}, widget: {}, tab: {} };
 for (const { slug } of api.lessons()) {
-  const [text, index] = [`${slug}.toml`, "index.json"].map((name) => readFileSync(join(site, "lessons", name), "utf8"));
-  const { acts, scenarios, poster } = JSON.parse(glue.api_poster(text, index, Uint32Array.of(341, 400, 638, 400, 958, 400), false));
-  writeFileSync(join(assets, `posters/${slug}.json`), JSON.stringify({ ...poster, pictures: poster.pictures.map(merged) }));
-  needs[slug] = { parts: acts[0].parts, scenarios };
+  const { acts, scenarios, poster, page, pictures } = describe(slug, WIDGET_SIZES);
+  const sources = [`lessons/${slug}`, ...scenarios.map((/** @type {string} */ name) => `scenarios/${name}`)];
+  const data = [INDEX, ...sources.map((path) => `${path}.${DATA_EXTENSION}`)];
+  /** @param {string[]} names */
+  const files = (names) => [...new Set(names.flatMap((name) => parts[name]))].map((file) => `assets/${file}`).concat(data);
+  /** @param {string[]} common */
+  const actsWith = (...common) =>
+    acts.map((/** @type {{ id: string, steps: string[], parts: string[] }} */ act) => ({ id: act.id, steps: act.steps, files: files([...common, ...act.parts]) }));
+
+  const [widgetActs, pageActs] = [actsWith("widget", "lesson_widget"), actsWith("shell", "lesson_page")];
+  const [text, question] = [poster.text, poster.question].map((html) => plainWords(html, poster.tones));
+  write(slug, { ...poster, text, question, pictures, acts: widgetActs });
+  write(`page/${slug}`, { ...lessonPage({ ...poster, text, question }, page), pictures: describe(slug, pageSizes(page)).pictures, acts: pageActs });
+  [needs.widget[slug], needs.page[slug]] = [widgetActs[0].files, pageActs[0].files];
+
+  const tab = describe(slug, TAB_SIZES, true);
+  if (!tab) continue;
+  write(`tab/${slug}`, { first: tabPanel(tab), pictures: tab.pictures });
+  needs.tab[slug] = files(["simulator", ...tab.parts]);
 }
 process.stdout.write(JSON.stringify(needs));

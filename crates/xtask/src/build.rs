@@ -25,9 +25,9 @@ pub fn development() -> Result<()> {
 /// Builds the site for publishing and prints its sizes. Returns the exceeded budgets, which only `test` enforces.
 pub fn release() -> Result<Vec<String>> {
     let dist = workspace::dist();
-    let (site, needs) = site::assemble(wasm_target::ensure()?, Effort::Publish, &dist)?;
+    let (site, visits) = site::assemble(wasm_target::ensure()?, Effort::Publish, &dist)?;
     println!("the site is in {}", dist.display());
-    let exceeded = budget::check(&site, &needs)?;
+    let exceeded = budget::check(&site, &visits)?;
     if !exceeded.is_empty() {
         println!("warning: over budget: {}", exceeded.join("; "));
     }

@@ -8,6 +8,7 @@ mod packed;
 mod publish;
 mod staged;
 mod stylesheet;
+pub mod visits;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -20,8 +21,8 @@ use crate::wasm::{self, Diagnostics};
 use crate::wasm_target::{self, Toolchain};
 use crate::workspace;
 pub use packed::{is_page as is_self_contained, write_pages as write_self_contained_pages};
-pub use publish::Needs;
 pub use staged::{Staged, stage};
+use visits::Visits;
 
 /// `pages [DIR]`: writes the site into a folder. Trunk calls this with its folder and its profile in the environment.
 pub fn run(arguments: &[String]) -> Result<()> {
@@ -47,13 +48,13 @@ pub fn run(arguments: &[String]) -> Result<()> {
 }
 
 /// Builds the whole site into `out`. The previous site stays in place if the build fails.
-pub fn assemble(toolchain: Toolchain, effort: Effort, out: &Path) -> Result<(Staged, Needs)> {
+pub fn assemble(toolchain: Toolchain, effort: Effort, out: &Path) -> Result<(Staged, Visits)> {
     wasm::build(toolchain, effort, Diagnostics::Print)?;
     let mut site = stage(effort, out)?;
-    let needs = match effort {
-        Effort::Develop => write_self_contained_pages(&site).map(|()| Needs::new())?,
+    let visits = match effort {
+        Effort::Develop => write_self_contained_pages(&site).map(|()| Visits::new())?,
         Effort::Publish => publish::finish(&mut site)?,
     };
     site.move_to(out)?;
-    Ok((site, needs))
+    Ok((site, visits))
 }

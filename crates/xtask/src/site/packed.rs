@@ -32,7 +32,7 @@ pub fn is_page(name: &str) -> bool {
 /// Writes the self-contained pages. They open from a disk and in a sandboxed frame, and can make no request at all.
 pub fn write_pages(site: &Staged) -> Result<()> {
     // Nothing has to be downloaded, so posters would only flash.
-    let site = &Staged { posters: Vec::new(), ..site.clone() };
+    let site = &Staged { posters: Vec::new(), tabs: BTreeMap::new(), ..site.clone() };
     let mut pack = data(site)?;
     pack.retain(|path, _| !path.starts_with("assets/posters/"));
     pack.insert("assets/main.wasm".to_owned(), packed_module(site, "logarium_wasm_bg.wasm")?);
@@ -56,7 +56,8 @@ pub fn write_pages(site: &Staged) -> Result<()> {
 /// Writes `bundler/`. Its files are scripts that are imported on demand, so any bundler finds them without settings.
 pub fn write_for_bundlers(site: &Staged) -> Result<()> {
     let mut files = data(site)?;
-    files.retain(|path, _| !path.starts_with("docs/") && path != "lessons/previews.json");
+    let only_for_the_site = ["docs/", "lessons/previews.json", "assets/posters/page/", "assets/posters/tab/"];
+    files.retain(|path, _| !only_for_the_site.iter().any(|start| path.starts_with(start)));
     for path in site.files()?.into_iter().filter(|path| path.starts_with("assets/") && path.ends_with(".wasm")) {
         files.insert(path.clone(), packed_module(site, &path)?);
     }

@@ -1,26 +1,24 @@
 //! The steps that only the published site gets: posters, bundled scripts and the service worker.
 
-use std::collections::BTreeMap;
 use std::fs;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
 use super::staged::PAGES;
+use super::visits::{self, Needs, Visits};
 use super::{Staged, bundle, packed};
 use crate::command;
 use crate::files;
-
-/// By the slug of a lesson: the `parts` of the module and the `scenarios` that it loads before it opens.
-pub type Needs = BTreeMap<String, BTreeMap<String, Vec<String>>>;
 
 /// Scripts that other pages import. They keep their names.
 const ENTRY_POINTS: [&str; 2] = ["logarium.js", "partitioner.js"];
 
 /// Turns a staged site into the one that is published.
-pub fn finish(site: &mut Staged) -> Result<Needs> {
+pub fn finish(site: &mut Staged) -> Result<Visits> {
     let needs = draw_posters(site)?;
-    site.posters = needs.keys().cloned().collect();
+    site.posters = needs["widget"].keys().cloned().collect();
+    site.tabs = needs["tab"].clone();
     for name in ["first_screen.css", "all_site.css", "all_widget.css"] {
         bundle::minify_css(&site.path(&format!("assets/styles/{name}")))?;
     }
@@ -35,10 +33,15 @@ pub fn finish(site: &mut Staged) -> Result<Needs> {
     for (page, entry) in PAGES {
         let build = site.build_script(&site.files_in_folder("../../"), page == "index.html");
         let scripts = bundle::scripts(site, entry, &[("build.js", &build)])?;
+        // Otherwise the browser would learn of these only from the entry script, one round of requests later.
+        let shared = scripts.iter().filter(|(name, _)| name.starts_with("chunk-"));
+        let preload = |name| format!("<link rel=\"modulepreload\" href=\"./assets/{}/{name}\">\n", site.version);
+        let head: String = shared.map(|(name, _)| preload(name)).chain(["</head>".to_owned()]).collect();
         bundles.extend(scripts.into_iter().map(|(name, script)| (format!("assets/{name}"), script)));
         let hashed = format!("src=\"./assets/{}/{entry}\"", site.version);
         let html = files::read_text(&site.path(page))?.replace(&format!("src=\"./{entry}\""), &hashed);
-        files::write(&site.path(page), html.replace("all_site.css", "first_screen.css").as_bytes())?;
+        let html = html.replace("all_site.css", "first_screen.css").replace("</head>", &head);
+        files::write(&site.path(page), html.as_bytes())?;
     }
     let sources = bundle::source_scripts(site)?;
     let kept = site.files()?.into_iter().filter(|path| !sources.contains(path));
@@ -48,7 +51,9 @@ pub fn finish(site: &mut Staged) -> Result<Needs> {
     }
     bundles.push(("sw.js".to_owned(), worker));
     bundles.iter().try_for_each(|(path, script)| files::write(&site.path(path), script.as_bytes()))?;
-    Ok(needs)
+    let visits = visits::of(site, &needs)?;
+    files::write(&site.path("assets/visits.json"), json!(visits).to_string().as_bytes())?;
+    Ok(visits)
 }
 
 fn draw_posters(site: &Staged) -> Result<Needs> {

@@ -8,6 +8,7 @@ use anyhow::{Context, Result};
 use sha2::{Digest, Sha256};
 
 use super::stylesheet;
+use super::visits::Visit;
 use crate::effort::Effort;
 use crate::wasm;
 use crate::{files, tool_cache, workspace};
@@ -29,6 +30,8 @@ pub struct Staged {
     pub parts: BTreeMap<String, Vec<String>>,
     /// The lessons that have a poster.
     pub posters: Vec<String>,
+    /// The files that each tab of the home page waits for, by the slug of its lesson.
+    pub tabs: BTreeMap<String, Visit>,
 }
 
 /// Makes the site from the last built module, in a new folder that is meant to replace `out`.
@@ -49,7 +52,7 @@ pub fn stage(effort: Effort, out: &Path) -> Result<Staged> {
         let version = if effort == Effort::Publish { format!("{:.12x}", hash.finalize()) } else { "dev".to_owned() };
         let parts =
             serde_json::from_slice(&files::read(&module.join("parts.json"))?).context("cannot read parts.json")?;
-        let site = Staged { folder, effort, version, parts, posters: Vec::new() };
+        let site = Staged { folder, effort, version, parts, posters: Vec::new(), tabs: BTreeMap::new() };
         files::write(&site.path("glue.js"), &files::read(&module.join("glue.js"))?)?;
         for name in names.iter().filter(|name| name.ends_with(".wasm")) {
             link(&module.join(name), &site.path(&format!("assets/{name}")))?;
@@ -117,9 +120,10 @@ impl Staged {
     /// `build.js`, as `web/build.d.ts` declares it. `files` is the code that exports `files`.
     pub(super) fn build_script(&self, files: &str, is_published_site: bool) -> String {
         let (parts, posters) = (serde_json::json!(self.parts), serde_json::json!(self.posters));
+        let tabs = serde_json::json!(self.tabs);
         format!(
             "{files}\nexport const parts = {parts};\nexport const posters = {posters};\n\
-             export const isPublishedSite = {is_published_site};\n"
+             export const tabs = {tabs};\nexport const isPublishedSite = {is_published_site};\n"
         )
     }
 

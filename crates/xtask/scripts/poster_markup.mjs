@@ -1,0 +1,163 @@
+// The markup of the site's posters, which `web/site_poster.js` shows.
+//
+// It has the classes of the components in `web/src/app/lesson` and `home`, so that their styles lay it out in the same
+// way. `posters.spec.mjs` compares the two for every lesson.
+// @ts-check
+
+/**
+ * @typedef {{ title: string, question: string, heading: string, text: string, step: number, steps: number, button: string | null }} Poster
+ * @typedef {{ label: string, value: string, choices: string[], chosen: number | null, isRow: boolean }} Setting
+ * @typedef {{ line: string, output: [boolean, string][] }} Command
+ * @typedef {object} Page
+ * @property {string} crumb
+ * @property {boolean} countsActs
+ * @property {string} view
+ * @property {string[]} views
+ * @property {Setting[]} settings
+ * @property {boolean} hasOpenDrawer
+ * @property {Command | null} command
+ */
+
+const [BACK, FORWARD, PLAY] = ["M10 3L5 8l5 5", "M3 8h10M9 4l4 4-4 4", "M4.5 2.5v11l9-5.5z"];
+const [DRAWER, SETTINGS] = ["M2.5 2.5h11v11h-11zM2.5 9.5h11", "M2 5h12M2 11h12M6 3v4M10 9v4"];
+
+/** The room for a home tab's picture in windows of 375 x 700, 768 x 1024 and 1366 x 680, and in a taller one. */
+export const TAB_SIZES = [[357, 440], [718, 509], [1284, 389], [1284, 509]];
+
+/**
+ * The room for a lesson's picture in windows of 375 x 700, 768 x 1024, 1366 x 680 and 1920 x 950.
+ * @param {Page} page
+ */
+export function pageSizes({ hasOpenDrawer, command }) {
+  if (hasOpenDrawer) return [[375, 282], [768, 420], [1012, 281], [1486, 390]];
+  const sizes = [[375, 392], [768, 716], [1012, 480], [1486, 750]];
+  if (!command) return sizes;
+  // On one column, the step gives up 40 px for a command.
+  return sizes.map(([width, height]) => [width, Math.max(280, height + (width <= 860 ? 40 : 0) - commandHeight(command, width))]);
+}
+
+/**
+ * As `.step-command` lays it out, if lines break anywhere.
+ * @param {Command} command
+ * @param {number} width
+ */
+function commandHeight({ line, output }, width) {
+  const columns = Math.floor((width - 24) / 7.2);
+  const printed = output.flatMap(([, text]) => (text ? text.trimEnd().split("\n") : []));
+  const lines = [line, ...(printed.length > 0 ? printed : [""])];
+  return Math.min(240, 12 + 16 * lines.reduce((rows, text) => rows + Math.max(1, Math.ceil(text.length / columns)), 0));
+}
+
+/**
+ * A caption whose links and marked words look as they will, but do nothing yet.
+ * @param {string} html
+ * @param {Record<string, string>} tones
+ */
+export function plainWords(html, tones) {
+  const unlinked = html.replace(/(<a\b[^>]*?) href="[^"]*"/g, "$1").replace(/ data-term="[^"]*"/g, "");
+  return unlinked.replace(/data-show="([^"]*)" tabindex="0"/g, (_, name) => `data-tone="${tones[name] ?? ""}"`);
+}
+
+/**
+ * The lesson page on its first frame, and for an address that names another act, step or view.
+ * @param {Poster} poster
+ * @param {Page} page
+ */
+export function lessonPage(poster, page) {
+  const frame = (/** @type {string} */ step, /** @type {string} */ rest, /** @type {string} */ views, /** @type {string} */ below) =>
+    `<article class="lesson site-poster">${head(poster, page)}<div class="step">${step}</div>${rest}<div class="lesson-stage figure-card">` +
+    `<div class="figure-bar">${views}</div><div class="poster-figure"></div><div class="time">${loading(' id="loading"')}</div>${below}</div></article>`;
+  const drawer = (/** @type {boolean} */ isOpen) =>
+    `<div class="drawer${isOpen ? " open" : ""}"><div class="drawer-dock"></div>${isOpen ? '<div class="drawer-panel"></div>' : ""}</div>`;
+  const command = page.command && !page.hasOpenDrawer ? stepCommand(page.command) : "";
+  const settings = `<div class="lesson-settings" inert>${page.settings.map(setting).join("")}<div class="settings-bar"></div></div>`;
+  return {
+    first: frame(firstStep(poster, page), settings, "", command + drawer(page.hasOpenDrawer)),
+    elsewhere: frame(stepText(`<div class="caption">${poster.question}</div>`), "", "", drawer(false)),
+  };
+}
+
+/** @param {{ headline: string, detail: string, button: string }} tab */
+export function tabPanel({ headline, detail, button }) {
+  const words = `<div><h2>${escape(headline)}</h2><p>${escape(detail)}</p></div>`;
+  const play = `<button type="button" class="button primary">${icon(PLAY)}${escape(button)}</button>`;
+  return `<div class="site-poster"><div class="showcase-head">${words}${play}</div><div class="poster-figure"></div>${loading("")}</div>`;
+}
+
+/**
+ * @param {Poster} poster
+ * @param {Page} page
+ */
+function head({ title }, { crumb, view }) {
+  const picker = `<div class="view-picker"><span class="field inline"><select><option>${view} view</option></select></span></div>`;
+  const tools = `<div class="lesson-head-tools" inert>${picker}<span class="icon">${icon(DRAWER)}</span><span class="icon">${icon(SETTINGS)}</span></div>`;
+  return `<header class="lesson-head"><a class="lesson-crumb" href="#/">${icon(BACK)}<span>${escape(crumb)}</span></a><h1>${escape(title)}</h1>${tools}</header>`;
+}
+
+/**
+ * @param {Poster} poster
+ * @param {Page} page
+ */
+function firstStep({ heading, text, step, steps, button }, { countsActs }) {
+  const pips = Array.from({ length: steps }, (_, index) => (index < step ? '<i class="on"></i>' : "<i></i>")).join("");
+  const meter = `<p class="step-meter"><span>${step > 0 ? `Step ${step} of ${steps}` : "Introduction"}</span>${pips}</p>`;
+  // The count depends on the user's progress, so its line stays blank.
+  const counter = countsActs ? '<p class="act-counter">&nbsp;</p>' : "";
+  const content = `${counter}${heading ? `<h2>${escape(heading)}</h2>` : ""}<div class="caption">${text}</div>`;
+  const back = `<span class="button step-back" inert>${icon(BACK)}</span>`;
+  const next = `<button type="button" class="button primary step-next"><span>${escape(button ?? "")}</span>${icon(FORWARD)}</button>`;
+  return `${meter}${stepText(content)}${button ? `<div class="step-buttons">${back}${next}</div>` : ""}`;
+}
+
+/** @param {string} content */
+function stepText(content) {
+  return `<div class="step-text" tabindex="0">${content}</div>`;
+}
+
+/** @param {Setting} setting */
+function setting({ label, value, choices, chosen, isRow }) {
+  if (choices.length > 0 && isRow) {
+    const segment = (/** @type {string} */ text, /** @type {number} */ index) =>
+      `<label><input type="radio"${index === chosen ? " checked" : ""}><span>${escape(text)}</span></label>`;
+    return `<div class="setting"><fieldset class="segments"><legend>${escape(label)}</legend><div>${choices.map(segment).join("")}</div></fieldset></div>`;
+  }
+  const options = choices.map((text, index) => `<option${index === chosen ? " selected" : ""}>${escape(text)}</option>`).join("");
+  const input = `<input class="mono" size="${Math.min(Math.max(value.length, 6), 18)}" value="${escape(value)}">`;
+  const [tag, field] = options ? ["label", `<select>${options}</select>`] : ["span", input];
+  return `<div class="setting"><${tag} class="field inline"><span>${escape(label)}</span>${field}</${tag}></div>`;
+}
+
+/** @param {Command} command */
+function stepCommand({ line, output }) {
+  const printed = output.filter(([, text]) => text).map(([isError, text]) => `<pre${isError ? ' class="stderr"' : ""}>${printedLines(text)}</pre>`);
+  const prompt = `<p class="prompt"><u>$ </u>${escape(line.replace(/^\$ /, "").trim())}</p>`;
+  return `<div class="terminal step-command"><div tabindex="0">${prompt}</div><div tabindex="0">${printed.join("") || '<p class="empty">(no output)</p>'}</div></div>`;
+}
+
+/**
+ * As in `panels/printed.rs`: the rows of a table do not break.
+ * @param {string} text
+ */
+function printedLines(text) {
+  let isInTable = false;
+  const lines = text.replace(/\n$/, "").split("\n").map((line) => {
+    isInTable = line.trim() !== "" && (isInTable || (line.includes("  ") && !/[a-z]/.test(line)));
+    return `<span class="${isInTable ? "printed-row" : "printed-line"}">${escape(line)}\n</span>`;
+  });
+  return lines.join("");
+}
+
+/** @param {string} attributes */
+function loading(attributes) {
+  return `<p class="poster-loading"><progress${attributes} aria-hidden="true"></progress><span role="status">Loading the simulation …</span></p>`;
+}
+
+/** @param {string} path */
+function icon(path) {
+  return `<svg class="line-icon" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true"><path d="${path}"/></svg>`;
+}
+
+/** @param {string} text */
+function escape(text) {
+  return text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+}

@@ -1,0 +1,143 @@
+// Shows a poster in place of a lesson page or a tab of the home page until the app has drawn it.
+//
+// A poster is there before the app starts and outlasts several of its loading states, so the app does not render it.
+// It lies over the app's content, and each of its pieces goes when the real one appears. `posters.mjs` writes the markup.
+// @ts-check
+import { posters, tabs } from "./build.js";
+import { posterFirst } from "./downloads.js";
+import { loadText, preload } from "./instance.js";
+import { loadSiteStyles } from "./parts.js";
+import { colorWords, filesAt, rememberPress } from "./poster.js";
+
+/** @typedef {{ width: number, height: number, svg: string }} Picture */
+
+// The app's own, as opposed to the poster's.
+const REAL = ":not(.site-poster, .site-poster *)";
+const PIECES = [".lesson-head", ".step", ".lesson-settings", ".showcase-head:has(button)"];
+// The poster goes this long after the real figure has appeared, even if no picture with text is drawn in it.
+const DRAWING_MS = 1000;
+
+/** Takes away the poster that is shown or on its way. */
+let dismiss = () => {};
+
+/**
+ * Shows the poster for the address now, and for every lesson and tab that is opened later.
+ * @param {HTMLElement} root
+ */
+export function showPosters(root) {
+  showLesson(root);
+  addEventListener("hashchange", () => showLesson(root));
+  const observer = new MutationObserver((changes) => showTab(/** @type {HTMLElement} */ (changes[0].target)));
+  observer.observe(root, { subtree: true, attributeFilter: ["data-lesson"] });
+}
+
+/** @param {HTMLElement} root */
+function showLesson(root) {
+  dismiss();
+  const [, slug, query] = /^#\/learn\/([\w-]+)\/?(?:\?(.*))?$/.exec(location.hash) ?? [];
+  if (!posters.includes(slug)) return;
+  const options = new URLSearchParams(query);
+  const signal = begin();
+  const loading = Promise.all([loadText(`assets/posters/page/${slug}.json`), loadSiteStyles()]);
+  document.fonts.forEach((font) => font.load().catch(() => {}));
+  posterFirst(loading);
+  loading.then(([json]) => {
+    if (signal.aborted) return;
+    const { acts, first, elsewhere, pictures } = JSON.parse(json);
+    preload(filesAt(acts, options.get("act"), options.get("step")));
+    // The poster has its own progress bar.
+    document.getElementById("loading")?.remove();
+    const isFirstFrame = !["act", "step", "view"].some((name) => options.get(name));
+    cover(root, () => root.querySelector("main"), isFirstFrame ? first : elsewhere, isFirstFrame ? pictures : [], signal);
+  }, ignore);
+}
+
+/** @param {HTMLElement} panel */
+function showTab(panel) {
+  dismiss();
+  const lesson = panel.dataset.lesson ?? "";
+  if (!Object.hasOwn(tabs, lesson)) return;
+  const signal = begin();
+  loadText(`assets/posters/tab/${lesson}.json`, "high").then((json) => {
+    const { first, pictures } = JSON.parse(json);
+    if (!signal.aborted) cover(panel, () => panel, first, pictures, signal);
+  }, ignore);
+  preload(tabs[lesson]);
+}
+
+/** Without its poster, a page shows its usual loading text, and any error. */
+function ignore() {}
+
+function begin() {
+  const controller = new AbortController();
+  dismiss = () => controller.abort();
+  return controller.signal;
+}
+
+/**
+ * @param {HTMLElement} watched
+ * @param {() => Element | null} findParent The app replaces the page's `main` when it starts.
+ * @param {string} html
+ * @param {Picture[]} pictures
+ * @param {AbortSignal} signal
+ */
+function cover(watched, findParent, html, pictures, signal) {
+  const holder = Object.assign(document.createElement("div"), { innerHTML: html });
+  const poster = /** @type {HTMLElement} */ (holder.firstElementChild);
+  const button = poster.querySelector("button");
+  const wasPressed = rememberPress(button, poster.querySelector("[role=status]"));
+  /** @param {string} selector */
+  const real = (selector) => findParent()?.querySelector(selector + REAL);
+  colorWords(poster);
+  let hasFocus = false;
+  // The app's start takes the poster out of the document for a moment, and with it the focus.
+  watched.ownerDocument.addEventListener("focusin", ({ target }) => (hasFocus = target === button), { signal });
+
+  const update = () => {
+    if (signal.aborted) return;
+    for (const selector of PIECES.filter(real)) removePiece(poster, selector);
+    const realButton = /** @type {HTMLElement | null | undefined} */ (real(":is(.step-next, .showcase-head button)"));
+    if (hasFocus) realButton?.focus({ preventScroll: true });
+    const finish = () => {
+      if (signal.aborted) return;
+      dismiss();
+      if (wasPressed()) requestAnimationFrame(() => realButton?.click());
+    };
+    if ((realButton && real(".figure svg text")) || real("[role=alert]:not(:empty)")) return finish();
+    if (real(".figure")) setTimeout(finish, DRAWING_MS);
+    if (poster.parentNode === findParent()) return;
+    findParent()?.append(poster);
+    if (hasFocus) button?.focus({ preventScroll: true });
+  };
+  const [changes, sizes] = [new MutationObserver(update), new ResizeObserver(([{ target }]) => drawClosest(target, pictures))];
+  signal.addEventListener("abort", () => {
+    changes.disconnect();
+    sizes.disconnect();
+    poster.remove();
+  });
+  changes.observe(watched, { childList: true, subtree: true });
+  if (pictures.length > 0) poster.querySelectorAll(".poster-figure").forEach((figure) => sizes.observe(figure));
+  update();
+}
+
+/**
+ * Keeps the other pieces where they are.
+ * @param {HTMLElement} poster
+ * @param {string} selector
+ */
+function removePiece(poster, selector) {
+  const piece = poster.querySelector(selector);
+  if (piece) poster.style.gridTemplateRows = getComputedStyle(poster).gridTemplateRows;
+  piece?.remove();
+}
+
+/**
+ * Shows the picture that has to be scaled least.
+ * @param {Element} figure
+ * @param {Picture[]} pictures
+ */
+function drawClosest(figure, pictures) {
+  /** @param {Picture} picture */
+  const misfit = ({ width, height }) => 2 * Math.abs(Math.log(width / figure.clientWidth)) + Math.abs(Math.log(height / figure.clientHeight));
+  figure.innerHTML = pictures.reduce((best, next) => (misfit(next) < misfit(best) ? next : best)).svg;
+}
