@@ -30,11 +30,13 @@ mod scrub;
 pub mod search;
 pub mod settings;
 pub mod sizing;
+pub mod slices;
 mod stage;
 pub mod stage_keys;
 pub mod suggest;
 mod traced;
 mod tree;
+mod typography;
 
 pub use condition::{Condition, Observation, Progress};
 pub use glossary::Glossary;

@@ -8,6 +8,7 @@ use engine::{Command, Duration, Event, EventKind, InputError, Scenario, Simulati
 use partitioner::encoding::Encoding;
 use serde::Deserialize;
 
+use crate::slices::{at_once, pause, pause_at_entry};
 use crate::suggest;
 
 /// Keys of a pattern that are spelled out for a question.
@@ -38,20 +39,32 @@ pub struct StageRun {
 impl StageRun {
     /// Runs a scenario up to an instant, everything at it included.
     pub fn new(scenario: &Scenario, commands: &[Planned], until: Duration) -> Result<StageRun, InputError> {
+        at_once(StageRun::in_slices(scenario, commands, until))
+    }
+
+    pub(crate) async fn in_slices(
+        scenario: &Scenario,
+        commands: &[Planned],
+        until: Duration,
+    ) -> Result<StageRun, InputError> {
         let mut simulation = Simulation::new(scenario)?;
         let mut events = Vec::new();
         for (number, planned) in (0..).zip(commands) {
-            simulation.run_until(Time::ZERO + planned.at, &mut events);
+            run_until(&mut simulation, planned.at, &mut events).await;
             simulation.act(number, &planned.command, &mut events)?;
         }
-        simulation.run_until(Time::ZERO + until, &mut events);
+        run_until(&mut simulation, until, &mut events).await;
         let snapshot = simulation.snapshot(engine::limits::SNAPSHOT_RECORDS_MAX);
         Ok(StageRun { snapshot, events, simulation, standstill: DowntimeTracker::new(scenario) })
     }
 
     /// Runs on to a later instant, everything at it included.
     pub fn go_on(&mut self, until: Duration) {
-        self.simulation.run_until(Time::ZERO + until, &mut self.events);
+        at_once(self.go_on_in_slices(until));
+    }
+
+    pub(crate) async fn go_on_in_slices(&mut self, until: Duration) {
+        run_until(&mut self.simulation, until, &mut self.events).await;
         self.snapshot = self.simulation.snapshot(engine::limits::SNAPSHOT_RECORDS_MAX);
     }
 
@@ -101,8 +114,18 @@ impl StageRun {
     }
 }
 
+async fn run_until(simulation: &mut Simulation, until: Duration, events: &mut Vec<Event>) {
+    let until = Time::ZERO + until;
+    while simulation.next_time().is_some_and(|next| next <= until) {
+        simulation.step(events);
+        pause_at_entry(simulation.moment().sequence).await;
+    }
+    simulation.wait_until(until);
+    pause().await;
+}
+
 /// When the first event that fits happens, up to an instant. The run ends there and keeps nothing.
-pub(crate) fn first_event(
+pub(crate) async fn first_event(
     scenario: &Scenario,
     commands: &[Planned],
     until: Duration,
@@ -121,6 +144,7 @@ pub(crate) fn first_event(
                 break;
             }
             simulation.step(&mut events);
+            pause_at_entry(simulation.moment().sequence).await;
         }
         simulation.wait_until(stop);
         if let Some(planned) = commands.get(number) {

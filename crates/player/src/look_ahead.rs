@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use course::slices::{pause, pause_at_entry};
 use engine::event::MessageView;
 use engine::standstill::DowntimeTracker;
 use engine::{Event, MessageDetails, Moment, Snapshot, Time, Timeline};
@@ -57,7 +58,7 @@ fn entries_ahead(timeline: &Timeline<Pace>) -> usize {
 
 /// Processes at most so many entries on the way to `end`, and stops when they have taken [`BYTES_AHEAD_MAX`] of memory.
 /// Returns whether that was enough.
-pub(crate) fn play(timeline: &mut Timeline<Pace>, end: Moment, entries: usize) -> bool {
+pub(crate) async fn play(timeline: &mut Timeline<Pace>, end: Moment, entries: usize) -> bool {
     let bytes_max = timeline.memory_bytes() + BYTES_AHEAD_MAX;
     for _ in 0..=entries {
         let is_due =
@@ -68,6 +69,7 @@ pub(crate) fn play(timeline: &mut Timeline<Pace>, end: Moment, entries: usize) -
         if timeline.memory_bytes() > bytes_max {
             break;
         }
+        pause_at_entry(timeline.moment().sequence).await;
     }
     false
 }
@@ -86,7 +88,12 @@ impl LookAhead {
     /// Plays `timeline` on from where it stands, up to `end` or the limit.
     ///
     /// A run that was rehearsed has checkpoints up to its `stops`. It is not cut: the middle of a long step is skipped.
-    pub fn new(mut timeline: Timeline<Pace>, stops: &[Moment], end: Moment, keeps: fn(&Event) -> bool) -> LookAhead {
+    pub async fn new(
+        mut timeline: Timeline<Pace>,
+        stops: &[Moment],
+        end: Moment,
+        keeps: fn(&Event) -> bool,
+    ) -> LookAhead {
         let present = timeline.observer().event_count();
         let searched = present.saturating_sub(PAST_SEARCHED_MAX);
         let mut events = timeline.recent_from(searched, PAST_MAX, &keeps);
@@ -95,9 +102,10 @@ impl LookAhead {
             if is_whole { Time::ZERO } else { events.first().map_or(timeline.now(), |event| event.moment.time) };
         let mut is_cut = false;
         for stop in stops.iter().chain([&end]) {
+            pause().await;
             let first = timeline.observer().event_count();
             let entries = if stops.is_empty() { entries_ahead(&timeline) } else { STEP_ENTRIES_MAX };
-            is_cut = !play(&mut timeline, *stop, entries);
+            is_cut = !play(&mut timeline, *stop, entries).await;
             events.extend(timeline.recent_from(first, usize::MAX, &keeps));
             if is_cut && !stops.is_empty() {
                 let first = timeline.observer().event_count();
@@ -111,7 +119,7 @@ impl LookAhead {
     }
 
     /// The same for a sampled view, which needs no events. A rehearsed run is not cut.
-    pub fn sampled(
+    pub async fn sampled(
         mut timeline: Timeline<Pace>,
         stops: &[Time],
         end: Moment,
@@ -119,13 +127,13 @@ impl LookAhead {
         sampler: &Simulated,
     ) -> LookAhead {
         let entries = entries_ahead(&timeline);
-        let is_cut = !is_rehearsed && !play(&mut timeline, end, entries);
+        let is_cut = !is_rehearsed && !play(&mut timeline, end, entries).await;
         if is_rehearsed {
             Position::at(end).place(0, &mut timeline);
         }
         let last = if is_cut { timeline.now() } else { end.time };
         let mut ahead = LookAhead::at_end(timeline, is_cut);
-        ahead.samples = sampler.samples(&mut ahead.timeline, sampling::times(stops, last));
+        ahead.samples = sampler.samples(&mut ahead.timeline, sampling::times(stops, last)).await;
         ahead
     }
 

@@ -4,6 +4,7 @@
 //! time. During playback the real timelines follow from keyframe to keyframe, so panels and the API see the state that
 //! the picture has reached. A command or a change of view discards the reel.
 
+use course::slices::pause;
 use engine::{Snapshot, Time, Timeline};
 use picture::{Picture, Size};
 use scene::Pace;
@@ -72,18 +73,20 @@ pub struct Reel {
 }
 
 impl Reel {
-    pub fn new(stretch: Stretch, definition: &Definition, subject: &Subject) -> Reel {
+    pub async fn new(stretch: Stretch, definition: &Definition, subject: &Subject) -> Reel {
         let Stretch { timelines, here, mut start, mut end, stops, is_lesson, sampler } = stretch;
-        let look_ahead = |(side, mut timeline): (usize, Timeline<Pace>)| {
+        let mut sides = Vec::new();
+        for (side, mut timeline) in timelines.into_iter().enumerate() {
+            pause().await;
             here.place(side, &mut timeline);
-            if let Some(sampler) = &sampler {
+            sides.push(if let Some(sampler) = &sampler {
                 let stops: Vec<Time> = stops.iter().map(|stop| stop.time).collect();
-                return LookAhead::sampled(timeline, &stops, end.moment(side), is_lesson, sampler);
-            }
-            let rehearsed: Vec<_> = stops.iter().filter(|_| is_lesson).map(|stop| stop.moment(side)).collect();
-            LookAhead::new(timeline, &rehearsed, end.moment(side), definition.keeps)
-        };
-        let sides: Vec<LookAhead> = timelines.into_iter().enumerate().map(look_ahead).collect();
+                LookAhead::sampled(timeline, &stops, end.moment(side), is_lesson, sampler).await
+            } else {
+                let rehearsed: Vec<_> = stops.iter().filter(|_| is_lesson).map(|stop| stop.moment(side)).collect();
+                LookAhead::new(timeline, &rehearsed, end.moment(side), definition.keeps).await
+            });
+        }
         let cut = sides.iter().enumerate().filter_map(|(side, ahead)| Some((ahead.cut?, side))).min();
         if let Some((moment, side)) = cut {
             end = Position::after(moment.time);
@@ -95,6 +98,7 @@ impl Reel {
         let window = (start.time, end.time);
         let mut reel =
             Reel { sides, keyframes: Vec::new(), arrivals: Vec::new(), window, is_cut: cut.is_some(), is_lesson };
+        pause().await;
         let mut keyframes = reel.unpaced(definition, subject, (start, end), &stops);
         if definition.has_clock {
             keyframes = pacing::with_waits(keyframes, start.time);

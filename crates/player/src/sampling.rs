@@ -1,5 +1,6 @@
 //! Samples of a run, for a view that shows levels over time instead of single events.
 
+use course::slices::pause;
 use engine::{Time, Timeline};
 use scene::Pace;
 use views::Sample;
@@ -25,18 +26,19 @@ pub fn interval(end: Time) -> u64 {
     interval
 }
 
-fn take(timeline: &mut Timeline<Pace>, time: Time, before: &Sample) -> Sample {
+async fn take(timeline: &mut Timeline<Pace>, time: Time, before: &Sample) -> Sample {
+    pause().await;
     timeline.seek(time);
     let first = timeline.observer().event_count().saturating_sub(EVENTS_SEARCHED_MAX);
     Sample::new(&timeline.snapshot(0), before, || timeline.recent_from(first, FAILURES_MAX, &Sample::is_failure))
 }
 
 /// The earliest sample up to `after` that has a turning point since `before`.
-fn locate(timeline: &mut Timeline<Pace>, before: &Sample, mut after: Sample) -> Sample {
+async fn locate(timeline: &mut Timeline<Pace>, before: &Sample, mut after: Sample) -> Sample {
     let mut low = before.time.0 / RESOLUTION;
     while after.time.0.div_ceil(RESOLUTION) > low + 1 {
         let middle = low.midpoint(after.time.0.div_ceil(RESOLUTION));
-        let sample = take(timeline, Time(middle * RESOLUTION), before);
+        let sample = take(timeline, Time(middle * RESOLUTION), before).await;
         if sample.turning_point(before).is_some() { after = sample } else { low = middle }
     }
     after
@@ -55,13 +57,13 @@ pub fn times(stops: &[Time], end: Time) -> Vec<Time> {
 }
 
 /// Samples at the start of the run, at these times, and at the turning points between them.
-pub fn samples(timeline: &mut Timeline<Pace>, times: &[Time]) -> Vec<Sample> {
-    let (mut samples, mut located) = (vec![take(timeline, Time::ZERO, &Sample::default())], 0);
+pub async fn samples(timeline: &mut Timeline<Pace>, times: &[Time]) -> Vec<Sample> {
+    let (mut samples, mut located) = (vec![take(timeline, Time::ZERO, &Sample::default()).await], 0);
     for &time in times {
         while let Some(before) = samples.last().filter(|before| before.time < time) {
-            let mut sample = take(timeline, time, before);
+            let mut sample = take(timeline, time, before).await;
             if located < TURNING_POINTS_MAX && sample.turning_point(before).is_some() {
-                sample = locate(timeline, before, sample);
+                sample = locate(timeline, before, sample).await;
                 located += 1;
             }
             samples.push(sample);

@@ -4,10 +4,12 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use course::{Prediction, Settings};
 use engine::{Scenario, Time, Timeline};
 use scene::Pace;
 use views::Sample;
 
+use crate::lesson::Verdict;
 use crate::sampling;
 
 /// The memory for runs, their logs included. Those that were used longest ago go first.
@@ -26,6 +28,15 @@ pub struct Simulated(Rc<RefCell<Kept>>);
 struct Kept {
     runs: Vec<Timeline<Pace>>,
     sampled: Vec<Sampled>,
+    answered: Option<Answered>,
+}
+
+#[derive(Debug)]
+struct Answered {
+    prediction: Prediction,
+    scenario: Scenario,
+    settings: Settings,
+    verdict: Verdict,
 }
 
 #[derive(Debug)]
@@ -37,15 +48,22 @@ struct Sampled {
 
 impl Simulated {
     /// Moves a run with `go`, which reaches `time` at most. What is known already is not simulated again.
-    pub(crate) fn advance(&self, own: &mut Timeline<Pace>, time: Time, go: impl FnOnce(&mut Timeline<Pace>)) {
+    pub(crate) async fn advance(
+        &self,
+        own: &mut Timeline<Pace>,
+        time: Time,
+        go: impl AsyncFnOnce(&mut Timeline<Pace>),
+    ) {
         if !own.commands().is_empty() || !own.branches().is_empty() || time <= own.end().time {
             return;
         }
+        let is_longer = |run: &&Timeline<Pace>| run.scenario() == own.scenario() && run.end() > own.end();
+        if let Some(known) = self.0.borrow().runs.iter().find(is_longer) {
+            own.clone_from(known);
+        }
+        go(own).await;
         let runs = &mut self.0.borrow_mut().runs;
         let known = runs.iter().position(|run| run.scenario() == own.scenario()).map(|place| runs.remove(place));
-        let known = known.filter(|known| known.end() > own.end());
-        known.iter().for_each(|known| own.clone_from(known));
-        go(own);
         let longest = known.filter(|known| known.end() >= own.end());
         runs.splice(..0, longest.or_else(|| (own.memory_bytes() <= BYTES_MAX).then(|| own.clone())));
         while runs.iter().map(Timeline::memory_bytes).sum::<u64>() > BYTES_MAX {
@@ -54,18 +72,32 @@ impl Simulated {
     }
 
     /// The samples of a run at these times and at its turning points. The timeline may end up anywhere.
-    pub(crate) fn samples(&self, timeline: &mut Timeline<Pace>, times: Vec<Time>) -> Rc<[Sample]> {
-        if !timeline.commands().is_empty() {
-            return sampling::samples(timeline, &times).into();
-        }
-        let sampled = &mut self.0.borrow_mut().sampled;
-        if let Some(known) = sampled.iter().find(|known| known.times == times && known.scenario == *timeline.scenario())
-        {
+    pub(crate) async fn samples(&self, timeline: &mut Timeline<Pace>, times: Vec<Time>) -> Rc<[Sample]> {
+        let is_kept = timeline.commands().is_empty();
+        let is_same = |known: &&Sampled| is_kept && known.times == times && known.scenario == *timeline.scenario();
+        if let Some(known) = self.0.borrow().sampled.iter().find(is_same) {
             return Rc::clone(&known.samples);
         }
-        let samples: Rc<[Sample]> = sampling::samples(timeline, &times).into();
-        sampled.insert(0, Sampled { scenario: timeline.scenario().clone(), times, samples: Rc::clone(&samples) });
-        sampled.truncate(SAMPLED_MAX);
+        let samples: Rc<[Sample]> = sampling::samples(timeline, &times).await.into();
+        if is_kept {
+            let sampled = &mut self.0.borrow_mut().sampled;
+            sampled.insert(0, Sampled { scenario: timeline.scenario().clone(), times, samples: Rc::clone(&samples) });
+            sampled.truncate(SAMPLED_MAX);
+        }
         samples
+    }
+
+    /// What the simulation says to a prediction. The last one is kept, so it can be found while the user thinks.
+    pub(crate) async fn verdict(&self, prediction: &Prediction, scenario: &Scenario, settings: &Settings) -> Verdict {
+        let is_same = |known: &&Answered| {
+            known.prediction == *prediction && known.scenario == *scenario && known.settings == *settings
+        };
+        if let Some(known) = self.0.borrow().answered.as_ref().filter(is_same) {
+            return known.verdict.clone();
+        }
+        let verdict = prediction.answer_in_slices(scenario, settings).await.map_err(|error| error.to_string());
+        let (prediction, scenario, settings) = (prediction.clone(), scenario.clone(), settings.clone());
+        self.0.borrow_mut().answered = Some(Answered { prediction, scenario, settings, verdict: verdict.clone() });
+        verdict
     }
 }

@@ -6,8 +6,13 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use course::slices::Slices;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
+
+/// How long work that the user waits for runs before the browser gets a turn. The piece that is running then and the
+/// rendering come on top, and together they must stay under 100 ms.
+pub const SLICE_MS: f64 = 20.0;
 
 /// Something that moves.
 pub trait Animated {
@@ -76,6 +81,24 @@ pub fn time_slice(length_ms: f64) -> impl Fn() -> bool {
     let clock = web_sys::window().and_then(|window| window.performance());
     let end_ms = clock.as_ref().map_or(0.0, |clock| clock.now() + length_ms);
     move || clock.as_ref().is_some_and(|clock| clock.now() < end_ms)
+}
+
+/// Does work in slices, each in a task of its own. A hidden page gets it at once, because its timers are throttled.
+pub async fn in_slices<T>(mut slices: Slices<'_, T>) -> T {
+    loop {
+        let window = web_sys::window();
+        let is_hidden = window.as_ref().and_then(web_sys::Window::document).is_none_or(|document| document.hidden());
+        let has_time = time_slice(SLICE_MS);
+        if let Some(result) = slices.work(&|| is_hidden || has_time()) {
+            return result;
+        }
+        let timer = js_sys::Promise::new(&mut |resolve, _| {
+            // A window always takes a timer.
+            let _ = window.as_ref().map(|window| window.set_timeout_with_callback(&resolve));
+        });
+        // The promise is never rejected.
+        let _ = wasm_bindgen_futures::JsFuture::from(timer).await;
+    }
 }
 
 impl Drop for Membership {

@@ -3,6 +3,7 @@
 mod hooks;
 mod listeners;
 mod places;
+mod work;
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -20,8 +21,11 @@ use self::listeners::Listeners;
 pub use self::listeners::Rate;
 use self::places::Places;
 pub use self::places::View;
+pub use self::work::Changed;
+use self::work::Work;
 use super::frame_loop::{self, Animated, Membership};
 use super::{statistics, theme};
+use crate::parts;
 
 /// Queue entries that one frame may process; at 60 frames a second that is 1.2 million a second.
 const ENTRIES_PER_FRAME: u64 = 20_000;
@@ -61,6 +65,8 @@ pub struct Session(Rc<Inner>);
 struct Inner {
     player: RefCell<Player>,
     jobs: RefCell<Vec<Job>>,
+    work: RefCell<Option<Work>>,
+    part_watcher: RefCell<Option<Rc<dyn Fn()>>>,
     listeners: Listeners,
     painters: RefCell<BTreeMap<u32, Painter>>,
     next_id: Cell<u32>,
@@ -120,6 +126,8 @@ impl Session {
         let session = Session(Rc::new(Inner {
             player: RefCell::new(player),
             jobs: RefCell::default(),
+            work: RefCell::default(),
+            part_watcher: RefCell::default(),
             listeners: Listeners::default(),
             painters: RefCell::default(),
             next_id: Cell::new(0),
@@ -147,28 +155,33 @@ impl Session {
                 Session(inner).apply(|_| ());
             }
         })));
+        let watched = Rc::downgrade(&session.0);
+        let watcher = parts::watch(move || watched.upgrade().map(Session).iter().for_each(Session::notice_loaded_view));
+        session.0.part_watcher.replace(Some(watcher));
         session
     }
 
     /// Leaves the frame loop. A page that drops its session calls this once.
     pub fn close(&self) {
         self.0.is_dead.set(true);
-        drop((self.0.membership.take(), self.0.motion_watch.take()));
+        drop((self.0.membership.take(), self.0.motion_watch.take(), self.0.part_watcher.take(), self.0.work.take()));
         self.0.listeners.clear();
         self.0.painters.borrow_mut().clear();
     }
 
     /// Queues something to be done to the player at the start of the next frame.
     pub fn queue<R>(&self, job: impl FnOnce(&mut Player) -> R + 'static) {
+        self.0.cancel_idle_work();
         self.0.jobs.borrow_mut().push(Box::new(move |player| drop_answer(job(player))));
         self.0.is_dirty.set(true);
         frame_loop::wake();
     }
 
     /// Does something to the player now and returns its answer; listeners hear of it in the next frame.
-    /// What was queued before is done first, so that acts keep their order however late the next frame is.
+    /// What was begun or queued before is done first, so that acts keep their order however late the next frame is.
     /// The job may replace the player by another, with any number of sides.
     pub fn apply<R>(&self, job: impl FnOnce(&mut Player) -> R) -> R {
+        self.finish_work();
         let queued = self.0.jobs.take();
         let mut player = self.0.player.borrow_mut();
         queued.into_iter().for_each(|job| job(&mut player));
@@ -357,6 +370,7 @@ impl Inner {
     }
 
     fn changed(&self) {
+        self.cancel_idle_work();
         self.revision.set(self.revision.get() + 1);
         self.palette.replace(None);
         self.listeners.hurry();
@@ -424,10 +438,15 @@ impl Animated for Inner {
         if !is_running {
             self.last_frame_ms.set(None);
         }
-        self.is_dirty.get() || is_running || self.player.try_borrow().is_ok_and(|player| player.is_terminal_busy())
+        let is_terminal_busy = self.player.try_borrow().is_ok_and(|player| player.is_terminal_busy());
+        self.is_dirty.get() || is_running || is_terminal_busy || self.has_work()
     }
 
     fn frame(self: Rc<Self>, now_ms: f64) {
+        // Queued jobs wait for a change that is under way. Its first picture is painted in a frame of its own.
+        if self.is_changing() || (self.has_work() && !self.is_dirty.get()) {
+            return self.work_one_slice();
+        }
         let elapsed_ms = self.last_frame_ms.replace(Some(now_ms)).map_or(0.0, |last| now_ms - last);
         let has_moved = self.advance(elapsed_ms.clamp(0.0, FRAME_MS_MAX));
         // First, because a listener may change the player.

@@ -45,8 +45,19 @@ impl PartialEq for Model {
 
 impl Model {
     /// Opens what was loaded, where the attributes say. Call [`Model::close`] at the end.
-    pub fn new(host: Host, loaded: Loaded, options: Options) -> Result<Model, InputError> {
-        let guide = open(&host, loaded.opening(&options)?, &options)?;
+    ///
+    /// That takes several tasks. Returns `None` if `is_wanted` is false after them.
+    pub async fn new(
+        host: Host,
+        loaded: Loaded,
+        options: Options,
+        is_wanted: &dyn Fn() -> bool,
+    ) -> Result<Option<Model>, InputError> {
+        let guide = Guide::open_in_slices(checked(&host, loaded.opening(&options)?, &options)).await?;
+        if !is_wanted() {
+            guide.close();
+            return Ok(None);
+        }
         let model = Model(Rc::new(Inner {
             host,
             loaded,
@@ -61,7 +72,7 @@ impl Model {
         }));
         model.start();
         model.follow();
-        Ok(model)
+        Ok(Some(model))
     }
 
     /// The page's side.
@@ -146,7 +157,7 @@ impl Model {
     /// Drops all that has happened, and returns to `t`, to the link's moment, to `step` or else to time 0.
     pub fn reset(&self) -> Result<(), InputError> {
         let options = self.options();
-        self.replace(open(self.host(), self.0.loaded.opening(&options)?, &options)?);
+        self.replace(Guide::open(checked(self.host(), self.0.loaded.opening(&options)?, &options))?);
         self.start();
         let session = self.guide().session().clone();
         if self.opens_at_step() && options.step.is_none() && !session.read(Player::is_playing) {
@@ -158,6 +169,7 @@ impl Model {
 
     /// Takes over changed attributes that need nothing loaded again.
     pub fn set_options(&self, options: Options) -> Result<(), InputError> {
+        self.guide().session().finish_work();
         let before = self.0.options.replace(Rc::new(options));
         let now = self.options();
         self.notify();
@@ -232,7 +244,7 @@ impl Model {
             opening.saved = Some((timeline.commands().to_vec(), timeline.moment()));
             (player.speed(), player.is_playing())
         });
-        self.replace(open(self.host(), opening, &options)?);
+        self.replace(Guide::open(checked(self.host(), opening, &options))?);
         // What the new guide reports about its opening step is no news to the page.
         self.guide().apply(|_, player| player.set_speed(speed));
         let end = self.clip().map(|clip| clip.end());
@@ -268,12 +280,13 @@ impl Model {
     }
 }
 
-fn open(host: &Host, mut opening: Opening, options: &Options) -> Result<Guide, InputError> {
+/// Reports an unknown focus, and adds the settings that the attributes let the user change.
+fn checked(host: &Host, mut opening: Opening, options: &Options) -> Opening {
     if let Some(Err(error)) = options.focus.as_ref().map(|name| opening.check_focus(name)) {
         host.problem(&error, false);
     }
     opening.adjustable = settings::adjustable(&opening, options);
-    Guide::open(opening)
+    opening
 }
 
 /// Renders the component again when the model has another guide or other options. Returns a key for the guide.

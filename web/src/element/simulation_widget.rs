@@ -28,7 +28,8 @@ pub async fn open(mount: Mount) -> Mounted {
     if !(mount.is_wanted)() {
         return Ok(None);
     }
-    let model = Model::new(mount.host.clone(), loaded, options.clone())?;
+    let model = Model::new(mount.host.clone(), loaded, options.clone(), &mount.is_wanted).await?;
+    let Some(model) = model else { return Ok(None) };
     let app = Rendered::new(&mount, WidgetProps { model: model.clone() });
     let scenario = model.guide().read(|runner, _| runner.scenario().name.clone());
     mount.ready(model.loaded().slug(), Some(&scenario));
@@ -50,6 +51,8 @@ impl Content for Shown {
     }
 
     fn simulation(&self) -> Option<Box<dyn Simulation>> {
+        // A method sees the result of the last press of a button.
+        self.model.guide().session().finish_work();
         Some(Box::new(Running { guide: self.model.guide(), model: Some(self.model.clone()) }))
     }
 }

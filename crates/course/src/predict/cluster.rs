@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 
 use engine::event::TopicPartition;
+
 use engine::{Duration, Event, EventKind, InputError, Scenario, Simulation, Time};
 
 use super::{Answer, Question, partition_names};
@@ -12,65 +13,70 @@ use crate::probe::{self, Reading};
 use crate::stage::{self, Planned, StageRun};
 
 /// The answer to a question about the cluster.
-pub(super) fn answer(question: &Question, scenario: &Scenario, commands: &[Planned]) -> Result<Answer, InputError> {
-    let until = |at: Duration| StageRun::new(scenario, &before(commands, at), at);
+pub(super) async fn answer(
+    question: &Question,
+    scenario: &Scenario,
+    commands: &[Planned],
+) -> Result<Answer, InputError> {
+    let until = async |at: Duration| StageRun::in_slices(scenario, &before(commands, at), at).await;
     match question {
-        Question::Value { path, at, .. } => number(&until(*at)?, path).map(Answer::Number),
+        Question::Value { path, at, .. } => number(&until(*at).await?, path).map(Answer::Number),
         Question::RecordsOfKey { partition, key, at, .. } => {
-            let snapshot = until(*at)?.snapshot;
+            let snapshot = until(*at).await?.snapshot;
             let partition = probe::partition(&snapshot, partition);
             let records = partition.ok_or_else(|| unfit("there is no such partition".to_string()))?.records.iter();
             let of_key = records.filter(|entry| entry.record.key_text.as_deref() == Some(key.as_str()));
             Ok(Answer::Number(of_key.count() as u64))
         }
         Question::LatestValue { topic, key, at, .. } => {
-            let snapshot = until(*at)?.snapshot;
+            let snapshot = until(*at).await?.snapshot;
             let topic = probe::topic(&snapshot, topic).ok_or_else(|| unfit(format!("there is no topic {topic}")))?;
             let order: Vec<u32> = topic.partitions.iter().map(|partition| partition.partition).collect();
             let value = probe::rebuilt(topic, &order, key);
             let number = value.map_or(Ok(0), |value| value.parse());
             number.map(Answer::Number).map_err(|_| unfit(format!("the value of {key} is not a number")))
         }
-        Question::Holds { path, at, is } => Ok(Answer::YesNo(probe::read(&until(*at)?.snapshot, path)? == *is)),
+        Question::Holds { path, at, is } => Ok(Answer::YesNo(probe::read(&until(*at).await?.snapshot, path)? == *is)),
         Question::Acknowledges { producer, from, to } => {
             let acknowledged = |event: &Event| {
                 matches!(&event.kind, EventKind::BatchAcknowledged { producer: name, .. } if **name == **producer)
                     && event.moment.time.0 > from.0
             };
-            Ok(Answer::YesNo(until(*to)?.events.iter().any(acknowledged)))
+            Ok(Answer::YesNo(until(*to).await?.events.iter().any(acknowledged)))
         }
         Question::When { kind, contains, within } => {
-            let first = stage::first_event(scenario, &before(commands, *within), *within, &of_kind(kind, contains))?;
+            let first =
+                stage::first_event(scenario, &before(commands, *within), *within, &of_kind(kind, contains)).await?;
             let time = first.ok_or_else(|| unfit(format!("there is no {kind} within {within}")))?;
             Ok(Answer::Number(time.millis() / 1_000))
         }
         Question::Happens { kind, contains, by } => {
-            let first = stage::first_event(scenario, &before(commands, *by), *by, &of_kind(kind, contains))?;
+            let first = stage::first_event(scenario, &before(commands, *by), *by, &of_kind(kind, contains)).await?;
             Ok(Answer::YesNo(first.is_some()))
         }
         Question::Count { kind, contains, by, before, before_contains, .. } => {
             let end = before.as_ref().map(|kind| (kind.as_str(), before_contains.as_str()));
-            Ok(Answer::Number(count(&until(*by)?.events, (kind, contains), end)))
+            Ok(Answer::Number(count(&until(*by).await?.events, (kind, contains), end)))
         }
         Question::Faster { path, from, to, than } => {
-            let mut run = until(*from)?;
+            let mut run = until(*from).await?;
             let early = number(&run, path)?;
-            run.go_on(*to);
+            run.go_on_in_slices(*to).await;
             Ok(Answer::YesNo(number(&run, path)?.saturating_sub(early) > *than))
         }
         Question::TopicsWithRecords { at } => {
-            let snapshot = until(*at)?.snapshot;
+            let snapshot = until(*at).await?.snapshot;
             let names = snapshot.topics.iter().filter(|topic| holds_records(topic)).map(|topic| topic.name.to_string());
             Ok(Answer::Keys(BTreeSet::from_iter(names)))
         }
         Question::LeadersThatMove { from, to } => {
-            let (before, after) = (leaders(&until(*from)?), leaders(&until(*to)?));
+            let (before, after) = (leaders(&until(*from).await?), leaders(&until(*to).await?));
             let moved = partition_names(scenario).into_iter().enumerate();
             let moved = moved.filter(|(place, _)| before.get(*place) != after.get(*place)).map(|(_, name)| name);
             Ok(Answer::Keys(BTreeSet::from_iter(moved)))
         }
         Question::PartitionsThatMove { group, from, to, .. } => {
-            Ok(Answer::Number(u64::from(until(*to)?.stood(group, *from).moved)))
+            Ok(Answer::Number(u64::from(until(*to).await?.stood(group, *from).moved)))
         }
         Question::Scanned { partition, offset } => scanned(scenario, partition, *offset),
         // Both sides divide the same peak, so the smaller rate asks for more.

@@ -1,11 +1,20 @@
-//! What has to be loaded before a lesson opens.
+//! What has to be loaded before a lesson opens, and how an open lesson catches up with what arrives later.
 
 use course::Act;
 use views::View;
 
-use super::opening::Opening;
+use super::opening::{Opening, Place};
 use super::runner::LessonRunner;
+use super::script::uses_console;
 use crate::player::Player;
+
+/// A move that waits for the console.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Deferred {
+    /// The step's button was pressed.
+    Advance,
+    Enter(Place),
+}
 
 impl Opening {
     /// The views of the act that it opens in, which the runner draws to bind the text.
@@ -28,19 +37,59 @@ impl Opening {
         self.lesson.acts.iter().flat_map(named_views).collect()
     }
 
-    /// Whether a step runs a command line.
+    /// Whether any step runs a command line. The console can load after the lesson has opened.
     pub fn uses_console(&self) -> bool {
-        let steps = self.lesson.acts.iter().flat_map(|act| &act.steps);
-        steps.filter_map(|step| step.action.as_ref()).any(|offer| offer.console.is_some())
+        self.lesson.acts.iter().flat_map(|act| &act.steps).any(uses_console)
+    }
+
+    /// Whether it opens at or after a step with a command line, so that the console has to load first.
+    pub fn needs_console(&self) -> bool {
+        self.find(self.act.as_deref(), self.step.as_deref()).is_ok_and(|place| self.has_run_console(place))
+    }
+
+    fn has_run_console(&self, (act, step): Place) -> bool {
+        self.lesson.acts[act].steps[..step.map_or(0, |step| step + 1)].iter().any(uses_console)
+    }
+
+    /// Whether a place cannot be reached until the console has loaded.
+    pub(super) fn lacks_console(&self, place: Place) -> bool {
+        !(self.has_console)() && self.has_run_console(place)
     }
 }
 
 impl LessonRunner {
-    /// Binds the step's text again if that was done before its view had loaded.
-    pub fn notice_loaded_view(&mut self, player: &mut Player) {
-        if self.missing_view.is_some_and(|view| view.definition().is_some()) {
-            self.retell(player, player.view());
+    /// Whether the user has asked for a step that cannot run until the console has loaded. Any other move cancels that.
+    pub fn awaits_console(&self) -> bool {
+        self.deferred.is_some()
+    }
+
+    /// Whether the user waits for something that has now loaded: the console, or the view that the text is bound to.
+    pub fn can_resume(&self) -> bool {
+        (self.awaits_console() && (self.opening.has_console)())
+            || self.missing_view.is_some_and(|view| view.definition().is_some())
+    }
+
+    /// Takes the step that has waited for the console, or binds the text to the view that was missing.
+    pub async fn resume(&mut self, player: &mut Player) {
+        match self.deferred.take_if(|_| (self.opening.has_console)()) {
+            Some(Deferred::Advance) => self.advance_in_slices(player).await,
+            Some(Deferred::Enter(place)) => self.enter_act(player, place).await,
+            None => self.retell(player, player.view()).await,
         }
+    }
+
+    /// Whether later steps were left out of the rehearsal for lack of the console, which has now loaded.
+    pub fn can_complete_rehearsal(&self, player: &Player) -> bool {
+        self.is_rehearsal_short && (self.opening.has_console)() && !self.is_forked(player)
+    }
+
+    /// Rehearses those steps, so that the picture is the one that it would have been with the console.
+    pub async fn complete_rehearsal(&mut self, player: &mut Player) {
+        let Ok(script) = self.opening.script(self.place.0, &self.own) else { return };
+        let rehearsal = script.rehearse(self.place.1, &self.taken, player).await;
+        player.set_rehearsal(rehearsal);
+        self.is_rehearsal_short = false;
+        self.retell(player, player.view()).await;
     }
 }
 

@@ -10,6 +10,7 @@ use views::View;
 
 use super::script::Script;
 use super::verdicts::Verdicts;
+use crate::player::Interpreter;
 use crate::simulated::Simulated;
 
 /// What to open.
@@ -41,6 +42,8 @@ pub struct Opening {
     pub verdicts: Verdicts,
     /// Runs that need not be simulated again.
     pub simulated: Simulated,
+    /// Whether command lines can run yet. Until then, a step that has one waits.
+    pub has_console: fn() -> bool,
 }
 
 /// An act by its index, and a step in it; no step on the act's introduction.
@@ -63,6 +66,7 @@ impl Opening {
             progress: Progress::default(),
             verdicts: Verdicts::default(),
             simulated: Simulated::default(),
+            has_console: Interpreter::is_installed,
         }
     }
 
@@ -70,7 +74,8 @@ impl Opening {
         let act = &self.lesson.acts[act];
         let missing = || InputError::new("scenario.unknown", format!("There is no scenario \"{}\".", act.scenario));
         let scenario = self.scenarios.get(&act.scenario).ok_or_else(missing)?;
-        Ok(Script { slug: &self.lesson.slug, act, scenario, own, progress: &self.progress, simulated: &self.simulated })
+        let (progress, simulated, has_console) = (&self.progress, &self.simulated, (self.has_console)());
+        Ok(Script { slug: &self.lesson.slug, act, scenario, own, progress, simulated, has_console })
     }
 
     /// Where an act opens: on its first step if that needs neither a button nor a prediction.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use course::own::Layout;
+use course::slices::at_once;
 use course::{Act, FileError, Lesson, OwnLesson, suggest};
 use engine::scenario::Workload;
 use engine::{InputError, Scenario, Time, limits};
@@ -87,8 +88,8 @@ impl Opening {
             if at.is_some_and(|at| now > at || (now > Time::ZERO && script::restarts(step))) {
                 break;
             }
-            let mut taken = script.take(index, &mut player);
-            script.finish(&mut taken, &mut player);
+            let mut taken = at_once(script.take(index, &mut player));
+            at_once(script.finish(&mut taken, &mut player));
             last = Some(step.id.clone());
             if taken.refused.is_some() && step.done.is_none() {
                 break;

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use course::condition::{EVENTS_SEEN_MAX, kind_of};
+use course::slices::{pause, pause_at_entry};
 use course::{Act, Condition, Observation, Offer, Progress, Settings, Step};
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Event, InputError, Scenario, Time};
@@ -29,6 +30,8 @@ pub struct Script<'a> {
     pub own: &'a Settings,
     pub progress: &'a Progress,
     pub simulated: &'a Simulated,
+    /// Whether command lines can run.
+    pub has_console: bool,
 }
 
 /// A step that was taken.
@@ -81,6 +84,11 @@ pub fn restarts(step: &Step) -> bool {
     step.action.as_ref().is_some_and(|offer| offer.settings.is_some() || offer.reset)
 }
 
+/// Whether a step runs a command line.
+pub fn uses_console(step: &Step) -> bool {
+    step.action.as_ref().is_some_and(|offer| offer.console.is_some())
+}
+
 /// Whether a step that is taken at `now` begins a new time bar.
 pub fn begins_bar(step: &Step, now: Time) -> bool {
     let until = step.action.as_ref().and_then(|offer| offer.run_to);
@@ -100,7 +108,7 @@ impl Script<'_> {
     }
 
     /// Gives a step's commands. The player ends up somewhere between the step's start and its stop.
-    pub fn take(&self, index: usize, player: &mut Player) -> Taken {
+    pub async fn take(&self, index: usize, player: &mut Player) -> Taken {
         player.pause();
         let (step, settings) = (&self.act.steps[index], self.settings(Some(index)));
         if restarts(step) {
@@ -115,33 +123,33 @@ impl Script<'_> {
                 Err(error) => return Taken { refused: Some(error), ..Taken::nothing(player) },
             }
         }
+        pause().await;
         let mut taken = Taken::nothing(player);
         let Some(offer) = &step.action else { return taken };
         let given =
             offer.commands.iter().try_for_each(|command| player.act(None, &grown(command, &settings)).map(drop));
         taken.refused = given.err();
         if let Some(line) = offer.console_line(&settings) {
+            pause().await;
             let printed = player.run_console(&line);
             let mut lines = printed.stderr.lines().chain(printed.stdout.lines());
             taken.console_error = (printed.exit != 0).then(|| lines.next().unwrap_or_default().to_owned());
             taken.printed = printed.stdout + &printed.stderr;
         }
-        taken.stop = self.find_stop(index, offer, &taken, player);
+        pause().await;
+        taken.stop = self.find_stop(index, offer, &taken, player).await;
         taken
     }
 
     /// Goes to a step's stop and pins it to the entries processed there, so that it comes before the next step's
     /// commands.
-    pub fn finish(&self, taken: &mut Taken, player: &mut Player) {
-        if self.act.view.as_deref().and_then(View::from_id).is_some_and(View::is_sampled) {
-            player.go_through(self.simulated, taken.stop);
-        } else {
-            player.go(taken.stop);
-        }
+    pub async fn finish(&self, taken: &mut Taken, player: &mut Player) {
+        let is_sampled = self.act.view.as_deref().and_then(View::from_id).is_some_and(View::is_sampled);
+        player.go_in_slices(taken.stop, is_sampled.then_some(self.simulated)).await;
         taken.stop = player.position();
     }
 
-    fn find_stop(&self, index: usize, offer: &Offer, taken: &Taken, player: &mut Player) -> Position {
+    async fn find_stop(&self, index: usize, offer: &Offer, taken: &Taken, player: &mut Player) -> Position {
         let (here, horizon) = (player.position(), player.horizon());
         let mut events = player.timeline_mut(0).recent_from(taken.first_event, EVENTS_SEEN_MAX, &|_| true);
         let known = events.len();
@@ -172,7 +180,9 @@ impl Script<'_> {
                     stop = Position::at(player.timeline(0).moment());
                     break;
                 }
+                pause().await;
             }
+            pause_at_entry(player.timeline(0).moment().sequence).await;
         }
         player.go(here);
         stop
@@ -212,7 +222,7 @@ impl Script<'_> {
     }
 
     /// A player at the end of a step, having taken all steps up to it at once.
-    pub fn replay(&self, step: Option<usize>) -> Result<(Player, Taken), InputError> {
+    pub async fn replay(&self, step: Option<usize>) -> Result<(Player, Taken), InputError> {
         // Of the runs before the last restart, only the one before it matters, as the baseline.
         let steps = &self.act.steps[..step.map_or(0, |step| step + 1)];
         let fresh = |step: Option<usize>| new_player(self.scenario, &self.settings(step), &[]);
@@ -224,8 +234,8 @@ impl Script<'_> {
         for (index, step) in steps.iter().enumerate().skip(first) {
             let is_first = index == first || begins_bar(step, player.now());
             let before = if is_first { Vec::new() } else { self.bar(Some(index - 1), &taken) };
-            taken = Taken { before, ..self.take(index, &mut player) };
-            self.finish(&mut taken, &mut player);
+            taken = Taken { before, ..self.take(index, &mut player).await };
+            self.finish(&mut taken, &mut player).await;
         }
         Ok((player, taken))
     }
@@ -239,7 +249,8 @@ impl Script<'_> {
     }
 
     /// Rehearses the later steps of a step's time bar on a copy, so that views can reserve room and pace each of them.
-    pub fn rehearse(&self, step: Option<usize>, taken: &Taken, player: &Player) -> Option<Rehearsal> {
+    /// Without the console, it ends before the first command line.
+    pub async fn rehearse(&self, step: Option<usize>, taken: &Taken, player: &Player) -> Option<Rehearsal> {
         let steps = &self.act.steps;
         let is_drawn =
             |id: &Option<String>| id.as_deref().and_then(View::from_id).is_some_and(|view| view != View::Cluster);
@@ -249,13 +260,13 @@ impl Script<'_> {
         let mut stops = self.bar(step, taken);
         let start = stops.remove(0);
         let mut player = player.understudy(View::Cluster);
-        player.go(taken.stop);
+        player.go_in_slices(taken.stop, None).await;
         for (index, step) in steps.iter().enumerate().skip(step.map_or(0, |step| step + 1)) {
-            if begins_bar(step, player.now()) {
+            if begins_bar(step, player.now()) || (uses_console(step) && !self.has_console) {
                 break;
             }
-            let mut later = self.take(index, &mut player);
-            self.finish(&mut later, &mut player);
+            let mut later = self.take(index, &mut player).await;
+            self.finish(&mut later, &mut player).await;
             stops.push(later.stop);
         }
         Some(Rehearsal { timelines: player.into_timelines(), start, stops, simulated: self.simulated.clone() })

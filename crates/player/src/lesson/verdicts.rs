@@ -8,6 +8,8 @@ use course::{Answer, Prediction, Settings};
 use engine::Scenario;
 use serde::{Deserialize, Serialize};
 
+use crate::simulated::Simulated;
+
 /// The engine's answer at the moment of the guess; the sentence of the reason if the stage had none.
 pub type Verdict = Result<Answer, String>;
 
@@ -33,17 +35,19 @@ impl Verdicts {
     }
 
     /// Computes the verdict on a scenario under settings. The first one stays.
-    pub fn freeze(
+    pub(super) async fn freeze(
         &mut self,
         lesson: &str,
         prediction: &Prediction,
-        scenario: &Scenario,
-        settings: &Settings,
-    ) -> &Verdict {
-        let verdicts = self.0.entry(lesson.to_owned()).or_default();
-        verdicts
-            .entry(prediction.id.clone())
-            .or_insert_with(|| prediction.answer(scenario, settings).map_err(|error| error.to_string()))
+        (scenario, settings): (&Scenario, &Settings),
+        simulated: &Simulated,
+    ) -> Verdict {
+        if let Some(verdict) = self.of(lesson, &prediction.id) {
+            return verdict.clone();
+        }
+        let verdict = simulated.verdict(prediction, scenario, settings).await;
+        self.0.entry(lesson.to_owned()).or_default().insert(prediction.id.clone(), verdict.clone());
+        verdict
     }
 
     /// Replaces the verdicts of one lesson with those that `other` has for it.
@@ -84,15 +88,19 @@ mod tests {
         let stage = course::scenario_from_text(STAGE).expect("stage");
         let mut settings = Settings::default();
         let mut verdicts = Verdicts::default();
-        let first = verdicts.freeze("lesson", &prediction, &stage, &settings).clone();
+        let simulated = Simulated::default();
+        let freeze = |verdicts: &mut Verdicts, settings: &Settings| {
+            course::slices::at_once(verdicts.freeze("lesson", &prediction, (&stage, settings), &simulated))
+        };
+        let first = freeze(&mut verdicts, &settings);
         assert!(first.is_ok(), "{first:?}");
         settings.set("partitions", changed).expect("setting");
-        assert_eq!(verdicts.freeze("lesson", &prediction, &stage, &settings), &first);
+        assert_eq!(freeze(&mut verdicts, &settings), first);
         let mut again = Verdicts::from_json(&verdicts.to_json());
         assert_eq!(again.of("lesson", "keep"), Some(&first), "as it is stored");
         again.forget("lesson");
-        let afresh = again.freeze("lesson", &prediction, &stage, &settings);
-        assert_eq!(*afresh == first, is_equal_afresh, "{afresh:?}");
+        let afresh = freeze(&mut again, &settings);
+        assert_eq!(afresh == first, is_equal_afresh, "{afresh:?}");
     }
 
     #[test]

@@ -30,6 +30,8 @@ pub struct Screen {
     pub rehearsal: Option<Rc<Rehearsal>>,
     /// Made when it is needed, and dropped when the run or the view changes.
     pub projector: Option<Projector>,
+    /// No projector is made, because a copy of the player is making it in slices.
+    pub is_held: bool,
     /// The runs have jumped since the projector last looked.
     pub has_jumped: bool,
     /// The last picture that was handed out, and whether it is still the right one.

@@ -1,5 +1,6 @@
 //! The time bar of a player: playing up to a position, progress, and key moments, in every view.
 
+use course::slices::{at_once, pause, pause_at_entry};
 use engine::timeline::MarkKind;
 use engine::{Time, Timeline};
 use picture::Tone;
@@ -35,17 +36,23 @@ impl Player {
         self.settle(position.time);
     }
 
-    /// The same, without simulating what is known already.
-    pub(crate) fn go_through(&mut self, simulated: &Simulated, position: Position) {
+    /// The same with pauses. What is in `simulated` is not simulated again.
+    pub(crate) async fn go_in_slices(&mut self, position: Position, simulated: Option<&Simulated>) {
         let (before, share) = (Time(position.time.0.saturating_sub(1)), self.memory_share());
         for (index, side) in self.sides.iter_mut().enumerate() {
-            simulated.advance(&mut side.timeline, position.time, |run| {
-                if run.seek_within(before, share) {
-                    position.place(index, run);
-                }
-            });
+            if let Some(simulated) = simulated {
+                let go = async |run: &mut Timeline<Pace>| {
+                    simulate_until(run, before, share).await;
+                    if run.seek_within(before, share) {
+                        position.place(index, run);
+                    }
+                };
+                simulated.advance(&mut side.timeline, position.time, go).await;
+            }
+            simulate_until(&mut side.timeline, before, share).await;
         }
         self.go(position);
+        pause().await;
     }
 
     /// Whether the playhead is at a position or beyond it. The first run decides.
@@ -101,7 +108,7 @@ impl Player {
             return self.seek(time);
         }
         first.seek_moment(first.end());
-        if look_ahead::play(first, goal, SEEK_ENTRIES_MAX) {
+        if at_once(look_ahead::play(first, goal, SEEK_ENTRIES_MAX)) {
             return self.seek(time);
         }
         let reached = first.now();
@@ -248,5 +255,16 @@ impl Player {
     /// Copies of the runs.
     pub fn timelines(&self) -> Vec<Timeline<Pace>> {
         self.sides.iter().map(|side| side.timeline.clone()).collect()
+    }
+}
+
+/// Simulates what is new up to `time`, within a memory limit. A seek to that time then finds a checkpoint nearby.
+async fn simulate_until(run: &mut Timeline<Pace>, time: Time, bytes_max: u64) {
+    if time <= run.end().time {
+        return;
+    }
+    run.approach(Position::after(time).moment(0), 0);
+    while run.peek().is_some_and(|next| next.time <= time) && !run.is_full(bytes_max) && run.step_entry() {
+        pause_at_entry(run.moment().sequence).await;
     }
 }

@@ -3,9 +3,10 @@
 use std::cell::RefMut;
 use std::rc::Rc;
 
+use course::slices::{at_once, pause};
 use engine::{Command, Event, InputError, Moment, Time};
 use picture::{Action, Picture, Size};
-use views::{Baseline, Subject, View};
+use views::{Baseline, Definition, Subject, View};
 
 use super::Player;
 use super::screen::{Framing, Screen};
@@ -198,7 +199,11 @@ impl Player {
     }
 
     /// The resting picture at a position, without going there.
-    pub(crate) fn picture_at(&self, position: Position) -> Option<Rc<Picture>> {
+    pub(crate) async fn picture_at(&self, position: Position) -> Option<Rc<Picture>> {
+        if let Some((stretch, definition)) = self.missing_reel() {
+            self.load_reel(stretch, definition).await;
+        }
+        pause().await;
         let screen = &mut *self.prepared();
         Some(screen.projector.as_mut()?.still((position, None), screen.framing.look()))
     }
@@ -233,11 +238,47 @@ impl Player {
 
     /// The screen, with a projector at the playhead unless the view is the cluster view.
     pub(super) fn prepared(&self) -> RefMut<'_, Screen> {
+        if let Some((stretch, definition)) = self.missing_reel() {
+            at_once(self.load_reel(stretch, definition));
+        }
+        self.screen.borrow_mut()
+    }
+
+    /// Looks ahead and draws the present picture, with pauses. Otherwise the next call that needs them does it at once.
+    pub async fn prepare(&mut self) {
+        if let Some((stretch, definition)) = self.missing_reel() {
+            self.load_reel(stretch, definition).await;
+            pause().await;
+        }
+        self.summary();
+        pause().await;
+    }
+
+    /// Whether the view has been loaded, but has not looked ahead yet.
+    pub fn is_unprepared(&self) -> bool {
+        self.view().definition().is_some() && self.screen.borrow().projector.is_none()
+    }
+
+    /// A copy to work on in slices, which is to replace this player. Until then this one does not look ahead.
+    pub fn hand_over(&mut self) -> Player {
+        let copy = self.clone();
+        self.screen.get_mut().is_held = true;
+        copy
+    }
+
+    async fn load_reel(&self, stretch: Stretch, definition: &Definition) {
+        let here = stretch.here;
+        let reel = Reel::new(stretch, definition, &self.subject).await;
+        self.screen.borrow_mut().projector = Some(Projector::new(reel, here));
+    }
+
+    /// Moves the projector to the playhead. If its reel does not reach there, returns what a new one is made from.
+    fn missing_reel(&self) -> Option<(Stretch, &'static Definition)> {
         let mut screen = self.screen.borrow_mut();
-        let Some(definition) = screen.framing.view.definition() else { return screen };
+        let definition = screen.framing.view.definition().filter(|_| !screen.is_held)?;
         let has_jumped = std::mem::take(&mut screen.has_jumped);
         if screen.projector.is_some() && !has_jumped {
-            return screen;
+            return None;
         }
         let (here, rehearsal) = (self.position(), self.rehearsed(&screen));
         let (start, end) = match &rehearsal {
@@ -250,7 +291,7 @@ impl Player {
             let is_covered = window.0 <= here.time && if is_cut { here.time < window.1 } else { window.1 == end.time };
             if is_covered && is_lesson == rehearsal.is_some() {
                 projector.locate(here);
-                return screen;
+                return None;
             }
         }
         let is_lesson = rehearsal.is_some();
@@ -263,9 +304,6 @@ impl Player {
         let start = if !is_lesson && here.time == Time::ZERO { here } else { start };
         let simulated = screen.rehearsal.as_ref().map(|rehearsal| rehearsal.simulated.clone());
         let sampler = screen.framing.view.is_sampled().then(|| simulated.unwrap_or_default());
-        let stretch = Stretch { timelines, here, start, end, stops, is_lesson, sampler };
-        let reel = Reel::new(stretch, definition, &self.subject);
-        screen.projector = Some(Projector::new(reel, here));
-        screen
+        Some((Stretch { timelines, here, start, end, stops, is_lesson, sampler }, definition))
     }
 }

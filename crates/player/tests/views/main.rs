@@ -13,6 +13,7 @@ mod replication;
 mod runner;
 mod sequence;
 mod sizing;
+mod slices;
 mod storage;
 mod support;
 mod timeline;

@@ -45,7 +45,7 @@ pub fn ViewTabs(props: &ViewTabsProps) -> Html {
     };
     more.retain(|view| !tabs.contains(view) && (*view == current || matches!(props.offered, Offered::First(_))));
     let (session, first) = (props.session.clone(), tabs.first().copied().unwrap_or(current));
-    let on_view = Callback::from(move |view| session.apply(|player| player.set_view(view)));
+    let on_view = Callback::from(move |view| session.show_view(view));
     // The entry "More views" leads back to the tabs.
     let onselect = on_view.reform(move |id: AttrValue| View::from_id(&id).unwrap_or(first));
     let choice = |view: &View| Choice::new(view.id(), format!("{} view", view.title()));

@@ -1,18 +1,49 @@
 //! The handle that owns a lesson's runner and its session, shared by the lesson page and the widget.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::{Rc, Weak};
 
-use course::{Panel, Settings};
+use course::slices::{Slices, pause};
+use course::{Answer, Panel, Settings};
 use engine::InputError;
+use gloo_timers::callback::Timeout;
 use picture::Action;
 use player::{LessonRunner, News, Opening, Page, Player};
 use views::View;
 use yew::{Callback, hook, use_effect_with, use_force_update};
 
-use crate::app::session::{Rate, Session, Subscription};
-use crate::parts;
+use crate::app::frame_loop;
+use crate::app::session::{Changed, Rate, Session, Subscription};
+use crate::parts::{self, Part};
+
+/// How long a lesson must be at rest before its next step is prepared.
+const REST_MS: u32 = 150;
+
+/// Why the step that the user asked for is not there yet.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Wait {
+    /// It is being simulated.
+    Simulation,
+    /// It runs a command, and the terminal is being downloaded.
+    Terminal,
+    /// That download failed, with this message.
+    Failed(String),
+}
+
+/// A move through the lesson that may take long.
+pub enum Move {
+    /// The step's button.
+    Next,
+    /// The same, after answering or skipping the prediction with this id.
+    Answer(String, Option<Answer>),
+    /// The back button.
+    Back,
+    /// What has waited for a part.
+    Resume,
+    /// The rest of a rehearsal that lacked the console.
+    Rehearse,
+}
 
 /// What the components of a lesson show. It changes with a step or a setting, never with a frame.
 #[derive(Clone, Debug, PartialEq)]
@@ -31,6 +62,8 @@ pub struct GuideState {
     pub sides: usize,
     /// The ids of the lesson's steps that were ever completed.
     pub completed: BTreeSet<String>,
+    /// What the user waits for.
+    pub wait: Option<Wait>,
 }
 
 /// A running lesson. Clones share it, and two handles are equal if they are of the same one.
@@ -47,6 +80,12 @@ struct Inner {
     news_listeners: RefCell<Vec<NewsListener>>,
     subscription: RefCell<Option<Subscription>>,
     part_watcher: RefCell<Option<Rc<dyn Fn()>>>,
+    is_moving: Cell<bool>,
+    /// How the download of the terminal is going, once a step has waited for it.
+    download: RefCell<Option<Wait>>,
+    /// The state for which the next step has been prepared.
+    prepared: RefCell<Weak<GuideState>>,
+    rest: RefCell<Option<Timeout>>,
 }
 
 impl PartialEq for Guide {
@@ -67,7 +106,21 @@ impl Guide {
     /// # Errors
     /// The act, the step or a setting does not exist or does not fit.
     pub fn open(opening: Opening) -> Result<Guide, InputError> {
-        let (runner, player) = LessonRunner::open(opening)?;
+        LessonRunner::open(opening).map(Guide::new)
+    }
+
+    /// The same in short tasks. The browser compiles each function at its first call, which takes most of the time.
+    pub async fn open_in_slices(opening: Opening) -> Result<Guide, InputError> {
+        let open = async {
+            pause().await;
+            let (runner, mut player) = LessonRunner::open_in_slices(opening).await?;
+            player.prepare().await;
+            Ok((runner, player))
+        };
+        frame_loop::in_slices(Slices::new(open)).await.map(Guide::new)
+    }
+
+    fn new((runner, player): (LessonRunner, Player)) -> Guide {
         let state = RefCell::new(Rc::new(state_of(&runner, &player)));
         let guide = Guide(Rc::new(Inner {
             runner: RefCell::new(runner),
@@ -77,6 +130,10 @@ impl Guide {
             news_listeners: RefCell::default(),
             subscription: RefCell::default(),
             part_watcher: RefCell::default(),
+            is_moving: Cell::new(false),
+            download: RefCell::default(),
+            prepared: RefCell::default(),
+            rest: RefCell::default(),
         }));
         let inner = Rc::downgrade(&guide.0);
         let subscription = guide.session().listen(Rate::Frame, move |_| {
@@ -88,10 +145,10 @@ impl Guide {
         let inner = Rc::downgrade(&guide.0);
         guide.0.part_watcher.replace(Some(parts::watch(move || {
             if let Some(inner) = inner.upgrade() {
-                Guide(inner).apply(LessonRunner::notice_loaded_view);
+                Guide(inner).refresh();
             }
         })));
-        Ok(guide)
+        guide
     }
 
     /// Stops the session and drops the listeners.
@@ -99,6 +156,7 @@ impl Guide {
         drop(self.0.subscription.take());
         drop(self.0.part_watcher.take());
         drop(self.0.news_listeners.take());
+        drop(self.0.rest.take());
         self.0.session.close();
     }
 
@@ -127,6 +185,86 @@ impl Guide {
         let result = self.0.session.apply(|player| job(&mut self.0.runner.borrow_mut(), player));
         self.refresh();
         result
+    }
+
+    /// Makes a move in slices, and updates the components when it is done.
+    pub fn take(&self, next: Move) {
+        self.0.download.borrow_mut().take_if(|wait| *wait != Wait::Terminal);
+        self.0.session.apply_in_slices(|player| {
+            self.0.is_moving.set(true);
+            self.moved(player, next)
+        });
+        self.refresh();
+    }
+
+    /// Downloads the terminal again after a failure. The step that waits for it then runs.
+    pub fn retry(&self) {
+        self.0.download.take();
+        self.refresh();
+    }
+
+    /// The work of a move, on copies.
+    fn moved(&self, mut player: Player, next: Move) -> Slices<'static, Option<Changed>> {
+        let (mut runner, inner) = (self.0.runner.borrow().clone(), Rc::downgrade(&self.0));
+        Slices::new(async move {
+            match next {
+                Move::Next => runner.advance_in_slices(&mut player).await,
+                Move::Answer(id, answer) => {
+                    runner.answer_in_slices(&mut player, &id, answer).await;
+                    runner.advance_in_slices(&mut player).await;
+                }
+                Move::Back => runner.back_in_slices(&mut player).await,
+                Move::Resume => runner.resume(&mut player).await,
+                Move::Rehearse => runner.complete_rehearsal(&mut player).await,
+            }
+            player.prepare().await;
+            let then = move || {
+                let Some(inner) = inner.upgrade() else { return };
+                inner.runner.replace(runner);
+                inner.is_moving.set(false);
+                Guide(inner).refresh();
+            };
+            Some((player, Box::new(then) as Box<dyn FnOnce()>))
+        })
+    }
+
+    /// Uses the time while the user reads.
+    fn prepare_next(&self) {
+        let state = self.state();
+        if self.read(LessonRunner::can_complete_rehearsal) {
+            self.0.session.work_while_idle(|player| self.moved(player, Move::Rehearse));
+        } else if state.page.next.is_some() && !self.0.prepared.borrow().ptr_eq(&Rc::downgrade(&state)) {
+            self.0.session.work_while_idle(|player| {
+                let (runner, inner) = (self.0.runner.borrow().clone(), Rc::downgrade(&self.0));
+                Slices::new(async move {
+                    runner.prepare_next(player).await;
+                    inner.upgrade()?.prepared.replace(Rc::downgrade(&state));
+                    None
+                })
+            });
+        }
+    }
+
+    /// What the user waits for. Starts the download of the terminal if a step needs it.
+    fn wait(&self) -> Option<Wait> {
+        if self.0.is_moving.get() {
+            return Some(Wait::Simulation);
+        }
+        if !self.0.runner.borrow().awaits_console() {
+            self.0.download.borrow_mut().take_if(|wait| *wait != Wait::Terminal);
+            return None;
+        }
+        let start = || {
+            let inner = Rc::downgrade(&self.0);
+            wasm_bindgen_futures::spawn_local(async move {
+                if let (Err(error), Some(inner)) = (Part::Console.load().await, inner.upgrade()) {
+                    inner.download.replace(Some(Wait::Failed(error.to_string())));
+                    Guide(inner).refresh();
+                }
+            });
+            Wait::Terminal
+        };
+        Some(self.0.download.borrow_mut().get_or_insert_with(start).clone())
     }
 
     /// An event handler that runs a method of the runner, such as `LessonRunner::back`.
@@ -162,11 +300,25 @@ impl Guide {
 
     /// Lets the runner see where the playhead is. Listeners run with nothing borrowed, so they may call back.
     fn refresh(&self) {
-        let (state, news) = self.0.session.read(|player| {
+        let is_moving = self.0.is_moving.get();
+        if !is_moving && self.0.runner.borrow().can_resume() {
+            return self.take(Move::Resume);
+        }
+        let (mut state, news) = self.0.session.read(|player| {
             let mut runner = self.0.runner.borrow_mut();
+            // The copy that a move works on reports the news.
+            if is_moving {
+                return (GuideState::clone(&self.state()), Vec::new());
+            }
             runner.sync(player);
             (state_of(&runner, player), runner.take_news())
         });
+        state.wait = self.wait();
+        if !self.0.session.read(Player::is_playing) {
+            let inner = Rc::downgrade(&self.0);
+            let prepare = move || inner.upgrade().map(Guide).iter().for_each(Guide::prepare_next);
+            self.0.rest.replace(Some(Timeout::new(REST_MS, prepare)));
+        }
         if state != *self.state() {
             self.0.state.replace(Rc::new(state));
             let watchers: Vec<_> = self.0.watchers.borrow().iter().filter_map(Weak::upgrade).collect();
@@ -189,6 +341,7 @@ fn state_of(runner: &LessonRunner, player: &Player) -> GuideState {
         view: player.view(),
         sides: player.sides(),
         completed: progress.map(|progress| progress.steps.clone()).unwrap_or_default(),
+        wait: None,
     }
 }
 

@@ -49,7 +49,7 @@ pub async fn load(props: &LessonProps) -> Result<Loaded, InputError> {
     };
     let index = Rc::new(index().await?);
     crate::app::prefetch::load_for(&start).await?;
-    Ok(Loaded { guide: Guide::open(start)?, index, notices })
+    Ok(Loaded { guide: Guide::open_in_slices(start).await?, index, notices })
 }
 
 fn view(id: &str) -> Result<View, InputError> {

@@ -4,6 +4,7 @@
 use console::{Activity, Job};
 use engine::{Duration, Moment, Time};
 
+use super::Interpreter;
 use super::tab::Tab;
 use crate::player::Player;
 
@@ -53,7 +54,7 @@ impl Player {
 
     /// Ends the command of a tab at once.
     pub(super) fn cancel(&mut self, index: usize) {
-        self.signal(index, &|job: &mut Job, timeline| job.cancel(timeline));
+        self.signal(index, &|job, timeline| (Interpreter::get().cancel)(job, timeline));
         let before = self.moments();
         while self.terminal.tabs[index].foreground.is_some() {
             self.step_tab(index);

@@ -15,6 +15,7 @@ pub struct Interpreter {
     pub(super) step: fn(&mut Job, &mut Shell, &mut Timeline<Pace>),
     pub(super) start: fn(&mut Shell, &str) -> Job,
     pub(super) feed: fn(&mut Job, &mut Timeline<Pace>, Option<&str>),
+    pub(super) cancel: fn(&mut Job, &mut Timeline<Pace>),
     pub(super) without_secrets: fn(&str) -> String,
     pub(super) remember: fn(&mut Shell, &str),
 }
@@ -26,6 +27,7 @@ impl Interpreter {
         step: Job::step,
         start: Job::start,
         feed: Job::feed,
+        cancel: Job::cancel,
         without_secrets: console::without_secrets,
         remember: Shell::remember,
     };
@@ -33,6 +35,11 @@ impl Interpreter {
     /// Provides [`Interpreter::CODE`] once it has been loaded. With the feature `split`, a command panics before that.
     pub fn install(&'static self) {
         INSTALLED.get_or_init(|| self);
+    }
+
+    /// Whether commands can run.
+    pub fn is_installed() -> bool {
+        !cfg!(feature = "split") || INSTALLED.get().is_some()
     }
 
     pub(super) fn get() -> &'static Interpreter {

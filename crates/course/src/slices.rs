@@ -1,0 +1,73 @@
+//! Long work that its caller can interrupt.
+//!
+//! Such work is an `async fn` that awaits [`pause`] between small pieces and waits for nothing else. So it needs no
+//! executor and no clock, and it does the same whether it runs [`at_once`] or in [`Slices`] of any length.
+
+use std::pin::{Pin, pin};
+use std::task::{Context, Poll, Waker};
+
+/// Queue entries between two pauses. They take well under a millisecond in a lesson's cluster.
+const ENTRIES_PER_PAUSE: u64 = 64;
+
+/// A place where work may be interrupted.
+#[must_use = "a pause must be awaited"]
+#[derive(Debug)]
+pub struct Pause {
+    is_due: bool,
+}
+
+/// Lets the caller interrupt the work here. No `RefCell` that others use may be borrowed.
+pub fn pause() -> Pause {
+    Pause { is_due: true }
+}
+
+/// The same in a loop over queue entries, where only some rounds pause.
+pub fn pause_at_entry(sequence: u64) -> Pause {
+    Pause { is_due: sequence.is_multiple_of(ENTRIES_PER_PAUSE) }
+}
+
+impl Future for Pause {
+    type Output = ();
+
+    fn poll(mut self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<()> {
+        if std::mem::take(&mut self.is_due) { Poll::Pending } else { Poll::Ready(()) }
+    }
+}
+
+/// Does work to its end.
+pub fn at_once<T>(work: impl Future<Output = T>) -> T {
+    let mut work = pin!(work);
+    loop {
+        if let Poll::Ready(result) = work.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+            return result;
+        }
+    }
+}
+
+/// Work that is under way. Dropping it cancels the work.
+pub struct Slices<'a, T>(Pin<Box<dyn Future<Output = T> + 'a>>);
+
+impl<'a, T> Slices<'a, T> {
+    /// Nothing is done until the first slice.
+    pub fn new(work: impl Future<Output = T> + 'a) -> Slices<'a, T> {
+        Slices(Box::pin(work))
+    }
+
+    /// Works up to the next pause, and on from there while `has_time` returns true. Returns the result once it is
+    /// there; it must not be called after that.
+    pub fn work(&mut self, has_time: &dyn Fn() -> bool) -> Option<T> {
+        loop {
+            match self.0.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+                Poll::Ready(result) => return Some(result),
+                Poll::Pending if has_time() => {}
+                Poll::Pending => return None,
+            }
+        }
+    }
+}
+
+impl<T> std::fmt::Debug for Slices<'_, T> {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        out.write_str("Slices")
+    }
+}

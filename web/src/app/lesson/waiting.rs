@@ -1,0 +1,32 @@
+//! Says that a step waits for the terminal to download, and offers another try if that failed.
+
+use yew::{Html, Properties, component, html};
+
+use super::guide::{Guide, Wait, use_guide};
+
+/// Properties of [`Waiting`].
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct WaitingProps {
+    /// The lesson.
+    pub guide: Guide,
+}
+
+/// Empty unless a step waits for the terminal.
+#[component]
+pub fn Waiting(props: &WaitingProps) -> Html {
+    let guide = props.guide.clone();
+    match &use_guide(&guide).wait {
+        None | Some(Wait::Simulation) => Html::default(),
+        Some(Wait::Terminal) => html! {
+            <div key="loading" class="step-waiting" role="status">
+                <p>{ "Loading the terminal …" }</p><progress aria-hidden="true" />
+            </div>
+        },
+        Some(Wait::Failed(message)) => html! {
+            <div key="failed" class="step-waiting step-problem" role="alert">
+                <p>{ "This step needs the terminal. " }{ message }</p>
+                <button type="button" class="button" onclick={move |_| guide.retry()}>{ "Try again" }</button>
+            </div>
+        },
+    }
+}
