@@ -6,8 +6,7 @@ use player::Opening;
 use super::data;
 use crate::parts::Part;
 
-/// Loads what a lesson runner needs for this opening. The console and the views of its other acts follow in the
-/// background.
+/// Loads what a lesson runner needs for this opening.
 pub async fn load_for(opening: &Opening) -> Result<(), InputError> {
     let views = opening.views().into_iter().map(Part::View);
     let parts: Vec<Part> = views.chain(opening.needs_console().then_some(Part::Console)).collect();
@@ -18,16 +17,24 @@ pub async fn load_for(opening: &Opening) -> Result<(), InputError> {
     for part in parts {
         part.load().await?;
     }
+    Ok(())
+}
+
+/// The parts that can load after the lesson has opened: the console, and the views of its other acts.
+pub fn later_parts(opening: &Opening) -> Vec<Part> {
     let views = opening.later_views().into_iter().map(Part::View);
-    let later: Vec<Part> = opening.uses_console().then_some(Part::Console).into_iter().chain(views).collect();
-    if !later.iter().all(|part| part.is_loaded()) {
+    opening.uses_console().then_some(Part::Console).into_iter().chain(views).collect()
+}
+
+/// Loads parts one by one, once the network is quiet.
+pub fn load_in_background(parts: Vec<Part>) {
+    if !parts.iter().all(|part| part.is_loaded()) {
         wasm_bindgen_futures::spawn_local(async move {
             data::first_screen_done().await;
-            for part in later {
+            for part in parts {
                 // A step or a figure that lacks its part tries again, and shows the error.
                 drop(part.load().await);
             }
         });
     }
-    Ok(())
 }

@@ -13,8 +13,8 @@ use player::{LessonRunner, News, Opening, Page, Player};
 use views::View;
 use yew::{Callback, hook, use_effect_with, use_force_update};
 
-use crate::app::frame_loop;
 use crate::app::session::{Changed, Rate, Session, Subscription};
+use crate::app::{frame_loop, prefetch};
 use crate::parts::{self, Part};
 
 /// How long a lesson must be at rest before its next step is prepared.
@@ -110,14 +110,19 @@ impl Guide {
     }
 
     /// The same in short tasks. The browser compiles each function at its first call, which takes most of the time.
+    ///
+    /// Afterwards it loads the parts that later steps need.
     pub async fn open_in_slices(opening: Opening) -> Result<Guide, InputError> {
+        let later = prefetch::later_parts(&opening);
         let open = async {
             pause().await;
             let (runner, mut player) = LessonRunner::open_in_slices(opening).await?;
             player.prepare().await;
-            Ok((runner, player))
+            Ok::<_, InputError>((runner, player))
         };
-        frame_loop::in_slices(Slices::new(open)).await.map(Guide::new)
+        let guide = Guide::new(frame_loop::in_slices(Slices::new(open)).await?);
+        prefetch::load_in_background(later);
+        Ok(guide)
     }
 
     fn new((runner, player): (LessonRunner, Player)) -> Guide {
