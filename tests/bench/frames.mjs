@@ -40,6 +40,8 @@ export async function lessonTimes(browser, base, slug) {
   let worst = { number: 0, ms: 0 };
   while ((await step.getAttribute("data-state")) !== "end") {
     await page.locator(".step-next").click();
+    // Preparing the step is no frame; `tasks.mjs` measures it.
+    await page.locator(".step-next:not([aria-busy])").waitFor();
     const { ms, count } = await frameTimes(page, 10_000, '.step[data-state="running"]');
     const number = (await step.textContent()).match(/Step (\d+)/)?.[1];
     if (count > 10 && ms / count > worst.ms) worst = { number, ms: ms / count };

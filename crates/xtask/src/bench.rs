@@ -15,14 +15,18 @@ use crate::effort::Effort;
 use crate::wasm;
 use crate::{command, files, node_suite, site, wasm_target, workspace};
 
-/// The measurements in the browser, each with the option that runs only it.
-const IN_BROWSER: [(&str, &str); 2] = [("--frames", "tests/bench/run.mjs"), ("--keys", "tests/bench/keys.mjs")];
+/// The measurements in the browser: the option that selects each, the name of its report, and its script.
+const IN_BROWSER: [(&str, &str, &str); 3] = [
+    ("--frames", "frames", "tests/bench/run.mjs"),
+    ("--frames", "tasks", "tests/bench/tasks.mjs"),
+    ("--keys", "keys", "tests/bench/keys.mjs"),
+];
 
-/// `--engine` measures only the engine's targets, `--frames` only frames, and `--keys` only the key lab.
+/// `--engine` measures only the engine's targets, `--frames` only frames and long tasks, and `--keys` only the key lab.
 pub fn run(arguments: &[String]) -> Result<ExitCode> {
     let only = match arguments {
         [] => None,
-        [option] if option == "--engine" || IN_BROWSER.iter().any(|(known, _)| known == option) => {
+        [option] if option == "--engine" || IN_BROWSER.iter().any(|(known, ..)| known == option) => {
             Some(option.as_str())
         }
         _ => bail!("bench takes one of --engine, --frames and --keys, or no option; got {arguments:?}"),
@@ -46,10 +50,9 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
         println!("building the site (about 11 min from nothing)");
         site::assemble(toolchain, Effort::Publish, &workspace::dist())?;
     }
-    for (option, script) in IN_BROWSER.into_iter().filter(|(option, _)| is_wanted(option)) {
+    for (_, name, script) in IN_BROWSER.into_iter().filter(|(option, ..)| is_wanted(option)) {
         let mut node = node_suite::browser(script, &workspace::dist())?;
-        is_met &=
-            if only.is_some() { command::status(&mut node)?.success() } else { summarize(&mut node, &option[2..])? };
+        is_met &= if only.is_some() { command::status(&mut node)?.success() } else { summarize(&mut node, name)? };
     }
     Ok(if is_met { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
