@@ -17,6 +17,7 @@ use protocol::error::KafkaError;
 use protocol::group::{Callback, ClientMemberState};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::group::ConsumerGroupHeartbeat;
+use protocol::order;
 use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
 
@@ -216,7 +217,7 @@ impl Member {
 
     /// Topics of what it was told to own.
     pub fn target_topics(&self) -> BTreeSet<Name> {
-        BTreeSet::from_iter(self.target.partitions.iter().map(|partition| partition.topic.clone()))
+        order::set(self.target.partitions.iter().map(|partition| partition.topic.clone()))
     }
 
     /// `subscribe`: the next poll joins, or the next heartbeat tells it. Topics that a pattern of the client finds are

@@ -10,6 +10,7 @@ use protocol::error::KafkaError;
 use protocol::event::RefreshReason;
 use protocol::ids::Name;
 use protocol::message::ClusterImage;
+use protocol::order;
 use protocol::time::{Duration, Time};
 
 use crate::backoff::Backoff;
@@ -216,7 +217,7 @@ impl Metadata {
             self.topics = topics;
             self.led = led(&self.topics);
         }
-        self.racks = BTreeMap::from_iter(image.brokers.iter().map(|(id, broker)| (*id, broker.rack.clone())));
+        self.racks = order::map(image.brokers.iter().map(|(id, broker)| (*id, broker.rack.clone())));
         if !asked.is_partial {
             self.refreshed = Some(now);
             self.due_by_age = Some(now + self.age_max - std::mem::take(&mut self.age_at_start));
@@ -285,5 +286,5 @@ fn led(topics: &Named<Rc<KnownTopic>>) -> BTreeMap<u32, Rc<[(Name, u32)]>> {
             }
         }
     }
-    BTreeMap::from_iter(led.into_iter().map(|(broker, partitions)| (broker, partitions.into())))
+    order::map(led.into_iter().map(|(broker, partitions)| (broker, partitions.into())))
 }

@@ -27,6 +27,7 @@ use protocol::event::{Api, EventKind, RefreshReason};
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, NodeId, Target, TopicPartition};
 use protocol::message::{ClusterImage, Payload};
+use protocol::order;
 use protocol::share::{AcknowledgeType, DeliveredRecord, ShareEvent};
 use protocol::snapshot::{ClientProcess, ReadRecord};
 use protocol::spec::Acknowledging;
@@ -252,7 +253,7 @@ impl ShareConsumer {
         let late = self.sessions.iter().filter(|(_, session)| session.due().is_some_and(|due| due <= now));
         let sessions: Vec<u32> = late.map(|(broker, _)| *broker).collect();
         let lost = [metadata, heartbeat, self.coordinator.late(now)].into_iter().flatten().chain(sessions);
-        for broker in BTreeSet::from_iter(lost) {
+        for broker in order::set(lost) {
             self.lose_connection(broker, outbox);
         }
     }

@@ -1,9 +1,8 @@
 //! The partitions, replicas and configs of Kafka's internal topics.
 
-use std::collections::BTreeMap;
-
 use protocol::ids::Name;
 use protocol::message::NewTopic;
+use protocol::order;
 use protocol::topic_names::{SHARE_GROUP_STATE, TRANSACTION_STATE};
 
 use crate::view::ConfigView;
@@ -24,9 +23,7 @@ pub fn internal_topic(topic: &str, view: &ConfigView) -> NewTopic {
         replication_factor: number(factor),
         assignment: None,
         topic_id: None,
-        configs: BTreeMap::from_iter(
-            internal_configs(topic, view).into_iter().map(|(name, value)| (name.into(), value)),
-        ),
+        configs: order::map(internal_configs(topic, view).into_iter().map(|(name, value)| (name.into(), value))),
     }
 }
 

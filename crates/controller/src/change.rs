@@ -4,6 +4,7 @@
 //! nothing here looks at topics or brokers, or tells anybody.
 
 use protocol::message::PartitionImage;
+use protocol::order::Order;
 
 /// How a leader is looked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -136,7 +137,7 @@ impl<'a> Change<'a> {
         }
         self.elr.extend(&self.partition.isr);
         self.elr.retain(|replica| !self.isr.contains(replica) && self.unclean_shutdown != Some(*replica));
-        self.elr.sort_unstable();
+        self.elr.order();
         self.elr.dedup();
     }
 

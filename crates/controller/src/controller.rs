@@ -22,6 +22,7 @@ use protocol::event::{Api, EventKind, MessageView};
 use protocol::heap;
 use protocol::ids::{Name, NodeId, Target, TopicPartition};
 use protocol::message::{AdminRequest, ClusterImage, NewTopic, PartitionImage, Payload};
+use protocol::order;
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
@@ -76,7 +77,7 @@ impl Controller {
             elr: plan.features.elr,
             host: plan.brokers.first().map(|broker| broker.id),
             brokers: plan.brokers.iter().map(broker).collect(),
-            sessions: BTreeMap::from_iter(plan.brokers.iter().map(|broker| (broker.id, Session::default()))),
+            sessions: order::map(plan.brokers.iter().map(|broker| (broker.id, Session::default()))),
             next_broker_epoch: 0,
             placement: JavaRandom::new(plan.placement),
             topic_ids: Stream::new(plan.seed, "topic id", ""),

@@ -6,6 +6,7 @@
 
 use std::collections::BTreeMap;
 
+use protocol::order::Order;
 use runtime::rng::JavaRandom;
 
 /// A broker that may hold replicas. Fenced ones get replicas only when no other is left in their rack.
@@ -55,7 +56,7 @@ impl RackBrokers {
     }
 
     fn begin(&mut self, random: &mut JavaRandom) {
-        self.brokers.sort_unstable();
+        self.brokers.order();
         if !self.brokers.is_empty() {
             self.offset = random.next_int(self.brokers.len() as u32);
         }
@@ -181,7 +182,7 @@ fn java_map_order(names: &[Option<String>]) -> Vec<Option<String>> {
         (hash ^ (hash >> 16)) & (capacity as u32 - 1)
     };
     let mut order = names.to_vec();
-    order.sort_by_key(bucket);
+    order.order_by_key(bucket);
     order
 }
 

@@ -1,7 +1,7 @@
 //! The state machines of Kafka's coordinators. A request goes in; records, events and responses come out.
 //!
 //! The `broker` crate appends the records and sends the responses.
-
+#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 #![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
 pub mod groups;

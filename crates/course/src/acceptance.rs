@@ -6,6 +6,7 @@ mod logs;
 
 use std::collections::BTreeMap;
 
+use engine::order::Order;
 use engine::{InputError, Scenario, Timeline};
 
 use crate::check::{Check, Stage};
@@ -34,10 +35,10 @@ pub fn run(lesson: &Lesson, scenarios: &BTreeMap<String, Scenario>) -> Vec<Resul
     let stages: Vec<Option<&Stage>> = lesson.checks.iter().map(|named| named.check.stage()).collect();
     let group = |stage: &Stage| stages.iter().position(|other| other.is_some_and(|other| other.is_same_run(stage)));
     let mut order: Vec<usize> = (0..lesson.checks.len()).collect();
-    order.sort_by_key(|place| stages[*place].map(|stage| (group(stage), stage.until)));
+    order.order_by_key(|place| stages[*place].map(|stage| (group(stage), stage.until)));
     let mut findings: Vec<_> =
         order.iter().map(|place| (*place, compute::finding(&lesson.checks[*place].check, &ctx))).collect();
-    findings.sort_by_key(|(place, _)| *place);
+    findings.order_by_key(|(place, _)| *place);
     findings.into_iter().map(|(_, finding)| finding).collect()
 }
 

@@ -3,6 +3,7 @@
 //! Reading order: [`lesson`], [`own`], [`settings`], [`condition`], [`predict`], [`link`], [`scenario_file`].
 //! The feature `check` adds the acceptance checks of lessons; without it their tables are read over.
 //! Deliberately not here: anything that loads files, draws or keeps time. Callers pass text in and get values.
+#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 #[cfg(feature = "check")]
 pub mod acceptance;

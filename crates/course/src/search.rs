@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use engine::client::configs::{self, ConfigLibrary};
+use engine::order::Order;
 
 use crate::claim::cut;
 use crate::glossary::Glossary;
@@ -126,7 +127,7 @@ impl Search {
 
     fn rank(&self, words: &[&str]) -> Vec<&Entry> {
         let mut scored: Vec<_> = self.entries.iter().filter_map(|entry| Some((entry.score(words)?, entry))).collect();
-        scored.sort_by_key(|(score, _)| Reverse(*score));
+        scored.order_by_key(|(score, _)| Reverse(*score));
         let mut steps = BTreeMap::new();
         let is_new = |entry: &&Entry| match &entry.target {
             Target::Lesson { slug, step: Some(_) } => {

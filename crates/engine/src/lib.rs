@@ -2,9 +2,9 @@
 //!
 //! A run is determined by its scenario, its seed and its commands. [`Simulation`] runs one forward, and [`Timeline`]
 //! adds seeking and branches.
+#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod checks;
-pub mod order;
 mod plan;
 pub mod simulation;
 pub mod standstill;
@@ -18,7 +18,8 @@ pub use protocol::message::MessageDetails;
 pub use protocol::snapshot::{self, Snapshot};
 pub use protocol::time::{self, Duration, Time};
 pub use protocol::{
-    edit_distance, group, internal_partition, limits, log_view, quota, re2j, size, topic_names, transaction, version,
+    edit_distance, group, internal_partition, limits, log_view, order, quota, re2j, size, topic_names, transaction,
+    version,
 };
 pub use runtime::rng;
 

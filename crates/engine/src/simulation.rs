@@ -16,7 +16,6 @@ mod resolve_group;
 mod shares;
 mod workloads;
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use broker::{Broker, Preloads};
@@ -27,6 +26,7 @@ use protocol::event::{Event, EventKind, MessageView};
 use protocol::ids::{Moment, Name, Target, TopicPartition};
 use protocol::limits;
 use protocol::message::Payload;
+use protocol::order;
 use protocol::scenario::{Preload, Scenario};
 use protocol::time::{Duration, Time};
 use runtime::outbox::Runtime;
@@ -399,7 +399,7 @@ fn preloads(plan: &Plan) -> Preloads {
         let partition = TopicPartition { topic: Rc::clone(topic), partition: preload.partition };
         (partition, (batches(preload, &mut number), preload.segments.clone()))
     };
-    BTreeMap::from_iter(plan.cluster.preloads.iter().map(filled))
+    order::map(plan.cluster.preloads.iter().map(filled))
 }
 
 /// The producer at one end of a message, if one is.

@@ -12,6 +12,7 @@ use protocol::command::Command;
 use protocol::event::{Event, EventKind};
 use protocol::group::{Callback, GroupEvent, GroupState};
 use protocol::ids::{Name, NodeId, TopicPartition};
+use protocol::order;
 use protocol::scenario::Scenario;
 use protocol::spec::ConsumerSpec;
 use protocol::time::{Duration, Time};
@@ -212,7 +213,7 @@ impl DowntimeTracker {
             let with_reader =
                 group.readers.iter().filter_map(|(partition, reader)| Some((partition, reader.as_ref()?)));
             let with_reader = with_reader.map(|(partition, reader)| (partition.clone(), Rc::clone(reader)));
-            group.before = BTreeMap::from_iter(with_reader);
+            group.before = order::map(with_reader);
             (group.spans.since_restart, group.spans.since_change) = (Origin::at(now), Origin::at(now));
             group.stopped.clear();
             group.given = 0;

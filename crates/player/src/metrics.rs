@@ -5,6 +5,7 @@ mod unit;
 
 use std::collections::BTreeMap;
 
+use engine::order::Order;
 use engine::timeline::TimedCommand;
 use engine::{Scenario, Time, Timeline};
 use scene::Pace;
@@ -138,7 +139,7 @@ fn chart(
     let peak = series.iter().map(|(_, values)| highest(values)).reduce(f64::max)?;
     let left_out = series.len().saturating_sub(LINES_MAX);
     if left_out > 0 {
-        series.sort_by(|one, other| highest(&other.1).total_cmp(&highest(&one.1)));
+        series.order_by(|one, other| highest(&other.1).total_cmp(&highest(&one.1)));
     }
     let line = |(owner, values): &(&str, Vec<Option<f64>>)| {
         let point = |(value, (x, _)): (&Option<f64>, &(f32, _))| Some((*x, ((*value)? / peak.max(1e-9)) as f32));

@@ -1,6 +1,7 @@
 //! Samples of a run, for a view that shows levels over time instead of single events.
 
 use course::slices::pause;
+use engine::order::Order;
 use engine::{Time, Timeline};
 use scene::Pace;
 use views::Sample;
@@ -51,7 +52,7 @@ pub fn times(stops: &[Time], end: Time) -> Vec<Time> {
     let mut times: Vec<u64> = (0..=end.0 / interval).map(|count| count * interval).collect();
     let stops = stops.iter().chain([&end]).filter(|stop| **stop <= end);
     times.extend(stops.flat_map(|stop| [stop.0.saturating_sub(SECOND), stop.0]));
-    times.sort_unstable();
+    times.order();
     times.dedup();
     times.into_iter().map(Time).collect()
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::batch::{Batch, Control};
+use crate::order::Order;
 use crate::transaction::MarkerKind;
 
 /// Which batches of an answer were aborted (`CompletedFetch.consumeAbortedTransactionsUpTo`). Empty for readers
@@ -18,7 +19,7 @@ impl AbortedFilter {
     /// From the producer ids and first offsets that a fetch response lists as aborted.
     pub fn new(aborted: &[(u64, u64)]) -> AbortedFilter {
         let mut ahead = aborted.to_vec();
-        ahead.sort_by_key(|(_, first)| std::cmp::Reverse(*first));
+        ahead.order_by_key(|(_, first)| std::cmp::Reverse(*first));
         AbortedFilter { ahead, ids: BTreeSet::new() }
     }
 

@@ -1,6 +1,7 @@
 //! The data that the parts of the simulator exchange: ids, errors, records, messages, commands, events and snapshots.
 //!
 //! Nothing here runs a cluster. `engine` re-exports the public part.
+#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod aborted;
 pub mod batch;
@@ -16,6 +17,7 @@ pub mod internal_partition;
 pub mod limits;
 pub mod log_view;
 pub mod message;
+pub mod order;
 pub mod pattern;
 pub mod quota;
 pub mod re2j;

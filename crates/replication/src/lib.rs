@@ -6,7 +6,7 @@
 //! | `replica_manager` | Replicas, appends, ISR | `log_manager`, `fetch_sessions`, `consumer_fetches` |
 //!
 //! Every record passes through here several times, so the site builds this crate for speed, and `broker` for size.
-
+#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 #![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
 pub mod configs;

@@ -10,6 +10,7 @@ use config::plan::ClusterPlan;
 use protocol::batch::Batch;
 use protocol::event::EventKind;
 use protocol::ids::TopicPartition;
+use protocol::order::Order;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
@@ -186,7 +187,7 @@ impl LogManager {
         let keys = replicas.keys();
         let mut due: Vec<_> =
             keys.into_iter().filter_map(|partition| Some((dirty_share(&partition)?, partition))).collect();
-        due.sort_by(|(one, _), (other, _)| other.cmp(one));
+        due.order_by(|(one, _), (other, _)| other.cmp(one));
         for (_, partition) in due {
             clean(&partition, false, replicas, cx, outbox);
         }

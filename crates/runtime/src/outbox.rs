@@ -146,13 +146,9 @@ impl Outbox<'_> {
         Target::Broker(number.expect("leaders are brokers of the plan") as u32)
     }
 
-    /// Tells what happened.
+    /// Emits an event, and returns its index.
     pub fn emit(&mut self, kind: EventKind) -> u64 {
-        let index = self.runtime.events;
-        self.runtime.events += 1;
-        self.runtime.digest.event(self.moment, &kind);
-        self.trace.push(Event { moment: self.moment, index, cause: self.cause, kind });
-        index
+        self.emit_with(|| kind)
     }
 
     /// As [`Outbox::emit`], for the events of every record and batch: the event is built in the trace, not copied.

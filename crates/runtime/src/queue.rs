@@ -9,6 +9,7 @@ use std::rc::Rc;
 use protocol::event::MessageView;
 use protocol::ids::Target;
 use protocol::message::Payload;
+use protocol::order::Order;
 use protocol::time::Time;
 
 const AGE_BITS: u32 = 62;
@@ -324,7 +325,7 @@ impl Queue {
                 Body::Timer(_) => None,
             })
             .collect();
-        messages.sort_by_key(|message| message.id);
+        messages.order_by_key(|message| message.id);
         messages
     }
 }

@@ -8,6 +8,7 @@ mod source;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use engine::order::Order;
 use engine::scenario::{ProducerSpec, Workload};
 use engine::{Command, Event, EventKind, NodeId};
 use keymap::{Baseline, Controls, KeyMap, Mapping};
@@ -193,7 +194,7 @@ fn growth(source: &Source<'_>) -> Option<Action> {
 fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) {
     let others = |name: fn(&Source<'_>) -> String| {
         let mut names: Vec<String> = sources.iter().filter(|other| other.has_keys).map(name).collect();
-        names.sort();
+        names.order();
         names.dedup();
         names.retain(|other| *other != name(source));
         let entry = |name: String| (format!("Show {}", input.subject.label(&name)), Action::Focus(name));

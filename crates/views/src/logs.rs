@@ -6,6 +6,7 @@ mod lane;
 mod overflow;
 
 use engine::event::{Record, TopicPartition};
+use engine::order::Order;
 use engine::snapshot::{LogRecord, PartitionSnapshot, TopicSnapshot};
 use engine::{Command, Snapshot};
 use picture::{Area, Dash, Item, Part, Picture, Tone, marks};
@@ -92,7 +93,7 @@ impl<'a> Topic<'a> {
                 picked.push(number);
             }
         }
-        picked.sort_unstable();
+        picked.order();
         picked
     }
 }

@@ -7,6 +7,7 @@ use coordinator::transactions::metadata::TransactionMetadata;
 use protocol::batch::Batch;
 use protocol::ids::Name;
 use protocol::message::PartitionImage;
+use protocol::order;
 use protocol::record::Record;
 use protocol::record::internal::{InternalRecord, StateRecord};
 use protocol::snapshot::{TransactionLogSnapshot, TransactionSnapshot};
@@ -41,7 +42,7 @@ impl TransactionCoordinator {
         });
         let ids: BTreeMap<Name, Rc<TransactionMetadata>> = match known {
             Some(known) => known.clone(),
-            None => BTreeMap::from_iter(from_log),
+            None => order::map(from_log),
         };
         for (id, known) in ids {
             let log = logs.remove(&id).unwrap_or_default();

@@ -10,6 +10,7 @@ use protocol::event::EventKind;
 use protocol::group::CommitKind;
 use protocol::ids::TopicPartition;
 use protocol::message::OffsetSpec;
+use protocol::order::Order;
 use runtime::outbox::Outbox;
 
 use super::closing::closed;
@@ -99,7 +100,7 @@ impl Consumer {
         self.subscriptions.is_manual = true;
         self.thread.is_idle = false;
         let mut partitions = partitions;
-        partitions.sort();
+        partitions.order();
         self.subscriptions.set_assignment(&partitions);
         self.subscriptions.restart_stopped();
         self.subscriptions.want_assigned(outbox.now(), &mut self.client);

@@ -8,6 +8,7 @@ use std::rc::Rc;
 use protocol::event::{Api, RefreshReason};
 use protocol::ids::{Name, NodeId, Target};
 use protocol::message::{ClusterImage, Payload};
+use protocol::order;
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::rng::Stream;
@@ -79,7 +80,7 @@ impl NetworkClient {
     /// All topics that the last metadata had, with their partition counts.
     pub fn all_topics(&self) -> BTreeMap<Name, u32> {
         let topics = self.image.topics.iter();
-        BTreeMap::from_iter(topics.map(|(name, topic)| (Rc::clone(name), topic.partitions.len() as u32)))
+        order::map(topics.map(|(name, topic)| (Rc::clone(name), topic.partitions.len() as u32)))
     }
 
     /// The pause before a request is sent again, give or take 20 %.
@@ -89,7 +90,7 @@ impl NetworkClient {
 
     /// Topics that the metadata has.
     pub fn known_topics(&self) -> BTreeSet<Name> {
-        BTreeSet::from_iter(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)))
+        order::set(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)))
     }
 
     /// Requests metadata if it is due. `creates` names the topics that the request may create.

@@ -5,6 +5,7 @@
 use protocol::error::KafkaError;
 use protocol::group::{Callback, CommitKind, GroupEvent};
 use protocol::ids::TopicPartition;
+use protocol::order::Order;
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 
@@ -250,7 +251,7 @@ impl Consumer {
                 outbox,
             );
         }
-        owned.sort();
+        owned.order();
         self.subscriptions.set_assignment(&owned);
         self.subscriptions.emit_assignment(outbox);
     }

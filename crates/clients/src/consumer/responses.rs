@@ -1,6 +1,5 @@
 //! Routes responses, timeouts and broken connections to the parts of the consumer.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use assignor::java::hash_map_order;
@@ -8,6 +7,7 @@ use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{ClusterImage, FetchedOffsets, FetchedPartition, LeaderEpochs, Payload};
+use protocol::order;
 use protocol::time::Time;
 use protocol::topic_names::check_name;
 use runtime::outbox::Outbox;
@@ -149,7 +149,7 @@ impl Consumer {
     pub(super) fn expire(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
         let late = self.fetcher.deadlines().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker);
-        for broker in BTreeSet::from_iter(late.chain(self.client.timed_out(now))) {
+        for broker in order::set(late.chain(self.client.timed_out(now))) {
             self.lose_connection(broker, outbox);
         }
     }

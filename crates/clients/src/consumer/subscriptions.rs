@@ -13,6 +13,7 @@ use protocol::event::EventKind;
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{EpochOffset, OffsetSpec};
+use protocol::order;
 use protocol::pattern::Pattern;
 use protocol::time::Time;
 use runtime::outbox::Outbox;
@@ -144,8 +145,8 @@ impl SubscriptionState {
 
     /// Sets what is owned (`SubscriptionState.assignFromSubscribed`): kept partitions keep their positions.
     pub fn set_assignment(&mut self, partitions: &[TopicPartition]) {
-        let owned: BTreeSet<TopicPartition> = BTreeSet::from_iter(partitions.iter().cloned());
-        let before: BTreeSet<TopicPartition> = BTreeSet::from_iter(self.partitions.keys().cloned());
+        let owned = order::set(partitions.iter().cloned());
+        let before = order::set(self.partitions.keys().cloned());
         if before == owned {
             return;
         }
@@ -188,7 +189,7 @@ impl SubscriptionState {
                     false => client.metadata.want(name, now),
                 }
             }
-            let names: BTreeSet<Name> = BTreeSet::from_iter(names.iter().cloned());
+            let names = order::set(names.iter().cloned());
             if !self.plan.is_librdkafka() {
                 self.buffer.retain(|completed| names.contains(&completed.partition.topic));
                 self.topics = names;
@@ -214,7 +215,7 @@ impl SubscriptionState {
         for name in &names {
             client.metadata.want_known(name, outbox.now());
         }
-        self.topics = BTreeSet::from_iter(names);
+        self.topics = order::set(names);
     }
 
     /// Asks for the metadata of what is assigned by hand.

@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use assignor::client::Library;
 use protocol::group::{Callback, ClientMemberState};
 use protocol::ids::TopicPartition;
+use protocol::order;
 
 use super::{Assignment, Knows, Member, Purpose, Step};
 
@@ -29,7 +30,7 @@ impl Member {
         if !matches!(self.state, Stable | Joining | Acknowledging | Reconciling) {
             return;
         }
-        let partitions: BTreeSet<TopicPartition> = partitions.iter().cloned().collect();
+        let partitions: BTreeSet<TopicPartition> = order::set(partitions.iter().cloned());
         if self.target.number < 0 || self.target.partitions != partitions {
             self.target = Assignment { number: self.target.number + 1, partitions };
         }
@@ -83,7 +84,7 @@ impl Member {
             }
             seen.contains(topic)
         };
-        let partitions: BTreeSet<TopicPartition> = self.target.partitions.iter().filter(is_known).cloned().collect();
+        let partitions: BTreeSet<TopicPartition> = order::set(self.target.partitions.iter().filter(is_known).cloned());
         if partitions.len() < self.target.partitions.len() {
             self.steps.push(Step::RefreshMetadata);
         }

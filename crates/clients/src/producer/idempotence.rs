@@ -12,6 +12,7 @@ use protocol::event::{Api, EventKind};
 use protocol::heap;
 use protocol::ids::{NodeId, Target, TopicPartition};
 use protocol::message::{InitProducerId, Payload, ProducerIdentity};
+use protocol::order::Order;
 use protocol::time::{Duration, Time};
 use protocol::transaction::TransactionEvent;
 use runtime::outbox::{Outbox, OutgoingMessage};
@@ -317,7 +318,7 @@ impl Producer {
             .filter(|batch| !batch.records.is_empty())
             .filter_map(|batch| Some((place(batch)?, batch)))
             .collect();
-        batches.sort_by_key(|(place, _)| *place);
+        batches.order_by_key(|(place, _)| *place);
         for (_, batch) in batches {
             batch.is_renumbered = true;
             let ProducerIdentity { producer_id, epoch } = renewed.identity;

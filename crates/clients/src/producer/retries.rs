@@ -9,6 +9,7 @@ use std::rc::Rc;
 use protocol::command::RecordMetadata;
 use protocol::error::KafkaError;
 use protocol::event::{BatchView, EventKind, MessageView, RefreshReason};
+use protocol::order::Order;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 
@@ -234,7 +235,7 @@ impl Producer {
         let late = self.in_flight.values().filter(|request| request.deadline <= now).map(|request| request.broker);
         let transaction = self.late_coordinator(now);
         let mut brokers: Vec<u32> = late.chain(metadata).chain(identity).chain(transaction).collect();
-        brokers.sort_unstable();
+        brokers.order();
         brokers.dedup();
         for broker in brokers {
             self.lose_connection(broker, Some(" due to timeout"), outbox);

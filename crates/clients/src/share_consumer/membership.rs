@@ -12,6 +12,7 @@ use protocol::group::{ClientMemberState, GroupEvent};
 use protocol::message::{
     ConsumerGroupHeartbeat, CoordinatorKind, FindCoordinator, MemberHeartbeat, Payload, ShareGroupHeartbeat,
 };
+use protocol::order;
 use protocol::time::Duration;
 use runtime::outbox::Outbox;
 
@@ -30,14 +31,14 @@ impl ShareConsumer {
             self.member.poll_ended(self.polled);
         }
         let has_coordinator = self.find_coordinator(outbox);
-        let known = BTreeSet::from_iter(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)));
+        let known = order::set(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)));
         self.member.background(now, has_coordinator, &|topic| known.contains(topic));
         self.take_steps(outbox);
     }
 
     /// The application polls.
     pub(super) fn poll_membership(&mut self, outbox: &mut Outbox) {
-        let known = BTreeSet::from_iter(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)));
+        let known = order::set(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)));
         self.polled = outbox.now();
         self.member.poll(outbox.now(), &|topic| known.contains(topic));
         self.take_steps(outbox);
@@ -88,7 +89,7 @@ impl ShareConsumer {
         }
     }
 
-    fn assign(&mut self, assigned: std::collections::BTreeSet<protocol::ids::TopicPartition>, outbox: &mut Outbox) {
+    fn assign(&mut self, assigned: BTreeSet<protocol::ids::TopicPartition>, outbox: &mut Outbox) {
         if self.assigned != assigned {
             self.assigned = assigned;
             let owned = self.assigned.iter().cloned().collect();

@@ -3,13 +3,14 @@
 //! Follows `ShareConsumeRequestManager` and `ShareSessionHandler` of Kafka 4.3.1: one request at a time to each broker,
 //! and acknowledgements leave with the next fetch if there is one.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
 use protocol::event::{Api, RefreshReason};
 use protocol::ids::TopicPartition;
 use protocol::message::{Acknowledgements, PartitionResults, Payload, ShareAcknowledge, ShareFetch, ShareFetched};
+use protocol::order;
 use protocol::share::{AcknowledgeType, AcknowledgementResult, ShareEvent};
 use protocol::time::Time;
 use runtime::outbox::Outbox;
@@ -115,7 +116,7 @@ impl ShareConsumer {
             }
         }
         let saying = self.sessions.iter().filter(|(_, session)| !session.waiting.is_empty()).map(|(broker, _)| *broker);
-        let brokers = BTreeSet::from_iter(wanted.keys().copied().chain(saying));
+        let brokers = order::set(wanted.keys().copied().chain(saying));
         for broker in brokers {
             let session = self.sessions.entry(broker).or_default();
             if session.sent.is_some() || !self.connections.may_send(broker, now) {

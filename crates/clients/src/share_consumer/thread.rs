@@ -10,6 +10,7 @@ use protocol::command::{Outcome, PartitionName, PartitionOutcome, Status};
 use protocol::error::KafkaError;
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
+use protocol::order;
 use protocol::share::{AcknowledgeType, DeliveredRecord, ShareEvent};
 use protocol::snapshot::{ClientProcess, ReadRecord};
 use protocol::time::{Duration, Time};
@@ -311,7 +312,7 @@ impl ShareConsumer {
     /// `commitSync` waits for what becomes of everything that was said.
     pub(super) fn commit(&mut self, command: Option<u64>, outbox: &mut Outbox) {
         self.accept_implicitly(outbox);
-        let left = BTreeSet::from_iter(self.hand_over());
+        let left = order::set(self.hand_over());
         let deadline = outbox.now() + self.plan.member.settings.member.api_timeout;
         self.frame = Some(Frame::Commit { left, results: Vec::new(), deadline, command });
     }
@@ -340,7 +341,7 @@ impl ShareConsumer {
         command: Option<u64>,
         outbox: &mut Outbox,
     ) {
-        for partition in BTreeSet::from_iter(left.into_iter().map(|(partition, _)| partition)) {
+        for partition in order::set(left.into_iter().map(|(partition, _)| partition)) {
             let name = PartitionName { topic: partition.topic.to_string(), partition: partition.partition };
             let error = Some(KafkaError::protocol("REQUEST_TIMED_OUT"));
             results.push(PartitionOutcome { partition: name, error, low_watermark: None });

@@ -4,6 +4,8 @@
 
 use std::collections::BTreeMap;
 
+use protocol::order::Order;
+
 use super::{ConfigLibrary, ConfigRefusal, Effective, Value, canonical_name, definition, validate, validate_topic};
 
 const GAPLESS_IS_EXPERIMENTAL: &str = "Configuration property enable.gapless.guarantee is experimental: When set to \
@@ -70,7 +72,7 @@ pub fn check_topic_together(given: &BTreeMap<String, String>) -> Result<(), Conf
         return Err(super::suggest::unknown_topic_config(unknown));
     }
     let mut given: Vec<_> = given.iter().collect();
-    given.sort_by_key(|(name, _)| super::topic::parse_position(name));
+    given.order_by_key(|(name, _)| super::topic::parse_position(name));
     for (name, text) in given {
         let value = validate_topic(name, text)?;
         if let (Some(entry), Some(number)) = (lag.get_mut(name.as_str()), value.as_int()) {

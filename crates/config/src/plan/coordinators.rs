@@ -8,6 +8,7 @@ use protocol::error::InputError;
 use protocol::ids::Name;
 use protocol::internal_partition::partition_for;
 use protocol::message::NewTopic;
+use protocol::order;
 use protocol::scenario::Cluster;
 use protocol::topic_names::{INTERNAL_TOPICS, TRANSACTION_STATE};
 
@@ -58,7 +59,7 @@ pub(super) fn wishes(
             _ => {}
         }
     }
-    Ok(BTreeMap::from_iter(cluster.coordinators.iter().map(|(id, broker)| (Name::from(id.as_str()), *broker))))
+    Ok(order::map(cluster.coordinators.iter().map(|(id, broker)| (Name::from(id.as_str()), *broker))))
 }
 
 fn state_partitions(topics: &[NewTopic], view: &ConfigView) -> u32 {

@@ -11,6 +11,7 @@ use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::Name;
 use protocol::message::{ConfigResource, TopicImage};
+use protocol::order;
 use runtime::outbox::Outbox;
 
 use super::Controller;
@@ -29,8 +30,8 @@ impl Controller {
         changes: &Changes,
         outbox: &mut Outbox,
     ) -> Result<(), KafkaError> {
-        let mut names = BTreeSet::new();
-        if changes.iter().any(|(name, _)| !names.insert(Rc::clone(name))) && *resource != ConfigResource::Quotas {
+        let names: BTreeSet<&Name> = order::set(changes.iter().map(|(name, _)| name));
+        if names.len() < changes.len() && *resource != ConfigResource::Quotas {
             return Err(invalid_request("Error due to duplicate config keys"));
         }
         if let ConfigResource::Topic(topic) = resource {
@@ -99,7 +100,7 @@ impl Controller {
     /// Whether a topic may have these settings.
     pub(super) fn check_topic_settings(&self, before: &Settings, after: &Settings) -> Result<(), KafkaError> {
         let plain = |settings: &Settings| {
-            BTreeMap::from_iter(settings.iter().map(|(name, value)| (name.to_string(), value.to_string())))
+            order::map(settings.iter().map(|(name, value)| (name.to_string(), value.to_string())))
         };
         let view = self.configs(None);
         let blank = TopicImage::default();

@@ -8,6 +8,7 @@ use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::TopicPartition;
 use protocol::message::PartitionImage;
+use protocol::order::Order;
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 
@@ -63,7 +64,7 @@ impl Controller {
         }
         let without = |from: &[u32], other: &[u32]| {
             let mut rest: Vec<u32> = from.iter().copied().filter(|replica| !other.contains(replica)).collect();
-            rest.sort_unstable();
+            rest.order();
             rest
         };
         let adding = without(target, &before.replicas);

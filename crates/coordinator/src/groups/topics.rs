@@ -8,6 +8,7 @@ use std::rc::Rc;
 use assignor::{TopicPartition as Place, Uuid, server};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{BrokerImage, ClusterImage};
+use protocol::order::{self, Order};
 
 /// Topics by number.
 pub(super) struct Topics<'a> {
@@ -35,7 +36,7 @@ impl<'a> Topics<'a> {
             return 0;
         }
         let rack = |(id, broker): (&u32, &BrokerImage)| Some((*id, Hash::of(broker.rack.as_ref()?)));
-        let racks: BTreeMap<u32, u64> = self.image.brokers.iter().filter_map(rack).collect();
+        let racks: BTreeMap<u32, u64> = order::map(self.image.brokers.iter().filter_map(rack));
         let mut hash = Hash::default();
         for name in &self.names {
             let topic = &self.image.topics[*name];
@@ -87,7 +88,7 @@ impl<'a> Topics<'a> {
 
     /// The partitions behind numbers, in order.
     pub fn partitions(&self, mut places: Vec<Place>) -> Rc<[TopicPartition]> {
-        places.sort_unstable();
+        places.order();
         let name = |place: Place| TopicPartition {
             topic: Rc::clone(self.names[place.topic as usize]),
             partition: place.partition,

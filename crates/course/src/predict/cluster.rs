@@ -2,9 +2,8 @@
 //!
 //! Questions about keys are answered in `predict.rs`.
 
-use std::collections::BTreeSet;
-
 use engine::event::TopicPartition;
+use engine::order;
 
 use engine::{Duration, Event, EventKind, InputError, Scenario, Simulation, Time};
 
@@ -67,13 +66,13 @@ pub(super) async fn answer(
         Question::TopicsWithRecords { at } => {
             let snapshot = until(*at).await?.snapshot;
             let names = snapshot.topics.iter().filter(|topic| holds_records(topic)).map(|topic| topic.name.to_string());
-            Ok(Answer::Keys(BTreeSet::from_iter(names)))
+            Ok(Answer::Keys(order::set(names)))
         }
         Question::LeadersThatMove { from, to } => {
             let (before, after) = (leaders(&until(*from).await?), leaders(&until(*to).await?));
             let moved = partition_names(scenario).into_iter().enumerate();
             let moved = moved.filter(|(place, _)| before.get(*place) != after.get(*place)).map(|(_, name)| name);
-            Ok(Answer::Keys(BTreeSet::from_iter(moved)))
+            Ok(Answer::Keys(order::set(moved)))
         }
         Question::PartitionsThatMove { group, from, to, .. } => {
             Ok(Answer::Number(u64::from(until(*to).await?.stood(group, *from).moved)))

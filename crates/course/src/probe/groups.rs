@@ -5,6 +5,7 @@
 use engine::Snapshot;
 use engine::event::TopicPartition;
 use engine::group::GroupState;
+use engine::order::Order;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, GroupMemberSnapshot, GroupSnapshot};
 
 use super::transactions::{listed, text};
@@ -34,7 +35,7 @@ pub(super) fn of_group(snapshot: &Snapshot, name: &str, rest: &[&str]) -> Option
 fn field_of(group: &GroupSnapshot, field: &str) -> Option<Reading> {
     let counts = || {
         let mut counts: Vec<usize> = group.members.iter().map(|member| member.assigned.len()).collect();
-        counts.sort_by(|one, other| other.cmp(one));
+        counts.order_by(|one, other| other.cmp(one));
         counts
     };
     Some(match field {
@@ -127,7 +128,7 @@ pub(super) fn of_membership(consumer: &ConsumerSnapshot, field: &str) -> Option<
 
 fn partitions(list: &[TopicPartition]) -> Reading {
     let mut sorted: Vec<&TopicPartition> = list.iter().collect();
-    sorted.sort();
+    sorted.order();
     listed(sorted.into_iter().map(name))
 }
 

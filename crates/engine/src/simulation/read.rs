@@ -12,6 +12,7 @@ use clients::share_consumer::ShareConsumer;
 use protocol::ids::{Name, Target, TopicPartition};
 use protocol::limits::{FOLLOWER_RECORDS_MAX, SNAPSHOT_RECORDS_MAX};
 use protocol::message::{MessageDetails, PartitionImage, TopicImage};
+use protocol::order::{self, Order};
 use protocol::snapshot::{
     BatchSnapshot, BrokerSnapshot, LinkSnapshot, PartitionSnapshot, ProducerSnapshot, ReplicaSnapshot, Snapshot,
     StickySnapshot, TopicSnapshot,
@@ -37,7 +38,7 @@ impl Simulation {
         let records_max = records_max.min(SNAPSHOT_RECORDS_MAX);
         let image = self.controller.image();
         let mut topics: Vec<_> = image.topics.iter().collect();
-        topics.sort_by_key(|(_, topic)| topic.number);
+        topics.order_by_key(|(_, topic)| topic.number);
         let link = |(from, to, link): (&protocol::ids::NodeId, &protocol::ids::NodeId, _)| LinkSnapshot {
             from: from.clone(),
             to: to.clone(),
@@ -233,7 +234,7 @@ fn shown(producer: &Producer, now: Time) -> ProducerSnapshot {
         producer_id: producer.identity().map(|identity| identity.producer_id),
         producer_epoch: producer.identity().map(|identity| identity.epoch),
         configs: producer.plan.configs.clone(),
-        metadata: BTreeMap::from_iter(metadata.map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32))),
+        metadata: order::map(metadata.map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32))),
         metadata_refreshed: producer.metadata.refreshed,
         metadata_due: producer.metadata.due_by_age,
         last: producer.last.clone(),

@@ -4,6 +4,7 @@ use std::cell::RefMut;
 use std::rc::Rc;
 
 use course::slices::{at_once, pause};
+use engine::order::Order;
 use engine::{Command, Event, InputError, Moment, Time};
 use picture::{Action, Picture, Size};
 use views::{Baseline, Definition, Subject, View};
@@ -86,7 +87,7 @@ impl Player {
         for topic in &snapshot.topics {
             names.extend(topic.partitions.iter().map(|partition| format!("{}-{}", topic.name, partition.partition)));
         }
-        names.sort();
+        names.order();
         names.dedup();
         names
     }

@@ -7,6 +7,7 @@ use serde::Serialize;
 use super::Snapshot;
 use crate::group::{Callback, ClientMemberState, GroupState, GroupType, MemberState};
 use crate::ids::{Name, TopicPartition};
+use crate::order::Order;
 use crate::time::Time;
 
 impl Snapshot {
@@ -95,7 +96,7 @@ impl GroupMemberSnapshot {
     /// (verified on a running broker).
     pub fn described(&self) -> Vec<TopicPartition> {
         let mut described = [&self.assigned[..], &self.revoking].concat();
-        described.sort();
+        described.order();
         described
     }
 }

@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use protocol::order::Order;
 use protocol::time::Time;
 
 use super::Log;
@@ -73,7 +74,7 @@ impl Log {
         });
         let mut times: Vec<Time> = lags.map(time_of).filter(|time| *time > now).collect();
         times.push(now);
-        times.sort_unstable();
+        times.order();
         times.dedup();
         times.into_iter().find(|time| self.is_cleanable(*time))
     }

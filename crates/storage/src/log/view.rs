@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use protocol::ids::Name;
 use protocol::log_view::{BatchInSegment, LogView, ProducerStateView, SegmentView};
+use protocol::order::Order;
 use protocol::snapshot::ProducerStateSnapshot;
 use protocol::time::Time;
 
@@ -69,7 +70,7 @@ impl Log {
         let snapshots = self.snapshots.iter();
         files.extend(snapshots.map(|(offset, states)| (Files::snapshot(*offset), Files::snapshot_bytes(states))));
         files.extend(self.files.waiting(now));
-        files.sort();
+        files.order();
         files
     }
 }

@@ -1,5 +1,6 @@
 //! The brokers, each with the partitions that it leads for the producer.
 
+use engine::order::Order;
 use engine::snapshot::BrokerSnapshot;
 use engine::{Command, NodeId};
 use picture::{
@@ -68,7 +69,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let slot = |index| if layout.is_wide { area.row(index, slots, GAP) } else { area.column(index, slots, 4.0) };
     if brokers.len() > slots {
         let (hidden, last) = (brokers.len() + 1 - slots, slot(slots - 1));
-        brokers.sort_by_key(|broker| (broker.outage.is_none(), broker.partitions.is_empty()));
+        brokers.order_by_key(|broker| (broker.outage.is_none(), broker.partitions.is_empty()));
         brokers.truncate(slots - 1);
         let wordings = [format!("{hidden} more brokers"), format!("{hidden} more")];
         let words = font::first_that_fits(&wordings, 12.0, Face::Sans, last.width - 8.0);
@@ -78,7 +79,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let area = |index| Area { height: slot(index).height.min(92.0), ..slot(index) };
     // The branches share a trunk, which the working ones paint over the broken ones.
     let mut branches: Vec<_> = brokers.iter().enumerate().filter(|_| layout.is_wide).collect();
-    branches.sort_by_key(|(_, broker)| broker.outage.is_none());
+    branches.order_by_key(|(_, broker)| broker.outage.is_none());
     for (index, broker) in branches {
         branch(picture, model, broker, area(index), layout.thread.y + PIPE_Y);
     }

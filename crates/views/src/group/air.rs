@@ -1,5 +1,6 @@
 //! The air above or beside the cards: partitions without an owner, and the trails that show where they travel.
 
+use engine::order::Order;
 use picture::{Area, Dash, Item, Part, Picture, Point, Size, Tone, curve, point, text};
 
 use super::layout::{Grid, Layout};
@@ -89,7 +90,7 @@ fn hover(model: &Model<'_>, layout: &Layout, room: Area, flights: &mut [Flight],
         let to = flight.to.filter(|_| !model.is_at_barrier()).map_or(from, |(slot, _)| along(slot.center()));
         (from + to) / 2.0
     };
-    flights.sort_by(|one, other| wish(one).total_cmp(&wish(other)));
+    flights.order_by(|one, other| wish(one).total_cmp(&wish(other)));
     let pitch = (length + 5.0).min((end - start) / (flights.len() as f32 - 1.0).max(1.0)).max(length);
     // The mean of pushing all tiles forward and pushing all of them back keeps a crowd centered on its wishes.
     let last = flights.len() - 1;

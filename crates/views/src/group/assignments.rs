@@ -4,6 +4,7 @@
 //! tiles travel from one step of a story to the next. Facts of each lane, after `runN.`: `moved`, and `owns.NAME`.
 
 use assignlab::{Assignor, Outcome, Settings, Step, TopicPartition};
+use engine::order::Order;
 use picture::{Area, Face, Item, Part, Picture, Size, Tone, font, marks, text};
 
 use super::cards::{self, Card};
@@ -128,7 +129,7 @@ impl Lane<'_> {
         let rank = |own: TopicPartition| {
             if self.settings.has_links { own.partition } else { u32::from(self.has_arrived(seat, own)) }
         };
-        held.sort_unstable_by_key(|&own| (rank(own), own));
+        held.order_by_key(|&own| (rank(own), own));
         held
     }
 

@@ -1,6 +1,7 @@
 //! The lower part: who owned each partition over time, with pins for what happened and a playhead.
 
 use engine::Time;
+use engine::order::Order;
 use picture::{Action, Area, Control, ControlKind, Face, Item, Part, Picture, Tone, font, marks, point, text};
 
 use super::menu;
@@ -97,7 +98,7 @@ fn pin_label(model: &Model<'_>, change: &Change) -> String {
         model.happenings[first..].iter().take_while(|happening| happening.time().since(change.time).0 <= TOGETHER);
     let partitions = near.filter(|happening| happening.kind == change.kind).flat_map(|happening| happening.partitions);
     let mut rows: Vec<usize> = partitions.filter_map(|partition| model.ledger.place(partition)).collect();
-    rows.sort_unstable();
+    rows.order();
     format!("{} {}", change.sentence(model.roster), model.ledger.list(&rows)).trim_end().to_owned()
 }
 
@@ -106,7 +107,7 @@ fn add_pins(model: &Model<'_>, axis: Axis, line: Area) -> Item {
     let input = model.input;
     let mut changes = ownership::changes(&model.happenings, |kind| kind != Kind::Other);
     changes.retain(|change| axis.holds(change.time) && (input.shows_future || change.time <= input.now));
-    changes.sort_by_key(|change| (!change.kind.is_change(), axis.opens_with(change.time), change.kind == Kind::Gets));
+    changes.order_by_key(|change| (!change.kind.is_change(), axis.opens_with(change.time), change.kind == Kind::Gets));
     let mut taken: Vec<Area> = Vec::new();
     let mut item = Item::new("pins").with(Part::rect(line, 0.0));
     for change in changes.iter().take(PINS_MAX) {

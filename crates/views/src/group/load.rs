@@ -2,6 +2,7 @@
 //!
 //! Names: `load` and `load:NAME`. Facts: `load.NAME` and `load.TOPIC-N`, such as "68%".
 
+use engine::order::Order;
 use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, font, point, text};
 
 use super::member::Member;
@@ -46,7 +47,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let mut shown: Vec<&Member<'_>> = model.members.iter().collect();
     let count = rows::room_for(shown.len(), area);
     if count < shown.len() {
-        shown.sort_by(|one, other| load(other).total_cmp(&load(one)));
+        shown.order_by(|one, other| load(other).total_cmp(&load(one)));
         shown.truncate(count);
     }
     for (member, room) in shown.iter().zip(rows::add(picture, model, &shown, area)) {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use engine::Time;
 use engine::group::{Callback, ClientMemberState, GroupState, GroupType};
+use engine::order::{self, Order};
 use engine::snapshot::GroupSnapshot;
 
 use super::member::{Member, clients};
@@ -88,8 +89,8 @@ impl<'a> Model<'a> {
     fn all_members(&self) -> Vec<Member<'a>> {
         let clients = clients(self.input.run().snapshot, self.roster.group);
         let records = || self.group.into_iter().flat_map(|group| &group.members);
-        let by_id: BTreeMap<&str, _> = records().map(|record| (&*record.member, record)).collect();
-        let by_client: BTreeMap<&str, _> = records().map(|record| (&*record.client, record)).collect();
+        let by_id: BTreeMap<&str, _> = order::map(records().map(|record| (&*record.member, record)));
+        let by_client: BTreeMap<&str, _> = order::map(records().map(|record| (&*record.client, record)));
         let member = |(place, name): (usize, &&str)| {
             let client = clients.get(name).copied().unwrap_or_default();
             let record = by_id.get(client.id).or(by_client.get(name)).copied();
@@ -145,7 +146,7 @@ impl<'a> Model<'a> {
             if let Some(record) = member.record.filter(|_| is_decided) {
                 let target = if is_classic { &record.assigned } else { &record.target };
                 member.target = target.iter().filter_map(|partition| self.ledger.place(partition)).collect();
-                member.target.sort_unstable();
+                member.target.order();
             }
             for &row in member.target.iter().filter(|_| !member.client.has_ended()) {
                 if !self.partitions[row].owners.contains(&member.place) {
@@ -228,7 +229,7 @@ impl<'a> Model<'a> {
                 steps.extend(span.owners().flat_map(|member| [(member, span.from, 1), (member, to, -1)]));
             }
         }
-        steps.sort_unstable();
+        steps.order();
         let levels = steps.iter().scan(0, |level, step| {
             *level += step.2;
             Some((*level).max(0) as usize)

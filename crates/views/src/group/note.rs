@@ -1,5 +1,6 @@
 //! The note in the air that says how many partitions have no owner, and for how long.
 
+use engine::order::Order;
 use picture::{Area, Face, Icon, Item, Part, Tone, font, point, text};
 
 use super::layout::Layout;
@@ -12,7 +13,7 @@ const MARGIN: f32 = 14.0;
 /// The widest stretch of `lane` that is clear of everything in `taken`.
 pub fn widest_gap(lane: Area, taken: &[Area]) -> Area {
     let mut taken = taken.to_vec();
-    taken.sort_by(|one, other| one.x.total_cmp(&other.x));
+    taken.order_by(|one, other| one.x.total_cmp(&other.x));
     let (mut left, mut widest) = (lane.x, Area { width: 0.0, ..lane });
     for (from, to) in taken.iter().map(|area| (area.x - MARGIN, area.right() + MARGIN)).chain([(lane.right(), 0.0)]) {
         let gap = Area::new(left, lane.y, from.min(lane.right()) - left, lane.height);

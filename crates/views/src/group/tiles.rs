@@ -2,6 +2,7 @@
 
 use engine::Time;
 use engine::event::TopicPartition;
+use engine::order::Order;
 use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Text, Tone, font, point, text};
 
 use super::layout::Layout;
@@ -76,9 +77,9 @@ impl Slots {
         let room = layout.grid.map_or(0, |grid| grid.count());
         let arrange = |mut slots: Vec<(Time, usize, Content)>| {
             // Outlines give way when a card is full.
-            slots.sort_unstable_by_key(|&(_, row, content)| (content, row));
+            slots.order_by_key(|&(_, row, content)| (content, row));
             slots.truncate(room);
-            slots.sort_unstable();
+            slots.order();
             slots.into_iter().map(|(_, row, content)| (row, content)).collect()
         };
         Slots(cards.into_iter().map(arrange).collect())

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use engine::order;
 use engine::scenario::{ProducerSpec, Workload};
 use engine::{Command, Event, EventKind, Scenario, Snapshot};
 use keymap::{Mapping, Producer};
@@ -102,8 +103,9 @@ impl<'a> Source<'a> {
             EventKind::PartitionsCreated { topic, before, .. } => Some((&**topic, (event.index, *before))),
             _ => None,
         };
-        let grown: BTreeMap<&str, (u64, u32)> = past.iter().filter_map(growth).collect();
-        let newest: BTreeMap<&str, _> = snapshot.producers.iter().map(|producer| (&*producer.name, producer)).collect();
+        let grown: BTreeMap<&str, (u64, u32)> = order::map(past.iter().filter_map(growth));
+        let newest: BTreeMap<&str, _> =
+            order::map(snapshot.producers.iter().map(|producer| (&*producer.name, producer)));
         let declared = scenario.producers.iter().map(|spec| spec.name.as_str());
         let mut sources = Vec::new();
         for name in declared.chain(snapshot.producers.iter().map(|producer| &*producer.name)) {

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use engine::event::{Name, NodeId, TopicPartition};
 use engine::group::GroupEvent;
+use engine::order;
 use engine::transaction::TransactionEvent;
 use engine::{EventKind, Time};
 
@@ -125,13 +126,14 @@ impl Ledger {
         }
         // The start of a long run is missing: a member without a change since then has had what it has now.
         let now = run.snapshot.moment.time;
-        let changed: BTreeSet<&str> = updates.iter().filter(|update| update.0 <= now).map(|update| update.1).collect();
+        let changed: BTreeSet<&str> =
+            order::set(updates.iter().filter(|update| update.0 <= now).map(|update| update.1));
         let steady = run.snapshot.share_consumers.iter().filter(|consumer| !changed.contains(&*consumer.name));
         let steady = steady.map(|consumer| (Time::ZERO, &*consumer.name, &consumer.assigned[..]));
         let mut held = vec![BTreeSet::new(); roster.names.len()];
         for (time, name, owned) in steady.chain(updates) {
             let Some(member) = roster.place(name) else { continue };
-            let rows: BTreeSet<usize> = owned.iter().filter_map(|partition| self.place(partition)).collect();
+            let rows: BTreeSet<usize> = order::set(owned.iter().filter_map(|partition| self.place(partition)));
             for &row in rows.symmetric_difference(&held[member]) {
                 let spans = &mut self.rows[row].spans;
                 let mut owners: Vec<usize> = spans.last().into_iter().flat_map(Span::owners).collect();
@@ -162,7 +164,7 @@ impl Ledger {
     /// What stands for each of these topics in front of a partition number: "P" for the only one, otherwise "o-" for
     /// `orders`, or "t1-" if initials repeat.
     pub fn prefixes(topics: &[&str]) -> Vec<String> {
-        let initials: BTreeSet<_> = topics.iter().map(|name| name.chars().next()).collect();
+        let initials: BTreeSet<_> = order::set(topics.iter().map(|name| name.chars().next()));
         let prefix = |(number, name): (usize, &&str)| match topics.len() {
             1 => "P".to_owned(),
             all if all == initials.len() => format!("{}-", name.chars().take(1).collect::<String>()),
@@ -230,7 +232,7 @@ fn partition_counts(run: &Run<'_>, roster: &Roster<'_>) -> BTreeMap<Name, usize>
     let planned = run.scenario.consumers.iter().map(|spec| (&spec.name, &spec.subscribe));
     let planned = planned.chain(run.scenario.share_consumers.iter().map(|spec| (&spec.name, &spec.subscribe)));
     let planned = planned.filter(|(name, _)| roster.place(name).is_some());
-    let mut subscribed: BTreeSet<&str> = planned.flat_map(|(_, topics)| topics).map(String::as_str).collect();
+    let mut subscribed: BTreeSet<&str> = order::set(planned.flat_map(|(_, topics)| topics).map(String::as_str));
     for state in states {
         let own = state.consumers.iter().filter_map(|consumer| consumer.membership.as_ref());
         let own = own.map(|membership| (&membership.group, &membership.topics));

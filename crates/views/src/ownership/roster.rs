@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use engine::order::Order;
 use engine::{Scenario, Snapshot};
 use picture::{Tone, marks};
 
@@ -38,7 +39,7 @@ impl<'a> Roster<'a> {
         }
         // Labels keep their order, and so their colors, whichever member a scenario lists first.
         if roster.names.iter().all(|name| subject.labels.contains_key(*name)) {
-            roster.names.sort_by_key(|name| subject.label(name));
+            roster.names.order_by_key(|name| subject.label(name));
             roster.places = roster.names.iter().copied().zip(0..).collect();
         }
         roster

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use engine::order::Order;
 use partitioner::encoding::Encoding;
 use picture::marks::{self, Emphasis};
 use picture::{Item, Picture, Swatch, Tone};
@@ -42,7 +43,7 @@ fn moved<'a>(model: &Model<'a>) -> BTreeMap<u32, Vec<&'a str>> {
     let mut records: Vec<_> =
         partitions.flat_map(|state| state.records.iter().map(|entry| (state.partition, entry))).collect();
     records.retain(|(_, entry)| entry.record.producer == model.source.producer.name);
-    records.sort_by_key(|(_, entry)| entry.record.id);
+    records.order_by_key(|(_, entry)| entry.record.id);
     let mut seen = BTreeSet::new();
     for (partition, entry) in records.into_iter().take(RECORDS_MAX) {
         let Some(key) = logs::key_of(&entry.record).filter(|key| seen.insert(*key)) else { continue };

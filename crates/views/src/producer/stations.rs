@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use engine::order;
 use partitioner::encoding::Encoding;
 use partitioner::{HashFunction, HashValue, KeyRule, SignRule};
 use picture::marks::{self, Emphasis};
@@ -110,7 +111,7 @@ pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     item = item.with(heading).named(name(model.key.as_deref()), model.style.tone).cause();
     let past = model.run.past.iter().rev().filter_map(|event| model.source.sent(event)).take(NAMED_MAX);
     let future = model.run.future.iter().filter_map(|event| model.source.sent(event)).take(NAMED_MAX);
-    let keys: BTreeSet<_> = past.chain(future).map(|(record, _)| logs::key_of(record)).collect();
+    let keys: BTreeSet<_> = order::set(past.chain(future).map(|(record, _)| logs::key_of(record)));
     for key in keys.into_iter().filter(|key| *key != model.key.as_deref() && picture.tone_of(&name(*key)).is_none()) {
         item = item.named(name(key), model.run.keys.of(key).tone);
     }

@@ -1,5 +1,6 @@
 //! Draws the cards above the replicas.
 
+use engine::order::Order;
 use picture::{Area, Face, Item, Part, Picture, Text, Tone, marks, text};
 
 use super::clients::Card;
@@ -45,7 +46,7 @@ fn title(card: &Card, area: Area, size: f32) -> Text {
 fn checklist(card: &Card, area: Area) -> Item {
     let mut lines: Vec<_> = card.checklist.iter().collect();
     if lines.len() > CHECKLIST_LINES {
-        lines.sort_by_key(|(_, _, tone)| *tone == Tone::Good);
+        lines.order_by_key(|(_, _, tone)| *tone == Tone::Good);
     }
     let mut item = Item::new(format!("checklist:{}", card.id)).with(marks::lane(area));
     let count = lines.len().min(CHECKLIST_LINES);

@@ -1,6 +1,7 @@
 //! The partition and its replicas at the moment of the picture.
 
 use engine::event::{Api, LinkState};
+use engine::order::Order;
 use engine::snapshot::{BrokerSnapshot, BrokerState, LogRecord, PartitionSnapshot, ReplicaSnapshot};
 use engine::{Command, Event, EventKind, NodeId, Snapshot, Time};
 
@@ -85,7 +86,7 @@ impl<'a> Model<'a> {
         let is_listed = |id: u32| survey.brokers.contains(&id) || state.is_some_and(|it| it.replicas.contains(&id));
         let mut replicas: Vec<_> = snapshot.brokers.iter().filter(|broker| is_listed(broker.id)).map(replica).collect();
         let place = |id: u32| state.and_then(|state| state.replicas.iter().position(|other| *other == id));
-        replicas.sort_by_key(|it| (!it.is_in_sync, !it.is_leader, place(it.id).unwrap_or(usize::MAX)));
+        replicas.order_by_key(|it| (!it.is_in_sync, !it.is_leader, place(it.id).unwrap_or(usize::MAX)));
         let highest = |of: fn(&ReplicaSnapshot) -> u64| leader.map(of).or(logs.iter().map(of).max()).unwrap_or(0);
         let deletes = |event: &&Event| matches!(&event.kind, EventKind::TopicDeleted { topic } if *topic == survey.partition.topic);
         let reached = |event: &&Event| match event.kind {

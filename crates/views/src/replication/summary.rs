@@ -1,5 +1,6 @@
 //! The summary, the legend and the facts of the replication view.
 
+use engine::order::Order;
 use picture::{Picture, Swatch, Tone};
 
 use super::clients::{Card, Link};
@@ -38,7 +39,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
     };
     let down: Vec<u32> = model.replicas.iter().filter(|replica| replica.is_down()).map(|replica| replica.id).collect();
     let mut isr = state.isr.clone();
-    isr.sort_unstable();
+    isr.order();
     let unreplicated = model.end.saturating_sub(model.high_watermark);
     let throttle = model.replicas.iter().find_map(|replica| model.throttle(replica));
     picture.fact("leader", ids(state.leader.as_slice()));

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use engine::event::TopicPartition;
+use engine::order;
 use engine::snapshot::{PartitionSnapshot, TopicSnapshot};
 use engine::{Command, Event, EventKind, Snapshot};
 
@@ -94,7 +95,7 @@ impl<'a> Survey<'a> {
         let events: Vec<&Event> =
             events.filter(|event| partition_of(event).is_none_or(|other| *other == partition)).collect();
         let state = state_of(last, &partition);
-        let mut brokers: BTreeSet<u32> = state.iter().flat_map(|state| state.replicas.iter().copied()).collect();
+        let mut brokers: BTreeSet<u32> = order::set(state.iter().flat_map(|state| state.replicas.iter().copied()));
         let (mut producers, mut ends) = (BTreeSet::new(), BTreeMap::new());
         let (mut end, mut spread, mut appended) = (0, 0, 0);
         let (mut has_truncation, mut has_reassignment, mut has_single_fetches) = (false, false, false);

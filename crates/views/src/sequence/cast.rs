@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use engine::event::{Api, Name, TopicPartition};
+use engine::order::Order;
 use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind, NodeId, Snapshot};
 
@@ -63,7 +64,7 @@ impl Cast {
                 NodeId::Controller | NodeId::Admin => false,
             });
         }
-        cast.lanes.sort_by_key(|lane| lane.role);
+        cast.lanes.order_by_key(|lane| lane.role);
         for lanes in cast.lanes.chunk_by_mut(|one, other| one.role == other.role) {
             lanes.iter_mut().enumerate().for_each(|(nth, lane)| lane.nth = nth);
         }
@@ -148,7 +149,7 @@ impl Cast {
             (first + pitch * lane.nth, lane.role)
         };
         let mut ranks: Vec<_> = self.lanes.iter().map(rank).collect();
-        ranks.sort_unstable();
+        ranks.order();
         if let Some(limit) = ranks.get(most) {
             self.lanes.retain(|lane| rank(lane) < *limit);
         }
@@ -156,7 +157,7 @@ impl Cast {
         if let Some(leaders) =
             self.lanes.chunk_by_mut(|one, other| one.role == other.role).find(|it| it[0].role == Role::Leader)
         {
-            leaders.sort_by_key(|lane| lane.partitions.first().map(|(partition, _)| partition.clone()));
+            leaders.order_by_key(|lane| lane.partitions.first().map(|(partition, _)| partition.clone()));
         }
         // A coordinator between the first consumer and the others keeps the arrows short.
         let brokers = self.lanes.iter().take_while(|lane| lane.role != Role::Consumer).count();

@@ -1,5 +1,6 @@
 //! The axis above the runs: its ticks, and a pin for each thing that happens to a member.
 
+use engine::order::Order;
 use picture::{Area, Item, Part, Picture, Tone, marks, point};
 
 use super::side::{self, Side};
@@ -40,7 +41,7 @@ pub fn tone(roster: &Roster<'_>, change: &Change) -> Tone {
 fn pins(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side], axis: Axis, line: Area, foot: f32) -> Vec<Item> {
     let mut changes: Vec<&Change> = sides.iter().flat_map(|side| side.pins.iter().take(PINS_MAX)).collect();
     changes.retain(|change| input.shows_future || change.time <= input.now);
-    changes.sort_by_key(|change| (axis.opens_with(change.time), !change.kind.is_change()));
+    changes.order_by_key(|change| (axis.opens_with(change.time), !change.kind.is_change()));
     let mut pins: Vec<Item> = Vec::new();
     for &change in &changes {
         let (sentence, x, tone) = (change.sentence(roster), axis.x(change.time), tone(roster, change));

@@ -1,5 +1,6 @@
 //! The row of brokers, each with its replicas of the partitions in view.
 
+use engine::order::Order;
 use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
 use picture::{Area, Dash, Icon, Item, Part, Picture, Point, Shade, Swatch, Tone, marks, text};
 
@@ -68,9 +69,9 @@ fn line_up<'a>(picture: &mut Picture, input: &Input<'a>, row: Area) -> Vec<(&'a 
     let row = Area::around(row.center(), row.width.min(CARD_MAX * slots as f32), row.height);
     let mut shown: Vec<&BrokerSnapshot> = all.iter().collect();
     if slots < all.len() {
-        shown.sort_by_key(|broker| broker.state == BrokerState::Running);
+        shown.order_by_key(|broker| broker.state == BrokerState::Running);
         let hidden = shown.split_off(slots - 1);
-        shown.sort_by_key(|broker| broker.id);
+        shown.order_by_key(|broker| broker.id);
         let ids: Vec<String> = hidden.iter().map(|broker| broker.id.to_string()).collect();
         let hidden = ids.iter().map(|id| (id.as_str(), Tone::Ink, true)).collect();
         picture.add(super::producers::rest_card("broker", row.column(slots - 1, slots, 6.0), hidden));

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use engine::event::TopicPartition;
 use engine::group::GroupType;
+use engine::order::{self, Order};
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot};
 use engine::{Scenario, Snapshot};
 use picture::{Tone, marks};
@@ -88,7 +89,7 @@ pub fn topics_in_view<'a>(scenario: &'a Scenario, snapshot: &'a Snapshot, subjec
     let consumers = snapshot.consumers.iter().filter(|each| &*each.name == focus || group_of(each) == Some(focus));
     let mut used: Vec<&str> = producers.flat_map(|producer| writes(scenario, producer)).collect();
     used.extend(consumers.flat_map(reads).map(|(topic, _)| topic));
-    names.sort_by_key(|name| !used.contains(name));
+    names.order_by_key(|name| !used.contains(name));
     if names.len() > TOGETHER_MAX.0 || partitions > TOGETHER_MAX.1 {
         names.truncate(1);
     }
@@ -183,8 +184,8 @@ impl<'a> Model<'a> {
 
     fn find_consumers(&mut self) {
         let run = self.run;
-        let running: BTreeMap<&str, _> = run.snapshot.consumers.iter().map(|now| (&*now.name, now)).collect();
-        let specs: BTreeMap<&str, _> = run.scenario.consumers.iter().map(|spec| (spec.name.as_str(), spec)).collect();
+        let running: BTreeMap<&str, _> = order::map(run.snapshot.consumers.iter().map(|now| (&*now.name, now)));
+        let specs: BTreeMap<&str, _> = order::map(run.scenario.consumers.iter().map(|spec| (spec.name.as_str(), spec)));
         let mut places = BTreeMap::new();
         for (index, last) in run.last.consumers.iter().enumerate() {
             let (name, tone) = (&*last.name, marks::member_tone(index));
@@ -205,7 +206,7 @@ impl<'a> Model<'a> {
             self.readers[reader].reads.extend(read);
             self.consumers.push(Consumer { name, now, tone, group, reader });
         }
-        self.consumers.sort_by_key(|consumer| consumer.reader);
+        self.consumers.order_by_key(|consumer| consumer.reader);
         for (place, consumer) in self.consumers.iter().enumerate() {
             for (topic, partition, position) in consumer.now.into_iter().flat_map(assigned) {
                 self.positions.entry((partition, topic)).or_default().push((place, position));

@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use engine::event::TopicPartition;
 use engine::group::GroupEvent;
+use engine::order::{self, Order};
 use engine::{Command, EventKind};
 use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, text};
 
@@ -66,7 +67,7 @@ impl Span<'_> {
 
 /// The spans of all readers in the topics in view.
 pub fn find<'a>(model: &Model<'a>) -> Vec<Span<'a>> {
-    let readers: BTreeMap<&str, usize> = model.consumers.iter().map(|each| (each.name, each.reader)).collect();
+    let readers: BTreeMap<&str, usize> = order::map(model.consumers.iter().map(|each| (each.name, each.reader)));
     let mut spans = skipped(model, &readers);
     let past = model.run.past;
     for event in &past[past.len().saturating_sub(EVENTS_MAX)..] {
@@ -163,7 +164,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     for lane in &layout.lanes {
         let mut reached = 0;
         let mut spans: Vec<_> = model.spans.iter().filter(|span| span.is_in(&lane.log)).collect();
-        spans.sort_by_key(|span| span.offsets.start);
+        spans.order_by_key(|span| span.offsets.start);
         for span in spans {
             let first = lane.first().max(lane.log.start).max(reached);
             let offsets = span.offsets.start.max(first)..span.offsets.end.min(lane.log.end);

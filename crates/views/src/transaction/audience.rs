@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use engine::order::{self, Order};
 use engine::snapshot::{ConsumerSnapshot, Fate, LogRecord};
 
 use super::partition::{Partition, fate, marker_in};
@@ -48,7 +49,7 @@ pub enum Delivery {
 /// The `read_committed` audience, then the `read_uncommitted` one; each only if it has a consumer.
 pub fn audiences<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<Audience<'a>> {
     let shown: BTreeSet<_> =
-        partitions.iter().map(|partition| (&*partition.at.topic, partition.at.partition)).collect();
+        order::set(partitions.iter().map(|partition| (&*partition.at.topic, partition.at.partition)));
     let reads_shown = |consumer: &&ConsumerSnapshot| {
         consumer.positions.iter().any(|at| shown.contains(&(&*at.topic, at.partition)))
             || consumer.recent.iter().any(|at| shown.contains(&(&*at.topic, at.partition)))
@@ -62,18 +63,16 @@ pub fn audiences<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<Audienc
         };
         records.extend(partition.log().iter().filter(is_data).map(|record| (lane, record)));
     }
-    records.sort_by_key(|(_, record)| record.appended);
+    records.order_by_key(|(_, record)| record.appended);
     let is_whole =
         |partition: &Partition<'_>| partition.log().first().is_none_or(|first| first.offset <= partition.first_offset);
     let is_complete = records.len() < RECENT_MAX && partitions.iter().all(is_whole);
     records.drain(..records.len().saturating_sub(RECENT_MAX));
     let audience = |is_read_committed: bool| {
         let all = run.last.consumers.iter().chain(&run.snapshot.consumers);
-        let names: BTreeSet<&str> = all
-            .filter(|one| one.is_read_committed == is_read_committed)
-            .filter(reads_shown)
-            .map(|one| &*one.name)
-            .collect();
+        let names: BTreeSet<&str> = order::set(
+            all.filter(|one| one.is_read_committed == is_read_committed).filter(reads_shown).map(|one| &*one.name),
+        );
         let members: Vec<_> = run.snapshot.consumers.iter().filter(|one| names.contains(&*one.name)).collect();
         let receipts = receipts(partitions, &records, &members, is_read_committed);
         let known = receipts.iter().filter(|receipt| receipt.delivery == Delivery::Received).count() as u64;
@@ -95,7 +94,7 @@ fn receipts<'a>(
     is_read_committed: bool,
 ) -> Vec<Receipt<'a>> {
     let read: BTreeSet<_> =
-        members.iter().flat_map(|one| &one.recent).map(|read| (read.offset, read.partition, &*read.topic)).collect();
+        order::set(members.iter().flat_map(|one| &one.recent).map(|read| (read.offset, read.partition, &*read.topic)));
     // What a busy consumer read may have dropped out of its recent records.
     let busy: Vec<_> =
         members.iter().filter(|one| one.recent.len() >= RECENT_MAX).flat_map(|one| &one.positions).collect();

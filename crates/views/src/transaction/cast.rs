@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use engine::event::{Name, TopicPartition};
+use engine::order::{self, Order};
 use engine::snapshot::{PartitionSnapshot, ProducerSnapshot};
 use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind, Snapshot};
@@ -41,7 +42,7 @@ impl<'a> Cast<'a> {
             Some(chosen) => one.name == chosen.name,
             None => one.transactional_id.is_some() || !has_transactions,
         };
-        let ids: BTreeSet<&str> = producers.iter().filter(|one| is_main(one)).filter_map(|one| id_of(one)).collect();
+        let ids: BTreeSet<&str> = order::set(producers.iter().filter(|one| is_main(one)).filter_map(|one| id_of(one)));
         let written = written_by(events);
         let own = |one: &ProducerSnapshot| {
             [Some(&one.name), one.transactional_id.as_ref()]
@@ -53,7 +54,7 @@ impl<'a> Cast<'a> {
                 .collect::<Vec<_>>()
         };
         let mut touched: BTreeSet<&TopicPartition> =
-            producers.iter().filter(|one| is_main(one)).flat_map(|one| own(one)).collect();
+            order::set(producers.iter().filter(|one| is_main(one)).flat_map(|one| own(one)));
         let known = last.transactions.iter().filter(|known| ids.contains(&*known.transactional_id));
         touched.extend(known.clone().flat_map(|known| &known.partitions));
         let remembered = remembering(last, &known.map(|known| known.producer_id).collect());
@@ -148,7 +149,7 @@ fn read_beside(last: &Snapshot, touched: &BTreeSet<&TopicPartition>) -> Vec<Topi
 
 fn in_order(last: &Snapshot, touched: &BTreeSet<&TopicPartition>, focus: Option<&str>) -> Vec<TopicPartition> {
     let mut topics: Vec<_> = last.topics.iter().filter(|topic| !touched.is_empty() || !topic.is_internal).collect();
-    topics.sort_by_key(|topic| topic.is_internal);
+    topics.order_by_key(|topic| topic.is_internal);
     let all = topics.iter().flat_map(|topic| {
         topic.partitions.iter().map(|one| TopicPartition { topic: topic.name.clone(), partition: one.partition })
     });

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use engine::event::Api;
+use engine::order;
 use engine::transaction::{ClientState, TransactionEvent, TransactionState};
 use engine::{EventKind, NodeId};
 use picture::{
@@ -122,7 +123,7 @@ fn without_transactions(picture: &mut Picture, story: &Story<'_>, area: Area) {
 /// Where the coordinator is: a long wording and a short one.
 fn whereabouts(story: &Story<'_>) -> [String; 2] {
     let known = &story.log.transactions;
-    let brokers: BTreeSet<_> = known.iter().filter_map(|known| known.coordinator).collect();
+    let brokers: BTreeSet<_> = order::set(known.iter().filter_map(|known| known.coordinator));
     let host = match (brokers.first(), brokers.len()) {
         (Some(broker), 1) => format!("on broker {broker}"),
         (Some(_), count) => format!("on {count} brokers"),

@@ -2,6 +2,7 @@
 //!
 //! A short run has a fixed slot for every offset. A long one scrolls, and folds its earlier offsets into one block.
 
+use engine::order::Order;
 use picture::{Area, Face, font};
 
 use super::chips::{key_of, value_of};
@@ -180,6 +181,6 @@ fn long_transaction(partition: &Partition<'_>) -> u64 {
         .chain([&partition.final_offset])
         .map(|end| end.saturating_sub(std::mem::replace(&mut start, end + 1)));
     let mut lengths: Vec<u64> = lengths.collect();
-    lengths.sort_unstable();
+    lengths.order();
     lengths[lengths.len() - 1 - lengths.len() / 4]
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use engine::order::Order;
 use engine::snapshot::TransactionSnapshot;
 use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
 use engine::{Event, EventKind, Moment};
@@ -73,7 +74,7 @@ impl<'a> StateLog<'a> {
         for entry in &mut entries {
             entry.moment = moments.get(&(entry.transactional_id, entry.offset)).copied().unwrap_or_default();
         }
-        entries.sort_by_key(|entry| entry.moment);
+        entries.order_by_key(|entry| entry.moment);
         entries.drain(..entries.len().saturating_sub(ENTRIES_MAX));
         let mut future: Vec<_> = run.future.iter().filter_map(logged).filter(is_cast).take(ENTRIES_MAX).collect();
         if let Some(due) = entries.last().and_then(Entry::completion) {

@@ -3,7 +3,7 @@
 //! Follows `ConsumerCoordinator.onLeaderElected` and `MetadataSnapshot` of Kafka 4.3.1; the assignors are in the crate
 //! `assignor`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use assignor::client::{Assignor, Group, Library, Member, Topic};
@@ -11,6 +11,7 @@ use assignor::java::hash_map_order;
 use protocol::error::KafkaError;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::group::{Joined, JoinedMember};
+use protocol::order;
 use runtime::outbox::Outbox;
 
 use super::{Classic, Join, Snapshot};
@@ -30,8 +31,7 @@ impl Classic {
     ) -> bool {
         let Join::Leading(joined) = &self.join else { return true };
         let joined = Rc::clone(joined);
-        let topics: BTreeSet<Name> =
-            BTreeSet::from_iter(joined.members.iter().flat_map(|member| member.subscription.topics.iter().cloned()));
+        let topics = order::set(joined.members.iter().flat_map(|member| member.subscription.topics.iter().cloned()));
         if !self.knows_topics(&topics, client, subscriptions, outbox) {
             return false;
         }
@@ -147,7 +147,7 @@ impl Classic {
             let count = client.partition_count(topic).unwrap_or(0);
             (0..count)
                 .map(|partition| match has_rack {
-                    true => BTreeSet::from_iter(client.replica_racks(topic, partition)),
+                    true => order::set(client.replica_racks(topic, partition)),
                     false => BTreeSet::new(),
                 })
                 .collect()
@@ -155,7 +155,7 @@ impl Classic {
         // Every member of librdkafka watches what it subscribes to itself, and the leader nothing else.
         let is_watched = |_: &&Name| self.library == Library::Java;
         let topics = subscriptions.topics.iter().chain(self.group_topics.iter().filter(is_watched));
-        BTreeMap::from_iter(topics.map(|topic| (Rc::clone(topic), racks(topic))).filter(|(_, racks)| !racks.is_empty()))
+        order::map(topics.map(|topic| (Rc::clone(topic), racks(topic))).filter(|(_, racks)| !racks.is_empty()))
     }
 
     /// Whether the leader has to assign anew. After a deletion the group may seem not to care: the automatic commit
@@ -207,8 +207,8 @@ impl Input {
         let owned: Vec<Vec<TopicPartition>> = members.iter().map(|member| owned(member)).collect();
         let subscribed = members.iter().flat_map(|member| member.subscription.topics.iter());
         let named = owned.iter().flatten().map(|partition| &partition.topic);
-        let names: BTreeSet<Name> = BTreeSet::from_iter(subscribed.chain(named).cloned());
-        let places: BTreeMap<Name, u32> = BTreeMap::from_iter(names.iter().cloned().zip(0..));
+        let names = order::set(subscribed.chain(named).cloned());
+        let places = order::map(names.iter().cloned().zip(0..));
         let has_racks = client.image.brokers.values().any(|broker| broker.rack.is_some());
         let topic = |name: &Name| {
             let partitions = client.partition_count(name).unwrap_or(0);

@@ -3,7 +3,6 @@
 //! Follows `ConsumerCoordinator.poll`, `AbstractCoordinator.joinGroupIfNeeded`, `onJoinPrepare` and `onJoinComplete` of
 //! Kafka 4.3.1. Everything here is done in steps: what has to wait for callbacks or responses goes on in a later pass.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use assignor::client::Assignor;
@@ -14,6 +13,7 @@ use protocol::ids::{Name, Target, TopicPartition};
 use protocol::limits::JOINS_AT_ONCE_MAX;
 use protocol::message::group::Subscription;
 use protocol::message::{JoinGroup, Payload};
+use protocol::order;
 use protocol::time::Time;
 use protocol::topic_names::check_name;
 use runtime::outbox::Outbox;
@@ -459,7 +459,7 @@ impl Classic {
             self.end_join();
             return;
         }
-        let assigned: BTreeSet<TopicPartition> = BTreeSet::from_iter(assigned);
+        let assigned = order::set(assigned);
         let owned = subscriptions.owned();
         let is_new = |partition: &&TopicPartition| !subscriptions.partitions.contains_key(*partition);
         let added = assigned.iter().filter(is_new).cloned().collect();

@@ -9,6 +9,7 @@ use protocol::event::EventKind;
 use protocol::group::GroupEvent;
 use protocol::ids::TopicPartition;
 use protocol::message::FetchedPartition;
+use protocol::order;
 use protocol::record::Record;
 use protocol::time::Duration;
 use runtime::outbox::{Copied, Outbox};
@@ -128,8 +129,7 @@ impl Fetcher {
         client: &NetworkClient,
         subscriptions: &SubscriptionState,
     ) -> (BTreeSet<TopicPartition>, BTreeSet<u32>) {
-        let buffered: BTreeSet<TopicPartition> =
-            BTreeSet::from_iter(subscriptions.buffer.iter().map(|completed| completed.partition.clone()));
+        let buffered = order::set(subscriptions.buffer.iter().map(|completed| completed.partition.clone()));
         let is_free = |partition: &&TopicPartition| {
             subscriptions.partitions.get(*partition).is_some_and(|state| !state.is_paused && !state.is_held)
         };
@@ -138,7 +138,7 @@ impl Fetcher {
             let leader = || client.metadata.leader(&partition.topic, partition.partition);
             preferred.map(|(follower, _)| follower).or_else(leader)
         };
-        let brokers = BTreeSet::from_iter(buffered.iter().filter(is_free).filter_map(host));
+        let brokers = order::set(buffered.iter().filter(is_free).filter_map(host));
         (buffered, brokers)
     }
 

@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use protocol::error::KafkaError;
 use protocol::event::{EventKind, MessageView, RefreshReason};
+use protocol::order::Order;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 
@@ -45,7 +46,7 @@ impl Librdkafka {
         let late = |(broker, deadline): (u32, Time)| (deadline <= now).then_some(broker);
         let produce = self.requests.values().map(|request| (request.broker, request.deadline));
         let mut brokers: Vec<u32> = produce.chain(self.owed()).filter_map(late).collect();
-        brokers.sort_unstable();
+        brokers.order();
         brokers.dedup();
         for broker in brokers {
             self.lose_connection(broker, "_TIMED_OUT", true, outbox);

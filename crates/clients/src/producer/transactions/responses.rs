@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use protocol::error::KafkaError;
 use protocol::message::{CoordinatorKind, PartitionResults, Payload, ProducerIdentity};
+use protocol::order;
 use protocol::transaction::ClientState;
 use runtime::outbox::Outbox;
 
@@ -133,8 +134,7 @@ impl Producer {
             let error = (*error).clone();
             return self.refused(Request { is_hasty, ..request }, &error, "", outbox);
         }
-        let mut keys: BTreeSet<Key> = BTreeSet::new();
-        keys.extend(results.iter().map(|(at, _)| (Rc::clone(&at.topic), at.partition)));
+        let keys: BTreeSet<Key> = order::set(results.iter().map(|(at, _)| (Rc::clone(&at.topic), at.partition)));
         own.pending_partitions.retain(|key| !keys.contains(key));
         if let Some(error) = named(&["TOPIC_AUTHORIZATION_FAILED"]) {
             return self.fail_abortable(&request, error, outbox);

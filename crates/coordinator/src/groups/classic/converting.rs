@@ -11,6 +11,7 @@ use protocol::error::KafkaError;
 use protocol::group::GroupState;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::group::Subscription;
+use protocol::order::Order;
 use protocol::record::internal::{InternalRecord, MemberValue};
 use protocol::time::Duration;
 
@@ -52,10 +53,10 @@ impl ClassicGroup {
         let by_protocol = self.protocol.as_ref().and_then(|protocol| member.subscription(protocol));
         let told = by_protocol.or_else(|| member.protocols.first().map(|(_, told)| told));
         let mut topics = told.map_or(Vec::new(), |told| told.topics.clone());
-        topics.sort();
+        topics.order();
         topics.dedup();
         let mut assigned = member.assigned.to_vec();
-        assigned.sort();
+        assigned.order();
         let names = member.protocols.iter().map(|(name, _)| Rc::clone(name)).collect();
         let value = MemberValue {
             instance: member.instance.clone(),

@@ -3,7 +3,6 @@
 //! Follows `classicGroupSync`, `classicGroupHeartbeat`, `classicGroupLeave` and `expireClassicGroupMemberHeartbeat` of
 //! Kafka 4.3.1's `GroupMetadataManager`.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::requester::Requester;
@@ -11,6 +10,7 @@ use protocol::error::KafkaError;
 use protocol::group::{GroupEvent, GroupState, RemovalReason};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{Heartbeat, LeaveGroup, Payload, SyncGroup};
+use protocol::order;
 use protocol::record::internal::InternalRecord;
 
 use super::ClassicGroup;
@@ -162,8 +162,7 @@ impl ClassicGroup {
         if !self.is_leader(&asked.member) {
             return;
         }
-        let partitions =
-            BTreeMap::from_iter(asked.assignments.iter().map(|(id, own)| (Rc::clone(id), own.as_slice().into())));
+        let partitions = order::map(asked.assignments.iter().map(|(id, own)| (Rc::clone(id), own.as_slice().into())));
         let brought = LeaderAssignment { group: Rc::clone(&self.name), generation: self.generation, partitions };
         let mut written = self.clone();
         written.assign(&brought);

@@ -12,6 +12,7 @@ use protocol::group::{MemberState, RemovalReason};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::group::Joined;
 use protocol::message::{Heartbeat, JoinGroup, JoinGroupResponse, LeaveGroup, Payload, SyncGroup};
+use protocol::order::Order;
 use protocol::record::internal::{InternalRecord, MemberValue};
 
 use super::checks::{full, unknown_member};
@@ -153,7 +154,7 @@ impl ConsumerGroup {
             self.tell_joined(id, &value, context, effects);
         }
         let mut owned = told(asked).map_or(Vec::new(), |told| told.owned.clone());
-        owned.sort();
+        owned.order();
         let subscribed = self.subscribe(id, &before.value, value, context, effects);
         self.refresh_epoch(subscribed.is_changed, context, effects);
         if downgrades {
@@ -295,7 +296,7 @@ fn told(asked: &JoinGroup) -> Option<&protocol::message::group::Subscription> {
 /// The member as a JoinGroup changes it.
 fn updated(before: &MemberValue, asked: &JoinGroup) -> MemberValue {
     let mut topics = told(asked).map_or(Vec::new(), |told| told.topics.clone());
-    topics.sort();
+    topics.order();
     topics.dedup();
     let names = asked.protocols.iter().map(|(name, _)| Rc::clone(name)).collect();
     MemberValue {

@@ -9,6 +9,7 @@ use protocol::error::KafkaError;
 use protocol::group::{GroupEvent, MemberState, RemovalReason};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{ConsumerGroupHeartbeat, MemberHeartbeat};
+use protocol::order::Order;
 use protocol::record::internal::{CurrentValue, GroupRecord, MemberValue};
 use protocol::time::Duration;
 
@@ -55,7 +56,7 @@ impl ConsumerGroup {
         let id = &asked.member;
         let mut owned = asked.owned.clone();
         if let Some(owned) = &mut owned {
-            owned.sort();
+            owned.order();
         }
         let replaced = self.admit(asked, owned.as_deref(), context)?;
         let is_new = !self.members.contains_key(id);
@@ -291,7 +292,7 @@ impl ConsumerGroup {
 /// The member as the request changes it. What the request leaves out stays.
 fn updated(before: &MemberValue, asked: &ConsumerGroupHeartbeat) -> MemberValue {
     let mut topics = asked.topics.clone().unwrap_or_else(|| before.topics.clone());
-    topics.sort();
+    topics.order();
     topics.dedup();
     let pattern = asked.pattern.clone().or_else(|| before.pattern.clone());
     MemberValue {

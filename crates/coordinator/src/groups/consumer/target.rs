@@ -3,7 +3,7 @@
 //! Follows `TargetAssignmentBuilder`, `computePreferredServerAssignor` and `ModernGroup.computeMetadataHash` of
 //! Kafka 4.3.1. The assignors themselves are in the crate `assignor`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use assignor::TopicPartition as Place;
@@ -13,6 +13,7 @@ use protocol::error::KafkaError;
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::ClusterImage;
+use protocol::order::{self, Order};
 use protocol::record::internal::{GroupRecord, TargetValue};
 
 use super::{ConsumerGroup, Member, write};
@@ -56,7 +57,7 @@ impl ConsumerGroup {
             epoch: self.assignment_epoch,
             assignor: assignor.name().into(),
             assignment: self.members.iter().map(|(id, member)| (Rc::clone(id), sorted(&member.target))).collect(),
-            topics: BTreeSet::from_iter(self.subscribed_topics().cloned()).into_iter().collect(),
+            topics: order::set(self.subscribed_topics().cloned()).into_iter().collect(),
         });
         Ok(())
     }
@@ -147,7 +148,7 @@ impl ConsumerGroup {
         let by_pattern = resolved.into_iter().flat_map(|resolved| &resolved.topics);
         let numbers = member.value.topics.iter().chain(by_pattern).filter_map(|topic| topics.numbers.get(topic));
         let mut numbers: Vec<u32> = numbers.copied().collect();
-        numbers.sort_unstable();
+        numbers.order();
         numbers.dedup();
         numbers
     }
@@ -161,6 +162,6 @@ impl ConsumerGroup {
 /// By name and number.
 pub(super) fn sorted(target: &[TopicPartition]) -> Vec<TopicPartition> {
     let mut target = target.to_vec();
-    target.sort();
+    target.order();
     target
 }

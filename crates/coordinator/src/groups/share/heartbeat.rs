@@ -9,6 +9,7 @@ use protocol::error::KafkaError;
 use protocol::group::{GroupEvent, MemberState, RemovalReason};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{MemberHeartbeat, Payload, ShareGroupHeartbeat};
+use protocol::order::Order;
 use protocol::record::internal::{CurrentValue, MemberValue, ShareGroupRecord};
 use protocol::time::Duration;
 
@@ -224,7 +225,7 @@ impl ShareGroup {
 /// The member as the request changes it. What the request leaves out stays.
 fn updated(before: &MemberValue, asked: &ShareGroupHeartbeat) -> MemberValue {
     let mut topics = asked.topics.clone().unwrap_or_else(|| before.topics.clone());
-    topics.sort();
+    topics.order();
     topics.dedup();
     MemberValue {
         rack: asked.rack.clone().or_else(|| before.rack.clone()),

@@ -2,9 +2,9 @@
 //!
 //! Follows the `replay` methods of `GroupMetadataManager` of Kafka 4.3.1.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use protocol::order;
 use protocol::record::internal::{GroupRecord, ShareGroupRecord};
 
 use super::{FIRST_EPOCH, ShareGroup, new_member};
@@ -43,7 +43,7 @@ impl ShareGroup {
                 }
             }
             ShareGroupRecord::Initialized(value) => {
-                self.initialized = BTreeSet::from_iter(value.iter().flat_map(|all| all.iter()).cloned());
+                self.initialized = order::set(value.iter().flat_map(|all| all.iter()).cloned());
             }
         }
     }

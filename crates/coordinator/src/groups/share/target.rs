@@ -3,7 +3,7 @@
 //! Follows `TargetAssignmentBuilder.ShareTargetAssignmentBuilder` and `subscribedTopicsChangeMap` of Kafka 4.3.1. The
 //! assignor itself is in the crate `assignor`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use assignor::java::hash_map_order;
@@ -12,6 +12,7 @@ use protocol::error::KafkaError;
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::ClusterImage;
+use protocol::order::{self, Order};
 use protocol::record::internal::{ShareGroupRecord, TargetValue};
 
 use super::ShareGroup;
@@ -35,7 +36,7 @@ impl ShareGroup {
     /// (`initializedAssignmentPending`).
     pub(super) fn has_unassigned(&self, image: &ClusterImage) -> bool {
         let topics = self.topics(image);
-        let assigned = BTreeSet::from_iter(self.members.values().flat_map(|member| member.target.iter().cloned()));
+        let assigned = order::set(self.members.values().flat_map(|member| member.target.iter().cloned()));
         let is_left_out =
             |partition: &TopicPartition| topics.numbers.contains_key(&partition.topic) && !assigned.contains(partition);
         self.assignment_epoch >= self.epoch && self.initialized.iter().any(is_left_out)
@@ -115,7 +116,7 @@ impl ShareGroup {
             epoch: self.assignment_epoch,
             assignor: assignor::share::SIMPLE.into(),
             assignment: self.members.iter().map(|(id, member)| (Rc::clone(id), member.target.to_vec())).collect(),
-            topics: BTreeSet::from_iter(self.members.values().flat_map(|member| &member.value.topics).cloned())
+            topics: order::set(self.members.values().flat_map(|member| &member.value.topics).cloned())
                 .into_iter()
                 .collect(),
         });
@@ -140,7 +141,7 @@ impl ShareGroup {
         let subscribed = |id: &&Name| -> Vec<u32> {
             let mut numbers: Vec<u32> =
                 self.members[*id].value.topics.iter().filter_map(|topic| topics.numbers.get(topic)).copied().collect();
-            numbers.sort_unstable();
+            numbers.order();
             numbers
         };
         let subscriptions: Vec<Vec<u32>> = order.iter().map(subscribed).collect();

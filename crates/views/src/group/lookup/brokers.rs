@@ -1,5 +1,6 @@
 //! The brokers under the strip. The group rests on the leader of its partition, and travels when that changes.
 
+use engine::order::Order;
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, point, text};
 
 use super::{Lookup, Stage};
@@ -21,9 +22,9 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
     let host = lookup.partition().and_then(|partition| partition.leader.or(replicas.first().copied()));
     let mut ids: Vec<u32> = lookup.input.run().snapshot.brokers.iter().map(|broker| broker.id).collect();
     let (total, most) = (ids.len(), (area.width / CARD_MIN) as usize);
-    ids.sort_by_key(|id| (Some(*id) != host, !replicas.contains(id)));
+    ids.order_by_key(|id| (Some(*id) != host, !replicas.contains(id)));
     ids.truncate(most);
-    ids.sort_unstable();
+    ids.order();
     let (note, area) = area.split_bottom(if total > most { 16.0 } else { 0.0 }, 0.0);
     if total > most {
         let more = text(note.at(1.0, 0.6), format!("{most} of {total} brokers shown")).size(12.0).dim().end();
