@@ -12,8 +12,10 @@ export async function loadTheRest(glue) {
     await whenQuiet();
     await Promise.all(Object.keys(tabs).map((lesson) => loadText(`assets/posters/tab/${lesson}.json`, "low")));
     for (const part of ["home", "lesson_page", "tools"]) {
+      // A part's own file is its largest, so it comes last.
+      const files = (parts[part] ?? []).toSorted((one, other) => Number(one === `${part}.wasm`) - Number(other === `${part}.wasm`));
       // One file at a time, so that whatever the user asks for next shares the connection with one at most.
-      for (const file of parts[part] ?? []) await whenQuiet().then(() => loadInBackground(file));
+      for (const file of files) await whenQuiet().then(() => loadInBackground(file));
       await glue.load_part(part);
     }
     await whenQuiet();

@@ -2,7 +2,7 @@
 // @ts-check
 
 /**
- * An act of a lesson, with the paths of the files that must load before the lesson opens in it.
+ * An act of a lesson or its later steps, with the paths of the files that must load before the lesson opens there.
  * @typedef {{ id: string, steps: string[], files: string[] }} Act
  */
 

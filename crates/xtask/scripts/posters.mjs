@@ -14,6 +14,11 @@ const api = await script("logarium.js");
 await api.default();
 const [glue, { parts }] = [await (await script("instance.js")).instance(), await script("build.js")];
 
+/**
+ * An act, the parts that it waits for, and those of its steps that also wait for the console.
+ * @typedef {{ id: string, steps: string[], withConsole?: string[], parts: string[] }} Act
+ */
+
 const COLOR = /(?<= (?:fill|stroke)=")#\w+/g;
 const INDEX = "lessons/index.json";
 // The form in which the app requests lessons and scenarios; see web/src/app/opening.rs.
@@ -63,7 +68,10 @@ for (const { slug } of api.lessons()) {
   const files = (names) => [...new Set(names.flatMap((name) => parts[name]))].map((file) => `assets/${file}`).concat(data);
   /** @param {string[]} common */
   const actsWith = (...common) =>
-    acts.map((/** @type {{ id: string, steps: string[], parts: string[] }} */ act) => ({ id: act.id, steps: act.steps, files: files([...common, ...act.parts]) }));
+    acts.flatMap((/** @type {Act} */ { id, steps, withConsole = [], parts }) => [
+      { id, steps: steps.filter((step) => !withConsole.includes(step)), files: files([...common, ...parts]) },
+      ...(withConsole.length > 0 ? [{ id, steps: withConsole, files: files([...common, ...parts, "console"]) }] : []),
+    ]);
 
   const [widgetActs, pageActs] = [actsWith("widget", "lesson_widget"), actsWith("shell", "lesson_page")];
   const [text, question] = [poster.text, poster.question].map((html) => plainWords(html, poster.tones));

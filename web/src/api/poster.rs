@@ -37,8 +37,10 @@ fn opening(text: &str) -> Result<Opening, InputError> {
 fn of_lesson(opening: Opening, index: &str, sizes: &[Size]) -> Result<Value, InputError> {
     let describe = |act: &Act| {
         let steps: Vec<&String> = act.steps.iter().map(|step| &step.id).collect();
+        let needs_console = |id: &&String| Opening { step: Some((*id).clone()), ..opening.clone() }.needs_console();
+        let with_console: Vec<&String> = steps.iter().copied().filter(needs_console).collect();
         let parts = parts(&Opening { act: Some(act.id.clone()), ..opening.clone() });
-        json!({ "id": act.id, "steps": steps, "parts": parts })
+        json!({ "id": act.id, "steps": steps, "withConsole": with_console, "parts": parts })
     };
     let acts: Vec<Value> = opening.lesson.acts.iter().map(describe).collect();
     let scenarios: Vec<String> = opening.scenarios.keys().cloned().collect();
@@ -86,5 +88,6 @@ fn of_clip(opening: Opening, sizes: &[Size]) -> Result<Value, InputError> {
 
 /// The names of the parts that an opening waits for, as in `split/points.rs`.
 fn parts(opening: &Opening) -> Vec<&'static str> {
-    opening.views().into_iter().map(|view| if view == View::Cluster { "tools" } else { view.id() }).collect()
+    let views = opening.views().into_iter().map(|view| if view == View::Cluster { "tools" } else { view.id() });
+    views.chain(opening.needs_console().then_some("console")).collect()
 }

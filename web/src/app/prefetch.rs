@@ -26,12 +26,12 @@ pub fn later_parts(opening: &Opening) -> Vec<Part> {
     opening.uses_console().then_some(Part::Console).into_iter().chain(views).collect()
 }
 
-/// Loads parts one by one, once the network is quiet.
+/// Loads parts one by one, each once the network is quiet.
 pub fn load_in_background(parts: Vec<Part>) {
     if !parts.iter().all(|part| part.is_loaded()) {
         wasm_bindgen_futures::spawn_local(async move {
-            data::first_screen_done().await;
-            for part in parts {
+            for part in parts.into_iter().filter(|part| !part.is_loaded()) {
+                data::first_screen_done().await;
                 // A step or a figure that lacks its part tries again, and shows the error.
                 drop(part.load().await);
             }
