@@ -1,16 +1,14 @@
-//! When a step is complete, and what the reader has completed so far.
-//!
-//! Deliberately not here: the steps themselves and where progress is stored.
+//! When a step is complete.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use engine::snapshot::ProducerSnapshot;
 use engine::{Duration, Event, EventKind, Snapshot};
 use serde::{Deserialize, Serialize};
 
 use crate::panel::Panel;
-use crate::predict::Answer;
 use crate::probe::{self, Reading};
+use crate::progress::Progress;
 use crate::reworded;
 use crate::settings::Settings;
 
@@ -165,24 +163,6 @@ pub struct Observation<'a> {
     pub lesson: &'a str,
 }
 
-/// What the reader has completed and answered, over all lessons. It is stored as JSON by the page.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields, default)]
-pub struct Progress {
-    /// By lesson slug.
-    pub lessons: BTreeMap<String, LessonProgress>,
-}
-
-/// Progress in one lesson.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields, default)]
-pub struct LessonProgress {
-    /// Ids of completed steps.
-    pub steps: BTreeSet<String>,
-    /// Given answers by prediction id.
-    pub answers: BTreeMap<String, Answer>,
-}
-
 fn one() -> u64 {
     1
 }
@@ -253,43 +233,12 @@ fn fails_with(event: &Event, text: &str) -> bool {
     error.is_some_and(|error| error.to_string().contains(text) || error.error.contains(text))
 }
 
-impl Progress {
-    /// Reads what [`Progress::to_json`] wrote; anything else starts anew.
-    pub fn from_json(text: &str) -> Progress {
-        crate::read::json(text).unwrap_or_default()
-    }
-
-    /// Text to store.
-    pub fn to_json(&self) -> String {
-        serde_json::to_string(self).expect("progress has text keys only")
-    }
-
-    /// Marks a step as complete; true if it was not before.
-    pub fn complete(&mut self, lesson: &str, step: &str) -> bool {
-        self.lessons.entry(lesson.to_string()).or_default().steps.insert(step.to_string())
-    }
-
-    /// Whether a step is complete.
-    pub fn is_complete(&self, lesson: &str, step: &str) -> bool {
-        self.lessons.get(lesson).is_some_and(|progress| progress.steps.contains(step))
-    }
-
-    /// Stores an answer.
-    pub fn answer(&mut self, lesson: &str, prediction: &str, answer: Answer) {
-        self.lessons.entry(lesson.to_string()).or_default().answers.insert(prediction.to_string(), answer);
-    }
-
-    /// The answer given to a prediction.
-    pub fn answered(&self, lesson: &str, prediction: &str) -> Option<&Answer> {
-        self.lessons.get(lesson)?.answers.get(prediction)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use engine::{Scenario, Simulation, Time};
 
     use super::*;
+    use crate::predict::Answer;
 
     const STAGE: &str = r#"
         name = "conditions"
@@ -378,16 +327,5 @@ mod tests {
             let value = serde_json::to_value(event).expect("events are data");
             assert_eq!(value.get("kind").and_then(serde_json::Value::as_str), Some(kind_of(event)));
         }
-    }
-
-    #[test]
-    fn progress_is_stored_as_text_and_broken_text_starts_anew() {
-        let mut progress = Progress::default();
-        assert!(progress.complete("grow-the-topic", "before"));
-        assert!(!progress.complete("grow-the-topic", "before"));
-        progress.answer("grow-the-topic", "move", Answer::Keys(BTreeSet::from(["user-3".to_string()])));
-        assert_eq!(Progress::from_json(&progress.to_json()), progress);
-        assert!(progress.is_complete("grow-the-topic", "before"));
-        assert_eq!(Progress::from_json("{ broken"), Progress::default());
     }
 }

@@ -5,6 +5,7 @@
 mod export;
 mod place;
 mod plan;
+mod stored;
 mod text;
 mod toml;
 
@@ -18,6 +19,7 @@ use views::View;
 pub use export::Export;
 use place::Place;
 pub(crate) use place::finish_instant;
+pub use stored::StoredRecording;
 
 /// Steps that a recording can have.
 pub const STEPS_MAX: usize = 100;
@@ -59,7 +61,7 @@ struct Line {
 }
 
 /// The steps so far, and the caption that is being typed.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Recording {
     /// The lesson's title. If it is empty, the first heading is used.
     pub title: String,
@@ -112,11 +114,6 @@ impl RecordedStep {
 }
 
 impl Recording {
-    /// Reads what [`Recording::to_json`] wrote.
-    pub fn from_json(json: &str) -> Option<Recording> {
-        serde_json::from_str(json).ok()
-    }
-
     /// For the browser's storage, without secrets; `None` if nothing has been typed.
     pub fn to_json(&self) -> Option<String> {
         let is_empty = self.steps.is_empty() && self.title.is_empty() && self.draft == Caption::default();
@@ -154,7 +151,7 @@ impl Recording {
         self.follow_terminal(player);
         let place = Place::of(player.timeline(0));
         let step = RecordedStep {
-            id: self.steps.iter().map(|step| step.id + 1).max().unwrap_or(0),
+            id: self.steps.iter().map(|step| step.id.saturating_add(1)).max().unwrap_or(0),
             caption: std::mem::take(&mut self.draft),
             view: player.view().id().to_owned(),
             focus: player.subject().focus.clone(),

@@ -43,6 +43,7 @@ pub mod statistics;
 pub mod store;
 pub(crate) mod tables;
 pub mod theme;
+pub mod unsaved;
 
 use yew::{AttrValue, Html};
 

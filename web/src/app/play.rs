@@ -9,6 +9,7 @@ mod dialog;
 mod files;
 mod handle;
 mod history;
+mod last_run;
 mod panels;
 mod progress;
 mod record;

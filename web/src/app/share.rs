@@ -6,6 +6,7 @@ use course::link::without_secrets;
 
 use super::router::{Location, Route};
 use super::store;
+use super::unsaved::{self, Work};
 use crate::app::tables;
 use crate::parts::Part;
 
@@ -50,7 +51,9 @@ pub fn scrub_links() {
 /// Removes the secrets from a link that an earlier release left in local storage.
 fn scrub_storage() {
     if let Some(clean) = store::get(REMEMBERED).and_then(|link| without_secrets(&link)) {
-        store::set(REMEMBERED, Some(&clean));
+        // The secrets must go even if the browser has no room for the new link.
+        let result = store::set(REMEMBERED, Some(&clean)).inspect_err(|_| _ = store::set(REMEMBERED, None));
+        unsaved::report(Work::Run, result);
     }
 }
 

@@ -10,6 +10,7 @@ use super::not_found::NotFoundPage;
 use super::router::{Location, Route, Watch};
 use super::search::SearchDialog;
 use super::share;
+use super::unsaved::Unsaved;
 use crate::app::tables;
 use crate::parts::{Part, lazy, use_loaded};
 
@@ -33,6 +34,7 @@ pub fn App() -> Html {
         <>
             <a class="skip" href="#main" onclick={skip}>{ "Skip to the content" }</a>
             <Header route={location.route.clone()} />
+            <Unsaved />
             <main id="main" tabindex="-1">{ page(&location) }</main>
             <Footer />
             if has_simulator { { (tables::simulator().overlays)(&location) } }

@@ -1,8 +1,18 @@
-//! What the browser remembers for the reader: theme, progress, speed. Never anything that a picture depends on.
+//! What the browser remembers for the reader: theme, progress and the playground. A picture never depends on it.
 //!
-//! In a sandboxed frame storage throws; then everything works and nothing is remembered.
+//! All tabs share the storage without a lock, so read a value just before you replace it. Storage can be full, and in
+//! a sandboxed frame it throws. Pass the result of each save to [`super::unsaved::report`].
 
 const PREFIX: &str = "logarium.";
+
+/// Why a value was not stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Refused {
+    /// The browser has no room for it.
+    Full,
+    /// The browser does not let this page store anything.
+    Blocked,
+}
 
 /// A remembered text.
 pub fn get(name: &str) -> Option<String> {
@@ -10,14 +20,22 @@ pub fn get(name: &str) -> Option<String> {
 }
 
 /// Remembers a text, or forgets it.
-pub fn set(name: &str, value: Option<&str>) {
-    let Some(storage) = storage() else { return };
-    let name = format!("{PREFIX}{name}");
-    // A full or forbidden storage loses a comfort, nothing else.
-    let _ = match value {
+///
+/// # Errors
+/// The browser refused, and has kept the old value.
+pub fn set(name: &str, value: Option<&str>) -> Result<(), Refused> {
+    if get(name).as_deref() == value {
+        return Ok(());
+    }
+    let (storage, name) = (storage().ok_or(Refused::Blocked)?, format!("{PREFIX}{name}"));
+    let result = match value {
         Some(value) => storage.set_item(&name, value),
         None => storage.remove_item(&name),
     };
+    result.map_err(|error| match js_sys::Reflect::get(&error, &"name".into()) {
+        Ok(name) if name == "QuotaExceededError" => Refused::Full,
+        _ => Refused::Blocked,
+    })
 }
 
 fn storage() -> Option<web_sys::Storage> {

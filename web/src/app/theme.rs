@@ -4,6 +4,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 
 use super::store;
+use super::unsaved::{self, Work};
 
 /// What the reader chose.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -53,7 +54,10 @@ impl Theme {
             // The name is a constant that is valid for an attribute.
             let _ = root.set_attribute("data-theme", self.name());
         }
-        store::set("theme", (self != Theme::Auto).then(|| self.name()));
+        // The page starts by applying what is remembered, which may be a name that only another release knows.
+        let is_new = self != Theme::remembered();
+        let name = (self != Theme::Auto).then(|| self.name());
+        unsaved::report(Work::Theme, if is_new { store::set("theme", name) } else { Ok(()) });
     }
 }
 

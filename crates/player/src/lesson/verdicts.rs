@@ -4,9 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use course::{Answer, Prediction, Settings};
+use course::{Answer, Prediction, Settings, stored};
 use engine::Scenario;
-use serde::{Deserialize, Serialize};
 
 use crate::simulated::Simulated;
 
@@ -14,19 +13,37 @@ use crate::simulated::Simulated;
 pub type Verdict = Result<Answer, String>;
 
 /// The verdicts over all lessons, by lesson slug and prediction id. It is stored as JSON by the page.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[serde(transparent)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Verdicts(BTreeMap<String, BTreeMap<String, Verdict>>);
 
 impl Verdicts {
-    /// Reads what [`Verdicts::to_json`] wrote; what cannot be read counts as nothing.
+    /// Reads stored verdicts, without those that are damaged or unknown.
     pub fn from_json(text: &str) -> Verdicts {
-        serde_json::from_str(text).unwrap_or_default()
+        let mut verdicts = Verdicts::default();
+        for (slug, lesson) in stored::fields(&stored::parse(text)) {
+            for (id, verdict) in stored::fields(lesson) {
+                verdicts.0.entry(slug.clone()).or_default().extend(stored::read(verdict).map(|it| (id.clone(), it)));
+            }
+        }
+        verdicts
     }
 
-    /// As JSON.
-    pub fn to_json(&self) -> String {
-        serde_json::to_string(self).expect("maps of text and answers are JSON")
+    /// Adds the verdicts that are new since `before` to stored text, and keeps all else in it.
+    pub fn add_to_json(&self, text: &str, before: &Verdicts) -> String {
+        let mut root = stored::parse(text);
+        for (slug, lesson) in &self.0 {
+            for (id, verdict) in lesson.iter().filter(|(id, verdict)| before.of(slug, id) != Some(verdict)) {
+                *stored::place(&mut root, &[slug, id]) = stored::write(verdict);
+            }
+        }
+        root.to_string()
+    }
+
+    /// Removes a lesson from stored text, and keeps all else in it.
+    pub fn remove_from_json(text: &str, lesson: &str) -> String {
+        let mut root = stored::parse(text);
+        stored::remove(&mut root, lesson);
+        root.to_string()
     }
 
     /// The verdict on a prediction, if it has been guessed or skipped.
@@ -48,12 +65,6 @@ impl Verdicts {
         let verdict = simulated.verdict(prediction, scenario, settings).await;
         self.0.entry(lesson.to_owned()).or_default().insert(prediction.id.clone(), verdict.clone());
         verdict
-    }
-
-    /// Replaces the verdicts of one lesson with those that `other` has for it.
-    pub fn copy_lesson(&mut self, lesson: &str, other: &Verdicts) {
-        self.forget(lesson);
-        self.0.extend(other.0.get(lesson).map(|verdicts| (lesson.to_owned(), verdicts.clone())));
     }
 
     /// Forgets a lesson.
@@ -84,6 +95,7 @@ mod tests {
             compute: course::predict::Question::KeysThatStay { partitions: 8 },
             commands: Vec::new(),
             after: String::new(),
+            follows: None,
         };
         let stage = course::scenario_from_text(STAGE).expect("stage");
         let mut settings = Settings::default();
@@ -96,11 +108,22 @@ mod tests {
         assert!(first.is_ok(), "{first:?}");
         settings.set("partitions", changed).expect("setting");
         assert_eq!(freeze(&mut verdicts, &settings), first);
-        let mut again = Verdicts::from_json(&verdicts.to_json());
+        let mut again = Verdicts::from_json(&verdicts.add_to_json("{}", &Verdicts::default()));
         assert_eq!(again.of("lesson", "keep"), Some(&first), "as it is stored");
         again.forget("lesson");
         let afresh = freeze(&mut again, &settings);
         assert_eq!(afresh == first, is_equal_afresh, "{afresh:?}");
+    }
+
+    #[test]
+    fn damaged_verdicts_and_those_of_another_tab_are_kept() {
+        let text = r#"{"a":{"odd":{"Maybe":1},"theirs":{"Ok":2}},"b":7}"#;
+        assert_eq!(Verdicts::from_json(text).of("a", "theirs"), Some(&Ok(Answer::Number(2))));
+        let before = Verdicts::from_json(r#"{"a":{"forgotten":{"Ok":1}}}"#);
+        let after = Verdicts::from_json(r#"{"a":{"forgotten":{"Ok":1},"mine":{"Err":"no"}}}"#);
+        let text = after.add_to_json(text, &before);
+        assert_eq!(text, r#"{"a":{"mine":{"Err":"no"},"odd":{"Maybe":1},"theirs":{"Ok":2}},"b":7}"#);
+        assert_eq!(Verdicts::remove_from_json(&text, "a"), r#"{"b":7}"#);
     }
 
     #[test]

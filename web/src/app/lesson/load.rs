@@ -38,7 +38,7 @@ pub async fn load(props: &LessonProps) -> Result<Loaded, InputError> {
         scenarios.insert(name.to_owned(), opening::scenario(name).await?.scenario);
     }
     let mut start = Opening::new(lesson, scenarios);
-    (start.progress, start.verdicts) = (progress::load(), progress::verdicts());
+    progress::restore(&mut start);
     let notices = if props.link.is_some() {
         resume(&mut start, opened)
     } else {

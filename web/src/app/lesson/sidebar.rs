@@ -107,8 +107,8 @@ fn tools(guide: &Guide, onclose: &Callback<()>) -> Html {
     let onforget = {
         let (guide, onclose) = (guide.clone(), onclose.clone());
         Callback::from(move |_| {
+            guide.read(|runner, _| progress::forget(runner));
             guide.apply(LessonRunner::forget);
-            guide.read(|runner, _| progress::save(runner));
             onclose.emit(());
         })
     };

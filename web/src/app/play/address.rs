@@ -6,8 +6,9 @@ use playground::examples::{EXAMPLES, Example};
 use views::View;
 
 use super::handle::Playground;
+use super::last_run::LastRun;
+use crate::app::opening;
 use crate::app::router::Location;
-use crate::app::{opening, share, store};
 
 /// What to open.
 #[derive(Clone, Debug, PartialEq)]
@@ -43,8 +44,11 @@ impl Wanted {
             }
             Wanted::Nothing => {
                 let mut opening = Opening::of_example(&EXAMPLES[0]);
-                if let Some(link) = store::get(share::REMEMBERED) {
-                    let Err(error) = open_link(playground, &link).await else { return Ok(()) };
+                if let Some(link) = LastRun::find() {
+                    let Err(error) = open_link(playground, &link).await else {
+                        playground.resume(&link);
+                        return Ok(());
+                    };
                     opening.notices.push(format!("Your last state could not be opened. {error}"));
                 }
                 playground.open(opening)

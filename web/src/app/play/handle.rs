@@ -1,17 +1,20 @@
 //! The playground's session and workbench, and the timer that advances long work between frames.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use engine::InputError;
+use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use player::Player;
 use playground::examples::EXAMPLES;
-use playground::recording::Recording;
+use playground::recording::{Recording, StoredRecording};
 use playground::{Opening, Workbench};
 use yew::Properties;
 
+use super::last_run::LastRun;
 use crate::app::session::{Rate, Session, Subscription};
+use crate::app::unsaved::{self, Work};
 use crate::app::{share, store};
 
 /// Work that is done within this time shows no progress.
@@ -38,6 +41,11 @@ struct Inner {
     bench: RefCell<Workbench>,
     next_slice: RefCell<Option<Timeout>>,
     saving: RefCell<Option<Subscription>>,
+    last_run: RefCell<LastRun>,
+    stored_recording: RefCell<StoredRecording>,
+    /// Whether this tab has added a step. Its run is then stored even without a command.
+    has_recorded: Cell<bool>,
+    other_tabs: RefCell<Option<EventListener>>,
 }
 
 impl PartialEq for Playground {
@@ -61,9 +69,16 @@ impl Playground {
             bench: RefCell::default(),
             next_slice: RefCell::default(),
             saving: RefCell::default(),
+            last_run: RefCell::default(),
+            stored_recording: RefCell::default(),
+            has_recorded: Cell::default(),
+            other_tabs: RefCell::default(),
         }));
-        let stored = store::get(RECORDING).and_then(|json| Recording::from_json(&json));
-        playground.0.bench.borrow_mut().recording = stored.unwrap_or_default();
+        playground.load_recording();
+        let follower = playground.clone();
+        let listen =
+            |window: web_sys::Window| EventListener::new(&window, "storage", move |_| follower.load_recording());
+        playground.0.other_tabs.replace(web_sys::window().map(listen));
         let saved = playground.clone();
         playground.0.saving.replace(Some(session.listen(Rate::Speech, move |_| saved.save())));
         playground
@@ -72,7 +87,7 @@ impl Playground {
     /// Saves the state and ends the session.
     pub fn close(&self) {
         self.save();
-        drop((self.0.next_slice.take(), self.0.saving.take()));
+        drop((self.0.next_slice.take(), self.0.saving.take(), self.0.other_tabs.take()));
         self.0.session.close();
     }
 
@@ -89,15 +104,45 @@ impl Playground {
     /// Changes them, and does the work that this leaves.
     pub fn update<R>(&self, job: impl FnOnce(&mut Workbench, &mut Player) -> R) -> R {
         let result = self.0.session.apply(|player| job(&mut self.0.bench.borrow_mut(), player));
+        self.0.last_run.borrow_mut().note_change();
         self.work(AT_ONCE_MS);
         result
     }
 
     /// Changes the recording, and stores it at once.
     pub fn record<R>(&self, job: impl FnOnce(&mut Recording, &mut Player) -> R) -> R {
+        self.load_recording();
         let result = self.0.session.apply(|player| job(&mut self.0.bench.borrow_mut().recording, player));
-        store::set(RECORDING, self.0.bench.borrow().recording.to_json().as_deref());
+        let write = |text: Option<&str>| store::set(RECORDING, text);
+        let saved = self.0.stored_recording.borrow_mut().save(&self.0.bench.borrow().recording, write);
+        unsaved::report(Work::Recording, saved);
         result
+    }
+
+    /// Deletes the recording, with any stored steps that this release cannot read.
+    pub fn discard_recording(&self) {
+        self.record(|recording, _| recording.discard());
+        unsaved::report(Work::Recording, store::set(RECORDING, None));
+    }
+
+    /// Takes over what another tab has recorded.
+    fn load_recording(&self) {
+        let (stored, text) = (&self.0.stored_recording, store::get(RECORDING));
+        if !stored.borrow().is_current(text.as_deref()) {
+            self.0.session.apply(|_| stored.borrow_mut().load(&mut self.0.bench.borrow_mut().recording, text));
+        }
+    }
+
+    /// Notes that what is being opened is this stored link.
+    pub fn resume(&self, link: &str) {
+        self.0.last_run.borrow_mut().resume(link);
+    }
+
+    /// Stores the run that a step has just been added to.
+    pub fn save_recorded_run(&self) {
+        self.0.has_recorded.set(true);
+        self.0.last_run.borrow_mut().note_change();
+        self.save();
     }
 
     /// Opens a scenario.
@@ -153,18 +198,20 @@ impl Playground {
     }
 
     /// Keeps the link for the crash card, and for the next visit once the user has changed something.
-    pub fn save(&self) {
+    fn save(&self) {
         if !self.read(|bench, player| bench.is_open() && bench.progress().is_none() && !player.is_terminal_busy()) {
             return;
         }
         if self.0.session.read(|player| self.0.bench.borrow_mut().follow(player)) {
+            self.0.last_run.borrow_mut().note_change();
             self.0.session.apply(|_| ());
         }
         self.0.session.read(|player| self.0.bench.borrow_mut().recording.follow_terminal(player));
         let link = self.link();
         share::keep(&link);
-        if self.read(|bench, _| bench.can_undo_and_redo() != (false, false) || bench.recording.has_begun()) {
-            store::set(share::REMEMBERED, Some(&link));
+        if self.read(|bench, _| bench.can_undo_and_redo() != (false, false)) || self.0.has_recorded.get() {
+            let saved = self.0.last_run.borrow_mut().save(&link);
+            unsaved::report(Work::Run, saved);
         }
     }
 }

@@ -17,6 +17,7 @@ use super::handle::Playground;
 use crate::app::controls::{Choice, Select};
 use crate::app::router::{Location, Route};
 use crate::app::session::{Rate, use_selector};
+use crate::app::unsaved::{self, Unsaved, Work};
 use finish::Finish;
 use steps::Steps;
 
@@ -36,6 +37,7 @@ pub fn Recorder(props: &RecorderProps) -> Html {
     let has_begun = use_selector(playground, Rate::Frame, |it| it.read(|bench, _| bench.recording.has_begun()));
     html! {
         <>
+            <Unsaved only={Work::Recording} />
             if !has_begun {
                 <p class="hint">{ "A lesson is a series of captions. Write one for this moment, act or play on, and add the next. Readers see your actions replayed." }</p>
             }
@@ -92,10 +94,13 @@ fn add_step(playground: &Playground) -> Result<(), String> {
     let number = playground.record(Recording::add_step)?;
     let link = playground.link();
     playground.record(|recording, _| recording.link = link);
-    playground.save();
+    playground.save_recorded_run();
     // A reload must open the stored run, not the example or the link that it began with.
     Location::new(Route::Play).replace();
-    playground.say(Ok(format!("Step {number} added. Act or play on, then press Caption.")));
+    playground.say(match unsaved::refusal(Work::Recording) {
+        None => Ok(format!("Step {number} added. Act or play on, then press Caption.")),
+        Some(_) => Err(format!("Step {number} is not saved. It is lost when you reload or leave the playground.")),
+    });
     Ok(())
 }
 

@@ -2,16 +2,20 @@
 
 use std::rc::Rc;
 
+use course::LinkScenario;
 use playground::Opening;
 use playground::examples::{EXAMPLES, Example};
 use serde::Deserialize;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
-use yew::{AttrValue, Callback, Event, Html, Properties, TargetCast, component, html, use_effect_with, use_state};
+use yew::{
+    AttrValue, Callback, Event, Html, Properties, TargetCast, component, html, use_effect_with, use_memo, use_state,
+};
 
 use super::address::Wanted;
 use super::files::{self, Format};
 use super::handle::Playground;
+use super::last_run;
 use super::sheets::{Sheet, SheetAction, SheetsProps};
 use crate::app::controls::{Choice, Select};
 use crate::app::data;
@@ -62,8 +66,9 @@ pub fn Scenarios(SheetsProps { playground, state }: &SheetsProps) -> Html {
                 { leads_to("Paste tool output or configs", Sheet::Paste) }
                 <label class="button file-button">{ "Open a file" }<input type="file" class="hidden-visually" onchange={onfile} /></label>
                 <button type="button" class="button" onclick={open.reform(|_| Opening::empty())}>{ "Start empty" }</button>
-                <LessonScenarios playground={playground.clone()} onopen={close} />
+                <LessonScenarios playground={playground.clone()} onopen={close.clone()} />
             </div>
+            <EarlierRuns playground={playground.clone()} onopen={close} />
             <h3>{ "This scenario" }</h3>
             <div class="button-row">
                 { leads_to("Edit as text", Sheet::Text) }
@@ -83,14 +88,52 @@ struct Listed {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct LessonScenariosProps {
+struct PickerProps {
     playground: Playground,
     onopen: Callback<()>,
 }
 
+/// The runs that another tab or a later visit has replaced in the browser's storage.
+#[component]
+fn EarlierRuns(props: &PickerProps) -> Html {
+    let runs = use_memo((), |()| {
+        last_run::earlier().into_iter().filter_map(|link| Some((describe(&link)?, link))).collect::<Vec<_>>()
+    });
+    let run = |((name, details), link): &((String, String), String)| {
+        let (props, link) = (props.clone(), link.clone());
+        let onclick = move |_| {
+            let (playground, link) = (props.playground.clone(), link.clone());
+            props.onopen.emit(());
+            spawn_local(async move { playground.report(Wanted::Link(link).open(&playground).await) });
+        };
+        html! { <li><button type="button" {onclick}><b>{ name }</b><span>{ details }</span></button></li> }
+    };
+    html! {
+        if !runs.is_empty() {
+            <h3>{ "From other tabs and earlier visits" }</h3>
+            <ul class="examples">{ for runs.iter().map(run) }</ul>
+        }
+    }
+}
+
+/// The name of a link's scenario, and what was done to it.
+fn describe(link: &str) -> Option<(String, String)> {
+    let shared = course::link::decode(link).ok()?;
+    let name = match &shared.scenario {
+        LinkScenario::Name(name) => name,
+        LinkScenario::Full(scenario) => &scenario.name,
+    };
+    let name = Example::find(name).map_or(name.as_str(), |example| example.title);
+    let commands = match shared.commands.len() {
+        1 => "1 command".to_owned(),
+        count => format!("{count} commands"),
+    };
+    Some((if name.is_empty() { "Your scenario" } else { name }.to_owned(), commands))
+}
+
 /// A list and a button, so that walking through the list with arrow keys opens nothing.
 #[component]
-fn LessonScenarios(props: &LessonScenariosProps) -> Html {
+fn LessonScenarios(props: &PickerProps) -> Html {
     let choices = use_state(Rc::<[Choice]>::default);
     let chosen = use_state(AttrValue::default);
     use_effect_with((choices.setter(), chosen.setter()), |(choices, chosen)| {

@@ -7,6 +7,7 @@ use yew::{AttrValue, Component, Context, Html, NodeRef, Properties, html};
 use crate::app::icons::Icon;
 use crate::app::lesson::step::Onward;
 use crate::app::router::{Location, Route};
+use crate::app::unsaved::{Unsaved, Work};
 
 /// Properties of [`Card`].
 #[derive(Clone, PartialEq, Properties)]
@@ -61,7 +62,10 @@ impl Component for Card {
         html! {
             <section class="step practice-card" part="steps" aria-label="Exercise" role={is_embedded.then_some("group")} ref={self.root.clone()}>
                 <p class="step-meter" role="status"><span>{ meter }</span></p>
-                <div class="step-text" role="group" aria-label="Exercise text" tabindex="0" ref={self.text.clone()}>{ children.clone() }</div>
+                <div class="step-text" role="group" aria-label="Exercise text" tabindex="0" ref={self.text.clone()}>
+                    if *is_embedded && !is_sandboxed() { <Unsaved only={Work::Progress} /> }
+                    { children.clone() }
+                </div>
                 <div class="step-buttons">
                     if let Some(second) = second {
                         <button type="button" class="button" onclick={second.onclick.reform(|_| ())}>{ &second.label }</button>
@@ -86,6 +90,11 @@ impl Component for Card {
             let _ = button.focus();
         }
     }
+}
+
+/// A sandboxed frame never has storage, and reports results to the page around it instead.
+fn is_sandboxed() -> bool {
+    web_sys::window().is_some_and(|window| window.origin() == "null")
 }
 
 /// A button's label and what it does.

@@ -42,7 +42,7 @@ pub fn Finish(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     };
     let ondiscard = {
         let playground = playground.clone();
-        move |_| playground.record(|recording, _| recording.discard())
+        move |_| playground.discard_recording()
     };
     html! {
         <div class="record-form">
