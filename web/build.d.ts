@@ -6,6 +6,18 @@ export interface Files {
   module(path: string, priority?: RequestPriority): Promise<WebAssembly.Module>;
   /** The address of a file, against which the URLs inside it are resolved. */
   url(path: string): URL;
+  /** Only where a later deploy can replace the files. */
+  updates?: Updates;
+}
+
+/** See `updates.js`. */
+export interface Updates {
+  /** Replaces the browser's cached copy of the entry script. True if the server has another build. */
+  refresh(): Promise<boolean>;
+  /** Loads that other build, and gives the tag of its widget; null if there is none. */
+  loadSuccessor(): Promise<string | null>;
+  /** The tag for this build's widget, if an outdated build has loaded it. */
+  tag?: string;
 }
 
 export const files: Files;

@@ -2,6 +2,7 @@
 // Stage, clock and controls are drawn by wasm; here are attributes, life cycle, messages and the crash card.
 import { files } from "./build.js";
 import { LogariumError, guard, instanceWith, loadText, onCrash } from "./instance.js";
+import { misspelledAttributes } from "./element_attributes.js";
 import { readHeight, reserve } from "./element_box.js";
 import { reclaimChildren } from "./element_children.js";
 import { containInput } from "./element_input.js";
@@ -9,8 +10,9 @@ import { loadLessonFile, watchInlineLesson } from "./element_lesson.js";
 import { Poster } from "./element_poster.js";
 import { Readiness, contentKey, isKeysOnly } from "./element_ready.js";
 import { followScheme } from "./element_scheme.js";
-import { adoptStyles } from "./element_styles.js";
-import { loadNextWhenIdle, nearest, stopWatchingNear, watchNear } from "./element_watch.js";
+import { adoptStyles, restoreStyles } from "./element_styles.js";
+import { Successor } from "./element_successor.js";
+import { loadNextWhenIdle, stopWatchingNear, watchNear } from "./element_watch.js";
 import { defineNotice, isTooOld } from "./support.js";
 
 const TEXTS = ["lesson", "lesson-act", "scenario", "src", "practice", "client", "compare", "controls", "lock", "panels", "theme", "view", "keys", "topic", "steps"];
@@ -19,9 +21,6 @@ const FLAGS = ["autoplay", "loop"];
 // These are also the names of methods.
 const METHOD_NAMES = ["focus", "link", "step"];
 const ATTRIBUTES = [...TEXTS, ...NUMBERS, ...FLAGS, ...METHOD_NAMES, "height"];
-
-// Attributes that HTML gives every element; all others are ours or a slip of the pen.
-const GLOBAL = /^(id|class|style|title|lang|dir|slot|part|exportparts|hidden|inert|is|tabindex|role|nonce|translate|draggable|accesskey|xmlns|item.*|aria-.*|data-.*|on.*|_.*)$/;
 
 // Without a DOM (Node) the module still loads: there is a class, but no element to define.
 const Base = globalThis.HTMLElement ?? class {};
@@ -38,10 +37,13 @@ class LogariumWidget extends Base {
   #file = {};
   #changed = false;
   #stopWatching = [];
+  #stopFollowingScheme = () => {};
   #ready = new Readiness();
   #content = null;
   #isWanted = false;
   #wasReady = false;
+  #isCatchingUp = false;
+  #successor = null;
 
   constructor() {
     super();
@@ -50,6 +52,7 @@ class LogariumWidget extends Base {
 
   // Resolves with the element when it can be used, and rejects if it cannot. Reading it starts the loading.
   get ready() {
+    this.#catchUp();
     this.#want();
     return this.#ready.promise;
   }
@@ -57,13 +60,18 @@ class LogariumWidget extends Base {
   connectedCallback() {
     // Later, so that the attributes and children that follow in the same script count.
     if (this.#isWanted) queueMicrotask(() => this.#want());
-    if (this.#stopWatching.length > 0) return;
+    if (this.#stopWatching.length > 0) return this.#followScheme();
     reclaimChildren(this);
     this.#build();
     this.#checkAttributes();
     if (!this.#link) this.#parts.poster.show();
-    this.#stopWatching = [watchNear(this, () => this.#mount(this.#link)), onCrash(() => this.#crashed()), followScheme(this, this.#parts.box)];
+    this.#stopWatching = [watchNear(this, () => this.#mount(this.#link)), onCrash(() => this.#crashed()), () => this.#stopFollowingScheme()];
+    this.#followScheme();
     this.#stopWatching.push(watchInlineLesson(this, (before, after) => this.attributeChangedCallback("script", before, after)));
+  }
+
+  adoptedCallback() {
+    if (this.#parts) restoreStyles(this.#parts.shadow);
   }
 
   // Moving an element in the document takes it out and puts it back: what is gone for good is decided later.
@@ -139,6 +147,23 @@ class LogariumWidget extends Base {
     });
   }
 
+  // A method sees the attributes that were changed before it in the same turn.
+  #catchUp() {
+    if (!this.#changed) return;
+    this.#isCatchingUp = true;
+    try {
+      this.#applyAttributes();
+    } finally {
+      this.#isCatchingUp = false;
+    }
+  }
+
+  // A move gives the element other ancestors.
+  #followScheme() {
+    this.#stopFollowingScheme();
+    this.#stopFollowingScheme = followScheme(this, this.#parts.box);
+  }
+
   #reserveHeight() {
     const problem = reserve(this, this.#parts.box);
     if (problem) this.#failed(new LogariumError("widget.attribute", problem, { path: "height" }), false);
@@ -149,7 +174,7 @@ class LogariumWidget extends Base {
     if (!(name in LogariumWidget.prototype)) return;
     const value = this[name];
     delete this[name];
-    queueMicrotask(() => (this[name] = value));
+    Reflect.set(this, name, value);
   }
 
   #build() {
@@ -180,6 +205,7 @@ class LogariumWidget extends Base {
     this.#isWanted = false;
     this.#ready.restart();
     stopWatchingNear(this);
+    if (this.#successor) return this.#mountSuccessor();
     progress.hidden = false;
     try {
       // The poster is small, and would otherwise have to share the connection with the module.
@@ -194,8 +220,33 @@ class LogariumWidget extends Base {
       root.replaceChildren();
       this.#handle = guard(() => glue.mount_widget(root, this.#attributes(resume), host));
     } catch (error) {
-      if (this.#mounting === mounting) this.#failed(error);
+      if (this.#mounting === mounting) this.#cannotShow(error);
     }
+  }
+
+  // The cause may be a deploy: this build's files are gone, or it cannot read the new lessons. The new build takes over.
+  async #cannotShow(error) {
+    const mounting = this.#mounting;
+    const isPagesFault = error.path === "src" || String(error.code).startsWith("widget.");
+    const tag = files.updates && !isPagesFault ? await files.updates.loadSuccessor() : null;
+    if (mounting !== this.#mounting) return;
+    if (!tag) return this.#failed(error);
+    this.#successor = new Successor(this, tag, ATTRIBUTES);
+    this.#remount();
+  }
+
+  #mountSuccessor() {
+    const { box, root, fallback, poster } = this.#parts;
+    poster.remove();
+    root.style.display = "none";
+    fallback.hidden = true;
+    const ready = () => this.#ready.state === "ready" || this.#becameReady();
+    this.#handle = this.#successor.mount(root, ready, (error) => {
+      box.classList.add("failed");
+      fallback.hidden = false;
+      this.#waiting = [];
+      this.#ready.reject(new LogariumError(error.code, error.message, error));
+    });
   }
 
   #unmount() {
@@ -224,7 +275,10 @@ class LogariumWidget extends Base {
       if (this.#changed) this.#applyAttributes();
       if (mounting !== this.#mounting) return;
       if (kind === "ready") this.#becameReady();
-      if (kind === "error") return this.#failed(new LogariumError(detail.code, detail.message, detail), detail.fatal);
+      if (kind === "error") {
+        const error = new LogariumError(detail.code, detail.message, detail);
+        return detail.fatal ? this.#cannotShow(error) : this.#failed(error, false);
+      }
       this.#dispatch(kind, detail);
     });
   }
@@ -243,7 +297,10 @@ class LogariumWidget extends Base {
   }
 
   #dispatch(kind, detail) {
-    this.dispatchEvent(new CustomEvent(`logarium-${kind}`, { detail, bubbles: true, composed: true }));
+    const dispatch = () => this.dispatchEvent(new CustomEvent(`logarium-${kind}`, { detail, bubbles: true, composed: true }));
+    // Events arrive after the method that caused them has returned.
+    if (this.#isCatchingUp) queueMicrotask(dispatch);
+    else dispatch();
   }
 
   // A problem is told in the widget, in the console and to the page; the teacher's text stays if nothing else can be shown.
@@ -278,10 +335,8 @@ class LogariumWidget extends Base {
   }
 
   #refuseUnknownAttributes() {
-    for (const name of this.getAttributeNames()) {
-      if (ATTRIBUTES.includes(name) || GLOBAL.test(name)) continue;
-      const likely = nearest(name, ATTRIBUTES);
-      const hint = likely ? `Did you mean ${likely}?` : `The valid attributes are ${ATTRIBUTES.join(", ")}.`;
+    for (const { name, likely } of misspelledAttributes(this, ATTRIBUTES)) {
+      const hint = `Did you mean ${likely}?`;
       const message = `There is no attribute "${name}". ${hint}`;
       this.#failed(new LogariumError("widget.unknown_attribute", message, { path: name, hint }), false);
     }
@@ -337,6 +392,7 @@ class LogariumWidget extends Base {
   }
 
   #whenReady(call) {
+    this.#catchUp();
     if (this.#ready.state === "ready") this.#tell(call);
     else if (this.#ready.state === "pending") this.#waiting.push(call);
     this.#want();
@@ -350,18 +406,19 @@ class LogariumWidget extends Base {
   }
 
   #now(call) {
+    this.#catchUp();
     if (!this.#wasReady) {
       throw new LogariumError("widget.not_ready", "The widget is not ready yet.", {
         hint: "Wait for the logarium-ready event, or await `widget.ready`.",
       });
     }
     // While other content loads, there is nothing to act on.
-    return this.#handle ? guard(() => call(this.#handle)) : null;
+    return this.#handle && this.#ready.state !== "pending" ? guard(() => call(this.#handle)) : null;
   }
 
   // The memory of a lost instance went with it: there is nothing to free, only to draw the card.
   #crashed() {
-    if (!this.#mounting) return;
+    if (!this.#mounting || this.#successor) return;
     this.#handle = null;
     this.#mounting = null;
     this.#waiting = [];
@@ -397,6 +454,7 @@ class LogariumWidget extends Base {
   // The method `link()` of the contract; the attribute of the same name is `getAttribute("link")`.
   link() {
     this.#needSimulation("link");
+    this.#catchUp();
     if (this.#ready.state !== "ready") return this.#link;
     return guard(() => this.#handle.link());
   }
@@ -438,7 +496,8 @@ const setText = (element, name, value) => (value === null || value === undefined
 
 // Defines the element, once, where there is a DOM.
 export function defineWidget() {
-  if (!globalThis.customElements || customElements.get("logarium-widget")) return;
+  const tag = files.updates?.tag ?? "logarium-widget";
+  if (!globalThis.customElements || customElements.get(tag)) return;
   if (isTooOld()) return defineNotice();
   for (const name of TEXTS) mirror(name, (element) => element.getAttribute(name), setText);
   for (const name of NUMBERS) {
@@ -449,5 +508,5 @@ export function defineWidget() {
   }
   METHOD_NAMES.forEach(mirrorBesideMethod);
   mirror("height", readHeight, setText);
-  customElements.define("logarium-widget", LogariumWidget);
+  customElements.define(tag, LogariumWidget);
 }

@@ -1,6 +1,7 @@
 // The height of a widget, which is known from its attributes and reserved before anything loads.
 // @ts-check
 import { inlineLesson } from "./element_lesson.js";
+import { adoptRules } from "./sheets.js";
 
 // A picture of 400 px and the border; with the time bar; with a row of controls; with a lesson's step.
 const HEIGHTS = { picture: 402, timeBar: 452, controls: 520, step: 680 };
@@ -20,9 +21,6 @@ const RULES = `
   @media print { .widget-box { min-block-size: 0; break-inside: avoid; } }
 `;
 
-/** @type {CSSStyleSheet | undefined} */
-let sheet;
-
 /**
  * The `height` property.
  * @param {HTMLElement} element
@@ -38,12 +36,7 @@ export function readHeight(element) {
  * @param {HTMLElement} box
  */
 export function reserve(element, box) {
-  if (!sheet) {
-    sheet = new CSSStyleSheet();
-    sheet.replaceSync(RULES);
-  }
-  const sheets = element.shadowRoot?.adoptedStyleSheets;
-  if (sheets && !sheets.includes(sheet)) sheets.push(sheet);
+  if (element.shadowRoot) adoptRules(element.shadowRoot, RULES);
   const height = readHeight(element);
   const isPixels = typeof height === "number" && height >= HEIGHT_MIN && height <= HEIGHT_MAX;
   box.style.setProperty("--widget-height", `${isPixels ? height : defaultHeight(element)}px`);

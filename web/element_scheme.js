@@ -10,7 +10,7 @@ export function followScheme(element, box) {
   const update = () => {
     const { colorScheme } = getComputedStyle(element);
     const isDecided = colorScheme.includes("light") !== colorScheme.includes("dark");
-    const isDeclared = colorScheme !== "normal" || document.querySelector("meta[name=color-scheme]");
+    const isDeclared = colorScheme !== "normal" || element.ownerDocument.querySelector("meta[name=color-scheme]");
     // On a page with neither a scheme nor a background, the widget follows the system.
     box.style.colorScheme = isDecided ? "" : (backgroundScheme(element) ?? (isDeclared ? "" : "light dark"));
   };
@@ -22,7 +22,7 @@ export function followScheme(element, box) {
   const options = { signal: listening.signal };
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", update, options);
   element.addEventListener("logarium-ready", update, options);
-  document.addEventListener("transitionend", ({ target }) => target instanceof Node && target.contains(element) && update(), options);
+  element.ownerDocument.addEventListener("transitionend", ({ target }) => /** @type {Node} */ (target).contains(element) && update(), options);
   update();
   return () => {
     observer.disconnect();
@@ -32,8 +32,9 @@ export function followScheme(element, box) {
 
 /** @param {Element} element */
 function* ancestors(element) {
-  for (let node = element.parentNode; node; node = node instanceof ShadowRoot ? node.host : node.parentNode) {
-    if (node instanceof Element) yield node;
+  // `instanceof` would miss the nodes of another window's document.
+  for (let node = element.parentNode; node; node = node.nodeType === Node.DOCUMENT_FRAGMENT_NODE ? /** @type {ShadowRoot} */ (node).host : node.parentNode) {
+    if (node.nodeType === Node.ELEMENT_NODE) yield /** @type {Element} */ (node);
   }
 }
 

@@ -1,8 +1,10 @@
 // The one stylesheet that all widgets of a page share, made from the site's own style files.
 // No rule is written here.
 import { files } from "./build.js";
+import { adoptRules, restoreRules } from "./sheets.js";
 
 let sheet = null;
+let fontRules = null;
 
 // Gives a shadow root the shared stylesheet.
 export async function adoptStyles(shadow, loadText) {
@@ -10,25 +12,27 @@ export async function adoptStyles(shadow, loadText) {
     sheet = null;
     throw error;
   });
-  const shared = await sheet;
-  if (!shadow.adoptedStyleSheets.includes(shared)) shadow.adoptedStyleSheets.push(shared);
+  adoptRules(shadow, await sheet);
+  registerFonts(shadow.ownerDocument);
+}
+
+// Gives a shadow root its styles and fonts in the document that it was moved to.
+export function restoreStyles(shadow) {
+  restoreRules(shadow);
+  registerFonts(shadow.ownerDocument);
 }
 
 async function make(loadText) {
   const [fonts, ...texts] = await Promise.all(["fonts", "tokens", "all_widget"].map((name) => loadText(`assets/styles/${name}.css`)));
-  registerFonts(fonts);
-  const shared = new CSSStyleSheet();
+  fontRules = fonts.replace(/url\(\.\.\/([^)]+)\)/g, (_, path) => `url("${files.url(`assets/${path}`)}")`);
   const [tokens, ...rules] = texts.map((text) => inside(text));
-  shared.replaceSync([settable(tokens), ...rules].join("\n"));
-  return shared;
+  return [settable(tokens), ...rules].join("\n");
 }
 
 // `@font-face` has no effect inside a shadow root. Our own pages have the fonts already.
-function registerFonts(rules) {
-  if ([...document.fonts].some(({ family }) => family.includes("Logarium Inter"))) return;
-  const fonts = new CSSStyleSheet();
-  fonts.replaceSync(rules.replace(/url\(\.\.\/([^)]+)\)/g, (_, path) => `url("${files.url(`assets/${path}`)}")`));
-  document.adoptedStyleSheets.push(fonts);
+function registerFonts(page) {
+  if (!fontRules || [...page.fonts].some(({ family }) => family.includes("Logarium Inter"))) return;
+  adoptRules(page, fontRules);
 }
 
 // Rules for the page's root hold for the widget.

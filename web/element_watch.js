@@ -42,19 +42,21 @@ function tell(entries) {
 export function nearest(name, known) {
   const ranked = known.map((candidate) => [distance(name, candidate), candidate]).sort(([a], [b]) => a - b);
   const [edits, candidate] = ranked[0];
-  return edits <= Math.max(1, Math.floor(name.length / 3)) ? candidate : null;
+  return edits < name.length && edits <= Math.max(1, Math.floor(name.length / 3)) ? candidate : null;
 }
 
-// Edits (Levenshtein) between two short texts.
+// Edits between two short texts. Swapping two neighboring letters is one edit.
 function distance(a, b) {
   let row = Array.from({ length: b.length + 1 }, (_, column) => column);
+  let above = row;
   for (let i = 1; i <= a.length; i += 1) {
     const next = [i];
     for (let j = 1; j <= b.length; j += 1) {
       const replaced = row[j - 1] + (a[i - 1] === b[j - 1] ? 0 : 1);
-      next.push(Math.min(replaced, row[j] + 1, next[j - 1] + 1));
+      const swapped = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1] ? above[j - 2] + 1 : Infinity;
+      next.push(Math.min(replaced, swapped, row[j] + 1, next[j - 1] + 1));
     }
-    row = next;
+    [above, row] = [row, next];
   }
   return row[b.length];
 }

@@ -1,6 +1,7 @@
 // Loads the site's files from its folder: over HTTP in a browser, from the disk in Node.
 // @ts-check
 import { LogariumError } from "./error.js";
+import { watchUpdates } from "./updates.js";
 
 /**
  * @param {URL} folder
@@ -10,17 +11,30 @@ import { LogariumError } from "./error.js";
 export function fromFolder(folder, version) {
   /** @param {string} path */
   const url = (path) => new URL(path.startsWith("assets/") ? path.replace("/", `/${version}/`) : `./${path}?v=${version}`, folder);
+  const updates = watchUpdates(folder, version);
+  /**
+   * A deploy may have removed the assets. The error then advises a reload, which must find the new entry script.
+   * @param {string} path
+   */
+  const refreshAfter = (path) => async (/** @type {unknown} */ error) => {
+    if (path.startsWith("assets/")) await updates?.refresh();
+    throw error;
+  };
   return {
     url,
-    text: async (path) => new TextDecoder().decode(await read(url(path))),
-    module: (path) => compile(url(path)),
+    text: async (path, priority) => new TextDecoder().decode(await read(url(path), priority).catch(refreshAfter(path))),
+    module: (path, priority) => compile(url(path), priority).catch(refreshAfter(path)),
+    updates,
   };
 }
 
-/** @param {URL} url */
-export async function compile(url) {
+/**
+ * @param {URL} url
+ * @param {RequestPriority} [priority]
+ */
+export async function compile(url, priority) {
   if (url.protocol === "file:") return WebAssembly.compile(await read(url));
-  const response = await request(url);
+  const response = await request(url, priority);
   // Some hosts serve wasm as plain bytes, which cannot be compiled while they arrive.
   const isTyped = response.headers.get("Content-Type") === "application/wasm";
   const compiling = isTyped ? WebAssembly.compileStreaming(response) : response.arrayBuffer().then(WebAssembly.compile);
@@ -29,10 +43,11 @@ export async function compile(url) {
 
 /**
  * @param {URL} url
+ * @param {RequestPriority} [priority]
  * @returns {Promise<BufferSource>}
  */
-async function read(url) {
-  if (url.protocol !== "file:") return (await request(url)).arrayBuffer().catch((cause) => Promise.reject(unreachable(url, cause)));
+async function read(url, priority) {
+  if (url.protocol !== "file:") return (await request(url, priority)).arrayBuffer().catch((cause) => Promise.reject(unreachable(url, cause)));
   if (!("process" in globalThis)) {
     throw new LogariumError("file.unreachable", `Cannot load ${url} from a file.`, {
       hint: "Serve the folder, or open logarium.html, which has everything inside it.",
@@ -43,9 +58,12 @@ async function read(url) {
   return readFile(url);
 }
 
-/** @param {URL} url */
-async function request(url) {
-  const response = await fetch(url).catch((cause) => Promise.reject(unreachable(url, cause)));
+/**
+ * @param {URL} url
+ * @param {RequestPriority} [priority]
+ */
+async function request(url, priority) {
+  const response = await fetch(url, { priority }).catch((cause) => Promise.reject(unreachable(url, cause)));
   if (response.ok) return response;
   const code = response.status >= 500 ? "file.unreachable" : "file.missing";
   throw new LogariumError(code, `Cannot load ${url}: the server responded with ${response.status}.`, {

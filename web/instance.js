@@ -6,6 +6,7 @@ import { LogariumError } from "./error.js";
 import { compile as compileFile } from "./files_folder.js";
 import createGlue from "./glue.js";
 import { partLoaders, prefetch, prefetchFile } from "./parts.js";
+import { adoptRules } from "./sheets.js";
 
 export { LogariumError };
 
@@ -107,7 +108,7 @@ async function start(source, number) {
   let exports = null;
   // One instance never shares its memory with the next: each has glue of its own.
   const glue = createGlue({
-    "./host": { loadText, firstScreenDone },
+    "./host": { loadText, firstScreenDone, adoptRules },
     "./__wasm_split.js": partLoaders(module, () => (number === generation ? exports : null)),
   });
   exports = await glue.default({ module_or_path: module });
