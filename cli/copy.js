@@ -1,7 +1,7 @@
 // `logarium copy`: copies the site into a folder. It replaces or removes only unchanged files from an earlier copy.
 // @ts-check
 import { createHash } from "node:crypto";
-import { copyFile, lstat, mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { copyFile, lstat, mkdir, readFile, readdir, rm, rmdir, writeFile } from "node:fs/promises";
 import { basename, dirname, join, resolve, sep } from "node:path";
 
 import { Failure, errorCode, explain } from "./errors.js";
@@ -10,6 +10,8 @@ import { siteFiles, siteFolder } from "./site.js";
 /** Holds the hash of each file that the last copy wrote. */
 const MANIFEST = ".logarium-files.json";
 const CONFLICTS_LISTED = 5;
+/** The folder of one build's scripts, styles and wasm. */
+const BUILD_FOLDER = /^assets\/[^/]+\//;
 
 /** @typedef {Map<string, string | null>} Hashes */
 
@@ -52,11 +54,37 @@ async function update(folder) {
     await mkdir(dirname(join(folder, file)), { recursive: true });
     await copyFile(join(site, file), join(folder, file));
   }
+  const kept = previousAssets(earlier, wanted);
   for (const file of earlier.keys()) {
-    if (!wanted.has(file) && isOurs(file)) await rm(join(folder, file));
+    if (!wanted.has(file) && !kept.has(file) && isOurs(file)) await remove(folder, file);
   }
-  await writeFile(join(folder, MANIFEST), `${JSON.stringify(Object.fromEntries(wanted), null, 2)}\n`);
+  await writeFile(join(folder, MANIFEST), `${JSON.stringify(Object.fromEntries([...wanted, ...kept]), null, 2)}\n`);
   return wanted.size;
+}
+
+/**
+ * The assets of the build before this one, which cached pages and scripts still request. The manifest lists the newer
+ * build first.
+ * @param {Hashes} earlier
+ * @param {Hashes} wanted
+ */
+function previousAssets(earlier, wanted) {
+  const builds = (/** @type {Hashes} */ files) => [...files.keys()].flatMap((file) => file.match(BUILD_FOLDER) ?? []);
+  const current = new Set(builds(wanted));
+  const previous = builds(earlier).find((build) => !current.has(build));
+  return new Map([...earlier].filter(([file]) => previous && file.startsWith(previous)));
+}
+
+/**
+ * Removes a file, and the folders that this leaves empty.
+ * @param {string} folder
+ * @param {string} file
+ */
+async function remove(folder, file) {
+  await rm(join(folder, file));
+  for (let parent = dirname(file); parent !== "." && (await readdir(join(folder, parent))).length === 0; parent = dirname(parent)) {
+    await rmdir(join(folder, parent));
+  }
 }
 
 /**

@@ -28,6 +28,22 @@ export async function run({ project, logarium, write, read, test }) {
     assert.deepEqual(["kafka/edited.css", "kafka/notes.txt", "outside.txt"].map((file) => read(`public/${file}`)), ["mine", "mine", "old"]);
   });
 
+  await test("an update keeps the assets of the previous build, and of no older one", () => {
+    const hash = createHash("sha256").update("old").digest("hex");
+    const earlier = ["assets/previous/main.wasm", "assets/previous/styles/a.css", "assets/older/styles/a.css"];
+    for (const file of earlier) write(`updated/${file}`, "old");
+    write("updated/.logarium-files.json", JSON.stringify(Object.fromEntries(earlier.map((file) => [file, hash]))));
+    const [current] = readdirSync(join(project, "node_modules/logarium/dist/assets"));
+    // Copying the same build again is no update.
+    for (let run = 0; run < 2; run += 1) {
+      assert.equal(logarium("copy", "updated").status, 0);
+      assert.deepEqual(readdirSync(join(project, "updated/assets")).sort(), [current, "previous"].sort());
+      assert.equal(read("updated/assets/previous/styles/a.css"), "old");
+    }
+    const listed = Object.keys(JSON.parse(read("updated/.logarium-files.json")));
+    assert.deepEqual(listed.slice(-2), earlier.slice(0, 2));
+  });
+
   await test("a file that the user made or changed stops the copy before anything is written", () => {
     for (const folder of ["own-site", "public/kafka"]) {
       write(`${folder}/index.html`, "my page");
