@@ -1,4 +1,5 @@
 //! Produce requests that wait before their append: for a slow disk, or for the verification of their transaction.
+//! Also the connections that a failed request with `acks=0` has closed.
 //!
 //! Follows `ReplicaManager.handleProduceAppend` of Kafka 4.3.1.
 
@@ -6,8 +7,8 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
-use protocol::event::MessageView;
-use protocol::ids::{NodeId, TopicPartition};
+use protocol::event::{EventKind, MessageView};
+use protocol::ids::{NodeId, Target, TopicPartition};
 use protocol::message::{Payload, Produce, ProducerIdentity};
 use protocol::time::{Duration, Time};
 use replication::context::Context;
@@ -37,6 +38,8 @@ pub(crate) struct ProduceQueue {
     held: BTreeMap<u64, HeldProduce>,
     /// Requests that came later on the connections of held requests.
     behind: BTreeMap<NodeId, VecDeque<QueuedProduce>>,
+    /// When each producer, by number, learns that its last connection was closed.
+    closed: BTreeMap<u32, Time>,
 }
 
 /// A request whose transaction is being verified.
@@ -80,7 +83,26 @@ impl ProduceQueue {
 
     /// Rough size in bytes of what a checkpoint copies.
     pub fn own_bytes(&self) -> u64 {
-        (self.queue.len() * 16 + self.held.len() * 160) as u64
+        (self.queue.len() * 16 + self.held.len() * 160 + self.closed.len() * 16) as u64
+    }
+
+    /// Closes the connection of a failed request with `acks=0`, which has no response that could report the error. The
+    /// Admin client's single requests have no connection to keep.
+    pub fn close_connection(&mut self, message: &MessageView, sender: Target, cx: &Context, outbox: &mut Outbox) {
+        if let Target::Producer(number) = sender {
+            self.closed.insert(number, outbox.close_connection(cx.id, message, sender));
+        }
+    }
+
+    /// Drops a request that its producer sent before it learned that its connection was closed. Returns false for any
+    /// other message.
+    pub fn drop_if_closed(&self, message: &Rc<MessageView>, payload: &Payload, outbox: &mut Outbox) -> bool {
+        let Some(Target::Producer(number)) = payload.sender() else { return false };
+        let is_closed = self.closed.get(&number).is_some_and(|noticed| message.sent.time <= *noticed);
+        if is_closed {
+            outbox.emit(EventKind::MessageLost { message: Rc::clone(message) });
+        }
+        is_closed
     }
 
     /// Queues a request if the disk is slow. Returns false if it need not wait.
@@ -106,8 +128,11 @@ impl ProduceQueue {
         self.queue.pop_front()
     }
 
-    /// Starts to work on the first queued request, if there is one.
-    pub fn start_next(&self, cx: &Context, outbox: &mut Outbox) {
+    /// Starts to work on the first queued request whose connection is still open, if there is one.
+    pub fn start_next(&mut self, cx: &Context, outbox: &mut Outbox) {
+        while self.queue.front().is_some_and(|(message, payload)| self.drop_if_closed(message, payload, outbox)) {
+            self.queue.pop_front();
+        }
         if !self.queue.is_empty() {
             outbox.wake(cx.target(), outbox.now() + self.time, Timer::Produced);
         }

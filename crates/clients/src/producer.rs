@@ -346,6 +346,11 @@ impl Producer {
                 }
             }
             Timer::Wake => self.alarm.rang(outbox.now()),
+            Timer::ConnectionClosed { broker } => {
+                // The connection was established, so the reconnect backoff starts again from its minimum.
+                self.connections.answered(broker);
+                return self.broker_disconnected(broker, outbox);
+            }
             _ => return,
         }
         self.run(outbox);

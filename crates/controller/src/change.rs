@@ -66,6 +66,11 @@ impl<'a> Change<'a> {
         }
     }
 
+    /// Elects only cleanly, whatever the topic allows, as the start of a reassignment does.
+    pub fn forbid_unclean_election(&mut self) {
+        self.rules.election = Election::Online;
+    }
+
     /// The partition after the change, with its epochs raised; none if nothing changes.
     pub fn build(mut self) -> Option<PartitionImage> {
         self.complete_reassignment();

@@ -5,6 +5,7 @@
 
 #![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
+mod append_error;
 mod details;
 pub mod group;
 pub mod share;
@@ -24,6 +25,7 @@ use crate::shared_list::SharedList;
 use crate::time::Duration;
 use crate::transaction::MarkerKind;
 
+pub use append_error::{AppendError, RecordError};
 pub use details::MessageDetails;
 pub use group::{
     ConsumerGroupHeartbeat, DeleteGroup, FetchedOffsets, Heartbeat, JoinGroup, JoinGroupResponse, LeaderEpochs,
@@ -48,7 +50,7 @@ pub enum Payload {
     /// Batches to append, at most one for a partition.
     Produce(Produce),
     /// What became of each batch, in the same order.
-    ProduceResponse { request: u64, results: Vec<Result<Option<u64>, KafkaError>> },
+    ProduceResponse { request: u64, results: Vec<ProduceResult> },
     /// Asks for a producer id, or for a newer epoch of one.
     InitProducerId(InitProducerId),
     /// The producer id and its epoch.
@@ -268,6 +270,9 @@ pub struct Produce {
     /// The API version: from 12 on the leader adds the partition to the transaction itself (TV2).
     pub version: u16,
 }
+
+/// The base offset of an appended batch, if the leader knows it, or why the batch was rejected.
+pub type ProduceResult = Result<Option<u64>, AppendError>;
 
 /// A batch on its way to the leader.
 #[derive(Clone, Debug)]

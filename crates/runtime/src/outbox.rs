@@ -249,6 +249,17 @@ impl Outbox<'_> {
         self.wake(peer, self.now() + self.runtime.delay, timer);
     }
 
+    /// A broker closes the connection on which `request` came. Returns when the sender learns of it, unless the link is
+    /// cut.
+    pub fn close_connection(&mut self, broker: u32, request: &MessageView, sender: Target) -> Time {
+        let links = &self.runtime.links;
+        let noticed = self.now() + self.runtime.delay + links.delay(&request.to, &request.from);
+        if !links.is_cut(&request.to, &request.from) {
+            self.wake(sender, noticed, Timer::ConnectionClosed { broker });
+        }
+        noticed
+    }
+
     /// The correlation id that the next message will get. Ids only grow, so a node can tell the requests of an old
     /// connection from those of a new one.
     pub fn next_message_id(&self) -> u64 {

@@ -75,6 +75,11 @@ pub enum Timer {
         /// The broker.
         broker: u32,
     },
+    /// A broker closed a working connection because a Produce request with `acks=0` failed.
+    ConnectionClosed {
+        /// The broker.
+        broker: u32,
+    },
     /// A broker that was paused goes on: its fetchers ask anew.
     Resumed,
     /// Another broker's process takes the controller over.

@@ -12,12 +12,13 @@ mod watch;
 
 use std::collections::BTreeMap;
 
+use engine::event::Api;
 use engine::rng::Stream;
 use engine::scenario::ConsumerSpec;
 use engine::snapshot::ClientProcess;
 use engine::standstill::DowntimeTracker;
 use engine::timeline::TimedCommand;
-use engine::{Command, Duration, Event, Scenario, Simulation, Timeline};
+use engine::{Command, Duration, Event, NodeId, Scenario, Simulation, Timeline};
 
 use stage::Plan;
 use watch::Watch;
@@ -99,13 +100,28 @@ impl Run {
 
     fn pass(&mut self, time: Duration) -> Result<(), String> {
         let until = self.simulation.now() + time;
-        self.simulation.run_until(until, &mut self.trace);
+        while let Some(next) = self.simulation.peek().filter(|next| next.time <= until) {
+            if let Some(message) = next.message.filter(|message| message.api == Api::ConsumerGroupHeartbeat)
+                && let NodeId::Consumer { name } = &message.from
+            {
+                self.check_events()?;
+                let fields = self.simulation.message_details(message.id).unwrap_or_default().fields;
+                self.watch.heartbeat_arrives(name, fields.iter().any(|(field, _)| *field == "topic_partitions"));
+            }
+            self.simulation.step(&mut self.trace);
+        }
+        self.simulation.wait_until(until);
+        self.check_events()?;
+        self.watch.see(&self.simulation.snapshot(0)).map_err(|broken| format!("at {}: {broken}", self.simulation.now()))
+    }
+
+    fn check_events(&mut self) -> Result<(), String> {
         crate::trace::print(&self.trace);
         for event in self.trace.drain(..) {
             self.standstill.take(&event);
             self.watch.take(&event).map_err(|broken| format!("at {}: {broken}", event.moment.time))?;
         }
-        self.watch.see(&self.simulation.snapshot(0)).map_err(|broken| format!("at {}: {broken}", self.simulation.now()))
+        Ok(())
     }
 }
 

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use protocol::error::KafkaError;
 use protocol::event::MessageView;
 use protocol::ids::{NodeId, Target};
-use protocol::message::{AdminRequest, Payload};
+use protocol::message::{Acks, AdminRequest, Payload};
 use protocol::record::internal::ShareState;
 use protocol::topic_names::{CONSUMER_OFFSETS, SHARE_GROUP_STATE};
 use replication::replica_manager::Verdict;
@@ -23,6 +23,9 @@ use crate::produce_queue::{Admission, as_produce};
 impl Broker {
     /// Handles a message.
     pub fn handle(&mut self, message: &Rc<MessageView>, payload: &Rc<Payload>, outbox: &mut Outbox) {
+        if self.produces.drop_if_closed(message, payload, outbox) {
+            return;
+        }
         self.route_request(message, payload, outbox);
         self.complete_appends(outbox);
     }
@@ -225,8 +228,12 @@ impl Broker {
     }
 
     fn append_request(&mut self, message: &Rc<MessageView>, payload: &Payload, verdict: &Verdict, outbox: &mut Outbox) {
-        let Broker { context: cx, replicas, groups, shares, .. } = self;
-        replicas.append_produced(message, as_produce(payload), verdict, &mut Listeners { groups, shares }, cx, outbox);
+        let Broker { context: cx, replicas, produces, groups, shares, .. } = self;
+        let (produce, listeners) = (as_produce(payload), &mut Listeners { groups, shares });
+        let is_accepted = replicas.append_produced(message, produce, verdict, listeners, cx, outbox);
+        if !is_accepted && produce.acks == Acks::None {
+            produces.close_connection(message, produce.sender, cx, outbox);
+        }
     }
 
     fn verify_produce(&mut self, request: u64, outbox: &mut Outbox) {

@@ -224,6 +224,8 @@ impl TransactionCoordinator {
                     self.markers.cancel(&entry.id);
                     return;
                 }
+                // Kafka treats these as a bug and does not retry. The transaction stays prepared until the next load.
+                Some("MESSAGE_TOO_LARGE" | "RECORD_LIST_TOO_LARGE") => {}
                 Some(_) => again.push(partition.clone()),
             }
         }

@@ -9,7 +9,9 @@ use protocol::command::{PartitionName, RawRequest, RecordMetadata};
 use protocol::error::{InputError, KafkaError};
 use protocol::event::{Api, BatchView};
 use protocol::ids::{Target, TopicPartition};
-use protocol::message::{Acks, PartitionResults, Payload, Produce, ProduceBatch, ProducerIdentity, TxnMarkers};
+use protocol::message::{
+    Acks, PartitionResults, Payload, Produce, ProduceBatch, ProduceResult, ProducerIdentity, TxnMarkers,
+};
 use protocol::record::{Record, RecordId};
 use protocol::time::{Duration, Time};
 use protocol::transaction::MarkerKind;
@@ -141,10 +143,10 @@ impl Admin {
     }
 
     /// What became of a batch.
-    pub fn produce_response(&mut self, request: u64, results: &[Result<Option<u64>, KafkaError>], outbox: &mut Outbox) {
+    pub fn produce_response(&mut self, request: u64, results: &[ProduceResult], outbox: &mut Outbox) {
         let Some((command, sent)) = self.take(request) else { return };
         self.heard(sent);
-        let result = results.first().cloned().unwrap_or(Ok(None));
+        let result = results.first().cloned().unwrap_or(Ok(None)).map_err(|failed| failed.summary());
         self.finish_produce(command, result, outbox);
     }
 

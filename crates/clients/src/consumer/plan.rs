@@ -192,6 +192,12 @@ fn is_librdkafka(spec: &ConsumerSpec, path: &str) -> Result<bool, InputError> {
     match spec.client.as_deref() {
         None | Some("java") => Ok(false),
         Some("librdkafka") => Ok(true),
+        Some(other) if partitioner::client(other).is_some() => {
+            let text =
+                format!("\"{other}\" is simulated only as a producer. A consumer is \"java\" or \"librdkafka\".");
+            let hint = "Use the one that this client is built on, if any.";
+            Err(InputError::new("scenario.unknown_client", text).at(format!("{path}.client")).hint(hint))
+        }
         Some(other) => Err(unknown_client(other).at(format!("{path}.client"))),
     }
 }
@@ -315,6 +321,7 @@ mod tests {
         check(refused(|spec| spec.behind = Some(1)), "without a group");
         check(refused(|spec| spec.member_id = Some("m".into())), "Set group.protocol");
         check(refused(|spec| spec.client = Some("jaba".into())), "no client \"jaba\"");
+        check(refused(|spec| spec.client = Some("confluent-kafka-python".into())), "only as a producer");
         let by_pattern = |spec: &mut ConsumerSpec| {
             spec.client = Some("librdkafka".into());
             spec.subscribe.clear();

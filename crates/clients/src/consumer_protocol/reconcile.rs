@@ -41,8 +41,8 @@ impl Member {
         }
     }
 
-    /// Begins to reconcile if there is anything to do. Where positions are to be committed first, only a poll of the
-    /// application may begin it: the records that it was given are processed then.
+    /// Begins to reconcile if there is anything to do. If that commits positions or, in the Java client, revokes
+    /// partitions, it waits for a poll: by then the application has processed the records that it was given.
     pub(super) fn reconcile(&mut self, is_polled: bool, knows: Knows<'_>) {
         let is_due = self.state == ClientMemberState::Reconciling && self.current != self.target;
         if !is_due || self.reconciling.is_some() {
@@ -58,10 +58,11 @@ impl Member {
             self.current = resolved;
             return self.enter(ClientMemberState::Acknowledging);
         }
-        if self.settings.commits && !is_polled {
+        let revoked: Vec<_> = self.owned.difference(&resolved.partitions).cloned().collect();
+        let needs_poll = self.settings.commits || (self.settings.library == Library::Java && !revoked.is_empty());
+        if needs_poll && !is_polled {
             return;
         }
-        let revoked: Vec<_> = self.owned.difference(&resolved.partitions).cloned().collect();
         let added = resolved.partitions.difference(&self.owned).cloned().collect();
         if !revoked.is_empty() {
             self.steps.push(Step::Hold(revoked.clone()));

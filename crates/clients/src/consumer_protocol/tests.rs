@@ -153,6 +153,8 @@ fn the_worked_example_of_a_second_member() {
     let mut a = Bench::joined(&[], &[0, 1]);
     a.at(5_000).background().answer(2, Some(&[0]));
     assert_eq!(a.heartbeats(), [(2, None)]);
+    assert_eq!(a.told, ["Reconciling"], "a revocation waits for a poll, even without auto-commit");
+    a.poll();
     assert_eq!(a.told, ["Reconciling", &format!("{:?}", Step::Hold(partitions(&[1])))]);
     a.callback(Callback::Revoked, &[1]).callback(Callback::Assigned, &[]);
     assert_eq!(a.heartbeats(), [(2, Some(vec![0]))], "acknowledged at once");
@@ -170,7 +172,7 @@ fn the_worked_example_of_a_second_member() {
 #[test]
 fn heartbeats_go_on_while_a_callback_runs() {
     let mut bench = Bench::joined(&[], &[0, 1]);
-    bench.at(5_000).background().answer(2, Some(&[0]));
+    bench.at(5_000).background().answer(2, Some(&[0])).poll();
     bench.at(10_000).background().answer(2, None);
     bench.at(15_000).background().answer(2, None);
     assert_eq!(bench.heartbeats(), [(2, None), (2, None), (2, None)]);
@@ -181,11 +183,11 @@ fn heartbeats_go_on_while_a_callback_runs() {
 #[test]
 fn an_assignment_that_comes_during_a_reconciliation_waits_for_its_end() {
     let mut bench = Bench::joined(&[], &[0, 1, 2]);
-    bench.at(5_000).background().answer(2, Some(&[0, 1]));
+    bench.at(5_000).background().answer(2, Some(&[0, 1])).poll();
     bench.at(10_000).background().answer(2, Some(&[0]));
     bench.callback(Callback::Revoked, &[2]).callback(Callback::Assigned, &[]);
     assert_eq!(bench.heartbeats(), [(2, None), (2, None), (2, Some(vec![0, 1]))]);
-    bench.answer(2, None).callback(Callback::Revoked, &[1]).callback(Callback::Assigned, &[]);
+    bench.answer(2, None).poll().callback(Callback::Revoked, &[1]).callback(Callback::Assigned, &[]);
     assert_eq!(bench.heartbeats(), [(2, Some(vec![0]))]);
 }
 
@@ -231,7 +233,7 @@ fn a_fenced_member_loses_everything_and_joins_again() {
 #[test]
 fn a_member_that_is_fenced_in_a_callback_does_not_go_on_with_it() {
     let mut bench = Bench::joined(&[], &[0, 1]);
-    bench.at(5_000).background().answer(2, Some(&[0]));
+    bench.at(5_000).background().answer(2, Some(&[0])).poll();
     bench.at(10_000).background().refuse("UNKNOWN_MEMBER_ID");
     bench.heartbeats();
     bench.callback(Callback::Revoked, &[1]).callback(Callback::Lost, &[0, 1]);

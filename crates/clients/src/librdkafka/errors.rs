@@ -29,6 +29,7 @@ const ERRORS: &[(i32, &str, &str, &str)] = &[
     (-145, "_NOT_CONFIGURED", "Local: Functionality not configured", ""),
     (-140, "_AUTO_OFFSET_RESET", "Local: No offset to automatically reset to", ""),
     (-139, "_LOG_TRUNCATION", "Local: Partition log truncation detected", ""),
+    (-138, "_INVALID_DIFFERENT_RECORD", "Local: an invalid record in the same batch caused the failure of this message too", ""),
     (-144, "_FENCED", "Local: This instance has been fenced by a newer instance", ""),
     (-1, "UNKNOWN", "Unknown broker error", "UNKNOWN_SERVER_ERROR"),
     (1, "OFFSET_OUT_OF_RANGE", "Broker: Offset out of range", ""),

@@ -3,11 +3,9 @@
 //!
 //! The errors themselves come from brokers, with the texts of the Java client.
 
-use std::rc::Rc;
-
 use config::definitions::Dialect;
-use protocol::error::{KafkaError, rejected_records};
-use protocol::record::Record;
+use protocol::error::KafkaError;
+use protocol::message::AppendError;
 
 /// Errors whose exception is an `InvalidMetadataException` of the Java client.
 const STALE_METADATA: [&str; 8] = [
@@ -53,22 +51,38 @@ fn is_timeout(error: &KafkaError) -> bool {
 /// The error as the application of this library sees it. librdkafka has a producer of its own.
 /// Simplified: libraries other than the Java client and librdkafka report errors with the protocol's error name and the
 /// Java client's message.
-pub(super) fn as_told_by(dialect: Dialect, error: KafkaError) -> KafkaError {
+fn as_told_by(dialect: Dialect, error: KafkaError) -> KafkaError {
     match dialect {
         Dialect::Java => error,
         Dialect::Librdkafka | Dialect::Other => KafkaError { exception: String::new(), ..error },
     }
 }
 
-/// The error of a batch as a whole. If only one record was bad, that record's error has its own message instead.
-pub(super) fn of_batch(error: KafkaError, records: &[Rc<Record>]) -> KafkaError {
-    let is_timestamp = error.error == "INVALID_TIMESTAMP";
-    if !(is_timestamp || error.error == "INVALID_RECORD") || error.message.starts_with(rejected_records::START) {
-        return error;
+/// The error of the record at `index` of a failed batch (`Sender.failBatch`).
+/// Simplified: libraries other than the Java client and librdkafka give every record of a failed batch the same error.
+/// Some of them report invalid records separately.
+pub(super) fn of_record(dialect: Dialect, failed: &AppendError, index: u32) -> KafkaError {
+    if dialect != Dialect::Java || failed.records.is_empty() {
+        return as_told_by(dialect, failed.summary());
     }
-    // Other than by its timestamp, a record can only be invalid by lacking a key.
-    let index = records.iter().position(|record| record.key.is_none()).unwrap_or(0) as u64;
-    KafkaError { message: rejected_records::message(is_timestamp, &[(index, error.message)]), ..error }
+    // "more more" is Kafka's.
+    let text = "Failed to append record because it was part of a batch which had one more more invalid records";
+    failed.of_record(index).unwrap_or_else(|| KafkaError::new("", "KafkaException", text))
+}
+
+/// Splits the records of a failed batch into runs with the same error: the length of each run, and its error.
+pub(super) fn runs(failed: &AppendError, count: usize, of: impl Fn(u32) -> KafkaError) -> Vec<(usize, KafkaError)> {
+    if failed.records.is_empty() {
+        return vec![(count, of(0))];
+    }
+    let mut runs: Vec<(usize, KafkaError)> = Vec::new();
+    for error in (0..count as u32).map(of) {
+        match runs.last_mut() {
+            Some((length, last)) if *last == error => *length += 1,
+            _ => runs.push((1, error)),
+        }
+    }
+    runs
 }
 
 #[cfg(test)]

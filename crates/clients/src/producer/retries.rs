@@ -9,6 +9,7 @@ use std::rc::Rc;
 use protocol::command::RecordMetadata;
 use protocol::error::KafkaError;
 use protocol::event::{BatchView, EventKind, MessageView, RefreshReason};
+use protocol::message::{AppendError, ProduceResult};
 use protocol::order::Order;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
@@ -18,7 +19,7 @@ use super::{Producer, failures};
 
 impl Producer {
     /// A Produce answer arrived.
-    pub fn produce_response(&mut self, request: u64, results: &[Result<Option<u64>, KafkaError>], outbox: &mut Outbox) {
+    pub fn produce_response(&mut self, request: u64, results: &[ProduceResult], outbox: &mut Outbox) {
         let Some(in_flight) = self.in_flight.remove(&request) else { return };
         self.connections.answered(in_flight.broker);
         self.metrics.answered(outbox.now().since(in_flight.sent), outbox.now());
@@ -29,21 +30,14 @@ impl Producer {
     }
 
     /// `Sender.completeBatch`.
-    fn complete(
-        &mut self,
-        key: Key,
-        batch: Batch,
-        view: BatchView,
-        result: Result<Option<u64>, KafkaError>,
-        outbox: &mut Outbox,
-    ) {
-        let error = match result {
+    fn complete(&mut self, key: Key, batch: Batch, view: BatchView, result: ProduceResult, outbox: &mut Outbox) {
+        let AppendError { error, records } = match result {
             Ok(base_offset) => return self.succeed(&key, &batch, &view, base_offset, outbox),
             // The broker has the batch, but has forgotten where.
-            Err(error) if error.error == "DUPLICATE_SEQUENCE_NUMBER" => {
+            Err(failed) if failed.error.error == "DUPLICATE_SEQUENCE_NUMBER" => {
                 return self.succeed(&key, &batch, &view, None, outbox);
             }
-            Err(error) => error,
+            Err(failed) => failed,
         };
         if failures::is_stale_metadata(&error) {
             self.metadata.request(RefreshReason::Error);
@@ -60,7 +54,7 @@ impl Producer {
         } else {
             // With its retries used up, nobody knows whether the broker has taken the sequence.
             let is_gap = batch.attempts < self.plan.settings.retries;
-            self.give_up(&key, &batch, error, is_gap, outbox);
+            self.give_up(&key, &batch, &AppendError { error, records }, is_gap, outbox);
         }
     }
 
@@ -137,7 +131,7 @@ impl Producer {
 
     /// `Sender.failBatch`: the application learns of it, unless it already has. A batch that expired on its way
     /// has kept its memory until now (KAFKA-19012).
-    fn give_up(&mut self, key: &Key, batch: &Batch, error: KafkaError, is_gap: bool, outbox: &mut Outbox) {
+    fn give_up(&mut self, key: &Key, batch: &Batch, failed: &AppendError, is_gap: bool, outbox: &mut Outbox) {
         self.give_back(Some(batch.memory));
         if batch.records.is_empty() {
             return;
@@ -145,11 +139,15 @@ impl Producer {
         if let (Some(own), Some(stamp)) = (&mut self.idempotence, batch.stamp)
             && self.transactions.is_none()
         {
-            own.failed(key, stamp, is_gap || error.error == "OUT_OF_ORDER_SEQUENCE_NUMBER");
+            own.failed(key, stamp, is_gap || failed.error.error == "OUT_OF_ORDER_SEQUENCE_NUMBER");
         }
-        let told = failures::as_told_by(self.plan.dialect, error.clone());
-        self.fail(&batch.records, told, outbox);
-        self.transactional_batch_failed(key, batch, &failures::of_batch(error, &batch.records), is_gap, outbox);
+        let (dialect, mut first) = (self.plan.dialect, 0);
+        let of_record = |index| failures::of_record(dialect, failed, index);
+        for (length, error) in failures::runs(failed, batch.records.len(), of_record) {
+            self.fail(&batch.records[first..first + length], error, outbox);
+            first += length;
+        }
+        self.transactional_batch_failed(key, batch, &failed.error, is_gap, outbox);
     }
 
     /// The connection to a broker broke, or could not be made: the broker is down.
@@ -179,7 +177,7 @@ impl Producer {
         for id in lost.into_iter().rev() {
             let request = self.in_flight.remove(&id).expect("it was just listed");
             for (key, batch, view) in request.batches {
-                self.complete(key, batch, view, Err(error.clone()), outbox);
+                self.complete(key, batch, view, Err(error.clone().into()), outbox);
             }
         }
         // NetworkClient asks for new metadata after every disconnection.
@@ -283,7 +281,7 @@ impl Producer {
 
     fn expire_batch(&mut self, key: &Key, batch: &Batch, now: Time, outbox: &mut Outbox) {
         // It is a gap only when a batch that was tried again is left unresolved.
-        self.give_up(key, batch, expiry(key, batch, now), false, outbox);
+        self.give_up(key, batch, &expiry(key, batch, now).into(), false, outbox);
         if let (Some(own), Some(stamp)) = (&mut self.idempotence, batch.stamp)
             && batch.is_in_retry()
         {

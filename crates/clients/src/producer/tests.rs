@@ -95,7 +95,7 @@ fn with_leader(
         Payload::Produce(Produce { batches, .. }) => {
             let results = batches.iter().map(|batch| {
                 let stamp = numbered(batch.stamp, batch.view.records.len());
-                produce(stamp, batch.view.size_bytes)
+                produce(stamp, batch.view.size_bytes).map_err(Into::into)
             });
             Payload::ProduceResponse { request, results: results.collect() }
         }
@@ -211,7 +211,7 @@ fn the_application_is_told_the_last_error_or_that_time_is_over() {
         harness.run(10_000, |asked| match asked.payload {
             Payload::Produce(Produce { batches, .. }) => Reply::Response(Payload::ProduceResponse {
                 request: asked.request,
-                results: batches.iter().map(|_| Err(error(name))).collect(),
+                results: batches.iter().map(|_| Err(error(name).into())).collect(),
             }),
             _ => healthy(&asked, |_, _| Ok(None)),
         });

@@ -78,6 +78,8 @@ impl Controller {
             |list: Vec<u32>, earlier: &[u32]| if list.is_empty() && !ends { earlier.to_vec() } else { list };
         let (adding, removing) = (or_earlier(adding, &before.adding), or_earlier(removing, &before.removing));
         if (&adding, &removing, &replicas) == (&before.adding, &before.removing, &before.replicas) {
+            // The rules still apply, so an ELR that is no longer needed is cleared.
+            self.alter(partition, Election::Online, |change| change.forbid_unclean_election(), outbox);
             return Ok(());
         }
         // A move that keeps the replication factor is allowed in a full cluster too.
@@ -91,8 +93,10 @@ impl Controller {
             adding: adding.as_slice().into(),
             removing: removing.as_slice().into(),
         });
-        let set =
-            |change: &mut Change| (change.replicas, change.adding, change.removing) = (replicas, adding, removing);
+        let set = |change: &mut Change| {
+            (change.replicas, change.adding, change.removing) = (replicas, adding, removing);
+            change.forbid_unclean_election();
+        };
         let after = self.alter(partition, Election::Online, set, outbox);
         // Nothing to wait for: another order, or fewer replicas that are in sync already.
         if let Some(after) = after.filter(|after| !is_moving(after)) {

@@ -72,6 +72,25 @@ fn poll_errors(run: &mut Run) -> Vec<String> {
     run.events("poll_failed").into_iter().map(error).collect()
 }
 
+#[test]
+fn a_full_group_is_reported_in_the_words_of_each_protocol_and_library() {
+    let check = |client: &str, protocol: &str, expected: &str| {
+        let limits = "\"group.max.size\" = \"1\"\n\"group.consumer.max.size\" = \"1\"";
+        let mut run = Run::on(&format!("{CLUSTER}\n{limits}"), "[[topic]]\nname = \"p\"");
+        let configs = format!(r#""configs": {{ "group.id": "g", "group.protocol": "{protocol}" }}"#);
+        for name in ["a", "b"] {
+            let consumer = format!(r#""name": "{name}", "client": "{client}", "subscribe": ["p"], {configs}"#);
+            act(&mut run, &format!(r#""do": "consumer", {consumer}"#));
+            wait(&mut run, 5);
+        }
+        let errors = poll_errors(&mut run);
+        assert!(errors.first().is_some_and(|error| error.ends_with(expected)), "{client}, {protocol}: {errors:?}");
+    };
+    check("java", "classic", "Consumer group g already has the configured maximum number of members.");
+    check("java", "consumer", "The consumer group has reached its maximum capacity of 1 members.");
+    check("librdkafka", "classic", "Broker: Consumer group has reached maximum size");
+}
+
 fn committed(run: &mut Run) -> Option<u64> {
     let groups = run.0.snapshot(0).group_offsets;
     groups.iter().find(|group| &*group.group == "g")?.committed.first().map(|(_, offset)| *offset)

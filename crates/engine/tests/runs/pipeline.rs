@@ -143,12 +143,14 @@ fn members_join_leave_and_restart_and_brokers_fail_without_duplicates() {
 fn a_record_that_cannot_be_written_is_retried_after_a_pause_and_never_committed() {
     for configs in ["", TRANSACTIONS] {
         let mut run = Run::new(EAGER, configs);
-        run.act(r#"{ "do": "alter_topic_config", "topic": "invoices", "name": "max.message.bytes", "value": "10" }"#);
+        // Every record is too old when it arrives. Markers get the broker's time, so transactions can still abort.
+        let config = r#""do": "alter_topic_config", "topic": "invoices", "name": "message.timestamp.before.max.ms""#;
+        run.act(&format!(r#"{{ {config}, "value": "0" }}"#));
         run.until(3_000);
         let failures = run.count(|kind| matches!(kind, EventKind::SendFailed { .. }));
         assert!((2..100).contains(&failures), "{failures} failures");
         assert!(run.simulation.snapshot(0).group_offsets.iter().all(|group| group.committed.is_empty()));
-        run.act(r#"{ "do": "alter_topic_config", "topic": "invoices", "name": "max.message.bytes" }"#);
+        run.act(&format!("{{ {config} }}"));
         run.finish();
         assert_eq!(run.tally().1, 0, "{configs}");
         assert!(configs.is_empty() || run.tally().0 == 0);

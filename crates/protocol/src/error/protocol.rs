@@ -61,6 +61,11 @@ const ERRORS: &[[&str; 3]] = &[
         "The request included a message larger than the max message size the server will accept.",
     ],
     [
+        "INVALID_TOPIC_EXCEPTION",
+        "InvalidTopicException",
+        "The request attempted to perform an operation on an invalid topic.",
+    ],
+    [
         "RECORD_LIST_TOO_LARGE",
         "RecordBatchTooLargeException",
         "The request included message batch larger than the configured segment size on the server.",

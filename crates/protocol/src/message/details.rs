@@ -128,7 +128,8 @@ impl MessageDetails {
                 self.list("brokers", image.brokers.keys()).list("topics", image.topics.keys());
             }
             Payload::ProduceResponse { request, results } => {
-                self.result(*request, results.iter().find(|result| result.is_err()).unwrap_or(&Ok(None)));
+                let failed = results.iter().find_map(|result| result.as_ref().err());
+                self.result(*request, &failed.map_or(Ok(()), |failed| Err(failed.error.clone())));
                 self.list("base_offset", results.iter().flatten().flatten());
             }
             Payload::FetchResponse { request, partitions } => {

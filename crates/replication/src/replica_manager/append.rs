@@ -10,7 +10,8 @@ use protocol::batch::ProducerStamp;
 use protocol::error::KafkaError;
 use protocol::event::{EventKind, MessageView};
 use protocol::ids::TopicPartition;
-use protocol::message::{Acks, Produce, ProduceBatch, ProducerIdentity};
+use protocol::message::{Acks, AppendError, Produce, ProduceBatch, ProducerIdentity};
+use protocol::topic_names::INTERNAL_TOPICS;
 use protocol::transaction::TransactionEvent;
 use runtime::outbox::Outbox;
 use storage::Verified;
@@ -31,7 +32,11 @@ pub struct Verdict {
 }
 
 impl ReplicaManager {
-    /// Appends the batches of a Produce request whose transaction, if it has one, was verified.
+    /// Appends the batches of a Produce request whose transaction, if it has one, was verified. Returns whether
+    /// all of them were accepted.
+    ///
+    /// Simplified: a Produce request names its topics. Kafka's latest version uses topic ids, so a request for a topic
+    /// that was deleted or recreated fails with `UNKNOWN_TOPIC_ID`.
     pub fn append_produced(
         &mut self,
         message: &Rc<MessageView>,
@@ -40,7 +45,7 @@ impl ReplicaManager {
         listener: &mut dyn PartitionListener,
         cx: &Context,
         outbox: &mut Outbox,
-    ) {
+    ) -> bool {
         let Produce { acks, batches, sender, timeout, transactional_id, .. } = produce;
         let mut results = Vec::with_capacity(batches.len());
         let mut waiting = Vec::new();
@@ -50,7 +55,8 @@ impl ReplicaManager {
             let partition = &self.replicas.interned(&batch.view.partition);
             let is_transactional = transactional_id.is_some() && batch.stamp.is_some();
             let appended = match verdict.errors.get(partition) {
-                Some(error) => Err(error.clone()),
+                Some(error) => Err(error.clone().into()),
+                None if is_internal(partition, cx) => Err(KafkaError::protocol("INVALID_TOPIC_EXCEPTION").into()),
                 None => {
                     let guard = verdict.guards.get(partition).copied();
                     let verified = Verified { guard, is_demanded: cx.config.verifies_partitions };
@@ -71,19 +77,12 @@ impl ReplicaManager {
             self.sessions.serve_followers(&self.replicas, &mut self.uplink, cx, outbox);
         }
         self.complete_fetches(&readable, listener, cx, outbox);
-        if *acks == Acks::None {
-            return;
+        let is_accepted = results.iter().all(Result::is_ok);
+        if *acks != Acks::None {
+            let response = WaitingResponse::Produce;
+            self.respond_when_replicated(message, *sender, response, results, waiting, *timeout, cx, outbox);
         }
-        self.respond_when_replicated(
-            message,
-            *sender,
-            WaitingResponse::Produce,
-            results,
-            waiting,
-            *timeout,
-            cx,
-            outbox,
-        );
+        is_accepted
     }
 
     /// Appends a batch; its first offset and the offset after it.
@@ -94,19 +93,19 @@ impl ReplicaManager {
         acks: Acks,
         cx: &Context,
         outbox: &mut Outbox,
-    ) -> Result<(u64, u64), KafkaError> {
+    ) -> Result<(u64, u64), AppendError> {
         let batch = &produced.view;
         let partition = &self.replicas.interned(&batch.partition);
-        let Some(replica) = self.replicas.get(partition) else { return Err(cx.not_hosted(partition)) };
-        let Some(leadership) = replica.leadership() else { return Err(not_leader()) };
+        let Some(replica) = self.replicas.get(partition) else { return Err(cx.not_hosted(partition).into()) };
+        let Some(leadership) = replica.leadership() else { return Err(not_leader().into()) };
         if acks == Acks::All && leadership.is_under_min_isr() {
-            return Err(KafkaError::protocol("NOT_ENOUGH_REPLICAS"));
+            return Err(KafkaError::protocol("NOT_ENOUGH_REPLICAS").into());
         }
         self.sessions.before_append(partition, outbox.now(), &mut self.replicas, cx);
         let replica = Rc::make_mut(self.replicas.get_mut(partition).expect("it was just there"));
         let (epoch, log) = (replica.leader_epoch, &mut replica.log);
         let appended = log.append_produced(batch, produced.stamp, transactional, epoch, outbox.moment);
-        let appended = appended.inspect_err(|error| {
+        let appended = appended.inspect_err(|AppendError { error, .. }| {
             if let Some(ProducerStamp { producer_id, epoch, .. }) = produced.stamp {
                 self.emit_producer_fenced(partition, ProducerIdentity { producer_id, epoch }, error, cx, outbox);
             }
@@ -156,4 +155,11 @@ impl ReplicaManager {
     ) -> Option<u64> {
         Rc::make_mut(self.replicas.get_mut(partition)?).log.start_verification(stamp, is_added)
     }
+}
+
+/// Whether the partition exists and only coordinators may write records to it.
+///
+/// Simplified: no client can produce to an internal topic. Kafka allows it with the client id `__admin_client`.
+fn is_internal(partition: &TopicPartition, cx: &Context) -> bool {
+    INTERNAL_TOPICS.contains(&&*partition.topic) && cx.image.has_partition(partition)
 }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use protocol::error::KafkaError;
 use protocol::event::MessageView;
 use protocol::ids::{Target, TopicPartition};
-use protocol::message::{PartitionResults, Payload};
+use protocol::message::{AppendError, PartitionResults, Payload, ProduceResult};
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
@@ -17,9 +17,6 @@ use super::internal_appends::is_ticket;
 use crate::context::Context;
 use crate::replica::Leadership;
 use crate::responses::not_leader;
-
-/// What became of one batch of a request.
-pub(super) type ProduceResult = Result<Option<u64>, KafkaError>;
 
 /// A request that waits for the high watermark.
 #[derive(Clone, Debug)]
@@ -105,7 +102,7 @@ impl ReplicaManager {
             delayed.waiting.remove(place);
         }
         if let Some(error) = error {
-            delayed.results[index as usize] = Err(error);
+            delayed.results[index as usize] = Err(error.into());
         }
         if delayed.waiting.is_empty() {
             let done = self.delayed.remove(&request).expect("it was just there");
@@ -130,7 +127,7 @@ impl ReplicaManager {
             let mut delayed = self.delayed.remove(&request).expect("it was just listed");
             for (index, partition) in &delayed.waiting {
                 let error = KafkaError::protocol("REQUEST_TIMED_OUT");
-                delayed.results[*index as usize] = Err(error);
+                delayed.results[*index as usize] = Err(error.into());
                 let replica = self.replicas.get_mut(partition).map(Rc::make_mut);
                 if let Some((_, leadership)) = replica.and_then(|replica| replica.leading()) {
                     leadership.waiting.retain(|(_, other, _)| *other != request);
@@ -158,7 +155,7 @@ fn respond(
     results: Vec<ProduceResult>,
     outbox: &mut Outbox,
 ) {
-    let error = results.iter().find_map(|result| result.as_ref().err().cloned());
+    let error = results.iter().find_map(|result| result.as_ref().err()).map(AppendError::summary);
     let request = message.id;
     let payload = match kind {
         WaitingResponse::Produce => Payload::ProduceResponse { request, results },
@@ -175,7 +172,7 @@ fn by_transaction(transactions: Vec<Vec<TopicPartition>>, results: Vec<ProduceRe
     let mut results = results.into_iter();
     let mut of = |partition: TopicPartition| {
         let result = results.next().expect("each partition has a result");
-        (partition, result.map(|_| ()))
+        (partition, result.map(|_| ()).map_err(|failed| failed.error))
     };
     transactions.into_iter().map(|partitions| partitions.into_iter().map(&mut of).collect()).collect()
 }

@@ -1,7 +1,7 @@
 //! Appends of the broker's own coordinators to internal topics.
 //!
-//! Follows `CoordinatorPartitionWriter` of Kafka 4.3.1. Each append has a ticket and uses acks=all. Its result is
-//! queued, and the broker passes it to the coordinator after it has handled the current message or timer.
+//! Follows `CoordinatorPartitionWriter` of Kafka 4.3.1. Each append has a ticket and waits for the high watermark.
+//! Its result is queued, and the broker passes it to the coordinator after it has handled the current message or timer.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -14,6 +14,7 @@ use protocol::ids::TopicPartition;
 use protocol::message::{Acks, ProduceBatch};
 use protocol::record::Record;
 use protocol::time::Time;
+use protocol::topic_names::TRANSACTION_STATE;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 use storage::Verified;
@@ -100,6 +101,9 @@ impl ReplicaManager {
 
     /// Appends a coordinator's records and returns their base offset. Transactional records come with their producer
     /// and their verification guard.
+    ///
+    /// Simplified: each write of a coordinator is one batch. Kafka's group and share coordinators collect writes for a
+    /// few milliseconds, up to the topic's `max.message.bytes`.
     #[expect(clippy::too_many_arguments, reason = "four describe the append, and three come with every append")]
     pub fn append_internal(
         &mut self,
@@ -117,7 +121,11 @@ impl ReplicaManager {
         let stamp = transactional.map(|(stamp, _)| stamp);
         let is_demanded = cx.config.verifies_partitions;
         let verified = transactional.map(|(_, guard)| Verified { guard, is_demanded });
-        let (base_offset, end) = self.append(&ProduceBatch { view, stamp }, verified, Acks::All, cx, outbox)?;
+        // The group and share coordinators append with acks=1 and watch the high watermark themselves. So below
+        // `min.insync.replicas` their records enter the log, and the request times out.
+        let acks = if &*partition.topic == TRANSACTION_STATE { Acks::All } else { Acks::Leader };
+        let appended = self.append(&ProduceBatch { view, stamp }, verified, acks, cx, outbox);
+        let (base_offset, end) = appended.map_err(|failed| failed.error)?;
         let is_readable = self.advance_high_watermark(partition, listener, cx, outbox);
         if !self.wait_for(partition, end, ticket, 0) {
             self.internal.complete(ticket, None);

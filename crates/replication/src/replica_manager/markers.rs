@@ -9,12 +9,13 @@ use protocol::batch::Control;
 use protocol::error::KafkaError;
 use protocol::event::{EventKind, MessageView};
 use protocol::ids::{Target, TopicPartition};
-use protocol::message::TxnMarkers;
+use protocol::message::{ProduceResult, TxnMarkers};
+use protocol::topic_names::CONSUMER_OFFSETS;
 use protocol::transaction::TransactionEvent;
 use runtime::outbox::Outbox;
 use storage::markers::Marker;
 
-use super::delayed_produce::{ProduceResult, WaitingResponse};
+use super::delayed_produce::WaitingResponse;
 use super::{PartitionListener, ReplicaManager};
 use crate::context::Context;
 use crate::log_manager::emit_roll;
@@ -51,7 +52,7 @@ impl ReplicaManager {
                         waiting.push((index, partition.clone()));
                     }
                 }
-                results.push(appended.map(Some));
+                results.push(appended.map(Some).map_err(Into::into));
             }
         }
         if self.appended_count > appended_before {
@@ -73,6 +74,10 @@ impl ReplicaManager {
     }
 
     /// Appends one marker; its offset.
+    ///
+    /// Simplified: a marker for `__consumer_offsets` is appended even while its group coordinator is loading, and waits
+    /// for `request.timeout.ms`. In Kafka it is retried until the load is over, and waits for
+    /// `offsets.commit.timeout.ms`.
     fn write_marker(
         &mut self,
         partition: &TopicPartition,
@@ -85,7 +90,8 @@ impl ReplicaManager {
             return Err(KafkaError::protocol("UNKNOWN_TOPIC_OR_PARTITION"));
         };
         let leadership = replica.leadership().ok_or_else(not_leader)?;
-        if leadership.is_under_min_isr() {
+        // The group coordinator appends its markers with acks=1, like its other records.
+        if leadership.is_under_min_isr() && &*partition.topic != CONSUMER_OFFSETS {
             return Err(KafkaError::protocol("NOT_ENOUGH_REPLICAS"));
         }
         self.sessions.before_append(partition, outbox.now(), &mut self.replicas, cx);

@@ -2,14 +2,19 @@
 //!
 //! Follows `UnifiedLog.append` and `LogValidator` of Kafka 4.3.1. Whether enough replicas are in sync is
 //! the partition's business.
+//!
+//! Simplified: a leader stores a batch with its producer's codec. Kafka recompresses it if the topic's
+//! `compression.type` differs, and then checks its size again.
 
 use std::rc::Rc;
 
 use protocol::batch::{Batch, ProducerStamp};
-use protocol::error::{KafkaError, rejected_records};
+use protocol::error::KafkaError;
 use protocol::event::BatchView;
 use protocol::ids::Moment;
+use protocol::message::{AppendError, RecordError};
 use protocol::record::Record;
+use protocol::time::RUN_START_MS;
 
 use super::{Log, Roll};
 use crate::producers::{self, Incoming};
@@ -18,6 +23,8 @@ use crate::producers::{self, Incoming};
 const WHOLE_BATCHES: usize = 4;
 /// Batches that are packed together, so that their templates are read from memory together.
 const PACKED_AT_ONCE: usize = 8;
+/// Kafka's timestamp -1, counted from the start of the run.
+const NO_TIMESTAMP: i64 = -1 - RUN_START_MS;
 
 /// That a batch belongs to a transaction, and how it was verified.
 #[derive(Clone, Copy, Debug)]
@@ -49,7 +56,7 @@ impl Log {
         leader_epoch: u32,
         moment: Moment,
     ) -> Result<Appended, KafkaError> {
-        self.append_produced(view, stamp, None, leader_epoch, moment)
+        self.append_produced(view, stamp, None, leader_epoch, moment).map_err(|failed| failed.summary())
     }
 
     /// Appends a batch of records, inside a transaction or not, or refuses it as the leader's broker does.
@@ -60,11 +67,11 @@ impl Log {
         transactional: Option<Verified>,
         leader_epoch: u32,
         moment: Moment,
-    ) -> Result<Appended, KafkaError> {
+    ) -> Result<Appended, AppendError> {
         let now_ms = moment.time.millis() as i64;
-        self.check_size(view.size_bytes, self.settings.max_message_bytes, MESSAGE_TOO_LARGE)?;
+        self.check_message_size(view.size_bytes)?;
         self.check_records(view, now_ms)?;
-        self.check_size(view.size_bytes, self.settings.segment_bytes, RECORD_LIST_TOO_LARGE)?;
+        self.check_segment_size(view.size_bytes)?;
         let batch = Rc::new(Batch {
             is_transactional: transactional.is_some(),
             ..self.number(view, stamp, leader_epoch, moment)
@@ -151,37 +158,32 @@ impl Log {
         }
     }
 
-    fn check_size(&self, size: u32, max: u64, refusal: [&str; 3]) -> Result<(), KafkaError> {
-        let [error, exception, text] = refusal;
-        if u64::from(size) > max { Err(KafkaError::new(error, exception, text)) } else { Ok(()) }
+    /// Rejects a batch above `max.message.bytes`.
+    pub(super) fn check_message_size(&self, size_bytes: u32) -> Result<(), KafkaError> {
+        let fits = u64::from(size_bytes) <= self.settings.max_message_bytes;
+        if fits { Ok(()) } else { Err(KafkaError::protocol("MESSAGE_TOO_LARGE")) }
     }
 
-    /// Refuses the batch if a record is not to be taken. With one bad record the text is the record's own, as
-    /// the client shows it.
-    /// Simplified: when a record is invalid, every record in its batch fails with the same error. Kafka's client gives
-    /// the valid records a different error.
-    fn check_records(&self, view: &BatchView, now_ms: i64) -> Result<(), KafkaError> {
-        let (mut faults, mut has_bad_timestamp) = (Vec::new(), false);
+    /// Rejects a batch above `segment.bytes`.
+    pub(super) fn check_segment_size(&self, size_bytes: u32) -> Result<(), KafkaError> {
+        let fits = u64::from(size_bytes) <= self.settings.segment_bytes;
+        if fits { Ok(()) } else { Err(KafkaError::protocol("RECORD_LIST_TOO_LARGE")) }
+    }
+
+    /// Rejects the batch if it has invalid records, and names them all.
+    fn check_records(&self, view: &BatchView, now_ms: i64) -> Result<(), AppendError> {
+        let (mut invalid, mut has_bad_timestamp) = (Vec::new(), false);
         for (index, record) in (0..).zip(view.records.iter()) {
-            if let Some((is_timestamp, text)) = self.fault(view, index, record, now_ms) {
+            if let Some((is_timestamp, message)) = self.fault(view, index, record, now_ms) {
                 has_bad_timestamp |= is_timestamp;
-                faults.push((index, text));
+                invalid.push(RecordError { index, message });
             }
         }
-        let text = match &faults[..] {
-            [] => return Ok(()),
-            [(_, text)] => text.clone(),
-            faults => rejected_records::message(has_bad_timestamp, faults),
-        };
-        Err(if has_bad_timestamp {
-            KafkaError::new("INVALID_TIMESTAMP", "InvalidTimestampException", text)
-        } else {
-            KafkaError::new("INVALID_RECORD", "InvalidRecordException", text)
-        })
+        if invalid.is_empty() { Ok(()) } else { Err(AppendError::of_records(invalid, has_bad_timestamp)) }
     }
 
     /// What is wrong with a record: whether it is its timestamp, and the text.
-    fn fault(&self, view: &BatchView, index: u64, record: &Record, now_ms: i64) -> Option<(bool, String)> {
+    fn fault(&self, view: &BatchView, index: u32, record: &Record, now_ms: i64) -> Option<(bool, String)> {
         if self.settings.is_compacted && record.key.is_none() {
             let (topic, partition) = (&view.partition.topic, view.partition.partition);
             let text =
@@ -190,7 +192,8 @@ impl Log {
         }
         let age = now_ms.saturating_sub(record.create_time);
         let (before, after) = (self.settings.timestamp_before_max_ms, self.settings.timestamp_after_max_ms);
-        if self.settings.is_log_append_time || (age <= before && age.saturating_neg() <= after) {
+        let is_in_range = age <= before && age.saturating_neg() <= after;
+        if is_in_range || self.settings.is_log_append_time || record.create_time == NO_TIMESTAMP {
             return None;
         }
         let text = format!(
@@ -202,14 +205,3 @@ impl Log {
         Some((true, text))
     }
 }
-
-const MESSAGE_TOO_LARGE: [&str; 3] = [
-    "MESSAGE_TOO_LARGE",
-    "RecordTooLargeException",
-    "The request included a message larger than the max message size the server will accept.",
-];
-const RECORD_LIST_TOO_LARGE: [&str; 3] = [
-    "RECORD_LIST_TOO_LARGE",
-    "RecordBatchTooLargeException",
-    "The request included message batch larger than the configured segment size on the server.",
-];

@@ -43,6 +43,9 @@ impl Log {
         leader_epoch: u32,
         moment: Moment,
     ) -> Result<Appended, KafkaError> {
+        // A marker has a key and the broker's own time, so its record is always valid.
+        self.check_message_size(marker_size(0))?;
+        self.check_segment_size(marker_size(0))?;
         let ProducerIdentity { producer_id, epoch } = marker.identity;
         let now_ms = moment.time.millis() as i64;
         let offset = self.log_end_offset;
@@ -60,7 +63,7 @@ impl Log {
             compacted: None,
             base_timestamp: now_ms,
             max_timestamp: now_ms,
-            is_log_append_time: false,
+            is_log_append_time: self.settings.is_log_append_time,
             appended: moment,
         });
         let roll = self.roll_for(&batch, moment.time);

@@ -45,6 +45,8 @@ fn timestamps_too_far_from_the_clock_are_refused() {
     check(&[("message.timestamp.before.max.ms", "1000")], stamped(3_598_999), Some(("INVALID_TIMESTAMP", past)));
     check(&[("message.timestamp.type", "LogAppendTime")], stamped(7_200_001), None);
     check(&[], stamped(-30_960_000_000), None);
+    let no_timestamp = -1 - protocol::time::RUN_START_MS;
+    check(&[("message.timestamp.before.max.ms", "1000")], stamped(no_timestamp), None);
 }
 
 /// Epoch, base sequence and records of each batch, with the offset of the answer or the error.

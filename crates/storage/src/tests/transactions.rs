@@ -33,7 +33,7 @@ fn take(log: &mut Log, step: &Step) -> Result<u64, String> {
             let guard = log.start_verification(stamp, true);
             let records = vec![record(Some("k"), Some(2), 0); count as usize];
             let verified = Some(Verified { guard, is_demanded: true });
-            log.append_produced(&batch(records), Some(stamp), verified, 0, at(HOUR))
+            log.append_produced(&batch(records), Some(stamp), verified, 0, at(HOUR)).map_err(|failed| failed.error)
         }
         Plain(producer_id, epoch, base_sequence, count) => {
             let stamp = ProducerStamp { producer_id, epoch, base_sequence };
@@ -149,6 +149,7 @@ fn a_batch_of_a_transaction_needs_the_guard_of_its_verification() {
     let view = batch(vec![record(Some("k"), Some(2), 0)]);
     let check = |log: &mut Log, guard: Option<u64>, is_demanded: bool, expected: Option<&str>| {
         let found = log.append_produced(&view, Some(stamp), Some(Verified { guard, is_demanded }), 0, at(HOUR));
+        let found = found.map_err(|failed| failed.error);
         assert_eq!(found.err().map(|error| error.error).as_deref(), expected);
     };
     let mut log = log(&[]);
@@ -221,4 +222,20 @@ fn deleted_records_take_the_beginning_of_an_open_transaction_with_them() {
     let mut log = log_after(&[Data(1, 0, 0, 3), Replicated(3)]);
     log.advance_log_start(2);
     assert_eq!(log.last_stable_offset(), 2);
+}
+
+#[test]
+fn markers_obey_the_size_limits_and_the_timestamp_type() {
+    let end = End(7, 1, Commit, 0, 2);
+    let check = |configs: &[(&str, &str)], expected: Result<u64, &str>| {
+        assert_eq!(take(&mut log(configs), &end), expected.map_err(str::to_string), "{configs:?}");
+    };
+    check(&[("max.message.bytes", "78")], Ok(0));
+    check(&[("max.message.bytes", "77")], Err("MESSAGE_TOO_LARGE"));
+    check(&[("internal.segment.bytes", "77")], Err("RECORD_LIST_TOO_LARGE"));
+    check(&[("cleanup.policy", "compact"), ("message.timestamp.before.max.ms", "0")], Ok(0));
+
+    let mut log = log(&[("message.timestamp.type", "LogAppendTime")]);
+    take(&mut log, &end).unwrap();
+    assert!(log.read(0, 1_000, 1)[0].is_log_append_time);
 }

@@ -96,8 +96,12 @@ impl Replay {
         let moved = Reassignment { topic: topic.to_owned(), partition, replicas };
         self.done(Command::Reassign { partitions: vec![moved], allow_replication_factor_change: None })?;
         self.await_reassignment_done()?;
-        let partitions = Some(vec![PartitionName { topic: topic.to_owned(), partition }]);
-        self.done(Command::ElectLeaders { election: ElectionKind::Preferred, partitions })?;
+        // A reassignment that removes the old leader may have elected the preferred one already.
+        let moved = self.partition(name)?;
+        if moved.leader != moved.replicas.first().copied() {
+            let partitions = Some(vec![PartitionName { topic: topic.to_owned(), partition }]);
+            self.done(Command::ElectLeaders { election: ElectionKind::Preferred, partitions })?;
+        }
         Ok(json!({ "leader": self.partition(name)?.leader }))
     }
 

@@ -135,6 +135,13 @@ impl Watch {
         self.deleted.contains(topic)
     }
 
+    /// A ConsumerGroupHeartbeat request is about to arrive, with or without a list of owned partitions.
+    pub fn heartbeat_arrives(&mut self, name: &Name, has_list: bool) {
+        if let Some(consumer) = self.consumers.get_mut(name) {
+            consumer.races.heartbeat_arrived(has_list, &consumer.owned);
+        }
+    }
+
     /// Takes the next event in; an error names the rule that it breaks.
     pub fn take(&mut self, event: &Event) -> Check {
         match &event.kind {
@@ -308,7 +315,7 @@ impl Watch {
         for consumer in self.consumers.values_mut().filter(|consumer| consumer.member == *member) {
             let before = std::mem::replace(&mut consumer.told, now.clone());
             if consumer.way == Way::Consumer {
-                consumer.races.assigned(&before, &now);
+                consumer.races.assigned(&before, &now, &consumer.owned);
             }
             // A group that was converted tells nothing of what its members had.
             let taken = before.union(&consumer.owned).filter(|partition| !now.contains(partition)).cloned();
@@ -428,9 +435,7 @@ impl Watch {
     /// Eager: who waits for an assignment owns nothing.
     fn state_changed(&mut self, name: &Name, before: ClientMemberState, state: ClientMemberState) -> Check {
         let consumer = self.of(name)?;
-        if before == ClientMemberState::Acknowledging {
-            consumer.races.reported(&consumer.owned);
-        }
+        consumer.races.state_changed(before, state, &consumer.owned);
         let waits = consumer.way == Way::Eager && state == ClientMemberState::CompletingRebalance;
         if waits && !consumer.owned.is_empty() {
             return Err(format!("{name} waits for its assignment and owns {:?}", consumer.owned));

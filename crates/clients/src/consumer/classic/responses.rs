@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use assignor::client::Library;
 use protocol::error::KafkaError;
 use protocol::event::Api;
 use protocol::group::{ClientMemberState, GroupEvent};
@@ -101,6 +102,12 @@ impl Classic {
                         self.reset_on_error("JOIN_GROUP", error, subscriptions, outbox);
                     }
                     "COORDINATOR_NOT_AVAILABLE" | "NOT_COORDINATOR" => coordinator.mark_unknown(self, outbox),
+                    "GROUP_MAX_SIZE_REACHED" if self.library == Library::Java => {
+                        let group = self.plan.group();
+                        let message =
+                            format!("Consumer group {group} already has the configured maximum number of members.");
+                        return self.fail_join(&KafkaError { message, ..error.clone() });
+                    }
                     _ => {}
                 }
                 self.fail_join(error);

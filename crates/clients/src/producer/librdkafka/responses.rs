@@ -7,12 +7,14 @@ use std::rc::Rc;
 
 use protocol::error::KafkaError;
 use protocol::event::{EventKind, RefreshReason};
+use protocol::message::{AppendError, ProduceResult};
 use runtime::outbox::Outbox;
 
 use super::Librdkafka;
 use super::message::{Key, Message};
 use super::sending::InFlight;
 use crate::librdkafka::errors;
+use crate::producer::failures;
 
 /// Errors after which the leader is looked up again.
 const REFRESHES: [&str; 8] = [
@@ -37,7 +39,7 @@ const RETRIES: [&str; 6] = [
 
 impl Librdkafka {
     /// A Produce answer arrived.
-    pub fn produce_response(&mut self, request: u64, results: &[Result<Option<u64>, KafkaError>], outbox: &mut Outbox) {
+    pub fn produce_response(&mut self, request: u64, results: &[ProduceResult], outbox: &mut Outbox) {
         let Some(in_flight) = self.requests.remove(request) else { return };
         self.brokers.answered(in_flight.broker);
         if let Some(result) = results.first() {
@@ -47,15 +49,15 @@ impl Librdkafka {
     }
 
     /// A request is over.
-    pub(super) fn settle(&mut self, request: InFlight, result: Result<Option<u64>, KafkaError>, outbox: &mut Outbox) {
+    pub(super) fn settle(&mut self, request: InFlight, result: ProduceResult, outbox: &mut Outbox) {
         if let Some(partition) = self.partition_mut(&request.key) {
             partition.in_flight -= 1;
         }
         match result {
             Ok(base_offset) => self.written(request, base_offset, outbox),
             // The broker has the batch, but has forgotten where.
-            Err(error) if error.error == "DUPLICATE_SEQUENCE_NUMBER" => self.written(request, None, outbox),
-            Err(error) => self.refused(request, errors::of_broker(&error), outbox),
+            Err(failed) if failed.error.error == "DUPLICATE_SEQUENCE_NUMBER" => self.written(request, None, outbox),
+            Err(failed) => self.refused(request, &failed, outbox),
         }
     }
 
@@ -70,7 +72,8 @@ impl Librdkafka {
         self.report_written(request, base_offset, outbox);
     }
 
-    fn refused(&mut self, request: InFlight, error: KafkaError, outbox: &mut Outbox) {
+    fn refused(&mut self, request: InFlight, failed: &AppendError, outbox: &mut Outbox) {
+        let error = errors::of_broker(&failed.error);
         let name = error.error.as_str();
         if REFRESHES.contains(&name) {
             self.query.want(RefreshReason::Error);
@@ -80,7 +83,7 @@ impl Librdkafka {
         } else if REFRESHES.contains(&name) || RETRIES.contains(&name) {
             self.retry(request, error, outbox);
         } else {
-            self.lost_for_good(request, error, outbox);
+            self.lost_for_good(request, &error, failed, outbox);
         }
     }
 
@@ -114,11 +117,19 @@ impl Librdkafka {
         }
     }
 
-    fn lost_for_good(&mut self, request: InFlight, error: KafkaError, outbox: &mut Outbox) {
+    fn lost_for_good(&mut self, request: InFlight, error: &KafkaError, failed: &AppendError, outbox: &mut Outbox) {
         if !request.messages.is_empty() {
-            self.gap(&request.key, request.messages.len(), request.broker, request.stamp, &error);
+            self.gap(&request.key, request.messages.len(), request.broker, request.stamp, error);
         }
-        self.report_failed(request.messages, Some(&request.key), &error, outbox);
+        let of_message = |index| match failed.of_record(index) {
+            Some(own) => errors::of_broker(&own),
+            None if failed.records.is_empty() => error.clone(),
+            None => errors::plain("_INVALID_DIFFERENT_RECORD"),
+        };
+        let mut messages = request.messages.into_iter();
+        for (length, error) in failures::runs(failed, messages.len(), of_message) {
+            self.report_failed(messages.by_ref().take(length).collect(), Some(&request.key), &error, outbox);
+        }
     }
 
     /// Messages of an idempotent producer failed, so their sequences will never come.

@@ -71,7 +71,7 @@ fn healthy(asked: &Asked, mut take: impl FnMut(Batch) -> Result<Option<u64>, Kaf
             Payload::InitProducerIdResponse { request, result: Ok(ProducerIdentity { producer_id: 7, epoch: 0 }) }
         }
         Payload::Produce(Produce { batches, .. }) => {
-            let results = batches.iter().map(|batch| take((batch.stamp, batch.view.records.len())));
+            let results = batches.iter().map(|batch| take((batch.stamp, batch.view.records.len())).map_err(Into::into));
             Payload::ProduceResponse { request, results: results.collect() }
         }
         other => panic!("{other:?}"),

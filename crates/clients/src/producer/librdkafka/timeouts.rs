@@ -105,7 +105,7 @@ impl Librdkafka {
         let error = KafkaError::new(reason, "", errors::text(reason));
         for id in lost {
             let request = self.requests.remove(id).expect("it was just listed");
-            self.settle(request, Err(error.clone()), outbox);
+            self.settle(request, Err(error.clone().into()), outbox);
         }
     }
 

@@ -112,7 +112,9 @@ impl Producer {
                 }
                 self.within(|own| own.rang(outbox))
             }
-            Timer::Disconnected { broker } => self.within(|own| own.broker_disconnected(broker, outbox)),
+            Timer::Disconnected { broker } | Timer::ConnectionClosed { broker } => {
+                self.within(|own| own.broker_disconnected(broker, outbox))
+            }
             _ => None,
         };
         worked.is_some()

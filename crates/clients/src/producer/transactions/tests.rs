@@ -359,7 +359,7 @@ fn the_first_partition_is_added_again_after_20_ms() {
 fn produced(harness: &mut Harness<Producer>, cluster: &mut Cluster, result: &KafkaError, until: u64) {
     harness.run(until, |asked| match asked.payload {
         Payload::Produce(Produce { batches, .. }) => {
-            let results = batches.iter().map(|_| Err(result.clone())).collect();
+            let results = batches.iter().map(|_| Err(result.clone().into())).collect();
             Reply::Response(Payload::ProduceResponse { request: asked.request, results })
         }
         _ => cluster.answer(&asked),
