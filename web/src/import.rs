@@ -61,7 +61,14 @@ fn with_note(mut pasted: Pasted, input: &FileText) -> Pasted {
 
 fn scenario_file(text: &str) -> Pasted {
     let mut report = Report { sources: vec![SCENARIO_FILE], ..Report::default() };
-    let scenario = course::read_scenario(text).and_then(|(scenario, dropped)| {
+    let file = course::read_scenario(text);
+    // Other formats have a `name` too, such as Terraform and the JSON of Kafka Connect.
+    if file.is_err()
+        && let Some(pasted) = import::read_if_recognized(text)
+    {
+        return pasted;
+    }
+    let scenario = file.and_then(|(scenario, dropped)| {
         report.notes.extend(dropped.notice());
         report.dropped = dropped;
         Simulation::new(&scenario).map_err(|error| with_line(text, error))?;

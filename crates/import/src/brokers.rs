@@ -1,67 +1,111 @@
-//! Applies the configs of one or more `server.properties` files, or of a topic.
+//! Turns the configs of Kafka's nodes into brokers. A node comes from a `server.properties`, a container or a log.
 
-use engine::client::configs::{broker_definitions, topic_definitions, validate_broker};
+use std::collections::{BTreeMap, BTreeSet};
+
+use engine::client::configs::{broker_definitions, validate_broker};
 
 use crate::draft::{Draft, broker_id};
-use crate::names::{Config, is_client, is_in};
-use crate::reading::pause;
+use crate::names::{Config, ID_NAMES, is_about_host, is_client, is_in};
+use crate::pause::pause;
 
-pub(crate) const ID_NAMES: [&str; 2] = ["node.id", "broker.id"];
+/// The source in the report of a broker's file or log.
+pub(crate) const SOURCE: &str = "A broker config";
 
-/// The topic that gets configs which only topics have.
-const TOPIC: &str = "pasted";
-
-/// Beginnings of names about hosts, roles and directories.
-const ABOUT_HOSTS: [&str; 11] = [
-    "process.roles",
-    "listeners",
-    "listener.name.",
-    "listener.security.",
-    "advertised.",
-    "inter.broker.listener.",
-    "controller.listener.",
-    "controller.quorum.",
-    "log.dir",
-    "metadata.log.dir",
-    "zookeeper.",
-];
-
-pub(crate) fn is_about_host(name: &str) -> bool {
-    ABOUT_HOSTS.iter().any(|start| name.starts_with(start))
+/// One Kafka process.
+#[derive(Clone, Debug)]
+pub(crate) struct Node {
+    /// The name of its Compose service. A service is a broker even without an id, but a file without one may be a
+    /// fragment that applies to all brokers.
+    pub service: Option<String>,
+    /// Of two with the same name, the later one applies.
+    pub configs: Vec<Config>,
 }
 
-pub(crate) async fn add(configs: Vec<Config>, draft: &mut Draft) {
-    let is_topic_config = |config: &Config| is_in(topic_definitions(), &config.name);
-    let is_broker_config = |config: &Config| is_in(broker_definitions(), &config.name);
-    let is_topic_file = configs.iter().any(|config| is_topic_config(config) && !is_broker_config(config))
-        && !configs.iter().any(|config| is_broker_config(config) && !is_topic_config(config));
-    let files = split_files(configs);
+impl Node {
+    fn value(&self, name: &str) -> Option<&str> {
+        self.configs.iter().rfind(|config| config.name == name)?.value.as_deref()
+    }
+
+    pub fn id(&self) -> Option<u32> {
+        ID_NAMES.iter().find_map(|name| broker_id(self.value(name)?))
+    }
+
+    fn is_controller_only(&self) -> bool {
+        let has = |role| self.value("process.roles").is_some_and(|roles| roles.to_lowercase().contains(role));
+        has("controller") && !has("broker")
+    }
+
+    fn label(&self) -> String {
+        self.service.clone().or(self.id().map(|id| format!("node {id}"))).unwrap_or("this node".to_string())
+    }
+}
+
+/// A config that all the brokers have with the same value becomes a config of the cluster.
+pub(crate) async fn add(nodes: Vec<Node>, source: &'static str, draft: &mut Draft) {
+    let (controllers, brokers): (Vec<Node>, Vec<Node>) = nodes.into_iter().partition(Node::is_controller_only);
+    if !controllers.is_empty() {
+        let labels = crate::report::list(controllers.iter().map(Node::label));
+        draft.leave_out(format!(
+            "A node with process.roles=controller is not a broker, so it is left out with its configs: {labels}. \
+             The simulation has its own controller."
+        ));
+    }
+    let ids = assign_ids(&brokers, draft);
+    let files: Vec<BTreeMap<&str, &Config>> = brokers.iter().map(|node| last_values(node, draft)).collect();
     let mut ignored = Vec::new();
-    for file in &files {
-        let id = id_of(file);
-        for config in file {
+    for (file, id) in files.iter().zip(ids) {
+        if id.is_some() {
+            draft.report.found(source);
+        }
+        for (name, config) in file {
             pause().await;
-            let (name, Some(value)) = (config.name.as_str(), &config.value) else { continue };
-            let is_shared = |other: &Vec<Config>| other.iter().any(|it| it.name == name && it.value == config.value);
-            let result = if is_about_host(name) {
+            let Some(value) = &config.value else { continue };
+            if is_about_host(name) {
                 ignored.extend((!ignored.contains(&config.name)).then(|| config.name.clone()));
-                Ok(())
-            } else if is_topic_config(config) && (is_topic_file || !is_broker_config(config)) {
-                draft.set_topic_config(TOPIC, name, value).inspect(|()| {
-                    draft.report.found("A topic config");
-                    draft.report.note(format!("The topic configs are applied to a topic called {TOPIC}."));
-                })
-            } else {
-                let is_own = name == "broker.rack" || !files.iter().all(is_shared);
-                let broker = is_own.then(|| id.unwrap_or(1));
-                set(broker, name, value, draft).inspect(|()| draft.report.found("A broker config"))
-            };
-            if let Err(reason) = result {
-                config.skip(reason, &mut draft.report);
+            } else if !ID_NAMES.contains(name) || broker_id(value).is_none() && value != "-1" {
+                let is_shared = files.iter().all(|other| other.get(name).is_some_and(|it| it.value == config.value));
+                let broker = (*name == "broker.rack" || !is_shared).then(|| id.unwrap_or(1));
+                match set(broker, name, value, draft) {
+                    Ok(()) => draft.report.found(source),
+                    Err(reason) => config.skip(reason, &mut draft.report),
+                }
             }
         }
     }
     draft.report.note_list("Hosts, roles and directories are not simulated, so these configs are left out", &ignored);
+}
+
+/// Adds a broker for each node that has an id or is a service, and returns the ids.
+fn assign_ids(nodes: &[Node], draft: &mut Draft) -> Vec<Option<u32>> {
+    let mut taken: BTreeSet<u32> = nodes.iter().filter_map(Node::id).collect();
+    let mut seen = BTreeSet::new();
+    let assign = |node: &Node| {
+        let id = match (node.id(), &node.service) {
+            (Some(id), service) if seen.insert(id) || service.is_none() => id,
+            (own, service) => {
+                let (service, id) = (service.as_ref()?, (1..).find(|id| !taken.contains(id))?);
+                taken.insert(id);
+                let problem = if own.is_some() { "the id of another service" } else { "no node id" };
+                draft.report.note(format!("The service {service} has {problem}, so it becomes broker {id}."));
+                id
+            }
+        };
+        Some(draft.broker(id).id)
+    };
+    nodes.iter().map(assign).collect()
+}
+
+fn last_values<'a>(node: &'a Node, draft: &mut Draft) -> BTreeMap<&'a str, &'a Config> {
+    let mut last = BTreeMap::new();
+    for config in &node.configs {
+        let name = config.name.as_str();
+        if last.insert(name, config).is_some_and(|before| before.value != config.value)
+            && is_in(broker_definitions(), name)
+        {
+            draft.report.note(format!("{name} is set more than once, and the last value is used."));
+        }
+    }
+    last
 }
 
 /// Sets a config of one broker, or of all.
@@ -90,26 +134,4 @@ pub(crate) fn set(broker: Option<u32>, name: &str, value: &str, draft: &mut Draf
         draft.report.note(format!("{name} is set more than once, and the last value is used."));
     }
     Ok(())
-}
-
-fn id_of(file: &[Config]) -> Option<u32> {
-    let ids = file.iter().filter(|config| ID_NAMES.contains(&config.name.as_str()));
-    ids.filter_map(|config| broker_id(config.value.as_ref()?)).next_back()
-}
-
-/// With several broker ids, the text is several files. The next one starts at the first name that is repeated.
-fn split_files(configs: Vec<Config>) -> Vec<Vec<Config>> {
-    let last = id_of(&configs);
-    if configs.chunks(1).filter_map(id_of).all(|id| Some(id) == last) {
-        return vec![configs];
-    }
-    let (mut files, mut file) = (Vec::new(), Vec::<Config>::new());
-    for config in configs.into_iter().filter(|config| config.value.is_some()) {
-        if file.iter().any(|known| known.name == config.name) && id_of(&file).is_some() {
-            files.push(std::mem::take(&mut file));
-        }
-        file.push(config);
-    }
-    files.push(file);
-    files
 }

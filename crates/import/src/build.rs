@@ -7,7 +7,7 @@ use engine::scenario::{Brokers, Cluster, Scripted};
 use engine::{Command, Duration, InputError, Scenario, Simulation};
 
 use crate::draft::Draft;
-use crate::reading::pause;
+use crate::pause::pause;
 use crate::report::list;
 use crate::{Report, health, layout, members};
 

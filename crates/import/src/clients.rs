@@ -8,8 +8,10 @@ use engine::scenario::{ConsumerSpec, ProducerSpec};
 
 use crate::Report;
 use crate::draft::Draft;
-use crate::names::{self, CONCURRENCY, Config, DEFAULT_TOPIC, Role, is_in};
+use crate::names::{self, Config, Role, is_in};
 
+pub(crate) const JAVA_SOURCE: &str = "A Java client config";
+const AUTO_COMMIT: &str = "enable.auto.commit";
 /// Partitions of the topic that is added for a client.
 const PARTITIONS: u32 = 3;
 /// The group of a consumer that has no `group.id`.
@@ -63,41 +65,67 @@ const JAVA_ONLY: [&str; 14] = [
     "value.",
 ];
 
-pub(crate) fn add(configs: Vec<Config>, draft: &mut Draft) {
-    if configs.is_empty() {
-        return;
-    }
-    let is_spring = configs.iter().any(|config| config.is_spring);
-    let votes = if is_spring { -1 } else { configs.iter().map(librdkafka_vote).sum() };
+/// What a framework adds to the configs of its clients.
+#[derive(Debug, Default)]
+pub(crate) struct Application {
+    /// The source in the report, if the format implies the Java client.
+    pub java_source: Option<&'static str>,
+    pub topic: Option<String>,
+    /// The number of consumers, if it is not 1.
+    pub concurrency: Option<u32>,
+    /// How the framework commits unless `enable.auto.commit` is true.
+    pub commits: Option<Commits>,
+}
+
+/// Commits by a framework, as the auto-commit that comes closest.
+#[derive(Debug)]
+pub(crate) struct Commits {
+    pub interval_ms: u64,
+    /// Tells the user what really happens.
+    pub note: String,
+}
+
+/// A config with a role overrides one without. Otherwise the later one applies.
+pub(crate) fn add(configs: Vec<Config>, application: Application, draft: &mut Draft) {
+    let votes = if application.java_source.is_some() { -1 } else { configs.iter().map(librdkafka_vote).sum() };
     if votes == 0 {
         draft.report.note("The configs fit both the Java client and librdkafka. The Java client is used.");
     }
-    let is_librdkafka = votes > 0;
-    draft.report.found(match (is_spring, is_librdkafka) {
-        (true, _) => "A Spring Boot config",
-        (_, true) => "A librdkafka client config",
-        _ => "A Java client config",
-    });
+    let (client, source) = if votes > 0 { ("librdkafka", "A librdkafka client config") } else { ("java", JAVA_SOURCE) };
+    draft.report.found(application.java_source.unwrap_or(source));
     let roles = roles(&configs, &mut draft.report);
-    let spring =
-        |name: &str| configs.iter().rfind(|config| config.name == name).and_then(|config| config.value.clone());
-    let topics = match spring(DEFAULT_TOPIC).map(|name| draft.topic(&name)) {
+    let topics = match application.topic.map(|name| draft.topic(&name)) {
         Some(Ok(topic)) => {
             topic.count.get_or_insert(PARTITIONS);
             vec![topic.name.clone()]
         }
         _ => draft.any_topics(PARTITIONS),
     };
-    let concurrency = spring(CONCURRENCY).and_then(|count| count.parse().ok()).unwrap_or(1_u32).max(1);
     let used = usable(configs, &roles, &mut draft.report);
-    let client = if is_librdkafka { "librdkafka" } else { "java" }.to_string();
     if roles.contains(&Role::Producer) {
-        add_producer(client.clone(), values(&used, Role::Producer, &mut draft.report), draft);
+        add_producer(client.to_string(), values(&used, Role::Producer, &mut draft.report), draft);
     }
     if roles.contains(&Role::Consumer) {
-        let configs = values(&used, Role::Consumer, &mut draft.report);
-        let consumer = ConsumerSpec { client: Some(client), subscribe: topics, configs, ..ConsumerSpec::default() };
-        add_consumers(consumer, concurrency, draft);
+        let mut configs = values(&used, Role::Consumer, &mut draft.report);
+        set_commits(&mut configs, application.commits, &mut draft.report);
+        let client = Some(client.to_string());
+        let consumer = ConsumerSpec { client, subscribe: topics, configs, ..ConsumerSpec::default() };
+        add_consumers(consumer, application.concurrency.unwrap_or(1).max(1), draft);
+    }
+}
+
+fn set_commits(configs: &mut BTreeMap<String, String>, commits: Option<Commits>, report: &mut Report) {
+    let is_automatic = configs.get(AUTO_COMMIT).map(|value| value.eq_ignore_ascii_case("true"));
+    match (is_automatic, commits) {
+        (Some(true), _) | (None, None) => {}
+        (_, Some(Commits { interval_ms, note })) => {
+            configs.insert(AUTO_COMMIT.to_string(), "true".to_string());
+            configs.insert("auto.commit.interval.ms".to_string(), interval_ms.to_string());
+            report.note(format!("{note} Auto-commit every {interval_ms} ms stands in for that."));
+        }
+        (Some(false), None) => report.note(
+            "With enable.auto.commit=false the application commits. The simulated consumer commits only when told to.",
+        ),
     }
 }
 
@@ -120,7 +148,7 @@ fn role(config: &Config) -> Option<Role> {
     let name = config.name.as_str();
     let is_producer = is_in(definitions(ConfigLibrary::Java), name)
         || names::is_librdkafka_only(name) && LIBRDKAFKA_PRODUCER.iter().any(|start| name.starts_with(start));
-    let is_consumer = is_in(consumer_definitions(), name) || names::is_librdkafka_consumer(name) || name == CONCURRENCY;
+    let is_consumer = is_in(consumer_definitions(), name) || names::is_librdkafka_consumer(name);
     config.role.or(match (is_producer, is_consumer) {
         (true, false) => Some(Role::Producer),
         (false, true) => Some(Role::Consumer),
@@ -131,7 +159,9 @@ fn role(config: &Config) -> Option<Role> {
 /// The clients to build. Hosted clusters hand out one template for both roles, and it sets `session.timeout.ms`, so
 /// that config alone does not add a consumer to a producer.
 fn roles(configs: &[Config], report: &mut Report) -> Vec<Role> {
-    let has = |wanted: Role, except: &str| configs.iter().any(|it| role(it) == Some(wanted) && it.name != except);
+    let has = |wanted: Role, except: &str| {
+        configs.iter().any(|it| role(it) == Some(wanted) && (it.name != except || it.role.is_some()))
+    };
     let is_producer = has(Role::Producer, "");
     match (is_producer, has(Role::Consumer, if is_producer { "session.timeout.ms" } else { "" })) {
         (true, true) => vec![Role::Producer, Role::Consumer],
@@ -149,7 +179,7 @@ fn usable(mut configs: Vec<Config>, roles: &[Role], report: &mut Report) -> Vec<
     let mut connection = Vec::new();
     configs.retain(|config| {
         let name = &config.name;
-        if config.value.is_none() || [DEFAULT_TOPIC, CONCURRENCY].contains(&name.as_str()) {
+        if config.value.is_none() {
             return false;
         }
         if ABOUT_CONNECTIONS.iter().any(|start| name.starts_with(start)) {
@@ -168,12 +198,12 @@ fn usable(mut configs: Vec<Config>, roles: &[Role], report: &mut Report) -> Vec<
     configs
 }
 
-/// The configs of one role. Those with its prefix override shared ones, and `properties` override Spring's own names.
+/// The configs of one role. Those with its prefix override shared ones.
 fn values(configs: &[Config], wanted: Role, report: &mut Report) -> BTreeMap<String, String> {
     let mut values = BTreeMap::new();
-    for rank in [(false, false), (false, true), (true, false), (true, true)] {
+    for has_role in [false, true] {
         let mut level = BTreeMap::new();
-        let applies = |it: &&Config| (it.role.is_some(), it.is_raw) == rank && role(it).is_none_or(|it| it == wanted);
+        let applies = |it: &&Config| it.role.is_some() == has_role && role(it).is_none_or(|it| it == wanted);
         for Config { name, value, .. } in configs.iter().filter(applies) {
             let value = value.clone().unwrap_or_default();
             if level.insert(name.clone(), value.clone()).is_some_and(|before| before != value) {

@@ -5,7 +5,7 @@
 
 use crate::draft::{Draft, Health, Partition, broker_id, broker_ids};
 use crate::lines::is_command;
-use crate::reading::pause;
+use crate::pause::pause;
 
 /// Labels that may start the second half of a wrapped line.
 const CONTINUING: [&str; 12] = [

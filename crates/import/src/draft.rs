@@ -31,6 +31,10 @@ pub(crate) struct Draft {
     pub coordinators: BTreeMap<String, u32>,
     /// Commands that commit the offsets of groups.
     pub commits: Vec<Scripted>,
+    /// Why a part that was understood adds nothing. It becomes the error if no other part does.
+    pub why_empty: Option<String>,
+    /// The number of configs that have been read, which is limited.
+    pub setting_count: usize,
     pub report: Report,
 }
 
@@ -70,6 +74,12 @@ impl Draft {
             && self.topics.is_empty()
             && self.producers.is_empty()
             && self.consumers.is_empty()
+    }
+
+    /// Reports a part that was understood and has nothing to build.
+    pub fn leave_out(&mut self, reason: String) {
+        self.report.note(&reason);
+        self.why_empty.get_or_insert(reason);
     }
 
     /// Finds a broker or adds it.

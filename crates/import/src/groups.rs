@@ -8,7 +8,7 @@ use engine::limits::CONSUMERS_MAX;
 
 use crate::draft::{Draft, broker_id, check_partition};
 use crate::lines::is_command;
-use crate::reading::pause;
+use crate::pause::pause;
 use crate::table::{Header, Row};
 
 /// Groups that are built.

@@ -3,7 +3,7 @@
 
 use crate::brokers;
 use crate::draft::{Draft, Health, Partition, broker_id, broker_ids};
-use crate::reading::pause;
+use crate::pause::pause;
 
 /// What the last heading named.
 enum Heading {

@@ -8,7 +8,7 @@ use engine::{Command, Duration};
 
 use crate::draft::Draft;
 use crate::groups::{Group, Groups, Member};
-use crate::reading::pause;
+use crate::pause::pause;
 
 /// When the offsets are committed.
 const COMMIT_AT: Duration = Duration::from_millis(200);

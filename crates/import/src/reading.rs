@@ -1,14 +1,51 @@
-//! Reads a large text in slices, so that a page can draw in between.
-//!
-//! The readers are `async` only so that the compiler keeps their place at each [`pause`]. There is no executor.
+//! Runs the readers over a text, at once or in slices.
 
 use std::pin::Pin;
 use std::task::{Context, Poll, Waker};
 
-use crate::Pasted;
+use engine::{InputError, Scenario};
 
+use crate::draft::Draft;
+use crate::report::{Report, unreadable};
+use crate::{build, compose, describe, formats, groups, lines, listings, logged, members, reassignment, spring};
+
+/// Bytes of a text that is read.
+const TEXT_BYTES_MAX: usize = 4 * 1024 * 1024;
+/// Lines of a text that is read.
+const LINES_MAX: usize = 100_000;
 /// Pauses between two calls of `has_time`, which may cost more than reading a line.
 const PAUSES_PER_CHECK: usize = 16;
+
+/// The result of reading a text.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Pasted {
+    /// A scenario that the engine accepts, or the reason why there is none.
+    pub scenario: Result<Scenario, InputError>,
+    /// How the text was read.
+    pub report: Report,
+}
+
+/// Reads tool output, reassignment plans and config files.
+///
+/// ```
+/// let pasted = import::read("bootstrap.servers=localhost:9092\nacks=1\n");
+/// assert_eq!(pasted.scenario.map(|scenario| scenario.producers[0].configs["acks"].clone()), Ok("1".into()));
+/// ```
+pub fn read(text: &str) -> Pasted {
+    Reading::new(text.to_string()).advance(&|| true).expect("with unlimited time one call finishes")
+}
+
+/// For a text that looked like a scenario file and is not a valid one. Returns a result only if the text is clearly in
+/// another format, such as Terraform. Otherwise the error of the scenario reader says more.
+pub fn read_if_recognized(text: &str) -> Option<Pasted> {
+    const SCENARIO_LINES: [&str; 8] =
+        ["[[topic", "[[producer", "[[consumer", "[[script", "[[cluster", "[cluster", "[network]", "cluster = {"];
+    if text.lines().any(|line| SCENARIO_LINES.iter().any(|start| line.starts_with(start))) {
+        return None;
+    }
+    let is_named = |source: &&str| [compose::SOURCE, spring::SOURCE].contains(source);
+    Some(read(text)).filter(|it| it.report.unsupported.is_some() || it.report.sources.iter().any(is_named))
+}
 
 /// A text that is being read. Dropping it cancels that.
 pub struct Reading(Option<Pin<Box<dyn Future<Output = Pasted>>>>);
@@ -16,7 +53,7 @@ pub struct Reading(Option<Pin<Box<dyn Future<Output = Pasted>>>>);
 impl Reading {
     /// Nothing is read before [`Reading::advance`].
     pub fn new(text: String) -> Reading {
-        Reading(Some(Box::pin(async move { crate::read_all(&text).await })))
+        Reading(Some(Box::pin(async move { read_all(&text).await })))
     }
 
     /// Reads a little, and then for as long as `has_time` returns true. The call that finishes returns the result.
@@ -36,9 +73,51 @@ impl Reading {
     }
 }
 
-/// A place where a slice may end. Every loop over the lines or configs of a text has one.
-pub(crate) async fn pause() {
-    let mut has_paused = false;
-    std::future::poll_fn(|_| if std::mem::replace(&mut has_paused, true) { Poll::Ready(()) } else { Poll::Pending })
-        .await;
+async fn read_all(text: &str) -> Pasted {
+    let text = decode::pasted(text);
+    if let Err(error) = check_size(&text) {
+        return Pasted { scenario: Err(error), report: Report::default() };
+    }
+    let mut lines = lines::clean(&text).await;
+    let mut draft = Draft::default();
+    describe::read(&mut lines, &mut draft).await;
+    listings::read(&mut lines, &mut draft).await;
+    reassignment::read(&mut lines, &mut draft);
+    let groups = groups::read(&mut lines, &mut draft).await;
+    members::add(groups, &mut draft).await;
+    logged::read(&mut lines, &mut draft).await;
+    let scenario = match formats::read(lines, &mut draft).await {
+        Err(error) if draft.is_empty() => Err(error),
+        Ok(()) if draft.is_empty() => Err(nothing_read(&draft)),
+        rest => {
+            if let Err(error) = rest {
+                draft.report.note(format!("A part of the text was left out. {}", error.message));
+            }
+            build::scenario(&mut draft).await
+        }
+    };
+    Pasted { scenario, report: draft.report.finish() }
+}
+
+fn check_size(text: &str) -> Result<(), InputError> {
+    let message = if text.trim().is_empty() {
+        return Err(InputError::new("import.empty", "The text is empty."));
+    } else if text.len() > TEXT_BYTES_MAX {
+        format!("The text has {} bytes, but the limit is {TEXT_BYTES_MAX}.", text.len())
+    } else if text.lines().count() > LINES_MAX {
+        format!("The text has more than {LINES_MAX} lines, which is the limit.")
+    } else {
+        return Ok(());
+    };
+    Err(InputError::new("import.too_large", message).hint("Use only the topics and groups that you need."))
+}
+
+fn nothing_read(Draft { report, why_empty, .. }: &Draft) -> InputError {
+    if let Some(cause) = why_empty {
+        return unreadable(format!("There is nothing to build. {cause}"));
+    }
+    let first = report.skipped.iter().min_by_key(|line| line.number);
+    let cause = first.map(|line| format!("Line {}: {}", line.number, line.reason)).or_else(|| report.dropped.notice());
+    let cause = cause.unwrap_or_else(|| "The text names no broker, topic, partition or client.".to_string());
+    unreadable(format!("Nothing was understood. {cause}"))
 }

@@ -2,6 +2,7 @@
 
 use std::fmt::Display;
 
+use engine::InputError;
 use secrets::{Dropped, HIDDEN};
 
 /// Notes that are kept. One more says that there are others.
@@ -22,6 +23,8 @@ pub struct Report {
     pub skipped: Vec<Skipped>,
     /// Secrets that were left out. The first note names them.
     pub dropped: Dropped,
+    /// The name of the format, if the text is in one that is recognized but not read.
+    pub unsupported: Option<&'static str>,
 }
 
 /// A line, or a part of one, that was not used.
@@ -71,6 +74,14 @@ impl Report {
         self.skipped.sort_by_key(|line| line.number);
         self
     }
+}
+
+/// The error for a text from which nothing can be built.
+pub(crate) fn unreadable(message: String) -> InputError {
+    InputError::new("import.unreadable", message).hint(
+        "Use the output of kafka-topics.sh or kafka-consumer-groups.sh with --describe, a broker's or client's \
+         properties, a Compose file, a Spring Boot config, a reassignment plan, or a scenario.",
+    )
 }
 
 fn shorten(text: &str) -> String {

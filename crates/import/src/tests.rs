@@ -1,8 +1,11 @@
 //! Pastes the files of `tests/imports` and their neighbors, and checks the state of the running simulation.
 
+mod compose;
 mod configs;
+mod formats;
 mod fuzz;
 mod groups;
+mod spring;
 mod topics;
 
 use std::collections::BTreeMap;

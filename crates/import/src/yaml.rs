@@ -1,184 +1,242 @@
-//! Flattens YAML, and JSON with it, into dotted names and values, as Spring Boot does.
+//! Parses YAML, and JSON with it, into trees. Aliases and merge keys are resolved.
 
-use std::collections::BTreeMap;
-use std::ops::Range;
+mod scalars;
+mod text;
 
-use saphyr_parser::{Event, Parser};
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
-use crate::Report;
-use crate::configs::Setting;
-use crate::names::is_variable;
-use crate::reading::pause;
+use engine::InputError;
+use saphyr_parser::{Event, Parser, ScalarStyle, ScanError};
+
+use crate::pause::pause;
+use crate::report::{Report, unreadable};
+use crate::settings::Setting;
+pub(crate) use scalars::Schema;
+pub(crate) use text::take;
 
 /// Lines with syntax errors that are skipped. Each one costs another pass over the text.
 const ERRORS_MAX: usize = 16;
+/// Bytes that are parsed in all passes before indentation is no longer repaired.
+const REPARSED_BYTES_MAX: usize = 1024 * 1024;
+/// Levels of nesting, counted through aliases.
+const DEPTH_MAX: usize = 64;
+/// Values of a text once its aliases are expanded. Aliases of aliases grow exponentially.
+pub(crate) const SIZE_MAX: usize = 100_000;
+/// A long scalar counts as one value for each of this many bytes.
+const BYTES_PER_VALUE: usize = 64;
 /// Bytes of a dotted name. Longer ones are cut, and then match no config.
-const NAME_BYTES_MAX: usize = 512;
-/// Settings that the aliases of one text may copy. Aliases of aliases would otherwise grow exponentially.
-const COPIES_MAX: usize = 5_000;
+const NAME_BYTES_MAX: usize = 256;
 
-/// An open mapping or sequence.
-struct Level {
-    path: String,
-    is_mapping: bool,
-    /// The key whose value comes next, and its line.
-    key: Option<(String, usize)>,
-    /// The number of its anchor, or 0, and the index of its first setting.
-    anchor: usize,
-    first: usize,
+/// A node of a tree. An alias shares the node of its anchor.
+#[derive(Clone, Debug)]
+pub(crate) enum Node {
+    /// Only a plain scalar, one without quotes or a tag, can be null, a boolean or a number.
+    Scalar { text: Rc<str>, is_plain: bool },
+    /// The items, whose keys are empty.
+    List(Rc<[Entry]>),
+    /// A key that is written twice is here twice.
+    Map(Rc<[Entry]>),
 }
 
-/// What the anchors of a document stand for: a value, or the path of a collection and where its settings are.
-#[derive(Default)]
-struct Anchors {
-    scalars: BTreeMap<usize, String>,
-    collections: BTreeMap<usize, (String, Range<usize>)>,
-    copy_count: usize,
+#[derive(Clone, Debug)]
+pub(crate) struct Entry {
+    pub line: usize,
+    pub key: Rc<str>,
+    pub value: Node,
 }
 
-/// Whether a text has nested keys or is one object. Flat `name: value` lines are also valid properties.
-pub(crate) fn is_yaml(lines: &[String]) -> bool {
-    let content = || lines.iter().filter(|line| !line.trim().is_empty() && !line.trim_start().starts_with('#'));
-    let indent = |line: &str| line.len() - line.trim_start().len();
-    let opens = |(line, next): (&String, &String)| {
-        let key = line.split(" #").next().unwrap_or_default().trim().strip_suffix(':');
-        let is_nested = indent(next) > indent(line) || next.trim_start().starts_with("- ");
-        is_nested && key.is_some_and(|key| !key.contains([' ', '=']))
-    };
-    content().next().is_some_and(|line| line.trim_start().starts_with('{'))
-        || content().zip(content().skip(1)).any(opens)
-}
+impl Node {
+    /// The entries of a map or the items of a list.
+    pub fn entries(&self) -> &[Entry] {
+        match self {
+            Node::Scalar { .. } => &[],
+            Node::List(entries) | Node::Map(entries) => entries,
+        }
+    }
 
-/// The settings of each document. A line with a syntax error is skipped, so that the others can be read.
-pub(crate) async fn documents(lines: &[String], report: &mut Report) -> Vec<Vec<Setting>> {
-    let mut lines: Vec<String> = lines.iter().map(|line| line.replace('\t', "  ")).collect();
-    let mut errors = 0;
-    loop {
-        let (mut documents, mut aliases) = (Vec::new(), Vec::new());
-        let result = flatten(&lines.join("\n"), &mut documents, &mut aliases).await;
-        if let Err(error) = result {
-            let number = error.marker().line().clamp(1, lines.len());
-            errors += 1;
-            if errors <= ERRORS_MAX && !lines[number - 1].trim().is_empty() {
-                // The line may be a part of a secret that nothing marks as one, so it is not quoted.
-                report.skip(number, "", format!("Not valid YAML: {}.", error.info()));
-                lines[number - 1].clear();
-                continue;
+    pub fn get(&self, key: &str) -> Option<&Node> {
+        self.entries().iter().rfind(|entry| &*entry.key == key).map(|entry| &entry.value)
+    }
+
+    /// What a copy of the node counts against [`SIZE_MAX`].
+    pub fn size(&self) -> usize {
+        match self {
+            Node::Scalar { text, .. } => 1 + text.len() / BYTES_PER_VALUE,
+            _ => 1 + self.entries().iter().map(|it| it.key.len() / BYTES_PER_VALUE + it.value.size()).sum::<usize>(),
+        }
+    }
+
+    /// The value of a scalar that is not null.
+    pub fn text(&self, schema: Schema) -> Option<String> {
+        match self {
+            Node::Scalar { text, is_plain: true } => schema.resolve(text),
+            Node::Scalar { text, .. } => Some(text.trim().to_string()),
+            _ => None,
+        }
+    }
+
+    /// The scalars below this node under their dotted paths, as Spring Boot sees them. Null is the empty string, and
+    /// the scalars of a list are joined with commas.
+    pub fn flatten(&self, path: &str, line: usize, settings: &mut Vec<Setting>) {
+        let is_scalar = |entry: &Entry| matches!(entry.value, Node::Scalar { .. });
+        let value = match self {
+            Node::Scalar { .. } => self.text(Schema::Spring).unwrap_or_default(),
+            Node::List(items) if items.iter().all(is_scalar) => {
+                items.iter().filter_map(|item| item.value.text(Schema::Spring)).collect::<Vec<_>>().join(",")
             }
-            report.note(format!("The YAML cannot be read from line {number} on: {}.", error.info()));
-        }
-        for number in aliases {
-            report.skip(
-                number,
-                "",
-                "This YAML alias is not expanded: it stands for a secret, a key or too many configs.",
-            );
-        }
-        return documents;
+            Node::List(entries) | Node::Map(entries) => {
+                for Entry { line, key, value } in entries.iter() {
+                    let mut path = format!("{path}{}{key}", if path.is_empty() || key.is_empty() { "" } else { "." });
+                    path.truncate(path.floor_char_boundary(NAME_BYTES_MAX));
+                    value.flatten(&path, *line, settings);
+                }
+                return;
+            }
+        };
+        settings.extend((!path.is_empty()).then(|| Setting { line, name: path.to_string(), value }));
     }
 }
 
-async fn flatten(
-    text: &str,
-    documents: &mut Vec<Vec<Setting>>,
-    aliases: &mut Vec<usize>,
-) -> Result<(), saphyr_parser::ScanError> {
-    let mut levels: Vec<Level> = Vec::new();
-    let mut anchors = Anchors::default();
+/// The documents of a text. A line with a syntax error is skipped if that cannot move other lines to another parent.
+pub(crate) async fn documents(mut lines: Vec<String>, report: &mut Report) -> Result<Vec<Node>, InputError> {
+    let (mut skipped, mut parsed_bytes) = (Vec::new(), 0);
+    loop {
+        let joined = lines.join("\n");
+        parsed_bytes += joined.len();
+        let error = match parse(&joined).await {
+            Ok(documents) => {
+                // The line may be a part of a secret that nothing marks as one, so it is not quoted.
+                skipped
+                    .into_iter()
+                    .for_each(|(number, info)| report.skip(number, "", format!("Not valid YAML: {info}.")));
+                return Ok(documents);
+            }
+            Err(Failure::Syntax(error)) if !error.info().contains("recursion limit") => error,
+            Err(Failure::TooLarge) => return Err(too_large(format!("more than {SIZE_MAX} values, counting aliases"))),
+            Err(_) => return Err(too_large(format!("more than {DEPTH_MAX} levels of nesting"))),
+        };
+        let number = error.marker().line().clamp(1, lines.len());
+        if parsed_bytes < REPARSED_BYTES_MAX && text::indent_continuation(&mut lines, number - 1, &error) {
+            continue;
+        }
+        skipped.push((number, error.info().to_string()));
+        if skipped.len() > ERRORS_MAX || !text::is_leaf(&lines, number - 1) {
+            let (number, info) = &skipped[0];
+            return Err(unreadable(format!("Line {number} is not valid YAML or JSON: {info}.")));
+        }
+        lines[number - 1].clear();
+    }
+}
+
+fn too_large(what: String) -> InputError {
+    InputError::new("import.too_large", format!("The YAML or JSON has {what}, which is the limit."))
+        .hint("Use only the part that is about Kafka.")
+}
+
+enum Failure {
+    Syntax(ScanError),
+    TooLarge,
+    TooDeep,
+}
+
+/// A finished node with what it costs to walk it.
+#[derive(Clone)]
+struct Measured {
+    node: Node,
+    size: usize,
+    height: usize,
+}
+
+/// An open map or list.
+#[derive(Default)]
+struct Level {
+    is_map: bool,
+    anchor: usize,
+    line: usize,
+    entries: Vec<Entry>,
+    /// The key whose value comes next, and its line.
+    key: Option<(Rc<str>, usize)>,
+    /// The size of the text so far when it was opened.
+    size_before: usize,
+    height: usize,
+}
+
+async fn parse(text: &str) -> Result<Vec<Node>, Failure> {
+    let (mut documents, mut levels, mut size) = (Vec::new(), Vec::<Level>::new(), 0);
+    let mut anchors = BTreeMap::<usize, Measured>::new();
     for event in Parser::new_from_str(text) {
         pause().await;
-        let (event, span) = event?;
-        let line = span.start.line();
-        match event {
-            Event::DocumentStart(_) => {
-                documents.push(Vec::new());
-                anchors = Anchors { copy_count: anchors.copy_count, ..Anchors::default() };
+        let (event, span) = event.map_err(Failure::Syntax)?;
+        let mut line = span.start.line();
+        let (finished, anchor) = match event {
+            Event::MappingStart(anchor, _) | Event::SequenceStart(anchor, _) if levels.len() < DEPTH_MAX => {
+                let is_map = matches!(event, Event::MappingStart(..));
+                levels.push(Level { is_map, anchor, line, size_before: size, ..Level::default() });
+                continue;
             }
-            Event::MappingStart(anchor, _) | Event::SequenceStart(anchor, _) => {
-                let path = levels.last_mut().map(|level| level.take_path(line).0).unwrap_or_default();
-                let is_mapping = matches!(event, Event::MappingStart(..));
-                levels.push(Level { path, is_mapping, key: None, anchor, first: documents.last().map_or(0, Vec::len) });
-            }
+            Event::MappingStart(..) | Event::SequenceStart(..) => return Err(Failure::TooDeep),
             Event::MappingEnd | Event::SequenceEnd => {
-                if let Some(Level { path, anchor: anchor @ 1.., first, .. }) = levels.pop() {
-                    anchors.collections.insert(anchor, (path, first..documents.last().map_or(0, Vec::len)));
-                }
+                let Some(level) = levels.pop() else { continue };
+                let node =
+                    if level.is_map { Node::Map(merged(level.entries)) } else { Node::List(level.entries.into()) };
+                (size, line) = (size + 1, level.line);
+                (Measured { node, size: size - level.size_before, height: level.height + 1 }, level.anchor)
             }
             Event::Alias(anchor) => {
-                if let (Some(level), Some(settings)) = (levels.last_mut(), documents.last_mut())
-                    && !anchors.expand(anchor, level, line, settings)
-                {
-                    aliases.push(level.take_path(line).1);
-                }
+                // An anchor that is still open contains its own alias.
+                let measured = anchors.get(&anchor).ok_or(Failure::TooDeep)?.clone();
+                size += measured.size;
+                (measured, 0)
             }
-            Event::Scalar(value, _, anchor, _) => match (levels.last_mut(), documents.last_mut()) {
-                (Some(level), _) if level.is_mapping && level.key.is_none() => level.key = Some((value.into(), line)),
-                (Some(level), Some(settings)) => {
-                    add(level, value.trim(), line, settings);
-                    if anchor > 0 && settings.last().is_some_and(|last| !is_secret(last)) {
-                        anchors.scalars.insert(anchor, value.trim().to_string());
-                    }
-                }
-                _ => {}
-            },
-            _ => {}
+            Event::Scalar(text, style, anchor, tag) => {
+                // Hidden here, so that no alias or placeholder can copy it to a harmless name.
+                let key = levels.last().and_then(|level| level.key.as_ref());
+                let is_secret = !text.is_empty() && key.is_some_and(|(key, _)| secrets::is_secret_name(key));
+                let is_plain = style == ScalarStyle::Plain && tag.is_none_or(|tag| tag.suffix != "str");
+                let is_null = is_plain && Schema::Compose.resolve(&text).is_none();
+                let text: Rc<str> = if is_secret && !is_null { secrets::HIDDEN.into() } else { text.into() };
+                let node = Node::Scalar { text, is_plain };
+                size += node.size();
+                (Measured { size: node.size(), node, height: 0 }, anchor)
+            }
+            _ => continue,
+        };
+        if size > SIZE_MAX || finished.height > DEPTH_MAX {
+            return Err(if size > SIZE_MAX { Failure::TooLarge } else { Failure::TooDeep });
+        }
+        if anchor > 0 {
+            anchors.insert(anchor, finished.clone());
+        }
+        match levels.last_mut() {
+            Some(level) => level.push(finished, line),
+            None => documents.push(finished.node),
         }
     }
-    Ok(())
-}
-
-fn is_secret(setting: &Setting) -> bool {
-    secrets::is_secret(&setting.name, &setting.value)
-}
-
-impl Anchors {
-    /// Adds what an alias stands for as the next value of `level`. False if it cannot.
-    fn expand(&mut self, anchor: usize, level: &mut Level, line: usize, settings: &mut Vec<Setting>) -> bool {
-        let (scalar, collection) = (self.scalars.get(&anchor), self.collections.get(&anchor));
-        // A long value counts as several.
-        let weight = |value: &str| 1 + value.len() / NAME_BYTES_MAX;
-        let copied = collection.filter(|_| self.copy_count <= COPIES_MAX).map_or(&[][..], |it| &settings[it.1.clone()]);
-        self.copy_count += copied.iter().map(|it| &it.value).chain(scalar).map(|value| weight(value)).sum::<usize>();
-        if self.copy_count > COPIES_MAX || (level.is_mapping && level.key.is_none()) || copied.iter().any(is_secret) {
-            return false;
-        }
-        let Some((source, _)) = collection else {
-            return scalar.map(|value| add(level, value, line, settings)).is_some();
-        };
-        let (path, line) = level.take_path(line);
-        // The variables of a Compose file have no path, and have been read where the anchor is.
-        let rename = |setting: &Setting| {
-            let mut name = format!("{path}{}", setting.name.strip_prefix(source.as_str())?);
-            name.truncate(name.floor_char_boundary(NAME_BYTES_MAX));
-            Some(Setting { line, name, value: setting.value.clone() })
-        };
-        let copies: Vec<Setting> = copied.iter().filter_map(rename).collect();
-        settings.extend(copies);
-        true
-    }
+    Ok(documents)
 }
 
 impl Level {
-    /// The name and the line of the value that comes next.
-    fn take_path(&mut self, line: usize) -> (String, usize) {
-        let Some((key, line)) = self.key.take() else { return (self.path.clone(), line) };
-        // A merge key puts the entries of its value into this mapping.
-        if key == "<<" {
-            return (self.path.clone(), line);
+    fn push(&mut self, Measured { node, height, .. }: Measured, line: usize) {
+        self.height = self.height.max(height);
+        match (self.key.take(), node) {
+            (Some((key, line)), value) => self.entries.push(Entry { line, key, value }),
+            (None, value) if !self.is_map => self.entries.push(Entry { line, key: "".into(), value }),
+            (None, Node::Scalar { text, .. }) => self.key = Some((text, line)),
+            (None, _) => self.key = Some(("?".into(), line)),
         }
-        let mut path = if self.path.is_empty() || is_variable(&key) { key } else { format!("{}.{key}", self.path) };
-        path.truncate(path.floor_char_boundary(NAME_BYTES_MAX));
-        (path, line)
     }
 }
 
-/// An item of a sequence is either a variable of a Compose file, or part of a comma-separated list.
-fn add(level: &mut Level, value: &str, line: usize, settings: &mut Vec<Setting>) {
-    let (name, line) = level.take_path(line);
-    let variable = value.split_once('=').filter(|(name, _)| !level.is_mapping && is_variable(name));
-    match (variable, settings.last_mut()) {
-        (Some((name, value)), _) => settings.push(Setting { line, name: name.to_string(), value: value.to_string() }),
-        (None, Some(last)) if !level.is_mapping && last.name == name => last.value.push_str(&format!(",{value}")),
-        (None, _) => settings.push(Setting { line, name, value: value.to_string() }),
-    }
+/// Applies the merge keys of a map: its own keys win, and then the earlier of the merged maps. A key that wins replaces
+/// the other value whole, even if both are maps.
+fn merged(entries: Vec<Entry>) -> Rc<[Entry]> {
+    let (merges, own): (Vec<Entry>, Vec<Entry>) = entries.into_iter().partition(|entry| &*entry.key == "<<");
+    let mut keys: BTreeSet<Rc<str>> = own.iter().map(|entry| Rc::clone(&entry.key)).collect();
+    let maps = merges.iter().flat_map(|merge| match &merge.value {
+        Node::List(items) => items.iter().map(|item| &item.value).collect(),
+        map => vec![map],
+    });
+    let inherited = maps.flat_map(Node::entries).filter(|entry| keys.insert(Rc::clone(&entry.key)));
+    inherited.cloned().chain(own).collect()
 }

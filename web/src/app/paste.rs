@@ -155,7 +155,7 @@ fn text_box(text: &str, onchange: Callback<String>) -> Html {
     html! {
         <>
             <label class="field">
-                <span>{ "Output of kafka-topics.sh or kafka-consumer-groups.sh with --describe, a broker or client config, a reassignment plan, or a scenario" }</span>
+                <span>{ "Output of kafka-topics.sh or kafka-consumer-groups.sh with --describe, a broker or client config, a Compose file, a reassignment plan, or a scenario" }</span>
                 <textarea rows="8" spellcheck="false" autocomplete="off" autocapitalize="off" wrap="off" readonly={is_cut}
                     value={shown.to_owned()} aria-describedby="paste-found" {oninput} {onpaste} />
             </label>

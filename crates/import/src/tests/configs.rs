@@ -1,10 +1,10 @@
-//! Brokers and clients from properties, YAML, JSON and logs.
+//! Brokers and clients from properties, JSON and logs, all with Kafka's own names.
 
 use super::{Built, build, file, pairs};
 
 /// `library: configs` of each producer that runs, then of each consumer.
 #[track_caller]
-fn check(text: &str, expected: &[&str]) -> Built {
+pub(super) fn check(text: &str, expected: &[&str]) -> Built {
     let built = build(text);
     let snapshot = built.at(10_000);
     let producers = snapshot.producers.iter().map(|it| format!("{}: {}", it.client, pairs(&it.configs)));
@@ -53,51 +53,15 @@ fn what_the_engine_refuses_is_left_out_with_a_note() {
     check("group.id=g\nsession.timeout.ms=2000", &["java: group.id=g"]).assert_note("Heartbeat must be set lower");
 }
 
-#[test]
-fn yaml_aliases_are_expanded_unless_they_hold_a_secret_or_explode() {
-    let shared = "name: &name shop\ncommon: &common\n  fetch-max-wait: 2s\n  max-poll-records: 5\n";
-    let consumer = "spring.kafka:\n  consumer:\n    <<: *common\n    max-poll-records: 7\n    group-id: *name\n";
-    check(&format!("{shared}{consumer}"), &["java: fetch.max.wait.ms=2000 group.id=shop max.poll.records=7"]);
-    let secret = "spring.kafka:\n  ssl.key-password: &p PLACEHOLDER\n  consumer:\n    group-id: g\n    client-id: *p\n";
-    assert_eq!(check(secret, &["java: group.id=g"]).skipped(), [5]);
-    let doubling: String = (1..40).map(|n| format!("a{n}: &a{n}\n  x: *a{0}\n  y: *a{0}\n", n - 1)).collect();
-    check(&format!("spring.kafka:\n  consumer.group-id: g\na0: &a0 1\n{doubling}"), &["java: group.id=g"]);
-}
-
-#[test]
-fn spring_configs_become_clients() {
-    let expected = [
-        "java: acks=all linger.ms=10 transactional.id=shop-0",
-        "java: auto.offset.reset=earliest group.id=shop max.poll.records=50",
-    ];
-    let yaml = file("spring-application.yml");
-    assert_eq!(check(&yaml, &expected).skipped(), [2]);
-    check(&yaml.replace("  ", "\t").replace("8080", "@port@"), &expected);
-    let profile = "---\nspring:\n  config.activate.on-profile: test\n  kafka.producer.acks: 0";
-    check(&format!("{yaml}{profile}"), &expected).assert_note("test is not used");
-    check(
-        "spring.application.name=shop\nspring.kafka.consumer.groupId=${spring.application.name}\n\
-         spring.kafka.consumer.fetch-max-wait=${WAIT:2s}\nspring.kafka.consumer.isolation-level=READ_COMMITTED\n\
-         spring.kafka.consumer.max-poll-records=${RECORDS}\nSPRING_KAFKA_PRODUCER_BATCH_SIZE=32KB\n\
-         spring.kafka.producer.properties[retries]=4\nspring.kafka.producer.retries=3\n\
-         spring.kafka.properties[sasl.jaas.config]=PLACEHOLDER",
-        &[
-            "java: batch.size=32768 retries=4",
-            "java: fetch.max.wait.ms=2000 group.id=shop isolation.level=read_committed",
-        ],
-    );
-    check("spring.kafka.producer.transaction-id-prefix=${POD}-", &["java: transactional.id=POD-0"]).assert_note("POD");
-    check("kafka:\n  consumer:\n    group-id: g\n  listener:\n    concurrency: 2", &["java: group.id=g"; 2]);
-}
-
 #[track_caller]
-fn check_brokers(text: &str, expected: &[&str]) {
+pub(super) fn check_brokers(text: &str, expected: &[&str]) -> Built {
     let built = build(text);
     let describe = |it: &engine::snapshot::BrokerSnapshot| {
         let (shared, own) = (pairs(&built.scenario.cluster.configs), pairs(&it.static_configs));
-        format!("{} {}: {shared}{own}", it.id, it.rack.as_deref().unwrap_or("-"))
+        format!("{} {}: {}", it.id, it.rack.as_deref().unwrap_or("-"), format!("{shared} {own}").trim())
     };
     assert_eq!(built.at(0).brokers.iter().map(describe).collect::<Vec<_>>(), expected);
+    built
 }
 
 #[test]
@@ -122,4 +86,62 @@ fn properties_of_brokers_become_brokers() {
 fn topic_configs_become_a_topic() {
     let snapshot = build("retention.ms=5\ncompression.type=lz4").at(0);
     assert_eq!(pairs(&snapshot.topics[0].configs), "compression.type=lz4 retention.ms=5");
+}
+
+#[test]
+fn quotes_and_comments_are_part_of_a_java_value() {
+    check("group.id=\"billing\"", &["java: group.id=\"billing\""]).assert_note("quotes as part of the value");
+    check("group.id=billing # old", &["java: group.id=billing # old"]).assert_note("comment");
+    check("acks=\"1\"", &["java: acks=1"]).assert_note("only the bare value");
+    check("export KAFKA_GROUP_ID=\"billing\"", &["java: group.id=billing"]);
+    check(
+        "group.id: \"billing\"\ngroup.instance.id: null\nmax.poll.records: 1_000",
+        &["java: group.id=billing max.poll.records=1000"],
+    );
+    assert_eq!(check("acks=1\nlinger.ms=${env:LINGER}", &["java: acks=1"]).skipped(), [2]);
+}
+
+#[test]
+fn several_broker_files_keep_their_own_configs() {
+    let controller = "process.roles=controller\nnode.id=100\nnum.partitions=9\n";
+    for text in [format!("{controller}process.roles=broker\nnode.id=1"), format!("node.id=1\n\n{controller}")] {
+        check_brokers(&text, &["1 -: "]).assert_note("node 100");
+    }
+    assert!(super::read(controller).scenario.unwrap_err().message.contains("process.roles=controller"));
+    check_brokers("broker.id=0\n\nnum.partitions=2\nnode.id=1\nbroker.id=1", &["0 -: ", "1 -: num.partitions=2"]);
+    check_brokers("node.id=1\nnum.partitions=2\nnum.partitions=3", &["1 -: num.partitions=3"]);
+    check_brokers("- KAFKA_NODE_ID=${ID:-1}\n- KAFKA_NUM_PARTITIONS=${N:-1}", &["1 -: num.partitions=1"]);
+    check_brokers("      KAFKA_NODE_ID: 1\n      KAFKA_NUM_PARTITIONS: '4'", &["1 -: num.partitions=4"]);
+}
+
+#[test]
+fn a_logged_block_is_what_its_heading_says() {
+    let admin = "[main] INFO AdminClientConfig values: \n\tdefault.api.timeout.ms = 60000\n\tretries = 5\n\n";
+    let consumer = "INFO o.a.k.c.consumer.ConsumerConfig : ConsumerConfig values: \n\tclient.id = c\n\tgroup.id = g\n";
+    let after = "INFO Kafka version: 4.1.0\nINFO Request joining group due to: need to re-join\n";
+    check(&format!("{admin}{consumer}{after}"), &["java: client.id=c group.id=g"]).assert_note("AdminClientConfig");
+    assert!(super::read(admin).scenario.unwrap_err().message.contains("AdminClientConfig"));
+    check(
+        "StreamsConfig values:\n\tapplication.id = a\nProducerConfig values:\n\tclient.id = p",
+        &["java: client.id=p"],
+    );
+    check(
+        r#"{"message":"ProducerConfig values: \n\tacks = 1\n\tlinger.ms = 5\n","level":"INFO"}"#,
+        &["java: acks=1 linger.ms=5"],
+    );
+    check("ProducerConfig values: acks = 1 linger.ms = 5", &["java: acks=1 linger.ms=5"]);
+    check("10:01Z ProducerConfig values:\n10:01Z \tacks = 1\n10:01Z \tlinger.ms = 5", &["java: acks=1 linger.ms=5"]);
+    let node = |id: u32, roles: &str| {
+        format!(
+            "k{id}  | INFO KafkaConfig values: \nk{id}  | \tbroker.id = -1\nk{id}  | \tnode.id = {id}\n\
+                 k{id}  | \tprocess.roles = [{roles}]\nk{id}  |  (kafka.server.KafkaConfig)\n"
+        )
+    };
+    let log = [node(1, "controller"), node(2, "broker"), node(2, "broker"), node(3, "broker, controller")].concat();
+    assert_eq!(check_brokers(&log, &["2 -: ", "3 -: "]).skipped().len(), 0);
+}
+
+#[test]
+fn the_placeholders_of_a_hosted_clusters_template_do_not_matter() {
+    check("bootstrap.servers={{ BROKER_ENDPOINT }}\nacks=all", &["java: acks=all"]);
 }

@@ -1,0 +1,151 @@
+//! Reads a Compose file. Each service that runs Kafka is one node, and has only its own variables.
+
+mod images;
+mod service;
+
+use engine::limits::BROKERS_MAX;
+
+use crate::brokers::{self, Node};
+use crate::draft::Draft;
+use crate::names::Config;
+use crate::pause::pause;
+use crate::placeholders::{Syntax, Variables};
+use crate::report::list;
+use crate::settings::{self, Setting};
+use crate::{spring, yaml};
+use images::Image;
+use service::Service;
+
+/// The source in the report.
+pub(crate) const SOURCE: &str = "A Compose file";
+
+/// Services that are read.
+const SERVICES_MAX: usize = 256;
+
+/// Whether a document is a Compose file, some of its services, or the body of one service.
+pub(crate) fn is_compose(tree: &yaml::Node) -> bool {
+    let has_image = |node: &yaml::Node| {
+        tree.get("services").is_some() && node.get("image").is_some_and(|it| it.entries().is_empty())
+    };
+    service::all(tree).iter().any(|entry| service::is_service(&entry.value) || has_image(&entry.value))
+}
+
+/// Whether a name is one that a `.env` file would set.
+pub(crate) fn is_env_name(name: &str) -> bool {
+    !name.contains(|letter: char| letter.is_ascii_lowercase() || letter == '.')
+}
+
+/// Later files override the services of earlier ones, as with several `-f` options.
+pub(crate) async fn read(files: &[yaml::Node], env: &[Setting], draft: &mut Draft) {
+    let variables = Variables::new(Syntax::Compose, env);
+    let mut services = service::read(files, &variables, draft).await;
+    for service in &mut services {
+        settings::limit(&mut service.environment, draft);
+    }
+    for Setting { name, value, .. } in services.iter().flat_map(|service| &service.environment).chain(env) {
+        pause().await;
+        draft.report.dropped.catches(name, value);
+    }
+    leave_out_inactive(&mut services, &variables.expand("${COMPOSE_PROFILES:-}"), draft);
+    let (mut nodes, mut others, mut applications) = (Vec::new(), Vec::new(), Vec::new());
+    for service in services {
+        if let Some(image) = Image::of_node(&service) {
+            let configs = configs(&service, image, &variables, draft).await;
+            let count = service.replicas.min(BROKERS_MAX as usize + 1).min(SERVICES_MAX.saturating_sub(nodes.len()));
+            nodes.extend(std::iter::repeat_n(Node { service: Some(service.name), configs }, count));
+        } else if service.environment.iter().any(|setting| spring::is_about_client(&setting.name)) {
+            applications.push(service);
+        } else {
+            if service.command.contains("kafka-topics") {
+                let name = &service.name;
+                draft
+                    .report
+                    .note(format!("The commands of {name} are not run. To get its topics, run them in the terminal."));
+            }
+            others.push(service.name);
+        }
+    }
+    draft.report.found(SOURCE);
+    if nodes.is_empty() && applications.is_empty() {
+        return draft
+            .leave_out(format!("No service of this Compose file runs an Apache Kafka broker: {}.", list(others)));
+    }
+    draft.report.note_list("These services are not Kafka brokers, so they are left out", &others);
+    brokers::add(nodes, SOURCE, draft).await;
+    for Service { mut environment, .. } in applications {
+        environment.retain(|setting| setting.name.to_lowercase().starts_with("spring"));
+        environment
+            .retain_mut(|it| variables.value(it, &it.name, &mut draft.report).map(|value| it.value = value).is_some());
+        spring::read(vec![environment], draft).await;
+    }
+}
+
+/// A service with `profiles` starts only if one is active. If no broker would start, the user must be choosing one.
+fn leave_out_inactive(services: &mut Vec<Service>, active: &str, draft: &mut Draft) {
+    let starts = |service: &Service, active: &str| {
+        service.profiles.is_empty() || active.split(',').any(|name| service.profiles.iter().any(|it| it == name.trim()))
+    };
+    let nodes = || services.iter().filter(|service| Image::of_node(service).is_some());
+    let mut active = active.to_string();
+    if let Some(first) = nodes().next().filter(|_| !nodes().any(|service| starts(service, &active))) {
+        active.clone_from(&first.profiles[0]);
+        draft.report.note(format!("No broker starts without a Compose profile, so the profile {active} is used."));
+    }
+    let inactive: Vec<String> = services.extract_if(.., |it| !starts(it, &active)).map(|it| it.name).collect();
+    draft.report.note_list("These services start only with another Compose profile, so they are left out", &inactive);
+}
+
+/// The contents of the `server.properties` that the container would write.
+async fn configs(service: &Service, image: Image, variables: &Variables, draft: &mut Draft) -> Vec<Config> {
+    let (mut configs, mut unused) = (Vec::new(), Vec::new());
+    for setting in &service.environment {
+        pause().await;
+        match image.config(&setting.name, service) {
+            Ok(Some(name)) => {
+                let value = variables.value(setting, &name, &mut draft.report).filter(|value| !value.is_empty());
+                configs.push(Config::new(setting.line, name, value, &mut draft.report));
+            }
+            Ok(None) if setting.name == "KAFKA_CREATE_TOPICS" && image == Image::Other => {
+                if let Err(reason) = create_topics(&variables.expand(&setting.value), draft) {
+                    setting.skip(reason, draft);
+                }
+            }
+            Ok(None) => unused.push(setting.name.clone()),
+            Err(reason) => setting.skip(reason, draft),
+        }
+    }
+    draft.report.note_list("These variables are not broker configs, so they are left out", &unused);
+    // The container's shell fills in `$${NAME}` from the service's own variables.
+    let mut own = service.environment.clone();
+    own.iter_mut().for_each(|setting| setting.value = variables.expand(&setting.value));
+    let own = Variables::new(Syntax::Compose, &own);
+    for (name, value) in service.overrides() {
+        pause().await;
+        let setting = Setting { line: service.line, name: name.to_string(), value };
+        let value = own.value(&setting, name, &mut draft.report);
+        configs.retain(|config| config.name != name);
+        configs.push(Config::new(service.line, setting.name, value, &mut draft.report));
+    }
+    let mut defaults = image.single_replica_defaults(configs.is_empty()).to_vec();
+    defaults.retain(|name| configs.iter().all(|config| config.name != *name));
+    let defaults: Vec<String> = defaults.into_iter().map(String::from).collect();
+    draft.report.note_list("The image's own server.properties sets these configs to 1", &defaults);
+    let default = |name| Config { line: service.line, name, value: Some("1".to_string()), role: None };
+    configs.extend(defaults.into_iter().map(default));
+    configs
+}
+
+/// Reads `name:partitions:replicas:cleanup.policy,...`, from which wurstmeister's image creates topics.
+fn create_topics(list: &str, draft: &mut Draft) -> Result<(), String> {
+    for entry in list.split(',').map(str::trim).filter(|entry| !entry.is_empty()) {
+        let parts: Vec<&str> = entry.split(':').collect();
+        let number = |at: usize| parts.get(at).and_then(|part| part.parse().ok()).filter(|number| *number > 0);
+        let counts = number(1).zip(number(2)).ok_or("Expected name:partitions:replicas for each topic.")?;
+        let topic = draft.topic(parts[0])?;
+        (topic.count, topic.factor) = (Some(counts.0), Some(counts.1));
+        if let Some(policy) = parts.get(3) {
+            draft.set_topic_config(parts[0], "cleanup.policy", policy)?;
+        }
+    }
+    Ok(())
+}

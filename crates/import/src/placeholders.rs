@@ -1,0 +1,160 @@
+//! Expands `${...}` by the rules of Compose or of Spring, which differ in how they write a default.
+
+use std::collections::BTreeMap;
+
+use crate::Report;
+use crate::names::{self, letters};
+use crate::settings::Setting;
+
+/// Placeholders that are expanded for one value. A cycle ends here too.
+const EXPANSIONS_MAX: usize = 32;
+/// Bytes of a value. Replicas of a service and placeholders copy it.
+const VALUE_BYTES_MAX: usize = 4_096;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Syntax {
+    /// `$NAME`, `${NAME}`, `${NAME:-default}` and the shell's other forms. `$$` is a dollar sign.
+    Compose,
+    /// `${name}` and `${name:default}`, so the default of `${name:-1}` is -1. Names are relaxed.
+    Spring,
+}
+
+/// What placeholders can refer to. It holds no secrets.
+pub(crate) struct Variables {
+    syntax: Syntax,
+    values: BTreeMap<String, String>,
+}
+
+/// One value that is being expanded.
+#[derive(Default)]
+struct Expansion {
+    /// A placeholder without a value is written as its name.
+    text: String,
+    is_incomplete: bool,
+    count: usize,
+}
+
+impl Variables {
+    pub fn new(syntax: Syntax, settings: &[Setting]) -> Variables {
+        let mut variables = Variables { syntax, values: BTreeMap::new() };
+        for Setting { name, value, .. } in settings {
+            if value.len() <= VALUE_BYTES_MAX && !secrets::is_secret(name, value) {
+                variables.values.insert(variables.key(name), value.clone());
+            }
+        }
+        variables
+    }
+
+    fn key(&self, name: &str) -> String {
+        if self.syntax == Syntax::Spring { letters(name) } else { name.to_string() }
+    }
+
+    /// The text with the name of each variable that is not set in its place.
+    pub fn expand(&self, text: &str) -> String {
+        self.expansion(text).text
+    }
+
+    /// Whether every variable that a text needs is set.
+    pub fn is_complete(&self, text: &str) -> bool {
+        !self.expansion(text).is_incomplete
+    }
+
+    /// The value of a setting for the config `name`. If a variable is not set, that is reported.
+    pub fn value(&self, setting: &Setting, name: &str, report: &mut Report) -> Option<String> {
+        if report.dropped.catches(&setting.name, &setting.value) {
+            return None;
+        }
+        let Expansion { text, is_incomplete, .. } = self.expansion(&setting.value);
+        if report.dropped.catches(&setting.name, &text) {
+            return None;
+        }
+        if text.len() > VALUE_BYTES_MAX {
+            report.skip(
+                setting.line,
+                &setting.name,
+                format!("The value of {name} is longer than {VALUE_BYTES_MAX} bytes."),
+            );
+            return None;
+        }
+        // Any id will do, but without one a producer would not be transactional, or a member not static.
+        let is_id = names::is_client(name) && name.ends_with(".id");
+        if is_incomplete && is_id {
+            report.note(format!("{name} needs a variable that is not set, so {text} is used."));
+        } else if is_incomplete {
+            report.skip(setting.line, &setting.name, format!("{name} needs a variable that is not set."));
+            return None;
+        }
+        Some(text)
+    }
+
+    fn expansion(&self, text: &str) -> Expansion {
+        let mut expansion = Expansion::default();
+        self.append(text, &mut expansion);
+        expansion
+    }
+
+    fn append(&self, mut text: &str, out: &mut Expansion) {
+        let is_compose = self.syntax == Syntax::Compose;
+        while let Some((before, rest)) = text.split_once('$').filter(|_| out.count < EXPANSIONS_MAX) {
+            out.text.push_str(before);
+            out.count += 1;
+            let name_length = rest.find(|letter| !is_variable_letter(letter)).unwrap_or(rest.len());
+            text = if let Some(end) = closing_brace(rest) {
+                self.append_placeholder(&rest[1..end], out);
+                &rest[end + 1..]
+            } else if is_compose && name_length > 0 && !rest.starts_with(|letter: char| letter.is_ascii_digit()) {
+                self.append_placeholder(&rest[..name_length], out);
+                &rest[name_length..]
+            } else {
+                out.text.push('$');
+                rest.strip_prefix('$').filter(|_| is_compose).unwrap_or(rest)
+            };
+        }
+        out.is_incomplete |= text.contains("${");
+        out.text.push_str(text);
+    }
+
+    fn append_placeholder(&self, inside: &str, out: &mut Expansion) {
+        let end = match self.syntax {
+            Syntax::Compose => inside.find(|letter| !is_variable_letter(letter)),
+            Syntax::Spring => inside.find(':'),
+        };
+        let (name, modifier) = inside.split_at(end.unwrap_or(inside.len()));
+        let value = self.values.get(&self.key(name)).map(String::as_str);
+        let chosen = match (self.syntax, modifier.strip_prefix(':')) {
+            (Syntax::Spring, default) => value.or(default),
+            // After a colon, an empty variable counts as not set.
+            (Syntax::Compose, Some(operator)) => shell_choice(value.filter(|value| !value.is_empty()), operator),
+            (Syntax::Compose, None) => shell_choice(value, modifier),
+        };
+        match chosen.filter(|_| !secrets::is_secret_name(name)) {
+            Some(text) => self.append(text, out),
+            None => {
+                out.is_incomplete = true;
+                out.text.push_str(name);
+            }
+        }
+    }
+}
+
+fn shell_choice<'a>(value: Option<&'a str>, operator: &'a str) -> Option<&'a str> {
+    match operator.split_at_checked(1) {
+        Some(("-", default)) => value.or(Some(default)),
+        Some(("+", replacement)) => Some(value.map_or("", |_| replacement)),
+        _ => value,
+    }
+}
+
+fn is_variable_letter(letter: char) -> bool {
+    letter.is_ascii_alphanumeric() || letter == '_'
+}
+
+/// The position of the brace that closes the one at the start of a text.
+fn closing_brace(text: &str) -> Option<usize> {
+    let mut depth = 0;
+    text.starts_with('{').then_some(())?;
+    text.bytes().position(|byte| {
+        depth += i32::from(byte == b'{') - i32::from(byte == b'}');
+        depth == 0
+    })
+}

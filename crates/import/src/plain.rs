@@ -1,0 +1,112 @@
+//! Reads settings under Kafka's own names, and decides whether they are a broker's, a topic's or a client's.
+
+use engine::client::configs::{broker_definitions, topic_definitions};
+
+use crate::brokers::{self, Node};
+use crate::clients::{self, Application};
+use crate::draft::Draft;
+use crate::names::{self, Config, ID_NAMES, Role, is_in};
+use crate::pause::pause;
+use crate::placeholders::{Syntax, Variables};
+use crate::settings::Setting;
+
+/// The topic that gets configs which only topics have.
+const TOPIC: &str = "pasted";
+
+pub(crate) async fn read(settings: Vec<Setting>, draft: &mut Draft) {
+    let variables = Variables::new(Syntax::Compose, &settings);
+    let mut configs = Vec::new();
+    for setting in settings {
+        pause().await;
+        let (name, role) = translate(&setting.name);
+        // Java expands nothing, so `${` marks a template that a script fills in.
+        let value = match setting.value.contains("${") || names::is_variable(&setting.name) {
+            true => variables.value(&setting, &name, &mut draft.report),
+            false => (!draft.report.dropped.catches(&setting.name, &setting.value)).then_some(setting.value),
+        };
+        configs.push(Config { role, ..Config::new(setting.line, name, value, &mut draft.report) });
+    }
+    let (client, server) = split(configs);
+    let server = add_topic(server, draft);
+    brokers::add(split_files(server), brokers::SOURCE, draft).await;
+    if !client.is_empty() {
+        clients::add(client, Application::default(), draft);
+    }
+}
+
+/// Kafka's name for a setting, and the role that its prefix names.
+pub(crate) fn translate(written: &str) -> (String, Option<Role>) {
+    let written = match names::is_variable(written) {
+        true => names::of_variable(&written.replace("KAFKA_CFG_", "KAFKA_")),
+        false => written.to_string(),
+    };
+    let mut rest = written.as_str();
+    let mut strip = |prefix: &str| {
+        let stripped = rest.strip_prefix(prefix).filter(|_| !is_in(broker_definitions(), rest));
+        stripped.map(|stripped| rest = stripped).is_some()
+    };
+    strip("kafka.");
+    let roles = [("producer.", Role::Producer), ("consumer.", Role::Consumer)];
+    let role = roles.into_iter().find_map(|(prefix, role)| strip(prefix).then_some(role));
+    let _ = strip("properties.") || strip("override.");
+    let name = if names::is_known(rest) { rest } else { names::respelled(rest).unwrap_or(rest) };
+    (name.to_string(), role.filter(|_| names::is_client(name)))
+}
+
+/// Splits a file into client configs and broker configs. Many names exist on both sides, so those that exist on only
+/// one decide for the whole file, unless it has both a broker id and bootstrap servers.
+fn split(configs: Vec<Config>) -> (Vec<Config>, Vec<Config>) {
+    let has = |names: &[&str]| configs.iter().any(|config| names.contains(&config.name.as_str()));
+    if has(&ID_NAMES) && has(&["bootstrap.servers"]) {
+        return configs.into_iter().partition(Config::is_client_only);
+    }
+    let client_count = configs.iter().filter(|config| config.is_client_only()).count();
+    let broker_count = configs.iter().filter(|config| config.is_broker_only()).count();
+    if client_count > broker_count || has(&["bootstrap.servers"]) {
+        (configs, Vec::new())
+    } else {
+        (Vec::new(), configs)
+    }
+}
+
+/// Applies the configs that are a topic's, and returns the others.
+fn add_topic(configs: Vec<Config>, draft: &mut Draft) -> Vec<Config> {
+    let of_topic = |config: &Config| is_in(topic_definitions(), &config.name);
+    let of_broker = |config: &Config| is_in(broker_definitions(), &config.name);
+    let is_topic_file = configs.iter().any(|config| of_topic(config) && !of_broker(config))
+        && !configs.iter().any(|config| of_broker(config) && !of_topic(config));
+    let (own, others): (Vec<Config>, _) =
+        configs.into_iter().partition(|config| of_topic(config) && (is_topic_file || !of_broker(config)));
+    for config in own {
+        match config.value.as_ref().map(|value| draft.set_topic_config(TOPIC, &config.name, value)) {
+            None => {}
+            Some(Err(reason)) => config.skip(reason, &mut draft.report),
+            Some(Ok(())) => {
+                draft.report.found("A topic config");
+                draft.report.note(format!("The topic configs are applied to a topic called {TOPIC}."));
+            }
+        }
+    }
+    others
+}
+
+/// With several node ids, the text is several files, and the next one starts between two ids.
+fn split_files(mut configs: Vec<Config>) -> Vec<Node> {
+    let mut ids: Vec<usize> = (0..configs.len()).filter(|at| ID_NAMES.contains(&configs[*at].name.as_str())).collect();
+    ids.dedup_by_key(|at| configs[*at].value.clone());
+    let mut starts = vec![0];
+    for pair in ids.windows(2) {
+        starts.push(next_file(&configs, starts[starts.len() - 1], pair[0], pair[1]));
+    }
+    let mut files: Vec<Node> =
+        starts.iter().rev().map(|at| Node { service: None, configs: configs.split_off(*at) }).collect();
+    files.reverse();
+    files
+}
+
+/// Where the file with `next_id` starts: at the first name that is repeated, or at the last gap before that name.
+fn next_file(configs: &[Config], start: usize, id: usize, next_id: usize) -> usize {
+    let is_repeated = |at: &usize| configs[start..*at].iter().any(|known| known.name == configs[*at].name);
+    let repeated = (id + 1..next_id).find(is_repeated).unwrap_or(next_id);
+    (id + 1..=repeated).rfind(|at| configs[*at].line > configs[*at - 1].line + 1).unwrap_or(repeated)
+}

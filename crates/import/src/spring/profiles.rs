@@ -1,0 +1,150 @@
+//! Decides which documents of a Spring Boot file apply.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{is_about_kafka, strip};
+use crate::Report;
+use crate::names::{is_variable, letters};
+use crate::pause::pause;
+use crate::placeholders::{Syntax, Variables};
+use crate::settings::Setting;
+
+/// Bytes of a profile expression. This also bounds its nesting.
+const EXPRESSION_BYTES_MAX: usize = 256;
+/// Profiles that can be active at once.
+const PROFILES_MAX: usize = 64;
+
+/// The settings that apply, each name once. A later document overrides an earlier one, and a variable overrides both.
+pub(super) async fn applied(mut documents: Vec<Vec<Setting>>, report: &mut Report) -> Vec<Setting> {
+    documents.retain(|document| !document.is_empty());
+    let active = active(&documents, report);
+    let mut applied = BTreeMap::<String, (usize, Setting)>::new();
+    for (index, document) in documents.into_iter().enumerate() {
+        let is_used = applies(&document, &active);
+        match conditions(&document).join(",") {
+            _ if needs_platform(&document) => report.note("A document for a cloud platform is not used."),
+            profile if profile.is_empty() => {}
+            profile => {
+                report.note(format!("The Spring profile {profile} is {}.", if is_used { "used" } else { "not used" }));
+            }
+        }
+        for setting in document {
+            pause().await;
+            let is_activation =
+                ["spring.profiles", "spring.config.activate"].iter().any(|it| strip(&setting.name, it).is_some());
+            if !is_used || is_activation {
+                report.dropped.catches(&setting.name, &setting.value);
+                continue;
+            }
+            let key = letters(&setting.name);
+            match applied.get(&key) {
+                Some((_, known)) if is_variable(&known.name) && !is_variable(&setting.name) => continue,
+                Some((at, known)) if *at == index && known.value != setting.value => {
+                    report.note(format!("{} is set more than once, and the last value is used.", setting.name));
+                }
+                _ => {}
+            }
+            applied.insert(key, (index, setting));
+        }
+    }
+    applied.into_values().map(|(_, setting)| setting).collect()
+}
+
+/// The items of a list, which is one value with commas or has a line for each index.
+fn items(settings: &[Setting], name: &str) -> Vec<String> {
+    let with = |test: fn(&str) -> bool| settings.iter().filter(move |it| strip(&it.name, name).is_some_and(test));
+    let lines = with(str::is_empty).next_back().into_iter().chain(with(|rest| rest.starts_with('[')));
+    lines.map(|setting| setting.value.clone()).filter(|value| !value.is_empty()).collect()
+}
+
+/// The profile expressions of a document. Before version 2.4, Spring Boot had them in `spring.profiles`.
+fn conditions(document: &[Setting]) -> Vec<String> {
+    [items(document, "spring.config.activate.on-profile"), items(document, "spring.profiles")].concat()
+}
+
+fn needs_platform(document: &[Setting]) -> bool {
+    items(document, "spring.config.activate.on-cloud-platform").iter().any(|name| letters(name) != "none")
+}
+
+fn applies(document: &[Setting], active: &BTreeSet<String>) -> bool {
+    let conditions = conditions(document);
+    let mut expressions = conditions.iter().flat_map(|list| list.split(','));
+    !needs_platform(document) && (conditions.is_empty() || expressions.any(|it| holds(it, active) == Some(true)))
+}
+
+/// The active profiles. If the file names none and has nothing about Kafka without one, it must be started with one, so
+/// the first that is about Kafka is assumed.
+fn active(documents: &[Vec<Setting>], report: &mut Report) -> BTreeSet<String> {
+    let base: Vec<Setting> = documents.iter().filter(|it| conditions(it).is_empty()).flatten().cloned().collect();
+    let variables = Variables::new(Syntax::Spring, &base);
+    let named = |name: &str| -> Vec<String> {
+        // A variable that is not set names no profile.
+        let lists = items(&base, name).into_iter().filter(|list| variables.is_complete(list));
+        let lists: Vec<String> = lists.map(|list| variables.expand(&list)).collect();
+        let names = lists.iter().flat_map(|list| list.split(',')).map(str::trim);
+        // Maven replaces `@name@` when it builds the application.
+        names.filter(|name| !name.is_empty() && !name.starts_with('@')).map(String::from).collect()
+    };
+    let with_groups = |mut open: Vec<String>| {
+        let mut active = BTreeSet::new();
+        while let Some(name) = open.pop().filter(|_| active.len() < PROFILES_MAX) {
+            if active.insert(name.clone()) {
+                open.extend(named(&format!("spring.profiles.group.{}", name.to_lowercase())));
+            }
+        }
+        active
+    };
+    let chosen = [named("spring.profiles.active"), named("spring.profiles.include")].concat();
+    if !chosen.is_empty() {
+        return with_groups(chosen);
+    }
+    let defaults = Some(named("spring.profiles.default")).filter(|names| !names.is_empty());
+    let active = with_groups(defaults.unwrap_or_else(|| vec!["default".to_string()]));
+    let about_kafka = || documents.iter().filter(|document| document.iter().any(|it| is_about_kafka(&it.name)));
+    let conditions = about_kafka().flat_map(|document| conditions(document)).next().unwrap_or_default();
+    let first = tokens(conditions.split(',').next().unwrap_or_default()).into_iter().find(|token| *token != "(");
+    match first.filter(|_| !about_kafka().any(|document| applies(document, &active))) {
+        Some(name) => {
+            report.note(format!("The file does not say which Spring profile is active, so {name} is assumed."));
+            with_groups(vec![name.to_string()])
+        }
+        None => active,
+    }
+}
+
+fn tokens(expression: &str) -> Vec<&str> {
+    const OPERATORS: [char; 5] = ['!', '&', '|', '(', ')'];
+    let parts = expression.split_inclusive(OPERATORS).flat_map(|part| {
+        let (name, operator) = part.split_at(part.trim_end_matches(OPERATORS).len());
+        [name.trim(), operator]
+    });
+    parts.filter(|token| !token.is_empty()).collect()
+}
+
+/// Evaluates an expression such as `live & !(eu | us)`. `None` if it is malformed.
+fn holds(expression: &str, active: &BTreeSet<String>) -> Option<bool> {
+    let tokens = tokens(Some(expression).filter(|it| it.len() <= EXPRESSION_BYTES_MAX)?);
+    let (value, rest) = chain(&tokens, active)?;
+    rest.is_empty().then_some(value)
+}
+
+/// Reads operands that are joined by one operator, and returns the remaining tokens. Spring needs parentheses to mix
+/// `&` and `|`.
+fn chain<'a>(tokens: &'a [&'a str], active: &BTreeSet<String>) -> Option<(bool, &'a [&'a str])> {
+    let (mut value, mut rest) = operand(tokens, active)?;
+    let operator = rest.first().copied().filter(|token| ["&", "|"].contains(token));
+    while operator.is_some() && rest.first().copied() == operator {
+        let (next, after) = operand(&rest[1..], active)?;
+        (value, rest) = (if operator == Some("&") { value && next } else { value || next }, after);
+    }
+    Some((value, rest))
+}
+
+fn operand<'a>(tokens: &'a [&'a str], active: &BTreeSet<String>) -> Option<(bool, &'a [&'a str])> {
+    match tokens.split_first()? {
+        (&"!", rest) => operand(rest, active).map(|(value, rest)| (!value, rest)),
+        (&"(", rest) => chain(rest, active).and_then(|(value, rest)| Some((value, rest.strip_prefix(&[")"])?))),
+        (&("&" | "|" | ")"), _) => None,
+        (name, rest) => Some((active.contains(*name), rest)),
+    }
+}
