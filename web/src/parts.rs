@@ -31,17 +31,17 @@ pub enum Part {
     Widget,
     /// The engine and the player.
     Simulator,
-    /// The lesson page, the glossary and search.
+    /// The lesson page and the glossary.
     LessonPage,
     /// A widget with a simulation.
     LessonWidget,
-    /// Reading a teacher's own lesson file.
-    OwnLessons,
+    /// Reading TOML, Markdown and share links: a teacher's files, search, and the glossary's texts.
+    Parsers,
     /// One view. The cluster view is in [`Part::Tools`].
     View(View),
     /// Kafka's command-line tools.
     Console,
-    /// The playground, the labs, the drawer's panels and the JavaScript API, with every view and the console.
+    /// The playground, the labs, the drawer's panels and the JavaScript API, with every view, the parsers and the console.
     Tools,
 }
 
@@ -80,7 +80,7 @@ impl Part {
     /// Whether it can be used without waiting.
     pub fn is_loaded(self) -> bool {
         match self {
-            Part::View(_) | Part::Console if Part::Tools.is_loaded() => true,
+            Part::View(_) | Part::Parsers | Part::Console if Part::Tools.is_loaded() => true,
             _ => LOADED.with_borrow(|loaded| loaded.contains(&self)),
         }
     }

@@ -42,7 +42,7 @@ async fn install(part: Part) -> Result<(), Failed> {
         Part::Simulator => keep(&app::SIMULATOR, points::simulator().await?),
         Part::LessonPage => keep(&app::LESSON_PAGE, with_simulator(points::lesson_page().await?)),
         Part::LessonWidget => keep(&element::LESSON_WIDGET, with_simulator(points::lesson_widget().await?)),
-        Part::OwnLessons => keep(&app::OWN_LESSONS, with_simulator(points::own_lessons().await?)),
+        Part::Parsers => keep(&app::PARSERS, with_simulator(points::parsers().await?)),
         Part::Console => with_simulator(points::console().await?).install(),
         Part::View(view) if view != View::Cluster => {
             with_simulator(load_view(view).await?).into_iter().for_each(|code| view.install(code));
@@ -50,6 +50,7 @@ async fn install(part: Part) -> Result<(), Failed> {
         Part::Tools | Part::View(_) => {
             let tools = with_simulator(points::tools().await?);
             (tools.install)();
+            keep(&app::PARSERS, tools.parsers);
             keep(&app::TOOLS, tools.app);
             keep(&element::TOOLS, tools.element);
             keep(&exports::LOADED_API, tools.api);

@@ -84,8 +84,7 @@ fn is_annotation(target: &str) -> bool {
 /// The opening and the closing tag for a link target, if the target is allowed.
 fn link_tags(target: &str, class_of: &dyn Fn(&str) -> Option<String>) -> Option<(String, &'static str)> {
     if let Some(name) = target.strip_prefix(SHOW) {
-        let (class, name) = (attribute(&class_of(name)?), attribute(name));
-        return Some((format!("<span class=\"show {class}\" data-show=\"{name}\" tabindex=\"0\">"), "</span>"));
+        return Some((show_tag(&class_of(name)?, name), "</span>"));
     }
     let attributes = if let Some(slug) = target.strip_prefix("glossary:") {
         let is_slug = !slug.is_empty() && slug.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
@@ -99,6 +98,11 @@ fn link_tags(target: &str, class_of: &dyn Fn(&str) -> Option<String>) -> Option<
     Some((format!("<a {attributes}>"), "</a>"))
 }
 
-fn attribute(text: &str) -> String {
+/// The opening tag of words that name an item in the picture.
+pub(crate) fn show_tag(class: &str, name: &str) -> String {
+    format!("<span class=\"show {}\" data-show=\"{}\" tabindex=\"0\">", attribute(class), attribute(name))
+}
+
+pub(crate) fn attribute(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }

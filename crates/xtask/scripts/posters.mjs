@@ -1,4 +1,4 @@
-// `posters.mjs SITE ASSETS`: draws the posters of each lesson into ASSETS/posters, with the site's unbundled scripts.
+// `posters.mjs SITE ASSETS`: prepares each lesson and draws its posters, with the site's unbundled scripts.
 // Prints, as JSON, the files that each lesson page, widget and home tab needs to be live, besides the main module.
 // @ts-check
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -21,8 +21,6 @@ const [glue, { parts }] = [await (await script("instance.js")).instance(), await
 
 const COLOR = /(?<= (?:fill|stroke)=")#\w+/g;
 const INDEX = "lessons/index.json";
-// The form in which the app requests lessons and scenarios; see web/src/app/opening.rs.
-const DATA_EXTENSION = "toml";
 // The room for the picture in a widget on a phone, in a text column, and on a wide page.
 const WIDGET_SIZES = [[341, 400], [638, 400], [958, 400]];
 
@@ -58,12 +56,14 @@ function write(name, poster) {
   writeFileSync(path, JSON.stringify(poster));
 }
 
+mkdirSync(join(site, "lessons/prepared"));
 /** @type {Record<"page" | "widget" | "tab", Record<string, string[]>>} */
 const needs = { page: {}, widget: {}, tab: {} };
 for (const { slug } of api.lessons()) {
-  const { acts, scenarios, poster, page, pictures } = describe(slug, WIDGET_SIZES);
-  const sources = [`lessons/${slug}`, ...scenarios.map((/** @type {string} */ name) => `scenarios/${name}`)];
-  const data = [INDEX, ...sources.map((path) => `${path}.${DATA_EXTENSION}`)];
+  const { acts, poster, page, pictures } = describe(slug, WIDGET_SIZES);
+  const prepared = `lessons/prepared/${slug}.json`;
+  writeFileSync(join(site, prepared), glue.api_prepared_lesson(readFileSync(join(site, `lessons/${slug}.toml`), "utf8")));
+  const data = [INDEX, prepared];
   /** @param {string[]} names */
   const files = (names) => [...new Set(names.flatMap((name) => parts[name]))].map((file) => `assets/${file}`).concat(data);
   /** @param {string[]} common */

@@ -41,7 +41,7 @@ test.describe("own lessons", () => {
   test("a failed download of the lesson parser offers a retry", async ({ page, course, log }) => {
     await page.route("**/mine.toml", (route) => route.fulfill({ body: LESSON }));
     const widget = await course('<logarium-widget view="keys"></logarium-widget>');
-    await page.route(/own_lessons\.wasm$/, (route) => route.abort(), { times: 1 });
+    await page.route(/parsers\.wasm$/, (route) => route.abort(), { times: 1 });
     await widget.evaluate((element) => {
       element.removeAttribute("view");
       element.src = "mine.toml";

@@ -56,6 +56,7 @@ functions! {
     fn api_render_lesson(name: &str, bytes: &[u8], step: Option<String>, at: Option<f64>, options: &str) -> Result<String, JsValue> =
         lesson::render_lesson;
     fn api_poster(lesson: &str, index: &str, sizes: &[u32], is_clip: bool) -> Result<String, JsValue> = poster::poster;
+    fn api_prepared_lesson(lesson: &str) -> Result<String, JsValue> = poster::prepared;
     fn simulation_from_name(name: &str, seed: Option<f64>) -> Result<ApiSimulation, JsValue> =
         |name, seed| Simulation::from_name(name, seed).map(ApiSimulation::new);
     fn simulation_from_data(json: &str, seed: Option<f64>) -> Result<ApiSimulation, JsValue> =

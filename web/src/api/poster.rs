@@ -1,8 +1,8 @@
-//! What the build needs to know to make a shipped lesson's posters. It is not part of the public API.
+//! What the build needs to know to prepare a shipped lesson and make its posters. It is not part of the public API.
 
 use std::rc::Rc;
 
-use course::{Act, Index, Lesson};
+use course::{Act, Index, Lesson, Prepared};
 use engine::InputError;
 use picture::Size;
 use player::{LessonRunner, Opening, Player, Poster};
@@ -25,6 +25,11 @@ pub fn poster(text: &str, index: &str, sizes: &[u32], is_clip: bool) -> Result<S
     json.map(|json| json.to_string()).map_err(|error| error::to_js(&error))
 }
 
+/// The prepared form of the lesson with this text.
+pub fn prepared(text: &str) -> Result<String, JsValue> {
+    opening(text).and_then(|opening| Prepared::json(text, &opening.scenarios)).map_err(|error| error::to_js(&error))
+}
+
 fn opening(text: &str) -> Result<Opening, InputError> {
     let lesson = Rc::new(Lesson::from_toml(text)?);
     let mut opening = Opening::new(Rc::clone(&lesson), Default::default());
@@ -43,10 +48,9 @@ fn of_lesson(opening: Opening, index: &str, sizes: &[Size]) -> Result<Value, Inp
         json!({ "id": act.id, "steps": steps, "withConsole": with_console, "parts": parts })
     };
     let acts: Vec<Value> = opening.lesson.acts.iter().map(describe).collect();
-    let scenarios: Vec<String> = opening.scenarios.keys().cloned().collect();
     let (runner, player) = LessonRunner::open(opening)?;
     let (poster, page) = (Poster::of(&runner, &player, sizes), of_page(&runner, &player, &Index::from_json(index)?));
-    Ok(json!({ "acts": acts, "scenarios": scenarios, "poster": poster, "page": page }))
+    Ok(json!({ "acts": acts, "poster": poster, "page": page }))
 }
 
 /// What decides the layout of the lesson page around the step and the picture.

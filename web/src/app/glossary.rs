@@ -7,12 +7,14 @@ use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_node_ref, use_state};
 
-use super::data;
+use super::{data, tables};
 
 /// Loads the glossary.
 pub(super) async fn load() -> Result<Glossary, String> {
+    data::prefetch("glossary.toml".to_owned());
+    let parsers = tables::load_parsers().await.map_err(|error| error.to_string())?;
     let text = data::load("glossary.toml").await.map_err(|error| error.to_string())?;
-    Glossary::from_toml(&text).map_err(|error| error.to_string())
+    (parsers.glossary)(&text).map_err(|error| error.to_string())
 }
 
 /// Where the page starts.

@@ -19,6 +19,7 @@ pub mod home;
 pub mod icons;
 pub mod keys;
 pub mod lesson;
+mod markdown;
 pub mod model;
 pub mod not_found;
 pub mod notices;
@@ -37,6 +38,7 @@ pub mod session;
 pub mod share;
 pub mod shared;
 pub mod shell;
+pub mod shipped;
 pub mod size;
 pub mod stage;
 pub mod statistics;
@@ -45,9 +47,4 @@ pub(crate) mod tables;
 pub mod theme;
 pub mod unsaved;
 
-use yew::{AttrValue, Html};
-
-/// Markdown as nodes. The text may be untrusted: the converter escapes raw HTML and drops unsafe links.
-pub fn prose(markdown: &str) -> Html {
-    Html::from_html_unchecked(AttrValue::from(course::html(markdown)))
-}
+pub use markdown::prose;

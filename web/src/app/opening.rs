@@ -9,9 +9,7 @@ use engine::timeline::{TimedCommand, by_time};
 use engine::{InputError, Moment, Scenario};
 use player::{Opening, Player};
 
-use super::data::{self, DataError};
-use super::tables;
-use crate::parts::Part;
+use super::{shipped, tables};
 
 /// What is shown.
 #[derive(Clone, Debug, PartialEq)]
@@ -72,19 +70,7 @@ pub fn write_link(writer: &mut LinkWriter, head: Shared, player: &Player) -> Str
 
 /// A built lesson with its first act.
 pub async fn lesson(slug: &str) -> Result<Opened, InputError> {
-    let index = data::load("lessons/index.json").await.map_err(|error| unreachable(&error))?;
-    let index = course::Index::from_json(&index)?;
-    if !index.built().any(|(_, entry)| entry.slug == slug) {
-        let slugs = index.built().map(|(_, entry)| entry.slug.as_str());
-        let hint = course::suggest::hint(slug, slugs);
-        return Err(InputError::new("widget.unknown_lesson", format!("There is no lesson \"{slug}\"."))
-            .at("lesson")
-            .hint(hint));
-    }
-    let text = data::load(&format!("lessons/{slug}.toml")).await.map_err(|error| unreachable(&error))?;
-    let lesson = Rc::new(Lesson::from_toml(&text)?);
-    lesson.scenarios().into_iter().map(scenario_path).for_each(data::prefetch);
-    act(lesson, 0).await
+    act(Rc::new(shipped::lesson(slug).await?), 0).await
 }
 
 /// Reads a teacher's file, and loads the shipped scenarios that it names.
@@ -92,22 +78,22 @@ pub async fn lesson(slug: &str) -> Result<Opened, InputError> {
 /// # Errors
 /// The first mistake that is found without playing the steps.
 pub async fn own(name: &str, bytes: &[u8]) -> Result<(OwnLesson, Opening), FileError> {
-    Part::OwnLessons.load().await.map_err(|error| FileError::new(name, error))?;
-    let own = (tables::own_lessons().read)(name, bytes)?;
-    let mut shipped = Vec::new();
+    let parsers = tables::load_parsers().await.map_err(|error| FileError::new(name, error))?;
+    let own = (parsers.read_own)(name, bytes)?;
+    let mut found = Vec::new();
     for name in own.lesson.scenarios() {
         if own.scenario.as_ref().is_none_or(|inline| inline.name != name) {
-            shipped.push((name, scenario(name).await.map(|opened| opened.scenario)));
-            if matches!(shipped.last(), Some((_, Err(_)))) {
+            found.push((name, shipped::scenario(name).await));
+            if matches!(found.last(), Some((_, Err(_)))) {
                 break;
             }
         }
     }
-    let find = |wanted: &str| match shipped.iter().find(|(name, _)| *name == wanted) {
+    let find = |wanted: &str| match found.iter().find(|(name, _)| *name == wanted) {
         Some((_, result)) => result.clone(),
         None => Err(InputError::new("scenario.unknown", format!("There is no scenario \"{wanted}\"."))),
     };
-    let opening = (tables::own_lessons().open)(&own, &find)?;
+    let opening = (parsers.open_own)(&own, &find)?;
     Ok((own, opening))
 }
 
@@ -121,29 +107,7 @@ pub async fn act(lesson: Rc<Lesson>, place: usize) -> Result<Opened, InputError>
 
 /// A scenario file by its name.
 pub async fn scenario(name: &str) -> Result<Opened, InputError> {
-    let known = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
-    let text = if name.chars().all(known) { data::load(&scenario_path(name)).await.ok() } else { None };
-    let Some(text) = text else { return Err(why_missing(name).await) };
-    Ok(Opened { named: LinkScenario::Name(name.to_string()), ..full_scenario(&course::scenario_from_text(&text)?) })
-}
-
-fn scenario_path(name: &str) -> String {
-    format!("scenarios/{name}.toml")
-}
-
-/// Across origins, a missing file can look like a failed connection. The list of lessons tells them apart.
-async fn why_missing(name: &str) -> InputError {
-    let index = match data::load("lessons/index.json").await {
-        Ok(text) => course::Index::from_json(&text).ok(),
-        Err(error) => return unreachable(&error),
-    };
-    let entries = index.iter().flat_map(|index| index.built());
-    let names: Vec<&str> = entries.flat_map(|(_, entry)| entry.scenarios.iter().map(String::as_str)).collect();
-    if names.contains(&name) {
-        return unreachable(&DataError { path: scenario_path(name), is_missing: false });
-    }
-    let hint = course::suggest::hint(name, names.iter().copied());
-    InputError::new("scenario.unknown", format!("There is no scenario \"{name}\".")).at("scenario").hint(hint)
+    Ok(Opened { named: LinkScenario::Name(name.to_string()), ..full_scenario(&shipped::scenario(name).await?) })
 }
 
 /// What a share link names, with its commands and playhead placed.
@@ -151,9 +115,10 @@ async fn why_missing(name: &str) -> InputError {
 /// # Errors
 /// The link is damaged, or its lesson, act, scenario or one of its settings does not exist or does not fit.
 pub async fn shared(link: &str) -> Result<Opened, InputError> {
-    let shared = course::link::decode(link)?;
+    let parsers = tables::load_parsers().await?;
+    let shared = (parsers.decode_link)(link)?;
     let opened = named_in(&shared).await?;
-    let replay = course::link::replay(&shared, &opened.scenario)?;
+    let replay = (parsers.replay_link)(&shared, &opened.scenario)?;
     Ok(Opened {
         settings: shared.settings,
         commands: replay.commands,
@@ -198,8 +163,4 @@ pub fn full_scenario(scenario: &Scenario) -> Opened {
         step: None,
         placed_on: None,
     }
-}
-
-fn unreachable(error: &DataError) -> InputError {
-    InputError::new("file.unreachable", error.to_string())
 }

@@ -18,7 +18,6 @@ use super::icons::Icon;
 use super::router::{Location, Route};
 use super::{data, glossary};
 use crate::app::tables;
-use crate::parts::Part;
 
 const DIALOG: &str = "search-dialog";
 const EXAMPLES: &str =
@@ -57,8 +56,8 @@ pub fn SearchDialog() -> Html {
             }
             let (search, is_requested) = (search.clone(), Rc::clone(&is_requested));
             spawn_local(async move {
-                let loaded = match Part::LessonPage.load().await {
-                    Ok(()) => (tables::lesson_page().search)().await,
+                let loaded = match tables::load_parsers().await {
+                    Ok(parsers) => (parsers.search)().await,
                     Err(error) => Err(error.to_string()),
                 };
                 // After a failure, the next focus tries again.

@@ -8,7 +8,6 @@ use super::router::{Location, Route};
 use super::store;
 use super::unsaved::{self, Work};
 use crate::app::tables;
-use crate::parts::Part;
 
 /// The name under which the last state of the playground is stored, as a link.
 pub const REMEMBERED: &str = "play";
@@ -36,8 +35,8 @@ pub fn scrub_soon(location: &Location) {
         return;
     }
     wasm_bindgen_futures::spawn_local(async {
-        if Part::Simulator.load().await.is_ok() {
-            (tables::simulator().scrub_links)();
+        if let Ok(parsers) = tables::load_parsers().await {
+            (parsers.scrub_links)();
         }
     });
 }

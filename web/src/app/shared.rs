@@ -1,6 +1,5 @@
 //! A share link: read first, then shown by the lesson that it belongs to, or by the playground.
 
-use course::link::decode;
 use yew::{AttrValue, Html, Properties, component, html};
 
 use super::lesson::LessonPage;
@@ -18,7 +17,7 @@ pub struct SharedProps {
 #[component]
 pub fn SharedPage(props: &SharedProps) -> Html {
     let link = props.link.clone();
-    match decode(&props.link) {
+    match (tables::parsers().decode_link)(&props.link) {
         Ok(shared) => match shared.lesson {
             Some(slug) => html! { <LessonPage {slug} link={Some(link)} /> },
             None => lazy(Part::Tools, move || (tables::tools().shared_playground)(link.clone())),

@@ -2,27 +2,24 @@
 
 pub(crate) mod home;
 pub(crate) mod lesson_page;
+pub(crate) mod parsers;
 pub(crate) mod simulator;
 pub(crate) mod tools;
 
-use course::{FileError, OwnLesson};
-use player::{Opening, Shipped};
+use engine::InputError;
 
-use crate::parts::tables;
+use crate::parts::{Part, tables};
 
 /// Renders the site.
 pub type Shell = fn(web_sys::Element);
 
-/// The ways into [`crate::parts::Part::OwnLessons`].
-pub struct OwnLessons {
-    pub read: fn(&str, &[u8]) -> Result<OwnLesson, FileError>,
-    pub open: fn(&OwnLesson, Shipped<'_>) -> Result<Opening, FileError>,
+/// Loads [`Part::Parsers`], unless that has been done.
+pub async fn load_parsers() -> Result<&'static parsers::Parsers, InputError> {
+    Part::Parsers.load().await.map(|()| parsers())
 }
 
-pub const OWN_LESSONS_CODE: OwnLessons = OwnLessons { read: OwnLesson::read, open: Opening::of_own };
-
 tables! {
-    own_lessons, OWN_LESSONS: &'static OwnLessons;
+    parsers, PARSERS: &'static parsers::Parsers;
     shell, SHELL: Shell;
     home, HOME: &'static home::Home;
     simulator, SIMULATOR: &'static simulator::Simulator;

@@ -10,8 +10,8 @@ use player::Opening;
 use views::View;
 
 use super::topic;
-use crate::app::data;
 use crate::app::opening::{self, Opened};
+use crate::app::{shipped, tables};
 use crate::options::{Options, Source};
 
 /// All that a widget needs to start, and to start again.
@@ -69,7 +69,7 @@ impl Loaded {
         let scenario_of = |act: usize| scenarios.get(&lesson.acts[act].scenario);
         // The file may have changed since the link was made. It then opens at its start.
         let link = resume.and_then(|link| {
-            let shared = course::link::decode(link).ok()?;
+            let shared = (tables::parsers().decode_link)(link).ok()?;
             let act = lesson.acts.iter().position(|act| shared.act.as_ref() == Some(&act.id))?;
             matches!(&shared.scenario, LinkScenario::Full(saved) if Some(&**saved) == scenario_of(act))
                 .then_some((link, act))
@@ -171,8 +171,8 @@ impl Loaded {
             self.lesson = following_attributes(&start.lesson, options);
             self.scenarios.extend(own.scenario.map(|inline| (inline.name.clone(), inline)));
         } else if let Some(slug) = self.slug() {
-            let text = data::load(&format!("lessons/{slug}.toml")).await.map_err(|error| refused(error.to_string()))?;
-            self.lesson = Rc::new(Lesson::from_toml(&topic::rename(&text, &old, new))?);
+            let text = topic::rename(&shipped::source(slug).await?, &old, new);
+            self.lesson = Rc::new((tables::load_parsers().await?.lesson)(&text)?);
         }
         self.is_renamed = true;
         Ok(())

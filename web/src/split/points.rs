@@ -8,6 +8,7 @@ use crate::api::exports::{API, Api, KEYS_API, KeysApi};
 use crate::app::shell;
 use crate::app::tables::home::{HOME, Home};
 use crate::app::tables::lesson_page::{LESSON_PAGE, LessonPage};
+use crate::app::tables::parsers::{PARSERS, Parsers};
 use crate::app::tables::simulator::{SIMULATOR, Simulator};
 use crate::app::tables::{self as app, Shell};
 use crate::element::tables::{self as element, LESSON_WIDGET_CODE, LessonWidget, WIDGET_CODE, Widget};
@@ -17,12 +18,14 @@ use crate::parts::Failed;
 pub struct Tools {
     /// Installs every view and the console.
     pub install: fn(),
+    pub parsers: &'static Parsers,
     pub app: &'static app::tools::Tools,
     pub element: &'static element::Tools,
     pub api: &'static Api,
 }
 
-static TOOLS: Tools = Tools { install, app: &app::tools::TOOLS, element: &element::TOOLS_CODE, api: &API };
+static TOOLS: Tools =
+    Tools { install, parsers: &PARSERS, app: &app::tools::TOOLS, element: &element::TOOLS_CODE, api: &API };
 
 fn install() {
     for view in View::ALL {
@@ -66,7 +69,7 @@ parts! {
     simulator: &'static Simulator = &SIMULATOR;
     lesson_page: WithSimulator<&'static LessonPage> = (&SIMULATOR, &LESSON_PAGE);
     lesson_widget: WithSimulator<LessonWidget> = (&SIMULATOR, LESSON_WIDGET_CODE);
-    own_lessons: WithSimulator<&'static app::OwnLessons> = (&SIMULATOR, &app::OWN_LESSONS_CODE);
+    parsers: WithSimulator<&'static Parsers> = (&SIMULATOR, &PARSERS);
     console: WithSimulator<&'static Interpreter> = (&SIMULATOR, Interpreter::CODE);
     tools: WithSimulator<&'static Tools> = (&SIMULATOR, &TOOLS);
     keys: ViewCode = (&SIMULATOR, View::Keys.code());

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use course::Step;
+use course::{Step, Template};
 use picture::Tone;
 
 use super::opening::Place;
@@ -25,6 +25,8 @@ pub struct Page {
     pub heading: String,
     /// Markdown, with names and numbers filled in.
     pub text: String,
+    /// The same text with slots for those values.
+    pub template: Template,
     /// The color of each `show:` name in the text.
     pub tones: BTreeMap<String, Tone>,
     /// The step's text is not true of what is on screen, so `text` is the view's summary. Offer to reset.
@@ -73,20 +75,19 @@ impl LessonRunner {
             problem: self.taken.refused.as_ref().map(ToString::to_string).or_else(|| self.unbound_name()),
             ..Page::default()
         };
-        (page.heading, page.text, page.tones) = if page.is_off_story {
+        if page.is_off_story {
             let summary = player.summary().unwrap_or_else(|| self.summary.clone());
             let summary = if summary.is_empty() { "This run differs from the lesson's.".to_owned() } else { summary };
-            ("What you see now".to_owned(), escape(&summary), BTreeMap::new())
+            page.heading = "What you see now".to_owned();
+            (page.text, page.template) = (escape(&summary), Template::plain(&summary));
         } else if page.step.is_some() {
-            (self.story.heading.clone(), self.story.text.clone(), self.story.tones.clone())
+            (page.heading, page.tones) = (self.story.heading.clone(), self.story.tones.clone());
+            (page.text, page.template) = (self.story.text.clone(), self.story.template.clone());
         } else {
-            let lesson = self.lesson();
-            (
-                self.act().title.clone(),
-                if self.place.0 == 0 { &lesson.intro } else { &lesson.question }.clone(),
-                BTreeMap::new(),
-            )
-        };
+            let text = if self.place.0 == 0 { &self.lesson().intro } else { &self.lesson().question };
+            page.heading = self.act().title.clone();
+            (page.text, page.template) = (text.clone(), Template::fixed(text));
+        }
         page
     }
 

@@ -445,7 +445,8 @@ impl LessonRunner {
             story = sources.tell(step, heading);
             self.next_label = sources.bind(&self.next_label, false, &mut story.unbound);
         } else if let Some(step) = self.step() {
-            story = Story { heading: self.act().title.clone(), text: step.caption.clone(), ..story };
+            let (text, template) = (step.caption.clone(), course::Template::fixed(&step.caption));
+            story = Story { heading: self.act().title.clone(), text, template, ..story };
         }
         let changed = story::changed_settings(script.scenario, &script.written_settings(self.place.1), &self.own);
         let unfollowed = changed.iter().filter(|name| self.step().is_some_and(|step| !step.follows.contains(name)));

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use course::probe::{self, Reading};
-use course::{Settings, Step};
+use course::template::replace_names;
+use course::{Settings, Step, Template};
 use engine::{Scenario, Snapshot};
 use picture::{Picture, Tone};
 
@@ -20,6 +21,7 @@ pub struct Story {
     pub heading: String,
     /// Markdown.
     pub text: String,
+    pub template: Template,
     pub tones: BTreeMap<String, Tone>,
     /// Why the text is not true of the run.
     pub objections: Vec<String>,
@@ -64,31 +66,20 @@ impl Sources<'_> {
 
     /// Replaces each `{name}`. Values are user text: they stay text in Markdown. `{{` and `}}` stand for braces.
     pub fn bind(&self, template: &str, is_markdown: bool, unbound: &mut Vec<String>) -> String {
-        let (mut bound, mut rest) = (String::new(), template);
-        while let Some((before, (name, after))) =
-            rest.split_once('{').and_then(|(text, open)| Some((text, open.split_once('}')?)))
-        {
-            bound.push_str(&before.replace("}}", "}"));
-            if name.starts_with('{') {
-                bound.push('{');
-                rest = &rest[before.len() + 2..];
-                continue;
-            }
-            rest = after;
-            let written = &template[..template.len() - rest.len()];
+        replace_names(template, &mut |name, written| {
             let is_in_target = written.rsplit_once("](").is_some_and(|(_, target)| !target.contains(')'));
             let is_in_code = written.matches('`').count() % 2 == 1;
             match self.read(name) {
-                Some(value) if !is_markdown => bound.push_str(&value),
-                Some(value) if is_in_code => bound.push_str(&value.replace('`', "'")),
-                Some(value) if !is_in_target => bound.push_str(&escape(&value)),
-                Some(value) if !value.contains(|sign: char| sign.is_whitespace() || "()\\".contains(sign)) => {
-                    bound.push_str(&value)
+                Some(value) if !is_markdown => value,
+                Some(value) if is_in_code => value.replace('`', "'"),
+                Some(value) if !is_in_target => escape(&value),
+                Some(value) if !value.contains(|sign: char| sign.is_whitespace() || "()\\".contains(sign)) => value,
+                _ => {
+                    unbound.push(name.to_owned());
+                    String::new()
                 }
-                _ => unbound.push(name.to_owned()),
             }
-        }
-        bound + &rest.replace("{{", "{").replace("}}", "}")
+        })
     }
 
     /// The story of a step that has a heading.
@@ -96,6 +87,7 @@ impl Sources<'_> {
         let (mut unbound, mut false_claims) = (Vec::new(), Vec::new());
         let heading = self.bind(heading, false, &mut unbound);
         let text = self.bind(&step.caption, true, &mut unbound);
+        let template = Template::of_caption(&step.caption, |name| self.read(name).unwrap_or_default());
         let differs = |name: &str, found: Option<String>, wanted: &str| match found {
             Some(found) => format!("{name} is {found:?}, not {wanted:?}"),
             None => format!("{name} has no value"),
@@ -116,7 +108,7 @@ impl Sources<'_> {
         let tone = |name: &str| Some((name.to_owned(), self.picture?.tone_of(name)?));
         let tones = shown_names(&text).into_iter().filter_map(tone).collect();
         let objections = unbound.iter().map(|name| format!("{{{name}}} has no value")).chain(false_claims.clone());
-        Story { heading, text, tones, objections: objections.collect(), unbound, false_claims }
+        Story { heading, text, template, tones, objections: objections.collect(), unbound, false_claims }
     }
 }
 

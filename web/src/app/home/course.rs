@@ -16,7 +16,6 @@ use crate::app::lesson::progress;
 use crate::app::router::{Location, Route};
 use crate::app::tables;
 use crate::app::{data, search};
-use crate::parts::Part;
 
 /// The course and the user's progress in it.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -40,8 +39,10 @@ fn use_overview() -> Rc<Overview> {
             };
             let mut overview = Overview { chapters, ..Overview::default() };
             setter.set(Rc::new(overview.clone()));
-            if progress::exists() && Part::Simulator.load().await.is_ok() {
-                overview.completions = (tables::simulator().completions)(overview.chapters.clone()).await;
+            if progress::exists()
+                && let Ok(parsers) = tables::load_parsers().await
+            {
+                overview.completions = (parsers.completions)(overview.chapters.clone()).await;
                 setter.set(Rc::new(overview.clone()));
             }
             // The thumbnails are by far the largest file, and are not on the first screen.

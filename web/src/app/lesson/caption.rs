@@ -2,18 +2,22 @@
 
 use std::collections::BTreeMap;
 
+use course::Template;
 use picture::Tone;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 use yew::{AttrValue, Callback, FocusEvent, Html, MouseEvent, Properties, component, html, use_effect_with};
 
 use crate::app::figure::tone_class;
+use crate::app::markdown;
 
 /// Properties of [`Caption`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct CaptionProps {
     /// Markdown.
     pub text: AttrValue,
+    /// The same text with slots for its values.
+    pub template: Template,
     /// The tone of each name in a `show:` link.
     pub tones: BTreeMap<String, Tone>,
     /// Receives the name under the pointer or the focus, and `None` when it is left.
@@ -23,20 +27,20 @@ pub struct CaptionProps {
 /// The text.
 #[component]
 pub fn Caption(props: &CaptionProps) -> Html {
-    let CaptionProps { text, tones, onhighlight } = props;
+    let CaptionProps { text, template, tones, onhighlight } = props;
     {
         // A word that is removed under the pointer gets no event for leaving it.
         let onhighlight = onhighlight.clone();
         use_effect_with(text.clone(), move |_| move || onhighlight.emit(None));
     }
-    let markup = course::markdown::caption_html(text, &|name| Some(tone_class(*tones.get(name)?).to_string()));
+    let classes: Vec<(&str, String)> = tones.iter().map(|(name, tone)| (name.as_str(), tone_class(*tone))).collect();
     html! {
         <div class="caption"
             onmouseover={onhighlight.reform(|event: MouseEvent| shown_name(&event))}
             onmouseout={onhighlight.reform(|_| None)}
             onfocusin={onhighlight.reform(|event: FocusEvent| shown_name(&event))}
             onfocusout={onhighlight.reform(|_| None)}>
-            { Html::from_html_unchecked(markup.into()) }
+            { markdown::caption(text, template, &classes) }
         </div>
     }
 }

@@ -270,7 +270,8 @@ impl StepCard {
             <div key="text">
                 if !page.heading.is_empty() { <h2>{ &page.heading }</h2> }
                 if let Some(id) = &page.verdict { { guide.read(|runner, _| verdict(runner, id)) } }
-                <Caption text={page.text.clone()} tones={page.tones.clone()} {onhighlight} />
+                <Caption text={page.text.clone()} template={page.template.clone()} tones={page.tones.clone()}
+                    {onhighlight} />
                 if let Some(problem) = &page.problem { <p class="step-problem" role="status">{ problem }</p> }
                 if page.is_off_story {
                     <button type="button" class="button step-reset" onclick={guide.handler(LessonRunner::reset)}>

@@ -5,19 +5,16 @@ use yew::{Html, html};
 use crate::app::glossary::GlossaryPage;
 use crate::app::lesson::{self, Place};
 use crate::app::router::{Location, Route};
-use crate::app::search;
 use crate::app::shared::SharedPage;
-use crate::parts::Task;
+use crate::parts::{Part, lazy};
 
 /// The site's pages that need the simulator but no tools.
 pub struct LessonPage {
     /// A lesson, a share link or the glossary.
     pub page: fn(&Location) -> Html,
-    /// Reads the course for searching.
-    pub search: fn() -> Task<Result<search::Finder, String>>,
 }
 
-pub(crate) static LESSON_PAGE: LessonPage = LessonPage { page, search: || Box::pin(search::load()) };
+pub(crate) static LESSON_PAGE: LessonPage = LessonPage { page };
 
 fn page(location: &Location) -> Html {
     match &location.route {
@@ -25,7 +22,10 @@ fn page(location: &Location) -> Html {
             html! { <lesson::LessonPage key={location.to_string()} slug={slug.clone()} place={Place::of(location)} /> }
         }
         Route::Glossary(term) => html! { <GlossaryPage term={term.clone()} /> },
-        Route::Shared(link) => html! { <SharedPage key={link.clone()} link={link.clone()} /> },
+        Route::Shared(link) => {
+            let link = link.clone();
+            lazy(Part::Parsers, move || html! { <SharedPage key={link.clone()} link={link.clone()} /> })
+        }
         _ => Html::default(),
     }
 }
