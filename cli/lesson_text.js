@@ -5,7 +5,10 @@
 // what is a comment or a string in only one of them is a syntax error in the other.
 const STRINGS = [/"""(?:\\.|[^\\])*?"{3,5}/, /'''.*?'{3,5}/, /"[^"\\]*(?:\\.[^"\\]*)*"/, /'[^']*'/];
 const COMMENT = /(?:#|\/\/)[^\n]*|\/\*.*?\*\//;
-const STRING_OR_COMMENT = new RegExp(`(${STRINGS.map(({ source }) => source).join("|")})|${COMMENT.source}`, "gs");
+const STRING = STRINGS.map(({ source }) => source).join("|");
+const STRING_OR_COMMENT = new RegExp(`(${STRING})|${COMMENT.source}`, "gs");
+const KEY = /"[\w.-]+"|'[\w.-]+'|(?<![\w.-])[\w.-]+/;
+const ENTRY_OR_STRING = new RegExp(`(${KEY.source})(\\s*[=:]\\s*)(?:${STRING}|[\\w.+-]+)|${STRING}`, "gs");
 
 /**
  * Comments are left out because nothing checks them, and a disabled config may hold a password.
@@ -13,6 +16,20 @@ const STRING_OR_COMMENT = new RegExp(`(${STRINGS.map(({ source }) => source).joi
  */
 export function publishedText(bytes) {
   return decode(bytes).replace(/\r\n?/g, "\n").replace(STRING_OR_COMMENT, "$1");
+}
+
+/**
+ * Replaces the values of the configs with these names, in a text without comments. A name without a dot is left alone,
+ * because it may also be a field of the lesson.
+ * @param {string} text
+ * @param {string[]} names
+ */
+export function withoutValues(text, names) {
+  return text.replace(ENTRY_OR_STRING, (whole, /** @type {string | undefined} */ key, separator) => {
+    const bare = key?.replace(/^["']|["']$/g, "") ?? "";
+    const isListed = names.some((name) => name.includes(".") && (bare === name || bare.endsWith(`.${name}`)));
+    return isListed ? `${key}${separator}"(not stored)"` : whole;
+  });
 }
 
 /**

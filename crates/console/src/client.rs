@@ -23,7 +23,7 @@ pub(crate) const SHORT_TIMEOUT: Duration = Duration::from_secs(30);
 const STEP_ENTRIES_MAX: usize = 32;
 const STEP_TIME_MAX: Duration = Duration::from_secs(60);
 
-/// Gives a command without its secrets. `invoke` has already hidden their values, and reports their names.
+/// Gives a command without what must not be stored. [`crate::scrub::Scrubbed`] reports what that was.
 pub(crate) fn act<O: Observer>(timeline: &mut Timeline<O>, mut command: Command) -> Result<Outcome, InputError> {
     Dropped::default().scrub_command(&mut command);
     timeline.act(command)

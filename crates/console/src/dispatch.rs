@@ -1,12 +1,12 @@
 //! Hands an invocation to the code of its tool.
 
 use engine::{Observer, Time, Timeline};
-use secrets::Dropped;
 
+use crate::scrub::Scrubbed;
 use crate::{
     Input, Invocation, Printed, Process, Tool, configs, console_consumer, console_producer, consumer_groups,
     delete_records, dump_log, features, get_offsets, groups, kcat, leader_election, log_dirs, perf_test, reassign,
-    scrub, share_groups, storage, topics, transactions,
+    share_groups, storage, topics, transactions,
 };
 
 /// Starts a tool. Secrets in its arguments are dropped, and a line on standard error names them.
@@ -21,10 +21,10 @@ pub fn start<O: Observer>(timeline: &mut Timeline<O>, invocation: &Invocation) -
     if timeline.moment().sequence == 0 {
         timeline.advance_to(Time::ZERO);
     }
-    let mut dropped = Dropped::default();
-    let mut process = start(timeline, &scrub::arguments(invocation, &mut dropped), &invocation.input);
-    if let Some(notice) = dropped.notice() {
-        process.warn(&format!("{notice}\n"));
+    let scrubbed = Scrubbed::new(timeline, invocation);
+    let mut process = start(timeline, &scrubbed.arguments, &scrubbed.input);
+    if let Some(notice) = scrubbed.notice(timeline, process.exit().unwrap_or(0)) {
+        process.warn(&notice);
     }
     process
 }
@@ -47,11 +47,10 @@ pub fn invoke<O: Observer>(timeline: &mut Timeline<O>, invocation: &Invocation) 
     if timeline.moment().sequence == 0 && !matches!(invocation.tool, Tool::Storage | Tool::ServerStart) {
         timeline.advance_to(Time::ZERO);
     }
-    let mut dropped = Dropped::default();
-    let arguments = scrub::arguments(invocation, &mut dropped);
-    let mut printed = run_tool(timeline, invocation.tool, &arguments, &invocation.input);
-    if let Some(notice) = dropped.notice() {
-        printed.err(&format!("{notice}\n"));
+    let scrubbed = Scrubbed::new(timeline, invocation);
+    let mut printed = run_tool(timeline, invocation.tool, &scrubbed.arguments, &scrubbed.input);
+    if let Some(notice) = scrubbed.notice(timeline, printed.exit) {
+        printed.err(&notice);
     }
     printed
 }

@@ -66,7 +66,7 @@ pub use input::Input;
 pub use printed::Printed;
 pub use process::Process;
 pub use progress::{Activity, Progress};
-pub use shell::{Awaited, Files, Job, Shell, without_secrets};
+pub use shell::{Awaited, Files, Job, Shell, is_storable, without_secrets};
 pub use tool::{Invocation, Tool};
 
 /// Runs a text in a new [`Shell`].

@@ -33,7 +33,10 @@ pub struct Reading {
 impl Reading {
     /// The command with its lines under it, as a text that the console runs.
     pub fn text(&self) -> String {
-        std::iter::once(&self.command).chain(&self.lines).map(String::as_str).collect::<Vec<_>>().join("\n")
+        let lines = self.lines.iter().map(String::as_str);
+        // A typed line is input even if it looks like a command.
+        let end = crate::shell::has_command(&self.lines.join("\n")).then_some("^D");
+        std::iter::once(self.command.as_str()).chain(lines).chain(end).collect::<Vec<_>>().join("\n")
     }
 }
 

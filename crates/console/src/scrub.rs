@@ -1,10 +1,47 @@
 //! Hides the values of secrets in a command line, so that no tool can store or print them.
 //!
-//! The names stay, so a tool parses its arguments as usual. `client::act` then removes the hidden configs.
+//! The names stay, so a tool parses its arguments as usual. `client::act` then removes the hidden configs, and the
+//! values of unknown ones.
 
-use secrets::{Dropped, HIDDEN};
+use engine::{Command, Moment, Observer, Timeline};
+use secrets::{Dropped, HIDDEN, NOT_STORED};
 
 use crate::{Input, Invocation, Tool, properties};
+
+/// What a tool is started with.
+pub(crate) struct Scrubbed {
+    pub(crate) arguments: Vec<String>,
+    pub(crate) input: Input,
+    dropped: Dropped,
+    start: Moment,
+}
+
+impl Scrubbed {
+    pub(crate) fn new<O: Observer>(timeline: &Timeline<O>, invocation: &Invocation) -> Scrubbed {
+        let mut dropped = Dropped::default();
+        let (arguments, mut input) = (arguments(invocation, &mut dropped), invocation.input.clone());
+        // Before a line is split, because the key's separator may be the URL's own colon.
+        input.lines.iter_mut().for_each(|line| dropped.scrub_text(line));
+        Scrubbed { arguments, input, dropped, start: timeline.moment() }
+    }
+
+    /// A line that names what was dropped. Only the commands that the tool has given show which pairs were configs.
+    pub(crate) fn notice<O: Observer>(mut self, timeline: &Timeline<O>, exit: i32) -> Option<String> {
+        let commands = timeline.commands();
+        let given = &commands[commands.partition_point(|given| given.moment <= self.start)..];
+        for given in given.iter().take_while(|given| exit == 0 && given.moment <= timeline.moment()) {
+            let configs = match &*given.command {
+                Command::Producer(producer) => &producer.configs,
+                Command::Consumer(consumer) => &consumer.configs,
+                Command::AlterConfigs { set, .. } => set,
+                _ => continue,
+            };
+            let unknown = configs.iter().filter(|(_, value)| *value == NOT_STORED);
+            unknown.for_each(|(name, _)| self.dropped.add_unknown(name));
+        }
+        self.dropped.notice().map(|notice| notice + "\n")
+    }
+}
 
 /// The arguments with the values of secrets hidden. Secrets in the files that they name are reported as well.
 pub(crate) fn arguments(invocation: &Invocation, dropped: &mut Dropped) -> Vec<String> {
@@ -25,7 +62,8 @@ pub(crate) fn arguments(invocation: &Invocation, dropped: &mut Dropped) -> Vec<S
         report_file(&invocation.input, argument, dropped);
         let pairs = if invocation.tool == Tool::Configs { list_items(argument) } else { vec![argument] };
         let pairs: Vec<String> = pairs.into_iter().map(|pair| hide(pair, dropped)).collect();
-        let hidden = format!("{option}{}", pairs.join(","));
+        let mut hidden = format!("{option}{}", pairs.join(","));
+        dropped.scrub_text(&mut hidden);
         is_in_login = hidden != *word && word.ends_with("LoginModule");
         clean.push(hidden);
     }
@@ -34,7 +72,7 @@ pub(crate) fn arguments(invocation: &Invocation, dropped: &mut Dropped) -> Vec<S
 
 fn hide(pair: &str, dropped: &mut Dropped) -> String {
     match pair.split_once('=') {
-        Some((name, value)) if dropped.catches(name, value) => format!("{name}={HIDDEN}"),
+        Some((name, value)) if !name.contains("://") && dropped.catches(name, value) => format!("{name}={HIDDEN}"),
         _ => pair.to_string(),
     }
 }

@@ -18,7 +18,9 @@ mod masking;
 mod parser;
 mod patterns;
 mod scope;
+mod script_lines;
 mod snippet;
+mod storable;
 mod streams;
 mod syntax;
 
@@ -37,6 +39,8 @@ pub use job::Job;
 use limits::{DRY_RUN_STEPS_MAX, HISTORY_MAX};
 pub use masking::without_secrets;
 use scope::Scope;
+pub(crate) use snippet::has_command;
+pub use storable::is_storable;
 
 /// What lasts from one text to the next: variables, functions, files and the history. A clone is cheap.
 #[derive(Clone, Debug, Default)]

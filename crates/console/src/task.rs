@@ -8,7 +8,8 @@ use secrets::Dropped;
 
 use crate::console_producer::ConsoleProducer;
 use crate::perf_test::producer::PerfTest;
-use crate::{Activity, Invocation, Printed, Process, Progress, Tool, scrub};
+use crate::scrub::Scrubbed;
+use crate::{Activity, Invocation, Printed, Process, Progress, Tool};
 
 enum Kind {
     Consumer {
@@ -141,7 +142,12 @@ impl Task {
     /// Typed lines, or the end of the input.
     pub(crate) fn feed(&mut self, lines: Option<&str>) {
         if let Kind::Producer(producer) = &mut self.kind {
-            producer.feed(lines);
+            let (mut lines, mut dropped) = (lines.map(str::to_string), Dropped::default());
+            lines.iter_mut().for_each(|lines| dropped.scrub_text(lines));
+            producer.feed(lines.as_deref());
+            if let Some(notice) = dropped.notice() {
+                self.printed.err(&format!("{notice}\n"));
+            }
         }
     }
 }
@@ -156,16 +162,16 @@ fn start_producer<O: Observer>(
     if timeline.moment().sequence == 0 {
         timeline.advance_to(Time::ZERO);
     }
-    let mut dropped = Dropped::default();
-    let (words, input) = (scrub::arguments(invocation, &mut dropped), &invocation.input);
+    let scrubbed = Scrubbed::new(timeline, invocation);
+    let Scrubbed { arguments: words, input, .. } = &scrubbed;
     let kind = match invocation.tool {
         Tool::ConsoleProducer => {
-            ConsoleProducer::start(timeline, &words, input, reads_prompt, printed).map(Box::new).map(Kind::Producer)
+            ConsoleProducer::start(timeline, words, input, reads_prompt, printed).map(Box::new).map(Kind::Producer)
         }
-        _ => PerfTest::start(timeline, &words, input, printed).map(Box::new).map(Kind::PerfTest),
+        _ => PerfTest::start(timeline, words, input, printed).map(Box::new).map(Kind::PerfTest),
     };
-    if let Some(notice) = dropped.notice() {
-        printed.err(&format!("{notice}\n"));
+    if let Some(notice) = scrubbed.notice(timeline, printed.exit) {
+        printed.err(&notice);
     }
     kind
 }

@@ -24,7 +24,7 @@ pub use position::{Position, Within};
 pub use replay::{Placing, Replay, replay};
 pub use writer::LinkWriter;
 
-use crate::scrub::scrub;
+use crate::scrub::{Unknown, scrub};
 use crate::settings::Settings;
 use crate::{Lesson, read, suggest, tree};
 
@@ -192,11 +192,20 @@ impl Shared {
     }
 }
 
-/// The CRC-32 of a scenario as JSON, without its secrets and without the parts that its choices leave out.
+/// The CRC-32 of a scenario as JSON, as it is stored and without the parts that its choices leave out.
 pub fn scenario_hash(scenario: &Scenario) -> u32 {
     let mut scenario = scenario.chosen();
     Dropped::default().scrub_scenario(&mut scenario);
-    crc32(&serde_json::to_vec(&scenario).expect("a scenario is made of text, numbers and lists"))
+    json_checksum(&scenario)
+}
+
+/// Whether a link's hash is that of this scenario. Links of earlier releases hold and hash the values of unknown configs.
+fn has_hash(scenario: &Scenario, hash: u32) -> bool {
+    hash == scenario_hash(scenario) || hash == json_checksum(&scenario.chosen())
+}
+
+fn json_checksum(scenario: &Scenario) -> u32 {
+    crc32(&serde_json::to_vec(scenario).expect("a scenario is made of text, numbers and lists"))
 }
 
 /// The index of the act that a link names.
@@ -211,7 +220,8 @@ pub fn find_act(lesson: &Lesson, id: &str) -> Result<usize, InputError> {
     })
 }
 
-/// The text of a link: letters, digits, `-` and `_`. Secrets are left out. To save a run, use [`LinkWriter`].
+/// The text of a link: letters, digits, `-` and `_`. Secrets and the values of unknown configs are left out. To save a
+/// run, use [`LinkWriter`].
 ///
 /// ```
 /// use course::link::{LinkScenario, Shared, decode, encode};
@@ -220,7 +230,7 @@ pub fn find_act(lesson: &Lesson, id: &str) -> Result<usize, InputError> {
 /// ```
 pub fn encode(shared: &Shared) -> String {
     let mut tree = serde_json::to_value(shared).expect("a link is made of text, numbers and lists");
-    drop_secrets(&mut tree);
+    drop_secrets(&mut tree, Unknown::Replace);
     let json = tree.to_string().into_bytes();
     let content = miniz_oxide::deflate::compress_to_vec(&json, COMPRESSION);
     let mut bytes = Vec::with_capacity(HEADER_BYTES + content.len());
@@ -282,10 +292,10 @@ pub fn without_secrets(link: &str) -> Option<String> {
 }
 
 /// Removes the secrets from the content of a link and lists their names in it.
-fn drop_secrets(content: &mut Value) {
+fn drop_secrets(content: &mut Value, unknown: Unknown) {
     let mut dropped = Dropped::default();
-    scrub(content, &mut dropped);
-    if let Some(fields) = content.as_object_mut().filter(|_| !dropped.is_empty()) {
+    scrub(content, unknown, &mut dropped);
+    if let Some(fields) = content.as_object_mut().filter(|_| dropped.names().next().is_some()) {
         fields.insert("dropped".to_string(), dropped.names().collect());
     }
 }
@@ -296,7 +306,7 @@ fn read_content(content: &[u8]) -> Result<Shared, LinkError> {
         .map_err(|_| LinkError::broken("its content cannot be unpacked, or is too large."))?;
     let strange = || LinkError::broken("its content has an unexpected format.");
     let mut tree = std::str::from_utf8(&json).ok().and_then(|json| tree::of_json(json).ok()).ok_or_else(strange)?;
-    drop_secrets(&mut tree);
+    drop_secrets(&mut tree, Unknown::Keep);
     let shared: Shared = read::value(&tree).map_err(|refused| refused.input_error("link.scenario"))?;
     if shared.commands.len() > COMMANDS_MAX {
         return Err(LinkError::broken(format!("it has more than {COMMANDS_MAX} commands.")));

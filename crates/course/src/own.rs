@@ -22,7 +22,7 @@ pub use topics::MISSPELLED_TOPIC;
 
 use crate::lesson::Lesson;
 use crate::read;
-use crate::scrub::scrub;
+use crate::scrub::{Unknown, scrub};
 
 /// Top-level fields that only a lesson has.
 const LESSON_FIELDS: [&str; 5] = ["title", "scenario", "step", "act", "slug"];
@@ -66,7 +66,7 @@ impl OwnLesson {
         let (source, guess) = Source::decode(name, bytes)?;
         let mut tree = read::any_tree(source.text()).map_err(|refused| source.syntax_error(&refused))?;
         let mut dropped = Dropped::default();
-        scrub(&mut tree, &mut dropped);
+        scrub(&mut tree, Unknown::Keep, &mut dropped);
         let undeclared = topics::undeclared(&tree);
         let (mut lesson, scenario, layout) =
             if has_lesson_fields(&tree) { read_lesson(&source, tree)? } else { read_scenario(&source, tree)? };

@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 use toml::de::DeTable;
 
-use crate::scrub::scrub;
+use crate::scrub::{Unknown, scrub};
 use crate::tree::Path;
 use crate::{lenient, suggest, traced, tree};
 
@@ -34,10 +34,10 @@ pub fn json<T: DeserializeOwned>(text: &str) -> Result<T, Refused> {
     typed_json(text, &json_tree(text)?)
 }
 
-/// Reads a command from JSON, and drops the secrets among its configs.
+/// Reads a command from JSON, without what must not be stored: secrets, and the values of unknown configs.
 pub fn json_without_secrets<T: DeserializeOwned>(text: &str, dropped: &mut Dropped) -> Result<T, Refused> {
     let mut tree = json_tree(text)?;
-    scrub(&mut tree, dropped);
+    scrub(&mut tree, Unknown::Replace, dropped);
     typed_json(text, &tree)
 }
 
@@ -50,7 +50,7 @@ pub fn toml<T: DeserializeOwned>(text: &str) -> Result<T, Refused> {
 /// Reads a scenario from JSON or TOML as people write it, and drops the secrets among its configs.
 pub(crate) fn scenario(text: &str, dropped: &mut Dropped) -> Result<Scenario, Refused> {
     let mut tree = any_tree(text)?;
-    scrub(&mut tree, dropped);
+    scrub(&mut tree, Unknown::Keep, dropped);
     lenient::normalize(&mut tree);
     typed(text, &tree)
 }

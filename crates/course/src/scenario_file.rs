@@ -6,7 +6,7 @@ use engine::{InputError, Scenario};
 use secrets::Dropped;
 use serde::de::DeserializeOwned;
 
-use crate::{lenient, read};
+use crate::{lenient, read, typography};
 
 /// Bytes of a file that is read; the largest scenario with a key list of its own is far below it.
 pub const FILE_BYTES_MAX: usize = 4 * 1024 * 1024;
@@ -29,26 +29,42 @@ pub fn scenario_from_text(text: &str) -> Result<Scenario, InputError> {
 pub fn read_scenario(text: &str) -> Result<(Scenario, Dropped), InputError> {
     const CODE: &str = "scenario.invalid";
     check_size(text, CODE)?;
-    let text = clean(text);
+    let text = typography::with_plain_spaces(&clean(text));
     if text.trim().is_empty() {
         return Err(InputError::new(CODE, "The file is empty.").hint("A scenario needs at least a name."));
     }
     let mut dropped = Dropped::default();
-    let scenario = read::scenario(&text, &mut dropped).map_err(|refused| refused.input_error(CODE))?;
+    let mut scenario = read::scenario(&text, &mut dropped)
+        .map_err(|refused| with_typography_hint(&text, refused.line, refused.input_error(CODE)))?;
+    // A command is always scrubbed before it is given, so that its link replays the same events.
+    scenario.script.iter_mut().for_each(|scripted| dropped.scrub_command(&mut scripted.command));
     Ok((scenario, dropped))
+}
+
+/// A character that cannot be seen, or that looks like another, is the likely cause of an error in its line.
+fn with_typography_hint(text: &str, line: Option<usize>, error: InputError) -> InputError {
+    let code = line.and_then(|line| text.lines().nth(line - 1)?.split(" # ").next());
+    match code.and_then(typography::hint) {
+        Some(hint) => {
+            let hint = format!("{hint} {}", error.hint);
+            error.hint(hint.trim_end())
+        }
+        None => error,
+    }
 }
 
 /// Whether a text is meant as a scenario, even a broken one, and not as tool output or a config file.
 pub fn is_scenario(text: &str) -> bool {
     const TABLES: [&str; 2] = ["[cluster", "[network]"];
-    let text = clean(text);
+    let text = typography::with_plain_spaces(&clean(text));
     if let Some(json) = lenient::plain_json(&text) {
         let is_field = |name: &str| json.split(name).skip(1).any(|rest| rest.trim_start().starts_with(':'));
         return ["\"name\"", "\"seed\"", "\"cluster\""].into_iter().any(is_field);
     }
     text.lines().map(str::trim).any(|line| {
-        let is_field =
-            |(name, value): (&str, &str)| name.trim() == "name" && value.trim().starts_with(['"', '\'', '“']);
+        let is_field = |(name, value): (&str, &str)| {
+            name.trim() == "name" && value.trim().starts_with(['"', '\'', '“', '”', '„', '‘'])
+        };
         line.starts_with("[[")
             || TABLES.iter().any(|table| line.starts_with(table))
             || line.split_once('=').is_some_and(is_field)
@@ -65,10 +81,12 @@ pub(crate) fn clean(text: &str) -> String {
 
 /// Adds to an error of the engine the line of the TOML text that its path leads to.
 pub fn with_line(text: &str, mut error: InputError) -> InputError {
-    if let Some(line) = line_of_path(text, &error.path) {
+    let text = typography::with_plain_spaces(text);
+    let line = line_of_path(&text, &error.path);
+    if let Some(line) = line {
         error.path = format!("line {line}, {}", error.path);
     }
-    error
+    with_typography_hint(&text, line, error)
 }
 
 /// Where a path such as `producer[1].configs."linger.ms"` stands in TOML text: the line of its last name, or of its
@@ -184,6 +202,33 @@ mod tests {
         );
         check("{ \"name\": \"x\" } y", "scenario.invalid", "Trailing characters. (line 1)");
         check(" \n", "scenario.invalid", "The file is empty. A scenario needs at least a name.");
+    }
+
+    #[test]
+    fn special_spaces_and_invisible_characters_outside_values_change_nothing() {
+        let toml = "name = \"a\" # it's\n[[producer]]\n  name = 'p'\nconfigs = { \"linger.ms|\" = \"5\" }\n";
+        let json = " { \"name|\": \"a\", // it's\n \"seed\": 1 }";
+        for text in [toml, json] {
+            let plain = scenario_from_text(&text.replace('|', "")).expect(text);
+            for space in ["\u{a0}", "\u{202f}", "\u{3000}", "\u{200b} ", " \u{feff}"] {
+                let odd = text.replace(' ', space).replace('|', "\u{2060}");
+                assert!(is_scenario(&odd), "{odd:?}");
+                assert_eq!(scenario_from_text(&odd).as_ref(), Ok(&plain), "{odd:?}");
+            }
+        }
+        assert_eq!(scenario_from_text("name = \"a\\\"\u{a0}b\"").expect("a name").name, "a\"\u{a0}b");
+    }
+
+    #[test]
+    fn an_error_names_a_character_that_looks_like_another() {
+        let lines = [("kafka = “4.3.1”", "curly quote"), ("seed = –1", "dash"), ("duration = '5\u{200b}s'", "U+200B")];
+        for (line, cause) in lines {
+            let error = scenario_from_text(&format!("name = 'a'\n{line}")).expect_err(line).to_string();
+            assert!(error.contains(cause) && error.contains("line 2"), "{error}");
+        }
+        let text = "name = 'a'\n[[topic]]\nname = 'my\u{a0}topic'";
+        let error = engine::Simulation::new(&scenario_from_text(text).expect("a scenario")).err().expect("a bad name");
+        assert!(with_line(text, error).hint.contains("non-breaking space"));
     }
 
     const TEXT: &str = "name = \"x\"\n[[topic]]\nname = \"a\"\n[[producer]]\nname = \"p\"\n[[producer]]\nname = \"q\"\nclient = \"jav\"\n\

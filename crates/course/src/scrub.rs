@@ -7,50 +7,100 @@ use serde_json::{Map, Value};
 
 use crate::settings::is_config;
 
-/// Removes the secrets from every map of configs in a scenario, a command or a link.
-pub(crate) fn scrub(tree: &mut Value, dropped: &mut Dropped) {
-    match tree {
-        Value::Array(items) => items.iter_mut().for_each(|item| scrub(item, dropped)),
-        Value::Object(fields) => {
-            scrub_topic_config(fields, dropped);
-            for (field, value) in fields {
-                match (field.as_str(), value) {
-                    ("configs" | "set", Value::Object(configs)) => scrub_configs("", configs, dropped),
-                    ("configs" | "set", Value::String(text)) => {
-                        if let Some(redacted) = secrets::redact(text) {
-                            *text = redacted;
-                        }
-                    }
-                    ("settings", Value::Object(settings)) => {
-                        settings.retain(|name, value| !(is_config(name) && dropped.catches(name, text_of(value))));
-                    }
-                    (_, value) => scrub(value, dropped),
+/// Fields of scenarios, commands and settings whose text may hold a URL. A lesson's own text is not among them.
+const DATA_FIELDS: [&str; 7] = ["headers", "key", "keys", "name", "prefix", "value", "values"];
+
+/// What happens to the values of unknown configs. Their names are reported either way.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Unknown {
+    /// A file or a link opens whole.
+    Keep,
+    /// The tree is about to be stored, or is a command that will be.
+    Replace,
+}
+
+/// Removes the secrets from every map of configs and every record in a scenario, a command or a link.
+pub(crate) fn scrub(tree: &mut Value, unknown: Unknown, dropped: &mut Dropped) {
+    Scrubber { unknown, dropped }.visit(tree, false);
+}
+
+struct Scrubber<'a> {
+    unknown: Unknown,
+    dropped: &'a mut Dropped,
+}
+
+impl Scrubber<'_> {
+    fn visit(&mut self, tree: &mut Value, is_data: bool) {
+        match tree {
+            Value::String(text) if is_data => self.dropped.scrub_text(text),
+            Value::Array(items) => items.iter_mut().for_each(|item| self.visit(item, is_data)),
+            Value::Object(fields) => {
+                self.topic_config(fields);
+                fields.iter_mut().for_each(|(field, value)| self.field(field, value));
+            }
+            _ => {}
+        }
+    }
+
+    fn field(&mut self, field: &str, value: &mut Value) {
+        match (field, value) {
+            ("configs" | "set", Value::Object(configs)) => self.configs("", configs),
+            ("configs" | "set", Value::String(text)) => {
+                if let Some(redacted) = secrets::redact(text) {
+                    *text = redacted;
                 }
             }
+            ("settings", Value::Object(settings)) => settings.retain(|name, value| self.setting(name, value)),
+            (_, value) => self.visit(value, DATA_FIELDS.contains(&field)),
         }
-        _ => {}
     }
-}
 
-/// In TOML, `ssl.key.password = "x"` without quotes around the name is three nested tables.
-fn scrub_configs(prefix: &str, configs: &mut Map<String, Value>, dropped: &mut Dropped) {
-    configs.retain(|name, value| {
-        let name = format!("{prefix}{name}");
-        let Some(nested) = value.as_object_mut().filter(|nested| !nested.is_empty()) else {
-            return !dropped.catches(&name, text_of(value));
+    /// In TOML, `ssl.key.password = "x"` without quotes around the name is three nested tables.
+    fn configs(&mut self, prefix: &str, configs: &mut Map<String, Value>) {
+        for (key, mut value) in std::mem::take(configs) {
+            let name = format!("{prefix}{key}");
+            let kept = match value.as_object_mut().filter(|nested| !nested.is_empty()) {
+                Some(nested) => {
+                    self.configs(&format!("{name}."), nested);
+                    (!nested.is_empty()).then_some(key)
+                }
+                None => self.config(&name, &mut value).map(|name| name.strip_prefix(prefix).unwrap_or(&key).into()),
+            };
+            configs.extend(kept.map(|key| (key, value)));
+        }
+    }
+
+    /// The name under which a config stays, if it does.
+    fn config(&mut self, name: &str, value: &mut Value) -> Option<String> {
+        let text = value.as_str().map_or_else(|| value.to_string(), str::to_string);
+        let (stored_name, stored_text) = self.dropped.stored(name, &text)?;
+        if self.unknown == Unknown::Keep {
+            return Some(name.to_string());
+        }
+        if stored_text != text {
+            *value = stored_text.into();
+        }
+        Some(stored_name.to_string())
+    }
+
+    /// Whether a setting stays. One such as `producer.acks` is a config.
+    fn setting(&mut self, name: &str, value: &mut Value) -> bool {
+        let Some((_, config)) = name.split_once('.').filter(|_| is_config(name)) else {
+            self.field(name, value);
+            return true;
         };
-        scrub_configs(&format!("{name}."), nested, dropped);
-        !nested.is_empty()
-    });
-}
+        !self.dropped.catches(name, text_of(value)) && self.config(config, value).is_some_and(|kept| kept == config)
+    }
 
-/// The command `alter_topic_config` has the name and the value of its config in two fields.
-fn scrub_topic_config(command: &mut Map<String, Value>, dropped: &mut Dropped) {
-    if command.get("do").map(text_of) == Some("alter_topic_config")
-        && let (Some(name), Some(value)) = (command.get("name"), command.get("value"))
-        && dropped.catches(text_of(name), text_of(value))
-    {
-        command.remove("value");
+    /// The command `alter_topic_config` has the name and the value of its config in two fields.
+    fn topic_config(&mut self, command: &mut Map<String, Value>) {
+        if command.get("do").map(text_of) == Some("alter_topic_config")
+            && let Some(name) = command.get("name").map(|name| text_of(name).to_string())
+            && let Some(value) = command.get_mut("value").filter(|value| !value.is_null())
+            && self.config(&name, value).is_none()
+        {
+            command.remove("value");
+        }
     }
 }
 

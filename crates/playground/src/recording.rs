@@ -185,7 +185,9 @@ impl Recording {
     pub fn follow_terminal(&mut self, player: &Player) {
         let tab = player.terminal_screen().active.number;
         for entry in player.transcript() {
-            if self.seen.insert((tab, entry.number)) && self.has_begun() && self.lines.len() < LINES_MAX {
+            let is_wanted = self.seen.insert((tab, entry.number)) && self.has_begun() && self.lines.len() < LINES_MAX;
+            // A line that may hold a secret is exported as the commands that it gave, which hold none.
+            if is_wanted && console::is_storable(&entry.line) {
                 let output = plan::output_checksum(entry);
                 self.lines.push(Line { time: entry.time, text: entry.line.to_string(), output });
             }

@@ -116,11 +116,10 @@ fn assigned_secret(text: &str, separators: &[char]) -> Option<usize> {
     None
 }
 
-/// `user:password@host` in a list of addresses, which need no scheme.
+/// In a config that holds addresses, a login needs no scheme and may contain blanks.
 fn has_login_before_host(name: &str, value: &str) -> bool {
-    let has_login = |address: &str| address.split_once('@').is_some_and(|(user, _)| user.contains(':'));
-    [".servers", ".broker.list", ".url"].iter().any(|end| name.ends_with(end))
-        && value.split(',').any(|address| !address.contains("://") && has_login(address))
+    let before_query = value.split('?').next().unwrap_or(value);
+    [".servers", ".broker.list", ".url"].iter().any(|end| name.ends_with(end)) && before_query.contains('@')
 }
 
 #[cfg(test)]

@@ -52,7 +52,8 @@ fn scheme_ends(text: &str) -> impl Iterator<Item = Range<usize>> {
 /// The `@` before the host. If the URL starts with a plausible host instead, any `@` belongs to what follows that.
 fn user_info_end(url: &str) -> Option<usize> {
     let first = url.split(HOST_ENDS).next().unwrap_or_default();
-    if is_host_and_port(first) || first.strip_prefix(HIDDEN).is_some_and(|rest| rest.starts_with('@')) {
+    let is_host = is_host_and_port(first) && !is_numeric_password(first, &url[first.len()..]);
+    if is_host || first.strip_prefix(HIDDEN).is_some_and(|rest| rest.starts_with('@')) {
         return None;
     }
     // An e-mail address in a query is not the host.
@@ -64,6 +65,13 @@ fn user_info_end(url: &str) -> Option<usize> {
     let mut signs = url.match_indices('@').map(|(at, _)| at);
     let first = signs.next()?;
     Some(signs.take_while(|at| !is_in_query(*at)).last().unwrap_or(first))
+}
+
+/// `app:1234/x@host` is more likely a login than the path `/x@host` on a host without a domain.
+fn is_numeric_password(first: &str, rest: &str) -> bool {
+    let is_one_segment = |segment: &str| segment.len() > 1 && !segment[1..].contains(['/', '=', ',']);
+    let is_bare_name = first.split_once(':').is_some_and(|(name, _)| !name.contains(['.', '[']) && name != "localhost");
+    is_bare_name && rest.starts_with(['/', '#', '?']) && rest.split_once('@').is_some_and(|(it, _)| is_one_segment(it))
 }
 
 /// `app:12` and `Zm9v` are more likely the start of credentials than a host.
@@ -116,7 +124,7 @@ mod tests {
 
     #[test]
     fn a_password_may_contain_any_punctuation() {
-        let users = "app:x app:x7/y app:/y app:12/y app:a@b app:a@b.c/d app:a:b app:a#b app:a?b app:a,b app:a;b app:it's \
+        let users = "app:x app:x7/y app:/y app:12/y app:1234/y app:a@b app:a@b.c/d app:a:b app:a#b app:a?b app:a,b app:a;b app:it's \
                      app:a/b+c== app:%2F app:pä€ app:<a> :x token Zm9v/YmFy ann@example.org:x ann.lee:7/x ${USER}:${PASS}";
         for user in users.split_whitespace() {
             check(&format!("see https://{user}@example.org:8081/v1 now"), "see https://***@example.org:8081/v1 now");
@@ -142,7 +150,7 @@ mod tests {
     #[test]
     fn a_url_without_credentials_is_left_alone() {
         let texts = "https://example.org/@ann https://example.org:8443/t?tenant=a@b http://localhost/users/a@b.org \
-                     http://registry:8081/a@b http://example.org,ann@example.org PLAINTEXT://:9092,1@kafka:9093 \
+                     http://registry:8081/u/a@b http://example.org,ann@example.org PLAINTEXT://:9092,1@kafka:9093 \
                      http://[::1]:8080/a@b file:///home/a@b https://h/?sort_key=a&token= ann@example.org a:// ://";
         for text in texts.split_whitespace() {
             assert_eq!(hide_url_credentials(text), None, "{text}");

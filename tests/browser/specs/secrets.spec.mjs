@@ -67,6 +67,26 @@ test("a file, a form and the terminal drop secrets", async ({ page }) => {
   await expectStoredClean(page, "num.io.threads");
 });
 
+test("an unknown config keeps only its name, and the page says so", async ({ page }) => {
+  await page.goto("#/play");
+  const producer = [{ name: "shop", configs: { "encryption.key": SECRET } }];
+  const buffer = Buffer.from(JSON.stringify({ name: "unknown", producer }));
+  await openFile(page, { name: "unknown.json", mimeType: "application/json", buffer });
+  await expect(page.getByRole("status").filter({ hasText: "not stored: encryption.key" }).first()).toBeVisible();
+  await expectStoredClean(page, "encryption.key");
+
+  await tool(page, "Settings").click();
+  const settings = page.getByRole("dialog", { name: "Settings" });
+  await settings.getByRole("combobox", { name: "Configs of" }).selectOption({ label: "Broker 1" });
+  await settings.getByRole("searchbox").fill("plugin.salt");
+  await settings.getByRole("button", { name: /^Add/ }).click();
+  await settings.getByLabel("plugin.salt", { exact: true }).fill(SECRET);
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("status").filter({ hasText: "not stored: plugin.salt" }).first()).toBeVisible();
+  await expectStoredClean(page, "plugin.salt");
+});
+
 test("an old link opens without its secrets and leaves none in the address", async ({ page }) => {
   await page.goto(`#/s/${OLD_LINK}`);
   await expect(notice(page)).toBeVisible();

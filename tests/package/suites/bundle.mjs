@@ -44,6 +44,15 @@ export async function run({ browser, project, lesson, logarium, write, read, tes
     }
   });
 
+  await test("the page has the name of an unknown config but not its value", () => {
+    const configs = '{ "encryption.key" = "hunter2", plugin.salt = \'hunter2\', "linger.ms" = "7" }';
+    write("unknown.toml", lesson.replace('name = "shop",', `$& configs = ${configs},`));
+    const { status, stderr } = logarium("bundle", "unknown.toml", "-o", "unknown.html");
+    assert.equal(status, 0, stderr);
+    assert.match(stderr, /not stored: encryption\.key, plugin\.salt/);
+    assert.ok(read("unknown.html").includes("plugin.salt") && !read("unknown.html").includes("hunter2"));
+  });
+
   await test("every way of saving a file gives the same text", async () => {
     const { publishedText } = await installed("cli/lesson_text.js");
     const utf16 = (text) => Buffer.from(text, "utf16le");

@@ -1,9 +1,9 @@
 //! Secrets are dropped wherever configs enter, are named in a notice, and never reach a link or a file.
 
 use console::Input;
-use course::link::{LinkScenario, Shared, decode, encode, replay, without_secrets};
+use course::link::{ENGINE_VERSION, LinkScenario, LinkWriter, Shared, decode, encode, replay, without_secrets};
 use course::{Settings, read_scenario, scenario_to_json, scenario_to_toml};
-use engine::{Command, Scenario, Time, Timeline};
+use engine::{Command, Duration, Scenario, Time, Timeline};
 use serde_json::json;
 
 use crate::links::{deflated, sealed};
@@ -205,6 +205,121 @@ fn the_terminal_does_not_echo_a_secret_in_an_error() {
     type_line("kafka-topics.sh --bootstrap-server b:1 --create --topic u --config sasl.password=hunter2");
     type_line("kafka-storage.sh format --add-scram 'SCRAM-SHA-512=[name=a,password=hunter2]'");
     type_line("sasl.password=hunter2");
+}
+
+const PRODUCE: &str = "kafka-console-producer.sh --bootstrap-server b:1 --topic t";
+
+/// Runs a text, and checks that its link has no secret and replays the same events. Returns standard error and the link's
+/// content.
+#[track_caller]
+fn share(text: &str) -> (String, String) {
+    let scenario = course::scenario_from_text("name = 'x'\ncluster = { brokers = 3 }\ntopic = [{ name = 't' }]");
+    let scenario = scenario.expect("a scenario");
+    let mut timeline = Timeline::new(scenario.clone(), ()).expect("a scenario");
+    let printed = console::run(&mut timeline, text);
+    let end = timeline.now() + Duration::from_secs(1);
+    timeline.advance_to(end);
+    let head = Shared::new(LinkScenario::Full(Box::new(scenario.clone())));
+    let link = LinkWriter::default().write(head, &timeline, |_| None);
+    assert_clean(&content(&link));
+    let replay = replay(&decode(&link).expect("a link"), &scenario).expect("it fits");
+    assert_eq!(replay.notices, [] as [&str; 0], "{text}");
+    let mut again = Timeline::with_commands(replay.scenario, replay.commands, ()).expect("a scenario");
+    again.advance_to(end);
+    assert_eq!(again.trace_hash(), timeline.trace_hash(), "{text}");
+    (printed.stderr, content(&link))
+}
+
+#[test]
+fn an_unknown_config_of_any_tool_keeps_only_its_name() {
+    let consume = "kafka-console-consumer.sh --bootstrap-server b:1 --topic t --timeout-ms 100";
+    let perf = "kafka-producer-perf-test.sh --topic t --num-records 1 --record-size 1 --throughput -1";
+    let texts = [
+        format!("echo v | {PRODUCE} --command-property go.salt=hunter2"),
+        format!("echo v | {PRODUCE} --producer-property=go.salt:hunter2"),
+        format!("echo 'go.salt hunter2' > f; echo v | {PRODUCE} --command-config f"),
+        format!("S=hunter2; {consume} --command-property go.salt=$S"),
+        format!("{perf} --producer-props bootstrap.servers=b:1 go.salt=hunter2"),
+        "echo v | kcat -b b -P -t t -Xgo.salt=hunter2".to_string(),
+        "kafka-configs.sh --bootstrap-server b:1 --alter --broker 1 --add-config go.salt=hunter2".to_string(),
+    ];
+    for text in texts {
+        let (stderr, link) = share(&text);
+        assert!(link.contains("go.salt") && stderr.contains("not stored: go.salt."), "{text}: {stderr} {link}");
+    }
+    share("kafka-topics.sh --bootstrap-server b:1 --create --topic u --config go.salt=hunter2");
+    share("kafka-configs.sh --bootstrap-server b:1 --alter --group g --add-config go.salt=hunter2");
+    share("echo v | kcat -b b -P -t t -X plugin.salt=hunter2");
+}
+
+#[test]
+fn quotas_and_known_configs_keep_their_values() {
+    let quota = "kafka-configs.sh --bootstrap-server b:1 --alter --user ann --add-config producer_byte_rate=7777";
+    for text in [quota, "echo v | kcat -b b -P -t t -X topic.message.timeout.ms=7777 -X ssl.ca.location=/ca"] {
+        let (stderr, link) = share(text);
+        assert!(stderr.is_empty() && link.contains("\"7777\""), "{stderr} {link}");
+    }
+}
+
+#[test]
+fn credentials_in_a_url_reach_no_record_and_no_config() {
+    for url in ["https://a:x/hunter2@h.org", "amqp://hunter2@h", "https://a:1#hunter2@@h", "https://h/?sig=hunter2"] {
+        let texts = [
+            format!("echo 'k {url}' | {PRODUCE}"),
+            format!("{PRODUCE} --reader-property parse.key=true --reader-property key.separator=:\n{url}"),
+            format!("U='{url}'; echo \"$U\" > f; kcat -b b -P -t t f"),
+            format!("echo v | kcat -b b -P -t t -k '{url}' -H 'from={url}'"),
+            format!("echo v | {PRODUCE} --command-property 'sasl.oauthbearer.token.endpoint.url={url}'"),
+        ];
+        for text in texts {
+            assert!(share(&text).0.contains(" dropped: "), "{text}");
+            assert_clean(&console::without_secrets(&text));
+        }
+    }
+}
+
+/// A scenario with an unknown config in a client and in its script.
+const WITH_UNKNOWN: &str = r#"name = "x"
+producer = [{ name = "p", configs = { encryption.key = "hunter2", "linger.ms" = "7" } }]
+script = [{ at = "1 s", command = { do = "alter_configs", set = { "plugin.salt" = "hunter2" } } }]"#;
+
+#[test]
+fn a_file_with_unknown_configs_opens_with_a_notice_and_is_saved_without_their_values() {
+    let (scenario, dropped) = read_scenario(WITH_UNKNOWN).expect("a scenario");
+    assert_eq!(scenario.producers[0].configs["encryption.key"], SECRET);
+    assert!(dropped.notice().is_some_and(|notice| notice.contains("not stored: encryption.key, plugin.salt.")));
+    let link = encode(&Shared::new(LinkScenario::Full(Box::new(scenario.clone()))));
+    for saved in [scenario_to_toml(&scenario), scenario_to_json(&scenario), content(&link)] {
+        assert_clean(&saved);
+        assert!(saved.contains("encryption.key") && saved.contains("\"7\""), "{saved}");
+    }
+    assert!(read_scenario(&scenario_to_toml(&scenario)).expect("a scenario").1.is_empty());
+}
+
+#[test]
+fn a_released_link_with_an_unknown_config_opens_whole() {
+    let (scenario, _) = read_scenario(WITH_UNKNOWN).expect("a scenario");
+    let json = serde_json::to_vec(&scenario).expect("JSON");
+    let hash = !json.iter().fold(!0, |state, byte| partitioner::hash::crc32::absorb_byte(state, *byte));
+    let old = json!({ "engine": ENGINE_VERSION, "scenario": { "full": scenario }, "scenario_hash": hash });
+    let shared = decode(&sealed(2, &deflated(old.to_string().as_bytes()))).expect("a link");
+    assert_eq!(shared.scenario, LinkScenario::Full(Box::new(scenario.clone())));
+    assert_eq!(replay(&shared, &scenario).expect("it fits").notices, [] as [&str; 0]);
+}
+
+#[test]
+fn a_command_from_a_script_loses_unknown_values_and_url_credentials() {
+    let commands = [
+        json!({ "do": "producer", "name": "p", "configs": { "plugin.salt": SECRET } }),
+        json!({ "do": "alter_topic_config", "topic": "t", "name": "plugin.salt", "value": SECRET }),
+        json!({ "do": "send", "producer": "p", "topic": "t", "headers": [["a", "https://hunter2@h"]] }),
+    ];
+    for json in commands {
+        let mut dropped = Default::default();
+        let command: Command = course::read::json_without_secrets(&json.to_string(), &mut dropped).expect("a command");
+        assert_clean(&format!("{command:?}"));
+        assert!(dropped.notice().is_some(), "{json}");
+    }
 }
 
 #[test]

@@ -249,6 +249,18 @@ impl<'a> Interpreter<'a> {
         }
     }
 
+    /// Takes the records that follow a producer's command in the text.
+    pub(super) fn read_records(&mut self, arguments: &[String]) -> String {
+        if !self.has_more_lines() {
+            self.link.awaited.set(Awaited::Input);
+        }
+        let records = self.snippet.take_records(arguments);
+        if self.snippet.has_cut_records {
+            self.note("A shell command ended the producer's input. To send it as a record, use a here-document.");
+        }
+        records
+    }
+
     /// Takes all that is left of an input, or only its next line. The line keeps its line feed.
     pub(super) fn read(&mut self, source: &Source, is_one_line: bool) -> String {
         match source {

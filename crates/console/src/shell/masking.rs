@@ -2,7 +2,7 @@
 //!
 //! A secret is replaced before any command sees it, so no pipe or substitution can carry it into a record.
 
-use secrets::{Dropped, HIDDEN, is_secret, is_secret_name, redact};
+use secrets::{Dropped, HIDDEN, hide_url_credentials, is_secret, is_secret_name, redact};
 
 use super::commands;
 use super::limits::TEXT_BYTES_MAX;
@@ -13,7 +13,8 @@ use crate::{Input, Invocation, scrub};
 const PEM_BEGIN: &str = "-----BEGIN ";
 const PEM_END: &str = "-----END ";
 
-/// A text as it may be shown and kept in a history: the values of secrets are hidden. Records stay as typed.
+/// A text as it may be shown and kept in a history: the values of secrets are hidden. Records stay as typed,
+/// except for credentials in URLs.
 ///
 /// ```
 /// let line = "kafka-configs.sh --add-config ssl.key.password=hunter2,num.io.threads=4";
@@ -21,6 +22,7 @@ const PEM_END: &str = "-----END ";
 /// ```
 pub fn without_secrets(text: &str) -> String {
     let text = &text[..text.floor_char_boundary(TEXT_BYTES_MAX)];
+    let text = &hide_url_credentials(text).unwrap_or_else(|| text.to_string());
     if redact(text).is_none() {
         return text.to_string();
     }
@@ -43,7 +45,7 @@ pub fn without_secrets(text: &str) -> String {
         };
         shown.push_str(&tool_line(source, &name, &invocation));
         if commands::reads_keyboard(&invocation) {
-            snippet.take_input();
+            snippet.take_records(&invocation.arguments);
             shown.push_str(&whole[done..position(&snippet)]);
             done = position(&snippet);
         }
@@ -94,9 +96,10 @@ pub(super) fn mask_variable(name: &str, value: &str, dropped: &mut Dropped) -> S
     mask(value, dropped)
 }
 
-/// Cuts each line off at its secret, and removes the further lines of that secret.
+/// Hides the credentials in URLs, cuts each line off at any other secret, and removes the further lines of that secret.
 pub(super) fn mask(text: &str, dropped: &mut Dropped) -> String {
-    let mut masked = String::new();
+    let (mut text, mut masked) = (text.to_string(), String::new());
+    dropped.scrub_text(&mut text);
     let mut lines = text.split_inclusive('\n');
     while let Some(mut line) = lines.next() {
         let Some(kept) = before_secret(line) else {

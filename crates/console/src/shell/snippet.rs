@@ -3,9 +3,11 @@
 use std::sync::LazyLock;
 
 use regex_lite::Regex;
+use secrets::is_secret;
 
 use super::commands;
 use super::parser::{Dialect, Parser, SyntaxError};
+use super::script_lines::{self, Surroundings};
 use super::syntax::{Script, leading_name};
 
 /// Prompts that cannot be the start of a command.
@@ -37,6 +39,8 @@ static POSSIBLE_PROMPT: LazyLock<Regex> =
 
 /// Characters of a line in which a prompt is looked for.
 const PROMPT_CHARS_MAX: usize = 200;
+/// Bytes after an assignment in which a use of its variable is looked for.
+const LOOK_AHEAD_BYTES: usize = 1_000;
 
 /// The part of a text that has not been run yet.
 pub(super) struct Snippet {
@@ -50,6 +54,8 @@ pub(super) struct Snippet {
     pub skipped: usize,
     /// The text ended in the middle of a command that can run all the same.
     pub is_cut_short: bool,
+    /// A producer's input was ended by a line that looks like a shell command.
+    pub has_cut_records: bool,
 }
 
 impl Snippet {
@@ -58,7 +64,15 @@ impl Snippet {
         let first = text.lines().find(|line| !line.trim().is_empty()).unwrap_or_default();
         let has_root_prompts = first.trim_start().strip_prefix("# ").is_some_and(is_kafka_command)
             && !text.lines().any(|line| is_clearly_command(after_prompt(line, false).unwrap_or(line)));
-        Snippet { text, at: 0, has_prompts: false, has_root_prompts, skipped: 0, is_cut_short: false }
+        Snippet {
+            text,
+            at: 0,
+            has_prompts: false,
+            has_root_prompts,
+            skipped: 0,
+            is_cut_short: false,
+            has_cut_records: false,
+        }
     }
 
     /// What has not been taken yet.
@@ -105,16 +119,63 @@ impl Snippet {
         if line.is_empty() || line.ends_with('\n') { line } else { line + "\n" }
     }
 
+    /// Takes a producer's records. Unless prompts or `^C` show where they end, they end at a clear shell command.
+    pub(super) fn take_records(&mut self, arguments: &[String]) -> String {
+        let is_separator = |word: &String| word.ends_with("key.separator==") || word == "-K=" || word == "=";
+        let command = self.find_command(arguments.iter().any(is_separator));
+        self.has_cut_records |= command.is_some();
+        self.take_input_before(command.unwrap_or(self.text.len()))
+    }
+
     /// Takes the lines that were typed into a command: up to `^C`, `^D`, the next prompt or the next Kafka command.
     pub(super) fn take_input(&mut self) -> String {
-        let (mut lines, mut has_last_mark) = (Vec::new(), false);
+        self.take_input_before(self.text.len())
+    }
+
+    fn starts_next_command(&self, line: &str) -> bool {
+        let prompted = after_prompt(line, self.has_root_prompts);
+        let is_next_prompt = !line.starts_with('>') && prompted.is_some_and(is_command) && self.has_prompts;
+        is_next_prompt || is_kafka_command(prompted.unwrap_or(line))
+    }
+
+    /// The first byte of the line at which a shell command or a code fence ends a producer's input.
+    fn find_command(&self, has_equals_separator: bool) -> Option<usize> {
+        let (mut at, mut is_set_apart, mut found) = (self.at, false, None);
+        for whole in self.rest().split_inclusive('\n') {
+            let line = whole.trim_end_matches('\n');
+            if self.starts_next_command(line) {
+                break;
+            }
+            if ends_input(line) {
+                return None;
+            }
+            let following = &self.text[at + whole.len()..];
+            let following = &following[..following.floor_char_boundary(LOOK_AHEAD_BYTES)];
+            let around = Surroundings { following, is_set_apart, has_equals_separator };
+            let prompted = after_prompt(line, self.has_root_prompts).filter(|_| !line.starts_with('>'));
+            let is_fence = line.trim_start().starts_with("```");
+            if is_fence || script_lines::is_command(prompted.unwrap_or(line), around) {
+                // These end the input even before a `^C`. A secret must never become a record.
+                if is_fence || prompted.is_some() || is_secret("", line) {
+                    return found.or(Some(at));
+                }
+                found = found.or((!self.has_prompts).then_some(at));
+            }
+            is_set_apart = line.trim().is_empty() || script_lines::is_comment(line);
+            at += whole.len();
+        }
+        found
+    }
+
+    fn take_input_before(&mut self, end: usize) -> String {
+        let (mut lines, mut has_last_mark) = (Vec::<&str>::new(), false);
         for whole in self.text[self.at..].split_inclusive('\n') {
             let line = whole.trim_end_matches('\n');
-            let prompted = after_prompt(line, self.has_root_prompts);
-            let is_next_prompt = !line.starts_with('>') && prompted.is_some_and(is_command) && self.has_prompts;
-            if is_next_prompt || is_kafka_command(prompted.unwrap_or(line)) {
+            if self.at == end || self.starts_next_command(line) {
                 // Blank lines and comments before the next command belong to it.
-                while lines.pop_if(|last: &mut &str| last.trim().is_empty() || last.starts_with('#')).is_some() {}
+                while let Some(last) = lines.pop_if(|last| last.trim().is_empty() || script_lines::is_comment(last)) {
+                    self.at -= last.len() + 1;
+                }
                 break;
             }
             self.at += whole.len();
@@ -130,6 +191,17 @@ impl Snippet {
         lines.pop_if(|last| !mark.is_empty() && !has_last_mark && last.trim() == ">");
         lines.into_iter().flat_map(|line| [line.get(mark.len()..).unwrap_or_default(), "\n"]).collect()
     }
+}
+
+/// Whether a line of a producer's input would be taken for a shell command.
+pub(crate) fn has_command(input: &str) -> bool {
+    Snippet::new(input).find_command(false).is_some()
+}
+
+/// The first line of a text that is run, without its prompt.
+pub(super) fn first_command(text: &str) -> Option<String> {
+    let mut snippet = Snippet::new(text);
+    snippet.seek_command().then(|| snippet.take_line())
 }
 
 /// The rest of a line that starts with a prompt.
@@ -171,7 +243,7 @@ fn is_clearly_command(line: &str) -> bool {
 }
 
 /// Whether a line starts with something that this shell can run.
-fn is_command(line: &str) -> bool {
+pub(super) fn is_command(line: &str) -> bool {
     let first = line.split_whitespace().next().unwrap_or_default();
     is_clearly_command(line)
         || commands::tool(first).is_some()

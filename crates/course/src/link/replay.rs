@@ -8,7 +8,7 @@ use engine::{Command, InputError, Moment, Scenario, Simulation, Time};
 use secrets::Dropped;
 
 use super::cursor::Cursor;
-use super::{ENGINE_VERSION, Position, Shared, Within, scenario_hash};
+use super::{ENGINE_VERSION, Position, Shared, Within, has_hash};
 use crate::Settings;
 
 /// Settings that are tried as the cause of an error; each try validates the scenario again.
@@ -196,7 +196,7 @@ fn origin_notices(shared: &Shared, scenario: &Scenario) -> Vec<String> {
             shared.engine
         ));
     }
-    if shared.scenario_hash.is_some_and(|saved| saved != scenario_hash(scenario)) {
+    if shared.scenario_hash.is_some_and(|saved| !has_hash(scenario, saved)) {
         notices.push(format!(
             "The scenario \"{}\" has changed since this link was saved. The run may differ from the one that was shared.",
             scenario.name

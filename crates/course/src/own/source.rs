@@ -9,6 +9,7 @@ use super::error::FileError;
 use crate::read::{self, Refused};
 use crate::scenario_file::{FILE_BYTES_MAX, clean};
 use crate::tree::Path;
+use crate::typography;
 
 const CODE: &str = "lesson.invalid";
 /// How many lines below the start of a table or a text a misspelled name is looked for.
@@ -74,10 +75,13 @@ impl Source {
     /// The text is not TOML or JSON.
     pub fn syntax_error(&self, refused: &Refused) -> FileError {
         let line = refused.line.and_then(|line| self.text.lines().nth(line - 1)).unwrap_or_default();
+        let odd_character = typography::hint(line).filter(|_| !line.contains(['—', '–', '…']));
         let hint = if line.contains(['“', '”', '„', '‘', '’']) {
             "Replace the curly quotes around the value with straight ones (\")."
         } else if line.contains('\u{a0}') {
             "Replace the non-breaking spaces in this line with ordinary ones."
+        } else if let Some(hint) = &odd_character {
+            hint
         } else if refused.message.contains("duplicate") {
             "Remove one of the two. Each step starts with [[step]], in double brackets."
         } else if refused.message.contains("escape") {

@@ -4,7 +4,6 @@
 
 use engine::event::TopicPartition;
 use engine::order;
-
 use engine::{Duration, Event, EventKind, InputError, Scenario, Simulation, Time};
 
 use super::{Answer, Question, partition_names};

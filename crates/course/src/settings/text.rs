@@ -78,6 +78,11 @@ impl Settings {
             let path = dropped.names().collect::<String>();
             return Err(InputError::new("settings.secret", dropped.notice().unwrap_or_default()).at(path));
         }
+        if name == "keys" && secrets::hide_url_credentials(value).is_some() {
+            let error =
+                InputError::new("settings.secret", "A key has credentials in a URL, and those are never stored.");
+            return Err(error.at(name).hint("Remove them from the key."));
+        }
         match name.split_once('.') {
             Some(("client", producer)) => {
                 self.clients.insert(producer.to_string(), client(name, value)?);

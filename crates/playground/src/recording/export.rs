@@ -32,10 +32,12 @@ impl Recording {
         let clean = self.without_secrets();
         let first = clean.steps.first().ok_or_else(|| InputError::new("recording.empty", "Add a step first."))?;
         let title = Some(clean.title.trim()).filter(|title| !title.is_empty()).unwrap_or(first.caption.heading.trim());
-        let Plan { actions, script } = Plan::of(&clean, player)?;
+        let Plan { mut actions, script } = Plan::of(&clean, player)?;
         let mut scenario = player.timeline(0).scenario().clone();
         scenario.script.extend(script);
-        secrets::Dropped::default().scrub_scenario(&mut scenario);
+        let mut dropped = secrets::Dropped::default();
+        dropped.scrub_scenario(&mut scenario);
+        actions.iter_mut().flat_map(|action| &mut action.commands).for_each(|command| dropped.scrub_command(command));
 
         let mut text = format!("title = {}\nview = \"{}\"\n", toml::string(title), first.view().id());
         let settings = compare.map(|side| Settings { compare: Some(side.clone()), ..Settings::default() });
@@ -52,6 +54,7 @@ impl Recording {
         }
 
         let mut warnings = Vec::from_iter(check(&text, &clean.steps, player)?);
+        warnings.extend(dropped.notice());
         if clean != *self {
             warnings.push("Text that looks like a password or another secret was left out.".to_owned());
         }

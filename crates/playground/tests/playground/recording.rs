@@ -230,6 +230,20 @@ fn secrets_reach_neither_the_file_nor_the_storage() {
 }
 
 #[test]
+fn a_line_with_an_unknown_value_is_exported_as_the_commands_that_it_gave() {
+    let mut page = Page::open(Opening::empty());
+    let first = page.caption("Start", "");
+    page.type_line("echo plugin.salt=hunter2 > f");
+    page.type_line("curl -u admin:hunter2 localhost");
+    page.type_line("kafka-configs.sh --bootstrap-server b --alter --broker 1 --add-config plugin.salt=hunter2");
+    page.wait(1);
+    let steps = [first, page.caption("Done", "")];
+    let (text, _) = page.check_export(&steps);
+    assert!(text.contains("plugin.salt") && !text.contains("hunter2"), "{text}");
+    assert!(!page.bench.recording.to_json().expect("it is valid").contains("hunter2"));
+}
+
+#[test]
 fn a_stored_recording_and_its_link_export_the_same_lesson() {
     let mut page = Page::example("online-shop");
     assert_eq!(page.bench.recording.to_json(), None);

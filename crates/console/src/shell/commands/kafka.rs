@@ -43,7 +43,11 @@ pub(super) async fn run(call: &mut Call<'_, '_>, tool: Tool) -> Status {
     let is_attended = call.shell.link.is_interactive && !call.shell.is_unattended;
     let can_prompt = is_attended && tool == Tool::ConsoleProducer && matches!(call.streams.input, Source::Keyboard);
     if reads && (!can_prompt || call.shell.has_more_lines()) {
-        invocation.input.lines = call.read("-")?.lines().map(str::to_string).collect();
+        let text = match call.streams.input {
+            Source::Keyboard => call.shell.read_records(&invocation.arguments),
+            Source::Text(_) => call.read("-")?,
+        };
+        invocation.input.lines = text.lines().map(str::to_string).collect();
     }
     let reads_prompt = can_prompt && invocation.input.lines.iter().all(|line| line.trim().is_empty());
     if reads_prompt {
@@ -90,7 +94,11 @@ fn named_files(call: &mut Call<'_, '_>, arguments: &[String]) -> Result<BTreeMap
             "/dev/stdin" => call.read(path)?,
             // The tool reports the secrets of the files that it is given.
             _ => match call.shell.raw_file(path).ok().or_else(by_name) {
-                Some(content) => mask(content, &mut Dropped::default()),
+                Some(content) => {
+                    let mut content = content.to_string();
+                    call.shell.dropped.scrub_text(&mut content);
+                    mask(&content, &mut Dropped::default())
+                }
                 None => continue,
             },
         };

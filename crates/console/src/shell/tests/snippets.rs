@@ -116,6 +116,25 @@ fn the_lines_after_a_producer_are_its_records() {
 }
 
 #[test]
+fn a_shell_command_and_its_comment_end_a_producers_input() {
+    for (producer, call) in
+        [("kafka-console-producer.sh", "ConsoleProducer "), ("kcat -b b -P -t a", "Kcat -b b -P -t a ")]
+    {
+        let records = format!("{call}<cat food <#kafka");
+        for command in ["cd kafka", "\n# Next:\nexport A=1", "t=a\necho $t", "\necho done", "```\n```sh", "$ ls"] {
+            let text = format!("{producer}\ncat food\n#kafka\n{command}\nkafka-topics.sh --list");
+            check(&text, &[&records, "Topics --list"]);
+        }
+        check(&format!("{producer}\ncd kafka\n^C"), &[&format!("{call}<cd kafka")]);
+        let text = format!("{producer}\nv\nexport DB_PASSWORD=hunter2\n^C");
+        assert!(check(&text, &[&format!("{call}<v")]).stderr.contains("dropped: DB_PASSWORD"));
+        assert!(!without_secrets(&text).contains("hunter2"));
+    }
+    check("$ kafka-console-producer.sh\ncd kafka\n$ cd kafka", &["ConsoleProducer <cd kafka"]);
+    assert_eq!(check("cat > f\nexport A=1\n^D\ncat f", &[]).stdout, "export A=1\n");
+}
+
+#[test]
 fn a_tool_gets_the_files_that_it_names() {
     check("echo 1 > a; echo 2 > b; kafka-configs.sh --file=./a", &["Configs --file=./a =1\n"]);
     check("echo 1 > a; docker cp a b:/tmp/c; docker exec b kafka-configs /tmp/c", &["Configs /tmp/c =1\n"]);
