@@ -29,11 +29,18 @@ export async function settled(page) {
   return step(page).getAttribute("data-state");
 }
 
+/** Presses the step's button, and waits until the next step or question is there. */
+export async function pressNext(page) {
+  await nextButton(page).click();
+  await painted(page);
+  await expect(nextButton(page)).not.toHaveAttribute("aria-busy");
+}
+
 /** Presses the step's button until the page is in this state. */
 export async function advanceTo(page, state) {
   while ((await step(page).getAttribute("data-state")) !== state) {
     await expect(step(page), `the lesson ended before any ${state}`).not.toHaveAttribute("data-state", "end");
-    await nextButton(page).click();
+    await pressNext(page);
   }
 }
 

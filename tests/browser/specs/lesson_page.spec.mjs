@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 
 import { expect, test } from "../fixtures.mjs";
-import { LAPTOP, PHONE, advanceTo, layoutFlaws, nextButton, openLesson, settled, speedUp, step } from "../lesson_page.mjs";
+import { LAPTOP, PHONE, advanceTo, layoutFlaws, nextButton, openLesson, pressNext, settled, speedUp, step } from "../lesson_page.mjs";
 
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: "reduce" } });
 
@@ -163,7 +163,7 @@ test.describe("drawer", () => {
     await openLesson(page, "settlement-capstone");
     await expect(page.locator(".act-counter")).toHaveText(/^0 of \d+ checks passed$/);
     await speedUp(page);
-    while ((await step(page).getAttribute("data-act")) === "crash") await nextButton(page).click();
+    while ((await step(page).getAttribute("data-act")) === "crash") await pressNext(page);
     await expect(page.locator(".act-counter")).toHaveText(/^1 of \d+ checks passed$/);
   });
 

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 
 import { LESSONS } from "../../bench/frames.mjs";
-import { expect, test } from "../fixtures.mjs";
-import { LAPTOP, PHONE, layoutFlaws, nextButton, openLesson, painted, pictureFlaws, settled, speedUp, step } from "../lesson_page.mjs";
+import { expect, test } from "../course_page.mjs";
+import { LAPTOP, PHONE, advanceTo, layoutFlaws, nextButton, openLesson, painted, pictureFlaws, settled, speedUp, step } from "../lesson_page.mjs";
 
 const read = (file) => readFileSync(new URL(`../../../static/lessons/${file}`, import.meta.url), "utf8");
 const GROUPS = JSON.parse(read("index.json")).groups.map((group) => ({ ...group, lessons: group.lessons.filter((lesson) => !lesson.later) }));
@@ -80,6 +80,69 @@ for (const group of GROUPS.filter(({ lessons }) => !lessons.every(isPlayed))) {
     await axe();
   });
 }
+
+test.describe("a step shows its command and the output", () => {
+  const CASES = [
+    ["create-and-describe", "create", "--create --topic page-views", "Created topic page-views."],
+    ["create-and-describe", "isr", "--describe", "Leader: 2"],
+    ["create-and-describe", "four", "--replication-factor 4", "cannot be reached"],
+    ["move-replicas", "generate", "--topics-to-move-json-file topics.json", "Current partition replica assignment"],
+    ["change-the-count-safely", "grow", "--alter", "(no output)"],
+  ];
+
+  async function expectCommand(root, command, output) {
+    for (const [name, text] of [["Command", command], ["Output", output]]) {
+      const box = root.getByRole("group", { name, exact: true });
+      await expect(box).toContainText(text);
+      await expect(box).toBeInViewport({ ratio: 1 });
+      expect(await box.evaluate((box) => box.clientHeight >= Math.min(box.scrollHeight, 48)), `${name} has room`).toBe(true);
+    }
+    expect((await root.locator(".figure").boundingBox()).height).toBeGreaterThanOrEqual(280);
+  }
+
+  test("on the lesson page", async ({ page, axe }) => {
+    for (const [slug, id, command, output] of CASES) {
+      await openLesson(page, `${slug}?step=${id}`);
+      for (const viewport of [PHONE, LAPTOP]) {
+        await page.setViewportSize(viewport);
+        await expectCommand(page, command, output);
+        await painted(page);
+        await expectToFit(page, viewport);
+      }
+    }
+    await axe();
+  });
+
+  test("even if another panel was open, and until the run changes", async ({ page }) => {
+    await openLesson(page, "create-and-describe?step=four");
+    await page.getByRole("button", { name: "Events" }).click();
+    await nextButton(page).click();
+    await expectCommand(page, "--alter", "would not be an increase");
+    await openLesson(page, "create-and-describe?step=stopped");
+    await expect(page.locator(".step-command")).toHaveCount(0);
+  });
+
+  test("in a widget", async ({ course, axe }) => {
+    for (const [slug, id, command, output] of CASES) {
+      const widget = await course(`<logarium-widget lesson="${slug}" step="${id}"></logarium-widget>`, { width: 640 });
+      await widget.evaluate((widget) => widget.scrollIntoView());
+      await expectCommand(widget, command, output);
+      expect((await widget.boundingBox()).height).toBe(680);
+    }
+    await axe();
+  });
+});
+
+test("a question undoes a setting that its wording does not allow, and says so", async ({ page }) => {
+  await openLesson(page, "high-watermark");
+  await speedUp(page);
+  await page.locator(".lesson-settings").getByRole("radio", { name: "1", exact: true }).press("Space");
+  await advanceTo(page, "question");
+  await expect(step(page)).toContainText("your changes were undone");
+  await step(page).getByRole("button", { name: "No", exact: true }).click();
+  await nextButton(page).click();
+  await expect(step(page).locator(".verdict summary")).toHaveText("You were right: no.");
+});
 
 test("the checks of layout and picture can fail", async ({ page }) => {
   await openLesson(page, "key-to-partition");

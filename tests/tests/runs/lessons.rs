@@ -13,6 +13,7 @@ use course::lesson::Control;
 use course::{Condition, Glossary, Index, Lesson, Settings};
 use engine::Scenario;
 
+mod accuracy;
 mod claims;
 mod search;
 

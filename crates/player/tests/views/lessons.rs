@@ -1,13 +1,41 @@
 //! Every step of the lessons that use the views can be read: at its end and on the way, at every size.
 
-use course::Index;
-use player::{FORMATS, LessonRunner, Opening, review};
-use views::View;
+use std::rc::Rc;
+
+use course::{Index, Panel};
+use picture::{Picture, Size};
+use player::{FORMATS, LessonRunner, Opening, ReviewedStep, review};
+use views::{SIZE_MIN, View};
 
 use crate::support::{LAPTOP, is_chosen, opening, shipped};
 
 fn is_skipped(slug: &str) -> bool {
     std::env::var("LESSON").is_ok_and(|only| only != slug)
+}
+
+/// A step shows the command that it runs, and its picture is still legible in the room that this leaves.
+fn command_flaws(opening: &Opening, reviewed: &ReviewedStep) -> Vec<String> {
+    let act = opening.lesson.act(&reviewed.page.act).expect("the act exists");
+    let step = act.steps.iter().find(|step| reviewed.page.step.as_ref() == Some(&step.id)).expect("the step exists");
+    if let Some(offer) = step.action.as_ref().filter(|offer| offer.console.is_some()) {
+        let written = offer.console.iter().flat_map(|line| line.split("{grow}")).next().unwrap_or_default();
+        let is_latest = reviewed.player.transcript().last().is_some_and(|entry| entry.line.starts_with(written));
+        let is_covered = offer.open.iter().any(|panel| panel.view().is_none() && *panel != Panel::Terminal);
+        if !is_latest || is_covered || !act.shows_command(&step.id) {
+            return vec!["its command is not shown".to_owned()];
+        }
+    } else if !act.shows_command(&step.id) {
+        return Vec::new();
+    }
+    let (mut player, names) = (reviewed.player.clone(), player::shown_names(&reviewed.page.text));
+    // As in terminal.css.
+    let height = if player.view() == View::Replication { 310.0 } else { SIZE_MIN.height };
+    let pictures = FORMATS.into_iter().filter_map(|format| player.picture(Size::new(format.size.width, height)));
+    let flaws = |picture: Rc<Picture>| {
+        let flaws = picture::check::flaws(&picture, &names).into_iter();
+        flaws.map(move |flaw| format!("above its command, {} px wide: {flaw}", picture.size.width))
+    };
+    pictures.flat_map(flaws).collect()
 }
 
 fn steps_are_legible(opening: &Opening) {
@@ -17,7 +45,8 @@ fn steps_are_legible(opening: &Opening) {
     let steps = review(opening, first, &others).expect("the lesson opens");
     assert_eq!(steps.len(), count, "every step is reached by buttons");
     for step in steps {
-        let id = step.page.step.unwrap_or_default();
+        let id = step.page.step.clone().unwrap_or_default();
+        flaws.extend(command_flaws(opening, &step).iter().map(|flaw| format!("{id}: {flaw}")));
         flaws.extend(step.flaws.iter().map(|flaw| format!("{id}: {flaw}")));
         if (step.frames.is_empty() && step.player.view() != View::Cluster)
             || !(step.micros == 0 || (1_000_000..=8_000_000).contains(&step.micros))
