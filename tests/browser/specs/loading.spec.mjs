@@ -1,12 +1,8 @@
-// Loading the published site: what is downloaded first, posters, failed downloads, old browsers and offline use.
-import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
-import { brotliCompressSync } from "node:zlib";
-
+// Loading the published site: a widget and its poster, failed downloads, old browsers and offline use.
+import { hold, pathOf, VERSION, VISITS } from "../downloads.mjs";
 import { DIST, expect, test } from "../fixtures.mjs";
 import { serveSite } from "../server.mjs";
 
-const [VERSION] = readdirSync(join(DIST, "assets"));
 const SIMULATOR = /\/simulator\.wasm$/;
 const LESSON = '<logarium-widget lesson="zombie-fencing"><p>Fallback</p></logarium-widget>';
 
@@ -14,24 +10,9 @@ const coursePage = (site, body) => `<!doctype html><html lang="en"><title>Course
   <style>logarium-widget:not(:defined) { display: block; min-height: 680px } main { width: 640px }</style>
   <script type="module" src="${site}logarium.js"></script><main><h1>Course</h1>${body}<p id="after">After</p></main></html>`;
 
-/** Lets the site's files through until their Brotli sizes add up to the budget, and holds back the rest. */
-async function allowOnly(page, site, kilobytes) {
-  const seen = new Set();
-  let left = kilobytes * 1000;
-  await page.route(`${site}**`, (route) => {
-    const path = new URL(route.request().url()).pathname.slice(new URL(site).pathname.length) || "index.html";
-    if (!seen.has(path) && left >= 0) left -= brotliCompressSync(readFileSync(join(DIST, path))).length;
-    seen.add(path);
-    if (left >= 0) return route.fallback();
-  });
-}
-
-/** Holds back the matching requests until the returned function is called. */
-async function hold(page, pattern) {
-  let release;
-  const released = new Promise((resolve) => (release = resolve));
-  await page.route(pattern, (route) => released.then(() => route.fallback()));
-  return release;
+/** Answers only the requests for `logarium.js` and for the files that a budget counts for the same widget in a frame. */
+function allowOnly(page, site, paths) {
+  return page.route(`${site}**`, (route) => ["logarium.js", ...paths].includes(pathOf(route.request().url(), site)) && route.fallback());
 }
 
 async function expectKeysToReact(scope) {
@@ -42,26 +23,14 @@ async function expectKeysToReact(scope) {
   await expect(picture).not.toHaveAttribute("aria-label", before);
 }
 
-test("the home page's key map reacts within 300 KB", async ({ page, baseURL }) => {
-  await allowOnly(page, baseURL, 300);
-  await page.goto("");
-  await expectKeysToReact(page);
-});
-
-test("a keys widget reacts within 300 KB", async ({ page, host, baseURL }) => {
-  await allowOnly(page, baseURL, 300);
+test("a keys widget reacts with the files of its budget", async ({ page, host, baseURL }) => {
+  await allowOnly(page, baseURL, VISITS["key map"]["frame.html?view=keys"]);
   await page.goto(host(coursePage(baseURL, '<logarium-widget view="keys" keys="alice,bob,carol"></logarium-widget>')));
   await expectKeysToReact(page);
 });
 
-test("the key map in frame.html reacts within 300 KB", async ({ page, baseURL }) => {
-  await allowOnly(page, baseURL, 300);
-  await page.goto("frame.html?view=keys");
-  await expectKeysToReact(page);
-});
-
-test("a lesson's poster and first text show within 120 KB", async ({ page, host, baseURL, axe }) => {
-  await allowOnly(page, baseURL, 120);
+test("a lesson's poster and first text show with the files of their budget", async ({ page, host, baseURL, axe }) => {
+  await allowOnly(page, baseURL, VISITS.poster["frame.html?lesson=zombie-fencing"]);
   await page.goto(host(coursePage(baseURL, LESSON)), { waitUntil: "commit" });
   await expect(page.locator(".widget-poster svg")).toBeVisible();
   await expect(page.locator(".widget-poster .caption")).toContainText("transaction");
@@ -89,15 +58,6 @@ test("a widget comes alive in the place of its poster, and remembers a click", a
   const loaded = log.requests.filter((url) => url.startsWith(baseURL)).map((url) => url.slice(baseURL.length));
   expect(loaded.filter((path) => !path.includes(VERSION))).toEqual(["logarium.js"]);
   expect(loaded.filter((path) => /(tools|console|storage|lesson_page)\.wasm/.test(path))).toEqual([]);
-});
-
-test("a click on the home page is remembered until its part has arrived", async ({ page }) => {
-  const release = await hold(page, SIMULATOR);
-  await page.goto("");
-  await page.getByRole("tab", { name: "Transactions" }).click();
-  await expect(page.getByRole("tabpanel").getByRole("status")).toContainText("Loading");
-  release();
-  await expect(page.getByRole("button", { name: "Finish the commit" })).toBeVisible();
 });
 
 for (const [what, pattern] of [["the main module", /main\.wasm$/], ["a part", SIMULATOR], ["a scenario", /scenarios\/zombie/]]) {

@@ -1,0 +1,31 @@
+// What the published site downloads, for the specs about loading: the files that the budgets count, and holding requests.
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+
+import { DIST } from "./fixtures.mjs";
+
+/** The hash of the build. */
+export const [VERSION] = readdirSync(join(DIST, "assets"));
+
+/** The bytes of a file. As in the site's scripts, `assets/` stands for the folder with the hash. */
+export const siteFile = (path) => readFileSync(join(DIST, path.replace(/^assets\//, `assets/${VERSION}/`)));
+
+/** By milestone and then by address, the files that `crates/xtask/src/budget.rs` adds up. */
+export const VISITS = JSON.parse(siteFile("assets/visits.json"));
+
+/** The slugs of all lessons. */
+export const LESSONS = JSON.parse(siteFile("lessons/index.json")).groups.flatMap(({ lessons }) => lessons.filter(({ later }) => !later).map(({ slug }) => slug));
+
+/** The path of a requested file, in the same notation. */
+export const pathOf = (url, site) => new URL(url).pathname.slice(new URL(site).pathname.length).replace(`/${VERSION}/`, "/") || "index.html";
+
+/** Holds back the matching requests until the returned function is called. */
+export async function hold(page, pattern) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route(pattern, (route) => released.then(() => route.fallback()));
+  return release;
+}
+
+/** Makes the browser ask for as few downloads as possible. */
+export const saveData = (page) => page.addInitScript(() => Object.defineProperty(navigator.connection, "saveData", { value: true }));

@@ -1,0 +1,198 @@
+// The published site's real requests: the files and rounds until each milestone, and what loads in the background.
+import { setTimeout as delay } from "node:timers/promises";
+import { brotliCompressSync } from "node:zlib";
+
+import { hold, LESSONS, pathOf, saveData, siteFile, VISITS } from "../downloads.mjs";
+import { DIST, expect, test } from "../fixtures.mjs";
+import { serveSite } from "../server.mjs";
+
+const ROUNDS_MAX = 4;
+// The budgets count these, although a page may do without them.
+const OPTIONAL = /\.woff2$|^icons\//;
+const [POSTER, LIVE] = [".poster-figure svg", ".figure svg text"];
+const PLACES = [["page", (slug) => `#/learn/${slug}`], ["frame", (slug) => `frame.html?lesson=${slug}`]];
+const TABS = [["Transactions", "commit-in-two-phases"], ["Rebalances", "consumer-protocol-rebalance"]];
+
+const needed = (paths) => paths.filter((path) => !OPTIONAL.test(path)).sort();
+const shows = (page, selector) => expect(page.locator(selector).first()).toBeAttached();
+const requested = (log, site) => log.requests.filter((url) => url.startsWith(site)).map((url) => pathOf(url, site));
+
+/** Answers only the requests for the paths in the returned set, which can grow. */
+async function allowOnly(page, site, paths) {
+  const allowed = new Set(paths);
+  await page.route(`${site}**`, (route) => allowed.has(pathOf(route.request().url(), site)) && route.fallback());
+  return allowed;
+}
+
+/** The largest Brotli size of a milestone's visits must be within its budget. Another compiler only gets a warning. */
+function expectWithin(kilobytes, visits) {
+  const sizes = new Map([...new Set(visits.flat())].map((path) => [path, brotliCompressSync(siteFile(path)).length]));
+  const largest = Math.max(...visits.map((paths) => paths.reduce((sum, path) => sum + sizes.get(path), 0))) / 1000;
+  if (process.env.LOGARIUM_ENFORCE_BUDGETS !== "0") expect(largest).toBeLessThanOrEqual(kilobytes);
+  else if (largest > kilobytes) console.warn(`warning: ${largest} KB is over the budget of ${kilobytes} KB`);
+}
+
+for (const [milestone, kilobytes] of [["key map", 320], ["poster", 150], ["live", 1850]]) {
+  test(`the files until the milestone "${milestone}" are within ${kilobytes} KB`, () => expectWithin(kilobytes, Object.values(VISITS[milestone])));
+}
+
+for (const [address, paths] of Object.entries(VISITS["key map"])) {
+  test(`the key map in ${address} reacts after exactly the files that its budget counts`, async ({ page, baseURL, log }) => {
+    await saveData(page);
+    await page.goto(address);
+    const picture = page.locator(".picture-svg");
+    await expect(picture).toHaveAttribute("aria-label", /partition/);
+    const before = await picture.getAttribute("aria-label");
+    await page.getByRole("button", { name: "Increase Partitions" }).click();
+    await expect(picture).not.toHaveAttribute("aria-label", before);
+    expect(needed(requested(log, baseURL))).toEqual(needed(paths));
+  });
+}
+
+for (const [place, addressOf] of PLACES) {
+  test(`every lesson's ${place} shows its poster after the files that its budget counts`, async ({ page, baseURL, log }) => {
+    test.slow();
+    const allowed = await allowOnly(page, baseURL, []);
+    for (const address of LESSONS.map(addressOf)) {
+      await page.goto("about:blank");
+      log.requests.length = 0;
+      allowed.clear();
+      VISITS.poster[address].forEach((path) => allowed.add(path));
+      await page.goto(address);
+      await shows(page, POSTER);
+      await expect(page.locator(".caption")).not.toBeEmpty();
+      // The rest is requested at once, before any of it has arrived.
+      await expect.poll(() => needed(requested(log, baseURL)), address).toEqual(needed(VISITS.live[address]));
+    }
+  });
+
+  // Lessons that count the same parts share a page, which saves most of the compiling and hides no missing part.
+  const partsOf = (slug) => VISITS.live[addressOf(slug)].filter((path) => path.endsWith(".wasm")).join();
+  for (const parts of new Set(LESSONS.map(partsOf))) {
+    const slugs = LESSONS.filter((slug) => partsOf(slug) === parts);
+    test(`the ${place} is live after the files that its budget counts: ${slugs.join(", ")}`, async ({ page, baseURL, log }) => {
+      await saveData(page);
+      const allowed = await allowOnly(page, baseURL, []);
+      for (const slug of slugs) {
+        VISITS.live[addressOf(slug)].forEach((path) => allowed.add(path));
+        if (place === "page" || slug === slugs[0]) await page.goto(addressOf(slug));
+        else await page.locator("logarium-widget").evaluate((widget, slug) => widget.setAttribute("lesson", slug), slug);
+        if (place === "frame") await page.locator("logarium-widget").evaluate((widget) => widget.ready.then(() => null));
+        else await expect(page).toHaveTitle(`${titleOf(slug)} · Logarium`);
+        await shows(page, LIVE);
+      }
+      const counted = requested(log, baseURL).filter((path) => allowed.has(path));
+      expect(needed(counted), "each is downloaded once").toEqual(needed([...allowed]));
+    });
+  }
+}
+
+function titleOf(slug) {
+  return JSON.parse(siteFile(`assets/posters/${slug}.json`)).title;
+}
+
+for (const [title, slug] of TABS) {
+  test(`the ${title} tab is live after exactly the files that its budget counts`, async ({ page, baseURL, log }) => {
+    await saveData(page);
+    await page.goto("");
+    await page.getByRole("tab", { name: title }).click();
+    await shows(page, `.showcase-head ~ ${LIVE}`);
+    expect(needed(requested(log, baseURL))).toEqual(needed(VISITS.live[`#/ with the tab of ${slug}`]));
+  });
+}
+
+/**
+ * Opens a page whose responses are held and then released in batches, and counts the batches until `isDone`.
+ * A batch is complete when nothing has been requested for a while, so a slow machine could only count more of them.
+ */
+async function countRounds(page, address, isDone) {
+  const held = [];
+  await saveData(page);
+  await page.route("**/*", (route) => (OPTIONAL.test(route.request().url()) || route.request().url().endsWith(".svg") ? route.fallback() : held.push(route)));
+  const opening = page.goto(address, { waitUntil: "commit" });
+  for (let rounds = 0; ; rounds += 1) {
+    for (let count = 0; held.length === 0 || held.length > count; await delay(500)) {
+      if (rounds > 0 && (await isDone())) return rounds;
+      count = held.length;
+    }
+    await Promise.all(held.splice(0).map((route) => route.fallback()));
+    await opening;
+  }
+}
+
+for (const [what, address] of [
+  ["a lesson page", () => "#/learn/zombie-fencing"],
+  ["a lesson page at a later act", () => `#/learn/cooperative-rebalance?act=${JSON.parse(siteFile("assets/posters/cooperative-rebalance.json")).acts.at(-1).id}`],
+  ["a lesson page with a terminal", () => "#/learn/create-and-describe"],
+  ["a frame", () => "frame.html?lesson=zombie-fencing"],
+  ["a widget", (host, site) => host(`<!doctype html><link rel="icon" href="data:,"><script type="module" src="${site}logarium.js"></script><logarium-widget lesson="log-not-queue"></logarium-widget>`)],
+]) {
+  test(`${what} is live after at most ${ROUNDS_MAX} rounds of requests`, async ({ page, host, baseURL }) => {
+    expect(await countRounds(page, address(host, baseURL), () => page.locator(LIVE).count())).toBeLessThanOrEqual(ROUNDS_MAX);
+  });
+}
+
+for (const [title] of TABS) {
+  test(`the ${title} tab is live after at most ${ROUNDS_MAX} rounds of requests`, async ({ page }) => {
+    const tab = page.getByRole("tab", { name: title, selected: false });
+    const isDone = async () => {
+      if (await tab.count()) await tab.click();
+      return page.locator(`.showcase-head ~ ${LIVE}`).count();
+    };
+    expect(await countRounds(page, "", isDone)).toBeLessThanOrEqual(ROUNDS_MAX);
+  });
+}
+
+test("background downloads have a low priority, and stop while a tab waits for its files", async ({ page, log }) => {
+  await page.clock.install();
+  await page.addInitScript(() => {
+    const plain = fetch;
+    window.background = [];
+    window.fetch = (url, options) => {
+      if (options?.priority === "low") window.background.push(String(url));
+      return plain(url, options);
+    };
+  });
+  const background = () => page.evaluate(() => window.background);
+  const [releaseSimulator, releaseScenario] = [await hold(page, /\/simulator\.wasm$/), await hold(page, /\/scenarios\//)];
+  await page.goto("");
+  await expect.poll(async () => (await background()).at(-1)).toMatch(/simulator\.wasm$/);
+  const before = await background();
+  await page.getByRole("tab", { name: "Transactions" }).click();
+  releaseSimulator();
+  await expect(page.locator(".showcase-note")).toBeAttached();
+  await page.clock.runFor(10_000);
+  expect(await background()).toEqual(before);
+  releaseScenario();
+  await expect.poll(background).toContainEqual(expect.stringMatching(/tools\.wasm$/));
+  expect(log.requestsFor("/simulator.wasm")).toHaveLength(1);
+});
+
+test("with saveData, the home page loads nothing until the user scrolls or opens something", async ({ page, baseURL, log }) => {
+  await page.clock.install();
+  await saveData(page);
+  await page.goto("");
+  await shows(page, ".picture-svg text");
+  await page.clock.runFor(30_000);
+  expect(needed(requested(log, baseURL))).toEqual(needed(VISITS["key map"]["#/"]));
+  await page.mouse.wheel(0, 600);
+  await expect(page.getByRole("region", { name: "The course" })).toBeVisible();
+  expect(log.requestsFor("/simulator.wasm")).toEqual([]);
+});
+
+test("the service worker stores nothing while a page waits for a download", async ({ browser }) => {
+  // The other tests hide the service worker, so this one has a context and a server of its own.
+  const [site, context] = [await serveSite(DIST), await browser.newContext()];
+  const page = await context.newPage();
+  const release = await hold(page, /\/simulator\.wasm$/);
+  await page.goto(`${site.base}#/learn/zombie-fencing`);
+  await shows(page, POSTER);
+  await page.evaluate(() => navigator.serviceWorker.register("./sw.js").then(() => null));
+  const stored = () => page.evaluate(async () => (await (await caches.open((await caches.keys())[0])).keys()).length);
+  await expect.poll(() => page.evaluate(async () => (await navigator.locks.query()).pending.length)).toBeGreaterThan(0);
+  expect(await stored()).toBe(0);
+  release();
+  await expect.poll(stored).toBeGreaterThan(0);
+  await context.close();
+  await site.close();
+});

@@ -1,0 +1,141 @@
+// The posters of the lesson page and the home tabs, and how the app takes over from them.
+import { hold, LESSONS, saveData } from "../downloads.mjs";
+import { expect, test } from "../fixtures.mjs";
+import { LAPTOP, PHONE, step } from "../lesson_page.mjs";
+
+const SIMULATOR = /\/simulator\.wasm$/;
+const LESSON_PIECES = ["h1", ".lesson-crumb", ".step-meter", ".step-text", ".caption", ".step-next", ".time", ".poster-figure, .figure"];
+const TAB_PIECES = ["h2", ".showcase-head button", ".poster-figure, .figure"];
+
+const poster = (page) => page.locator(".site-poster");
+const picture = (page) => page.locator(".site-poster .poster-figure svg");
+
+/** The text and the box of each piece, and the size that the picture was drawn for. */
+const measure = (root, pieces) =>
+  root.evaluate((root, pieces) => {
+    const piece = (selector) => {
+      const element = root.querySelector(selector);
+      const { x, y, width, height } = element.getBoundingClientRect();
+      return [selector, { box: [x, y, width, height].map(Math.round), text: /time|figure/.test(selector) ? "" : element.textContent.trim() }];
+    };
+    const { width, height } = root.querySelector(".poster-figure > svg")?.viewBox.baseVal ?? root.querySelector(".figure").getBoundingClientRect();
+    return { ...Object.fromEntries(pieces.map(piece)), drawnFor: [width, height].map(Math.round) };
+  }, pieces);
+
+for (const [name, viewport, colorScheme] of [["a laptop", LAPTOP, "light"], ["a phone", PHONE, "dark"]]) {
+  test.describe(`on ${name}`, () => {
+    test.use({ viewport, colorScheme });
+
+    test("every lesson comes alive exactly in the place of its poster", async ({ page }) => {
+      test.slow();
+      await saveData(page);
+      for (const slug of LESSONS) {
+        const release = await hold(page, new RegExp(`/lessons/${slug}\\.`));
+        await page.goto(`#/learn/${slug}`);
+        await expect(picture(page)).toBeVisible();
+        await page.evaluate(() => document.fonts.ready.then(() => null));
+        const before = await measure(poster(page), LESSON_PIECES);
+        release();
+        await expect(poster(page)).toHaveCount(0);
+        const after = await measure(page.locator(".lesson"), LESSON_PIECES);
+        // The build can only estimate how the lines of a command break, which decides the room for the picture.
+        if (await page.locator(".step-command").count()) [before.drawnFor, after.drawnFor] = [before.drawnFor[0], after.drawnFor[0]];
+        expect.soft(before, slug).toEqual(after);
+      }
+    });
+
+    test("a lesson's poster needs no wasm, and stays while the app starts", async ({ page, axe }) => {
+      const [releaseSimulator, releaseMain] = [await hold(page, SIMULATOR), await hold(page, /\/main\.wasm$/)];
+      await page.goto("#/learn/zombie-fencing");
+      await expect(picture(page)).toBeInViewport({ ratio: 1 });
+      await expect(page.getByRole("status")).toHaveText("Loading the simulation …");
+      await axe();
+      await page.evaluate(() => document.fonts.ready.then(() => null));
+      const before = await measure(poster(page), LESSON_PIECES);
+      await page.locator(".step-next").press("Enter");
+      await expect(page.getByRole("status")).toContainText("Starting as soon as");
+      releaseMain();
+      await expect(page.locator(".site-header nav")).toBeAttached();
+      expect(await measure(poster(page), LESSON_PIECES)).toEqual(before);
+      await expect(page.locator(".step-next")).toBeFocused();
+      releaseSimulator();
+      await expect(poster(page)).toHaveCount(0);
+      await expect(step(page).locator(".step-text"), "the press counts").not.toContainText(before[".caption"].text);
+      await expect(page.locator(".step-next")).toBeFocused();
+    });
+
+    for (const [title, noun] of [["Transactions", "commit"], ["Rebalances", "rebalance"]]) {
+      test(`the ${title} tab comes alive in the place of its poster, and remembers a click`, async ({ page, axe }) => {
+        const release = await hold(page, SIMULATOR);
+        await page.goto("");
+        await page.getByRole("tab", { name: title }).click();
+        await expect(picture(page)).toBeInViewport({ ratio: 1 });
+        await expect(page.getByRole("tabpanel").getByRole("status")).toContainText("Loading");
+        await axe();
+        const before = await measure(poster(page), TAB_PIECES);
+        await page.getByRole("button", { name: `Finish the ${noun}` }).click();
+        release();
+        await expect(page.getByRole("button", { name: `Replay the ${noun}` })).toBeFocused();
+        before[".showcase-head button"].text = `Replay the ${noun}`;
+        expect(await measure(page.getByRole("tabpanel"), TAB_PIECES)).toEqual(before);
+      });
+    }
+  });
+}
+
+test("a lesson that is opened from the home page shows its poster before its parts are requested", async ({ page, log }) => {
+  await saveData(page);
+  const [releasePoster] = [await hold(page, /posters\/page\//), await hold(page, SIMULATOR)];
+  await page.goto("");
+  await page.getByRole("link", { name: "Start the course" }).click();
+  await expect(page.getByRole("status")).toContainText("Loading");
+  expect(log.requestsFor("simulator.wasm")).toEqual([]);
+  releasePoster();
+  await expect(picture(page)).toBeVisible();
+  await page.goBack();
+  await expect(poster(page)).toHaveCount(0);
+  await expect(page.getByRole("tab", { name: "Keys" })).toBeVisible();
+});
+
+test("leaving a tab takes its poster away", async ({ page }) => {
+  await hold(page, SIMULATOR);
+  await page.goto("");
+  await page.getByRole("tab", { name: "Transactions" }).click();
+  await expect(poster(page)).toContainText("A commit is a marker");
+  await page.getByRole("tab", { name: "Rebalances" }).click();
+  await expect(poster(page)).toContainText("A rebalance hands partitions over");
+  await page.getByRole("tab", { name: "Keys" }).click();
+  await expect(poster(page)).toHaveCount(0);
+});
+
+test("an address with another step shows the lesson's title, but not its first step", async ({ page }) => {
+  const release = await hold(page, SIMULATOR);
+  await page.goto("#/learn/zombie-fencing?step=commit-abort");
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Fencing a zombie producer");
+  await expect(poster(page).locator(".poster-figure svg, .step-meter, h2, button")).toHaveCount(0);
+  release();
+  await expect(step(page)).toHaveAttribute("data-step", "commit-abort");
+  await expect(poster(page)).toHaveCount(0);
+});
+
+test("a poster has the theme that the user chose", async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem("logarium.theme", "dark"));
+  await hold(page, /\.wasm$/);
+  await page.goto("#/learn/zombie-fencing");
+  await expect(picture(page).locator("rect").first()).toHaveCSS("fill", "rgb(23, 27, 30)");
+});
+
+test("an error takes the place of a poster", async ({ page }) => {
+  for (const [address, words] of [["zombie-fencing?step=nowhere", 'no step "nowhere"'], ["zombie-fence", 'no lesson "zombie-fence"']]) {
+    await page.goto(`#/learn/${address}`);
+    await expect(page.getByRole("alert")).toContainText(words);
+    await expect(poster(page)).toHaveCount(0);
+  }
+});
+
+test("a lesson opens although its poster cannot be loaded", async ({ page, log }) => {
+  await page.route(/posters\/page\//, (route) => route.abort());
+  await page.goto("#/learn/zombie-fencing");
+  await expect(step(page)).toBeVisible();
+  await log.hear(/ERR_FAILED/);
+});
