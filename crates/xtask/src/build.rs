@@ -3,19 +3,20 @@
 use anyhow::{Result, bail};
 
 use crate::effort::Effort;
-use crate::{budget, site, wasm_target, workspace};
+use crate::{budget, node, progress, site, wasm_target, workspace};
 
 /// Runs `build [--dev]`.
 pub fn run(arguments: &[String]) -> Result<()> {
     match arguments {
-        [] => release().map(drop),
-        [option] if option == "--dev" => development(),
+        [] => progress::during("the build", release).map(drop),
+        [option] if option == "--dev" => progress::during("the build", development),
         _ => bail!("build takes only --dev"),
     }
 }
 
 /// Builds the development site, which compiles quickly and has no size budget.
 pub fn development() -> Result<()> {
+    node::ensure()?;
     let folder = workspace::dev_site();
     site::assemble(wasm_target::ensure()?, Effort::Develop, &folder)?;
     println!("the development site is in {}", folder.display());
@@ -24,6 +25,7 @@ pub fn development() -> Result<()> {
 
 /// Builds the site for publishing and prints its sizes. Returns the exceeded budgets, which only `test` enforces.
 pub fn release() -> Result<Vec<String>> {
+    node::ensure()?;
     let dist = workspace::dist();
     let (site, visits) = site::assemble(wasm_target::ensure()?, Effort::Publish, &dist)?;
     println!("the site is in {}", dist.display());

@@ -6,10 +6,18 @@ use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
-use std::sync::mpsc;
+use std::sync::{OnceLock, mpsc};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
+
+/// A folder that comes before the `PATH`, for xtask and for every program that it starts.
+static FIRST_ON_PATH: OnceLock<PathBuf> = OnceLock::new();
+
+/// Makes the programs in `folder` hide the system's from now on. Only the first call counts.
+pub fn put_first_on_path(folder: PathBuf) {
+    FIRST_ON_PATH.get_or_init(|| folder);
+}
 
 /// A command that starts at the workspace's root.
 pub fn new(program: impl AsRef<OsStr>) -> Command {
@@ -17,6 +25,9 @@ pub fn new(program: impl AsRef<OsStr>) -> Command {
     let found = program.as_ref().to_str().filter(|_| cfg!(windows)).and_then(find);
     let mut command = Command::new(found.as_deref().map_or(program.as_ref(), Path::as_os_str));
     command.current_dir(crate::workspace::root());
+    if let (Some(_), Ok(path)) = (FIRST_ON_PATH.get(), path_with(&[])) {
+        command.env("PATH", path);
+    }
     command
 }
 
@@ -119,7 +130,12 @@ pub fn run_within(command: &mut Command, limit: Duration) -> Result<()> {
 
 /// The full path of `program` when it is on the `PATH`.
 pub fn find(program: &str) -> Option<PathBuf> {
-    find_in(std::env::split_paths(&std::env::var_os("PATH")?), program, std::env::consts::OS)
+    find_in(search_path(), program, std::env::consts::OS)
+}
+
+fn search_path() -> Vec<PathBuf> {
+    let path = std::env::var_os("PATH").unwrap_or_default();
+    FIRST_ON_PATH.get().cloned().into_iter().chain(std::env::split_paths(&path)).collect()
 }
 
 fn find_in(folders: impl IntoIterator<Item = PathBuf>, program: &str, os: &str) -> Option<PathBuf> {
@@ -131,8 +147,7 @@ fn find_in(folders: impl IntoIterator<Item = PathBuf>, program: &str, os: &str) 
 
 /// `PATH` with `folders` before everything else.
 pub fn path_with(folders: &[&Path]) -> Result<std::ffi::OsString> {
-    let old = std::env::var_os("PATH").unwrap_or_default();
-    let all = folders.iter().map(|folder| folder.to_path_buf()).chain(std::env::split_paths(&old));
+    let all = folders.iter().map(|folder| folder.to_path_buf()).chain(search_path());
     std::env::join_paths(all).context("a folder's name holds the separator of PATH")
 }
 
@@ -142,7 +157,8 @@ pub fn last_lines(text: &str, count: usize) -> String {
     lines[lines.len().saturating_sub(count)..].join("\n")
 }
 
-fn describe(command: &Command) -> String {
+/// The program and its first arguments, for a message.
+pub fn describe(command: &Command) -> String {
     let program = Path::new(command.get_program()).file_name().unwrap_or(command.get_program());
     let mut text = program.to_string_lossy().into_owned();
     for argument in command.get_args().take(6) {

@@ -36,11 +36,11 @@ pub fn brotli_sizes(files: &[PathBuf]) -> Result<Vec<usize>> {
 #[cfg(test)]
 mod tests {
     use super::brotli_sizes;
-    use crate::{system, workspace};
+    use crate::{node, workspace};
 
     #[test]
     fn brotli_sizes_come_in_the_order_of_the_files() {
-        system::ensure_node().unwrap();
+        node::ensure().unwrap();
         let files = ["LICENSE-APACHE", "LICENSE-MIT"].map(|name| workspace::root().join(name));
         let sizes = brotli_sizes(&files).unwrap();
         assert!(matches!(sizes[..], [2000..4000, 300..800]), "{sizes:?}");

@@ -6,6 +6,7 @@ mod bench;
 mod binary;
 mod budget;
 mod build;
+mod chromium;
 mod clean;
 mod command;
 mod compress;
@@ -15,8 +16,10 @@ mod effort;
 mod files;
 mod fuzz;
 mod mutants;
+mod node;
 mod node_suite;
 mod npm;
+mod progress;
 mod reference;
 mod rustc_wrapper;
 mod serve;
@@ -39,17 +42,17 @@ const HELP: &str = "\
 Usage: cargo xtask COMMAND
 
   serve [--port N]    Serve a development build and reload the page after every edit.
-                      Needs neither Node nor a browser. The first build takes about 6 minutes.
-  build               Build the optimized site into dist/ and print its sizes (about 12 minutes).
+                      Needs neither Node nor a browser.
+  build               Build the optimized site into dist/ and print its sizes.
   build --dev         Build the development site into target/dev/.
   shots [LESSON...]   Draw lesson steps on a contact sheet, without building wasm.
   test                Run every check. This is what CI runs.
   test --quick        Run the checks that untested edits can affect, without the release build.
   test STAGE... [--dev] [FILTER...] [-- ARGUMENT...]
                       Run some stages: format, scripts, lints, docs, native, types, site, \"web lints\",
-                      trunk, wasm, outside, released, package, browser, firefox. --dev tests the
-                      development build instead of dist/. A FILTER selects tests by name. ARGUMENTs
-                      go to the stage's test runner.
+                      trunk, wasm, outside, released, package, browser, firefox, webkit. --dev tests
+                      the development build instead of dist/. A FILTER selects tests by name.
+                      ARGUMENTs go to the stage's test runner.
   test hosts          Build and open the examples for MkDocs and other hosts. Not part of the full test.
   bench [--engine | --frames | --keys]
                       Measure speed against the project's targets (about 10 minutes after building).
@@ -71,7 +74,7 @@ Environment:
   LOGARIUM_TOOLS            Where tools are kept. The default is the user's cache folder.
   LOGARIUM_WASM_TOOLCHAIN   Where the wasm target comes from: rustup or debian.
 
-See docs/development.md for details.";
+README.md says how long the first run of each command takes. See docs/development.md for details.";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();

@@ -5,12 +5,12 @@ use std::process::Command;
 
 use anyhow::{Result, ensure};
 
-use crate::{command, npm, system};
+use crate::{chromium, command, node, npm};
 
 /// A program that tests the site in the folder `site`.
 pub fn plain(script: &str, site: &Path) -> Result<Command> {
     ensure!(site.is_dir(), "{} is missing: run `cargo xtask build` first, or test with --dev", site.display());
-    system::ensure_node()?;
+    node::ensure()?;
     let mut node = command::new("node");
     node.arg(script).env("LOGARIUM_DIST", site);
     Ok(node)
@@ -20,6 +20,6 @@ pub fn plain(script: &str, site: &Path) -> Result<Command> {
 pub fn browser(script: &str, site: &Path) -> Result<Command> {
     let mut node = plain(script, site)?;
     npm::ensure_dev_packages()?;
-    node.env("LOGARIUM_CHROMIUM", system::chromium()?);
+    node.env("LOGARIUM_CHROMIUM", chromium::ensure()?);
     Ok(node)
 }

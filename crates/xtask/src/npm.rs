@@ -6,7 +6,7 @@ use std::sync::{Mutex, PoisonError};
 
 use anyhow::Result;
 
-use crate::{command, files, system, tool_cache, workspace};
+use crate::{command, files, node, tool_cache, workspace};
 
 /// Installs the test and lint tools of `package-lock.json`, unless that was already done for this lock file.
 pub fn ensure_dev_packages() -> Result<()> {
@@ -17,7 +17,7 @@ pub fn ensure_dev_packages() -> Result<()> {
 pub fn ensure_packages(folder: &str) -> Result<()> {
     static INSTALLING: Mutex<()> = Mutex::new(());
     let _one_stage_at_a_time = INSTALLING.lock().unwrap_or_else(PoisonError::into_inner);
-    system::ensure_node()?;
+    node::ensure()?;
     let (lock, folder) = (Path::new(folder).join("package-lock.json"), workspace::root().join(folder));
     let wanted = files::read_text(&workspace::root().join(&lock))?;
     let stamp = folder.join("node_modules/.installed-lock.json");
@@ -34,9 +34,9 @@ pub fn ensure_packages(folder: &str) -> Result<()> {
 ///
 /// The package must pin its dependencies itself.
 pub fn modules_folder(package: &str) -> Result<PathBuf> {
+    node::ensure()?;
     let version = workspace::tool_version(package)?;
     let folder = tool_cache::entry(package, &version, |folder| {
-        system::ensure_node()?;
         println!("installing {package} {version} from npm (some seconds)");
         let mut install = command::new("npm");
         install

@@ -18,7 +18,7 @@ use anyhow::{Context, Result, bail};
 use crate::effort::Effort;
 use crate::wasm::{self, Diagnostics};
 use crate::wasm_target::{self, Toolchain};
-use crate::workspace;
+use crate::{progress, workspace};
 use live::Live;
 use watch::{Kind, Watcher};
 
@@ -34,7 +34,7 @@ pub fn run(arguments: &[String]) -> Result<()> {
     // The watchers start first, so that they notice edits made during the first build.
     let mut code = Watcher::new(workspace::root(), Kind::Code);
     let mut assets = Watcher::new(workspace::root(), Kind::Assets);
-    compile(toolchain, live);
+    progress::during("the first build", || compile(toolchain, live));
     let (listener, port) = listen(wanted)?;
     if port != wanted {
         println!("port {wanted} is taken");

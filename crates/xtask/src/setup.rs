@@ -4,8 +4,8 @@
 
 use anyhow::Result;
 
-use crate::test::firefox;
-use crate::{binary, command, npm, system, wasm_target};
+use crate::test::smoke;
+use crate::{binary, chromium, command, node, npm, progress, system, wasm_target};
 
 /// Makes one thing and says where it is.
 type Step = fn() -> Result<String>;
@@ -15,26 +15,30 @@ pub fn run(arguments: &[String]) -> Result<()> {
     crate::command::expect_no_arguments("setup", arguments)?;
     println!("fetching the crates of Cargo.lock (about 1 min the first time)");
     command::run(command::cargo().args(["fetch", "--locked", "--quiet"]))?;
-    let steps: [(&str, Step); 9] = [
+    let steps: [(&str, Step); 10] = [
         ("C compiler", || system::ensure_c_compiler().map(|()| "installed".into())),
         ("wasm target", || wasm_target::ensure().map(|toolchain| format!("{toolchain:?} toolchain"))),
         ("wasm-bindgen", || binary::bindgen().map(|path| path.display().to_string())),
         ("module splitter", || binary::splitter().map(|path| path.display().to_string())),
-        ("Node", || system::ensure_node().map(|()| "installed".into())),
+        ("Node", || node::ensure().map(|()| "installed".into())),
         ("npm packages", || {
             npm::modules_folder("binaryen")?;
             npm::modules_folder("esbuild")?;
             npm::ensure_dev_packages().map(|()| "installed".into())
         }),
-        ("Chromium", || system::chromium().map(|path| path.display().to_string())),
+        ("Chromium", || chromium::ensure().map(|path| path.display().to_string())),
         ("Firefox", || {
-            npm::ensure_packages("tests/firefox")?;
-            Ok(firefox::ensure()?.map_or_else(|| "not found".into(), |path| path.display().to_string()))
+            npm::ensure_packages("tests/smoke")?;
+            Ok(smoke::ensure_firefox()?.map_or_else(|| "not found".into(), |path| path.display().to_string()))
         }),
+        (
+            "WebKit",
+            || Ok(smoke::ensure_webkit()?.map_or_else(|| "not found".into(), |path| path.display().to_string())),
+        ),
         ("trunk", || binary::trunk_folder().map(|folder| folder.display().to_string())),
     ];
     for (name, step) in steps {
-        println!("{name}: {}", step()?);
+        println!("{name}: {}", progress::during(name, step)?);
     }
     Ok(())
 }

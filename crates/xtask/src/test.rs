@@ -3,14 +3,15 @@
 //! A stage starts as soon as the stages that it follows have ended, so several run at once and no core is idle.
 
 mod changes;
-pub mod firefox;
 mod hosts;
+mod lints;
 mod native;
 mod options;
 mod packages;
 mod quick;
 mod report;
 mod scripts;
+pub mod smoke;
 mod stages;
 mod trunk;
 mod views;
@@ -22,6 +23,8 @@ use std::time::Instant;
 
 use anyhow::Result;
 
+use crate::wasm_target::Toolchain;
+use crate::{node, progress, reference};
 use changes::Snapshot;
 use options::Options;
 use report::Count;
@@ -48,6 +51,16 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
         Some(snapshot) if options.quick => quick::jobs(&snapshot.untested_files())?,
         _ => chosen_jobs(&options),
     };
+    if jobs.iter().any(|job| !["format", "lints", "web lints", "docs"].contains(&job.stage.name)) {
+        // Now, so that nobody learns of a missing Node after half an hour of compiling.
+        progress::during("the installation of Node", node::ensure)?;
+    }
+    if !reference::is(Toolchain::Own)? {
+        let (own, reference) = (Toolchain::Own.version()?, reference::version()?);
+        println!(
+            "This is {own}. Size budgets, lints and formatting are warnings here, and errors on Rust {reference}."
+        );
+    }
     let outcomes = run_jobs(&jobs);
     let mut total = Count::default();
     println!();
@@ -63,10 +76,8 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
 }
 
 fn chosen_jobs(options: &Options) -> Vec<Job> {
-    let tests_the_site = options
-        .stages
-        .iter()
-        .any(|name| ["wasm", "outside", "released", "package", "browser", "firefox", "hosts"].contains(&name.as_str()));
+    let site_tests = ["wasm", "outside", "released", "package", "browser", "firefox", "webkit", "hosts"];
+    let tests_the_site = options.stages.iter().any(|name| site_tests.contains(&name.as_str()));
     let is_chosen = |stage: &&Stage| match stage.name {
         // The development build is brought up to date before it is tested. Trunk is compared with `dist/` only.
         "site" if options.dev && tests_the_site => true,
@@ -81,24 +92,31 @@ fn chosen_jobs(options: &Options) -> Vec<Job> {
 /// Runs each job on a thread of its own. The outcomes are in the order of the jobs.
 fn run_jobs(jobs: &[Job]) -> Vec<Outcome> {
     let outcomes: Vec<OnceLock<Outcome>> = jobs.iter().map(|_| OnceLock::new()).collect();
-    thread::scope(|scope| {
-        for (job, outcome) in jobs.iter().zip(&outcomes) {
-            let earlier = jobs.iter().zip(&outcomes).filter(|(other, _)| job.stage.after.contains(&other.stage.name));
-            scope.spawn(move || {
-                for (_, outcome) in earlier {
-                    outcome.wait();
-                }
-                outcome.get_or_init(|| run_job(job));
-            });
-        }
+    let starts: Vec<OnceLock<Instant>> = jobs.iter().map(|_| OnceLock::new()).collect();
+    let all = || jobs.iter().zip(&starts).zip(&outcomes);
+    let running = || {
+        let unfinished = all().filter(|(_, outcome)| outcome.get().is_none());
+        unfinished.filter_map(|((job, start), _)| Some((job.stage.name, *start.get()?))).collect()
+    };
+    progress::during_all(running, || {
+        thread::scope(|scope| {
+            for ((job, start), outcome) in all() {
+                let earlier = all().filter(|((other, _), _)| job.stage.after.contains(&other.stage.name));
+                scope.spawn(move || {
+                    for (_, outcome) in earlier {
+                        outcome.wait();
+                    }
+                    outcome.get_or_init(|| run_job(job, *start.get_or_init(Instant::now)));
+                });
+            }
+        });
     });
     outcomes.into_iter().filter_map(OnceLock::into_inner).collect()
 }
 
 /// A stage that cannot run, or that panics, counts as one failure.
-fn run_job(Job { stage, options }: &Job) -> Outcome {
+fn run_job(Job { stage, options }: &Job, start: Instant) -> Outcome {
     println!("== {}: {}", stage.name, stage.about);
-    let start = Instant::now();
     let result = std::panic::catch_unwind(|| (stage.run)(options));
     let count = result.unwrap_or(Ok(Count::one(false))).unwrap_or_else(|error| {
         eprintln!("error in stage {}: {error:#}", stage.name);
@@ -144,9 +162,9 @@ mod tests {
     }
 
     #[test]
-    fn the_full_test_runs_firefox_but_not_the_hosts() {
+    fn the_full_test_runs_firefox_and_webkit_but_not_the_hosts() {
         let names: Vec<&str> = chosen_jobs(&Options::default()).iter().map(|job| job.stage.name).collect();
-        assert!(names.contains(&"firefox") && !names.contains(&"hosts"), "{names:?}");
+        assert!(names.contains(&"firefox") && names.contains(&"webkit") && !names.contains(&"hosts"), "{names:?}");
     }
 
     #[test]

@@ -8,7 +8,9 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 
 /// Playwright and axe now live in `node_modules`; they are listed so that `clean` removes older copies.
-const TOOLS: [&str; 9] = [
+const TOOLS: [&str; 11] = [
+    "node",
+    "chromium",
     "esbuild",
     "wasm_split_cli_support",
     "wasm-bindgen",
@@ -28,6 +30,11 @@ pub fn root() -> Result<PathBuf> {
         .or_else(|| from("HOME").map(|folder| folder.join(".cache").join("logarium")))
         .or_else(|| from("LOCALAPPDATA").map(|folder| folder.join("logarium")))
         .context("no home folder: set LOGARIUM_TOOLS to a folder in which tools may be kept")
+}
+
+/// Whether `name` at `version` has been made.
+pub fn contains(name: &str, version: &str) -> Result<bool> {
+    Ok(root()?.join(format!("{name}-{version}")).is_dir())
 }
 
 /// The folder of `name` at `version`, made by `make` when it is not there.

@@ -10,7 +10,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::effort::Effort;
 use crate::wasm_target::Toolchain;
-use crate::{binary, command, files, npm, system, tool_cache, workspace};
+use crate::{binary, command, files, node, npm, tool_cache, workspace};
 
 const PROGRAM: &str = "logarium_wasm";
 const OPTIMIZER: &str = "crates/xtask/scripts/optimize.mjs";
@@ -38,7 +38,7 @@ pub enum Diagnostics {
 pub fn build(toolchain: Toolchain, effort: Effort, diagnostics: Diagnostics) -> Result<()> {
     let _building = lock(&effort.folder().with_extension("build-lock"))?;
     if effort == Effort::Publish {
-        system::ensure_node()?;
+        node::ensure()?;
     }
     let compiled = compile(toolchain, effort, diagnostics)?;
     let bindgen = binary::bindgen()?;

@@ -40,6 +40,15 @@ export async function run({ machine, project, read, test }) {
 
   await test("both imports work in Node", () => importsWork(project));
 
+  await test("an uncaught error in Node is not buried under minified code", () => {
+    for (const entry of ["logarium", "logarium/partitioner"]) {
+      const script = `import init, { partition } from "${entry}"; await init(); partition("jav", "abc", 12);`;
+      const { stderr } = machine.run(project, ["node", "--input-type=module", "--eval", script]);
+      const quoted = stderr.search(/^\w+( \[LogariumError\])?: .*jav/m);
+      assert.ok(quoted >= 0 && quoted < 1500, stderr);
+    }
+  });
+
   await test("the command, the package and the API have one version", () => {
     const ofApi = node(project, `import init, { version } from "logarium"; await init(); console.log(version().logarium)`);
     assert.equal(ofApi, `${manifest.version}\n`);

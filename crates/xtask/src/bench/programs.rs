@@ -8,7 +8,7 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 
 use crate::wasm_target::Toolchain;
-use crate::{command, files, system, tool_cache, wasm, workspace};
+use crate::{command, files, node, tool_cache, wasm, workspace};
 
 /// The release that speed is compared with.
 pub const BASELINE: &str = "2b72a79";
@@ -39,7 +39,7 @@ impl Programs {
 
 /// Brings all four up to date.
 pub fn build(toolchain: Toolchain) -> Result<Programs> {
-    system::ensure_node()?;
+    node::ensure()?;
     let baseline = export_baseline()?;
     println!("building the workloads against this engine and {BASELINE} (about 8 min from nothing)");
     let own = compile(toolchain, workspace::root(), "current")?;

@@ -11,6 +11,8 @@ use crate::{command, files, npm, tool_cache};
 
 /// Browsers that are too old for the site can still parse this, and then show a message.
 const TARGET: &str = "--target=es2020";
+/// Node prints the line that threw above an uncaught error, so a minified script must not be one long line.
+const LINE_LIMIT: &str = "--line-limit=200";
 
 /// One minified ES module with `entry` and all that it imports. `generated` adds or replaces files, by name.
 pub fn script(site: &Staged, entry: &str, generated: &[(&str, &str)]) -> Result<String> {
@@ -39,12 +41,23 @@ fn run(site: &Staged, entry: &str, generated: &[(&str, &str)], options: &[&str])
     }
     generated.iter().try_for_each(|(name, text)| files::write(&scratch.join(name), text.as_bytes()))?;
     let mut esbuild = esbuild()?;
-    esbuild.current_dir(&scratch).args([entry, "--bundle", "--format=esm", "--minify", TARGET]).args(options);
+    esbuild
+        .current_dir(&scratch)
+        .args([entry, "--bundle", "--format=esm", "--minify", TARGET, LINE_LIMIT])
+        .args(options);
     command::run_quietly(esbuild.args(["--external:./packs/*", "--outdir=out", "--log-level=warning"]))?;
     let out = scratch.join("out");
-    let scripts =
-        files::relative(&out)?.into_iter().map(|name| Ok((name.clone(), files::read_text(&out.join(name))?))).collect();
+    let scripts = files::relative(&out)?
+        .into_iter()
+        .map(|name| Ok((name.clone(), join_strings(&files::read_text(&out.join(name))?))))
+        .collect();
     tool_cache::remove(&scratch).and(scripts)
+}
+
+/// Undoes the line breaks that the limit puts inside strings. `updates.js` and bundlers search a script's text for those.
+fn join_strings(script: &str) -> String {
+    let is_continued = |start: &&str| start.bytes().rev().take_while(|byte| *byte == b'\\').count() % 2 == 0;
+    script.split_inclusive('\n').map(|line| line.strip_suffix("\\\n").filter(is_continued).unwrap_or(line)).collect()
 }
 
 /// The scripts at the top of a site that is not bundled yet.
@@ -55,7 +68,19 @@ pub fn source_scripts(site: &Staged) -> Result<Vec<String>> {
 }
 
 fn esbuild() -> Result<std::process::Command> {
+    let script = npm::modules_folder("esbuild")?.join("esbuild/bin/esbuild");
     let mut node = command::new("node");
-    node.arg(npm::modules_folder("esbuild")?.join("esbuild/bin/esbuild"));
+    node.arg(script);
     Ok(node)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::join_strings;
+
+    #[test]
+    fn only_line_continuations_are_removed() {
+        assert_eq!(join_strings("f(\"ab\\\ncd\\\\\\\ne\",\n1);\n"), "f(\"abcd\\\\e\",\n1);\n");
+        assert_eq!(join_strings("`a\\\\\nb`"), "`a\\\\\nb`");
+    }
 }

@@ -132,7 +132,7 @@ impl Plan {
             ["static", "lessons" | "scenarios", ..] if stem != "index" => {
                 self.add_site_readers(graph);
                 self.wasm.add(&["api", "determinism"]);
-                self.released.add(&["ids", "links", "storage"]);
+                self.released.add(&["ids", "links", "storage", "places"]);
                 self.browser.add(&[SMOKE_TAG, stem]);
             }
             ["static", "practice", ..] => {
@@ -148,7 +148,7 @@ impl Plan {
                 self.browser.add(&[&format!("{stem}.")]);
             }
             ["tests", "browser", ..] => self.browser = Selection::All,
-            ["tests", "firefox" | "hosts", ..] => {}
+            ["tests", "smoke" | "hosts", ..] => {}
             ["tests", "wasm" | "determinism", ..] => self.wasm = Selection::All,
             ["tests", "outside", ..] => self.outside = Selection::All,
             ["tests", "released", ..] => self.released = Selection::All,

@@ -12,9 +12,25 @@ use super::report::{self, Count};
 use super::stages::check;
 use crate::{command, files, node_suite, npm, reference, wasm_target, workspace};
 
-/// The sections of `tests/released/check.mjs`. The script itself would pass an unknown one without checking anything.
-const RELEASED_SECTIONS: [&str; 10] =
-    ["exports", "ids", "commands", "links", "routes", "pages", "files", "storage", "widget", "frame"];
+/// The sections of `tests/released/check.mjs`.
+const RELEASED_SECTIONS: [&str; 16] = [
+    "exports",
+    "ids",
+    "commands",
+    "links",
+    "calls",
+    "lessons",
+    "package",
+    "routes",
+    "pages",
+    "files",
+    "storage",
+    "widget",
+    "frame",
+    "places",
+    "remembered",
+    "embedding",
+];
 
 /// Runs ESLint and the type checker.
 pub fn lint(_: &Options) -> Result<Count> {
@@ -63,25 +79,30 @@ pub fn outside(options: &Options) -> Result<Count> {
 
 /// Runs the check of released behavior. A filter is the name of a section.
 pub fn released(options: &Options) -> Result<Count> {
-    for section in options.runner_arguments() {
+    for section in &options.filters {
         let known = RELEASED_SECTIONS.join(", ");
         ensure!(RELEASED_SECTIONS.contains(&section.as_str()), "there is no section {section:?}; choose from {known}");
     }
     let mut node = node_suite::browser("tests/released/check.mjs", &options.site())?;
     offer_chromium(&mut node)?;
     node.arg(options.site()).args(options.runner_arguments());
+    if !options.dev {
+        // The package is the checkout with its `dist/`, so the development build cannot stand in for it.
+        node.arg("--package").arg(workspace::root());
+    }
     let output = command::watch(&mut node, |line| !line.ends_with(" failed") || line.starts_with([' ', 'F']))?;
     Ok(report::summary_line(&output.text).with_exit(output.success))
 }
 
 /// The check looks for `chromium` on the `PATH`. This gives that name to the browser of the other tests.
+/// As in those, its sandbox is off: containers and Ubuntu deny the namespaces that it needs.
 #[cfg(unix)]
 fn offer_chromium(node: &mut Command) -> Result<()> {
     use std::os::unix::fs::PermissionsExt;
 
     let folder = workspace::root().join("target").join("chromium");
     let script = folder.join("chromium");
-    files::write(&script, b"#!/bin/sh\nexec \"$LOGARIUM_CHROMIUM\" \"$@\"\n")?;
+    files::write(&script, b"#!/bin/sh\nexec \"$LOGARIUM_CHROMIUM\" --no-sandbox \"$@\"\n")?;
     fs::set_permissions(&script, fs::Permissions::from_mode(0o755)).context("cannot make a script executable")?;
     node.env("PATH", command::path_with(&[&folder])?);
     Ok(())

@@ -1,0 +1,80 @@
+//! The stages whose findings depend on the version of Rust: `format`, `lints`, `web lints` and `docs`.
+//!
+//! They can fail only on the [reference version](crate::reference). Elsewhere their findings are warnings.
+
+use std::process::Command;
+
+use anyhow::Result;
+
+use super::options::Options;
+use super::report::Count;
+use crate::wasm_target::{self, Toolchain};
+use crate::{command, reference, workspace};
+
+pub fn format(_: &Options) -> Result<Count> {
+    let mut cargo = command::cargo();
+    judge(cargo.args(["fmt", "--all", "--check", "--", "--files-with-diff"]), reference::is(Toolchain::Own)?)
+}
+
+pub fn clippy(_: &Options) -> Result<Count> {
+    let is_enforced = reference::is(Toolchain::Own)?;
+    let mut cargo = command::cargo();
+    judge(cargo.arg("clippy").args(command::PACKAGES).args(["--all-targets", "--", level(is_enforced)]), is_enforced)
+}
+
+pub fn docs(_: &Options) -> Result<Count> {
+    let is_enforced = reference::is(Toolchain::Own)?;
+    let mut cargo = command::cargo();
+    cargo.arg("doc").args(command::PACKAGES).args(["--no-deps", "--document-private-items"]);
+    // With examples, cargo enables the same features as for clippy and reuses the dependencies that clippy checked.
+    cargo.args(["--lib", "--bins", "--examples"]);
+    judge(cargo.env("RUSTDOCFLAGS", level(is_enforced)), is_enforced)
+}
+
+pub fn web_clippy(_: &Options) -> Result<Count> {
+    let toolchain = wasm_target::ensure()?;
+    if toolchain == Toolchain::Debian {
+        println!("  skipped: Debian's wasm toolchain has no clippy");
+        return Ok(Count::default());
+    }
+    let is_enforced = reference::is(toolchain)?;
+    let mut cargo = toolchain.cargo();
+    // A tidy test ensures that no other crate has target-specific code, so `lints` covers the rest.
+    cargo.args(["clippy", "--quiet", "--package", "partitioner", "--package", "allocator"]);
+    cargo.args(["--target", &workspace::tool_version("wasm-target")?, "--target-dir"]).arg(workspace::web_target());
+    judge(cargo.args(["--", level(is_enforced)]), is_enforced)
+}
+
+/// The cap also covers lints that a newer compiler denies by default.
+fn level(is_enforced: bool) -> &'static str {
+    if is_enforced { "--deny=warnings" } else { "--cap-lints=warn" }
+}
+
+/// Counts a linter as one test. If it is not enforced, a failure counts as nothing: it may not even be installed.
+fn judge(linter: &mut Command, is_enforced: bool) -> Result<Count> {
+    let passed = command::status(linter)?.success();
+    if passed || is_enforced {
+        return Ok(Count::one(passed));
+    }
+    println!(
+        "  warning: {} did not pass; that fails only on Rust {}",
+        command::describe(linter),
+        reference::version()?
+    );
+    Ok(Count::default())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Count, command, judge};
+
+    #[test]
+    fn a_linter_fails_the_test_only_where_it_is_enforced() {
+        let count = |argument, is_enforced| {
+            judge(command::cargo().args([argument]).stderr(std::process::Stdio::null()), is_enforced).unwrap()
+        };
+        assert_eq!(count("--no-such-option", true), Count::one(false));
+        assert_eq!(count("--no-such-option", false), Count::default());
+        assert_eq!(count("--version", false), Count::one(true));
+    }
+}
