@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use order::Order;
 use picture::font::{self, Face};
 use picture::{Area, Point, marks, point};
 
@@ -125,7 +126,7 @@ impl Grid {
             }
             widths.push(next);
         }
-        widths.sort_by_key(|(key, _)| *key);
+        widths.order_by_key(|(key, _)| *key);
         self.spread(&widths, room, gap);
     }
 

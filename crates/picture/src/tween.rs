@@ -1,6 +1,5 @@
 //! The frames between two pictures: items with the same id travel, the others enter or leave.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::geometry::{Area, Point, along, mix, point};
@@ -44,8 +43,7 @@ enum Change {
 impl Tween {
     /// Pairs the items by id.
     pub fn new(from: Rc<Picture>, to: Rc<Picture>) -> Tween {
-        let places: BTreeMap<&str, usize> =
-            to.items.iter().enumerate().map(|(place, item)| (&*item.id, place)).collect();
+        let places = order::map(to.items.iter().enumerate().map(|(place, item)| (&*item.id, place)));
         let mut before: Vec<Option<&Rc<Item>>> = vec![None; to.items.len()];
         // Items that leave keep their place in the painting order: after the item that they followed.
         let mut leaving: Vec<Vec<&Rc<Item>>> = vec![Vec::new(); to.items.len() + 1];

@@ -117,7 +117,7 @@ impl Recording {
     /// For the browser's storage, without secrets; `None` if nothing has been typed.
     pub fn to_json(&self) -> Option<String> {
         let is_empty = self.steps.is_empty() && self.title.is_empty() && self.draft == Caption::default();
-        serde_json::to_string(&Some(self).filter(|_| !is_empty)?.without_secrets()).ok()
+        serde_json::to_string(&(!is_empty).then_some(self)?.without_secrets()).ok()
     }
 
     /// Whether it has a step.

@@ -17,7 +17,6 @@ pub mod internal_partition;
 pub mod limits;
 pub mod log_view;
 pub mod message;
-pub mod order;
 pub mod pattern;
 pub mod quota;
 pub mod re2j;
@@ -35,3 +34,5 @@ pub mod version;
 
 #[cfg(feature = "schema")]
 mod schema;
+
+pub use order;

@@ -17,11 +17,12 @@ struct Rule {
 }
 
 const RULES: &[Rule] = &[
+    Rule { package: "order", ours: &[], third_party: Some(&[]) },
     Rule { package: "partitioner", ours: &[], third_party: Some(&[]) },
-    Rule { package: "assignor", ours: &["partitioner"], third_party: Some(&[]) },
+    Rule { package: "assignor", ours: &["order", "partitioner"], third_party: Some(&[]) },
     Rule {
         package: "protocol",
-        ours: &["partitioner"],
+        ours: &["order", "partitioner"],
         third_party: Some(&["regex-lite", "schemars", "serde", "thiserror"]),
     },
     Rule { package: "config", ours: &["assignor", "partitioner", "protocol"], third_party: Some(&["serde"]) },
@@ -63,9 +64,9 @@ const RULES: &[Rule] = &[
         third_party: Some(&["saphyr-parser", "serde_json"]),
     },
     Rule { package: "scene", ours: &["engine", "partitioner"], third_party: Some(&["serde"]) },
-    Rule { package: "picture", ours: &[], third_party: Some(&[]) },
+    Rule { package: "picture", ours: &["order"], third_party: Some(&[]) },
     // The keys view can load without the simulator.
-    Rule { package: "keymap", ours: &["partitioner", "picture"], third_party: Some(&[]) },
+    Rule { package: "keymap", ours: &["order", "partitioner", "picture"], third_party: Some(&[]) },
     Rule {
         package: "views",
         ours: &["assignlab", "engine", "keymap", "partitioner", "picture"],

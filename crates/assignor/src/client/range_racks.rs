@@ -5,6 +5,8 @@ use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
 
+use order::Order;
+
 use super::Group;
 use super::layout::Layout;
 use super::racks::Racks;
@@ -38,7 +40,7 @@ pub(super) fn assign(
     }
     states.iter_mut().for_each(|state| state.deal_rest(&mut assignment));
     for list in &mut assignment {
-        list.sort_unstable_by_key(|own| (layout.name_rank[own.topic as usize], own.partition));
+        list.order_by_key(|own| (layout.name_rank[own.topic as usize], own.partition));
     }
     Some(assignment)
 }

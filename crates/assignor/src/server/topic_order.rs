@@ -4,6 +4,8 @@
 
 use alloc::collections::BTreeMap;
 
+use order::Order;
+
 use crate::TopicPartition;
 
 /// Topics by the order in which they came into a map.
@@ -27,6 +29,6 @@ impl TopicOrder {
 
     /// Sorts a member's partitions: topics in this order, each with its partitions ascending.
     pub fn sort(&self, list: &mut [TopicPartition]) {
-        list.sort_by_key(|own| (self.ranks.get(&own.topic).copied(), own.partition));
+        list.order_by_key(|own| (self.ranks.get(&own.topic).copied(), own.partition));
     }
 }

@@ -207,7 +207,7 @@ impl Classic {
 
     /// Member id, the generation of `groupMetadata()`, and when the next heartbeat is due.
     pub fn view(&self) -> (Name, i32, Option<Time>) {
-        let due = Some(self.heartbeats.next).filter(|_| self.heartbeats.is_enabled);
+        let due = self.heartbeats.is_enabled.then_some(self.heartbeats.next);
         (Rc::clone(&self.member), self.reported.0, due)
     }
 

@@ -143,7 +143,7 @@ impl PerfConsumer {
             goal: long("num-records")?.or(long("messages")?).unwrap_or(0).max(0).unsigned_abs(),
             timeout: duration("timeout", 10_000)?,
             date_format: date_format.to_string(),
-            interval: Some(duration("reporting-interval", 5_000)?).filter(|_| options.has("show-detailed-stats")),
+            interval: options.has("show-detailed-stats").then_some(duration("reporting-interval", 5_000)?),
             reported: totals,
             totals,
             owned_count: 0,

@@ -20,6 +20,7 @@ use protocol::error::KafkaError;
 use protocol::group::{GroupEvent, GroupState, GroupType};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::group::Subscription;
+use protocol::order;
 use protocol::time::{Duration, Time};
 
 use super::effects::{Effects, GroupContext};
@@ -133,7 +134,7 @@ impl ClassicGroup {
             (None, _) => Some(committed),
             (Some(_), GroupState::Empty) => Some(self.since),
             (Some(_), GroupState::Stable) if self.has_consumers() && self.subscribed.is_some() => {
-                Some(committed).filter(|_| !self.is_subscribed_to(&partition.topic))
+                (!self.is_subscribed_to(&partition.topic)).then_some(committed)
             }
             _ => None,
         }
@@ -234,7 +235,7 @@ impl ClassicGroup {
     fn candidates(&self) -> BTreeSet<&Name> {
         let Some((first, others)) = self.members.split_first() else { return BTreeSet::new() };
         let is_shared = |name: &&Name| others.iter().all(|member| member.supports(name));
-        first.protocols.iter().map(|(name, _)| name).filter(is_shared).collect()
+        order::set(first.protocols.iter().map(|(name, _)| name).filter(is_shared))
     }
 
     /// `supportsProtocols`: whether a member with these protocols fits in.
@@ -275,7 +276,7 @@ impl ClassicGroup {
         }
         let protocol = self.protocol.as_ref().filter(|_| self.has_consumers())?;
         let told = self.members.iter().filter_map(|member| member.subscription(protocol));
-        Some(told.flat_map(|told| told.topics.iter().map(Rc::clone)).collect())
+        Some(order::set(told.flat_map(|told| told.topics.iter().map(Rc::clone))))
     }
 
     /// Goes into another state.

@@ -9,6 +9,7 @@ use std::rc::Rc;
 use super::records;
 use protocol::batch::Batch;
 use protocol::ids::{Name, TopicPartition};
+use protocol::order;
 use protocol::record::internal::{GroupRecord, InternalRecord, OffsetRecord};
 use protocol::time::Time;
 use protocol::transaction::MarkerKind;
@@ -68,7 +69,7 @@ impl OffsetState {
     /// Partitions of a group with offsets in open transactions.
     pub fn pending_of(&self, group: &str) -> BTreeSet<TopicPartition> {
         let keys = self.pending.values().flat_map(BTreeMap::keys);
-        keys.filter(|(of, _)| **of == *group).map(|(_, partition)| partition.clone()).collect()
+        order::set(keys.filter(|(of, _)| **of == *group).map(|(_, partition)| partition.clone()))
     }
 
     /// Takes in what was replicated; the groups that offsets were written for.

@@ -265,7 +265,7 @@ fn delete_offsets(
 pub fn expiry_base(group: &Group, partition: &TopicPartition, committed: Time) -> Option<Time> {
     match group {
         Group::Classic(group) => group.expiry_base(partition, committed),
-        Group::Consumer(group) => Some(committed).filter(|_| !group.is_subscribed_to(&partition.topic)),
+        Group::Consumer(group) => (!group.is_subscribed_to(&partition.topic)).then_some(committed),
         Group::Share(_) => None,
     }
 }

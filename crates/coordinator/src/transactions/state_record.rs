@@ -6,6 +6,7 @@
 use std::rc::Rc;
 
 use protocol::ids::{Name, TopicPartition};
+use protocol::order;
 use protocol::record::internal::{InternalRecord, StateRecord};
 use protocol::record::{Record, RecordId};
 use protocol::time::Time;
@@ -92,7 +93,7 @@ pub fn read(id: &Name, state: &StateRecord) -> TransactionMetadata {
         last_epoch: None,
         timeout: state.timeout,
         state: state.state,
-        partitions: state.partitions.iter().cloned().collect(),
+        partitions: order::set(state.partitions.iter().cloned()),
         started: state.started,
         updated: state.updated,
         client_version: state.client_transaction_version,
@@ -171,7 +172,7 @@ mod tests {
         let record = StateRecord {
             state,
             producer_id: 4001,
-            previous_producer_id: Some(4001).filter(|_| value_version > 0),
+            previous_producer_id: (value_version > 0).then_some(4001),
             next_producer_id: None,
             epoch: 0,
             timeout: Duration::from_secs(60),

@@ -13,6 +13,7 @@ use protocol::command::{Command, SCRIPT_FROM};
 use protocol::error::{InputError, KafkaError, reworded};
 use protocol::event::{Event, EventKind, LinkState};
 use protocol::ids::{Moment, NodeId, Target, TopicPartition};
+use protocol::order;
 use protocol::snapshot::ClientProcess;
 use runtime::outbox::Outbox;
 
@@ -221,7 +222,7 @@ impl Simulation {
         for producer in &mut self.producers {
             let node = producer.node();
             let is_cut = |id: &u32| self.runtime.links.is_cut(&node, &NodeId::Broker { id: *id });
-            producer.set_unreachable(self.runtime.brokers.iter().copied().filter(is_cut).collect());
+            producer.set_unreachable(order::set(self.runtime.brokers.iter().copied().filter(is_cut)));
         }
     }
 

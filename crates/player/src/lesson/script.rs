@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use course::condition::{EVENTS_SEEN_MAX, kind_of};
 use course::slices::{pause, pause_at_entry};
 use course::{Act, Condition, Observation, Offer, Progress, Settings, Step};
+use engine::order;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Event, InputError, Scenario, Time};
 use views::{Baseline, View};
@@ -218,7 +219,7 @@ impl Script<'_> {
     /// The panels that the act and its steps so far have opened.
     pub fn panels(&self, step: Option<usize>) -> BTreeSet<course::Panel> {
         let offers = self.act.steps[..step.map_or(0, |step| step + 1)].iter().filter_map(|step| step.action.as_ref());
-        offers.flat_map(|offer| &offer.open).chain(&self.act.panels).copied().collect()
+        order::set(offers.flat_map(|offer| &offer.open).chain(&self.act.panels).copied())
     }
 
     /// A player at the end of a step, having taken all steps up to it at once.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use course::probe::{self, Reading};
 use course::template::replace_names;
 use course::{Settings, Step, Template};
+use engine::order;
 use engine::{Scenario, Snapshot};
 use picture::{Picture, Tone};
 
@@ -106,7 +107,7 @@ impl Sources<'_> {
             }
         }
         let tone = |name: &str| Some((name.to_owned(), self.picture?.tone_of(name)?));
-        let tones = shown_names(&text).into_iter().filter_map(tone).collect();
+        let tones = order::map(shown_names(&text).into_iter().filter_map(tone));
         let objections = unbound.iter().map(|name| format!("{{{name}}} has no value")).chain(false_claims.clone());
         Story { heading, text, template, tones, objections: objections.collect(), unbound, false_claims }
     }

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 
 use protocol::batch::{Batch, ProducerStamp};
 use protocol::heap;
+use protocol::order;
 use protocol::snapshot::AbortedTransaction;
 use protocol::transaction::MarkerKind;
 
@@ -57,7 +58,7 @@ impl Transactions {
     /// What the producers' states tell, after they were read from a snapshot.
     pub(crate) fn load(&mut self, states: &ProducerStates) {
         let open = states.iter().filter_map(|(id, state)| Some((state.transaction_start?, id)));
-        self.ongoing = open.collect();
+        self.ongoing = order::map(open);
         self.are_used |= !self.ongoing.is_empty();
         self.unreplicated.clear();
     }

@@ -120,7 +120,8 @@ impl<'a> Placer<'a> {
     fn place(mut self, limit: Option<f32>) -> Placement {
         for index in self.placed.first..=self.script.rows.len() {
             if let Some(limit) = limit.filter(|_| index == self.script.present) {
-                self.placed.playhead = Some(self.band(PLAYHEAD_HEIGHT)).filter(|_| self.floor <= limit);
+                let band = self.band(PLAYHEAD_HEIGHT);
+                self.placed.playhead = (self.floor <= limit).then_some(band);
             }
             if index == self.script.rows.len() || !self.add(index, limit.unwrap_or(f32::MAX)) {
                 break;

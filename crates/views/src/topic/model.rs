@@ -126,7 +126,7 @@ fn writes<'a>(scenario: &'a Scenario, producer: &'a ProducerSnapshot) -> Vec<&'a
 
 fn reads(consumer: &ConsumerSnapshot) -> Reads<'_> {
     let subscribed = consumer.membership.iter().flat_map(|membership| &membership.topics);
-    let mut reads: Reads<'_> = subscribed.map(|topic| (&**topic, None)).collect();
+    let mut reads: Reads<'_> = order::set(subscribed.map(|topic| (&**topic, None)));
     if reads.is_empty() {
         reads.extend(consumer.positions.iter().map(|position| (&*position.topic, Some(position.partition))));
     }

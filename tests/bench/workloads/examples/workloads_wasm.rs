@@ -3,9 +3,6 @@
 #![cfg(target_family = "wasm")]
 #![expect(unsafe_code, reason = "imports and exports are unsafe to declare, though these only pass numbers")]
 
-#[cfg(feature = "current")]
-use allocator as _;
-
 #[link(wasm_import_module = "host")]
 unsafe extern "C" {
     safe fn now_ms() -> f64;

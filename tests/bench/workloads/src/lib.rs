@@ -4,6 +4,8 @@
 
 pub mod scenarios;
 
+#[cfg(feature = "current")]
+use allocator as _;
 use engine::rng::Stream;
 use engine::{Time, Timeline};
 

@@ -2,8 +2,6 @@
 //!
 //! The network has no delay here, so that whatever is tried again without a pause makes time stand still.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on says so by a panic")]
-
 use engine::group::{Callback, GroupState};
 use engine::scenario::ConsumerSpec;
 use engine::snapshot::MembershipSnapshot;
@@ -28,9 +26,9 @@ fn timeline(configs: &str, members: Vec<ConsumerSpec>) -> Timeline {
         network = {{ delay = "0 ms" }}
         "#
     );
-    let mut scenario: Scenario = toml::from_str(&text).unwrap();
+    let mut scenario: Scenario = toml::from_str(&text).expect("the text is a scenario");
     scenario.consumers = members;
-    let mut timeline = Timeline::new(scenario, ()).unwrap();
+    let mut timeline = Timeline::new(scenario, ()).expect("the scenario is valid");
     timeline.advance_to(Time::from_millis(20_000));
     timeline
 }
@@ -41,11 +39,15 @@ fn pass(timeline: &mut Timeline, seconds: u64) {
 
 fn membership(timeline: &Timeline, name: &str) -> MembershipSnapshot {
     let consumers = timeline.snapshot(0).consumers;
-    consumers.into_iter().find(|consumer| &*consumer.name == name).unwrap().membership.unwrap()
+    consumers
+        .into_iter()
+        .find(|consumer| &*consumer.name == name)
+        .and_then(|found| found.membership)
+        .expect("it is a member")
 }
 
 fn coordinator(timeline: &Timeline) -> u32 {
-    timeline.snapshot(0).groups[0].coordinator.unwrap()
+    timeline.snapshot(0).groups[0].coordinator.expect("the group has a coordinator")
 }
 
 const PROTOCOLS: [&str; 2] = ["classic", "consumer"];
@@ -173,9 +175,9 @@ fn replicating_an_assignment(delay: Duration) -> Timeline {
     let leader = coordinator(&timeline);
     for follower in (1..=3).filter(|broker| *broker != leader) {
         let (from, to) = (format!("broker-{leader}"), format!("broker-{follower}"));
-        timeline.act(Command::SlowLink { from, to, delay }).unwrap();
+        timeline.act(Command::SlowLink { from, to, delay }).expect("the command is valid");
     }
-    timeline.act(Command::CloseConsumer { consumer: "C".to_string(), operation: None }).unwrap();
+    timeline.act(Command::CloseConsumer { consumer: "C".to_string(), operation: None }).expect("the command is valid");
     let generation = state(&timeline).1;
     while state(&timeline).1 == generation {
         assert!(timeline.now() < Time::from_millis(30_000), "a heartbeat tells of the rebalance");

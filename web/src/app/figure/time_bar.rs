@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use engine::Time;
+use engine::order;
 use player::Player;
 use scene::PaceMode;
 use views::View;
@@ -158,7 +159,7 @@ fn branch_button(props: &TimeBarProps, id: u64, time: Time) -> Html {
 
 fn speed_picker(session: &Session, speed: u32) -> Html {
     // The attribute `speed` may name one that is not on offer.
-    let speeds: std::collections::BTreeSet<u32> = SPEEDS.into_iter().chain([speed]).collect();
+    let speeds = order::set(SPEEDS.into_iter().chain([speed]));
     let choices: Rc<[Choice]> = speeds.iter().map(|speed| Choice::new(speed.to_string(), speed_name(*speed))).collect();
     let session = session.clone();
     let onselect = Callback::from(move |value: AttrValue| {

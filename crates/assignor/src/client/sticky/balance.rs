@@ -7,6 +7,8 @@ use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec;
 use alloc::vec::Vec;
 
+use order::Order;
+
 use super::Input;
 
 /// The members that take part, sorted by size and id.
@@ -170,7 +172,7 @@ impl<'a> Sizes<'a> {
     /// The sum of the differences between all pairs of members that take part, in Java's 32 bits.
     pub(super) fn score(sizes: impl Iterator<Item = u32>) -> i32 {
         let mut sizes: Vec<i64> = sizes.map(i64::from).collect();
-        sizes.sort_unstable();
+        sizes.order();
         let count = sizes.len() as i64;
         let weighted = sizes.iter().enumerate().map(|(place, size)| (2 * place as i64 - count + 1).wrapping_mul(*size));
         weighted.fold(0_i64, i64::wrapping_add) as i32

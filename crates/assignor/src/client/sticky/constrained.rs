@@ -7,6 +7,8 @@ use alloc::collections::VecDeque;
 use alloc::vec;
 use alloc::vec::Vec;
 
+use order::Order;
+
 use super::super::layout::{Layout, PerPartition};
 use super::super::racks::Racks;
 use super::claims::Claims;
@@ -119,7 +121,7 @@ impl Builder<'_> {
             return open;
         }
         let mut kept: Vec<TopicPartition> = kept.copied().collect();
-        kept.sort_by_key(key);
+        kept.order_by_key(key);
         let mut kept = kept.into_iter().peekable();
         layout.all().filter(|own| kept.next_if_eq(own).is_none()).collect()
     }

@@ -3,8 +3,9 @@
 //! `sort_partitions` of `rdkafka_sticky_assignor.c` 2.16.0, which is `AbstractStickyAssignor.sortPartitions` of Java
 //! before 2.7. Deliberately not here: what becomes of a partition when its turn comes.
 
-use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
+
+use order::Order;
 
 use super::{Input, NOBODY};
 use crate::{Assignment, TopicPartition};
@@ -19,10 +20,10 @@ pub(super) fn order(input: &Input<'_>, assignment: &Assignment, previous: &[u32]
     for list in &mut lists {
         list.retain(|own| layout.number(*own).is_some());
         // The next one is taken from the end.
-        list.sort_by_key(|own| core::cmp::Reverse((!had_before(own), key(own))));
+        list.order_by_key(|own| core::cmp::Reverse((!had_before(own), key(own))));
     }
     let place = |member: usize, lists: &[Vec<TopicPartition>]| (lists[member].len(), input.ranks[member], member);
-    let mut members: BTreeSet<(usize, u32, usize)> = (0..lists.len()).map(|member| place(member, &lists)).collect();
+    let mut members = order::set((0..lists.len()).map(|member| place(member, &lists)));
     let mut order = Vec::with_capacity(layout.total as usize);
     while let Some((_, _, member)) = members.pop_last() {
         if let Some(own) = lists[member].pop() {
@@ -30,7 +31,7 @@ pub(super) fn order(input: &Input<'_>, assignment: &Assignment, previous: &[u32]
             members.insert(place(member, &lists));
         }
     }
-    let taken: BTreeSet<TopicPartition> = order.iter().copied().collect();
+    let taken = order::set(order.iter().copied());
     let mut open: Vec<TopicPartition> = layout.all().filter(|own| !taken.contains(own)).collect();
     open.reverse();
     order.extend(open);

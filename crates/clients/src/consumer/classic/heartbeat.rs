@@ -118,8 +118,8 @@ impl Classic {
         let heartbeats = &self.heartbeats;
         let is_on = heartbeats.is_alive && heartbeats.is_enabled;
         let beats = [
-            Some(heartbeats.next).filter(|_| coordinator.broker().is_some()),
-            Some(heartbeats.session_ends).filter(|_| coordinator.broker().is_some()),
+            coordinator.broker().map(|_| heartbeats.next),
+            coordinator.broker().map(|_| heartbeats.session_ends),
             thread.poll_deadline(now).filter(|_| !self.plan.is_librdkafka()),
         ];
         let beats = beats.into_iter().flatten().filter(|_| is_on);

@@ -163,7 +163,7 @@ impl ConsumerGroup {
             }
             self.downgrades_by_replacing = Some(subscribed.is_changed);
         } else {
-            self.update_target(Some(id).filter(|_| is_new), context, effects)?;
+            self.update_target(is_new.then_some(id), context, effects)?;
             self.reconcile(id, Some(&owned), subscribed.is_changed, context, effects);
             self.tell_state(context, effects);
         }

@@ -2,9 +2,13 @@
 //!
 //! `slice::sort` is compiled again for every element type and closure, at about 1 KB of download each. So is the sort
 //! inside `collect()` into a B-tree. Code that a lesson loads uses these wrappers, unless a benchmark needs the speed.
+#![no_std]
 
-use std::cmp::Ordering;
-use std::collections::{BTreeMap, BTreeSet};
+extern crate alloc;
+
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::vec::Vec;
+use core::cmp::Ordering;
 
 /// The stable sorts of a slice.
 pub trait Order<T> {
@@ -40,14 +44,13 @@ fn sorting_swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> V
         return Vec::new();
     }
     let mut sources: Vec<usize> = (0..length).collect();
-    #[expect(clippy::disallowed_methods, reason = "this is the shared copy")]
     sources.sort_by(|one, other| compare(*one, *other));
     // Follows each cycle of the permutation once. An index that is its own source is in place.
     let mut swaps = Vec::new();
     for start in 0..length {
         let mut index = start;
         while sources[index] != start {
-            let source = std::mem::replace(&mut sources[index], index);
+            let source = core::mem::replace(&mut sources[index], index);
             swaps.push((index, source));
             index = source;
         }
