@@ -12,6 +12,8 @@ use anyhow::{Context, Result};
 use crate::files;
 
 const EMPTY_MODULE: &[u8] = b"\0asm\x01\0\0\0";
+/// A module of this size that only two parts share is worth a request of its own.
+const OWN_FILE_BYTES: usize = 6_000;
 
 /// Replaces the modules that `parts.json` lists with packs, and rewrites that list.
 pub fn pack(folder: &Path) -> Result<()> {
@@ -26,8 +28,9 @@ pub fn pack(folder: &Path) -> Result<()> {
     let mut packs_of: BTreeMap<&str, BTreeSet<String>> =
         parts.keys().map(|part| (part.as_str(), BTreeSet::new())).collect();
     for (module, users) in users {
-        let (name, path) = (format!("{}.wasm", pack_name(&users)), folder.join(module));
+        let path = folder.join(module);
         let section = custom_section("chunk", &files::read(&path)?);
+        let name = format!("{}.wasm", pack_name(&users, section.len()));
         packs.entry(name.clone()).or_insert_with(|| EMPTY_MODULE.into()).extend(section);
         users.iter().for_each(|part| _ = packs_of.entry(part).or_default().insert(name.clone()));
         fs::remove_file(&path).with_context(|| format!("cannot remove {module}"))?;
@@ -37,19 +40,24 @@ pub fn pack(folder: &Path) -> Result<()> {
 }
 
 /// The pack for a module that these parts use. The earlier a part loads, the less it may get that it does not need.
-fn pack_name<'a>(users: &BTreeSet<&'a str>) -> &'a str {
+fn pack_name(users: &BTreeSet<&str>, bytes: usize) -> String {
     // `tools` needs nearly everything anyway.
     let others: Vec<&str> = users.iter().copied().filter(|part| *part != "tools").collect();
-    match others[..] {
+    // The home page's tabs load the simulator and one of these views, and no lesson.
+    let is_for_a_tab = ["simulator", "group", "transaction"].iter().any(|part| users.contains(part));
+    let name = match others[..] {
         [] => "tools",
         [only] => only,
         _ if users.contains("shell") && users.contains("widget") => "shell-widget",
         _ if users.contains("shell") => "shell",
         _ if users.contains("widget") => "widget",
+        ["lesson_page", "lesson_widget"] => "lesson",
+        [one, other] if bytes >= OWN_FILE_BYTES => return format!("{one}-{other}"),
         _ if users.contains("home") => "home-shared",
-        _ if users.contains("simulator") => "simulator",
-        _ => "shared",
-    }
+        _ if !is_for_a_tab && users.contains("lesson_page") && users.contains("lesson_widget") => "lesson",
+        _ => "simulator",
+    };
+    name.to_owned()
 }
 
 /// A custom section of a wasm module.
@@ -69,11 +77,18 @@ mod tests {
 
     #[test]
     fn a_module_goes_with_the_first_part_that_needs_it() {
-        let name = |users: &'static str| pack_name(&users.split(' ').collect());
+        let name = |users: &'static str| pack_name(&users.split(' ').collect(), 1_000);
         assert_eq!(name("topic tools"), "topic");
-        assert_eq!(name("topic group tools"), "shared");
+        assert_eq!(name("topic group tools"), "simulator");
+        assert_eq!(name("lesson_page lesson_widget parsers tools"), "lesson");
+        assert_eq!(name("lesson_page lesson_widget group tools"), "simulator");
         assert_eq!(name("simulator topic group tools"), "simulator");
         assert_eq!(name("shell simulator tools"), "shell");
         assert_eq!(name("shell widget simulator"), "shell-widget");
+    }
+
+    #[test]
+    fn a_large_module_of_two_parts_is_loaded_only_with_them() {
+        assert_eq!(pack_name(&["group", "timeline", "tools"].into(), 60_000), "group-timeline");
     }
 }
