@@ -15,7 +15,6 @@ mod network;
 mod partitions_and_time;
 mod pipeline;
 mod progress;
-mod released_paths;
 mod replication;
 mod scripts;
 mod share_groups;

@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
-use course::{Index, Panel};
+use course::markdown::caption_html;
+use course::{Index, Panel, Prepared};
 use picture::{Picture, Size};
-use player::{FORMATS, LessonRunner, Opening, ReviewedStep, review};
+use player::{FORMATS, LessonRunner, Opening, Page, ReviewedStep, review};
 use views::{SIZE_MIN, View};
 
 use crate::support::{LAPTOP, is_chosen, opening, shipped};
@@ -38,13 +39,33 @@ fn command_flaws(opening: &Opening, reviewed: &ReviewedStep) -> Vec<String> {
     pictures.flat_map(flaws).collect()
 }
 
+/// The lesson as the published site loads it.
+fn prepared(opening: &Opening) -> Prepared {
+    let text = shipped(&format!("lessons/{}.toml", opening.lesson.slug));
+    let prepared = Prepared::json(&text, &opening.scenarios).and_then(|json| Prepared::from_json(&json));
+    let prepared = prepared.expect("the lesson can be prepared");
+    assert_eq!(prepared.lesson.acts, opening.lesson.acts);
+    assert_eq!(prepared.lesson.predictions, opening.lesson.predictions);
+    assert_eq!(prepared.scenarios, Vec::from_iter(opening.scenarios.clone()));
+    prepared
+}
+
+fn assert_text_needs_no_parser(prepared: &Prepared, page: &Page) {
+    let classes: Vec<(&str, String)> = page.tones.keys().map(|name| (name.as_str(), "tone".to_owned())).collect();
+    let parsed = caption_html(&page.text, &|name| page.tones.get(name).map(|_| "tone".to_owned()));
+    let filled = prepared.html.get(&page.template.markdown).map(|html| page.template.fill(html, &classes));
+    assert_eq!(filled.map(|html| html.replace("&quot;", "\"")), Some(parsed.replace("&quot;", "\"")));
+}
+
 fn steps_are_legible(opening: &Opening) {
     let mut flaws = Vec::new();
     let count: usize = opening.lesson.acts.iter().map(|act| act.steps.len()).sum();
     let [first, others @ ..] = FORMATS.map(|format| format.size);
     let steps = review(opening, first, &others).expect("the lesson opens");
     assert_eq!(steps.len(), count, "every step is reached by buttons");
+    let prepared = prepared(opening);
     for step in steps {
+        assert_text_needs_no_parser(&prepared, &step.page);
         let id = step.page.step.clone().unwrap_or_default();
         flaws.extend(command_flaws(opening, &step).iter().map(|flaw| format!("{id}: {flaw}")));
         flaws.extend(step.flaws.iter().map(|flaw| format!("{id}: {flaw}")));
