@@ -1,4 +1,4 @@
-# Publishes the site on GitHub Pages. In the repository's settings, set Pages > Source to "GitHub Actions".
+# Tests the site and publishes it on GitHub Pages. In the repository's settings, set Pages > Source to "GitHub Actions".
 name: Pages
 
 on:
@@ -17,7 +17,7 @@ concurrency:
 jobs:
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 120
     env:
       CARGO_INCREMENTAL: "0"
     steps:
@@ -27,20 +27,21 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      - name: Install Rust
+      - name: Install the reference Rust, on which the test enforces size budgets and lints
         run: |
-          rustup toolchain install stable --profile minimal --target wasm32-unknown-unknown
-          rustup default stable
+          version=$(sed -n 's/^reference-rust = "\(.*\)"$/\1/p' Cargo.toml)
+          rustup toolchain install "$version" --profile minimal --component clippy,rustfmt --target wasm32-unknown-unknown
+          rustup default "$version"
       - name: Cache crates and build tools
-        uses: actions/cache@v4
+        uses: actions/cache@v5
         with:
           path: |
             ~/.cache/logarium
             ~/.cargo/registry
           key: tools-${{ runner.os }}-${{ hashFiles('Cargo.toml', 'Cargo.lock', 'crates/bindgen/**') }}
-      - name: Build the site
-        run: cargo xtask build
-      - uses: actions/upload-pages-artifact@v4
+      - name: Build the site into dist and test it
+        run: .ci/run
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
@@ -55,4 +56,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -1,6 +1,6 @@
 // What the package holds, its imports in Node, and when npm does and does not build it.
 import assert from "node:assert/strict";
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
@@ -63,7 +63,8 @@ export async function run({ machine, project, read, test }) {
     const source = isReal ? machine.checkout("complete", { tools: true }) : checkout;
     const options = isReal ? { env: process.env, timeout: 0 } : { env: machine.envWithCargo };
     const folder = machine.project("from-git");
-    machine.succeed(folder, ["npm", "install", `git+${pathToFileURL(source)}`], options);
+    const [documented] = readFileSync(join(source, "docs/command-line.md"), "utf8").match(/npm install [^`]*(?= git\+file:)/);
+    machine.succeed(folder, [...documented.split(" "), `git+${pathToFileURL(source)}`], options);
     assert.deepEqual(machine.takeBuilds(), isReal ? [] : ["xtask build"]);
     assert.ok(!existsSync(join(source, "dist")));
     assert.match(machine.succeed(folder, ["npx", "--offline", "logarium", "copy", "site"]), /^Copied \d+ files/);
