@@ -15,17 +15,24 @@ mod header;
 mod json;
 mod json_text;
 mod labeled;
+mod labeled_value;
 mod layout;
+mod literal;
 mod names;
 mod nested;
 mod noise;
+mod number_format;
 mod oddities;
 mod options;
 mod plain_xml;
 mod rows;
 mod sample;
+mod separator;
+mod shared_strings;
 mod sheet;
 mod sniff;
+mod stored;
+mod styles;
 mod totals;
 mod workbook;
 
@@ -35,6 +42,8 @@ use self::collect::Collector;
 pub use self::layout::{Layout, PreviewRow};
 pub use self::options::{Column, Format, Header, ParseOptions};
 use self::rows::{Split, Splitter};
+use self::sheet::Output;
+use self::stored::StoredCell;
 use self::workbook::Workbook;
 use crate::{InputError, Keys, SkippedLines, limits};
 
@@ -109,8 +118,14 @@ enum Source {
 impl Parser {
     /// A reader that has read nothing yet.
     pub fn new(options: ParseOptions) -> Self {
-        let text =
-            TextReader { options, split: None, pending: String::new(), wanted: limits::HEAD_BYTES_MAX, body: None };
+        let text = TextReader {
+            options,
+            split: None,
+            pending: String::new(),
+            stored: Vec::new(),
+            wanted: limits::HEAD_BYTES_MAX,
+            body: None,
+        };
         Self { source: Source::Unknown(Vec::new()), text, bytes_read: 0 }
     }
 
@@ -169,7 +184,7 @@ impl Parser {
             self.text.split = Some(Split::Csv(b','));
         }
         let Source::Workbook(workbook) = &mut self.source else { return Ok(None) };
-        let progress = workbook.advance(&mut self.text.pending)?;
+        let progress = workbook.advance(&mut Output { csv: &mut self.text.pending, stored: &mut self.text.stored })?;
         self.text.read(false)?;
         Ok(progress)
     }
@@ -214,6 +229,8 @@ struct TextReader {
     split: Option<Split>,
     /// Text that has not been split into rows yet.
     pending: String,
+    /// What a workbook adds to the cells in `pending`.
+    stored: Vec<StoredCell>,
     /// The length of `pending` at which to go on. It doubles while a row is incomplete, to keep the work linear.
     wanted: usize,
     body: Option<(Splitter, Collector)>,
@@ -226,7 +243,10 @@ impl TextReader {
         }
         let body = self.body.take().map_or_else(|| self.start(), Ok)?;
         let (splitter, collector) = self.body.insert(body);
-        let used = splitter.split(&self.pending, at_end, &mut |row| collector.take(row))?;
+        let cells = &self.stored;
+        let used =
+            splitter.split(&self.pending, at_end, &mut |row| collector.take(row, stored::in_line(cells, row.line)))?;
+        self.stored.retain(|cell| cell.line >= splitter.line());
         self.pending.drain(..used);
         self.wanted = self.pending.len() * 2;
         Ok(())
@@ -234,10 +254,10 @@ impl TextReader {
 
     fn start(&self) -> Result<(Splitter, Collector), InputError> {
         let head = sample::Head::of(&self.pending);
-        if !self.options.is_literal() {
+        if !self.options.is_literal() && self.split.is_none() {
             binary::check_text(head.text)?;
         }
-        let table = layout::Table::detect(head, self.split.clone(), &self.options)?;
+        let table = layout::Table::detect(head, self.split.clone(), &self.stored, &self.options)?;
         Ok((Splitter::new(table.split.clone(), self.options.is_literal()), Collector::new(table, &self.options)))
     }
 

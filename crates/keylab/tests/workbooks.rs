@@ -1,4 +1,4 @@
-//! Rows in their usual form bypass the XML library. Both ways must give the same result.
+//! Workbooks: number formats, escapes, and the shortcut by which rows in their usual form bypass the XML library.
 
 use keylab::{InputError, ParseOptions, Parsed, Parser};
 
@@ -77,4 +77,67 @@ fn a_damaged_row_is_reported() {
     for row in [r#"<row><c t="s"><v>7</v></c></row>"#, "<row><c><v>7</c></row>", "<row><c><v>7</v></c>"] {
         assert!(matches!(read(row, ""), Err(InputError::Workbook(_))), "{row}");
     }
+}
+
+/// Each key with its count, and the notes. The files were written with XlsxWriter.
+fn read_file(name: &str) -> (Vec<(String, u64)>, String) {
+    let mut parser = Parser::new(ParseOptions::default());
+    parser.feed(&std::fs::read(format!("{}/tests/files/{name}", env!("CARGO_MANIFEST_DIR"))).expect(name)).expect(name);
+    let parsed = parser.finish().expect(name);
+    let key = |index| (String::from_utf8_lossy(parsed.keys.key(index)).into_owned(), parsed.keys.weight(index));
+    ((0..parsed.keys.len()).map(key).collect(), parsed.all_notes().join("\n"))
+}
+
+#[track_caller]
+fn check_file(name: &str, expected_keys: &[&str], expected_notes: &[&str]) {
+    let (keys, notes) = read_file(name);
+    assert_eq!(keys.iter().map(|(key, _)| key).collect::<Vec<_>>(), expected_keys, "{name}");
+    assert!(expected_notes.iter().all(|note| notes.contains(note)), "{name}: {notes}");
+}
+
+#[test]
+fn a_key_is_the_text_that_its_number_format_shows() {
+    let formatted = ["00042", "ID-007", "ID-8", "ID-x", "1,234,567", "(555) 123-4567", "12.5%"];
+    let stored = ["9", "10", "123456789012", "0.8", "1234567890123456", "11"];
+    let notes = ["(line 2: \"00042\", and 6 more)", "(line 12: \"0.8\")", "only 15 digits", "could not be applied"];
+    check_file("number-formats.xlsx", &[&formatted[..], &stored].concat(), &notes);
+}
+
+#[test]
+fn dates_are_shown_in_both_date_systems() {
+    for name in ["dates.xlsx", "dates-1904.xlsx"] {
+        let keys = ["2026-01-05", "05.01.2026", "5-Jan-26", "2026-01-06 13:05:09", "2026-01-07"];
+        check_file(name, &keys, &["number format", "regional format", "(line 6: \"2026-01-07\")"]);
+    }
+}
+
+#[test]
+fn a_numeric_count_is_its_stored_value() {
+    let (keys, notes) = read_file("numeric-counts.xlsx");
+    assert_eq!(keys, [("user-1".to_owned(), 1_200), ("user-2".to_owned(), 35)]);
+    // Only the two fractions are reported, and not the dates in another column.
+    assert_eq!(notes.matches("Expected a whole number").count(), 2, "{notes}");
+    assert!(!notes.contains("separator") && !notes.contains("format"), "{notes}");
+    assert_eq!(read_file("fractions.xlsx").0, [("user-1".to_owned(), 1), ("user-2".to_owned(), 1)]);
+}
+
+#[test]
+fn escapes_are_decoded_once() {
+    for name in ["escapes.xlsx", "escapes-inline.xlsx"] {
+        check_file(name, &["alice\r", "a_x000D_b", "tab\u{1}", "_x005F_", "user_x1_"], &["whitespace", "Control"]);
+    }
+    let cells = ["<is><t>_xD83D__xde00_</t></is>", "<is><r><t>_x00</t></r><r><t>41_</t></r></is>", "<v>a\r\nb</v>"];
+    let rows = cells.map(|cell| format!(r#"<row><c t="str">{cell}</c><c><v>1</v></c></row>"#)).concat();
+    let keys = read(&rows, "").expect("it is valid").keys;
+    assert_eq!([0, 1, 2].map(|index| keys.key(index)), ["😀", "_x0041_", "a\nb"].map(str::as_bytes));
+}
+
+#[test]
+fn numbers_keep_their_rows_in_a_long_sheet() {
+    let row = |number: usize| {
+        let count = if number.is_multiple_of(2) { "1.125" } else { "2.0" };
+        format!(r#"<row><c t="str"><v>a&#10;{number}</v></c><c><v>{count}</v></c></row>"#)
+    };
+    let parsed = read(&(0..12_000).map(row).collect::<String>(), "").expect("it is valid");
+    assert_eq!((parsed.keys.len(), parsed.keys.weight_total(), parsed.skipped.count()), (6_000, 12_000, 6_000));
 }

@@ -123,8 +123,8 @@ impl Xml {
                 self.depth = self.depth.saturating_sub(1);
                 Node::Close(element)
             }
-            Event::Text(text) => Node::Text(text.into_inner()),
-            Event::CData(text) => Node::Text(text.into_inner()),
+            Event::Text(text) => Node::Text(with_line_feeds(text.into_inner())),
+            Event::CData(text) => Node::Text(with_line_feeds(text.into_inner())),
             Event::GeneralRef(name) => Node::Text(unescape(&format!("&{};", &*name)).into()),
             Event::Eof if self.depth > 0 => return Err(damaged("its XML is cut off")),
             Event::Eof => Node::End,
@@ -153,6 +153,11 @@ pub fn attribute(element: &BytesStart<'_>, name: &str) -> Option<String> {
     let mut attributes = element.attributes();
     let found = attributes.with_checks(false).map_while(Result::ok).find(|it| it.key.local_name().as_ref() == name)?;
     Some(unescape(&found.value))
+}
+
+/// XML reads every line end as a line feed. Only a carriage return that is escaped stays one.
+fn with_line_feeds(text: Cow<'_, str>) -> Cow<'_, str> {
+    if text.contains('\r') { decode::pasted(&text).into_owned().into() } else { text }
 }
 
 fn unescape(text: &str) -> String {

@@ -1,10 +1,13 @@
 //! Takes the rows of an input one by one. Each is a key, a record without a key, blank, the header, or skipped.
 
+use std::borrow::Cow;
+
 use super::layout::{PreviewRow, Table};
 use super::oddities::{Oddities, Oddity};
 use super::rows::{Field, Fields, Row, Split};
+use super::stored::{self, StoredCell};
 use super::totals::Totals;
-use super::{count, names};
+use super::{count, literal, names};
 use crate::error::excerpt;
 use crate::keys::KeysBuilder;
 use crate::{InputError, KeyEncoding, ParseOptions, Parsed, Reason, SkippedLines, limits};
@@ -22,6 +25,9 @@ pub struct Collector {
     key: Vec<u8>,
     /// The current row with its nested fields.
     extended: Fields,
+    /// What a workbook stores for the key and the count of the current row.
+    key_doubt: Option<Oddity>,
+    stored_count: Option<f64>,
     keyless_records: u64,
     totals: Totals,
     oddities: Oddities,
@@ -39,6 +45,8 @@ impl Collector {
             keys: KeysBuilder::new(),
             key: Vec::new(),
             extended: Fields::default(),
+            key_doubt: None,
+            stored_count: None,
             keyless_records: 0,
             totals: Totals::default(),
             oddities: Oddities::default(),
@@ -48,7 +56,11 @@ impl Collector {
         }
     }
 
-    pub fn take(&mut self, row: &Row<'_>) -> Result<(), InputError> {
+    /// `stored` is what a workbook adds to the row's cells.
+    pub fn take(&mut self, row: &Row<'_>, stored: &[StoredCell]) -> Result<(), InputError> {
+        let cell = |column: usize| stored.iter().find(|cell| cell.column == column);
+        self.key_doubt = cell(self.table.layout.key_column).and_then(|cell| cell.doubt);
+        self.stored_count = self.table.layout.count_column.and_then(|column| cell(column)?.number);
         match row.fields.clone().and_then(|fields| self.read_with_nested(row, fields)) {
             Ok(Some(weight)) => return self.add(weight, row.line),
             Ok(None) => {}
@@ -104,6 +116,8 @@ impl Collector {
         let (key, weight) = self.key_and_count(row, fields)?;
         let text = self.clean(key, row.line);
         let is_null = !key.is_quoted && self.is_null(text);
+        let (text, notation) = self.without_notation(key, text)?;
+        let text = text.as_ref();
         if !self.is_literal && self.is_total(row, fields, (!is_null).then_some(text), weight)? {
             return Ok(None);
         }
@@ -111,6 +125,9 @@ impl Collector {
             self.keyless_records += weight;
         } else {
             self.decode(text, row.line)?;
+            if let Some(doubt) = self.key_doubt.or(fields.doubt).or(notation) {
+                self.oddities.add(doubt, row.line, text);
+            }
         }
         self.totals.add(row.line, weight);
         let layout = &mut self.table.layout;
@@ -141,6 +158,9 @@ impl Collector {
             }
         }
         let Some(column) = layout.count_column else { return Ok((key, 1)) };
+        if let Some(number) = self.stored_count {
+            return Ok((key, stored::count(number)?));
+        }
         let text = field(column)?.text;
         let weight = count::parse(text)?;
         // A comma between thousands is only unusual where the semicolon is the list separator.
@@ -154,7 +174,20 @@ impl Collector {
     fn is_null(&self, text: &str) -> bool {
         // The lab's own export writes an empty key as no hex digits.
         let is_empty_key = text.is_empty() && self.options.encoding == KeyEncoding::Hex;
-        !self.is_literal && !self.options.nulls_are_keys && !is_empty_key && NULLS.contains(&text)
+        let is_null = NULLS.contains(&text) || self.table.has_python_bytes && text == "None";
+        !self.is_literal && !self.options.nulls_are_keys && !is_empty_key && is_null
+    }
+
+    /// The key inside Python's `b'…'`, or inside the JSON of a Node.js buffer.
+    fn without_notation<'a>(&self, key: Field<'_>, text: &'a str) -> Result<(Cow<'a, str>, Option<Oddity>), Reason> {
+        if self.table.has_python_bytes && literal::bytes_length(text) == Some(text.len()) {
+            return Ok((literal::unquote(text)?, Some(Oddity::PythonBytes)));
+        }
+        let is_object = matches!(self.table.split, Split::Json(_)) && !key.is_quoted && text.starts_with('{');
+        Ok(match is_object.then(|| literal::byte_list(text)).flatten() {
+            Some(bytes) => (bytes?.into(), Some(Oddity::ByteList)),
+            None => (text.into(), is_object.then_some(Oddity::Structured)),
+        })
     }
 
     /// The key without the padding and the wrapper that all keys have.
@@ -173,7 +206,7 @@ impl Collector {
             Split::Csv(_) if key.is_quoted && !layout.header && !layout.is_workbook && !self.is_literal => {
                 self.oddities.add(Oddity::Unquoted, line, text);
             }
-            Split::Json(_) if !key.is_quoted && text.starts_with(['{', '[']) => {
+            Split::Json(_) if !key.is_quoted && text.starts_with('[') => {
                 self.oddities.add(Oddity::Structured, line, text)
             }
             _ => {}

@@ -1,7 +1,8 @@
 //! What `kafka-console-consumer.sh` and `kcat -K` print: metadata, headers, key and value, with any separator between
 //! them and no quoting. The order is that of Kafka's `DefaultMessageFormatter`.
 
-use super::{json_text, noise, rows::Fields, sample::Head, sample::most};
+use super::separator::{self, is_separator};
+use super::{json_text, literal, noise, rows::Fields, sample::Head, sample::most};
 use crate::Reason;
 
 const NO_HEADERS: &str = "NO_HEADERS";
@@ -66,7 +67,7 @@ impl ConsoleFormat {
 
     /// Output of only keys and values, if something gives it away: JSON values, the tool's messages, or a separator
     /// that keys do not contain. If it `is_known` to be such output, the likeliest separator is taken.
-    pub fn plain(head: Head<'_>, lines: &[&str], is_known: bool) -> Option<Self> {
+    pub fn plain<'a>(head: Head<'a>, lines: &[&'a str], is_known: bool) -> Option<Self> {
         let lines = unindented(lines);
         let is_common = |separator: &&str| most(&lines, |line| line.contains(*separator));
         let is_known = is_known
@@ -76,17 +77,20 @@ impl ConsoleFormat {
         let separator = match separator_in_command(head).filter(is_common) {
             Some(separator) => separator,
             None if is_common(&"\t") => (is_known || before_json == Some("\t")).then_some("\t")?,
-            None => before_json
+            None => separator::after_python_bytes(&lines)
+                .or(before_json)
                 .or_else(|| CLEAR_SEPARATORS.into_iter().find(is_common))
+                .or_else(|| separator::after_null(&lines))
+                .or_else(|| separator::distinctive(&lines).filter(|_| is_known))
                 .or_else(|| OTHER_SEPARATORS.into_iter().filter(|_| is_known).find(is_common))?,
         };
         let has_json_values = before_json == Some(separator);
         Some(Self { separator: separator.to_owned(), has_json_values, ..Self::default() })
     }
 
-    /// The tools' default: a tab.
-    pub fn with_tabs() -> Self {
-        Self { separator: "\t".to_owned(), ..Self::default() }
+    /// Keys and values with this separator.
+    pub fn with(separator: &str) -> Self {
+        Self { separator: separator.to_owned(), ..Self::default() }
     }
 
     pub fn columns(&self) -> Vec<&'static str> {
@@ -140,7 +144,7 @@ impl ConsoleFormat {
             return record.find('\t');
         }
         // A key may contain the separator, so what is known about the value decides where it can.
-        let start = json_text::object_length(record).unwrap_or(0);
+        let start = json_text::object_length(record).or_else(|| literal::bytes_length(record)).unwrap_or(0);
         let mut ends = record[start..].match_indices(separator).map(|(at, _)| start + at);
         let first = ends.clone().next();
         let starts_value = |end: &usize| {
@@ -175,10 +179,6 @@ fn metadata(text: &str) -> Option<(&'static str, &str, &str)> {
 fn is_header(rest: &str, separator: &str) -> bool {
     rest.starts_with(|it: char| it.is_alphabetic() || it == '_')
         && rest.split(separator).next().is_some_and(|it| it.contains(':'))
-}
-
-fn is_separator(character: char) -> bool {
-    !character.is_alphanumeric() && !"{}[]()\"'_".contains(character)
 }
 
 /// A further line of a pretty-printed value.

@@ -4,7 +4,8 @@ use super::columns::{Columns, WHOLE_LINES, unnamed};
 use super::nested::{self, Nested};
 use super::rows::Split;
 use super::sample::{Head, Sample, SampleRow, most};
-use super::{header, names, noise, sniff};
+use super::stored::{self, StoredCell};
+use super::{header, literal, names, noise, separator, sniff};
 use crate::error::excerpt;
 use crate::{Format, Header, InputError, ParseOptions};
 
@@ -55,15 +56,23 @@ pub struct Table {
     pub is_padded: bool,
     /// What to remove before and after each key.
     pub wrapper: Option<(&'static str, &'static str)>,
+    /// Are the keys written as `b'…'` and `None`?
+    pub has_python_bytes: bool,
     pub notes: Vec<String>,
 }
 
 impl Table {
-    /// `workbook` is the way to split the text if that was made from a workbook.
-    pub fn detect(head: Head<'_>, workbook: Option<Split>, options: &ParseOptions) -> Result<Self, InputError> {
+    /// `workbook` is the way to split the text if that was made from a workbook, and `stored` is what it adds.
+    pub fn detect(
+        head: Head<'_>,
+        workbook: Option<Split>,
+        stored: &[StoredCell],
+        options: &ParseOptions,
+    ) -> Result<Self, InputError> {
         let (is_workbook, is_literal) = (workbook.is_some(), options.is_literal());
         let split = workbook.unwrap_or_else(|| sniff::split(head, options.format));
         let mut sample = Sample::of(head, &split, is_literal);
+        stored::reveal_numbers(stored, &mut sample.rows);
         let fixed = split.columns();
         let has_json = fixed.is_some() && matches!(split, Split::Json(_) | Split::Console(_));
         let nested = if has_json { Nested::find(&sample.rows) } else { Vec::new() };
@@ -110,6 +119,7 @@ impl Table {
             header_text: header.map(|row| row.text.clone()),
             is_padded,
             wrapper,
+            has_python_bytes: !is_literal && has_python_bytes(&keys),
             notes,
         })
     }
@@ -136,7 +146,7 @@ fn column_names(header: Option<&SampleRow>, sample: &Sample, first: usize, optio
 }
 
 fn format_note(head: Head<'_>, split: &Split, columns: &[String], rows: &[SampleRow]) -> Option<String> {
-    let all_contain = |separator: char| rows.len() > 1 && rows.iter().all(|row| row.text.contains(separator));
+    let lines: Vec<&str> = rows.iter().map(|row| row.text.as_str()).collect();
     match split {
         Split::Console(format) => format.note(),
         Split::Labeled { .. } => Some(format!("The keys were taken from the text after \"key\" in each line. {WHOLE_LINES}")),
@@ -157,7 +167,7 @@ fn format_note(head: Head<'_>, split: &Split, columns: &[String], rows: &[Sample
              prints keys only with print.key=true."
                 .to_owned(),
         ),
-        Split::Lines => [':', '|', '='].into_iter().find(|separator| all_contain(*separator)).map(|separator| {
+        Split::Lines => separator::possible(&lines).map(|separator| {
             format!(
                 "Each whole line was read as a key. If \"{separator}\" separates the key from a value, choose the format \
                  \"{}\".",
@@ -194,6 +204,11 @@ fn is_padded(rows: &[SampleRow], header: Option<&SampleRow>, column: usize) -> b
     is_aligned || is_enough && keys.iter().all(|key| has_space(key) || key.is_empty())
 }
 
+fn has_python_bytes(keys: &[&str]) -> bool {
+    let keys: Vec<&str> = keys.iter().map(|key| key.trim()).filter(|key| !["", "None"].contains(key)).collect();
+    most(&keys, |key| literal::bytes_length(key) == Some(key.len()))
+}
+
 fn wrapper(keys: &[&str], split: &Split) -> Option<(&'static str, &'static str)> {
     // Other formats have quoting rules of their own, or print keys exactly.
     let quotes = matches!(split, Split::List | Split::Pipes { .. } | Split::Spaces { .. }).then_some(("\"", "\""));
@@ -207,5 +222,5 @@ fn wrapper(keys: &[&str], split: &Split) -> Option<(&'static str, &'static str)>
         .chain(quotes)
         .chain(colon)
         .find(wraps)
-        .filter(|_| !matches!(split, Split::Console(_) | Split::Json(_)))
+        .filter(|_| !matches!(split, Split::Console(_) | Split::Json(_) | Split::Labeled { .. }))
 }

@@ -2,7 +2,7 @@
 
 use crate::error::excerpt;
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug)]
 pub enum Oddity {
     Spaced,
     Trimmed,
@@ -14,10 +14,20 @@ pub enum Oddity {
     Structured,
     AmbiguousCount,
     Total,
+    Formatted,
+    RegionalDate,
+    Unformatted,
+    Fraction,
+    Inexact,
+    WordsDropped,
+    WordsKept,
+    ByteList,
+    PythonBytes,
+    PrintedObject,
 }
 
 /// In the order of [`Oddity`].
-const SENTENCES: [&str; 10] = [
+const SENTENCES: [&str; 20] = [
     "Leading or trailing whitespace was kept as part of the key, so it changes the hash",
     "The whitespace around the keys was read as padding and removed",
     "Punctuation around the keys was read as formatting and removed",
@@ -28,6 +38,16 @@ const SENTENCES: [&str; 10] = [
     "Keys that are JSON objects were hashed as written; a serializer may produce other bytes",
     "A point or comma before three digits was read as a thousands separator",
     "A row that looks like a total was read as a key",
+    "Cells were hashed as their number format shows them in US English; a producer may send the stored value instead",
+    "Dates that a spreadsheet shows in its user's regional format were hashed in ISO 8601; a producer may write them differently",
+    "A cell's number format could not be applied, so its stored value was hashed",
+    "Fractions were hashed with a decimal point and up to 15 digits; a spreadsheet may show them differently",
+    "A spreadsheet keeps only 15 digits of a number, so longer keys may have been rounded; store them as text",
+    "A key without quotes was ended at a space, because the words after it look like the rest of a sentence",
+    "A key without quotes was read across a space; its last words may belong to the sentence",
+    "A list of numbers was read as the bytes of the key",
+    "Python's b'…' was read as the bytes of the key",
+    "Keys that are printed objects were hashed as written; a serializer may produce other bytes",
 ];
 
 struct Seen {

@@ -1,7 +1,7 @@
 //! Recognizes the few forms in which spreadsheets write nearly every row and shared string.
 //!
-//! This is a shortcut, not a parser: anything else (an entity, a prefix, a formula, a line break, the end of the
-//! buffer) gives `None`, and the XML library then reads that whole element.
+//! This is a shortcut, not a parser: anything else (an entity, an escape, a prefix, a formula, a line break, the
+//! end of the buffer) gives `None`, and the XML library then reads that whole element.
 //!
 //! The shortcut makes a workbook about three times as fast to read.
 
@@ -9,11 +9,12 @@
 #[derive(Clone, Copy)]
 pub struct Plain<'a>(pub &'a [u8]);
 
-/// The attributes `r` and `t` of a row or a cell.
+/// The attributes `r`, `t` and `s` of a row or a cell.
 #[derive(Default)]
 pub struct Tag<'a> {
     pub reference: Option<&'a [u8]>,
     pub kind: Option<&'a [u8]>,
+    pub style: Option<&'a [u8]>,
     is_empty: bool,
 }
 
@@ -58,7 +59,9 @@ impl<'a> Plain<'a> {
     }
 
     fn text(&mut self) -> Option<&'a str> {
-        std::str::from_utf8(self.take_while(|byte| byte >= b' ' && byte != b'<' && byte != b'&')).ok()
+        let text = self.take_while(|byte| byte >= b' ' && byte != b'<' && byte != b'&');
+        let may_have_escape = text.windows(7).any(|window| matches!(window, [b'_', b'x', .., b'_']));
+        std::str::from_utf8(text).ok().filter(|_| !may_have_escape)
     }
 
     /// The rest of a start tag, after its name.
@@ -73,7 +76,8 @@ impl<'a> Plain<'a> {
             match name {
                 b"r" => tag.reference = tag.reference.or(Some(value)),
                 b"t" => tag.kind = tag.kind.or(Some(value)),
-                [] | [.., b':', b'r' | b't'] => return None,
+                b"s" => tag.style = tag.style.or(Some(value)),
+                [] | [.., b':', b'r' | b't' | b's'] => return None,
                 _ => {}
             }
         }

@@ -1,6 +1,6 @@
 //! Splits text into rows and fields, in each of the formats, and numbers the lines.
 
-use super::{console::ConsoleFormat, csv::CsvReader, json::JsonFormat, labeled, noise};
+use super::{console::ConsoleFormat, csv::CsvReader, json::JsonFormat, labeled, noise, oddities::Oddity};
 use crate::{Format, Reason, limits};
 
 /// The column separators of SQL clients and Markdown, and of tools that draw boxes.
@@ -74,6 +74,8 @@ impl Split {
 pub struct Fields {
     text: String,
     ends: Vec<(usize, bool)>,
+    /// What the format had to guess about the key.
+    pub doubt: Option<Oddity>,
 }
 
 /// A field without its quotes. A quoted field is never trimmed or taken for a null.
@@ -97,6 +99,7 @@ impl Fields {
     pub fn clear(&mut self) {
         self.text.clear();
         self.ends.clear();
+        self.doubt = None;
     }
 
     pub fn len(&self) -> usize {
@@ -205,6 +208,7 @@ impl Splitter {
         let end = match &mut self.split {
             Split::Json(format) => return format.scan(text, at_end, &mut self.fields),
             Split::List => text.find(['\n', ',', ';']),
+            Split::Labeled { .. } => labeled::row_end(text),
             _ => find_byte(text, b'\n'),
         };
         let Some(end) = end else { return Scan::Incomplete };

@@ -1,87 +1,31 @@
-//! Writes the cells of an .xlsx worksheet as CSV, one line for each row. Number formats are not applied.
+//! Writes the cells of an .xlsx worksheet as CSV, one record for each row, with the text that a spreadsheet shows.
+
+use std::borrow::Cow;
 
 use super::archive::{Node, Xml, attribute, damaged};
+use super::number_format;
+use super::oddities::Oddity;
 use super::plain_xml::Plain;
+use super::shared_strings::{Content, STEP_NODES, SharedStrings};
+use super::stored::StoredCell;
+use super::styles::Styles;
 use crate::{InputError, limits};
 
-/// XML nodes, and bytes of CSV, in one step.
-const STEP_NODES: usize = 2_000;
+/// Bytes of CSV in one step.
 const STEP_BYTES: usize = 64 << 10;
 /// Excel's own limit.
 const ROWS_MAX: usize = 1 << 20;
-/// Excel keeps 15 digits, so larger numbers are not exact.
-const EXACT_MAX: f64 = 1e15;
 
-/// The text of a cell or a shared string, which may come in several runs.
-#[derive(Default)]
-struct Content {
-    text: String,
-    is_open: bool,
-    /// Japanese text comes with its pronunciation, which is not part of it.
-    is_phonetic: bool,
+/// What cells refer to by number.
+pub struct Tables {
+    pub strings: SharedStrings,
+    pub styles: Styles,
 }
 
-impl Content {
-    fn take(&mut self, node: &Node<'_>) -> Result<(), InputError> {
-        let (name, is_open) = match node {
-            Node::Open(element) => (element.local_name().into_inner(), true),
-            Node::Close(element) => (element.local_name().into_inner(), false),
-            Node::Text(text) if self.is_open && !self.is_phonetic => {
-                self.text.push_str(text);
-                return if self.text.len() > limits::ROW_BYTES_MAX {
-                    Err(damaged("a cell is too long"))
-                } else {
-                    Ok(())
-                };
-            }
-            _ => return Ok(()),
-        };
-        match name {
-            "t" | "v" => self.is_open = is_open,
-            "rPh" => self.is_phonetic = is_open,
-            _ => {}
-        }
-        Ok(())
-    }
-}
-
-/// The table of strings that cells refer to by number.
-#[derive(Default)]
-pub struct SharedStrings {
-    text: String,
-    ends: Vec<usize>,
-    content: Content,
-}
-
-impl SharedStrings {
-    /// Reads a few strings, and returns whether there are more.
-    pub fn advance(&mut self, xml: &mut Xml) -> Result<bool, InputError> {
-        for _ in 0..STEP_NODES {
-            if xml.plain(|plain| plain.shared_string().map(|text| self.text.push_str(text))).is_some() {
-                self.ends.push(self.text.len());
-            } else {
-                match xml.next()? {
-                    Node::End => return Ok(false),
-                    Node::Close(element) if element.local_name().as_ref() == "si" => {
-                        self.text.push_str(&self.content.text);
-                        self.content.text.clear();
-                        self.ends.push(self.text.len());
-                    }
-                    node => self.content.take(&node)?,
-                }
-            }
-            if self.text.len() + self.ends.len() * size_of::<u64>() > limits::KEY_BYTES_MAX {
-                return Err(damaged("it holds too much text"));
-            }
-        }
-        Ok(true)
-    }
-
-    fn get(&self, index: &str) -> Option<&str> {
-        let index: usize = index.trim_ascii().parse().ok()?;
-        let end = *self.ends.get(index)?;
-        Some(&self.text[index.checked_sub(1).map_or(0, |before| self.ends[before])..end])
-    }
+/// Where the cells are written.
+pub struct Output<'a> {
+    pub csv: &'a mut String,
+    pub stored: &'a mut Vec<StoredCell>,
 }
 
 pub struct Sheet {
@@ -94,7 +38,7 @@ pub struct Sheet {
 
 impl Sheet {
     pub fn new(xml: Xml, width: usize) -> Self {
-        let grid = Grid { width, row: 0, column: 0, written_column: 1 };
+        let grid = Grid { width, written_column: 1, ..Grid::default() };
         Self { xml, grid, cell_type: None, content: Content::default(), bytes_written: 0 }
     }
 
@@ -103,37 +47,39 @@ impl Sheet {
         self.grid.width
     }
 
-    /// Appends a few cells to `csv`, and returns whether there are more.
-    pub fn advance(&mut self, strings: &SharedStrings, csv: &mut String) -> Result<bool, InputError> {
-        let (start, mut nodes) = (csv.len(), 0);
-        while nodes < STEP_NODES && csv.len() - start <= STEP_BYTES {
-            let (mut grid, row_start) = (self.grid, csv.len());
-            if let Some(row_nodes) = self.xml.plain(|plain| grid.write_plain_row(plain, strings, csv)) {
+    /// Appends a few cells to `out`, and returns whether there are more.
+    pub fn advance(&mut self, tables: &Tables, out: &mut Output<'_>) -> Result<bool, InputError> {
+        let (start, mut nodes) = (out.csv.len(), 0);
+        while nodes < STEP_NODES && out.csv.len() - start <= STEP_BYTES {
+            let (mut grid, row_start, stored_before) = (self.grid, out.csv.len(), out.stored.len());
+            if let Some(row_nodes) = self.xml.plain(|plain| grid.write_plain_row(plain, tables, out)) {
                 self.grid = grid;
                 nodes += row_nodes;
                 continue;
             }
-            csv.truncate(row_start);
+            out.csv.truncate(row_start);
+            out.stored.truncate(stored_before);
             nodes += 1;
             match self.xml.next()? {
                 Node::End => return Ok(false),
                 Node::Open(element) if element.local_name().as_ref() == "row" => {
-                    self.grid.start_row(attribute(&element, "r").as_ref().map(String::as_bytes), csv);
+                    self.grid.start_row(attribute(&element, "r").as_ref().map(String::as_bytes), out.csv);
                 }
                 Node::Open(element) if element.local_name().as_ref() == "c" => {
-                    self.grid.start_cell(attribute(&element, "r").as_ref().map(String::as_bytes));
+                    let [reference, style] = ["r", "s"].map(|name| attribute(&element, name).map(String::into_bytes));
+                    self.grid.start_cell(reference.as_deref(), style.as_deref());
                     self.cell_type = attribute(&element, "t");
                     self.content.text.clear();
                 }
                 Node::Close(element) if element.local_name().as_ref() == "c" => {
                     let kind = self.cell_type.as_ref().map(String::as_bytes);
-                    self.grid.write_cell(kind, &self.content.text, strings, csv)?;
+                    self.grid.write_cell(kind, &self.content.text, tables, out)?;
                 }
-                Node::Close(element) if element.local_name().as_ref() == "row" => self.grid.end_row(csv),
+                Node::Close(element) if element.local_name().as_ref() == "row" => self.grid.end_row(out.csv),
                 node => self.content.take(&node)?,
             }
         }
-        self.bytes_written += (csv.len() - start) as u64;
+        self.bytes_written += (out.csv.len() - start) as u64;
         if self.bytes_written > limits::INPUT_BYTES_MAX {
             Err(damaged("it is too large when unpacked"))
         } else {
@@ -143,36 +89,42 @@ impl Sheet {
 }
 
 /// How far the CSV has been written.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 struct Grid {
     /// The most columns that a row had. Shorter rows are filled up, because empty cells are not stored.
     width: usize,
     row: usize,
+    /// The line on which the row starts, and how many line breaks there have been inside cells.
+    line: usize,
+    breaks: usize,
     /// The column of the current cell, and the last one that was written, from 1.
     column: usize,
     written_column: usize,
+    /// The style of the current cell.
+    style: usize,
 }
 
 impl Grid {
     /// Returns about how many XML nodes the row has. After `None`, the caller undoes what was written.
-    fn write_plain_row(&mut self, plain: &mut Plain<'_>, strings: &SharedStrings, csv: &mut String) -> Option<usize> {
-        self.start_row(plain.row_start()?.reference, csv);
-        let (start, mut nodes) = (csv.len(), 2);
+    fn write_plain_row(&mut self, plain: &mut Plain<'_>, tables: &Tables, out: &mut Output<'_>) -> Option<usize> {
+        self.start_row(plain.row_start()?.reference, out.csv);
+        let (start, mut nodes) = (out.csv.len(), 2);
         while !plain.row_end() {
             // A long row takes several steps, which only the library can do.
-            let (tag, stored) = plain.cell().filter(|_| csv.len() - start <= STEP_BYTES)?;
-            self.start_cell(tag.reference);
-            self.write_cell(tag.kind, stored, strings, csv).ok()?;
+            let (tag, stored) = plain.cell().filter(|_| out.csv.len() - start <= STEP_BYTES)?;
+            self.start_cell(tag.reference, tag.style);
+            self.write_cell(tag.kind, stored, tables, out).ok()?;
             nodes += 5;
         }
-        self.end_row(csv);
+        self.end_row(out.csv);
         Some(nodes)
     }
 
     fn start_row(&mut self, reference: Option<&[u8]>, csv: &mut String) {
-        let number = reference.map_or(0, row_number).min(ROWS_MAX).max(self.row + 1);
+        let number = reference.map_or(0, decimal).min(ROWS_MAX).max(self.row + 1);
         (self.row + 1..number).for_each(|_| csv.push('\n'));
         (self.row, self.column, self.written_column) = (number, 0, 1);
+        self.line = number + self.breaks;
     }
 
     fn end_row(&mut self, csv: &mut String) {
@@ -180,7 +132,8 @@ impl Grid {
         csv.push('\n');
     }
 
-    fn start_cell(&mut self, reference: Option<&[u8]>) {
+    fn start_cell(&mut self, reference: Option<&[u8]>, style: Option<&[u8]>) {
+        self.style = style.map_or(0, decimal);
         self.column = reference.map_or(self.column + 1, column_number);
     }
 
@@ -195,41 +148,59 @@ impl Grid {
         &mut self,
         kind: Option<&[u8]>,
         stored: &str,
-        strings: &SharedStrings,
-        csv: &mut String,
+        tables: &Tables,
+        out: &mut Output<'_>,
     ) -> Result<(), InputError> {
         if stored.is_empty() {
             return Ok(());
         }
-        self.move_to(self.column, csv);
+        self.move_to(self.column, out.csv);
+        let (text, number, doubt) = show(kind, stored, self.style, tables)?;
         if self.column <= limits::COLUMNS_MAX {
             self.width = self.width.max(self.column);
+            // Cells out of order share a column, and must not fill the memory.
+            let (line, column) = (self.line as u32, self.written_column - 1);
+            let is_new = || out.stored.last().is_none_or(|last| (last.line, last.column) != (line, column));
+            if (number.is_some() || doubt.is_some()) && is_new() {
+                out.stored.push(StoredCell { line, column, number, doubt });
+            }
         }
-        let whole = matches!(kind, None | Some(b"n")).then(|| whole_number(stored)).flatten();
-        let text = match kind {
-            Some(b"s") => strings.get(stored).ok_or_else(|| damaged("a cell refers to a missing string"))?,
-            Some(b"b") if stored == "0" => "FALSE",
-            Some(b"b") => "TRUE",
-            _ => whole.as_deref().unwrap_or(stored),
-        };
         if text.bytes().any(|byte| matches!(byte, b',' | b'"' | b'\n' | b'\r')) {
-            csv.extend(["\"", &decode::pasted(text).replace('"', "\"\""), "\""]);
+            self.breaks += text.matches('\n').count();
+            out.csv.extend(["\"", &text.replace('"', "\"\""), "\""]);
         } else {
-            csv.push_str(text);
+            out.csv.push_str(&text);
         }
         Ok(())
     }
 }
 
-/// Some libraries store 12345678 as `1.2345678E7` or `12345678.0`.
-fn whole_number(stored: &str) -> Option<String> {
-    let number: f64 =
-        stored.bytes().any(|byte| matches!(byte, b'.' | b'E' | b'e')).then(|| serde_json::from_str(stored).ok())??;
-    (number.fract() == 0.0 && number.abs() < EXACT_MAX).then(|| (number as i64).to_string())
+/// The text of a cell, and the fields of its [`StoredCell`].
+fn show<'a>(
+    kind: Option<&[u8]>,
+    stored: &'a str,
+    style: usize,
+    tables: &'a Tables,
+) -> Result<(Cow<'a, str>, Option<f64>, Option<Oddity>), InputError> {
+    let format = tables.styles.format(style);
+    let text = match kind {
+        Some(b"s") => tables.strings.get(stored).ok_or_else(|| damaged("a cell refers to a missing string"))?,
+        Some(b"b") => return Ok((if stored == "0" { "FALSE" } else { "TRUE" }.into(), None, None)),
+        // A date in ISO 8601, as strict workbooks store it.
+        Some(b"d") => return Ok((stored.into(), None, Some(Oddity::Unformatted))),
+        None | Some(b"n") if format.shows_as_stored(stored) => return Ok((stored.into(), None, None)),
+        None | Some(b"n") => {
+            let Some(number) = number_format::number(stored) else { return Ok((stored.into(), None, None)) };
+            let shown = format.show(stored, number, &tables.styles.options);
+            return Ok((shown.text.into(), (!format.is_date()).then_some(number), shown.doubt));
+        }
+        _ => stored,
+    };
+    Ok(format.show_text(text).map_or((text.into(), None, None), |shown| (shown.into(), None, Some(Oddity::Formatted))))
 }
 
 /// 0 if it is not a number.
-fn row_number(digits: &[u8]) -> usize {
+fn decimal(digits: &[u8]) -> usize {
     let add =
         |number: usize, digit: &u8| number.checked_mul(10)?.checked_add(char::from(*digit).to_digit(10)? as usize);
     digits.iter().try_fold(0, add).unwrap_or(0)

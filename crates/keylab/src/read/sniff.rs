@@ -5,7 +5,7 @@ use super::json::JsonFormat;
 use super::nested::Nested;
 use super::rows::{PIPES, Split, split_uniq};
 use super::sample::{Head, Sample, is_distinct, is_numeric, most};
-use super::{count, header, labeled, names, noise};
+use super::{count, header, labeled, names, noise, separator};
 use crate::{Format, limits};
 
 /// The way to split an input in this format.
@@ -22,7 +22,7 @@ pub fn split(head: Head<'_>, format: Format) -> Split {
         Format::Uniq => Split::Uniq,
         Format::Console => {
             let detected = ConsoleFormat::with_metadata(&lines).or_else(|| ConsoleFormat::plain(head, &lines, true));
-            Split::Console(detected.unwrap_or_else(ConsoleFormat::with_tabs))
+            Split::Console(detected.unwrap_or_else(|| ConsoleFormat::with(separator::possible(&lines).unwrap_or("\t"))))
         }
         Format::Labeled => labeled::detect(&lines).unwrap_or(Split::Labeled { has_count: false }),
         Format::Json => Split::Json(JsonFormat::detect(head).unwrap_or_else(|| JsonFormat::of_values(head))),
@@ -52,6 +52,7 @@ fn detect(head: Head<'_>, lines: &[&str]) -> Split {
         .or_else(|| ConsoleFormat::plain(head, lines, false).map(Split::Console))
         .or_else(|| is_list(lines).then_some(Split::List))
         .or_else(|| table(is_table))
+        .or_else(|| separator::after_ids(lines).map(|separator| Split::Console(ConsoleFormat::with(separator))))
         .or(uniq)
         .unwrap_or_else(|| one_column(head, lines))
 }
@@ -86,7 +87,9 @@ fn has_named_header(sample: &Sample, split: &Split) -> bool {
         Split::Spaces { gap } => {
             let is_second_name = |cell: &str| names::is_count(cell) || cell.eq_ignore_ascii_case("value");
             let is_clear = gap.len() > 1 || row.is_underlined || row.filled().any(is_second_name);
-            fits && is_clear && row.cells.len() == sample.width
+            // `key = a value = b` is a record.
+            let has_labels = row.filled().any(|cell| ["=", ":", "->", "=>"].contains(&cell));
+            fits && is_clear && !has_labels && row.cells.len() == sample.width
         }
         _ => fits,
     }

@@ -6,11 +6,14 @@
 use super::archive::{Archive, Node, Xml, attribute, damaged};
 use super::rows::Split;
 use super::sample::{Head, Sample};
-use super::sheet::{SharedStrings, Sheet};
+use super::shared_strings::{SharedStrings, unescape};
+use super::sheet::{Output, Sheet, Tables};
+use super::styles::Styles;
 use super::{header, names};
 use crate::error::excerpt;
 use crate::{InputError, Progress, limits};
 
+const INDEX: &str = "xl/workbook.xml";
 /// XML nodes of the parts that list the sheets.
 const INDEX_NODES_MAX: usize = 20_000;
 
@@ -18,16 +21,20 @@ pub struct Workbook {
     archive: Archive,
     /// The name and the path of each visible sheet.
     sheets: Vec<(String, String)>,
-    strings: SharedStrings,
+    tables: Tables,
     /// One for each sheet that has been looked at.
     ratings: Vec<Rating>,
     stage: Stage,
 }
 
 enum Stage {
-    Strings(Xml),
+    /// The parts with the shared strings and the styles, until each has been read.
+    Tables {
+        strings: Option<Box<Xml>>,
+        styles: Option<Box<Xml>>,
+    },
     Rating,
-    Rows(Sheet),
+    Rows(Box<Sheet>),
     Done,
 }
 
@@ -48,8 +55,7 @@ impl Workbook {
     pub fn open(bytes: Vec<u8>) -> Result<Self, InputError> {
         Self::check_size(bytes.len() as u64)?;
         let archive = Archive::open(bytes)?;
-        let (Some(index), Some(links)) = (archive.xml("xl/workbook.xml"), archive.xml("xl/_rels/workbook.xml.rels"))
-        else {
+        let (Some(index), Some(links)) = (archive.xml(INDEX), archive.xml("xl/_rels/workbook.xml.rels")) else {
             let kinds = [("content.xml", "an OpenDocument file"), ("xl/workbook.bin", "an .xlsb workbook")];
             let kind = kinds.iter().find(|(path, _)| archive.xml(path).is_some());
             return Err(InputError::Unsupported(kind.map_or("a zip archive but not an .xlsx workbook", |kind| kind.1)));
@@ -58,34 +64,48 @@ impl Workbook {
         let path = |target: &str| target.strip_prefix('/').map_or_else(|| format!("xl/{target}"), str::to_owned);
         let visible = elements(index, "sheet", ["name", "id", "state"])?.into_iter().filter_map(|[name, id, state]| {
             let [_, _, target] = links.iter().find(|link| link[0] == id && link[1].ends_with("/worksheet"))?;
-            matches!(state.as_str(), "" | "visible").then(|| (name, path(target)))
+            matches!(state.as_str(), "" | "visible").then(|| (unescape(&name).into_owned(), path(target)))
         });
         let sheets = visible.take(limits::SHEETS_MAX).collect();
-        let strings = links.iter().find(|link| link[1].ends_with("/sharedStrings"));
-        let stage = strings.and_then(|link| archive.xml(&path(&link[2]))).map_or(Stage::Rating, Stage::Strings);
-        Ok(Self { archive, sheets, strings: SharedStrings::default(), ratings: Vec::new(), stage })
+        let part = |kind: &str| {
+            let link = links.iter().find(|link| link[1].ends_with(kind))?;
+            archive.xml(&path(&link[2])).map(Box::new)
+        };
+        let stage = Stage::Tables { strings: part("/sharedStrings"), styles: part("/styles") };
+        let properties = archive.xml(INDEX).map_or(Ok(Vec::new()), |xml| elements(xml, "workbookPr", ["date1904"]))?;
+        let styles = Styles::new(properties.iter().any(|[flag]| flag == "1" || flag == "true"));
+        let tables = Tables { strings: SharedStrings::default(), styles };
+        Ok(Self { archive, sheets, tables, ratings: Vec::new(), stage })
     }
 
-    /// Does one step, which may append rows to `csv`. Returns `None` after the last one.
-    pub fn advance(&mut self, csv: &mut String) -> Result<Option<Progress>, InputError> {
+    /// Does one step, which may append rows to `out`. Returns `None` after the last one.
+    pub fn advance(&mut self, out: &mut Output<'_>) -> Result<Option<Progress>, InputError> {
         let total = self.archive.size();
         let mut done = 0;
         match &mut self.stage {
-            Stage::Strings(xml) => {
-                if !self.strings.advance(xml)? {
-                    self.stage = Stage::Rating;
+            Stage::Tables { strings, styles } => match (strings.as_mut(), styles.as_mut()) {
+                (Some(xml), _) => {
+                    if !self.tables.strings.advance(xml)? {
+                        *strings = None;
+                    }
                 }
-            }
+                (None, Some(xml)) => {
+                    if !self.tables.styles.advance(xml)? {
+                        *styles = None;
+                    }
+                }
+                (None, None) => self.stage = Stage::Rating,
+            },
             Stage::Rating if self.ratings.len() < self.sheets.len() => {
                 self.ratings.push(self.rate(self.ratings.len())?)
             }
             Stage::Rating => {
                 let best = self.best().ok_or_else(|| damaged("it has no visible sheet"))?;
-                self.stage = Stage::Rows(self.sheet(best, self.ratings[best].width)?);
+                self.stage = Stage::Rows(Box::new(self.sheet(best, self.ratings[best].width)?));
             }
             Stage::Rows(sheet) => {
                 done = total.saturating_sub(sheet.xml.bytes_left());
-                if !sheet.advance(&self.strings, csv)? {
+                if !sheet.advance(&self.tables, out)? {
                     self.stage = Stage::Done;
                 }
             }
@@ -116,7 +136,7 @@ impl Workbook {
 
     fn rate(&self, index: usize) -> Result<Rating, InputError> {
         let (mut sheet, mut csv) = (self.sheet(index, 0)?, String::new());
-        sheet.advance(&self.strings, &mut csv)?;
+        sheet.advance(&self.tables, &mut Output { csv: &mut csv, stored: &mut Vec::new() })?;
         let sample = Sample::of(Head::of(&csv), &Split::Csv(b','), false);
         let names =
             header::named(&sample).filter(|index| index + 1 < sample.rows.len()).map(|index| &sample.rows[index]);
@@ -131,7 +151,7 @@ impl Workbook {
 }
 
 /// These attributes of each element of this name. A missing attribute is empty.
-fn elements(mut xml: Xml, name: &str, attributes: [&str; 3]) -> Result<Vec<[String; 3]>, InputError> {
+fn elements<const N: usize>(mut xml: Xml, name: &str, attributes: [&str; N]) -> Result<Vec<[String; N]>, InputError> {
     let mut found = Vec::new();
     for _ in 0..INDEX_NODES_MAX {
         match xml.next()? {
