@@ -8,6 +8,7 @@
 //! Facts: `group`, `partitions`, `runN.title`, and `runN.total`, `runN.stopped` and `runN.moved` for the whole axis.
 //! `runN.changeM.total`, `.stopped` and `.moved` count from one change to the next. `least` and `most` are the titles
 //! of the runs with the lowest and the highest total, and `changeM.least` and `changeM.most` the same for one change.
+//! `moved` counts changes of owner, so it can exceed the number of partitions.
 
 mod callout;
 mod ruler;

@@ -58,7 +58,7 @@ pub struct Cost {
     pub unowned: u64,
     /// Partitions that were without an owner at some point.
     pub stopped: usize,
-    /// Partitions that ended up with another owner.
+    /// Changes of owner. A partition that moves away and back counts twice; getting its first owner does not count.
     pub moved: usize,
 }
 
@@ -78,6 +78,17 @@ impl Row {
     /// The latest owner among the spans that begin before `time`.
     pub fn owner_before(&self, time: Time) -> Option<usize> {
         self.spans[..self.spans.partition_point(|span| span.from < time)].iter().rev().find_map(|span| span.owner)
+    }
+
+    /// How often it changed owner from `from` until just before `to`. A move counts when the new owner takes over.
+    /// In a share group, it counts when the partition goes on without one of its owners.
+    fn moves(&self, from: Time, to: Time) -> usize {
+        let (earlier, later) = self.spans.split_at(self.spans.partition_point(|span| span.from < from));
+        let is_owned = |span: &&Span| span.owner.is_some();
+        let later = later.iter().take_while(|span| span.from < to).filter(is_owned);
+        let owned = earlier.iter().rfind(is_owned).into_iter().chain(later);
+        let has_moved = |(old, new): &(&Span, &Span)| old.owners().any(|owner| new.owners().all(|next| next != owner));
+        owned.clone().zip(owned.skip(1)).filter(has_moved).count()
     }
 }
 
@@ -218,9 +229,7 @@ impl Ledger {
                 cost.unowned += length;
                 cost.stopped += 1;
             }
-            let before = row.owner_before(from);
-            let after = row.owner_before(to.min(Time(now.0.saturating_add(1))));
-            cost.moved += usize::from(before.is_some() && before != after);
+            cost.moved += row.moves(from, to.min(Time(now.0.saturating_add(1))));
         }
         cost
     }
