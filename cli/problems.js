@@ -38,8 +38,9 @@ export function hasErrors(report) {
  * @param {string} file
  * @param {Report} report
  */
-export function success(file, { steps }) {
-  return `${file}: ok${steps > 0 ? `, ${steps} ${steps === 1 ? "step" : "steps"} played` : ""}`;
+export function success(file, { steps, problems: { length: warnings } }) {
+  const verdict = warnings === 0 ? "ok" : `valid, but with ${warnings} ${warnings === 1 ? "warning" : "warnings"}`;
+  return `${file}: ${verdict}${steps > 0 ? `, ${steps} ${steps === 1 ? "step" : "steps"} played` : ""}`;
 }
 
 /**

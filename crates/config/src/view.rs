@@ -216,7 +216,7 @@ fn millis(number: i64) -> Duration {
     Duration(u64::try_from(number).unwrap_or(0).saturating_mul(1_000))
 }
 
-fn broker_definition(name: &str) -> Option<&'static Definition> {
+pub(crate) fn broker_definition(name: &str) -> Option<&'static Definition> {
     find(definitions::broker_definitions(), name).or_else(|| find(definitions::dynamic_only_definitions(), name))
 }
 

@@ -21,8 +21,8 @@ pub use source::check_size;
 pub use topics::MISSPELLED_TOPIC;
 
 use crate::lesson::Lesson;
-use crate::read;
 use crate::scrub::{Unknown, scrub};
+use crate::{brokers, read};
 
 /// Top-level fields that only a lesson has.
 const LESSON_FIELDS: [&str; 5] = ["title", "scenario", "step", "act", "slug"];
@@ -78,9 +78,7 @@ impl OwnLesson {
         let undeclared_topics = undeclared.into_iter().map(|error| source.locate(error)).collect();
         let own = OwnLesson { lesson: Rc::new(lesson), scenario, notices, undeclared_topics, layout, source };
         if let Some(Err(error)) = own.scenario.as_ref().map(Simulation::new) {
-            let prefix = if layout == Layout::Scenario { "" } else { "scenario." };
-            let path = format!("{prefix}{}", error.path);
-            return Err(own.source.locate(error.at(path)));
+            return Err(own.locate_in_scenario(error));
         }
         Ok(own)
     }
@@ -98,6 +96,13 @@ impl OwnLesson {
     /// Adds the file and the line to an error whose path is in [`OwnLesson::lesson`], such as `act[0].step[2].view`.
     pub fn locate(&self, error: InputError) -> FileError {
         self.source.locate(in_layout(error, self.layout))
+    }
+
+    /// Adds the file and the line to an error whose path is in [`OwnLesson::scenario`], such as `cluster.brokers`.
+    pub fn locate_in_scenario(&self, error: InputError) -> FileError {
+        let prefix = if self.layout == Layout::Scenario { "" } else { "scenario." };
+        let path = format!("{prefix}{}", error.path);
+        self.source.locate(error.at(path))
     }
 }
 
@@ -131,9 +136,13 @@ fn read_lesson(source: &Source, mut tree: Value) -> Result<Content, FileError> {
     let shipped = shorthand::lesson(&mut tree);
     let mut file: LessonFile = read::typed(source.text(), &tree).map_err(|refused| source.type_error(&refused))?;
     let layout = if file.acts.is_empty() { Layout::Steps } else { Layout::Acts };
-    let scenario = file.scenario.take();
+    let mut scenario = file.scenario.take();
     let lesson = file.into_lesson(scenario.as_ref(), shipped).and_then(Lesson::prepared);
-    Ok((lesson.map_err(|error| source.locate(in_layout(error, layout)))?, scenario, layout))
+    let lesson = lesson.map_err(|error| source.locate(in_layout(error, layout)))?;
+    if let Some(scenario) = scenario.as_mut().filter(|_| !tree.get("scenario").is_some_and(brokers::are_given)) {
+        brokers::add_brokers(scenario, &lesson.acts);
+    }
+    Ok((lesson, scenario, layout))
 }
 
 fn read_scenario(source: &Source, mut tree: Value) -> Result<Content, FileError> {
@@ -141,7 +150,7 @@ fn read_scenario(source: &Source, mut tree: Value) -> Result<Content, FileError>
         return Err(source.empty());
     }
     shorthand::scenario(&mut tree);
-    let scenario: Scenario = read::typed(source.text(), &tree).map_err(|refused| source.type_error(&refused))?;
+    let scenario = read::typed_scenario(source.text(), &tree).map_err(|refused| source.type_error(&refused))?;
     Ok((Lesson::around(&scenario.name), Some(scenario), Layout::Scenario))
 }
 

@@ -10,7 +10,7 @@ use toml::de::DeTable;
 
 use crate::scrub::{Unknown, scrub};
 use crate::tree::Path;
-use crate::{lenient, suggest, traced, tree};
+use crate::{brokers, lenient, suggest, traced, tree};
 
 /// Why a text cannot be read as a type.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,7 +52,16 @@ pub(crate) fn scenario(text: &str, dropped: &mut Dropped) -> Result<Scenario, Re
     let mut tree = any_tree(text)?;
     scrub(&mut tree, Unknown::Keep, dropped);
     lenient::normalize(&mut tree);
-    typed(text, &tree)
+    typed_scenario(text, &tree)
+}
+
+/// Reads the tree of a scenario that no lesson plays. If it names no brokers, it gets as many as it needs.
+pub(crate) fn typed_scenario(text: &str, tree: &Value) -> Result<Scenario, Refused> {
+    let mut scenario = typed(text, tree)?;
+    if !brokers::are_given(tree) {
+        brokers::add_brokers(&mut scenario, &[]);
+    }
+    Ok(scenario)
 }
 
 /// The tree of a text that is TOML, or JSON with comments.

@@ -10,6 +10,7 @@ pub mod simulation;
 pub mod standstill;
 pub mod timeline;
 
+pub use config::internal_topics::{brokers_needed, replication_config};
 pub use config::pipeline;
 pub use controller::placement;
 pub use protocol::command::{self, Command, Outcome, RecordMetadata, Status};

@@ -14,6 +14,7 @@ mod input;
 mod key_styles;
 mod keys;
 mod logs;
+mod no_coordinator;
 mod ownership;
 mod playground;
 mod producer;

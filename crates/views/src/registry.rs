@@ -7,7 +7,10 @@ use picture::{Picture, marks};
 
 use crate::definition::{Definition, SIZE_MIN};
 use crate::input::Input;
-use crate::{buffer, group, keys, playground, producer, replication, sequence, storage, timeline, topic, transaction};
+use crate::{
+    buffer, group, keys, no_coordinator, playground, producer, replication, sequence, storage, timeline, topic,
+    transaction,
+};
 
 static INSTALLED: [OnceLock<&Definition>; View::ALL.len()] = [const { OnceLock::new() }; View::ALL.len()];
 
@@ -120,17 +123,19 @@ impl View {
 
     /// Draws it; `None` for the cluster view.
     pub fn draw(self, input: &Input<'_>) -> Option<Picture> {
-        let draw = self.definition()?.draw;
+        let code = self.definition()?;
+        let draw = |input: &Input<'_>| self.draw_with(code.draw, input);
+        let shows_clients = !matches!(self, View::Keys | View::Replication | View::Storage);
+        Some(if shows_clients { no_coordinator::explained(input, &draw) } else { draw(input) })
+    }
+
+    fn draw_with(self, draw: fn(&Input<'_>) -> Picture, input: &Input<'_>) -> Picture {
         if input.size.width >= SIZE_MIN.width && input.size.height >= SIZE_MIN.height {
             let compares = matches!(self, View::Keys | View::Group | View::Timeline | View::Buffer);
-            return Some(if input.subject.is_playground {
-                playground::draw(input, draw, compares)
-            } else {
-                draw(input)
-            });
+            return if input.subject.is_playground { playground::draw(input, draw, compares) } else { draw(input) };
         }
         let whole = draw(&Input { size: SIZE_MIN, ..*input });
-        Some(Picture { facts: whole.facts, ..marks::notice(input.size, self.title(), &whole.summary, None) })
+        Picture { facts: whole.facts, ..marks::notice(input.size, self.title(), &whole.summary, None) }
     }
 
     /// The views that have something to show for a scenario and its commands, the most fitting one first.

@@ -41,6 +41,22 @@ export async function run({ project, lesson, logarium, write, read, test }) {
     assert.deepEqual([status, stdout], [0, "good.toml: ok, 2 steps played\n"]);
   });
 
+  await test("check says why a group has no coordinator, unless the default cluster gives it one", () => {
+    const group = `title = "One consumer"
+scenario.topic = [{ name = "orders", partitions = 6 }]
+scenario.consumer = [{ name = "A", subscribe = ["orders"], configs = { "group.id" = "g" } }]
+step = [{ caption = "A owns {consumer/A/owned_count} partitions.", action = { run_to = "10 s", instant = true } }]
+`;
+    write("group.toml", group);
+    const plain = logarium("check", "group.toml");
+    assert.deepEqual([plain.status, plain.stdout, plain.stderr], [0, "group.toml: ok, 1 step played\n", ""]);
+    write("small.toml", `${group}scenario.cluster.brokers = 1\n`);
+    const { status, stdout, stderr } = logarium("check", "small.toml");
+    assert.match(stderr, /^small\.toml:5: warning: .*__consumer_offsets needs 3 brokers and the cluster has 1\./);
+    assert.match(stderr, /hint: Set cluster\.brokers = 3, or set "offsets\.topic\.replication\.factor" = 1/);
+    assert.deepEqual([status, stdout], [0, "small.toml: valid, but with 1 warning, 1 step played\n"]);
+  });
+
   await test("check gives file, line and hint, and goes on to the next file", () => {
     const { status, stdout, stderr } = logarium("check", "lessons/typo.toml", "missing.toml", "lessons", "good.toml");
     assert.match(stderr, /^lessons\/typo\.toml:16: .*"veiw".*\n {2}hint: .*"view"/);

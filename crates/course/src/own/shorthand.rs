@@ -20,7 +20,6 @@ pub(super) fn lesson(tree: &mut Value) -> Option<String> {
         Value::String(_) => fields.remove("scenario")?.as_str().map(str::to_owned),
         inline => {
             scenario(inline);
-            add_brokers(inline);
             None
         }
     }
@@ -32,15 +31,6 @@ pub(super) fn scenario(tree: &mut Value) {
     if let Some(fields) = tree.as_object_mut() {
         fields.entry("name").or_insert(SCENARIO_NAME.into());
     }
-}
-
-/// Gives a scenario that names no brokers as many as its largest replication factor needs.
-fn add_brokers(scenario: &mut Value) -> Option<()> {
-    let fields = scenario.as_object_mut()?;
-    let needed = items(fields, "topic").filter_map(|topic| topic.get("replication_factor")?.as_u64()).max()?;
-    let cluster = fields.entry("cluster").or_insert(Map::new().into()).as_object_mut()?;
-    cluster.entry("brokers").or_insert(needed.clamp(1, engine::limits::BROKERS_MAX as u64).into());
-    Some(())
 }
 
 fn step(step: &mut Map<String, Value>) {

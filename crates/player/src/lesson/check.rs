@@ -2,6 +2,7 @@
 
 mod text;
 
+use course::brokers::missing_coordinators;
 use course::own::MISSPELLED_TOPIC;
 use course::{FileError, OwnLesson, Step};
 use engine::{Event, EventKind, InputError, KafkaError, Time};
@@ -10,6 +11,7 @@ use serde::Serialize;
 use super::opening::Opening;
 use super::own::Shipped;
 use super::runner::{LessonRunner, News};
+use super::script::restarts;
 use crate::player::Player;
 
 /// Failed commands of one step that are reported.
@@ -83,13 +85,15 @@ pub fn check_opened(own: &OwnLesson, opening: &Opening) -> LessonReport {
         report.add(if is_error { Severity::Error } else { Severity::Warning }, error);
     }
     let acts = opening.lesson.acts.iter().enumerate();
+    let mut missing = Vec::new();
     for (number, act) in acts.filter(|(number, act)| *number == 0 || act.later.is_none()) {
         let mut add = |prefix: String, (severity, error): Finding| {
             let path = format!("act[{number}].{prefix}{}", error.path);
             report.add(severity, own.locate(error.at(path)));
         };
         focus(act.focus.as_deref(), opening).into_iter().for_each(|found| add(String::new(), found));
-        match play(Opening { act: Some(act.id.clone()), only_act: true, ..opening.clone() }) {
+        let known = missing.len();
+        match play(Opening { act: Some(act.id.clone()), only_act: true, ..opening.clone() }, &mut missing) {
             Ok(steps) => {
                 let played = steps.len();
                 for (place, findings) in steps.into_iter().enumerate() {
@@ -98,6 +102,14 @@ pub fn check_opened(own: &OwnLesson, opening: &Opening) -> LessonReport {
                 report.steps += played;
             }
             Err(error) => add(String::new(), (Severity::Error, error.at(""))),
+        }
+        // Only a warning, because a lesson may show a cluster without a coordinator on purpose.
+        for error in missing[known..].iter().cloned() {
+            let located = match &own.scenario {
+                Some(inline) if inline.name == act.scenario => own.locate_in_scenario(error.at("cluster.brokers")),
+                _ => own.locate(error.at(format!("act[{number}].scenario"))),
+            };
+            report.add(Severity::Warning, located);
         }
     }
     report
@@ -115,8 +127,9 @@ impl LessonReport {
     }
 }
 
-/// Presses the buttons of one act and skips its questions. Returns the findings of each step.
-fn play(opening: Opening) -> Result<Vec<Vec<Finding>>, InputError> {
+/// Presses the buttons of one act and skips its questions. Returns the findings of each step, and adds the
+/// coordinators that its runs lack to `missing`.
+fn play(opening: Opening, missing: &mut Vec<InputError>) -> Result<Vec<Vec<Finding>>, InputError> {
     let (mut runner, mut player) = LessonRunner::open(opening)?;
     let mut steps = Vec::new();
     loop {
@@ -129,10 +142,25 @@ fn play(opening: Opening) -> Result<Vec<Vec<Finding>>, InputError> {
             findings.extend(text::check(&step, &runner, &mut player));
             steps.push(findings);
         }
+        add_missing(missing, &runner.act().steps, steps.len(), &player);
         if runner.next_place().is_none() {
             return Ok(steps);
         }
         runner.advance(&mut player);
+    }
+}
+
+/// Adds the coordinators that the runs lack after the first `played` steps, unless they are known.
+fn add_missing(missing: &mut Vec<InputError>, steps: &[Step], played: usize, player: &Player) {
+    // The steps that share the current run. Later ones count too, since one of them may expect the error.
+    let first = steps[..played].iter().rposition(restarts).unwrap_or(0);
+    let end = played + steps[played..].iter().take_while(|step| !restarts(step)).count();
+    for side in 0..player.sides() {
+        for error in missing_coordinators(player.timeline(side).scenario(), &steps[first..end]) {
+            if !missing.contains(&error) {
+                missing.push(error);
+            }
+        }
     }
 }
 

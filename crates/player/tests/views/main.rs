@@ -1,5 +1,6 @@
 //! The views as a user gets them: through a player, on shipped lessons and on random scenarios.
 
+mod brokers;
 mod buffer;
 mod group;
 mod group_aspects;
@@ -11,6 +12,7 @@ mod own;
 mod predictions;
 mod producer;
 mod random;
+mod released;
 mod replication;
 mod runner;
 mod sequence;

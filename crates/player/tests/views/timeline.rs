@@ -66,6 +66,53 @@ fn totals_are_those_of_the_engine_at_any_time() {
     }
 }
 
+/// The fact `moved` of an eager, a cooperative and a KIP-848 run, on an axis that starts before any member joins.
+fn moved(consumers: &[(&str, u32)], is_static: bool, script: &str, seconds: u64) -> [usize; 3] {
+    let consumer = |(name, start): &(&str, u32)| {
+        let instance = if is_static { format!(", group.instance.id = '{name}'") } else { String::new() };
+        let configs = format!("configs = {{ group.id = 'g'{instance} }}");
+        format!("name = '{name}', subscribe = ['orders'], {configs}, start = '{start} s'")
+    };
+    let script = script.replace("RESTART_B", &format!("do = 'consumer', {}", consumer(&("B", 0))));
+    let consumers: Vec<_> = consumers.iter().map(|member| format!("{{ {} }}", consumer(member))).collect();
+    let text = format!(
+        "name = 'moves'\ntopic = [{{ name = 'orders', partitions = 6 }}]\nconsumer = [{}]\nscript = [{script}]",
+        consumers.join(", ")
+    );
+    let scenario = course::scenario_from_text(&text).expect("the scenario is valid");
+    let mut settings = Settings::default();
+    settings.set("compare", "protocol=cooperative+consumer").expect("the comparison is valid");
+    let others = settings.apply_compare(&scenario).expect("the comparison applies");
+    let runs = [scenario].into_iter().chain(others).map(|run| (run, Vec::new()));
+    let mut player = Player::new(runs.collect()).expect("they are valid");
+    player.set_view(View::Timeline);
+    player.seek(Time::from_millis(seconds * 1_000));
+    let picture = player.picture(LAPTOP).expect("the view draws");
+    [1, 2, 3].map(|run| {
+        let count = |name: String| picture.facts.get(&name).map(|value| value.parse::<usize>().expect("a number"));
+        let total = count(format!("run{run}.moved")).expect("every run has a total");
+        let changes = (1..).map_while(|change| count(format!("run{run}.change{change}.moved")));
+        assert_eq!(changes.sum::<usize>(), total, "the changes of run {run} add up");
+        total
+    })
+}
+
+#[test]
+fn every_change_of_owner_is_a_move() {
+    let close = "{ at = '24 s', command = { do = 'close_consumer', consumer = 'B' } }";
+    let restart = format!("{close}, {{ at = '34 s', command = {{ RESTART_B }} }}");
+    let two = [("A", 0), ("B", 8)];
+    for is_static in [false, true] {
+        assert_eq!(moved(&two, is_static, "", 7), [0; 3], "a first owner is no move");
+        assert_eq!(moved(&two, is_static, "", 23), [3; 3]);
+    }
+    assert_eq!(moved(&two, false, close, 33), [6; 3], "away and back");
+    assert_eq!(moved(&two, false, &restart, 50), [9; 3]);
+    assert_eq!(moved(&two, true, &restart, 50), [3; 3], "a static member gets its partitions back");
+    assert_eq!(moved(&two, true, close, 90), [6; 3], "its session expires");
+    assert_eq!(moved(&[("A", 0), ("B", 8), ("C", 16)], false, close, 35), [8, 7, 7]);
+}
+
 #[test]
 fn runs_are_titled_by_what_differs() {
     for (name, sides, titles) in [

@@ -121,9 +121,9 @@ pub fn no_group(input: &Input<'_>) -> Picture {
         assignment: None,
         configs: BTreeMap::new(),
     };
-    // Brokers create the offsets topic with three replicas, so a smaller cluster has no coordinator without help.
-    let lacks_offsets =
-        run.snapshot.brokers.len() < 3 && run.snapshot.topics.iter().all(|topic| &*topic.name != OFFSETS);
+    // A cluster that is too small to create the offsets topic has no coordinator without help.
+    let lacks_offsets = run.snapshot.brokers.len() < engine::brokers_needed(OFFSETS, &run.scenario.cluster) as usize
+        && run.snapshot.topics.iter().all(|topic| &*topic.name != OFFSETS);
     let creation =
         [existing.is_none().then(|| create(&topic, 6, None)), lacks_offsets.then(|| create(OFFSETS, 50, Some(1)))];
     let is_free = |name: &String| {

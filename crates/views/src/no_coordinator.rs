@@ -1,0 +1,78 @@
+//! Says why clients wait in vain for a coordinator: the cluster has too few brokers to create its internal topic.
+
+use engine::group::ClientMemberState;
+use engine::snapshot::ConsumerSnapshot;
+use engine::topic_names::{CONSUMER_OFFSETS, SHARE_GROUP_STATE, TRANSACTION_STATE};
+use engine::transaction::Call;
+use picture::{Area, Face, Item, Part, Picture, Shade, Size, Tone, font, marks, point, text};
+
+use crate::{Input, Run, SIZE_MIN, words};
+
+const HEADING: &str = "No coordinator";
+const LINE_HEIGHT: f32 = 17.0;
+const LINES_MAX: usize = 4;
+
+/// Draws a view, with the reason in a band below it if a coordinator is missing.
+pub fn explained(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> Picture) -> Picture {
+    let Some(reason) = reason(input.runs) else { return draw(input) };
+    let (size, sentence) = (input.size, format!("{HEADING}: {reason}"));
+    let lines = font::wrap(&sentence, 13.0, Face::Bold, size.width - 40.0, LINES_MAX);
+    let (band, rest) = size.area().split_bottom(lines.len() as f32 * LINE_HEIGHT + 20.0, 0.0);
+    if size.width < SIZE_MIN.width || rest.height < SIZE_MIN.height {
+        return Picture { facts: draw(input).facts, ..marks::notice(size, HEADING, &reason, None) };
+    }
+    let mut picture = draw(&Input { size: Size::new(rest.width, rest.height), ..*input });
+    picture.size = size;
+    picture.summary = format!("{sentence} {}", picture.summary);
+    picture.add(note(&lines, band.inset(12.0, 4.0)).label(sentence));
+    picture
+}
+
+fn note(lines: &[String], area: Area) -> Item {
+    let line = |(row, line): (usize, &String)| {
+        text(point(area.center().x, area.y + 6.0 + (row as f32 + 0.5) * LINE_HEIGHT), line).bold().middle()
+    };
+    let body = Part::rect(area, 8.0).fill(Tone::Warn.shade(Shade::Wash)).stroke(Tone::Warn, 1.0);
+    Item::new("no-coordinator").with(body).with_all(lines.iter().enumerate().map(line))
+}
+
+/// The reason in the first run that has one. It names that run unless the others have the same.
+fn reason(runs: &[Run<'_>]) -> Option<String> {
+    let (index, first) = runs.iter().enumerate().find_map(|(index, run)| Some((index, shortage(run)?)))?;
+    let is_common = runs.iter().all(|run| shortage(run).as_ref() == Some(&first));
+    Some(if is_common { format!("{first}.") } else { format!("{first} in run {}.", index + 1) })
+}
+
+/// "__consumer_offsets needs 3 brokers and the cluster has 1".
+fn shortage(run: &Run<'_>) -> Option<String> {
+    let state = run.snapshot;
+    let count = state.brokers.len();
+    let mut calls = state.producers.iter().flat_map(|producer| &producer.calls);
+    let has_shares = !state.share_consumers.is_empty();
+    let has_groups = has_shares
+        || state.consumers.iter().any(|consumer| needs_coordinator(run, consumer))
+        || calls.any(|waiting| waiting.call == Call::SendOffsetsToTransaction);
+    let has_transactions = state.producers.iter().any(|producer| producer.transactional_id.is_some());
+    let mut parts = Vec::new();
+    for (topic, is_used) in
+        [(CONSUMER_OFFSETS, has_groups), (TRANSACTION_STATE, has_transactions), (SHARE_GROUP_STATE, has_shares)]
+    {
+        if is_used && state.topics.iter().all(|known| &*known.name != topic) {
+            let needed = engine::brokers_needed(topic, &run.scenario.cluster);
+            parts.extend((needed as usize > count).then(|| format!("{topic} needs {needed} brokers")));
+        }
+    }
+    if parts.is_empty() {
+        return None;
+    }
+    parts.push(format!("the cluster has {count}"));
+    Some(words::list(&parts))
+}
+
+/// A consumer that assigns itself partitions needs one for its committed offsets, unless it seeks first.
+fn needs_coordinator(run: &Run<'_>, consumer: &ConsumerSnapshot) -> bool {
+    let is_assigned = run.scenario.consumers.iter().any(|spec| *spec.name == *consumer.name && !spec.assign.is_empty());
+    consumer.membership.as_ref().is_some_and(|membership| {
+        membership.state != ClientMemberState::Unsubscribed || (is_assigned && consumer.read_count == 0)
+    })
+}
