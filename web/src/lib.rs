@@ -8,8 +8,6 @@
 pub mod api;
 pub mod app;
 pub mod element;
-pub mod import;
-pub mod options;
 pub mod parts;
 mod split;
 

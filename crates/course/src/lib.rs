@@ -7,7 +7,7 @@
 
 #[cfg(feature = "check")]
 pub mod acceptance;
-pub mod brokers;
+mod brokers;
 #[cfg(feature = "check")]
 pub mod check;
 pub mod claim;

@@ -2,6 +2,7 @@
 //!
 //! The file is untrusted. `docs/lessons.md` describes the format, and [`LessonFile`] is its type.
 
+mod brokers;
 mod error;
 mod file;
 mod shorthand;
@@ -14,15 +15,17 @@ use engine::{InputError, Scenario, Simulation};
 use secrets::Dropped;
 use serde_json::Value;
 
+pub use brokers::missing_coordinators;
 pub use error::FileError;
 pub use file::LessonFile;
 use source::Source;
 pub use source::check_size;
 pub use topics::MISSPELLED_TOPIC;
 
+use crate::brokers::are_given;
 use crate::lesson::Lesson;
+use crate::read;
 use crate::scrub::{Unknown, scrub};
-use crate::{brokers, read};
 
 /// Top-level fields that only a lesson has.
 const LESSON_FIELDS: [&str; 5] = ["title", "scenario", "step", "act", "slug"];
@@ -139,7 +142,7 @@ fn read_lesson(source: &Source, mut tree: Value) -> Result<Content, FileError> {
     let mut scenario = file.scenario.take();
     let lesson = file.into_lesson(scenario.as_ref(), shipped).and_then(Lesson::prepared);
     let lesson = lesson.map_err(|error| source.locate(in_layout(error, layout)))?;
-    if let Some(scenario) = scenario.as_mut().filter(|_| !tree.get("scenario").is_some_and(brokers::are_given)) {
+    if let Some(scenario) = scenario.as_mut().filter(|_| !tree.get("scenario").is_some_and(are_given)) {
         brokers::add_brokers(scenario, &lesson.acts);
     }
     Ok((lesson, scenario, layout))

@@ -2,6 +2,7 @@
 //!
 //! Deliberately not here: what is read. Scenarios, lessons, links and commands all come through these functions.
 
+use engine::scenario::Brokers;
 use engine::{InputError, Scenario};
 use secrets::Dropped;
 use serde::de::DeserializeOwned;
@@ -57,9 +58,9 @@ pub(crate) fn scenario(text: &str, dropped: &mut Dropped) -> Result<Scenario, Re
 
 /// Reads the tree of a scenario that no lesson plays. If it names no brokers, it gets as many as it needs.
 pub(crate) fn typed_scenario(text: &str, tree: &Value) -> Result<Scenario, Refused> {
-    let mut scenario = typed(text, tree)?;
+    let mut scenario: Scenario = typed(text, tree)?;
     if !brokers::are_given(tree) {
-        brokers::add_brokers(&mut scenario, &[]);
+        scenario.cluster.brokers = Brokers::Count(brokers::Needs::new(&scenario).brokers(&scenario.cluster));
     }
     Ok(scenario)
 }

@@ -44,7 +44,10 @@ pub fn read_scenario(text: &str) -> Result<(Scenario, Dropped), InputError> {
 /// A character that cannot be seen, or that looks like another, is the likely cause of an error in its line.
 fn with_typography_hint(text: &str, line: Option<usize>, error: InputError) -> InputError {
     let code = line.and_then(|line| text.lines().nth(line - 1)?.split(" # ").next());
-    match code.and_then(typography::hint) {
+    // Kafka's errors point at a whole table, and quote the name that they refuse.
+    let quoted = error.message.split('\'').nth(1).filter(|name| text.contains(name));
+    let hint = code.and_then(|code| typography::hint("This line", code));
+    match hint.or_else(|| typography::hint("The name", quoted?)) {
         Some(hint) => {
             let hint = format!("{hint} {}", error.hint);
             error.hint(hint.trim_end())

@@ -12,7 +12,7 @@ pub(crate) fn with_plain_spaces(text: &str) -> String {
     while let Some(first) = rest.chars().next() {
         let enclosed = enclosed_length(rest);
         let (part, after) = rest.split_at(enclosed.unwrap_or(first.len_utf8()));
-        if enclosed.is_some() && !after.trim_start().starts_with(['=', ':']) {
+        if enclosed.is_some() && !after.trim_start_matches(is_blank).starts_with(['=', ':']) {
             plain.push_str(part);
         } else {
             let visible = part.chars().filter(|letter| !is_invisible(*letter));
@@ -39,9 +39,9 @@ fn enclosed_length(text: &str) -> Option<usize> {
     Some(text.len())
 }
 
-/// Advice about the first such character in a line, if it has one.
-pub(crate) fn hint(line: &str) -> Option<String> {
-    line.chars().find_map(|letter| {
+/// Advice about the first such character in a text, if it has one. `subject` says what the text is.
+pub(crate) fn hint(subject: &str, text: &str) -> Option<String> {
+    text.chars().find_map(|letter| {
         let (what, fix) = match letter {
             '“' | '”' | '„' | '‘' | '’' | '«' | '»' | '＂' => {
                 ("a curly quote", "Replace it with a straight one (\").")
@@ -55,8 +55,12 @@ pub(crate) fn hint(line: &str) -> Option<String> {
             _ if is_special_space(letter) => ("a special space", "Replace it with an ordinary one."),
             _ => return None,
         };
-        Some(format!("This line has {what} (U+{:04X}). {fix}", u32::from(letter)))
+        Some(format!("{subject} has {what} (U+{:04X}). {fix}", u32::from(letter)))
     })
+}
+
+fn is_blank(letter: char) -> bool {
+    letter.is_whitespace() || is_invisible(letter)
 }
 
 fn is_special_space(letter: char) -> bool {

@@ -10,6 +10,7 @@ mod clients;
 mod compose;
 mod describe;
 mod draft;
+pub mod file;
 mod formats;
 mod groups;
 mod health;

@@ -4,12 +4,11 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use course::{Prediction, Settings};
+use course::{Answer, Prediction, Settings};
 use engine::{Scenario, Time, Timeline};
 use scene::Pace;
 use views::Sample;
 
-use crate::lesson::Verdict;
 use crate::sampling;
 
 /// The memory for runs, their logs included. Those that were used longest ago go first.
@@ -36,7 +35,7 @@ struct Answered {
     prediction: Prediction,
     scenario: Scenario,
     settings: Settings,
-    verdict: Verdict,
+    verdict: Result<Answer, String>,
 }
 
 #[derive(Debug)]
@@ -88,7 +87,12 @@ impl Simulated {
     }
 
     /// What the simulation says to a prediction. The last one is kept, so it can be found while the user thinks.
-    pub(crate) async fn verdict(&self, prediction: &Prediction, scenario: &Scenario, settings: &Settings) -> Verdict {
+    pub(crate) async fn verdict(
+        &self,
+        prediction: &Prediction,
+        scenario: &Scenario,
+        settings: &Settings,
+    ) -> Result<Answer, String> {
         let is_same = |known: &&Answered| {
             known.prediction == *prediction && known.scenario == *scenario && known.settings == *settings
         };

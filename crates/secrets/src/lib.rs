@@ -16,9 +16,11 @@
 mod detect;
 mod dropped;
 mod known;
+mod names;
 mod url;
 
-pub use detect::{HIDDEN, is_secret, is_secret_name, redact};
+pub use detect::{is_secret, redact};
 pub use dropped::{Dropped, NOT_STORED};
 pub use known::is_known;
+pub use names::{HIDDEN, is_secret_name};
 pub use url::hide_url_credentials;

@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use crate::detect::{HIDDEN, is_secret_name};
+use crate::names::{HIDDEN, is_secret_name};
 
 /// Parameters that are secret in a URL, although a config or a variable of that name is not.
 const SECRET_PARAMETERS: [&str; 8] = ["auth", "hmac", "jwt", "key", "pw", "sas", "sig", "signature"];

@@ -13,7 +13,9 @@ const [POSTER, LIVE] = [".poster-figure svg", ".figure svg text"];
 const PLACES = [["page", (slug) => `#/learn/${slug}`], ["frame", (slug) => `frame.html?lesson=${slug}`]];
 const TABS = [["Transactions", "commit-in-two-phases"], ["Rebalances", "consumer-protocol-rebalance"]];
 
-const needed = (paths) => paths.filter((path) => !OPTIONAL.test(path)).sort();
+// A frame links some stylesheets that its widget also reads. Only the tests, which have no cache, download them twice.
+const isRepeatedStyle = (path, index, paths) => path.endsWith(".css") && paths.indexOf(path) < index;
+const needed = (paths) => paths.filter((path, index) => !OPTIONAL.test(path) && !isRepeatedStyle(path, index, paths)).sort();
 const shows = (page, selector) => expect(page.locator(selector).first()).toBeAttached();
 const requested = (log, site) => log.requests.filter((url) => url.startsWith(site)).map((url) => pathOf(url, site));
 
@@ -50,8 +52,11 @@ for (const [address, paths] of Object.entries(VISITS["key map"])) {
 }
 
 for (const [place, addressOf] of PLACES) {
-  test(`every lesson's ${place} shows its poster after the files that its budget counts`, async ({ page, baseURL, log }) => {
+  test(`every lesson's ${place} shows its poster after the files that its budget counts`, async ({ page, baseURL }) => {
     test.slow();
+    // The usual log leaves out requests that are held.
+    const log = { requests: [] };
+    page.on("request", (request) => log.requests.push(request.url()));
     const allowed = await allowOnly(page, baseURL, []);
     for (const address of LESSONS.map(addressOf)) {
       await page.goto("about:blank");
@@ -154,7 +159,7 @@ test("background downloads have a low priority, and stop while a tab waits for i
     };
   });
   const background = () => page.evaluate(() => window.background);
-  const [releaseSimulator, releaseScenario] = [await hold(page, /\/simulator\.wasm$/), await hold(page, /\/scenarios\//)];
+  const [releaseSimulator, releaseLesson] = [await hold(page, /\/simulator\.wasm$/), await hold(page, /\/lessons\/prepared\//)];
   await page.goto("");
   await expect.poll(async () => (await background()).at(-1)).toMatch(/simulator\.wasm$/);
   const before = await background();
@@ -163,7 +168,7 @@ test("background downloads have a low priority, and stop while a tab waits for i
   await expect(page.locator(".showcase-note")).toBeAttached();
   await page.clock.runFor(10_000);
   expect(await background()).toEqual(before);
-  releaseScenario();
+  releaseLesson();
   await expect.poll(background).toContainEqual(expect.stringMatching(/tools\.wasm$/));
   expect(log.requestsFor("/simulator.wasm")).toHaveLength(1);
 });

@@ -236,7 +236,7 @@ fn an_unknown_config_of_any_tool_keeps_only_its_name() {
     let perf = "kafka-producer-perf-test.sh --topic t --num-records 1 --record-size 1 --throughput -1";
     let texts = [
         format!("echo v | {PRODUCE} --command-property go.salt=hunter2"),
-        format!("echo v | {PRODUCE} --producer-property=go.salt:hunter2"),
+        format!("echo v | {PRODUCE} --producer-property=go.salt=hunter2"),
         format!("echo 'go.salt hunter2' > f; echo v | {PRODUCE} --command-config f"),
         format!("S=hunter2; {consume} --command-property go.salt=$S"),
         format!("{perf} --producer-props bootstrap.servers=b:1 go.salt=hunter2"),
@@ -247,6 +247,7 @@ fn an_unknown_config_of_any_tool_keeps_only_its_name() {
         let (stderr, link) = share(&text);
         assert!(link.contains("go.salt") && stderr.contains("not stored: go.salt."), "{text}: {stderr} {link}");
     }
+    share(&format!("echo v | {PRODUCE} --producer-property=go.salt:hunter2"));
     share("kafka-topics.sh --bootstrap-server b:1 --create --topic u --config go.salt=hunter2");
     share("kafka-configs.sh --bootstrap-server b:1 --alter --group g --add-config go.salt=hunter2");
     share("echo v | kcat -b b -P -t t -X plugin.salt=hunter2");

@@ -60,7 +60,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "import",
-        ours: &["console", "decode", "engine", "secrets"],
+        ours: &["console", "course", "decode", "engine", "secrets"],
         third_party: Some(&["saphyr-parser", "serde_json"]),
     },
     Rule { package: "scene", ours: &["engine", "partitioner"], third_party: Some(&["serde"]) },
@@ -120,8 +120,16 @@ const RULES: &[Rule] = &[
         ]),
     },
     Rule {
+        package: "embedding",
+        ours: &["address", "course", "engine", "keymap", "player", "playground", "views"],
+        third_party: Some(&[]),
+    },
+    Rule { package: "address", ours: &[], third_party: Some(&[]) },
+    Rule {
         package: "web",
         ours: &[
+            "address",
+            "embedding",
             "allocator",
             "partitioner",
             "assignor",

@@ -1,10 +1,10 @@
 //! `importScenario`: what the playground builds from a paste or a file, for scripts.
 
 use engine::InputError;
+use import::file;
 use wasm_bindgen::JsValue;
 
 use super::error;
-use crate::import;
 
 /// Skipped lines that get a note each. The others are counted.
 const SKIPPED_MAX: usize = 100;
@@ -17,7 +17,7 @@ pub fn import_scenario(bytes: &[u8]) -> Result<String, JsValue> {
 }
 
 fn import_json(bytes: &[u8]) -> Result<String, InputError> {
-    let pasted = import::read(&import::decode(bytes)?);
+    let pasted = file::read(&file::decode(bytes)?);
     let (scenario, mut notes, skipped) = (pasted.scenario?, pasted.report.notes, pasted.report.skipped);
     if scenario.seed.max(scenario.cluster.placement.unwrap_or(0)) > SAFE_INTEGER_MAX {
         let message = format!("JavaScript cannot hold a seed or a placement above {SAFE_INTEGER_MAX}.");

@@ -15,7 +15,7 @@ use yew::{Callback, Html, component, html, use_force_update, use_memo};
 pub use self::bench::AssignorBench;
 use self::figure::AssignmentFigure;
 use self::lab::Lab;
-use super::router::{Location, Route, Watch};
+use super::router::{AddressBar, Location, Route, Watch};
 
 /// The page.
 #[component]

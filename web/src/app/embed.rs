@@ -2,12 +2,11 @@
 //!
 //! Reading order: [`choices`] (what was picked), then the form below.
 
-pub mod choices;
-
 use std::cell::Cell;
 use std::rc::Rc;
 
 use course::Index;
+use embedding::choices::{self, Choices, LOCKS, Offered, PANELS};
 use engine::InputError;
 use playground::embed::Embed;
 use wasm_bindgen::JsCast;
@@ -18,9 +17,8 @@ use yew::{
 };
 
 use super::controls::{Choice, Segments, Select, TextField, copy};
-use super::router::Location;
+use super::router::{AddressBar, Location};
 use super::{lesson, opening, share};
-use choices::{Choices, LOCKS, Offered, PANELS};
 
 /// The controls that a lesson offers, or why it cannot be opened; none while it loads.
 type Offer = Option<Result<Rc<[Offered]>, AttrValue>>;

@@ -14,7 +14,7 @@ use yew::{
 };
 
 use super::figure::icon;
-use super::router::{Location, Route};
+use super::router::{AddressBar, Location, Route};
 use crate::app::tables;
 use crate::parts::Part;
 use save::Format;

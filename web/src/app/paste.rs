@@ -5,6 +5,8 @@ use std::rc::Rc;
 use engine::scenario::Brokers;
 use engine::{InputError, Scenario};
 use gloo_timers::callback::Interval;
+use import::file::{self, FileText};
+use import::{Pasted, Skipped};
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlDialogElement, HtmlTextAreaElement};
 use yew::{
@@ -13,7 +15,6 @@ use yew::{
 };
 
 use super::frame_loop::time_slice;
-use crate::import::{self, FileText, Pasted, Skipped};
 
 /// Skipped lines that are listed. The others are counted.
 const SKIPPED_MAX: usize = 100;
@@ -76,7 +77,7 @@ pub fn PasteDialog(props: &PasteDialogProps) -> Html {
         })
     };
     let built = pasted.as_deref().filter(|pasted| pasted.scenario.is_ok());
-    let cannot_add = built.is_none_or(|pasted| pasted.report.sources == [import::SCENARIO_FILE]);
+    let cannot_add = built.is_none_or(|pasted| pasted.report.sources == [file::SCENARIO_FILE]);
     let keep_keys = Callback::from(|event: KeyboardEvent| event.stop_propagation());
     html! {
         <dialog class="help paste" aria-labelledby="paste-title" ref={dialog} onclose={onclose.reform(|_: Event| ())} onkeydown={keep_keys}>
@@ -116,7 +117,7 @@ fn show(dialog: Option<HtmlDialogElement>, is_open: bool) {
 #[hook]
 fn use_reading(input: &Rc<FileText>) -> Option<Rc<Pasted>> {
     let is_small = input.text.len() <= INSTANT_BYTES_MAX;
-    let instant = use_memo(is_small.then(|| Rc::clone(input)), |input| input.as_deref().map(import::read).map(Rc::new));
+    let instant = use_memo(is_small.then(|| Rc::clone(input)), |input| input.as_deref().map(file::read).map(Rc::new));
     let delayed = use_state(|| None::<(Rc<FileText>, Rc<Pasted>)>);
     let current = delayed.as_ref().filter(|(read, _)| read == input).map(|(_, pasted)| Rc::clone(pasted));
     let setter = delayed.setter();
@@ -125,7 +126,7 @@ fn use_reading(input: &Rc<FileText>) -> Option<Rc<Pasted>> {
             let (is_pausing, mut advance) = (time_slice(PAUSE_MS), None);
             Interval::new(0, move || {
                 if !is_pausing()
-                    && let advance = advance.get_or_insert_with(|| import::read_in_slices(Rc::clone(&input)))
+                    && let advance = advance.get_or_insert_with(|| file::read_in_slices(Rc::clone(&input)))
                     && let Some(pasted) = advance(&time_slice(SLICE_MS))
                 {
                     setter.set(Some((Rc::clone(&input), Rc::new(pasted))));

@@ -23,7 +23,7 @@ mod toolbar;
 use engine::InputError;
 use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_memo, use_state, use_state_eq};
 
-use super::router::{Location, Watch};
+use super::router::{AddressBar, Location, Watch};
 use super::session::{Rate, use_selector};
 use address::Wanted;
 use handle::Playground;

@@ -18,7 +18,7 @@ use yew::{AttrValue, Callback, Html, Properties, classes, component, html, use_e
 
 use super::icons::Icon;
 use super::lesson::step::Onward;
-use super::router::{Location, Route};
+use super::router::{AddressBar, Location, Route};
 use board::Board;
 use desk::{Desk, use_desk};
 pub use list::PracticeList;

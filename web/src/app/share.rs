@@ -4,7 +4,7 @@
 
 use course::link::without_secrets;
 
-use super::router::{Location, Route};
+use super::router::{AddressBar, Location, Route};
 use super::store;
 use super::unsaved::{self, Work};
 use crate::app::tables;

@@ -7,7 +7,7 @@ use super::dropped;
 use super::header::{Footer, Header};
 use super::home::HomePage;
 use super::not_found::NotFoundPage;
-use super::router::{Location, Route, Watch};
+use super::router::{AddressBar, Location, Route, Watch};
 use super::search::SearchDialog;
 use super::share;
 use super::unsaved::Unsaved;

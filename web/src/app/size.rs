@@ -16,7 +16,7 @@ use yew::{
 use super::controls::{TextField, unique_name};
 use super::figure::PictureFigure;
 use super::notices::Notices;
-use super::router::{Location, Route, Watch};
+use super::router::{AddressBar, Location, Route, Watch};
 
 /// The end of the slider: far more than one topic needs, so that the cost shows.
 const SLIDER_MAX: u32 = 1_000;

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use embedding::options::Options;
 use engine::{InputError, Time};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 use web_sys::Element;
 
 use super::host::Host;
-use crate::options::Options;
 
 /// A request to show something.
 pub struct Mount {

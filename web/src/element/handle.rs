@@ -6,6 +6,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use embedding::options::Options;
 use engine::{InputError, Time, limits};
 use js_sys::{Array, Object};
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -16,7 +17,6 @@ use super::content::{Content, Mount, Mounted, Simulation};
 use super::host::Host;
 use crate::api::error;
 use crate::element::tables;
-use crate::options::Options;
 use crate::parts::Part;
 
 /// One mounted widget. Freeing it removes the widget's content.

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use course::Side;
+use embedding::options::Options;
 use engine::InputError;
 use keymap::{Baseline, Controls, KeyMap, SettingError};
 use picture::{Action, Size};
@@ -11,7 +12,6 @@ use yew::{Callback, Html, Properties, component, html, use_callback, use_effect_
 
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use crate::app::figure::PictureFigure;
-use crate::options::Options;
 
 /// Shows the keys that the attributes name.
 pub fn open(mount: &Mount) -> Mounted {

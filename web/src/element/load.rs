@@ -5,14 +5,14 @@ use std::rc::Rc;
 
 use course::own::MISSPELLED_TOPIC;
 use course::{Lesson, LinkScenario, Settings};
+use embedding::options::{Options, Source};
+use embedding::topic;
 use engine::{InputError, Moment, Scenario};
 use player::Opening;
 use views::View;
 
-use super::topic;
 use crate::app::opening::{self, Opened};
 use crate::app::{shipped, tables};
-use crate::options::{Options, Source};
 
 /// All that a widget needs to start, and to start again.
 #[derive(Clone, Debug)]

@@ -11,8 +11,6 @@ pub(crate) mod model;
 mod playback;
 pub(crate) mod practice_widget;
 mod reports;
-mod settings;
 pub(crate) mod simulation_widget;
 pub(crate) mod tables;
-mod topic;
 pub(crate) mod view;

@@ -4,6 +4,8 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use course::{LinkWriter, Shared};
+use embedding::options::Options;
+use embedding::settings;
 use engine::{Command, InputError};
 use player::{Opening, Player};
 use secrets::Dropped;
@@ -12,12 +14,11 @@ use yew::{Callback, hook, use_effect_with, use_force_update};
 use super::host::Host;
 use super::load::Loaded;
 use super::playback::{self, Clip};
-use super::{reports, settings};
+use super::reports;
 use crate::api::error;
 use crate::app::lesson::guide::Guide;
 use crate::app::opening::write_link;
 use crate::app::session::{Rate, Subscription};
-use crate::options::Options;
 
 /// A shared handle; two are equal if they are of the same widget.
 #[derive(Clone)]

@@ -3,13 +3,13 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use embedding::options::{Options, Steps};
 use engine::Time;
 use gloo_timers::callback::Timeout;
 use player::{LessonRunner, Player};
 
 use crate::app::lesson::guide::Guide;
 use crate::app::session::{Rate, Session, Subscription};
-use crate::options::{Options, Steps};
 
 /// How long the last frame of a loop stays on screen.
 const HOLD_MS: u32 = 1_200;

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use embedding::options::Options;
 use engine::InputError;
 use serde::Serialize;
 use yew::{Callback, Html, Properties, classes, component, html};
@@ -12,7 +13,6 @@ use super::simulation_widget::Running;
 use crate::app::glossary::TermDialog;
 use crate::app::practice::board::Board;
 use crate::app::practice::desk::{Desk, Given, Report, use_desk};
-use crate::options::Options;
 
 #[derive(Serialize)]
 struct PredictDetail<'a> {

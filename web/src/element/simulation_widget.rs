@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use embedding::options::Options;
 use engine::{Event, InputError, Time, limits};
 use player::Player;
 use wasm_bindgen::JsValue;
@@ -13,7 +14,6 @@ use super::view::{WidgetProps, WidgetView};
 use crate::api::simulation::Told;
 use crate::api::{error, value};
 use crate::app::lesson::guide::Guide;
-use crate::options::Options;
 use crate::parts::Part;
 
 /// Loads what the attributes name and shows it.

@@ -1,5 +1,6 @@
 //! The ways into the widget's code that is in a [part](crate::parts) of its own.
 
+use embedding::options::Options;
 use engine::InputError;
 use wasm_bindgen::JsValue;
 use yew::Html;
@@ -7,7 +8,6 @@ use yew::Html;
 use super::content::{Mount, Mounted};
 use super::model::Model;
 use super::{handle, key_widget, practice_widget, simulation_widget, view};
-use crate::options::Options;
 use crate::parts::{Task, tables};
 
 /// What other pages use without the simulator.

@@ -3,11 +3,12 @@
 use std::rc::Rc;
 
 use course::Panel;
+use embedding::options::{Options, Steps};
+use embedding::settings;
 use views::View;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, use_state_eq};
 
 use super::model::{Model, use_model};
-use super::settings;
 use crate::app::controls;
 use crate::app::drawer::Tab;
 use crate::app::figure::{BarParts, Figure, Offered, TimeBar, ViewTabs};
@@ -26,7 +27,6 @@ use crate::app::panels::log::Log;
 use crate::app::stage::strip::HashStrip;
 use crate::app::statistics;
 use crate::element::tables;
-use crate::options::{Options, Steps};
 use crate::parts::{Part, lazy};
 
 /// More view tabs than this do not fit a phone, and become a drop-down list.

@@ -75,7 +75,7 @@ impl Source {
     /// The text is not TOML or JSON.
     pub fn syntax_error(&self, refused: &Refused) -> FileError {
         let line = refused.line.and_then(|line| self.text.lines().nth(line - 1)).unwrap_or_default();
-        let odd_character = typography::hint(line).filter(|_| !line.contains(['—', '–', '…']));
+        let odd_character = typography::hint("This line", line).filter(|_| !line.contains(['—', '–', '…']));
         let hint = if line.contains(['“', '”', '„', '‘', '’']) {
             "Replace the curly quotes around the value with straight ones (\")."
         } else if line.contains('\u{a0}') {

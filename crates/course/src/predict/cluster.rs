@@ -26,14 +26,7 @@ pub(super) async fn answer(
             let of_key = records.filter(|entry| entry.record.key_text.as_deref() == Some(key.as_str()));
             Ok(Answer::Number(of_key.count() as u64))
         }
-        Question::LatestValue { topic, key, at, .. } => {
-            let snapshot = until(*at).await?.snapshot;
-            let topic = probe::topic(&snapshot, topic).ok_or_else(|| unfit(format!("there is no topic {topic}")))?;
-            let order: Vec<u32> = topic.partitions.iter().map(|partition| partition.partition).collect();
-            let value = probe::rebuilt(topic, &order, key);
-            let number = value.map_or(Ok(0), |value| value.parse());
-            number.map(Answer::Number).map_err(|_| unfit(format!("the value of {key} is not a number")))
-        }
+        Question::LatestValue { topic, key, at, .. } => latest_value(&until(*at).await?.snapshot, topic, key),
         Question::Holds { path, at, is } => Ok(Answer::YesNo(probe::read(&until(*at).await?.snapshot, path)? == *is)),
         Question::Acknowledges { producer, from, to } => {
             let acknowledged = |event: &Event| {
@@ -82,6 +75,15 @@ pub(super) async fn answer(
         Question::PercentThatMoves { from, to } => Ok(Answer::Number(percent_that_moves(*from, *to))),
         other => unreachable!("{other:?} is answered with the keys"),
     }
+}
+
+/// The last value of a key, as a number. It is 0 if the key has no record.
+fn latest_value(snapshot: &engine::Snapshot, topic: &str, key: &str) -> Result<Answer, InputError> {
+    let topic = probe::topic(snapshot, topic).ok_or_else(|| unfit(format!("there is no topic {topic}")))?;
+    let order: Vec<u32> = topic.partitions.iter().map(|partition| partition.partition).collect();
+    let value = probe::rebuilt(topic, &order, key);
+    let number = value.map_or(Ok(0), |value| value.parse());
+    number.map(Answer::Number).map_err(|_| unfit(format!("the value of {key} is not a number")))
 }
 
 /// A number of the stage.

@@ -2,8 +2,7 @@
 
 mod text;
 
-use course::brokers::missing_coordinators;
-use course::own::MISSPELLED_TOPIC;
+use course::own::{MISSPELLED_TOPIC, missing_coordinators};
 use course::{FileError, OwnLesson, Step};
 use engine::{Event, EventKind, InputError, KafkaError, Time};
 use serde::Serialize;

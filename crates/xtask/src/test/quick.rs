@@ -11,8 +11,8 @@ use super::{Job, stages};
 use crate::{files, workspace};
 
 /// Packages whose tests read nothing from `static/` or `web/`, besides the engine and what it uses.
-const SELF_CONTAINED: [&str; 9] =
-    ["console", "import", "keylab", "assignlab", "conform", "bench", "workloads", "xtask", "bindgen"];
+const SELF_CONTAINED: [&str; 10] =
+    ["console", "import", "address", "keylab", "assignlab", "conform", "bench", "workloads", "xtask", "bindgen"];
 /// Packages that hold views and what they are drawn with.
 const VIEWS: [&str; 4] = ["picture", "keymap", "scene", "views"];
 /// Parts of the paths of files that the `types` stage depends on.

@@ -11,7 +11,7 @@ use super::sharing;
 use super::step::Onward;
 use crate::app::icons::Icon;
 use crate::app::prose;
-use crate::app::router::{Location, Route};
+use crate::app::router::{AddressBar, Location, Route};
 
 /// Properties of [`Closing`].
 #[derive(Clone, Debug, PartialEq, Properties)]

@@ -2,6 +2,8 @@
 
 use course::scenario_file::is_scenario;
 use engine::InputError;
+use import::Pasted;
+use import::file::{self, FileText};
 use playground::Opening;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::UseReducerDispatcher;
@@ -9,7 +11,6 @@ use yew::UseReducerDispatcher;
 use super::handle::Playground;
 use super::sheets::{SheetAction, SheetState};
 use crate::app::controls::save_file;
-use crate::import::{self, FileText, Pasted};
 
 /// The format of a saved scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,7 +56,7 @@ pub fn open(playground: &Playground, sheets: &UseReducerDispatcher<SheetState>, 
             Ok(text) if course::own::is_lesson(&text.text) => crate::app::dropped::open(file),
             Ok(text) if !is_scenario(&text.text) => sheets.dispatch(SheetAction::Paste(text)),
             Ok(text) => {
-                let Pasted { scenario, report } = import::read(&text);
+                let Pasted { scenario, report } = file::read(&text);
                 match scenario
                     .and_then(|scenario| playground.open(Opening { notices: report.notes, ..Opening::new(scenario) }))
                 {
@@ -68,10 +69,10 @@ pub fn open(playground: &Playground, sheets: &UseReducerDispatcher<SheetState>, 
 }
 
 async fn read(file: &web_sys::File) -> Result<FileText, InputError> {
-    import::check_size(file.size() as usize)?;
+    file::check_size(file.size() as usize)?;
     let unreadable = |_| InputError::new("file.unreadable", format!("The browser cannot read {}.", file.name()));
     let buffer = JsFuture::from(file.array_buffer()).await.map_err(unreadable)?;
-    import::decode(&js_sys::Uint8Array::new(&buffer).to_vec())
+    file::decode(&js_sys::Uint8Array::new(&buffer).to_vec())
 }
 
 #[cfg(test)]

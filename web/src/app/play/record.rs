@@ -15,7 +15,7 @@ use yew::{
 
 use super::handle::Playground;
 use crate::app::controls::{Choice, Select};
-use crate::app::router::{Location, Route};
+use crate::app::router::{AddressBar, Location, Route};
 use crate::app::session::{Rate, use_selector};
 use crate::app::unsaved::{self, Unsaved, Work};
 use finish::Finish;

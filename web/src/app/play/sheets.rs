@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use engine::InputError;
+use import::file::FileText;
 use playground::{Change, Entity, Opening};
 use yew::{AttrValue, Callback, Html, Properties, Reducible, UseReducerHandle, component, html, use_callback};
 
@@ -14,7 +15,6 @@ use super::scenario_text::ScenarioText;
 use super::scenarios::Scenarios;
 use crate::app::editor::{CommandPicker, ConfigEditor};
 use crate::app::paste::PasteDialog;
-use crate::import::FileText;
 
 /// A dialog.
 #[derive(Clone, Debug, PartialEq)]

@@ -4,9 +4,9 @@
 
 use std::collections::BTreeMap;
 
+use address::Location;
 use course::{Control, Settings};
 
-use crate::app::router::Location;
 use crate::options::Options;
 
 /// The lesson that the page opens with.

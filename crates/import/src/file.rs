@@ -1,14 +1,14 @@
 //! Reads a paste or a file into a scenario, for the playground and for `importScenario`.
 //!
-//! A scenario file goes to `course`, and everything else to the `import` crate.
+//! A scenario file goes to `course`, and everything else to this crate's readers.
 
 use std::rc::Rc;
 
 use course::scenario_file::{FILE_BYTES_MAX, is_scenario, with_line};
 use decode::Encoding;
 use engine::{InputError, Simulation};
-pub use import::{Pasted, Skipped};
-use import::{Reading, Report};
+
+use crate::{Pasted, Reading, Report};
 
 /// The source in the report of a scenario file.
 pub const SCENARIO_FILE: &str = "A scenario";
@@ -41,7 +41,7 @@ pub fn decode(bytes: &[u8]) -> Result<FileText, InputError> {
 
 /// Reads a text of any kind. A scenario in the result is one that the engine accepts.
 pub fn read(input: &FileText) -> Pasted {
-    let pasted = if is_scenario(&input.text) { scenario_file(&input.text) } else { import::read(&input.text) };
+    let pasted = if is_scenario(&input.text) { scenario_file(&input.text) } else { crate::read(&input.text) };
     with_note(pasted, input)
 }
 
@@ -64,7 +64,7 @@ fn scenario_file(text: &str) -> Pasted {
     let file = course::read_scenario(text);
     // Other formats have a `name` too, such as Terraform and the JSON of Kafka Connect.
     if file.is_err()
-        && let Some(pasted) = import::read_if_recognized(text)
+        && let Some(pasted) = crate::read_if_recognized(text)
     {
         return pasted;
     }
