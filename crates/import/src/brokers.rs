@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use course::slices::pause;
 use engine::client::configs::{broker_definitions, validate_broker};
 
 use crate::draft::{Draft, broker_id};
 use crate::names::{Config, ID_NAMES, is_about_host, is_client, is_in};
-use crate::pause::pause;
 
 /// The source in the report of a broker's file or log.
 pub(crate) const SOURCE: &str = "A broker config";

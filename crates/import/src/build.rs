@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use course::slices::pause;
 use engine::limits::BROKERS_MAX;
 use engine::scenario::{Brokers, Cluster, Scripted};
 use engine::{Command, Duration, InputError, Scenario, Simulation};
 
 use crate::draft::Draft;
-use crate::pause::pause;
 use crate::report::list;
 use crate::{Report, health, layout, members};
 

@@ -3,12 +3,12 @@
 mod images;
 mod service;
 
+use course::slices::pause;
 use engine::limits::BROKERS_MAX;
 
 use crate::brokers::{self, Node};
 use crate::draft::Draft;
 use crate::names::Config;
-use crate::pause::pause;
 use crate::placeholders::{Syntax, Variables};
 use crate::report::list;
 use crate::settings::{self, Setting};

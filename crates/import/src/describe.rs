@@ -3,9 +3,10 @@
 //! Fields are found by their labels, so columns may be missing or unknown, tabs may have become spaces, and lines may
 //! have been wrapped or joined.
 
+use course::slices::pause;
+
 use crate::draft::{Draft, Health, Partition, broker_id, broker_ids};
 use crate::lines::is_command;
-use crate::pause::pause;
 
 /// Labels that may start the second half of a wrapped line.
 const CONTINUING: [&str; 12] = [

@@ -4,11 +4,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use course::slices::pause;
 use engine::limits::CONSUMERS_MAX;
 
 use crate::draft::{Draft, broker_id, check_partition};
 use crate::lines::is_command;
-use crate::pause::pause;
 use crate::table::{Header, Row};
 
 /// Groups that are built.

@@ -21,7 +21,6 @@ mod logged;
 mod members;
 mod merge;
 mod names;
-mod pause;
 mod placeholders;
 mod plain;
 mod properties;

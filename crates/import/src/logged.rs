@@ -1,11 +1,12 @@
 //! Reads the blocks headed `ProducerConfig values:` and the like, which Kafka's Java programs log when they start.
 
+use course::slices::pause;
+
 use crate::brokers::{self, Node};
 use crate::clients::{self, Application};
 use crate::draft::Draft;
 use crate::lines::is_name_letter;
 use crate::names::{self, Config, Role};
-use crate::pause::pause;
 use crate::settings::{self, Setting};
 
 const HEADING_END: &str = "Config values:";

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use course::slices::pause;
 use engine::limits::{CONSUMERS_MAX, PARTITIONS_MAX, PRELOAD_RECORDS_MAX};
 use engine::scenario::{ConsumerSpec, Scripted};
 use engine::{Command, Duration};
 
 use crate::draft::Draft;
 use crate::groups::{Group, Groups, Member};
-use crate::pause::pause;
 
 /// When the offsets are committed.
 const COMMIT_AT: Duration = Duration::from_millis(200);

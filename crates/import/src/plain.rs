@@ -1,12 +1,12 @@
 //! Reads settings under Kafka's own names, and decides whether they are a broker's, a topic's or a client's.
 
+use course::slices::pause;
 use engine::client::configs::{broker_definitions, topic_definitions};
 
 use crate::brokers::{self, Node};
 use crate::clients::{self, Application};
 use crate::draft::Draft;
 use crate::names::{self, Config, ID_NAMES, Role, is_in};
-use crate::pause::pause;
 use crate::placeholders::{Syntax, Variables};
 use crate::settings::Setting;
 

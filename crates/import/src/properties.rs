@@ -1,11 +1,11 @@
 //! Reads the settings of a Java properties file, or of a list of environment variables.
 
 use console::properties::entries;
+use course::slices::pause;
 
 use crate::Report;
 use crate::lines::{is_command, is_name_letter};
 use crate::names::{self, letters};
-use crate::pause::pause;
 use crate::settings::Setting;
 
 /// The settings of each document. Only Spring Boot gives a meaning to the lines `#---` that separate them.

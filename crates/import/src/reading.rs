@@ -1,8 +1,8 @@
-//! Runs the readers over a text, at once or in slices.
+//! Runs the readers over a text, at once or in slices. Every loop over its lines or configs has a pause.
 
-use std::pin::Pin;
-use std::task::{Context, Poll, Waker};
+use std::cell::Cell;
 
+use course::slices::{Slices, at_once};
 use engine::{InputError, Scenario};
 
 use crate::draft::Draft;
@@ -32,7 +32,7 @@ pub struct Pasted {
 /// assert_eq!(pasted.scenario.map(|scenario| scenario.producers[0].configs["acks"].clone()), Ok("1".into()));
 /// ```
 pub fn read(text: &str) -> Pasted {
-    Reading::new(text.to_string()).advance(&|| true).expect("with unlimited time one call finishes")
+    at_once(read_all(text))
 }
 
 /// For a text that looked like a scenario file and is not a valid one. Returns a result only if the text is clearly in
@@ -48,28 +48,23 @@ pub fn read_if_recognized(text: &str) -> Option<Pasted> {
 }
 
 /// A text that is being read. Dropping it cancels that.
-pub struct Reading(Option<Pin<Box<dyn Future<Output = Pasted>>>>);
+pub struct Reading(Option<Slices<'static, Pasted>>);
 
 impl Reading {
     /// Nothing is read before [`Reading::advance`].
     pub fn new(text: String) -> Reading {
-        Reading(Some(Box::pin(async move { read_all(&text).await })))
+        Reading(Some(Slices::new(async move { read_all(&text).await })))
     }
 
     /// Reads a little, and then for as long as `has_time` returns true. The call that finishes returns the result.
     pub fn advance(&mut self, has_time: &dyn Fn() -> bool) -> Option<Pasted> {
-        let future = self.0.as_mut()?;
-        loop {
-            for _ in 0..PAUSES_PER_CHECK {
-                if let Poll::Ready(pasted) = future.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
-                    self.0 = None;
-                    return Some(pasted);
-                }
-            }
-            if !has_time() {
-                return None;
-            }
-        }
+        let pauses = Cell::new(0_usize);
+        let pasted = self.0.as_mut()?.work(&|| {
+            pauses.set(pauses.get() + 1);
+            !pauses.get().is_multiple_of(PAUSES_PER_CHECK) || has_time()
+        })?;
+        self.0 = None;
+        Some(pasted)
     }
 }
 

@@ -5,10 +5,11 @@ mod values;
 
 use std::collections::BTreeMap;
 
+use course::slices::pause;
+
 use crate::clients::{self, Application, Commits};
 use crate::draft::Draft;
 use crate::names::{self, Config, Role, letters};
-use crate::pause::pause;
 use crate::placeholders::{Syntax, Variables};
 use crate::settings::Setting;
 

@@ -2,8 +2,9 @@
 //!
 //! Their names often resemble Kafka's, and reading those alone would build the wrong cluster.
 
+use course::slices::pause;
+
 use crate::names::{ID_NAMES, letters};
-use crate::pause::pause;
 
 /// Lines that are searched, and the bytes of each. A format shows near the start of its text.
 const LINES_MAX: usize = 1_000;

@@ -6,10 +6,10 @@ mod text;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use course::slices::pause;
 use engine::InputError;
 use saphyr_parser::{Event, Parser, ScalarStyle, ScanError};
 
-use crate::pause::pause;
 use crate::report::{Report, unreadable};
 use crate::settings::Setting;
 pub(crate) use scalars::Schema;

@@ -1,9 +1,10 @@
 //! The services of a Compose file, with `extends` and overrides applied.
 
+use course::slices::pause;
+
 use super::SERVICES_MAX;
 use crate::draft::Draft;
 use crate::names::is_variable;
-use crate::pause::pause;
 use crate::placeholders::Variables;
 use crate::settings::Setting;
 use crate::yaml::{Entry, Node, SIZE_MAX, Schema};

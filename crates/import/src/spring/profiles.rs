@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use course::slices::pause;
+
 use super::{is_about_kafka, strip};
 use crate::Report;
 use crate::names::{is_variable, letters};
-use crate::pause::pause;
 use crate::placeholders::{Syntax, Variables};
 use crate::settings::Setting;
 
