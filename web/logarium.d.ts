@@ -3893,7 +3893,7 @@ export interface BrokerSpec {
 export interface Cluster {
   /** Limits throughput: the whole cluster accepts one producer batch per this interval, in order of arrival. By default there is no limit. */
   batch_time?: string;
-  /** The number of brokers, or a list that describes each one. A file without it gets as many as it needs. */
+  /** The number of brokers, or a list that describes each one. The default is 1, or as many as a lesson's file or a coordinator needs. */
   brokers?: Brokers;
   /** Configs for every broker, named as in `server.properties`. */
   configs?: {

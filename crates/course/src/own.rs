@@ -153,7 +153,10 @@ fn read_scenario(source: &Source, mut tree: Value) -> Result<Content, FileError>
         return Err(source.empty());
     }
     shorthand::scenario(&mut tree);
-    let scenario = read::typed_scenario(source.text(), &tree).map_err(|refused| source.type_error(&refused))?;
+    let mut scenario: Scenario = read::typed(source.text(), &tree).map_err(|refused| source.type_error(&refused))?;
+    if !are_given(&tree) {
+        brokers::add_brokers(&mut scenario, &[]);
+    }
     Ok((Lesson::around(&scenario.name), Some(scenario), Layout::Scenario))
 }
 

@@ -53,14 +53,11 @@ pub(crate) fn scenario(text: &str, dropped: &mut Dropped) -> Result<Scenario, Re
     let mut tree = any_tree(text)?;
     scrub(&mut tree, Unknown::Keep, dropped);
     lenient::normalize(&mut tree);
-    typed_scenario(text, &tree)
-}
-
-/// Reads the tree of a scenario that no lesson plays. If it names no brokers, it gets as many as it needs.
-pub(crate) fn typed_scenario(text: &str, tree: &Value) -> Result<Scenario, Refused> {
-    let mut scenario: Scenario = typed(text, tree)?;
-    if !brokers::are_given(tree) {
-        scenario.cluster.brokers = Brokers::Count(brokers::Needs::new(&scenario).brokers(&scenario.cluster));
+    let mut scenario: Scenario = typed(text, &tree)?;
+    // Programs rely on the default of one broker. It changes only where clients would wait in vain for a coordinator.
+    let needs = brokers::Needs::new(&scenario);
+    if !brokers::are_given(&tree) && needs.created_on_demand().next().is_some() {
+        scenario.cluster.brokers = Brokers::Count(needs.brokers(&scenario.cluster));
     }
     Ok(scenario)
 }

@@ -65,7 +65,7 @@ pub struct Scenario {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Cluster {
-    /// The number of brokers, or a list that describes each one. A file without it gets as many as it needs.
+    /// The number of brokers, or a list that describes each one. The default is 1, or as many as a lesson's file or a coordinator needs.
     #[serde(default)]
     pub brokers: Brokers,
     /// A separate seed for replica placement. By default it is derived from the scenario's seed.

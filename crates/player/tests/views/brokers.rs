@@ -46,15 +46,12 @@ fn picture(lines: &[&str], view: View, size: picture::Size) -> Picture {
 }
 
 #[test]
-fn a_scenario_gets_the_same_brokers_in_a_lesson_as_a_file_and_as_data() {
+fn a_file_gets_the_brokers_it_needs_and_data_does_if_it_needs_a_coordinator() {
     let script = |command: &str| format!("script = [{{ at = '1 s', command = {command} }}]");
     let cases: &[(&[&str], u32)] = &[
         (&[], 1),
         (&[TOPIC, "producer = [{ name = 'p' }]", "consumer = [{ name = 'A', assign = ['orders'] }]"], 1),
-        (&["topic = [{ name = 'orders', replication_factor = 2 }]"], 2),
-        (&["topic = [{ name = 'orders', assignment = [[2, 3, 1]] }]"], 3),
         (&["topic = [{ name = 'orders', assignment = [[1], [5]] }]", CONSUMER], 5),
-        (&[TOPIC, "cluster.configs = { default.replication.factor = 2 }"], 2),
         (&[TOPIC, CONSUMER], 3),
         (&[TOPIC, SHARE_CONSUMER], 3),
         (&[PRODUCER], 3),
@@ -70,11 +67,21 @@ fn a_scenario_gets_the_same_brokers_in_a_lesson_as_a_file_and_as_data() {
         (&[TOPIC, &script(ADD_CONSUMER)], 3),
         (&[&script("{ do = 'producer', name = 'p', configs = { transactional.id = 't' } }")], 3),
         (&[&script("{ do = 'delete_consumer_group', group = 'g' }")], 3),
-        (&[&script("{ do = 'create_topic', topic = 'new', assignment = [[4, 1]] }")], 4),
     ];
     for (lines, expected) in cases {
         let data = course::scenario_from_text(&bare(lines)).expect("it is valid");
         assert_eq!([brokers(&lesson(lines, "")), brokers(&bare(lines)), count(&data)], [*expected; 3], "{lines:?}");
+    }
+    let without_coordinator: &[(&[&str], u32)] = &[
+        (&["topic = [{ name = 'orders', replication_factor = 2 }]"], 2),
+        (&["topic = [{ name = 'orders', assignment = [[2, 3, 1]] }]"], 3),
+        (&[TOPIC, "cluster.configs = { default.replication.factor = 2 }"], 2),
+        (&[&script("{ do = 'create_topic', topic = 'new', assignment = [[4, 1]] }")], 4),
+    ];
+    for (lines, expected) in without_coordinator {
+        let data = course::scenario_from_text(&bare(lines)).expect("it is valid");
+        let found = [brokers(&lesson(lines, "")), brokers(&bare(lines)), count(&data)];
+        assert_eq!(found, [*expected, *expected, 1], "{lines:?}");
     }
 }
 
