@@ -68,6 +68,15 @@ function showTab(panel) {
 /** Without its poster, a page shows its usual loading text, and any error. */
 function ignore() {}
 
+function hasProgress() {
+  try {
+    return localStorage.getItem("logarium.progress") !== null;
+  } catch {
+    // A sandboxed frame has no storage.
+    return false;
+  }
+}
+
 function begin() {
   const controller = new AbortController();
   dismiss = () => controller.abort();
@@ -89,6 +98,8 @@ function cover(watched, findParent, html, pictures, signal) {
   /** @param {string} selector */
   const real = (selector) => findParent()?.querySelector(selector + REAL);
   colorWords(poster);
+  // The poster's count is that of a first visit.
+  if (hasProgress()) poster.querySelector(".act-counter")?.replaceChildren("\u00a0");
   let hasFocus = false;
   // The app's start takes the poster out of the document for a moment, and with it the focus.
   watched.ownerDocument.addEventListener("focusin", ({ target }) => (hasFocus = target === button), { signal });

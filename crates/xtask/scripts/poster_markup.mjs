@@ -11,6 +11,7 @@
  * @typedef {object} Page
  * @property {string} crumb
  * @property {boolean} countsActs
+ * @property {number} actCount
  * @property {string} view
  * @property {string[]} views
  * @property {Setting[]} settings
@@ -98,11 +99,10 @@ function head({ title }, { crumb, view }) {
  * @param {Poster} poster
  * @param {Page} page
  */
-function firstStep({ heading, text, step, steps, button }, { countsActs }) {
+function firstStep({ heading, text, step, steps, button }, { countsActs, actCount }) {
   const pips = Array.from({ length: steps }, (_, index) => (index < step ? '<i class="on"></i>' : "<i></i>")).join("");
   const meter = `<p class="step-meter"><span>${step > 0 ? `Step ${step} of ${steps}` : "Introduction"}</span>${pips}</p>`;
-  // The count depends on the user's progress, so its line stays blank.
-  const counter = countsActs ? '<p class="act-counter">&nbsp;</p>' : "";
+  const counter = countsActs ? `<p class="act-counter">0 of ${actCount} checks passed</p>` : "";
   const content = `${counter}${heading ? `<h2>${escape(heading)}</h2>` : ""}<div class="caption">${text}</div>`;
   const back = `<span class="button step-back" inert>${icon(BACK)}</span>`;
   const next = `<button type="button" class="button primary step-next"><span>${escape(button ?? "")}</span>${icon(FORWARD)}</button>`;

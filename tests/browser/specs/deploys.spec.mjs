@@ -98,9 +98,11 @@ test.describe("a cached logarium.js whose assets are gone", () => {
     expect(seen).toEqual([9, 2000]);
 
     const requests = [];
-    tab.on("request", (request) => requests.push(request.url()));
+    // Until the reloaded page is there, the old one may still ask for a font.
+    tab.once("framenavigated", () => tab.on("request", (request) => requests.push(request.url())));
     await tab.reload();
     await whenReady(tab);
+    expect(requests).toContainEqual(expect.stringContaining(SECOND));
     expect(requests.filter((url) => url.includes(FIRST) || url.includes("successor"))).toEqual([]);
   });
 

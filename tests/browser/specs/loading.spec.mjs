@@ -60,7 +60,7 @@ test("a widget comes alive in the place of its poster, and remembers a click", a
   expect(loaded.filter((path) => /(tools|console|storage|lesson_page)\.wasm/.test(path))).toEqual([]);
 });
 
-for (const [what, pattern] of [["the main module", /main\.wasm$/], ["a part", SIMULATOR], ["a scenario", /scenarios\/zombie/]]) {
+for (const [what, pattern] of [["the main module", /main\.wasm$/], ["a part", SIMULATOR], ["a lesson", /lessons\/prepared\/zombie/]]) {
   test(`a failed download of ${what} offers a retry, on the site and in a widget`, async ({ page, host, baseURL, log }) => {
     for (const address of ["#/learn/zombie-fencing", host(coursePage(baseURL, LESSON))]) {
       await page.route(pattern, (route) => route.abort());

@@ -30,7 +30,7 @@ for (const [name, viewport, colorScheme] of [["a laptop", LAPTOP, "light"], ["a 
       test.slow();
       await saveData(page);
       for (const slug of LESSONS) {
-        const release = await hold(page, new RegExp(`/lessons/${slug}\\.`));
+        const release = await hold(page, new RegExp(`/lessons/prepared/${slug}\\.`));
         await page.goto(`#/learn/${slug}`);
         await expect(picture(page)).toBeVisible();
         await page.evaluate(() => document.fonts.ready.then(() => null));
@@ -88,7 +88,7 @@ test("a lesson that is opened from the home page shows its poster before its par
   const [releasePoster] = [await hold(page, /posters\/page\//), await hold(page, SIMULATOR)];
   await page.goto("");
   await page.getByRole("link", { name: "Start the course" }).click();
-  await expect(page.getByRole("status")).toContainText("Loading");
+  await expect(page.getByRole("main").getByRole("status")).toContainText("Loading");
   expect(log.requestsFor("simulator.wasm")).toEqual([]);
   releasePoster();
   await expect(picture(page)).toBeVisible();
@@ -138,4 +138,11 @@ test("a lesson opens although its poster cannot be loaded", async ({ page, log }
   await page.goto("#/learn/zombie-fencing");
   await expect(step(page)).toBeVisible();
   await log.hear(/ERR_FAILED/);
+});
+
+test("a poster shows no count of passed checks to a user who has progress", async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem("logarium.progress", "{}"));
+  await hold(page, /\.wasm$/);
+  await page.goto("#/learn/settlement-capstone");
+  await expect(poster(page).locator(".act-counter")).toHaveText(/^\s*$/);
 });

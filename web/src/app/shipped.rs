@@ -3,6 +3,7 @@
 //! The published site has each lesson in a prepared form. Everything else is read from its TOML file.
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use course::{Index, Lesson, Prepared};
@@ -13,7 +14,7 @@ use super::{markdown, tables};
 
 thread_local! {
     /// The scenarios that came with prepared lessons.
-    static SCENARIOS: RefCell<Vec<(String, Scenario)>> = const { RefCell::new(Vec::new()) };
+    static SCENARIOS: RefCell<BTreeMap<String, Scenario>> = const { RefCell::new(BTreeMap::new()) };
 }
 
 /// The lesson with this slug.
@@ -32,10 +33,7 @@ pub async fn lesson(slug: &str) -> Result<Lesson, InputError> {
     }
     let prepared = Prepared::from_json(&text(&format!("lessons/prepared/{slug}.json")).await?)?;
     markdown::remember(prepared.html);
-    SCENARIOS.with_borrow_mut(|known| {
-        known.retain(|(name, _)| prepared.scenarios.iter().all(|(new, _)| new != name));
-        known.extend(prepared.scenarios);
-    });
+    SCENARIOS.with_borrow_mut(|known| known.extend(prepared.scenarios));
     Ok(prepared.lesson)
 }
 
@@ -46,8 +44,7 @@ pub async fn source(slug: &str) -> Result<Rc<str>, InputError> {
 
 /// The scenario with this name.
 pub async fn scenario(name: &str) -> Result<Scenario, InputError> {
-    let known = SCENARIOS.with_borrow(|known| known.iter().find(|(other, _)| other == name).cloned());
-    if let Some((_, scenario)) = known {
+    if let Some(scenario) = SCENARIOS.with_borrow(|known| known.get(name).cloned()) {
         return Ok(scenario);
     }
     if !name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_') {
