@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { serveHosts, serveSite } from "../browser/server.mjs";
@@ -10,6 +11,7 @@ import { until } from "./until.mjs";
 
 const DIST = setting("LOGARIUM_DIST");
 const ARTIFACTS = fileURLToPath(new URL("../browser/artifacts", import.meta.url));
+const SCREENSHOT_MS = 5_000;
 const [engine, program] = process.argv.slice(2);
 const { launch } = await import(`./${engine}.mjs`);
 const report = new Report();
@@ -54,20 +56,23 @@ function smoke(name, url, body) {
       assert.deepEqual(await page.takeErrors(), []);
     } catch (error) {
       await mkdir(ARTIFACTS, { recursive: true });
-      await page.screenshot(join(ARTIFACTS, `${engine}-${name.replace(/\W+/g, "-")}.png`));
-      throw new Error(`${error.stack}\nThe page's errors: ${JSON.stringify(await page.takeErrors())}`, { cause: error });
+      const errors = JSON.stringify(await page.takeErrors());
+      // WebKit may not answer until the page is painted again, and the error must not wait for that.
+      const screenshot = page.screenshot(join(ARTIFACTS, `${engine}-${name.replace(/\W+/g, "-")}.png`));
+      await Promise.race([screenshot.catch(() => {}), sleep(SCREENSHOT_MS)]);
+      throw new Error(`${error.stack}\nThe page's errors: ${errors}`, { cause: error });
     } finally {
       await page.close();
     }
   });
 }
 
-/** Clicks another client library in the home page's key map, and waits for the headline to change. */
+/** Clicks another client library in the home page's key map, and waits for the line that names the libraries to change. */
 async function switchLibrary(page) {
-  const headline = '.showcase [data-id="headline"]';
-  const before = await shown(page, headline, (element) => element.textContent);
+  const subline = '.showcase [data-id="subline"]';
+  const before = await shown(page, subline, (element) => element.textContent);
   await click(page, '.showcase .picture-control button[aria-pressed="false"]');
-  await shown(page, headline, (element, before) => element.textContent !== before, before);
+  await shown(page, subline, (element, before) => element.textContent !== before, before);
 }
 
 /** Skips the first question of zombie-fencing under `scope`, and waits until its step has played. */

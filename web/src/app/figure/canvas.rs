@@ -5,7 +5,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
-use js_sys::Array;
+use js_sys::{Array, Reflect};
 use picture::{Mirror, Picture, Size, markup};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, CssStyleDeclaration, Element, HtmlCanvasElement, Url, Worker};
@@ -56,7 +56,13 @@ impl Canvas {
         let progress = Rc::new(Progress::default());
         let (drawn, failed) = (Rc::clone(&progress), Rc::clone(&progress));
         let _listeners = [
-            EventListener::new(&worker, "message", move |_| drawn.pending.set(drawn.pending.get().saturating_sub(1))),
+            EventListener::new(&worker, "message", move |event| {
+                if Reflect::get(event, &"data".into()).is_ok_and(|data| data == "no fonts") {
+                    drawn.has_failed.set(true);
+                } else {
+                    drawn.pending.set(drawn.pending.get().saturating_sub(1));
+                }
+            }),
             EventListener::new(&worker, "error", move |_| failed.has_failed.set(true)),
         ];
         let (mirror, probes, colors, scale) = Default::default();

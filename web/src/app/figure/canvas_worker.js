@@ -54,7 +54,12 @@ async function start(canvas, fonts, sans, mono) {
   families = { sans, mono };
   const loaded = /** @type {Set<FontFace>} */ (Reflect.get(globalThis, "fonts"));
   const faces = fonts.map(([family, weight, url]) => new FontFace(family, `url("${url}")`, { weight }));
-  for (const face of await Promise.all(faces.map((face) => face.load()))) loaded.add(face);
+  try {
+    for (const face of await Promise.all(faces.map((face) => face.load()))) loaded.add(face);
+  } catch {
+    // WebKit's workers may not get the fonts of another origin. That is no error of the host's page.
+    postMessage("no fonts");
+  }
 }
 
 /** @param {[number, ...Change[]]} changes */
