@@ -230,7 +230,7 @@ mod tests {
             assert!(error.contains(cause) && error.contains("line 2"), "{error}");
         }
         let text = "name = 'a'\n[[topic]]\nname = 'my\u{a0}topic'";
-        let error = engine::Simulation::new(&scenario_from_text(text).expect("a scenario")).err().expect("a bad name");
+        let error = engine::Simulation::new(&scenario_from_text(text).expect("a scenario")).expect_err("a bad name");
         assert!(with_line(text, error).hint.contains("non-breaking space"));
     }
 

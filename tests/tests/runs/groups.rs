@@ -3,8 +3,6 @@
 //!
 //! Deliberately not here: random runs (the `fuzz` package) and recordings (`conform`).
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on says so by a panic")]
-
 use engine::group::GroupState;
 use engine::scenario::ConsumerSpec;
 use engine::snapshot::{ConsumerSnapshot, GroupSnapshot, MembershipSnapshot};
@@ -30,9 +28,9 @@ fn group(members: [ConsumerSpec; 2]) -> Timeline {
         client = "java"
         workload = { topic = "orders", key_pattern = { prefix = "k-", count = 20 }, every = "100 ms" }
     "#;
-    let mut scenario: Scenario = toml::from_str(text).unwrap();
+    let mut scenario: Scenario = toml::from_str(text).expect("the text is a scenario");
     scenario.consumers = members.to_vec();
-    let mut timeline = Timeline::new(scenario, ()).unwrap();
+    let mut timeline = Timeline::new(scenario, ()).expect("the scenario is valid");
     pass(&mut timeline, 30);
     timeline
 }
@@ -48,9 +46,9 @@ fn pass(timeline: &mut Timeline, seconds: u64) {
 
 /// What came of a command within 20 seconds.
 fn ask(timeline: &mut Timeline, command: Command) -> Result<Outcome, KafkaError> {
-    let number = timeline.submit(command).unwrap();
+    let number = timeline.submit(command).expect("the command is valid");
     pass(timeline, 20);
-    let outcome = timeline.outcome(number).unwrap();
+    let outcome = timeline.outcome(number).expect("the command has an outcome");
     assert_ne!(outcome.status, engine::Status::Pending, "an answer within 20 s");
     match outcome.error.clone() {
         Some(error) => Err(error),
@@ -59,13 +57,15 @@ fn ask(timeline: &mut Timeline, command: Command) -> Result<Outcome, KafkaError>
 }
 
 fn refused(timeline: &mut Timeline, command: Command) -> (String, String) {
-    let error = ask(timeline, command).unwrap_err();
+    let error = ask(timeline, command).expect_err("Kafka refuses it");
     (error.exception, error.message)
 }
 
 fn close(timeline: &mut Timeline) {
     for consumer in ["A", "B"] {
-        timeline.act(Command::CloseConsumer { consumer: consumer.to_string(), operation: None }).unwrap();
+        timeline
+            .act(Command::CloseConsumer { consumer: consumer.to_string(), operation: None })
+            .expect("the consumer exists");
     }
     pass(timeline, 5);
 }
@@ -85,11 +85,11 @@ fn committed(timeline: &Timeline) -> [Option<u64>; 2] {
 }
 
 fn consumer(timeline: &Timeline, name: &str) -> ConsumerSnapshot {
-    timeline.snapshot(0).consumers.into_iter().find(|consumer| &*consumer.name == name).unwrap()
+    timeline.snapshot(0).consumers.into_iter().find(|consumer| &*consumer.name == name).expect("the consumer exists")
 }
 
 fn membership(timeline: &Timeline, name: &str) -> MembershipSnapshot {
-    consumer(timeline, name).membership.unwrap()
+    consumer(timeline, name).membership.expect("it is a member")
 }
 
 fn alter(offset: u64) -> Command {
@@ -110,8 +110,8 @@ fn error(exception: &str, text: &str) -> (String, String) {
 
 /// The broker that coordinates dies.
 fn kill_coordinator(timeline: &mut Timeline) -> u32 {
-    let broker = found(timeline).unwrap().coordinator.unwrap();
-    timeline.act(Command::KillBroker { broker }).unwrap();
+    let broker = found(timeline).expect("the group exists").coordinator.expect("it has a coordinator");
+    timeline.act(Command::KillBroker { broker }).expect("the broker exists");
     broker
 }
 

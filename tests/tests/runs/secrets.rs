@@ -301,7 +301,7 @@ fn a_file_with_unknown_configs_opens_with_a_notice_and_is_saved_without_their_va
 fn a_released_link_with_an_unknown_config_opens_whole() {
     let (scenario, _) = read_scenario(WITH_UNKNOWN).expect("a scenario");
     let json = serde_json::to_vec(&scenario).expect("JSON");
-    let hash = !json.iter().fold(!0, |state, byte| partitioner::hash::crc32::absorb_byte(state, *byte));
+    let hash = crc32fast::hash(&json);
     let old = json!({ "engine": ENGINE_VERSION, "scenario": { "full": scenario }, "scenario_hash": hash });
     let shared = decode(&sealed(2, &deflated(old.to_string().as_bytes()))).expect("a link");
     assert_eq!(shared.scenario, LinkScenario::Full(Box::new(scenario.clone())));

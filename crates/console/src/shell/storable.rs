@@ -35,7 +35,8 @@ pub fn is_storable(text: &str) -> bool {
 fn is_harmless_word(word: &str) -> bool {
     let Some((name, value)) = word.split_once('=') else {
         let is_unknown_entry = word.strip_suffix(':').is_some_and(|name| name.contains('.') && !is_known(name));
-        return !is_unknown_entry && !(word.starts_with("--") && is_secret_name(word));
+        let is_secret_option = word.starts_with("--") && is_secret_name(word);
+        return !is_unknown_entry && !is_secret_option;
     };
     if name.starts_with("--") {
         return is_harmless_word(name) && is_harmless_word(value);

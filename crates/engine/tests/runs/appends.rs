@@ -3,7 +3,7 @@
 //! Expected values follow the source of Kafka 4.3.1.
 
 use engine::event::Api;
-use engine::{Duration, EventKind, Outcome};
+use engine::{EventKind, Outcome};
 
 use crate::replication::run::Run;
 
@@ -28,15 +28,10 @@ fn cluster(topic_configs: &str, client: &str, configs: &str) -> Run {
     ))
 }
 
-fn pass(run: &mut Run, millis: u64) {
-    let later = run.0.now() + Duration::from_millis(millis);
-    run.0.advance_to(later);
-}
-
 /// Runs a command, given without its braces, and lets a second pass.
 fn act(run: &mut Run, fields: &str) -> Outcome {
     let outcome = run.act(&format!("{{ {fields} }}"));
-    pass(run, 1_000);
+    run.pass(1_000);
     outcome
 }
 
@@ -51,7 +46,7 @@ fn send(run: &mut Run, topic: &str, value: &str, fields: &str) -> Outcome {
 fn send_all(run: &mut Run, topic: &str, values: &str, pause_millis: u64) {
     for value in values.split(' ') {
         send(run, topic, value, "");
-        pass(run, pause_millis);
+        run.pass(pause_millis);
     }
 }
 
@@ -109,7 +104,7 @@ fn check_record_errors(client: &str, batch: &str, expected: &[&str]) {
     send_all(&mut run, "p", "z", 1_000);
     let fields = |value| if value == "!" { r#""timestamp_ms": 99000000,"# } else { "" };
     let sent: Vec<_> = batch.split(' ').map(|value| send(&mut run, "p", value, fields(value))).collect();
-    pass(&mut run, 2_000);
+    run.pass(2_000);
     let errors = sent.iter().map(|sent| run.0.outcome(sent.command).unwrap().error.unwrap());
     let names: Vec<_> = errors.map(|it| if it.exception.is_empty() { it.error } else { it.exception }).collect();
     assert_eq!(names, expected, "{client}: {batch}");
@@ -138,7 +133,7 @@ fn clients_cannot_produce_to_an_internal_topic() {
         let mut run = cluster("", client, "");
         commit(&mut run, 0);
         let sent = send(&mut run, "__consumer_offsets", "a", "");
-        pass(&mut run, 2_000);
+        run.pass(2_000);
         assert!(run.error(&sent).starts_with(error), "{client}: {}", run.error(&sent));
     }
 }
@@ -168,12 +163,12 @@ fn below_the_minimum_isr_an_offset_commit_is_appended_and_times_out() {
     let mut run = Run::on(cluster, "[[topic]]\nname = \"p\"\nassignment = [[1]]");
     commit(&mut run, 0);
     run.broker("stop_broker", 3);
-    pass(&mut run, 1_000);
+    run.pass(1_000);
     commit(&mut run, 1);
     let log = run.partition("__consumer_offsets", 0);
     assert_eq!(log.log_end_offset, log.high_watermark + 1);
     assert_eq!(response_errors(&mut run, Api::OffsetCommit), [""; 0]);
-    pass(&mut run, 4_050);
+    run.pass(4_050);
     assert_eq!(response_errors(&mut run, Api::OffsetCommit), ["COORDINATOR_NOT_AVAILABLE"]);
 }
 
@@ -185,7 +180,7 @@ fn a_marker_above_the_size_limit_leaves_its_transaction_open() {
     send_all(&mut run, "p", "a", 1_000);
     alter(&mut run, "p", "max.message.bytes", "77");
     act(&mut run, r#""do": "commit_transaction", "producer": "P""#);
-    pass(&mut run, 10_000);
+    run.pass(10_000);
     assert_eq!(response_errors(&mut run, Api::WriteTxnMarkers), ["MESSAGE_TOO_LARGE"]);
     assert_eq!(run.0.snapshot(0).transactions[0].state.name(), "PrepareCommit");
     assert_eq!(run.partition("p", 0).log_end_offset, 1);

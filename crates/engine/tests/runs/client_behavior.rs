@@ -2,8 +2,8 @@
 //!
 //! Expected values are those of Kafka 4.3.1 and librdkafka 2.16.0.
 
+use engine::EventKind;
 use engine::group::GroupEvent;
-use engine::{Duration, EventKind};
 
 use crate::replication::run::Run;
 
@@ -20,15 +20,10 @@ fn cluster() -> Run {
     Run::on(CLUSTER, "[[topic]]\nname = \"p\"\nassignment = [[2, 3]]\n[[producer]]\nname = \"P\"")
 }
 
-fn wait(run: &mut Run, seconds: u64) {
-    let later = run.0.now() + Duration::from_secs(seconds);
-    run.0.advance_to(later);
-}
-
 /// Runs a command, given without its braces, and lets a second pass. Returns its error.
 fn act(run: &mut Run, fields: &str) -> String {
     let outcome = run.act(&format!("{{ {fields} }}"));
-    wait(run, 1);
+    run.pass(1_000);
     run.error(&outcome)
 }
 
@@ -43,7 +38,7 @@ fn consume(run: &mut Run, client: &str, reset: &str, configs: &str) {
     let configs = format!(r#"{{ {configs} "group.id": "g", "auto.offset.reset": "{reset}" }}"#);
     let consumer = format!(r#""name": "c", "client": "{client}", "subscribe": ["p"], "configs": {configs}"#);
     assert_eq!(act(run, &format!(r#""do": "consumer", {consumer}"#)), "");
-    wait(run, 7);
+    run.pass(7_000);
 }
 
 fn call(run: &mut Run, method: &str) -> String {
@@ -81,7 +76,7 @@ fn a_full_group_is_reported_in_the_words_of_each_protocol_and_library() {
         for name in ["a", "b"] {
             let consumer = format!(r#""name": "{name}", "client": "{client}", "subscribe": ["p"], {configs}"#);
             act(&mut run, &format!(r#""do": "consumer", {consumer}"#));
-            wait(&mut run, 5);
+            run.pass(5_000);
         }
         let errors = poll_errors(&mut run);
         assert!(errors.first().is_some_and(|error| error.ends_with(expected)), "{client}, {protocol}: {errors:?}");
@@ -101,7 +96,7 @@ fn truncate(client: &str, reset: &str, before: Option<&str>, values: &str) -> Ru
     let mut run = cluster();
     send(&mut run, "a b");
     run.broker("stop_broker", 3);
-    wait(&mut run, 3);
+    run.pass(3_000);
     send(&mut run, "x y z");
     set_offset(&mut run, 0);
     consume(&mut run, client, reset, "");
@@ -109,12 +104,12 @@ fn truncate(client: &str, reset: &str, before: Option<&str>, values: &str) -> Ru
         call(&mut run, method);
     }
     run.broker("stop_broker", 2);
-    wait(&mut run, 3);
+    run.pass(3_000);
     run.broker("start_broker", 3);
-    wait(&mut run, 5);
+    run.pass(5_000);
     act(&mut run, r#""do": "elect_leaders", "election": "unclean""#);
     send(&mut run, values);
-    wait(&mut run, 10);
+    run.pass(10_000);
     run
 }
 
@@ -125,7 +120,7 @@ fn after_truncation_a_consumer_resumes_where_the_logs_diverge() {
         assert_eq!((read(&mut run).as_str(), committed(&mut run)), ("a b x y z c", Some(3)), "{client} {reset}");
         let mut run = truncate(client, reset, Some("stop_poll"), "c d e f");
         call(&mut run, "resume_poll");
-        wait(&mut run, 5);
+        run.pass(5_000);
         assert_eq!(read(&mut run), "a b x y z c d e f", "{client} {reset}");
     }
 }
@@ -199,7 +194,7 @@ fn only_librdkafka_keeps_a_pause_across_assignments() {
         send(&mut run, "a");
         call(&mut run, "unsubscribe");
         act(&mut run, r#""do": "subscribe", "consumer": "c", "topics": ["p"]"#);
-        wait(&mut run, 7);
+        run.pass(7_000);
         assert_eq!(read(&mut run), while_paused, "{client}");
         act(&mut run, r#""do": "resume", "consumer": "c", "partitions": ["p-0"]"#);
         assert_eq!(read(&mut run), "a", "{client}");

@@ -176,12 +176,9 @@ impl Grid {
 }
 
 /// The text of a cell, and the fields of its [`StoredCell`].
-fn show<'a>(
-    kind: Option<&[u8]>,
-    stored: &'a str,
-    style: usize,
-    tables: &'a Tables,
-) -> Result<(Cow<'a, str>, Option<f64>, Option<Oddity>), InputError> {
+type Cell<'a> = (Cow<'a, str>, Option<f64>, Option<Oddity>);
+
+fn show<'a>(kind: Option<&[u8]>, stored: &'a str, style: usize, tables: &'a Tables) -> Result<Cell<'a>, InputError> {
     let format = tables.styles.format(style);
     let text = match kind {
         Some(b"s") => tables.strings.get(stored).ok_or_else(|| damaged("a cell refers to a missing string"))?,

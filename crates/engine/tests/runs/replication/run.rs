@@ -19,6 +19,11 @@ impl Run {
         Run::on("brokers = 3", text)
     }
 
+    /// Lets milliseconds pass.
+    pub fn pass(&mut self, millis: u64) {
+        self.0.advance_to(self.0.now() + engine::Duration::from_millis(millis));
+    }
+
     /// The same on another cluster.
     pub fn on(cluster: &str, text: &str) -> Run {
         let scenario: Scenario = toml::from_str(&format!("name = \"run\"\n[cluster]\n{cluster}\n{text}")).unwrap();
