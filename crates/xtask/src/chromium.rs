@@ -1,13 +1,11 @@
-//! The Chromium that the tests drive: the system's, Debian's package, or on Ubuntu Playwright's own build.
+//! The Chromium that the tests drive: the system's, or else Debian's package.
 
 use std::path::PathBuf;
 use std::sync::{Mutex, PoisonError};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
-use crate::{command, files, npm, system, tool_cache, workspace};
-
-const PLAYWRIGHT: &str = "node_modules/playwright-core";
+use crate::{command, system};
 
 /// The path of a Chromium or Chrome. Its headless shell is taken first: that opens pages without a window around them.
 pub fn ensure() -> Result<PathBuf> {
@@ -17,9 +15,7 @@ pub fn ensure() -> Result<PathBuf> {
     if let Some(found) = find() {
         return Ok(found);
     }
-    if system::is_like("ubuntu") {
-        return from_playwright().context("Ubuntu's Chromium is a snap, which cannot run the tests: install Chrome");
-    }
+    ensure!(!system::is_like("ubuntu"), "Ubuntu's Chromium is a snap, which cannot run the tests: install Chrome");
     // Not every distribution packages the shell.
     system::install("Chromium", &["chromium-headless-shell", "fonts-noto-core"])
         .or_else(|_| system::install("Chromium", &["chromium", "fonts-noto-core"]))?;
@@ -35,21 +31,6 @@ fn find() -> Option<PathBuf> {
             let folder = |variable: &str| std::env::var_os(variable).map(PathBuf::from);
             chrome_locations(std::env::consts::OS, folder).into_iter().find(|file| file.is_file())
         })
-}
-
-fn from_playwright() -> Result<PathBuf> {
-    npm::ensure_dev_packages()?;
-    let manifest = files::read_text(&workspace::root().join(PLAYWRIGHT).join("package.json"))?;
-    let manifest: serde_json::Value = serde_json::from_str(&manifest).context("cannot read Playwright's version")?;
-    let folder = tool_cache::entry("chromium", manifest["version"].as_str().unwrap_or_default(), |folder| {
-        system::install("fonts", &["fonts-noto-core"])?;
-        println!("downloading Playwright's Chromium into the tools folder (about 2 min)");
-        let mut node = command::new("node");
-        node.arg(format!("{PLAYWRIGHT}/cli.js")).args(["install", "--with-deps", "--only-shell", "chromium"]);
-        system::while_apt_is_free(|| command::run_quietly(node.env("PLAYWRIGHT_BROWSERS_PATH", folder)))
-    })?;
-    let is_shell = |file: &String| file.ends_with("/chrome-headless-shell") || file.ends_with("/headless_shell");
-    Ok(folder.join(files::relative(&folder)?.into_iter().find(is_shell).context("the download holds no browser")?))
 }
 
 /// Where installers put Chrome on systems that do not add it to the `PATH`. `folder` reads an environment variable.

@@ -31,12 +31,6 @@ pub fn install(what: &str, packages: &[&str]) -> Result<()> {
     apt_install(what, packages)
 }
 
-/// Runs a program that calls apt-get itself.
-pub fn while_apt_is_free<T>(install: impl FnOnce() -> T) -> T {
-    let _lock = one_stage_at_a_time();
-    install()
-}
-
 fn apt_install(what: &str, packages: &[&str]) -> Result<()> {
     let list = packages.join(" ");
     if command::find("apt-get").is_none() {
