@@ -1,4 +1,4 @@
-//! Tools that are Rust programs, built once into the tool cache: wasm-bindgen, the module splitter and Trunk.
+//! Tools that are Rust programs, put once into the tool cache: wasm-bindgen, the module splitter, Trunk and mdBook.
 //!
 //! wasm-bindgen runs after every edit, so it is optimized. The others run rarely and compile for minutes.
 
@@ -8,7 +8,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 
-use crate::{command, files, tool_cache, workspace};
+use crate::{command, conda, files, tool_cache, workspace};
 
 /// `crates/bindgen/src/main.rs` as a program.
 pub fn bindgen() -> Result<PathBuf> {
@@ -38,23 +38,30 @@ fn own_tool(name: &str, source: &str, library: &str, opt_level: &str) -> Result<
     Ok(folder.join(executable(name)))
 }
 
-/// The folder that holds trunk.
-pub fn trunk_folder() -> Result<PathBuf> {
-    let version = workspace::tool_version("trunk")?;
-    let folder = tool_cache::entry("trunk", &version, |folder| {
-        println!("building trunk {version}, once (about 5 min)");
+pub fn trunk() -> Result<PathBuf> {
+    published_tool("trunk", &["--no-default-features", "--features", "rustls"])
+}
+
+pub fn mdbook() -> Result<PathBuf> {
+    published_tool("mdbook", &[])
+}
+
+/// Takes conda-forge's build if it can, and otherwise compiles the crate.
+fn published_tool(name: &str, feature_flags: &[&str]) -> Result<PathBuf> {
+    let version = workspace::tool_version(name)?;
+    let folder = tool_cache::entry(name, &version, |folder| {
+        if conda::install(name, &version, folder).is_ok() {
+            return Ok(());
+        }
+        println!("building {name} {version}, once (about 5 min)");
         let target = folder.join("target");
         let mut install = cargo("0");
-        install
-            .current_dir(folder)
-            .args(["install", "trunk", "--quiet", "--locked", "--version", &version])
-            .args(["--no-default-features", "--features", "rustls", "--root"])
-            .arg(folder)
-            .env("CARGO_TARGET_DIR", &target);
-        command::run(&mut install)?;
+        install.args(["install", name, "--quiet", "--locked", "--version", &version]).args(feature_flags);
+        command::run(install.arg("--root").arg(folder).current_dir(folder).env("CARGO_TARGET_DIR", &target))?;
         tool_cache::remove(&target)
     })?;
-    Ok(folder.join("bin"))
+    let programs = ["bin", "prefix/bin"].map(|bin| folder.join(bin).join(executable(name)));
+    programs.into_iter().find(|file| file.is_file()).with_context(|| format!("{} has no {name}", folder.display()))
 }
 
 /// A cargo whose release profile has this optimization level and no link-time optimization.

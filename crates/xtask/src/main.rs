@@ -10,6 +10,7 @@ mod chromium;
 mod clean;
 mod command;
 mod compress;
+mod conda;
 mod conform;
 mod differential;
 mod effort;

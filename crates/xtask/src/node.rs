@@ -5,7 +5,7 @@ use std::sync::{Mutex, PoisonError};
 
 use anyhow::{Context, Result, bail, ensure};
 
-use crate::{command, system, tool_cache, workspace};
+use crate::{command, conda, system, tool_cache, workspace};
 
 /// Makes sure that every program that is started from now on finds a supported Node, with npm.
 pub fn ensure() -> Result<()> {
@@ -37,20 +37,13 @@ fn provide(supported: &str) -> Result<()> {
         }
     }
     let folder = tool_cache::entry("node", &major, |folder| {
-        from_conda_forge(&major, &folder.join("prefix")).or_else(|_| from_npm(&major, folder))
+        conda::install("nodejs", &major, folder).or_else(|_| from_npm(&major, folder))
     })?;
     let has_node = |bin: &&str| folder.join(bin).join("node").is_file();
     let bin = ["node_modules/.bin", "prefix/bin"].into_iter().find(has_node).context("the package holds no node")?;
     command::put_first_on_path(folder.join(bin));
     ensure!(is_usable(supported), "the Node in {} does not run on this system", folder.display());
     Ok(())
-}
-
-fn from_conda_forge(major: &str, prefix: &Path) -> Result<()> {
-    let micromamba = command::find("micromamba").context("there is no micromamba")?;
-    println!("installing Node {major} from conda-forge into the tools folder (about 1 min)");
-    let flags = ["create", "--yes", "--override-channels", "--channel", "conda-forge", "--prefix"];
-    command::run_quietly(command::new(micromamba).args(flags).arg(prefix).arg(format!("nodejs={major}")))
 }
 
 /// The npm registry has Node's programs as one package per platform, and npm as a package of its own.

@@ -35,7 +35,7 @@ pub fn run(arguments: &[String]) -> Result<()> {
             "WebKit",
             || Ok(smoke::ensure_webkit()?.map_or_else(|| "not found".into(), |path| path.display().to_string())),
         ),
-        ("trunk", || binary::trunk_folder().map(|folder| folder.display().to_string())),
+        ("trunk", || binary::trunk().map(|path| path.display().to_string())),
     ];
     for (name, step) in steps {
         println!("{name}: {}", progress::during(name, step)?);

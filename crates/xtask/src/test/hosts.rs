@@ -1,6 +1,5 @@
 //! The optional stage `hosts`: builds `examples/hosts` with the real tools and opens each result.
 
-use std::env::consts::EXE_SUFFIX;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
@@ -8,13 +7,14 @@ use anyhow::{Context, Result};
 use super::options::Options;
 use super::report::Count;
 use super::scripts;
-use crate::{command, system, tool_cache, workspace};
+use crate::{binary, command, system, tool_cache, workspace};
 
 const PYTHON_PACKAGES: [&str; 3] = ["mkdocs-material", "nbconvert", "ipykernel"];
 
 /// Runs `tests/hosts`. The examples that use npm install their own packages.
 pub fn run(options: &Options) -> Result<Count> {
-    scripts::playwright(options, "tests/hosts", &[("LOGARIUM_PYTHON", python()?), ("LOGARIUM_MDBOOK", mdbook()?)])
+    let tools = [("LOGARIUM_PYTHON", python()?), ("LOGARIUM_MDBOOK", binary::mdbook()?)];
+    scripts::playwright(options, "tests/hosts", &tools)
 }
 
 /// The interpreter of a virtual environment with the Python tools.
@@ -34,22 +34,4 @@ fn python() -> Result<PathBuf> {
         command::run_quietly(command::new(interpreter(folder)).args(["-m", "pip", "install", "--quiet"]).args(pins))
     })?;
     Ok(interpreter(&folder))
-}
-
-fn mdbook() -> Result<PathBuf> {
-    let version = workspace::tool_version("mdbook")?;
-    let folder = tool_cache::entry("mdbook", &version, |folder| {
-        let prefix = folder.join("prefix");
-        if let Some(micromamba) = command::find("micromamba") {
-            println!("installing mdBook {version} from conda-forge");
-            let flags = ["create", "--yes", "--override-channels", "--channel", "conda-forge", "--prefix"];
-            return command::run_quietly(
-                command::new(micromamba).args(flags).arg(prefix).arg(format!("mdbook={version}")),
-            );
-        }
-        println!("compiling mdBook {version} (some minutes; with micromamba on the PATH it is downloaded instead)");
-        let flags = ["install", "mdbook", "--locked", "--version", &version, "--root"];
-        command::run_quietly(command::cargo().args(flags).arg(prefix))
-    })?;
-    Ok(folder.join(format!("prefix/bin/mdbook{EXE_SUFFIX}")))
 }

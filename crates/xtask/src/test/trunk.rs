@@ -14,7 +14,7 @@ pub fn same_site(_: &Options) -> Result<Count> {
     let ours = workspace::dist();
     ensure!(ours.is_dir(), "dist/ is missing: run `cargo xtask build` first");
     let theirs = workspace::web_target().join("trunk");
-    let mut build = command::new(binary::trunk_folder()?.join("trunk"));
+    let mut build = command::new(binary::trunk()?);
     command::run(build.args(["build", "--release", "--offline", "--dist"]).arg(&theirs).env_remove("NO_COLOR"))?;
     let files: BTreeSet<String> = files::relative(&ours)?.into_iter().chain(files::relative(&theirs)?).collect();
     let differs = |file: &&String| fs::read(ours.join(file)).ok() != fs::read(theirs.join(file)).ok();
