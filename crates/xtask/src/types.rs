@@ -16,7 +16,8 @@ pub fn run(arguments: &[String]) -> Result<()> {
 pub fn node(script: &str) -> Result<Command> {
     npm::ensure_dev_packages()?;
     // An example is built with the same features as the tests, so the two share one build of the engine.
-    command::run(command::cargo().arg("build").args(command::PACKAGES).args(["--example", "schemas"]))?;
+    // Without `--lib`, Cargo would give the macros' dependencies other hashes, and compile it all again.
+    command::run(command::cargo().arg("build").args(command::PACKAGES).args(["--lib", "--example", "schemas"]))?;
     let mut node = command::new("node");
     node.arg(script).env("LOGARIUM_SCHEMAS", workspace::program("examples/schemas")?);
     Ok(node)
