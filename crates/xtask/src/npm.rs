@@ -36,14 +36,13 @@ pub fn ensure_packages(folder: &str) -> Result<()> {
 pub fn modules_folder(package: &str) -> Result<PathBuf> {
     node::ensure()?;
     let version = workspace::tool_version(package)?;
-    let folder = tool_cache::entry(package, &version, |folder| {
-        println!("installing {package} {version} from npm (some seconds)");
-        let mut install = command::new("npm");
-        install
-            .args(["install", "--no-audit", "--no-fund", "--no-save", "--ignore-scripts", "--prefix"])
-            .arg(folder)
-            .arg(format!("{package}@{version}"));
-        command::run_quietly(&mut install)
-    })?;
-    Ok(folder.join("node_modules"))
+    Ok(tool_cache::entry(package, &version, |folder| install(package, &version, folder))?.join("node_modules"))
+}
+
+/// Puts a package into `node_modules` below `folder`, without running its scripts.
+pub fn install(package: &str, version: &str, folder: &Path) -> Result<()> {
+    println!("installing {package} {version} from npm (some seconds)");
+    let mut npm = command::new("npm");
+    npm.args(["install", "--no-audit", "--no-fund", "--no-save", "--ignore-scripts", "--prefix"]).arg(folder);
+    command::run_quietly(npm.arg(format!("{package}@{version}")))
 }

@@ -8,8 +8,9 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 
 /// Playwright and axe now live in `node_modules`; they are listed so that `clean` removes older copies.
-const TOOLS: [&str; 10] = [
+const TOOLS: [&str; 11] = [
     "node",
+    "chromium",
     "esbuild",
     "wasm_split_cli_support",
     "wasm-bindgen",
