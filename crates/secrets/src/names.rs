@@ -8,7 +8,7 @@ const SECRET_SUFFIXES: [&str; 4] = ["password", "passwd", "passphrase", "secret"
 
 /// A name is secret if its last words are one of these. Matching the end covers every prefix, such as
 /// `listener.name.internal.plain.`, `producer.override.` or `KAFKA_`.
-const SECRET_ENDINGS: [&str; 26] = [
+const SECRET_ENDINGS: [&str; 27] = [
     // Kafka's configs of type PASSWORD that no suffix covers.
     "jaas.config",
     "keystore.key",
@@ -38,6 +38,7 @@ const SECRET_ENDINGS: [&str; 26] = [
     "authorization",
     "license",
     "pass",
+    "pw",
     "pwd",
 ];
 

@@ -8,9 +8,11 @@ use std::ops::Range;
 use crate::names::{HIDDEN, is_secret_name};
 
 /// Parameters that are secret in a URL, although a config or a variable of that name is not.
-const SECRET_PARAMETERS: [&str; 8] = ["auth", "hmac", "jwt", "key", "pw", "sas", "sig", "signature"];
+const SECRET_PARAMETERS: [&str; 7] = ["auth", "hmac", "jwt", "key", "sas", "sig", "signature"];
 /// What follows a scheme, also as JSON may escape it.
 const SCHEME_ENDS: [&str; 2] = ["://", ":\\/\\/"];
+/// Oracle's JDBC URLs continue with `user/password@`.
+const ORACLE_SCHEME_ENDS: [&str; 2] = [":oracle:thin:", ":oracle:oci:"];
 /// What may end a host: the start of a path, or the punctuation of the text around the URL.
 const HOST_ENDS: [char; 10] = ['/', '?', '#', ',', ';', '|', '\\', '\'', ')', '}'];
 
@@ -33,10 +35,12 @@ pub fn hide_url_credentials(text: &str) -> Option<String> {
 pub(crate) fn credentials(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut schemes = scheme_ends(text).peekable();
-    while let Some(Range { end: start, .. }) = schemes.next() {
-        let url = &text[start..schemes.peek().map_or(text.len(), |next| next.start)];
+    while let Some(scheme) = schemes.next() {
+        let start = scheme.end;
+        let url = &text[start..schemes.peek().map_or(text.len(), |next| next.start.max(start))];
         let url = url.split(|letter: char| letter.is_whitespace() || letter == '"').next().unwrap_or_default();
-        let host = user_info_end(url).unwrap_or(0);
+        let is_oracle = ORACLE_SCHEME_ENDS.contains(&&text[scheme]);
+        let host = if is_oracle { url.rfind('@') } else { user_info_end(url) }.unwrap_or(0);
         found.push(start..start + host);
         found.extend(secret_parameters(&url[host..]).map(|value| start + host + value.start..start + host + value.end));
     }
@@ -45,8 +49,13 @@ pub(crate) fn credentials(text: &str) -> Vec<Range<usize>> {
 }
 
 fn scheme_ends(text: &str) -> impl Iterator<Item = Range<usize>> {
-    text.match_indices(':')
-        .filter_map(|(at, _)| SCHEME_ENDS.iter().find(|end| text[at..].starts_with(*end)).map(|end| at..at + end.len()))
+    text.match_indices(':').filter_map(|(at, _)| {
+        SCHEME_ENDS
+            .iter()
+            .chain(&ORACLE_SCHEME_ENDS)
+            .find(|end| text[at..].starts_with(*end))
+            .map(|end| at..at + end.len())
+    })
 }
 
 /// The `@` before the host. If the URL starts with a plausible host instead, any `@` belongs to what follows that.
@@ -133,6 +142,8 @@ mod tests {
 
     #[test]
     fn the_text_around_credentials_is_kept() {
+        check("jdbc:oracle:thin:app/x@db:1521:shop", "jdbc:oracle:thin:***@db:1521:shop");
+        check("jdbc:oracle:thin://app:x@db", "jdbc:oracle:thin://***@db");
         check("https://a:b@one,https://c:d@two", "https://***@one,https://***@two");
         check(r#"{"db":"redis://:x@cache","to":"a@b.org"}"#, r#"{"db":"redis://***@cache","to":"a@b.org"}"#);
         check(r"https:\/\/a:b@example.org\/v1", r"https:\/\/***@example.org\/v1");

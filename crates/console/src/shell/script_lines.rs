@@ -3,21 +3,21 @@
 //! A command's name is not enough, because `cat food` and `export finished` are fine records. The rest of the line has
 //! to look like that command's arguments.
 
-use secrets::is_secret_name;
+use secrets::{is_secret_name, redact};
 
 use super::files::base_name;
 use super::syntax::leading_name;
 
 /// Programs that take a subcommand.
-const WITH_SUBCOMMAND: &str = "apt apt-get aws az brew confluent dnf docker docker-compose gcloud git gradle helm \
-    kubectl minikube mvn nerdctl npm oc pip pip3 podman podman-compose rpk systemctl terraform yum";
-const SUBCOMMANDS: &str = "add apply build checkout clean clone cluster compose config container cp create delete \
-    describe down exec get group images init inspect install kafka kill local login logs network package pause \
-    port-forward ps pull push restart rm rollout run scale services start status stop topic unpause up update upgrade \
-    volume";
+const WITH_SUBCOMMAND: &str = "apt apt-get aws az brew confluent dnf docker docker-compose gcloud gh git gradle helm \
+    kubectl minikube mvn nerdctl npm oc pip pip3 podman podman-compose rpk systemctl terraform vault yum";
+const SUBCOMMANDS: &str = "add api-key apply auth build checkout clean clone cluster compose config configure \
+    container cp create delete describe down exec get group images init inspect install kafka kill kv local login \
+    logs network package pause port-forward ps pull push restart rm rollout run scale secret services start status \
+    stop topic unpause up update upgrade volume";
 /// Programs whose names are not English words, so that any short line which starts with one is a command.
-const UNMISTAKABLE: &str = "chmod chown jps keytool ls mkdir netstat nohup openssl pkill pwd rm rmdir scp ssh sudo \
-    unzip wget xargs";
+const UNMISTAKABLE: &str = "chmod chown jps keytool ls mkdir mongosh netstat nohup openssl pkill pwd redis-cli rm \
+    rmdir scp sqlplus ssh sudo unzip wget xargs";
 /// Programs that need an option, a path or a redirection to count.
 const OTHER_PROGRAMS: &str = ". awk bash cat clear cp curl cut declare diff echo env eval exit find go grep head history \
     java jq kill less ln make more mv mysql nano nc node ping printf ps psql python python3 read sed seq set sh sleep \
@@ -45,9 +45,25 @@ pub(super) fn is_command(line: &str, around: Surroundings<'_>) -> bool {
     let code = [" #", "&&", "||", "; "].iter().fold(line, |code, end| code.split(end).next().unwrap_or(code));
     let words: Vec<&str> = code.split_whitespace().collect();
     let Some((first, arguments)) = words.split_first() else { return false };
-    if let Some(name) = assigned_name(first) {
-        return is_assignment(name, code, around) || words.iter().skip(1).any(|word| is_script(word));
-    }
+    let Some(name) = assigned_name(first) else { return runs_program(&words, line, around) };
+    let assignments = words.iter().take_while(|word| assigned_name(word).is_some()).count();
+    is_assignment(name, code, around)
+        || arguments.iter().any(|word| is_script(word))
+        || runs_program(&words[assignments..], line, around)
+}
+
+/// Whether a line may hold a credential and is no plausible record: an exported variable, a secret config, or a comment
+/// with a secret.
+pub(super) fn is_sensitive(line: &str) -> bool {
+    let line = line.trim();
+    let is_export = line.strip_prefix("export ").is_some_and(|rest| assigned_name(rest.trim_start()).is_some());
+    let is_config = |name: &str| name.contains('.') && name.split('.').all(is_program_name);
+    let name = line.split_once('=').map_or("", |(name, _)| name.trim_end());
+    is_export || (is_config(name) && is_secret_name(name)) || (is_comment(line) && redact(line).is_some())
+}
+
+fn runs_program(words: &[&str], line: &str, around: Surroundings<'_>) -> bool {
+    let Some((first, arguments)) = words.split_first() else { return false };
     let program = if first.contains("bin/") { base_name(first) } else { first };
     let has_shell_arguments = arguments.iter().any(|word| is_shell_argument(word));
     let second = arguments.first().copied().unwrap_or_default();
@@ -61,7 +77,7 @@ pub(super) fn is_command(line: &str, around: Surroundings<'_>) -> bool {
         _ if is_listed(WITH_SUBCOMMAND, program) => is_listed(SUBCOMMANDS, second) || has_shell_arguments,
         _ if is_listed(UNMISTAKABLE, program) => arguments.len() <= 2 || has_shell_arguments || program == "sudo",
         _ if is_listed(OTHER_PROGRAMS, program) => arguments.iter().take(3).any(|word| is_shell_argument(word)),
-        _ => is_script(first) || first.starts_with("$env:") || (is_program_name(program) && is_long_option(second)),
+        _ => is_script(first) || first.starts_with("$env:") || (is_program_name(program) && has_option(arguments)),
     }
 }
 
@@ -121,8 +137,14 @@ fn is_program_name(word: &str) -> bool {
         && word.chars().all(|letter| letter.is_ascii_alphanumeric() || matches!(letter, '-' | '_'))
 }
 
-fn is_long_option(word: &str) -> bool {
-    word.strip_prefix("--").is_some_and(|name| name.starts_with(|first: char| first.is_ascii_lowercase()))
+/// Whether `-p` or `--name` comes first, or after up to three subcommands. That gives away a program of any name.
+fn has_option(arguments: &[&str]) -> bool {
+    let word = arguments.iter().take(4).find(|word| !is_program_name(word));
+    match word.map(|word| word.as_bytes()) {
+        Some([b'-', b'-', first, ..]) => first.is_ascii_lowercase(),
+        Some([b'-', letter]) => letter.is_ascii_alphabetic(),
+        _ => false,
+    }
 }
 
 fn assigned_name(word: &str) -> Option<&str> {
@@ -187,6 +209,11 @@ mod tests {
             ./gradlew run
             bin/zookeeper-server-start.sh config/zookeeper.properties
             kafka-acls --list
+            sshpass -p x ssh host
+            mytool user add --login ann:x
+            SIGNING_KEY=x MODE=dev java -jar app.jar
+            PW=x
+            aws configure set aws_secret_access_key x
             for i in 1 2; do"#;
         for line in lines.lines() {
             assert!(is_command(line, AROUND), "{line}");
@@ -208,6 +235,9 @@ mod tests {
             time 12:30
             make 1/2 a cake
             find -3 degrees
+            parcel sent -- finally
+            see you -Ann
+            user=ann likes java
             exit
             for you; done
             if it rains; then we stay

@@ -153,10 +153,10 @@ impl Snippet {
             let following = &following[..following.floor_char_boundary(LOOK_AHEAD_BYTES)];
             let around = Surroundings { following, is_set_apart, has_equals_separator };
             let prompted = after_prompt(line, self.has_root_prompts).filter(|_| !line.starts_with('>'));
-            let is_fence = line.trim_start().starts_with("```");
-            if is_fence || script_lines::is_command(prompted.unwrap_or(line), around) {
+            let is_never_record = line.trim_start().starts_with("```") || script_lines::is_sensitive(line);
+            if is_never_record || script_lines::is_command(prompted.unwrap_or(line), around) {
                 // These end the input even before a `^C`. A secret must never become a record.
-                if is_fence || prompted.is_some() || is_secret("", line) {
+                if is_never_record || prompted.is_some() || is_secret("", line) {
                     return found.or(Some(at));
                 }
                 found = found.or((!self.has_prompts).then_some(at));

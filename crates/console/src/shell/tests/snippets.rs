@@ -135,6 +135,16 @@ fn a_shell_command_and_its_comment_end_a_producers_input() {
 }
 
 #[test]
+fn a_line_with_a_credential_is_no_record_even_between_prompts() {
+    for line in ["export SIGNING_KEY=hunter2", "# password: hunter2", "ssl.key.password = hunter2"] {
+        for (prompt, end) in [("", ""), ("$ ", ""), ("$ ", "^C")] {
+            let text = format!("{prompt}kafka-console-producer.sh\nv\n{line}\n{end}\necho done");
+            assert!(!check(&text, &["ConsoleProducer <v"]).stderr.contains("hunter2"), "{text}");
+        }
+    }
+}
+
+#[test]
 fn a_tool_gets_the_files_that_it_names() {
     check("echo 1 > a; echo 2 > b; kafka-configs.sh --file=./a", &["Configs --file=./a =1\n"]);
     check("echo 1 > a; docker cp a b:/tmp/c; docker exec b kafka-configs /tmp/c", &["Configs /tmp/c =1\n"]);
