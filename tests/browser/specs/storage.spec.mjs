@@ -65,6 +65,30 @@ test("a second tab goes on with the recording of the first", async ({ page, stag
   await expect(page.locator(".record-steps summary")).toHaveCount(3);
 });
 
+test("a tab with a different run cannot replace the recorded one", async ({ page, stage }) => {
+  const second = await newTab(page, stage);
+  for (const tab of [second, page]) await openPlayground(tab);
+  await addStep(page, "One");
+  await kill(page, 1);
+  await addStep(page, "Two");
+  const { link } = await stored(page, "recording");
+  await page.close();
+
+  await tool(second, "Caption").click();
+  await heading(second).fill("Three");
+  await expect(second.getByRole("dialog")).toContainText("recorded in another tab");
+  await expect(button(second, "Add step")).toBeDisabled();
+  await heading(second).press("Enter");
+  expect((await stored(second, "recording")).link).toBe(link);
+
+  await button(second, "Return to the recorded run").click();
+  await button(second, "Add step").click();
+  expect(await headings(second)).toEqual(["One", "Two", "Three"]);
+  await tool(second, "Caption").click();
+  await expect(second.locator(".record-steps summary")).toHaveCount(3);
+  await expect(second.locator(".record-steps .record-warning")).toHaveCount(0);
+});
+
 test("each of two tabs keeps its run, and can open the other's", async ({ page, stage }) => {
   const second = await newTab(page, stage);
   const link = (tab) => tab.evaluate(() => localStorage.getItem("logarium.play"));

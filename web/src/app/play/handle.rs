@@ -1,6 +1,6 @@
 //! The playground's session and workbench, and the timer that advances long work between frames.
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use engine::InputError;
@@ -43,8 +43,8 @@ struct Inner {
     saving: RefCell<Option<Subscription>>,
     last_run: RefCell<LastRun>,
     stored_recording: RefCell<StoredRecording>,
-    /// Whether this tab has added a step. Its run is then stored even without a command.
-    has_recorded: Cell<bool>,
+    /// The link of the run when this tab last added a step. From then on, its run is stored even without a command.
+    recorded_link: RefCell<Option<String>>,
     other_tabs: RefCell<Option<EventListener>>,
 }
 
@@ -71,7 +71,7 @@ impl Playground {
             saving: RefCell::default(),
             last_run: RefCell::default(),
             stored_recording: RefCell::default(),
-            has_recorded: Cell::default(),
+            recorded_link: RefCell::default(),
             other_tabs: RefCell::default(),
         }));
         playground.load_recording();
@@ -138,9 +138,19 @@ impl Playground {
         self.0.last_run.borrow_mut().resume(link);
     }
 
+    /// Whether the steps belong to a run of another tab or visit. A new step would replace that run for good.
+    pub fn has_foreign_steps(&self) -> bool {
+        self.read(|Workbench { recording, .. }, player| {
+            self.0.recorded_link.borrow().as_ref() != Some(&recording.link)
+                && recording.steps().iter().any(|step| step.is_outdated(player))
+        })
+    }
+
     /// Stores the run that a step has just been added to.
     pub fn save_recorded_run(&self) {
-        self.0.has_recorded.set(true);
+        let link = self.link();
+        self.0.recorded_link.replace(Some(link.clone()));
+        self.record(|recording, _| recording.link = link);
         self.0.last_run.borrow_mut().note_change();
         self.save();
     }
@@ -209,7 +219,8 @@ impl Playground {
         self.0.session.read(|player| self.0.bench.borrow_mut().recording.follow_terminal(player));
         let link = self.link();
         share::keep(&link);
-        if self.read(|bench, _| bench.can_undo_and_redo() != (false, false)) || self.0.has_recorded.get() {
+        if self.read(|bench, _| bench.can_undo_and_redo() != (false, false)) || self.0.recorded_link.borrow().is_some()
+        {
             let saved = self.0.last_run.borrow_mut().save(&link);
             unsaved::report(Work::Run, saved);
         }

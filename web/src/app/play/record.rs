@@ -56,6 +56,7 @@ fn NewStep(RecorderProps { playground, onclose }: &RecorderProps) -> Html {
     let (draft, now, view) = use_selector(playground, Rate::Frame, |playground| {
         playground.read(|bench, player| (bench.recording.draft.clone(), player.now(), player.view()))
     });
+    let is_blocked = use_selector(playground, Rate::Frame, Playground::has_foreign_steps);
     let (form, error) = (use_node_ref(), use_state_eq(|| None::<(Caption, String)>));
     use_effect_with(form.clone(), |form| {
         let form = form.clone();
@@ -67,6 +68,9 @@ fn NewStep(RecorderProps { playground, onclose }: &RecorderProps) -> Html {
         let (playground, onclose, error) = (playground.clone(), onclose.clone(), error.setter());
         move |event: SubmitEvent| {
             event.prevent_default();
+            if playground.has_foreign_steps() {
+                return;
+            }
             match add_step(&playground) {
                 Ok(()) => onclose.emit(()),
                 Err(reason) => error.set(Some((playground.read(|bench, _| bench.recording.draft.clone()), reason))),
@@ -84,7 +88,7 @@ fn NewStep(RecorderProps { playground, onclose }: &RecorderProps) -> Html {
             { caption_fields(playground, &draft, error, |recording| Some(&mut recording.draft)) }
             <div class="button-row">
                 { view_picker(view, &onview) }
-                <button type="submit" class="button primary">{ "Add step" }</button>
+                <button type="submit" class="button primary" disabled={is_blocked}>{ "Add step" }</button>
             </div>
         </form>
     }
@@ -92,8 +96,6 @@ fn NewStep(RecorderProps { playground, onclose }: &RecorderProps) -> Html {
 
 fn add_step(playground: &Playground) -> Result<(), String> {
     let number = playground.record(Recording::add_step)?;
-    let link = playground.link();
-    playground.record(|recording, _| recording.link = link);
     playground.save_recorded_run();
     // A reload must open the stored run, not the example or the link that it began with.
     Location::new(Route::Play).replace();

@@ -18,6 +18,13 @@ pub fn Steps(RecorderProps { playground, onclose }: &RecorderProps) -> Html {
             bench.recording.steps().iter().map(|step| (step.clone(), step.is_outdated(player))).collect()
         })
     });
+    let is_foreign = use_selector(playground, Rate::Frame, Playground::has_foreign_steps);
+    let warning = if is_foreign {
+        "The marked steps were recorded in another tab or visit, on a different run. Before you add a step or save the \
+         lesson, return to that run, or confirm or remove them. "
+    } else {
+        "The run has changed since you wrote the marked steps. The lesson will show the run as it is now. "
+    };
     let onrestore = {
         let playground = playground.clone();
         move |_| {
@@ -31,7 +38,7 @@ pub fn Steps(RecorderProps { playground, onclose }: &RecorderProps) -> Html {
             <h3>{ "Steps" }</h3>
             if steps.iter().any(|(_, is_outdated)| *is_outdated) {
                 <p class="record-warning">
-                    { "The run has changed since you wrote the marked steps. The lesson will show the run as it is now. " }
+                    { warning }
                     <button type="button" class="text-link" onclick={onrestore}>{ "Return to the recorded run" }</button>
                 </p>
             }
