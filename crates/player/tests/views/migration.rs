@@ -7,7 +7,7 @@ use course::Lesson;
 use engine::{Duration, EventKind};
 use player::{LessonRunner, Opening};
 
-use crate::support::opening;
+use crate::support::{at_step, opening};
 
 /// Values in their order, by key.
 type Histories = BTreeMap<String, Vec<String>>;
@@ -59,4 +59,16 @@ fn without_the_pause_records_are_missed() {
     action(&mut lesson, "pause").commands.clear();
     let (sent, read) = sent_and_read(lesson);
     assert!(read["user-3"].len() < sent["user-3"].len(), "{read:?}");
+}
+
+#[test]
+fn clients_of_the_old_topic_are_not_drawn_as_using_the_new_one() {
+    for (step, has_moved) in [("backfill", false), ("resume", true)] {
+        let (_, mut player) = at_step("change-the-count-safely", step);
+        let picture = player.picture(picture::Size::new(1012.0, 480.0)).expect("the view draws");
+        let label = |id| picture.item(id).and_then(|item| item.label.clone()).expect("it has a card");
+        assert_eq!(picture.item("wires:P1").is_some(), has_moved, "{step}");
+        assert_eq!(label("producer:P1").contains("Writes to events"), !has_moved, "{step}");
+        assert_eq!(label("consumer:R").contains("Reads events"), !has_moved, "{step}");
+    }
 }

@@ -73,7 +73,13 @@ fn status(model: &Model<'_>, consumer: &ConsumerSnapshot) -> (Vec<String>, Tone)
         _ if consumer.is_paused => (vec![format!("Paused · lag {lag}"), "Paused".to_owned()], Tone::Warn),
         _ if is_share(consumer) => word(&format!("{read} read"), Tone::Dim),
         _ if consumer.positions.is_empty() => (vec!["No partitions".to_owned(), "Idle".to_owned()], Tone::Dim),
-        _ => (vec![format!("{read} read · lag {lag}"), format!("Lag {lag}"), lag.to_string()], Tone::Dim),
+        _ => match model.reads_elsewhere(consumer) {
+            Some(topic) => (
+                vec![format!("Reads {topic}"), format!("On {topic}"), "Other topic".to_owned(), "Busy".to_owned()],
+                Tone::Dim,
+            ),
+            None => (vec![format!("{read} read · lag {lag}"), format!("Lag {lag}"), lag.to_string()], Tone::Dim),
+        },
     }
 }
 

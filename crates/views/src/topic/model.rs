@@ -219,6 +219,21 @@ impl<'a> Model<'a> {
         &self.topics[0]
     }
 
+    /// The topic that a producer writes to, if so far it has used none of those in view.
+    pub fn writes_elsewhere(&self, producer: &ProducerSnapshot) -> Option<String> {
+        self.elsewhere(&writes(self.run.scenario, producer))
+    }
+
+    /// The topic that a consumer reads, if it has no position in those in view.
+    pub fn reads_elsewhere(&self, consumer: &ConsumerSnapshot) -> Option<String> {
+        self.elsewhere(&Vec::from_iter(assigned(consumer).map(|(topic, ..)| topic)))
+    }
+
+    fn elsewhere(&self, used: &[&str]) -> Option<String> {
+        let is_in_view = self.topics.iter().any(|topic| used.contains(&topic.name));
+        used.iter().find(|name| !is_in_view && self.choices.contains(name)).map(|name| (*name).to_owned())
+    }
+
     /// The places of the readers that have a track under this log.
     pub fn readers_of(&self, log: &Log<'a>) -> impl Iterator<Item = usize> {
         let (whole, single) = ((log.topic, None), (log.topic, Some(log.number)));

@@ -58,7 +58,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let id = format!("producer:{}", producer.name);
         match producer.now {
             Some(now) => {
-                draw_wires(picture, model, layout, producer, *area);
+                if model.writes_elsewhere(now).is_none() {
+                    draw_wires(picture, model, layout, producer, *area);
+                }
                 route_of_key(model, layout, now, *area).into_iter().for_each(|route| picture.add(route));
                 picture.add(card(model, layout, now, *area).named(id, Tone::Ink));
             }
@@ -158,9 +160,11 @@ fn card(model: &Model<'_>, layout: &Layout<'_>, producer: &ProducerSnapshot, are
     let padding = if area.width >= 120.0 { 12.0 } else { 6.0 };
     let room = area.width - padding - 8.0 - tray(layout, area).width;
     let sent = format!("{} sent", producer.sent_count);
-    let (details, tone) = match (status(producer), knowledge(model, producer)) {
+    let elsewhere = model.writes_elsewhere(producer);
+    let elsewhere = elsewhere.map(|topic| (vec![format!("Writes to {topic}"), "Other topic".to_owned()], Tone::Dim));
+    let (details, tone) = match (status(producer), elsewhere.or_else(|| knowledge(model, producer))) {
         (Some((status, tone)), _) => (vec![status], tone),
-        (None, Some(knowledge)) => knowledge,
+        (None, Some(details)) => details,
         // There, a user has to find the producer that can begin a transaction.
         (None, None) if model.input.subject.is_playground && producer.transactional_id.is_some() => (
             vec![
