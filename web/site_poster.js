@@ -16,6 +16,7 @@ const REAL = ":not(.site-poster, .site-poster *)";
 const PIECES = [".lesson-head", ".step", ".lesson-settings", ".showcase-head:has(button)"];
 // The poster goes this long after the real figure has appeared, even if no picture with text is drawn in it.
 const DRAWING_MS = 1000;
+const LESSON_ADDRESS = /^#\/learn\/([\w-]+)\/?(?:\?(.*))?$/;
 
 /** Takes away the poster that is shown or on its way. */
 let dismiss = () => {};
@@ -34,7 +35,7 @@ export function showPosters(root) {
 /** @param {HTMLElement} root */
 function showLesson(root) {
   dismiss();
-  const [, slug, query] = /^#\/learn\/([\w-]+)\/?(?:\?(.*))?$/.exec(location.hash) ?? [];
+  const [, slug, query] = LESSON_ADDRESS.exec(location.hash) ?? [];
   if (!posters.includes(slug)) return;
   const options = new URLSearchParams(query);
   const signal = begin();
@@ -68,9 +69,10 @@ function showTab(panel) {
 /** Without its poster, a page shows its usual loading text, and any error. */
 function ignore() {}
 
+/** Whether the stored progress names the lesson in the address. */
 function hasProgress() {
   try {
-    return localStorage.getItem("logarium.progress") !== null;
+    return (localStorage.getItem("logarium.progress") ?? "").includes(`"${LESSON_ADDRESS.exec(location.hash)?.[1]}"`);
   } catch {
     // A sandboxed frame has no storage.
     return false;
