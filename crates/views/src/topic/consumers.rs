@@ -111,7 +111,7 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     if !layout.is_beside {
         for (place, card) in &layout.consumers.shown {
             let (consumer, top) = (&model.consumers[*place], card.at(0.5, 0.0));
-            if consumer.now.is_some_and(|now| assigned(now).next().is_some()) {
+            if consumer.now.is_some_and(|now| assigned(now).next().is_some() && model.reads_elsewhere(now).is_none()) {
                 let points = vec![point(top.x, layout.logs.bottom() + 1.0), top.offset(0.0, -2.0)];
                 picture.add(arrow(format!("wire:{}", consumer.name), points, consumer, None));
             }
