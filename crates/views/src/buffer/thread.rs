@@ -154,7 +154,8 @@ fn countdown(model: &Model<'_>, call: &CallSnapshot, center: Point, radius: f32)
         center.offset(ring * sine, -ring * cosine)
     };
     let (time, size) = (words::duration(left), (radius * 0.42).clamp(12.0, 21.0));
-    let time = font::first_that_fits(&[&time, time.trim_end_matches(" s")], size, Face::Bold, 2.0 * (radius - width));
+    let time =
+        font::first_that_fits(&[time.as_str(), time.trim_end_matches(" s")], size, Face::Bold, 2.0 * (radius - width));
     let is_large = radius >= 34.0;
     let number = text(center.offset(0.0, if is_large { -5.0 } else { 0.0 }), time).size(size);
     // Each call has its own ring, so that a new countdown does not wind the last one back.

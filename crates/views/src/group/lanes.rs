@@ -64,7 +64,8 @@ pub fn draw<'a>(input: &Input<'a>, group: &'a str) -> Option<Picture> {
     let has_moves = models.iter().any(|model| moved(model) > 0);
     let line = rows::add_clock(&mut picture, input.now, footer);
     let note = if has_moves { "Outlined tiles changed owner".to_owned() } else { models[0].ledger.topic_list() };
-    let note = font::first_that_fits(&[&note, note.trim_start_matches("Topics ")], 12.0, Face::Sans, line.width);
+    let note =
+        font::first_that_fits(&[note.as_str(), note.trim_start_matches("Topics ")], 12.0, Face::Sans, line.width);
     picture.add(Item::new("footer").with(text(line.at(0.0, 0.5), note).size(12.0).dim()));
     picture.explain(Swatch::Hatched, Tone::Bad, "No owner");
     picture.summary = sentences.join(" ");

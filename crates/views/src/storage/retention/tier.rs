@@ -111,7 +111,7 @@ impl<'a> Tier<'a> {
             .with(Part::rect(area, 8.0).stroke(tone, 1.5).dash(Dash::Dashed))
             .with_all(is_tall.then(|| Part::icon(Icon::Cross, at(-30.0), 14.0, tone)))
             .with(line(at(-8.0), &[word, "Gone"], 13.0, Face::Bold, area.width - 4.0).middle().tone(tone))
-            .with(note(at(8.0), &[&range, range.trim_start_matches("offsets ")], area.width - 4.0).middle());
+            .with(note(at(8.0), &[range.as_str(), range.trim_start_matches("offsets ")], area.width - 4.0).middle());
         picture.add(item.named("deleted", tone).label(format!("{word}: {range}")).inside(self.id));
     }
 
@@ -173,7 +173,7 @@ impl<'a> Tier<'a> {
                 Face::Bold,
                 if area.height >= 32.0 { area.width - inset - 1.0 } else { 0.0 },
             ))
-            .with(note(at(0.84), &[&contents, contents.trim_start_matches("offsets ")], room))
+            .with(note(at(0.84), &[contents.as_str(), contents.trim_start_matches("offsets ")], room))
             .named(&id, Tone::Ink)
             .label(format!("{}: {contents}, the newest {}", names[0], self.axis.distance_words(span.newest)))
             .inside(self.id)
