@@ -54,9 +54,13 @@ fn from_npm(major: &str, folder: &Path) -> Result<()> {
         (os, arch) => bail!("xtask installs no Node for {os} on {arch}"),
     };
     println!("installing Node {major} from npm into the tools folder (about 1 min)");
-    let mut npm = command::new("npm");
-    npm.args(["install", "--no-audit", "--no-fund", "--no-save", "--ignore-scripts", "--prefix"]).arg(folder);
-    command::run_quietly(npm.args([format!("{package}@{major}"), format!("npm@{}", workspace::tool_version("npm")?)]))
+    npm_install(&[format!("{package}@{major}"), format!("npm@{}", workspace::tool_version("npm")?)], folder)
+}
+
+/// Installs packages below `folder` with whichever npm is on the `PATH`, without running their scripts.
+pub fn npm_install(packages: &[String], folder: &Path) -> Result<()> {
+    let flags = ["install", "--no-audit", "--no-fund", "--no-save", "--ignore-scripts", "--prefix"];
+    command::run_quietly(command::new("npm").args(flags).arg(folder).args(packages))
 }
 
 fn is_usable(supported: &str) -> bool {

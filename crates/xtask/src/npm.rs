@@ -42,7 +42,5 @@ pub fn modules_folder(package: &str) -> Result<PathBuf> {
 /// Puts a package into `node_modules` below `folder`, without running its scripts.
 pub fn install(package: &str, version: &str, folder: &Path) -> Result<()> {
     println!("installing {package} {version} from npm (some seconds)");
-    let mut npm = command::new("npm");
-    npm.args(["install", "--no-audit", "--no-fund", "--no-save", "--ignore-scripts", "--prefix"]).arg(folder);
-    command::run_quietly(npm.arg(format!("{package}@{version}")))
+    node::npm_install(&[format!("{package}@{version}")], folder)
 }
