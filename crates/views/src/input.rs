@@ -91,6 +91,8 @@ pub struct Subject {
     pub focus: Option<String>,
     /// The id of the selected item.
     pub selection: Option<String>,
+    /// The ids that a lesson step points at, such as `broker:2`.
+    pub pointed: Vec<String>,
     /// For a view that follows the playhead: the sequence number of the queue entry that stays at the top, for as long
     /// as the playhead is in sight.
     pub top: Option<u64>,
