@@ -6,15 +6,16 @@
 //! further one costs tens of kilobytes of wasm.
 
 pub mod api;
-pub mod app;
 pub mod element;
-pub mod parts;
+pub mod loading;
+pub mod pages;
 mod split;
+pub mod ui;
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Mounts the app inside `root` and replaces what is there. [`parts::Part::Shell`] must be loaded.
+/// Mounts the app inside `root` and replaces what is there. [`loading::parts::Part::Shell`] must be loaded.
 #[wasm_bindgen]
 pub fn start(root: web_sys::Element) {
-    app::tables::shell()(root);
+    pages::tables::shell()(root);
 }

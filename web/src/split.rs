@@ -10,9 +10,12 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 use crate::api::exports;
-use crate::app::tables::{self as app, simulator::Simulator};
 use crate::element::tables as element;
-use crate::parts::{self, Failed, Part};
+use crate::loading::parsers::LOADED_PARSERS;
+use crate::loading::parts::{self, Failed, Part};
+use crate::pages::tables::simulator::Simulator;
+use crate::pages::tables::{self as pages};
+use crate::ui::tables as ui;
 
 /// For scripts: loads a part by its name in `split/points.rs`.
 #[wasm_bindgen]
@@ -32,17 +35,21 @@ pub async fn load_part(name: String) -> Result<(), JsValue> {
 
 async fn install(part: Part) -> Result<(), Failed> {
     match part {
-        Part::Shell => keep(&app::SHELL, points::shell().await?),
-        Part::Home => keep(&app::HOME, points::home().await?),
+        Part::Shell => keep(&pages::SHELL, points::shell().await?),
+        Part::Home => {
+            let (course_list, saving) = points::home().await?;
+            keep(&pages::COURSE_LIST, course_list);
+            keep(&ui::SAVING, saving);
+        }
         Part::Widget => {
             let (widget, api) = points::widget().await?;
             keep(&element::WIDGET, widget);
             keep(&exports::LOADED_KEYS_API, api);
         }
-        Part::Simulator => keep(&app::SIMULATOR, points::simulator().await?),
-        Part::LessonPage => keep(&app::LESSON_PAGE, with_simulator(points::lesson_page().await?)),
+        Part::Simulator => keep(&pages::SIMULATOR, points::simulator().await?),
+        Part::LessonPage => keep(&pages::LESSON_PAGE, with_simulator(points::lesson_page().await?)),
         Part::LessonWidget => keep(&element::LESSON_WIDGET, with_simulator(points::lesson_widget().await?)),
-        Part::Parsers => keep(&app::PARSERS, with_simulator(points::parsers().await?)),
+        Part::Parsers => keep_parsing(with_simulator(points::parsers().await?)),
         Part::Console => with_simulator(points::console().await?).install(),
         Part::View(view) if view != View::Cluster => {
             with_simulator(load_view(view).await?).into_iter().for_each(|code| view.install(code));
@@ -50,8 +57,9 @@ async fn install(part: Part) -> Result<(), Failed> {
         Part::Tools | Part::View(_) => {
             let tools = with_simulator(points::tools().await?);
             (tools.install)();
-            keep(&app::PARSERS, tools.parsers);
-            keep(&app::TOOLS, tools.app);
+            keep_parsing(tools.parsers);
+            keep(&pages::TOOLS, tools.pages);
+            keep(&ui::PANELS, tools.panels);
             keep(&element::TOOLS, tools.element);
             keep(&exports::LOADED_API, tools.api);
             Part::Tools.mark_loaded();
@@ -64,8 +72,14 @@ fn keep<T>(place: &OnceLock<T>, table: T) {
     place.get_or_init(|| table);
 }
 
+fn keep_parsing(parsing: &points::Parsing) {
+    keep(&LOADED_PARSERS, parsing.parsers);
+    keep(&pages::COURSE, parsing.course);
+    keep(&ui::SCRUB_LINKS, parsing.scrub_links);
+}
+
 fn with_simulator<T>((simulator, rest): (&'static Simulator, T)) -> T {
-    keep(&app::SIMULATOR, simulator);
+    keep(&pages::SIMULATOR, simulator);
     Part::Simulator.mark_loaded();
     rest
 }

@@ -1,6 +1,6 @@
 //! The API's exports.
 //!
-//! An export is always in the first download, so each only forwards to a table in one of [`crate::parts`]. The scripts
+//! An export is always in the first download, so each only forwards to a table in one of [`crate::loading::parts`]. The scripts
 //! load that part before they call it.
 
 use wasm_bindgen::JsValue;
@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 use super::simulation::Simulation;
 use super::{assign, catalog, import, key_file, keys, lesson, picture, poster};
-use crate::parts::tables;
+use crate::loading::parts::tables;
 
 tables! {
     keys_api, LOADED_KEYS_API: &'static KeysApi;

@@ -11,8 +11,9 @@ use views::View;
 use wasm_bindgen::JsValue;
 
 use super::{catalog, error};
-use crate::app::home::run_tab::{COMMIT, REBALANCE};
-use crate::app::lesson::{drawer, page, settings, sidebar};
+use crate::pages::home::run_tab::{COMMIT, REBALANCE};
+use crate::pages::lesson::{page, sidebar};
+use crate::ui::lesson::{drawer, settings};
 
 /// The poster of the lesson with this text, and what the lesson loads before it opens, as JSON.
 ///

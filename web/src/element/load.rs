@@ -11,8 +11,9 @@ use engine::{InputError, Moment, Scenario};
 use player::Opening;
 use views::View;
 
-use crate::app::opening::{self, Opened};
-use crate::app::{shipped, tables};
+use crate::loading::opening::{self, Opened};
+use crate::loading::parsers::{load_parsers, parsers};
+use crate::loading::shipped;
 
 /// All that a widget needs to start, and to start again.
 #[derive(Clone, Debug)]
@@ -69,7 +70,7 @@ impl Loaded {
         let scenario_of = |act: usize| scenarios.get(&lesson.acts[act].scenario);
         // The file may have changed since the link was made. It then opens at its start.
         let link = resume.and_then(|link| {
-            let shared = (tables::parsers().decode_link)(link).ok()?;
+            let shared = (parsers().decode_link)(link).ok()?;
             let act = lesson.acts.iter().position(|act| shared.act.as_ref() == Some(&act.id))?;
             matches!(&shared.scenario, LinkScenario::Full(saved) if Some(&**saved) == scenario_of(act))
                 .then_some((link, act))
@@ -172,7 +173,7 @@ impl Loaded {
             self.scenarios.extend(own.scenario.map(|inline| (inline.name.clone(), inline)));
         } else if let Some(slug) = self.slug() {
             let text = topic::rename(&shipped::source(slug).await?, &old, new);
-            self.lesson = Rc::new((tables::load_parsers().await?.lesson)(&text)?);
+            self.lesson = Rc::new((load_parsers().await?.lesson)(&text)?);
         }
         self.is_renamed = true;
         Ok(())

@@ -16,9 +16,9 @@ use super::load::Loaded;
 use super::playback::{self, Clip};
 use super::reports;
 use crate::api::error;
-use crate::app::lesson::guide::Guide;
-use crate::app::opening::write_link;
-use crate::app::session::{Rate, Subscription};
+use crate::loading::opening::write_link;
+use crate::ui::lesson::guide::Guide;
+use crate::ui::session::{Rate, Subscription};
 
 /// A shared handle; two are equal if they are of the same widget.
 #[derive(Clone)]

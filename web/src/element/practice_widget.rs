@@ -10,9 +10,9 @@ use yew::{Callback, Html, Properties, classes, component, html};
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::host::Host;
 use super::simulation_widget::Running;
-use crate::app::glossary::TermDialog;
-use crate::app::practice::board::Board;
-use crate::app::practice::desk::{Desk, Given, Report, use_desk};
+use crate::ui::glossary::TermDialog;
+use crate::ui::practice::board::Board;
+use crate::ui::practice::desk::{Desk, Given, Report, use_desk};
 
 #[derive(Serialize)]
 struct PredictDetail<'a> {

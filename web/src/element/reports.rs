@@ -9,8 +9,8 @@ use serde::Serialize;
 
 use super::host::Host;
 use crate::api::simulation::Told;
-use crate::app::lesson::guide::Guide;
-use crate::app::session::{Rate, Session, Subscription};
+use crate::ui::lesson::guide::Guide;
+use crate::ui::session::{Rate, Session, Subscription};
 
 /// Events of the simulation that one frame reports; at high speed the oldest are left out.
 const EVENTS_MAX: usize = 200;

@@ -13,15 +13,15 @@ use super::model::Model;
 use super::view::{WidgetProps, WidgetView};
 use crate::api::simulation::Told;
 use crate::api::{error, value};
-use crate::app::lesson::guide::Guide;
-use crate::parts::Part;
+use crate::loading::parts::Part;
+use crate::ui::lesson::guide::Guide;
 
 /// Loads what the attributes name and shows it.
 pub async fn open(mount: Mount) -> Mounted {
     let options = &mount.options;
     let Some(source) = &options.source else { return Ok(None) };
     let loaded = load(source, options).await?;
-    crate::app::prefetch::load_for(&loaded.opening(options)?).await?;
+    crate::loading::prefetch::load_for(&loaded.opening(options)?).await?;
     if options.has_panels() {
         Part::Tools.load().await?;
     }

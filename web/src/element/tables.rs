@@ -1,4 +1,4 @@
-//! The ways into the widget's code that is in a [part](crate::parts) of its own.
+//! The ways into the widget's code that is in a [part](crate::loading::parts) of its own.
 
 use embedding::options::Options;
 use engine::InputError;
@@ -8,7 +8,7 @@ use yew::Html;
 use super::content::{Mount, Mounted};
 use super::model::Model;
 use super::{handle, key_widget, practice_widget, simulation_widget, view};
-use crate::parts::{Task, tables};
+use crate::loading::parts::{Task, tables};
 
 /// What other pages use without the simulator.
 pub struct Widget {

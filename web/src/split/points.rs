@@ -5,27 +5,46 @@ use player::Interpreter;
 use views::{Definition, View};
 
 use crate::api::exports::{API, Api, KEYS_API, KeysApi};
-use crate::app::shell;
-use crate::app::tables::home::{HOME, Home};
-use crate::app::tables::lesson_page::{LESSON_PAGE, LessonPage};
-use crate::app::tables::parsers::{PARSERS, Parsers};
-use crate::app::tables::simulator::{SIMULATOR, Simulator};
-use crate::app::tables::{self as app, Shell};
 use crate::element::tables::{self as element, LESSON_WIDGET_CODE, LessonWidget, WIDGET_CODE, Widget};
-use crate::parts::Failed;
+use crate::loading::parsers::{PARSERS, Parsers};
+use crate::loading::parts::Failed;
+use crate::pages::home::course;
+use crate::pages::shell;
+use crate::pages::tables::course::{COURSE, Course};
+use crate::pages::tables::lesson_page::{LESSON_PAGE, LessonPage};
+use crate::pages::tables::simulator::{SIMULATOR, Simulator};
+use crate::pages::tables::{self as pages, Shell};
+use crate::ui::share;
+use crate::ui::tables::{Panels, SAVING_CODE, Saving};
+
+/// The tables of everything that parses TOML, Markdown or share links.
+pub struct Parsing {
+    pub parsers: &'static Parsers,
+    pub course: &'static Course,
+    pub scrub_links: fn(),
+}
+
+static PARSING: Parsing = Parsing { parsers: &PARSERS, course: &COURSE, scrub_links: share::scrub_links };
 
 /// The tables of everything that a lesson does not need.
 pub struct Tools {
     /// Installs every view and the console.
     pub install: fn(),
-    pub parsers: &'static Parsers,
-    pub app: &'static app::tools::Tools,
+    pub parsers: &'static Parsing,
+    pub pages: &'static pages::tools::Tools,
+    pub panels: &'static Panels,
     pub element: &'static element::Tools,
     pub api: &'static Api,
 }
 
-static TOOLS: Tools =
-    Tools { install, parsers: &PARSERS, app: &app::tools::TOOLS, element: &element::TOOLS_CODE, api: &API };
+static TOOLS: Tools = Tools {
+    install,
+    parsers: &PARSING,
+    pages: &pages::tools::TOOLS,
+    panels: &pages::tools::PANELS,
+    element: &element::TOOLS_CODE,
+    api: &API,
+};
 
 fn install() {
     for view in View::ALL {
@@ -64,12 +83,12 @@ type ViewCode = WithSimulator<Option<&'static Definition>>;
 
 parts! {
     shell: Shell = shell::start;
-    home: &'static Home = &HOME;
+    home: (pages::CourseList, &'static Saving) = (course::list, &SAVING_CODE);
     widget: (&'static Widget, &'static KeysApi) = (&WIDGET_CODE, &KEYS_API);
     simulator: &'static Simulator = &SIMULATOR;
     lesson_page: WithSimulator<&'static LessonPage> = (&SIMULATOR, &LESSON_PAGE);
     lesson_widget: WithSimulator<LessonWidget> = (&SIMULATOR, LESSON_WIDGET_CODE);
-    parsers: WithSimulator<&'static Parsers> = (&SIMULATOR, &PARSERS);
+    parsers: WithSimulator<&'static Parsing> = (&SIMULATOR, &PARSING);
     console: WithSimulator<&'static Interpreter> = (&SIMULATOR, Interpreter::CODE);
     tools: WithSimulator<&'static Tools> = (&SIMULATOR, &TOOLS);
     keys: ViewCode = (&SIMULATOR, View::Keys.code());

@@ -1,0 +1,21 @@
+//! The site: its shell and its pages. A page never simulates; clocks and frames are in [`crate::ui::session`].
+
+pub mod assign;
+pub mod docs;
+pub mod dropped;
+pub mod embed;
+pub mod glossary;
+pub mod header;
+pub mod home;
+pub mod keys;
+pub mod lesson;
+pub mod model;
+pub mod not_found;
+pub mod open;
+pub mod play;
+pub mod practice;
+pub mod search;
+pub mod shared;
+pub mod shell;
+pub mod size;
+pub(crate) mod tables;

@@ -1,0 +1,112 @@
+//! The documentation: the repository's pages in `docs/`, with a list of those for users.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use course::docs::{self, DocPage};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlElement;
+use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state};
+
+use crate::loading::data;
+use crate::ui::router::{Location, Route};
+
+/// Each page's name, title and subject.
+const PAGES: [(&str, &str, &str); 9] = [
+    ("embedding", "Embedding", "The widget's attributes, methods and events."),
+    ("hosts", "Course hosts", "MkDocs, mdBook, reveal.js, React, Jupyter, Moodle and Canvas."),
+    ("lessons", "Writing lessons", "One file with a scenario, its steps and its questions."),
+    ("command-line", "Command line", "Serve, check, render and bundle lessons."),
+    ("api", "JavaScript API", "Partitioners and simulations in a browser or in Node."),
+    ("playground", "Playground", "Act on a cluster, compare runs and record a lesson."),
+    ("limits", "Limits", "What is not simulated, and how large a run can be."),
+    ("fidelity", "Fidelity", "How the simulation is checked against real Kafka."),
+    ("performance", "Performance", "Download sizes and measured speeds."),
+];
+
+/// Properties of [`DocsPage`].
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct DocsProps {
+    /// The name of a file in `docs/`, without `.md`. Empty for the list of pages.
+    pub page: AttrValue,
+    /// The anchor of a heading on it.
+    pub section: Option<AttrValue>,
+}
+
+/// A page beside the list of pages, or that list alone.
+#[component]
+pub fn DocsPage(DocsProps { page, section }: &DocsProps) -> Html {
+    let address = |name: &str| Location::new(Route::Docs(name.to_owned())).to_string();
+    if page.is_empty() {
+        return html! {
+            <article class="page">
+                <h1>{ "Documentation" }</h1>
+                <ul class="home-cards">
+                    for (name, title, text) in PAGES {
+                        <li><a class="home-card" href={address(name)}><strong>{ title }</strong><span>{ text }</span></a></li>
+                    }
+                </ul>
+            </article>
+        };
+    }
+    html! {
+        <div class="docs">
+            <nav aria-label="Documentation">
+                for (name, title, _) in PAGES {
+                    <a href={address(name)} aria-current={(page == name).then_some("page")}>{ title }</a>
+                }
+            </nav>
+            <Article page={page.clone()} section={section.clone()} />
+        </div>
+    }
+}
+
+#[component]
+fn Article(DocsProps { page, section }: &DocsProps) -> Html {
+    let loaded = use_state(|| None::<(AttrValue, Result<DocPage, String>)>);
+    let setter = loaded.setter();
+    use_effect_with(page.clone(), move |page| {
+        let (page, is_wanted) = (page.clone(), Rc::new(Cell::new(true)));
+        let is_still_wanted = Rc::clone(&is_wanted);
+        spawn_local(async move {
+            let result = load(&page).await;
+            if is_still_wanted.get() {
+                setter.set(Some((page, result)));
+            }
+        });
+        move || is_wanted.set(false)
+    });
+    let result = loaded.as_ref().filter(|(name, _)| name == page).map(|(_, result)| result);
+    let title = result.and_then(|result| Some(result.as_ref().ok()?.title.clone()));
+    use_effect_with((title, section.clone()), |(title, section)| {
+        title.iter().for_each(|title| _ = arrive(title, section.as_deref()));
+    });
+    html! {
+        <article class="docs-text">
+            { match result {
+                None => html! { <p class="loading-line" role="status">{ "Loading…" }</p> },
+                Some(Ok(page)) => Html::from_html_unchecked(page.html.clone().into()),
+                Some(Err(reason)) => html! { <><h1>{ "This page cannot be opened" }</h1><p role="alert">{ reason }</p></> },
+            } }
+        </article>
+    }
+}
+
+async fn load(name: &str) -> Result<DocPage, String> {
+    if !docs::is_page_name(name) {
+        return Err(format!("There is no page \"{name}\"."));
+    }
+    let text = data::load(&format!("docs/{name}.md")).await.map_err(|error| error.to_string())?;
+    Ok(docs::render(name, &text))
+}
+
+/// Sets the window's title, and moves the focus and the scroll position to a heading.
+fn arrive(title: &str, section: Option<&str>) -> Option<()> {
+    let document = web_sys::window()?.document()?;
+    document.set_title(&format!("{title} · Logarium"));
+    let heading: HtmlElement = document.get_element_by_id(&docs::heading_id(section?))?.dyn_into().ok()?;
+    heading.focus().ok()?;
+    heading.scroll_into_view();
+    Some(())
+}

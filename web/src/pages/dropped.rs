@@ -1,0 +1,53 @@
+//! Catches a file that is dropped on the site and keeps it for the page that opens it. Nothing is read here.
+
+use std::cell::RefCell;
+
+use gloo_events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use web_sys::{DragEvent, Event, File};
+
+use crate::ui::router::{AddressBar, Location, Route};
+
+thread_local! {
+    /// The last file, and how many there have been.
+    static KEPT: RefCell<(Option<File>, u32)> = const { RefCell::new((None, 0)) };
+}
+
+/// Goes to the page that opens a lesson file.
+pub fn open(file: File) {
+    let number = KEPT.with_borrow_mut(|kept| {
+        *kept = (Some(file), kept.1 + 1);
+        kept.1
+    });
+    // Each file has its own address, so that a second one replaces the first.
+    Location::new(Route::Open).with("file", number.to_string()).go();
+}
+
+/// The last file that was given to [`open`].
+pub fn file() -> Option<File> {
+    KEPT.with_borrow(|kept| kept.0.clone())
+}
+
+/// Whether a file is named like a lesson or a scenario.
+pub fn is_toml(file: &File) -> bool {
+    file.name().to_ascii_lowercase().ends_with(".toml")
+}
+
+/// Opens dropped files that no drop target of the page has taken, until the listeners are dropped.
+pub fn watch() -> Option<[EventListener; 2]> {
+    let (window, options) = (web_sys::window()?, EventListenerOptions::enable_prevent_default());
+    Some(["dragover", "drop"].map(|kind| EventListener::new_with_options(&window, kind, options, catch)))
+}
+
+fn catch(event: &Event) {
+    let data = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer);
+    let Some(data) = data.filter(|data| !event.default_prevented() && data.types().includes(&"Files".into(), 0)) else {
+        return;
+    };
+    event.prevent_default();
+    let file = data.files().and_then(|files| files.get(0)).filter(|_| event.type_() == "drop");
+    // A file of keys that misses the key lab's field must not close the lab.
+    if let Some(file) = file.filter(|file| is_toml(file) || Location::current().route != Route::Keys) {
+        open(file);
+    }
+}

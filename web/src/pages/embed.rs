@@ -1,0 +1,291 @@
+//! The embed builder: pick, lock, preview, copy. The preview is the real element; it defines no widget itself.
+//!
+//! Reading order: [`choices`] (what was picked), then the form below.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use course::Index;
+use embedding::choices::{self, Choices, LOCKS, Offered, PANELS};
+use engine::InputError;
+use playground::embed::Embed;
+use wasm_bindgen::JsCast;
+use yew::virtual_dom::VTag;
+use yew::{
+    AttrValue, Callback, Html, NodeRef, Properties, TargetCast, UseStateHandle, component, hook, html, use_effect_with,
+    use_node_ref, use_state,
+};
+
+use super::lesson;
+use crate::loading::opening;
+use crate::ui::controls::{Choice, Segments, Select, TextField, copy};
+use crate::ui::router::{AddressBar, Location};
+use crate::ui::share;
+
+/// The controls that a lesson offers, or why it cannot be opened; none while it loads.
+type Offer = Option<Result<Rc<[Offered]>, AttrValue>>;
+
+/// The choices, as the form reads and changes them.
+#[derive(Clone)]
+struct Draft {
+    choices: UseStateHandle<Choices>,
+    /// The lesson that `offer` belongs to.
+    lesson: String,
+    offer: Offer,
+}
+
+impl Draft {
+    /// The latest choices, without controls that their lesson does not have.
+    fn current(&self) -> Choices {
+        let mut current = (*self.choices).clone();
+        if let Some(Ok(offered)) = self.offer.as_ref().filter(|_| current.lesson == self.lesson) {
+            current.fit(offered);
+        }
+        current
+    }
+
+    /// A callback that applies a change to the latest choices.
+    fn change<T: 'static, R: 'static>(&self, change: impl Fn(&mut Choices, T) -> R + 'static) -> Callback<T, R> {
+        let draft = self.clone();
+        Callback::from(move |value| {
+            let mut changed = draft.current();
+            let result = change(&mut changed, value);
+            draft.choices.set(changed);
+            result
+        })
+    }
+}
+
+/// The page.
+#[component]
+pub fn EmbedPage() -> Html {
+    let index = use_state(|| None::<Result<Rc<Index>, AttrValue>>);
+    let widget_box = use_node_ref();
+    let choices = use_state(|| Choices::of(&Location::current()));
+    {
+        let index = index.clone();
+        use_effect_with((), move |()| {
+            want_widget();
+            wasm_bindgen_futures::spawn_local(async move {
+                index.set(Some(lesson::index().await.map(Rc::new).map_err(|error| error.to_string().into())));
+            });
+        });
+    }
+    let offer = use_offer(&choices.lesson);
+    let draft = Draft { lesson: choices.lesson.clone(), choices, offer };
+    let current = draft.current();
+    let preview_box = widget_box.clone();
+    let onkeep =
+        draft.change(move |choices, _| link_of(&preview_box).into_iter().for_each(|link| choices.set_link(link)));
+    let entries = index.iter().flatten().flat_map(|index| index.built());
+    let title =
+        entries.map(|(_, entry)| entry).find(|entry| entry.slug == current.lesson).map(|entry| entry.title.as_str());
+    html! {
+        <div class="embed-page">
+            <h1 class="page-title">{ "Embed" }</h1>
+            <p class="lead">{ "Pick what your readers see and what they may change. The preview is the widget itself, in a column of 640 pixels." }</p>
+            <div class="embed-builder">
+                { match &*index {
+                    None => html! { <p class="loading-line" role="status">{ "Loading the list of lessons …" }</p> },
+                    Some(Err(reason)) => html! { <p class="field-error" role="alert">{ reason }</p> },
+                    Some(Ok(index)) => form(index, &draft),
+                } }
+                <section class="embed-preview" aria-label="Preview" ref={widget_box.clone()}>
+                    { preview(&current) }
+                    if current.has_run() {
+                        <p class="button-row">
+                            <button type="button" class="button" onclick={onkeep}>{ "Embed it as it is now" }</button>
+                            <span class="hint">{ "Keeps the step, the time and what you changed in the preview." }</span>
+                        </p>
+                    }
+                </section>
+            </div>
+            { for snippets(&current, title).into_iter().map(|(title, text)| html! { <Snippet key={title} {title} {text} /> }) }
+            <p class="embed-docs">
+                { "Read the " }<a href="#/docs/hosts">{ "guide for your course host" }</a>
+                { ", look up " }<a href="#/docs/embedding">{ "the widget's attributes and events" }</a>
+                { ", or " }<a href="#/docs/playground?section=recording-a-lesson">{ "record a lesson of your own" }</a>{ "." }
+            </p>
+        </div>
+    }
+}
+
+/// The controls of a lesson.
+#[hook]
+fn use_offer(slug: &str) -> Offer {
+    let loaded = use_state(|| None::<(String, Result<Rc<[Offered]>, AttrValue>)>);
+    {
+        let loaded = loaded.clone();
+        use_effect_with(slug.to_owned(), move |slug| {
+            let (slug, is_wanted) = (slug.clone(), Rc::new(Cell::new(true)));
+            let is_still_wanted = Rc::clone(&is_wanted);
+            wasm_bindgen_futures::spawn_local(async move {
+                let offered = offered(&slug).await.map_err(|error| error.to_string().into());
+                // A slow response must not replace that of a lesson which was picked later.
+                if is_still_wanted.get() {
+                    loaded.set(Some((slug, offered)));
+                }
+            });
+            move || is_wanted.set(false)
+        });
+    }
+    // What came for another lesson does not count.
+    (*loaded).clone().filter(|(of, _)| of == slug).map(|(_, offered)| offered)
+}
+
+async fn offered(slug: &str) -> Result<Rc<[Offered]>, InputError> {
+    if slug.is_empty() {
+        return Ok(choices::offered(&[]).into());
+    }
+    let opened = opening::lesson(slug).await?;
+    let controls = opened.lesson.as_ref().map_or(&[][..], |lesson| &lesson.controls[..]);
+    Ok(choices::offered(controls).into())
+}
+
+/// The element is loaded when this page asks for it; `main.js` listens.
+fn want_widget() {
+    let root =
+        web_sys::window().and_then(|window| window.document()).and_then(|document| document.get_element_by_id("app"));
+    if let (Some(root), Ok(event)) = (root, web_sys::Event::new("logarium-define-widget")) {
+        // It answers only whether somebody prevented something.
+        let _ = root.dispatch_event(&event);
+    }
+}
+
+fn preview(choices: &Choices) -> Html {
+    let mut tag = VTag::new("logarium-widget");
+    for (name, value) in choices.attributes() {
+        tag.add_attribute(name, value);
+    }
+    // Another lesson is another widget.
+    html! { <div key={choices.lesson.clone()}>{ Html::from(tag) }</div> }
+}
+
+/// The share link of what the widget in the preview shows; `None` while it loads.
+fn link_of(preview: &NodeRef) -> Option<String> {
+    let widget = preview.cast::<web_sys::Element>()?.query_selector("logarium-widget").ok()??;
+    let method: js_sys::Function = js_sys::Reflect::get(&widget, &"link".into()).ok()?.dyn_into().ok()?;
+    method.call0(&widget).ok()?.as_string()
+}
+
+fn snippets(choices: &Choices, title: Option<&str>) -> [(&'static str, String); 4] {
+    let (embed, site) = (Embed(choices.attributes()), share::site_folder());
+    [
+        ("Script tag", embed.element(&site)),
+        (
+            "Iframe, for Moodle, Canvas and other hosts without scripts",
+            embed.frame(&site, title.unwrap_or("Interactive Kafka figure")),
+        ),
+        ("Jupyter", embed.jupyter(&site)),
+        ("React", embed.react()),
+    ]
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct SnippetProps {
+    title: &'static str,
+    text: String,
+}
+
+/// A text to copy.
+#[component]
+fn Snippet(props: &SnippetProps) -> Html {
+    let said = use_state(|| "");
+    let onclick = {
+        let (text, said) = (props.text.clone(), said.clone());
+        Callback::from(move |_| {
+            let said = said.clone();
+            copy(&text, move |done| {
+                said.set(if done { "Copied." } else { "The browser did not allow copying; select the text instead." })
+            });
+        })
+    };
+    html! {
+        <section class="snippet">
+            <div class="panel-head">
+                <h2>{ props.title }</h2>
+                <button class="button" {onclick}>{ "Copy" }</button>
+                <span role="status">{ *said }</span>
+            </div>
+            <pre tabindex="0">{ &props.text }</pre>
+        </section>
+    }
+}
+
+/// Everything that can be picked.
+fn form(index: &Index, draft: &Draft) -> Html {
+    let current = draft.current();
+    let kept = current.lesson.is_empty().then(|| Choice::new("", "What you had on screen"));
+    let lessons = index.built().map(|(_, entry)| Choice::new(entry.slug.clone(), entry.title.clone()));
+    let lessons: Rc<[Choice]> = kept.into_iter().chain(lessons).collect();
+    let onkeys = draft.change(|choices, text: AttrValue| choices.set_keys(&text));
+    let onlesson = draft.change(|choices, lesson: AttrValue| choices.set_lesson(&lesson));
+    let clients = partitioner::clients().iter().map(|client| Choice::new(client.id, client.name));
+    let clients: Rc<[Choice]> = std::iter::once(Choice::new("", "as the lesson says")).chain(clients).collect();
+    let onclient = draft.change(|choices, id: AttrValue| choices.client = id.to_string());
+    let themes: Rc<[Choice]> = ["auto", "light", "dark"].map(|theme| Choice::new(theme, theme)).into();
+    let ontheme = draft.change(|choices, theme: AttrValue| choices.theme = theme.to_string());
+    let accept = draft.change(|choices, text: AttrValue| choices.set_partitions(&text));
+    let onautoplay = draft.change(|choices, is_on: bool| choices.autoplay = is_on);
+    html! {
+        <form class="embed-form" onsubmit={|event: yew::SubmitEvent| event.prevent_default()}>
+            <Select legend="Lesson" choices={lessons} selected={current.lesson.clone()} onselect={onlesson} />
+            <Select legend="Client library" choices={clients} selected={current.client.clone()} onselect={onclient} />
+            <TextField label="Partitions" value={current.partitions.clone()} {accept} placeholder="as the lesson says" size=18 />
+            <TextField label="Your keys" value={current.keys.clone()} accept={onkeys} placeholder="as the lesson says" size=18 />
+            <Segments legend="Theme" choices={themes} selected={current.theme.clone()} onselect={ontheme} />
+            if current.has_run() {
+                { check_box("Play as soon as it is seen", current.autoplay, onautoplay) }
+                { controls(draft) }
+                { boxes(draft, "Panels", &PANELS, |choices| &mut choices.panels) }
+            }
+            { boxes(draft, "Locked", &LOCKS, |choices| &mut choices.lock) }
+        </form>
+    }
+}
+
+fn controls(draft: &Draft) -> Html {
+    let offered = match &draft.offer {
+        None => return html! { <p class="loading-line" role="status">{ "Loading the controls of the lesson …" }</p> },
+        Some(Err(reason)) => return html! { <p class="field-error" role="alert">{ reason }</p> },
+        Some(Ok(offered)) => offered,
+    };
+    let current = draft.current();
+    let row = |control: &Offered| {
+        let (name, offered) = (control.name.clone(), Rc::clone(offered));
+        let toggled = draft.change(move |choices, is_on: bool| choices.pick(&name, is_on, &offered));
+        check_box(&control.label, current.has(control), toggled)
+    };
+    html! { <fieldset class="boxes"><legend>{ "Controls" }</legend>{ for offered.iter().map(row) }</fieldset> }
+}
+
+fn boxes(
+    draft: &Draft,
+    legend: &'static str,
+    all: &[(&'static str, &'static str)],
+    list: fn(&mut Choices) -> &mut Vec<&'static str>,
+) -> Html {
+    let chosen = list(&mut draft.current()).clone();
+    let names: Rc<[&'static str]> = all.iter().map(|(name, _)| *name).collect();
+    let row = |&(name, label): &(&'static str, &'static str)| {
+        let names = Rc::clone(&names);
+        let toggled = draft.change(move |choices, is_on: bool| {
+            let list = list(choices);
+            // Kept in one order, so that the same choice gives the same text.
+            let wanted: Vec<&'static str> = names
+                .iter()
+                .copied()
+                .filter(|known| if *known == name { is_on } else { list.contains(known) })
+                .collect();
+            *list = wanted;
+        });
+        check_box(label, chosen.contains(&name), toggled)
+    };
+    html! { <fieldset class="boxes"><legend>{ legend }</legend>{ for all.iter().map(row) }</fieldset> }
+}
+
+fn check_box(label: &str, is_on: bool, toggled: Callback<bool>) -> Html {
+    let onchange =
+        toggled.reform(|event: yew::Event| event.target_unchecked_into::<web_sys::HtmlInputElement>().checked());
+    html! { <label key={label} class="box"><input type="checkbox" checked={is_on} {onchange} />{ " " }{ label.to_owned() }</label> }
+}

@@ -1,0 +1,83 @@
+//! What the home page knows about each lesson: its card from `lessons/cards.json`, and how far the user has got.
+
+use std::collections::BTreeMap;
+
+use course::{Index, IndexEntry, Lesson};
+use player::Preview;
+use serde::Deserialize;
+
+use crate::loading::data;
+use crate::ui::lesson::progress;
+
+/// A lesson's entry in `lessons/cards.json`. A lesson without one gets a card with only its title.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Card {
+    /// One short sentence.
+    pub summary: String,
+    /// The id of the step that its thumbnail shows.
+    pub frame: Option<String>,
+    /// More words to be found by, such as config and exception names.
+    pub keywords: String,
+}
+
+/// A chapter and its lessons, in order.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Chapter {
+    /// Without its number.
+    pub title: String,
+    /// Those that have a page.
+    pub lessons: Vec<(IndexEntry, Card)>,
+}
+
+/// How far the user has got on a lesson's main path.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Completion {
+    /// Completed steps.
+    pub done: usize,
+    /// All steps.
+    pub steps: usize,
+    /// The last step that was completed without a gap before it.
+    pub reached: Option<String>,
+}
+
+/// The chapters of the course.
+pub async fn chapters() -> Result<Vec<Chapter>, String> {
+    // The reader in `course` names lines and fields, but belongs to the simulator, which the home page does not wait for.
+    let text = data::load("lessons/index.json").await.map_err(|error| error.to_string())?;
+    let index: Index =
+        serde_json::from_str(&text).map_err(|error| format!("lessons/index.json cannot be read: {error}"))?;
+    let text = data::load("lessons/cards.json").await.map_err(|error| error.to_string())?;
+    let mut cards: BTreeMap<String, Card> =
+        serde_json::from_str(&text).map_err(|error| format!("lessons/cards.json cannot be read: {error}"))?;
+    let chapters = index.groups.into_iter().map(|group| {
+        let built = group.lessons.into_iter().filter(|entry| !entry.later);
+        let lessons = built.map(|entry| (cards.remove(&entry.slug).unwrap_or_default(), entry));
+        Chapter { title: group.title, lessons: lessons.map(|(card, entry)| (entry, card)).collect() }
+    });
+    Ok(chapters.collect())
+}
+
+/// The duration and thumbnail of each lesson. Cards do without them if the file cannot be read.
+pub async fn previews() -> BTreeMap<String, Preview> {
+    let text = data::load("lessons/previews.json").await;
+    text.ok().and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
+}
+
+/// The completion of each lesson that the user has started. Only those lessons' files are loaded.
+pub async fn completions(chapters: &[Chapter]) -> BTreeMap<String, Completion> {
+    let progress = progress::load();
+    let mut completions = BTreeMap::new();
+    for (entry, _) in chapters.iter().flat_map(|chapter| &chapter.lessons) {
+        let Some(done) = progress.lessons.get(&entry.slug).filter(|done| !done.steps.is_empty()) else { continue };
+        let text = data::load(&format!("lessons/{}.toml", entry.slug)).await;
+        // The lesson's own page reports a file that cannot be read.
+        let Some(lesson) = text.ok().and_then(|text| Lesson::from_toml(&text).ok()) else { continue };
+        let steps = || lesson.acts.iter().filter(|act| !act.deeper).flat_map(|act| &act.steps);
+        let is_done = |step: &&course::Step| done.steps.contains(&step.id);
+        let reached = steps().take_while(is_done).last().map(|step| step.id.clone());
+        let completion = Completion { done: steps().filter(is_done).count(), steps: steps().count(), reached };
+        completions.insert(entry.slug.clone(), completion);
+    }
+    completions
+}

@@ -1,0 +1,242 @@
+//! The key lab: your keys, any clients, any counts. Runs no simulation, and does no arithmetic of its own.
+
+mod agreement;
+mod figure;
+mod filters;
+mod findings;
+mod format;
+mod input;
+mod job;
+mod lab;
+mod load;
+mod moves;
+mod plan;
+mod preview;
+mod progress;
+mod share;
+mod table;
+
+use views::words::grouped;
+use yew::{Callback, Html, Properties, component, html, use_force_update, use_memo, use_node_ref, use_state_eq};
+
+use self::agreement::Agreement;
+use self::figure::KeyFigure;
+use self::filters::filters;
+use self::findings::findings;
+use self::format::format_options;
+use self::input::InputPanel;
+use self::lab::{Lab, Outcome, Phase, Shared, View, sample};
+use self::load::LoadChart;
+use self::moves::moves;
+use self::plan::PlanPanel;
+use self::preview::{InputReport, input_summary};
+use self::progress::progress;
+use self::share::SharePanel;
+use self::table::KeyTable;
+use crate::ui::controls::{Choice, Segments};
+use crate::ui::router::{Location, Route, Watch};
+
+/// The lab of an open page. It follows the address, and its jobs end when it is dropped.
+struct OpenLab {
+    lab: Lab,
+    _watch: Watch,
+}
+
+impl OpenLab {
+    fn new(changed: Callback<()>) -> Self {
+        let lab = Lab::new();
+        if !open_address(&lab) {
+            lab.put_text(&sample());
+        }
+        lab.listen(changed);
+        let watch = Watch::new({
+            let lab = lab.clone();
+            move |location: Location| {
+                if location.route == Route::Keys {
+                    open_address(&lab);
+                }
+            }
+        });
+        Self { lab, _watch: watch }
+    }
+}
+
+impl Drop for OpenLab {
+    fn drop(&mut self) {
+        self.lab.close();
+    }
+}
+
+/// The page.
+#[component]
+pub fn KeysPage() -> Html {
+    let redraw = use_force_update();
+    // Not in an effect, where the sample could replace what was typed after the first render.
+    let lab = use_memo((), |()| OpenLab::new(Callback::from(move |()| redraw.force_update()))).lab.clone();
+    let report = use_node_ref();
+    let view = lab.view();
+    let parsed = view.outcome.as_ref().map(|outcome| outcome.parsed.clone());
+    html! {
+        <div class="lab keys">
+            <div class="lab-first">
+                <header class="lab-head">
+                    <h1>{ "Key lab" }</h1>
+                    <p>{ "See where your own keys go, and which ones move. They never leave this page." }</p>
+                </header>
+                <section class="lab-figure figure-card" aria-label="Where your keys go">{ figure(&view) }</section>
+                <div class="lab-inputs">
+                    <InputPanel lab={lab.clone()} text={view.text.clone()} input_name={view.input_name.clone()} />
+                    if let Some(parsed) = parsed.clone().filter(|_| !matches!(view.phase, Phase::Failed(_))) {
+                        { input_summary(&parsed, &report) }
+                    }
+                    { progress(&lab, &view.phase, &counted(&view)) }
+                    <PlanPanel lab={lab.clone()} settings={view.settings.clone()} />
+                </div>
+            </div>
+            <section class="lab-card keys-format" aria-labelledby="keys-format-title" tabindex="-1" ref={report}>
+                <h2 id="keys-format-title">{ "Input format" }</h2>
+                { format_options(&lab, &view.settings.parse, parsed.as_deref()) }
+                if let Some(parsed) = parsed { <InputReport lab={lab.clone()} {parsed} /> }
+            </section>
+            { results(&lab, &view) }
+        </div>
+    }
+}
+
+/// Opens the settings in the address. Returns whether it has any; without them the lab stays as it is.
+fn open_address(lab: &Lab) -> bool {
+    let hash = web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default();
+    hash.split_once('?').inspect(|(_, text)| lab.open_link(text)).is_some()
+}
+
+/// The picture, or what is missing for one.
+fn figure(view: &View) -> Html {
+    let is_waiting = !view.text.is_empty() && view.phase == Phase::Empty || matches!(view.phase, Phase::Working(..));
+    match &view.outcome {
+        Some(outcome) if !outcome.parsed.keys.is_empty() => html! { <KeyFigure outcome={outcome.clone()} /> },
+        Some(outcome) => html! {
+            <div class="keys-empty">
+                <h2>{ "No keys were found" }</h2>
+                <p>{ outcome.parsed.why_empty().unwrap_or_else(|| "Every record has a null key.".to_owned()) }</p>
+            </div>
+        },
+        None if is_waiting => Html::default(),
+        None => html! {
+            <div class="keys-empty">
+                <h2>{ "Add your keys" }</h2>
+                <p>{ "Enter one key per line, CSV, JSON, a SQL result or the output of a console consumer, or open an .xlsx file. A count column says how many records have each key:" }</p>
+                <pre>{ "key,count\nuser-1,1200\nuser-2,35" }</pre>
+            </div>
+        },
+    }
+}
+
+/// What a screen reader hears when a job has ended.
+fn counted(view: &View) -> String {
+    match (&view.outcome, &view.rows) {
+        (Some(outcome), Some(rows)) => {
+            let (keys, skipped) = (outcome.parsed.keys.len(), outcome.parsed.skipped.count());
+            format!(
+                "Read {} and skipped {}. The table shows {}.",
+                plural(keys as u64, "key"),
+                plural(skipped.into(), "line"),
+                grouped(rows.len() as u64)
+            )
+        }
+        _ => String::new(),
+    }
+}
+
+fn results(lab: &Lab, view: &View) -> Html {
+    let outcome = view.outcome.as_ref().filter(|outcome| !outcome.parsed.keys.is_empty());
+    let (Some(outcome), Some(rows)) = (outcome, &view.rows) else { return Html::default() };
+    html! {
+        <>
+            <Charts outcome={outcome.clone()} lab={lab.clone()} />
+            <section class="lab-card keys-list" aria-labelledby="keys-list-title">
+                <h2 id="keys-list-title">{ "All keys" }</h2>
+                { filters(lab, outcome, &view.filter, rows.len()) }
+                <KeyTable lab={lab.clone()} outcome={outcome.clone()} rows={rows.clone()} order={view.order} />
+            </section>
+            <SharePanel lab={lab.clone()} rows={rows.len()} busy={matches!(view.phase, Phase::Working(..))} />
+        </>
+    }
+}
+
+/// What the charts show.
+#[derive(Clone, PartialEq, Properties)]
+struct ChartsProps {
+    lab: Lab,
+    outcome: Shared<Outcome>,
+}
+
+/// Do shares count keys, or the records behind them?
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Measure {
+    Keys,
+    Records,
+}
+
+/// All charts, which share the choice between keys and records.
+#[component]
+fn Charts(props: &ChartsProps) -> Html {
+    let by_records = use_state_eq(|| false);
+    let keys = &props.outcome.parsed.keys;
+    let weighted = keys.weight_total() != keys.len() as u64;
+    let measure = if weighted && *by_records { Measure::Records } else { Measure::Keys };
+    let choose = {
+        let by_records = by_records.clone();
+        Callback::from(move |value: yew::AttrValue| by_records.set(value == "records"))
+    };
+    let choices = [Choice::new("keys", "Keys"), Choice::new("records", "Records")];
+    let selected = if measure == Measure::Records { "records" } else { "keys" };
+    html! {
+        <>
+            <section class="lab-card keys-findings" aria-labelledby="keys-findings-title">
+                <h2 id="keys-findings-title">{ "Findings" }</h2>
+                { findings(&props.outcome, measure) }
+                if weighted {
+                    <Segments legend="Count" choices={std::rc::Rc::from(choices)} {selected} onselect={choose} />
+                }
+            </section>
+            <div class="lab-columns">
+                <Agreement outcome={props.outcome.clone()} {measure} />
+                { moves(&props.outcome.report, measure) }
+                <LoadChart lab={props.lab.clone()} outcome={props.outcome.clone()} {measure} />
+            </div>
+        </>
+    }
+}
+
+/// A number of things: "1 key", "30 keys".
+fn plural(number: u64, noun: &str) -> String {
+    let ending = if number == 1 { "" } else { "s" };
+    format!("{} {noun}{ending}", grouped(number))
+}
+
+/// An error as a sentence: a capital at its beginning, a full stop at its end.
+fn sentence(error: &str) -> String {
+    let mut letters = error.chars();
+    let first = letters.next().map_or_else(String::new, |first| first.to_uppercase().collect());
+    let end = if error.ends_with(['.', '?', '!']) { "" } else { "." };
+    format!("{first}{}{end}", letters.as_str())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{plural, sentence};
+
+    #[test]
+    fn errors_become_sentences() {
+        assert_eq!(sentence("line 1: é"), "Line 1: é.");
+        assert_eq!(sentence("did you mean \"java\"?"), "Did you mean \"java\"?");
+    }
+
+    #[test]
+    fn digits_are_grouped_by_three() {
+        assert_eq!(
+            [0, 1, 999, 1_234_567].map(|count| plural(count, "key")),
+            ["0 keys", "1 key", "999 keys", "1,234,567 keys"]
+        );
+    }
+}

@@ -1,0 +1,108 @@
+//! The lesson page. What it shares with the widget is in [`crate::ui::lesson`].
+
+mod closing;
+mod load;
+pub(crate) mod page;
+pub mod panels;
+mod sharing;
+pub(crate) mod sidebar;
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use course::Index;
+use engine::InputError;
+use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state};
+
+use crate::loading::data;
+use crate::ui::router::{Location, Route};
+pub use load::Loaded;
+use load::load;
+pub use page::LessonView;
+
+/// Where in a lesson an address points.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Place {
+    /// The id of an act.
+    pub act: Option<String>,
+    /// The id of a step.
+    pub step: Option<String>,
+    /// The id of a view.
+    pub view: Option<String>,
+}
+
+impl Place {
+    /// Reads `?act=&step=&view=`. An empty value counts as none.
+    pub fn of(location: &Location) -> Place {
+        let option = |name| location.option(name).filter(|value| !value.is_empty()).map(str::to_owned);
+        Place { act: option("act"), step: option("step"), view: option("view") }
+    }
+}
+
+/// Properties of [`LessonPage`]. Give the page a new `key` when they change.
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct LessonProps {
+    /// The lesson's slug.
+    pub slug: AttrValue,
+    /// Where to open it.
+    #[prop_or_default]
+    pub place: Place,
+    /// A share link to resume instead.
+    #[prop_or_default]
+    pub link: Option<AttrValue>,
+}
+
+/// Loads a lesson, then shows it.
+#[component]
+pub fn LessonPage(props: &LessonProps) -> Html {
+    let loaded = use_state(|| None::<Result<Loaded, InputError>>);
+    let attempt = use_state(|| 0_u32);
+    {
+        let loaded = loaded.setter();
+        use_effect_with((props.clone(), *attempt), move |(props, _)| {
+            let (props, is_gone) = (props.clone(), Rc::new(Cell::new(false)));
+            let has_left = Rc::clone(&is_gone);
+            wasm_bindgen_futures::spawn_local(async move {
+                match load(&props).await {
+                    Ok(lesson) if has_left.get() => lesson.guide.close(),
+                    result => loaded.set(Some(result)),
+                }
+            });
+            move || is_gone.set(true)
+        });
+    }
+    match &*loaded {
+        None => html! { <p class="loading-line" role="status">{ "Loading the lesson …" }</p> },
+        Some(Ok(loaded)) => html! { <LessonView loaded={loaded.clone()} /> },
+        Some(Err(error)) => {
+            let has_place = props.link.is_some() || props.place != Place::default();
+            let start = Location::new(Route::Learn(props.slug.to_string())).to_string();
+            let setter = loaded.setter();
+            let retry = move |_| {
+                setter.set(None);
+                attempt.set(*attempt + 1);
+            };
+            html! {
+                <section class="notice" role="alert">
+                    <h1>{ "This lesson cannot be opened" }</h1>
+                    <p>{ error.to_string() }</p>
+                    <p class="button-row">
+                        if error.code == "file.unreachable" {
+                            <button type="button" class="button primary" onclick={retry}>{ "Try again" }</button>
+                        }
+                        if has_place { <a class="button" href={start}>{ "Open it from the start" }</a> }
+                        <a class="button" href="#/">{ "All lessons" }</a>
+                    </p>
+                </section>
+            }
+        }
+    }
+}
+
+/// The list of lessons.
+pub async fn index() -> Result<Index, InputError> {
+    let text = data::load("lessons/index.json")
+        .await
+        .map_err(|error| InputError::new("file.unreachable", error.to_string()))?;
+    Index::from_json(&text)
+}

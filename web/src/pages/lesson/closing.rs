@@ -1,0 +1,112 @@
+//! The end of a lesson: its takeaway and where to go from there. Also the list of acts.
+
+use std::rc::Rc;
+
+use course::{Act, Index};
+use player::LessonRunner;
+use yew::{Callback, Html, Properties, component, html};
+
+use super::sharing;
+use crate::ui::icons::Icon;
+use crate::ui::lesson::guide::{Guide, use_guide};
+use crate::ui::lesson::step::Onward;
+use crate::ui::prose;
+use crate::ui::router::{AddressBar, Location, Route};
+
+/// Properties of [`Closing`].
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct ClosingProps {
+    /// The lesson.
+    pub guide: Guide,
+    /// The list of lessons.
+    pub index: Rc<Index>,
+    /// Called to show the fine print.
+    pub onfineprint: Callback<()>,
+}
+
+/// The page after the last step.
+#[component]
+pub fn Closing(props: &ClosingProps) -> Html {
+    let ClosingProps { guide, index, onfineprint } = props;
+    use_guide(guide);
+    guide.read(|runner, _| {
+        let lesson = runner.lesson();
+        let deeper: Vec<&Act> = lesson.acts.iter().filter(|act| act.deeper && act.later.is_none()).collect();
+        html! {
+            <div class="closing">
+                if lesson.takeaway.is_empty() && lesson.question.is_empty() {
+                    <h2>{ "You have finished this lesson" }</h2>
+                } else if lesson.takeaway.is_empty() {
+                    <h2>{ "Check your understanding" }</h2>
+                    <p>{ &lesson.question }</p>
+                } else {
+                    <h2>{ "Takeaway" }</h2>
+                    { prose(&lesson.takeaway) }
+                }
+                if !deeper.is_empty() {
+                    <h3>{ "Go deeper" }</h3>
+                    <ul class="acts">{ for deeper.iter().map(|act| act_item(guide, runner, act, &Callback::noop())) }</ul>
+                }
+                <p class="closing-links">
+                    if !lesson.fine_print.is_empty() {
+                        <button type="button" class="text-link" onclick={onfineprint.reform(|_| ())}>{ "Read the fine print" }</button>
+                    }
+                    <sharing::PlaygroundLink guide={guide.clone()} />
+                    if let Some(next) = index.neighbors(&lesson.slug).1 {
+                        <a class="text-link" href={Location::new(Route::Learn(next.slug.clone())).to_string()}>
+                            { format!("Next: {}", next.title) }
+                        </a>
+                    }
+                </p>
+            </div>
+        }
+    })
+}
+
+/// The step button at the end: on to the next lesson, or back to the course after the last one.
+pub fn onward(index: &Index, slug: &str) -> Onward {
+    let (label, route) = match index.neighbors(slug).1 {
+        Some(next) => ("Start the next lesson", Route::Learn(next.slug.clone())),
+        None => ("Back to the course", Route::Home),
+    };
+    Onward { label: label.into(), onclick: Callback::from(move |()| Location::new(route.clone()).go()) }
+}
+
+/// A list item that opens an act and says whether it is finished.
+pub fn act_item(guide: &Guide, runner: &LessonRunner, act: &Act, onopen: &Callback<()>) -> Html {
+    let onclick = {
+        let (guide, id, onopen) = (guide.clone(), act.id.clone(), onopen.clone());
+        Callback::from(move |_| {
+            if guide.apply(|runner, player| runner.open_act(player, &id)).is_ok() {
+                onopen.emit(());
+            }
+        })
+    };
+    let is_finished = is_finished(runner, act);
+    html! {
+        <li key={act.id.clone()}>
+            <button type="button" class="text-link" aria-current={(runner.act().id == act.id).then_some("true")} {onclick}>
+                { if is_finished { Icon::Done.html() } else { Icon::Forward.html() } }
+                { &act.title }
+                if is_finished { <span class="hidden-visually">{ " (finished)" }</span> }
+            </button>
+        </li>
+    }
+}
+
+/// For a lesson whose acts are checks: how many of them have passed.
+pub fn act_counter(guide: &Guide) -> Html {
+    guide.read(|runner, _| {
+        let acts = &runner.lesson().acts;
+        let passed = acts.iter().filter(|act| is_finished(runner, act)).count();
+        html! {
+            if runner.lesson().counts_acts {
+                <p class="act-counter" role="status">{ format!("{passed} of {} checks passed", acts.len()) }</p>
+            }
+        }
+    })
+}
+
+fn is_finished(runner: &LessonRunner, act: &Act) -> bool {
+    act.steps.iter().all(|step| step.later.is_some() || runner.progress().is_complete(&runner.lesson().slug, &step.id))
+}

@@ -1,0 +1,84 @@
+//! Loads a lesson with all its scenarios and opens it at the place that an address or a share link names.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use course::Index;
+use engine::InputError;
+use player::Opening;
+use views::View;
+
+use super::{LessonProps, index};
+use crate::loading::opening::{self, Opened};
+use crate::ui::lesson::guide::Guide;
+use crate::ui::lesson::progress;
+
+/// A lesson that is ready to show.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Loaded {
+    /// The running lesson.
+    pub guide: Guide,
+    /// The list of lessons.
+    pub index: Rc<Index>,
+    /// How what is shown may differ from what a link saved.
+    pub notices: Vec<String>,
+}
+
+/// Opens the lesson with the progress that the browser has stored.
+///
+/// # Errors
+/// A file is missing, or the address names a lesson, act, step or view that does not exist.
+pub async fn load(props: &LessonProps) -> Result<Loaded, InputError> {
+    let opened = match &props.link {
+        Some(link) => opening::shared(link).await?,
+        None => opening::lesson(&props.slug).await?,
+    };
+    let lesson = opened.lesson.clone().ok_or_else(|| InputError::new("link.invalid", "The link names no lesson."))?;
+    let mut scenarios = BTreeMap::new();
+    for name in lesson.scenarios() {
+        scenarios.insert(name.to_owned(), opening::scenario(name).await?.scenario);
+    }
+    let mut start = Opening::new(lesson, scenarios);
+    progress::restore(&mut start);
+    let notices = if props.link.is_some() {
+        resume(&mut start, opened)
+    } else {
+        let place = &props.place;
+        (start.act, start.step) = (place.act.clone(), place.step.clone());
+        start.view = place.view.as_deref().map(view).transpose()?;
+        Vec::new()
+    };
+    let index = Rc::new(index().await?);
+    crate::loading::prefetch::load_for(&start).await?;
+    Ok(Loaded { guide: Guide::open_in_slices(start).await?, index, notices })
+}
+
+fn view(id: &str) -> Result<View, InputError> {
+    View::from_id(id).ok_or_else(|| {
+        let ids = View::ALL.map(View::id).join(", ");
+        InputError::new("view.unknown", format!("There is no view \"{id}\". The views are {ids}."))
+    })
+}
+
+/// Starts where a link was saved. The link still opens if its step or view is gone, with a notice that says so.
+fn resume(start: &mut Opening, opened: Opened) -> Vec<String> {
+    let act = opened.act().cloned().unwrap_or_default();
+    let mut notices = opened.notices;
+    if let Some(id) = opened.step {
+        if act.steps.iter().any(|step| step.id == id) {
+            start.step = Some(id);
+        } else {
+            notices.push(format!("This part of the lesson has no step \"{id}\", so another step is shown."));
+        }
+    }
+    if let Some(id) = opened.view {
+        start.view = View::from_id(&id);
+        notices
+            .extend(start.view.is_none().then(|| format!("There is no view \"{id}\", so the lesson's view is shown.")));
+    }
+    start.act = Some(act.id);
+    start.focus = opened.focus;
+    start.settings = opened.settings;
+    start.saved = Some((opened.commands, opened.moment));
+    notices
+}

@@ -1,0 +1,114 @@
+//! Lays out an open lesson: title, step and settings beside the picture, or around it on a phone.
+
+use course::Index;
+use engine::Scenario;
+use picture::Action;
+use yew::{
+    AttrValue, Html, Properties, classes, component, hook, html, use_callback, use_effect_with, use_node_ref,
+    use_reducer_eq, use_state, use_state_eq,
+};
+
+use super::closing::{Closing, act_counter, onward};
+use super::load::Loaded;
+use super::sharing;
+use super::sidebar::{Expansion, Sidebar};
+use crate::ui::drawer::{DrawerAction, DrawerState, Tab};
+use crate::ui::figure::{Figure, Legend, Offered, TimeBar, ViewTabs};
+use crate::ui::icons::Icon;
+use crate::ui::lesson::drawer::Drawer;
+use crate::ui::lesson::guide::{Guide, use_guide};
+use crate::ui::lesson::progress;
+use crate::ui::lesson::step::StepCard;
+use crate::ui::notices::Notices;
+
+/// Properties of [`LessonView`].
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct LessonViewProps {
+    /// The lesson. The view closes its guide when it is removed.
+    pub loaded: Loaded,
+}
+
+/// The whole page below the site's header.
+#[component]
+pub fn LessonView(props: &LessonViewProps) -> Html {
+    let Loaded { guide, index, notices } = &props.loaded;
+    let state = use_guide(guide);
+    use_page_effects(guide);
+    let highlight = use_state_eq(|| None::<AttrValue>);
+    let notices = use_state(|| notices.clone());
+    let (drawer, sidebar) = (use_reducer_eq(DrawerState::default), use_reducer_eq(Expansion::default));
+    let settings_button = use_node_ref();
+    let onhighlight = use_callback(highlight.setter(), |name, highlight| highlight.set(name));
+    let ondismiss = use_callback(notices.setter(), |(), notices| notices.set(Vec::new()));
+    let on_action =
+        use_callback(guide.clone(), |action: Action, guide| guide.perform(&action).map_err(|error| error.to_string()));
+    let on_toggle_play = use_callback(guide.clone(), |(), guide| guide.toggle_play());
+    let onfineprint =
+        use_callback(drawer.dispatcher(), |(), drawer| drawer.dispatch(DrawerAction::Toggle(Tab::FinePrint)));
+    let ondrawer = use_callback(drawer.dispatcher(), |_, drawer| drawer.dispatch(DrawerAction::Flip));
+    let onsettings = use_callback(sidebar.dispatcher(), |_, sidebar| sidebar.dispatch(None));
+    let (slug, title) = guide.read(|runner, _| (runner.lesson().slug.clone(), runner.lesson().title.clone()));
+    let preface = html! { <><Notices notices={(*notices).clone()} {ondismiss} />{ act_counter(guide) }</> };
+    let session = guide.session();
+    let offered = Offered::First(guide.read(|runner, player| runner.views(player)).into());
+    html! {
+        <article class={classes!("lesson", sidebar.is_open.then_some("shows-settings"))}>
+            <header class="lesson-head">
+                <a class="lesson-crumb" href="#/">{ Icon::Back.html() }<span>{ crumb(index, &slug) }</span></a>
+                <h1>{ &title }</h1>
+                <div class="lesson-head-tools">
+                    <ViewTabs session={session.clone()} offered={offered.clone()} compact=true />
+                    <button type="button" class="icon" aria-label="Panels" aria-expanded={drawer.open.is_some().to_string()}
+                        onclick={ondrawer}>{ Icon::Drawer.html() }</button>
+                    <button type="button" class="icon" aria-label="Settings" aria-expanded={sidebar.is_open.to_string()}
+                        ref={settings_button.clone()} onclick={onsettings}>{ Icon::Settings.html() }</button>
+                </div>
+            </header>
+            <StepCard guide={guide.clone()} {onhighlight} onward={onward(index, &slug)} {preface}>
+                <Closing guide={guide.clone()} index={index.clone()} {onfineprint} />
+            </StepCard>
+            <Sidebar guide={guide.clone()} expansion={sidebar} opener={settings_button} />
+            <section class="lesson-stage figure-card" aria-label={guide.read(|runner, _| stage_label(runner.scenario()))} data-view={state.view.id()}>
+                <div class="figure-bar"><ViewTabs session={session.clone()} {offered} /><Legend session={session.clone()} /></div>
+                <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()}
+                    point_at={state.point_at.clone()} label={title.clone()} />
+                <TimeBar session={session.clone()} page_keys=true {on_toggle_play} />
+                <Drawer guide={guide.clone()} state={drawer} />
+            </section>
+        </article>
+    }
+}
+
+/// Sets the window's title, stores progress, keeps the crash card's link current and closes the guide in the end.
+#[hook]
+fn use_page_effects(guide: &Guide) {
+    use_effect_with(guide.clone(), |guide| {
+        if let Some(document) = web_sys::window().and_then(|window| window.document()) {
+            document.set_title(&guide.read(|runner, _| format!("{} · Logarium", runner.lesson().title)));
+        }
+        guide.on_news(|guide, _| guide.read(|runner, _| progress::save(runner)));
+        let (guide, subscription) = (guide.clone(), sharing::keep_for_crash(guide));
+        move || {
+            drop(subscription);
+            guide.close();
+        }
+    });
+}
+
+/// Tells a screen reader who is writing, because not every view draws the producers.
+fn stage_label(scenario: &Scenario) -> String {
+    let producers: Vec<_> = scenario.producers.iter().map(|producer| producer.name.clone()).collect();
+    match producers.len() {
+        0 => "Simulation".to_owned(),
+        1 => format!("Simulation with the producer {}", producers[0]),
+        _ => format!("Simulation with the producers {}", producers.join(", ")),
+    }
+}
+
+/// Such as "Transactions · Lesson 2 of 8".
+pub(crate) fn crumb(index: &Index, slug: &str) -> String {
+    let Some((group, _)) = index.built().find(|(_, entry)| entry.slug == slug) else { return "Course".to_owned() };
+    let built: Vec<_> = group.lessons.iter().filter(|entry| !entry.later).collect();
+    let number = built.iter().take_while(|entry| entry.slug != slug).count() + 1;
+    format!("{} · Lesson\u{a0}{number}\u{a0}of\u{a0}{}", group.title, built.len())
+}

@@ -1,0 +1,30 @@
+//! From the name of a panel in a lesson's data to the panel. Shows nothing of its own.
+
+use course::{Panel, Settings};
+use yew::{Html, html};
+
+use crate::pages::assign::AssignorBench;
+use crate::pages::size::SizePanel;
+use crate::ui::panels::counter::Counter;
+use crate::ui::panels::hash_steps::HashSteps;
+use crate::ui::panels::key_bytes::KeyBytes;
+use crate::ui::panels::residue_wheel::ResidueWheel;
+use crate::ui::panels::sign_rules::SignRules;
+use crate::ui::panels::terminal::Terminal;
+use crate::ui::session::Session;
+
+/// The panel that a lesson opens; `None` for a name that stands for a view.
+pub fn lesson_panel(panel: Panel, session: &Session, settings: &Settings) -> Option<Html> {
+    let session = session.clone();
+    Some(match panel {
+        Panel::HashSteps => html! { <HashSteps {session} /> },
+        Panel::SignRules => html! { <SignRules {session} /> },
+        Panel::KeyBytes => html! { <KeyBytes {session} /> },
+        Panel::ResidueWheel => html! { <ResidueWheel {session} grow={settings.grow} /> },
+        Panel::Terminal => html! { <Terminal {session} /> },
+        Panel::Sizing => html! { <SizePanel /> },
+        Panel::Counter => html! { <Counter {session} /> },
+        Panel::AssignorBench => html! { <AssignorBench /> },
+        _ => return None,
+    })
+}

@@ -1,0 +1,107 @@
+//! Share links of an open lesson: to copy, to open in the playground, and for the crash card.
+
+use std::cell::RefCell;
+
+use course::{LinkScenario, LinkWriter, Shared};
+use playground::embed::Embed;
+use yew::{AttrValue, Callback, Html, Properties, component, html, use_mut_ref, use_state};
+
+use crate::loading::opening::write_link;
+use crate::ui::controls::copy;
+use crate::ui::export::{Attributes, ExportMenu};
+use crate::ui::icons::Icon;
+use crate::ui::lesson::guide::{Guide, use_guide};
+use crate::ui::router::{Location, Route};
+use crate::ui::session::{Rate, Subscription, use_session};
+use crate::ui::{share, stage};
+
+/// The link to what is on screen now.
+fn link(guide: &Guide, writer: &mut LinkWriter) -> String {
+    guide.read(|runner, player| {
+        let head = Shared {
+            lesson: Some(runner.lesson().slug.clone()),
+            act: Some(runner.act().id.clone()),
+            step: guide.page().step.clone(),
+            view: Some(player.view().id().to_owned()),
+            focus: player.subject().focus.clone(),
+            settings: runner.settings().clone(),
+            ..Shared::new(LinkScenario::Name(runner.act().scenario.clone()))
+        };
+        if !runner.lesson().is_own {
+            return write_link(writer, head, player);
+        }
+        // A link cannot name a teacher's file, so it holds the scenario and opens in the playground.
+        let scenario = LinkScenario::Full(Box::new(runner.scenario().clone()));
+        write_link(writer, Shared { scenario, lesson: None, act: None, step: None, ..head }, player)
+    })
+}
+
+/// Returns the attributes of a widget that shows what is on screen then.
+pub fn embed(guide: &Guide) -> Callback<(), Attributes> {
+    let guide = guide.clone();
+    Callback::from(move |()| match guide.read(Embed::of_lesson) {
+        Some(Embed(attributes)) if !guide.read(|runner, _| runner.lesson().is_own) => attributes,
+        _ => vec![("link", link(&guide, &mut LinkWriter::default()))],
+    })
+}
+
+/// The menu that saves or embeds the picture.
+pub fn export_menu(guide: &Guide) -> Html {
+    let (session, name) = (guide.session().clone(), guide.read(|runner, _| runner.lesson().slug.clone()));
+    let svg = Callback::from(move |theme| stage::picture::svg(&session, theme));
+    html! { <ExportMenu {name} {svg} embed={embed(guide)} /> }
+}
+
+/// Keeps the crash card's link current: every few seconds while playing, and at once while paused.
+pub fn keep_for_crash(guide: &Guide) -> Subscription {
+    let (watched, writer) = (guide.clone(), RefCell::default());
+    let keep = move || share::keep(&link(&watched, &mut writer.borrow_mut()));
+    // The session's first frame may be over already.
+    keep();
+    guide.session().listen(Rate::Speech, move |_| keep())
+}
+
+/// Properties of the components of this module.
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct SharingProps {
+    /// The lesson.
+    pub guide: Guide,
+}
+
+/// A link that continues the current run in the playground.
+#[component]
+pub fn PlaygroundLink(props: &SharingProps) -> Html {
+    use_session(props.guide.session(), Rate::Speech);
+    let writer = use_mut_ref(LinkWriter::default);
+    let href = Location::new(Route::Play).with("link", link(&props.guide, &mut writer.borrow_mut())).to_string();
+    html! { <a class="text-link" {href}>{ "Open in the playground" }</a> }
+}
+
+/// A button that copies the link. If the browser refuses, the link is shown for copying by hand.
+#[component]
+pub fn CopyLink(props: &SharingProps) -> Html {
+    let state = use_guide(&props.guide);
+    // The result holds for the state in which the button was pressed.
+    let copied = use_state(|| None);
+    let onclick = {
+        let (guide, copied) = (props.guide.clone(), copied.setter());
+        Callback::from(move |_| {
+            let address = AttrValue::from(share::absolute(&link(&guide, &mut LinkWriter::default())));
+            let (state, copied) = (guide.state(), copied.clone());
+            copy(&address.clone(), move |worked| copied.set(Some((state, (!worked).then_some(address)))));
+        })
+    };
+    let result = copied.as_ref().filter(|(then, _)| *then == state).map(|(_, refused)| refused);
+    html! {
+        <>
+            <span class="copied" role="status">{ matches!(result, Some(None)).then_some("Copied") }</span>
+            <button type="button" class="tool" {onclick}>{ Icon::Link.html() }{ "Copy link" }</button>
+            if let Some(Some(address)) = result {
+                <label class="field" role="status">
+                    { "The browser did not allow copying. Here is the link:" }
+                    <input type="text" readonly=true value={address.clone()} />
+                </label>
+            }
+        </>
+    }
+}

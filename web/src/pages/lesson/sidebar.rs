@@ -1,0 +1,142 @@
+//! The settings below a step: two in view, and behind "More settings" the rest, the list of acts and the tools.
+
+use std::rc::Rc;
+
+use course::{Control, Lesson};
+use player::LessonRunner;
+use web_sys::HtmlElement;
+use yew::{
+    Callback, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, Reducible, UseReducerHandle, component, html,
+    use_node_ref,
+};
+
+use super::closing::act_item;
+use super::sharing::{self, CopyLink, PlaygroundLink};
+use crate::ui::export::open_embed_page;
+use crate::ui::icons::Icon;
+use crate::ui::lesson::guide::{Guide, use_guide};
+use crate::ui::lesson::progress;
+use crate::ui::lesson::question::verdict;
+use crate::ui::lesson::settings::{SettingFields, comparison, meets};
+
+/// The number of settings that are visible without "More settings".
+const VISIBLE_MAX: usize = 2;
+
+/// Whether "More settings" is open. The action `None` toggles it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Expansion {
+    /// Whether it is open.
+    pub is_open: bool,
+}
+
+impl Reducible for Expansion {
+    type Action = Option<bool>;
+
+    fn reduce(self: Rc<Self>, wanted: Option<bool>) -> Rc<Self> {
+        Rc::new(Expansion { is_open: wanted.unwrap_or(!self.is_open) })
+    }
+}
+
+/// Properties of [`Sidebar`].
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct SidebarProps {
+    /// The lesson.
+    pub guide: Guide,
+    /// Whether everything is shown.
+    pub expansion: UseReducerHandle<Expansion>,
+    /// The button that opens it on a phone, where it is hidden while closed.
+    pub opener: NodeRef,
+}
+
+/// The settings and tools.
+#[component]
+pub fn Sidebar(props: &SidebarProps) -> Html {
+    let SidebarProps { guide, expansion, opener } = props;
+    use_guide(guide);
+    let toggle = use_node_ref();
+    let onclose = {
+        let (expansion, buttons) = (expansion.dispatcher(), [toggle.clone(), opener.clone()]);
+        Callback::from(move |()| {
+            expansion.dispatch(Some(false));
+            // The phone's button takes the focus only where it is displayed.
+            buttons.iter().filter_map(NodeRef::cast::<HtmlElement>).for_each(|button| drop(button.focus()));
+        })
+    };
+    let onkeydown = onclose.filter_reform(|event: KeyboardEvent| (event.key() == "Escape").then_some(()));
+    let ontoggle = if expansion.is_open {
+        onclose.reform(|_| ())
+    } else {
+        let expansion = expansion.dispatcher();
+        Callback::from(move |_| expansion.dispatch(Some(true)))
+    };
+    let (visible, rest) = guide.read(|runner, _| controls(runner));
+    html! {
+        <section class="lesson-settings" aria-label="Settings and tools" onkeydown={move |event| _ = onkeydown.emit(event)}>
+            <SettingFields guide={guide.clone()} controls={visible} />
+            <div class="settings-bar">
+                <button type="button" class="tool" aria-expanded={expansion.is_open.to_string()} ref={toggle} onclick={ontoggle}>
+                    { Icon::Settings.html() }{ if expansion.is_open { "Fewer settings" } else { "More settings" } }
+                </button>
+                <CopyLink guide={guide.clone()} />
+                { sharing::export_menu(guide) }
+            </div>
+            <div class="more-settings" hidden={!expansion.is_open}>
+                if expansion.is_open {
+                    <SettingFields guide={guide.clone()} controls={rest} />
+                    { tools(guide, &onclose) }
+                }
+                { guide.read(|runner, _| outline(guide, runner, &onclose)) }
+            </div>
+        </section>
+    }
+}
+
+/// The controls that are always visible, and the others.
+pub(crate) fn controls(runner: &LessonRunner) -> (Rc<[Control]>, Rc<[Control]>) {
+    let mut visible: Vec<Control> =
+        runner.controls().into_iter().filter(|control| meets(&control.setting, runner.scenario())).cloned().collect();
+    let mut rest = visible.split_off(visible.len().min(VISIBLE_MAX));
+    if runner.lesson().control("compare").is_none() {
+        rest.push(comparison(runner.settings(), runner.scenario()));
+    }
+    (visible.into(), rest.into())
+}
+
+fn tools(guide: &Guide, onclose: &Callback<()>) -> Html {
+    let onembed = sharing::embed(guide).reform(|_| ());
+    let onforget = {
+        let (guide, onclose) = (guide.clone(), onclose.clone());
+        Callback::from(move |_| {
+            guide.read(|runner, _| progress::forget(runner));
+            guide.apply(LessonRunner::forget);
+            onclose.emit(());
+        })
+    };
+    html! {
+        <div class="lesson-tools">
+            <button type="button" class="text-link" onclick={guide.handler(LessonRunner::reset)}>{ "Reset the settings" }</button>
+            <PlaygroundLink guide={guide.clone()} />
+            <button type="button" class="text-link" onclick={move |event: MouseEvent| open_embed_page(onembed.emit(event))}>{ "Embed" }</button>
+            <button type="button" class="text-link" onclick={onforget}>{ "Start the lesson again" }</button>
+        </div>
+    }
+}
+
+/// The acts, the progress in them and the results of the predictions made so far.
+fn outline(guide: &Guide, runner: &LessonRunner, onclose: &Callback<()>) -> Html {
+    let Lesson { slug, acts, predictions, .. } = &**runner.lesson();
+    let acts = || acts.iter().filter(|act| act.later.is_none());
+    let steps = || acts().flat_map(|act| &act.steps);
+    let completed = steps().filter(|step| runner.progress().is_complete(slug, &step.id)).count();
+    let made: Vec<_> = predictions.iter().filter(|one| runner.verdicts().of(slug, &one.id).is_some()).collect();
+    html! {
+        <>
+            <h2>{ "In this lesson" }<span>{ format!("{completed} of {} steps done", steps().count()) }</span></h2>
+            <ul class="acts">{ for acts().map(|act| act_item(guide, runner, act, onclose)) }</ul>
+            if !made.is_empty() {
+                <h2>{ "Your predictions" }</h2>
+                <div>{ for made.iter().map(|prediction| verdict(runner, &prediction.id)) }</div>
+            }
+        </>
+    }
+}

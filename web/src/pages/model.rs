@@ -1,0 +1,194 @@
+//! What is modelled, what is simplified, which clients are known and how it is all checked.
+//!
+//! Lists are read from data: the clients from the catalogue, the simplifications from a generated file.
+
+use serde::Deserialize;
+use yew::{Html, component, html, use_effect_with, use_state};
+
+use crate::loading::data;
+
+/// What the engine does, by topic.
+const SIMULATED: &[(&str, &str)] = &[
+    (
+        "Partitioning",
+        "Which partition a record goes to, for every client in the table below, including the sticky and adaptive rules for records without a key.",
+    ),
+    (
+        "Producers",
+        "Metadata and its refresh, batching with linger.ms and batch.size, idempotence, in-flight requests, retries, timeouts and errors under Kafka's names.",
+    ),
+    (
+        "Producer memory",
+        "The buffer.memory pool, send() blocking for up to max.block.ms, librdkafka's queue and its limits, and the metrics of both clients.",
+    ),
+    (
+        "Consumers",
+        "Subscriptions by name or pattern, manual assignment, the poll loop, seeking, pausing, offset resets, both isolation levels, and fetching from a nearby follower.",
+    ),
+    (
+        "Consumer groups",
+        "Eager and cooperative rebalances in the classic protocol, and the consumer protocol of KIP-848. This includes client-side and server-side assignors, static membership, rebalance listeners, session and poll timeouts, and migration between the protocols.",
+    ),
+    (
+        "Committed offsets",
+        "Automatic, synchronous and asynchronous commits, stored in __consumer_offsets and reloaded when the group coordinator fails over.",
+    ),
+    (
+        "Share groups",
+        "Record locks and their expiry, acknowledgements, delivery counts, and the share coordinator with __share_group_state (KIP-932).",
+    ),
+    (
+        "Transactions",
+        "Versions 1 and 2 of the protocol: producer ids and epochs, __transaction_state, commit and abort markers, offsets sent in a transaction, timeouts, fencing, coordinator failover and the last stable offset.",
+    ),
+    (
+        "Replication",
+        "Follower fetches, the ISR, high watermarks, leader epochs and truncation, acks and min.insync.replicas.",
+    ),
+    (
+        "The controller",
+        "Broker sessions and fencing, rack-aware placement, preferred and unclean elections, eligible leader replicas, topic and broker configs, and reassignments with or without a throttle.",
+    ),
+    ("Storage", "Record batches with their real sizes, segments, indexes, retention, compaction and tiered storage."),
+    (
+        "Command-line tools",
+        "The tools for topics, configs, groups, transactions, reassignments and logs, and the console producer and consumer. They print what Kafka's own tools print.",
+    ),
+    (
+        "Faults",
+        "Brokers that stop, crash or hang, clients that crash or freeze, cut or slow network links, and slow disks.",
+    ),
+];
+
+/// What Kafka has and the engine leaves out entirely.
+const NOT_SIMULATED: &[(&str, &str)] = &[
+    ("The KRaft quorum", "The controller is one process that can fail over. It has no votes and no metadata log."),
+    ("Security", "There is no TLS, SASL or ACL. Passwords and other secrets in configs are dropped."),
+    ("Client quotas", "Only replication can be throttled."),
+    ("The wire format", "Requests are not encoded as bytes, and compression only scales the size of a batch."),
+    ("The wider ecosystem", "There is no Kafka Streams, Kafka Connect, MirrorMaker or schema registry."),
+];
+
+/// How far a run may differ from a recording of real Kafka and still pass.
+const TOLERANCES: &[(&str, &str)] = &[
+    (
+        "Values",
+        "Offsets, errors, callbacks, tool output and logs must be equal, apart from random ids, host names and timestamps. Where random member ids decide who owns which partition, some cases only compare the counts.",
+    ),
+    (
+        "Times",
+        "A producer may be off by 100 ms, or by a second with librdkafka. A group member's event may be off by a second, plus a heartbeat or metadata refresh if it waits for one. Short group states may be missing. Share groups compare no times.",
+    ),
+    (
+        "Searched passes",
+        "A recording does not capture random ids or exact timing. If the first replay differs, up to 800 seeds and timings are tried, which about one group recording in ten needs. Such a pass shows that the simulation can produce what Kafka did, not that Kafka could produce every simulated run.",
+    ),
+];
+
+/// One sentence out of the code that says what was left out.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+struct Simplified {
+    /// Where it stands.
+    #[serde(default)]
+    file: String,
+    /// What is simpler than in Kafka, and what Kafka does.
+    text: String,
+}
+
+/// The page.
+#[component]
+pub fn ModelPage() -> Html {
+    let simplified = use_state(|| None::<Result<Vec<Simplified>, String>>);
+    {
+        let simplified = simplified.clone();
+        use_effect_with((), move |()| {
+            wasm_bindgen_futures::spawn_local(async move { simplified.set(Some(load().await)) });
+        });
+    }
+    html! {
+        <article class="page">
+            <h1>{ "What is modelled" }</h1>
+            <p>{ format!("Logarium simulates Apache Kafka {} at the level of protocol requests. Clients, brokers and the controller are state machines that exchange messages in simulated time. A run is fully determined by its scenario, its seed and your commands, so replaying it, rewinding it or opening its link gives the same result. A link that cannot replay exactly says so.", engine::version::KAFKA) }</p>
+            <h2>{ "What is simulated" }</h2>
+            { topic_list(SIMULATED) }
+            <h2>{ "What is not simulated" }</h2>
+            { topic_list(NOT_SIMULATED) }
+            <h2>{ "What is simplified" }</h2>
+            { simplified_list((*simplified).as_ref()) }
+            <h2>{ "Clients" }</h2>
+            { clients() }
+            <h2>{ "How it is checked" }</h2>
+            <ul>
+                <li>{ "Partitioners and assignors are compared with results recorded from the real client libraries and from Kafka's own tests." }</li>
+                <li>
+                    { "Whole runs are compared with recordings of real brokers and clients. The tolerances are listed below, and " }
+                    <a href="#/docs/fidelity">{ "Fidelity" }</a>{ " has the details." }
+                </li>
+                <li>{ "Tests check each number in a lesson against its source, and invariants are checked after every event of random runs." }</li>
+                <li>{ "A run must produce the same events natively and in the browser, whether it is played or reached by seeking." }</li>
+            </ul>
+            <h2>{ "What a pass means" }</h2>
+            { topic_list(TOLERANCES) }
+        </article>
+    }
+}
+
+fn topic_list(topics: &[(&'static str, &'static str)]) -> Html {
+    html! {
+        <ul>{ for topics.iter().map(|(topic, text)| html! { <li><strong>{ *topic }{ ". " }</strong>{ *text }</li> }) }</ul>
+    }
+}
+
+async fn load() -> Result<Vec<Simplified>, String> {
+    let text = data::load("model/simplified.json").await.map_err(|error| error.to_string())?;
+    serde_json::from_str(&text)
+        .map_err(|error| format!("The list could not be read: {error}. Reload the page to try again."))
+}
+
+fn simplified_list(simplified: Option<&Result<Vec<Simplified>, String>>) -> Html {
+    match simplified {
+        None => html! { <p role="status">{ "Loading …" }</p> },
+        Some(Err(reason)) => html! { <p class="field-error" role="alert">{ reason }</p> },
+        Some(Ok(list)) => html! {
+            <ul class="simplified">
+                { for list.iter().map(|entry| html! { <li key={entry.text.clone()}>{ crate::ui::prose(&sentence(&entry.text)) }<code>{ &entry.file }</code></li> }) }
+            </ul>
+        },
+    }
+}
+
+/// The text of a comment as a sentence.
+fn sentence(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().map(|first| first.to_uppercase().chain(letters).collect()).unwrap_or_default()
+}
+
+fn clients() -> Html {
+    let row = |client: &'static partitioner::Client| {
+        html! {
+            <tr key={client.id}>
+                <th scope="row"><code>{ client.id }</code></th>
+                <td>{ client.library }<br />{ client.versions }</td>
+                <td>{ client.language }</td>
+                <td>{ client.keyed }</td>
+                <td>{ client.null_key }</td>
+                <td>{ client.empty_key }</td>
+                <td>{ client.note }</td>
+            </tr>
+        }
+    };
+    html! {
+        <>
+            <p>{ format!("Logarium knows {} client configurations. Use these ids in the widget and the JavaScript API.", partitioner::clients().len()) }</p>
+            <div class="table-frame" tabindex="0" role="region" aria-label="Client libraries">
+                <table class="table">
+                    <thead><tr>
+                        <th scope="col">{ "Id" }</th><th scope="col">{ "Library, versions" }</th><th scope="col">{ "Language" }</th><th scope="col">{ "With a key" }</th>
+                        <th scope="col">{ "No key" }</th><th scope="col">{ "Empty key" }</th><th scope="col">{ "Note" }</th>
+                    </tr></thead>
+                    <tbody>{ for partitioner::clients().iter().map(row) }</tbody>
+                </table>
+            </div>
+        </>
+    }
+}

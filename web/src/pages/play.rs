@@ -1,0 +1,77 @@
+//! The playground: a running cluster on one screen, changed by clicking its parts.
+//!
+//! What a change does is in the `playground` crate. `handle` connects that to a session, and `screen` is the page.
+
+mod address;
+mod card;
+mod compare;
+mod dialog;
+mod editor;
+mod files;
+mod handle;
+mod history;
+mod last_run;
+mod panels;
+mod paste;
+mod progress;
+mod record;
+mod scenario_text;
+mod scenarios;
+mod screen;
+mod sheets;
+mod status;
+mod toolbar;
+
+use engine::InputError;
+use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_memo, use_state, use_state_eq};
+
+use crate::ui::router::{AddressBar, Location, Watch};
+use crate::ui::session::{Rate, use_selector};
+use address::Wanted;
+use handle::Playground;
+use progress::ProgressDialog;
+use screen::Screen;
+
+/// Properties of [`PlayPage`].
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct PlayProps {
+    /// A share link. Without one, the address says what to open.
+    #[prop_or_default]
+    pub link: Option<AttrValue>,
+}
+
+/// Opens what is asked for, then shows it.
+#[component]
+pub fn PlayPage(props: &PlayProps) -> Html {
+    let playground = Playground::clone(&use_memo((), |()| Playground::new()));
+    let location = use_state(Location::current);
+    let setter = location.setter();
+    use_memo((), |()| Watch::new(move |next| setter.set(next)));
+    use_effect_with(playground.clone(), |playground| {
+        let playground = playground.clone();
+        move || playground.close()
+    });
+    let error = use_state_eq(|| None::<InputError>);
+    let wanted = Wanted::of(props.link.as_deref(), &location);
+    use_effect_with((playground.clone(), wanted, error.setter()), |(playground, wanted, error)| {
+        let (playground, wanted, error) = (playground.clone(), wanted.clone(), error.clone());
+        wasm_bindgen_futures::spawn_local(async move { error.set(wanted.open(&playground).await.err()) });
+    });
+    let is_open = use_selector(&playground, Rate::Frame, |playground| playground.read(|bench, _| bench.is_open()));
+    html! {
+        <>
+            if let Some(error) = &*error {
+                <section class="notice" role="alert">
+                    <h1>{ "This cannot be opened" }</h1>
+                    <p>{ error.to_string() }</p>
+                    <p><a class="button" href="#/play">{ "Open the playground" }</a></p>
+                </section>
+            } else if is_open {
+                <Screen playground={playground.clone()} />
+            } else {
+                <p class="loading-line" role="status">{ "Loading…" }</p>
+            }
+            <ProgressDialog {playground} />
+        </>
+    }
+}

@@ -1,0 +1,80 @@
+//! What the address asks the playground to open.
+
+use engine::InputError;
+use playground::Opening;
+use playground::examples::{EXAMPLES, Example};
+use views::View;
+
+use super::handle::Playground;
+use super::last_run::LastRun;
+use crate::loading::opening;
+use crate::ui::router::Location;
+
+/// What to open.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Wanted {
+    /// A share link.
+    Link(String),
+    /// An example or a lesson's scenario, by its name, and a view other than its own.
+    Scenario(String, Option<View>),
+    /// The last state, or else the default example.
+    Nothing,
+}
+
+impl Wanted {
+    /// From the link of a `#/s/` address, or else from the options of `#/play`.
+    pub fn of(link: Option<&str>, location: &Location) -> Wanted {
+        match (link.or_else(|| location.option("link")), location.option("scenario")) {
+            (Some(link), _) => Wanted::Link(link.to_owned()),
+            (None, Some(name)) => Wanted::Scenario(name.to_owned(), location.option("view").and_then(View::from_id)),
+            (None, None) => Wanted::Nothing,
+        }
+    }
+
+    /// Fetches what it needs and starts opening it.
+    pub async fn open(&self, playground: &Playground) -> Result<(), InputError> {
+        match self {
+            Wanted::Link(link) => open_link(playground, link).await,
+            Wanted::Scenario(name, view) => {
+                let opening = match Example::find(name) {
+                    Some(example) => Opening::of_example(example),
+                    None => Opening::of_file(name, opening::scenario(name).await?.scenario),
+                };
+                playground.open(Opening { view: view.or(opening.view), ..opening })
+            }
+            Wanted::Nothing => {
+                let mut opening = Opening::of_example(&EXAMPLES[0]);
+                if let Some(link) = LastRun::find() {
+                    let Err(error) = open_link(playground, &link).await else {
+                        playground.resume(&link);
+                        return Ok(());
+                    };
+                    opening.notices.push(format!("Your last state could not be opened. {error}"));
+                }
+                playground.open(opening)
+            }
+        }
+    }
+}
+
+async fn open_link(playground: &Playground, link: &str) -> Result<(), InputError> {
+    let shared = course::link::decode(link)?;
+    let opened = opening::named_in(&shared).await?;
+    // A lesson's link names its scenario through the lesson.
+    let scenario = if shared.lesson.is_some() { opened.named } else { shared.scenario.clone() };
+    playground.update(|bench, player| bench.open_link(player, course::Shared { scenario, ..shared }, &opened.scenario))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Location, View, Wanted};
+
+    #[test]
+    fn the_address_says_what_is_opened() {
+        let wanted = |link, hash| Wanted::of(link, &Location::parse(hash));
+        assert_eq!(wanted(None, "#/play"), Wanted::Nothing);
+        assert_eq!(wanted(None, "#/play?link=abc"), Wanted::Link("abc".into()));
+        assert_eq!(wanted(None, "#/play?scenario=a&view=keys"), Wanted::Scenario("a".into(), Some(View::Keys)));
+        assert_eq!(wanted(Some("xyz"), "#/s/xyz"), Wanted::Link("xyz".into()));
+    }
+}

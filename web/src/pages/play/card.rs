@@ -1,0 +1,243 @@
+//! The card of actions next to the selected broker, partition, client, group or link.
+
+use std::rc::Rc;
+
+use engine::Command;
+use picture::{Area, Size};
+use playground::cards::{self, Card, Effect, Offer, Row};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, HtmlInputElement};
+use yew::{
+    AttrValue, Callback, Html, KeyboardEvent, NodeRef, Properties, SubmitEvent, classes, component, hook, html,
+    use_callback, use_effect, use_effect_with, use_node_ref, use_state_eq,
+};
+
+use super::handle::Playground;
+use super::sheets::Sheet;
+use crate::ui::controls::{Choice, Select};
+use crate::ui::figure::observe::use_resize;
+use crate::ui::figure::place_beside;
+use crate::ui::icons::Icon;
+use crate::ui::session::{Rate, use_selector};
+
+/// Properties of [`Cards`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct CardsProps {
+    /// The playground.
+    pub playground: Playground,
+    /// The box of the figure, which the card stays inside.
+    pub stage: NodeRef,
+    /// Opens a dialog.
+    pub onsheet: Callback<Sheet>,
+    /// Opens the inspector.
+    pub oninspect: Callback<()>,
+}
+
+/// The card of the selection, if it has one.
+#[component]
+pub fn Cards(props: &CardsProps) -> Html {
+    let Some((id, card)) = use_selector(&props.playground, Rate::Table, selected) else { return Html::default() };
+    let key = id.to_string();
+    html! { <ActionCard {key} outer={props.clone()} {id} {card} /> }
+}
+
+fn selected(playground: &Playground) -> Option<(Rc<str>, Rc<Card>)> {
+    let session = playground.session();
+    let id = session.selection().map(|selection| selection.id).filter(|id| views::has_card(id))?;
+    let (picture, snapshot) = (session.picture(), session.snapshot(0));
+    let menu = match &picture {
+        Some(picture) => &picture.item(&id)?.menu[..],
+        None => &[],
+    };
+    let card = session.read(|player| cards::card(player, &snapshot, &id, menu))?;
+    Some((id, Rc::new(card)))
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct ActionCardProps {
+    outer: CardsProps,
+    id: Rc<str>,
+    card: Rc<Card>,
+}
+
+/// It takes the focus when it opens. It closes after an action, so that it does not hide the effect.
+#[component]
+fn ActionCard(props: &ActionCardProps) -> Html {
+    let ActionCardProps { outer, card, .. } = props;
+    let (node, field) = (use_node_ref(), use_node_ref());
+    use_place(props, &node);
+    use_focus(&node);
+    let problem = use_state_eq(|| None::<String>);
+    let clicks = Clicks { playground: outer.playground.clone(), problem: problem.setter() };
+    let session = outer.playground.session();
+    let close = Callback::from(move |()| session.select(None));
+    let onkeydown = {
+        let close = close.clone();
+        move |event: KeyboardEvent| {
+            if event.key() == "Escape" {
+                close.emit(());
+            }
+        }
+    };
+    let opens = |sheet: Sheet| {
+        let (onsheet, close) = (outer.onsheet.clone(), close.clone());
+        move |_| {
+            close.emit(());
+            onsheet.emit(sheet.clone());
+        }
+    };
+    let has_configs = !matches!(card.entity, playground::Entity::Link(..));
+    html! {
+        <div class="placed action-card" role="dialog" aria-label={card.title.clone()} ref={node} {onkeydown}>
+            <div class="action-card-head"><h2>{ &card.title }</h2><p>{ &card.detail }</p></div>
+            { for card.rows.iter().map(|row| clicks.row(row)) }
+            if let Some(sender) = &card.sender {
+                <form class="action-row" onsubmit={clicks.on_send(&field)}>
+                    <label class="field inline"><span>{ "Key" }</span>
+                        <input type="text" ref={field} placeholder={sender.proposed_key.clone()} autocomplete="off" autocapitalize="off" spellcheck="false" />
+                    </label>
+                    <button class="button" title={format!("Send a record to {}", sender.topic)}>{ "Send" }</button>
+                </form>
+            }
+            if let Some(problem) = &*problem { <p class="field-error" role="alert">{ problem }</p> }
+            <div class="action-card-foot">
+                if has_configs {
+                    <button type="button" class="text-link" onclick={opens(Sheet::Settings(Some(card.entity.clone())))}>{ "Configs" }</button>
+                    <button type="button" class="text-link" onclick={outer.oninspect.reform(|_| ())}>{ "Inspect" }</button>
+                }
+                <button type="button" class="text-link" onclick={opens(Sheet::Commands(Some(card.entity.clone())))}>{ "All commands" }</button>
+                <button type="button" class="icon" aria-label="Close the card" onclick={close.reform(|_| ())}>{ Icon::Close.html() }</button>
+            </div>
+        </div>
+    }
+}
+
+/// Carries out what is clicked. Each handler looks the card up again, because the run may have moved on.
+#[derive(Clone)]
+struct Clicks {
+    playground: Playground,
+    problem: yew::UseStateSetter<Option<String>>,
+}
+
+impl Clicks {
+    fn row(&self, row: &Row) -> Html {
+        let button = |offer: &Offer| {
+            let (clicks, label) = (self.clone(), offer.label.clone());
+            let is_choice = row.offers.iter().any(|offer| offer.effect == Effect::Chosen);
+            html! {
+                <button key={offer.label.as_str()} type="button" class={classes!("button", offer.is_fault().then_some("fault"))}
+                    aria-pressed={is_choice.then(|| (offer.effect == Effect::Chosen).to_string())}
+                    aria-disabled={(offer.effect == Effect::Unavailable).then_some("true")}
+                    onclick={move |_| clicks.press(&label)}>{ &offer.label }</button>
+            }
+        };
+        let label = if row.label.is_empty() { "Actions" } else { row.label };
+        html! {
+            <div key={label} class="action-row" role="group" aria-label={label}>
+                if !row.label.is_empty() { <span aria-hidden="true">{ row.label }</span> }
+                { for row.offers.iter().map(button) }
+                if row.label == cards::LIBRARY { { self.more_libraries() } }
+            </div>
+        }
+    }
+
+    fn more_libraries(&self) -> Html {
+        let all = partitioner::clients().iter().map(|client| Choice::new(client.id, client.name));
+        let choices: Rc<[Choice]> = [Choice::new("", "More")].into_iter().chain(all).collect();
+        let clicks = self.clone();
+        let onselect = Callback::from(move |library: AttrValue| {
+            if let Some((_, card)) = selected(&clicks.playground).filter(|_| !library.is_empty()) {
+                let commands = clicks.playground.read(|_, player| cards::switch_library(player, &card.title, &library));
+                // The card stays open: arrow keys change a closed list one entry at a time.
+                clicks.give(commands, None);
+            }
+        });
+        html! { <Select legend="Another library" quiet=true {choices} selected="" {onselect} /> }
+    }
+
+    fn press(&self, label: &str) {
+        let Some((_, card)) = selected(&self.playground) else { return };
+        let is_done = match card.offer(label).map(|offer| &offer.effect) {
+            Some(Effect::Commands(commands)) => self.give(commands.clone(), Some(format!("{}: {label}.", card.title))),
+            Some(Effect::View(action)) => {
+                self.note(self.playground.update(|bench, player| bench.perform(player, action)))
+            }
+            _ => false,
+        };
+        if is_done {
+            self.playground.session().select(None);
+        }
+    }
+
+    fn on_send(&self, field: &NodeRef) -> Callback<SubmitEvent> {
+        let (clicks, field) = (self.clone(), field.clone());
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            let Some(sender) = selected(&clicks.playground).and_then(|(_, card)| card.sender.clone()) else { return };
+            let typed = field.cast::<HtmlInputElement>().map(|field| field.value()).filter(|key| !key.is_empty());
+            if clicks.give(sender.send(typed.as_ref().unwrap_or(&sender.proposed_key)), None) {
+                clicks.playground.session().select(None);
+            }
+        })
+    }
+
+    fn give(&self, commands: Vec<Command>, headline: Option<String>) -> bool {
+        self.note(self.playground.update(|bench, player| bench.give(player, commands, headline)))
+    }
+
+    fn note(&self, result: Result<(), engine::InputError>) -> bool {
+        self.problem.set(result.as_ref().err().map(ToString::to_string));
+        result.is_ok()
+    }
+}
+
+/// Keeps the card next to its item.
+#[hook]
+fn use_place(props: &ActionCardProps, node: &NodeRef) {
+    let size = use_state_eq(Size::default);
+    let on_size = use_callback(size.setter(), |next, size| size.set(next));
+    use_resize(&props.outer.stage, &on_size);
+    let (props, node) = (props.clone(), node.clone());
+    use_effect(move || {
+        if let (Some(card), Some(anchor)) = (node.cast(), anchor(&props)) {
+            place_beside(&card, anchor, *size);
+        }
+    });
+}
+
+/// Where the item is within the stage. The cluster view has no picture, only its elements.
+fn anchor(props: &ActionCardProps) -> Option<Area> {
+    if let Some(picture) = props.outer.playground.session().picture() {
+        return Some(picture.item(&props.id).map(picture::Item::bounds).unwrap_or_default());
+    }
+    let stage = props.outer.stage.cast::<Element>()?;
+    let items = stage.query_selector_all("[data-id]").ok()?;
+    let mut items = (0..items.length()).filter_map(|index| items.get(index)?.dyn_into::<Element>().ok());
+    let Some(item) = items.find(|item| item.get_attribute("data-id").as_deref() == Some(&props.id)) else {
+        return Some(Area::default());
+    };
+    let (outer, inner) = (stage.get_bounding_client_rect(), item.get_bounding_client_rect());
+    Some(Area::new(
+        (inner.x() - outer.x()) as f32,
+        (inner.y() - outer.y()) as f32,
+        inner.width() as f32,
+        inner.height() as f32,
+    ))
+}
+
+/// Moves the focus to the card's first button, and back when the card closes with the focus still in it.
+#[hook]
+fn use_focus(node: &NodeRef) {
+    use_effect_with(node.clone(), |node| {
+        let active = || web_sys::window()?.document()?.active_element()?.dyn_into::<HtmlElement>().ok();
+        let (opener, card) = (active(), node.cast::<Element>());
+        let first = card.as_ref().and_then(|card| card.query_selector("button:not([aria-disabled])").ok()?);
+        // Focusing fails only for an element that has left the document.
+        first.and_then(|first| first.dyn_into::<HtmlElement>().ok()).iter().for_each(|first| drop(first.focus()));
+        move || {
+            if card.zip(active()).is_some_and(|(card, active)| card.contains(Some(&active))) {
+                opener.iter().for_each(|opener| drop(opener.focus()));
+            }
+        }
+    });
+}

@@ -1,0 +1,86 @@
+//! Opens and saves scenario files. Nothing is sent anywhere.
+
+use course::scenario_file::is_scenario;
+use engine::InputError;
+use import::Pasted;
+use import::file::{self, FileText};
+use playground::Opening;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use yew::UseReducerDispatcher;
+
+use super::handle::Playground;
+use super::sheets::{SheetAction, SheetState};
+use crate::ui::controls::save_file;
+
+/// The format of a saved scenario.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Format {
+    /// TOML.
+    Toml,
+    /// JSON.
+    Json,
+}
+
+/// Offers the initial state as a download.
+pub fn save(playground: &Playground, format: Format) {
+    let scenario = playground.session().scenario(0);
+    let (extension, text) = match format {
+        Format::Toml => ("toml", course::scenario_to_toml(&scenario)),
+        Format::Json => ("json", course::scenario_to_json(&scenario)),
+    };
+    save_file(&format!("{}.{extension}", stem(playground)), &format!("application/{extension}"), &text);
+}
+
+/// The name for the scenario's files.
+pub fn stem(playground: &Playground) -> String {
+    playground.read(|_, player| safe_name(&player.timeline(0).scenario().name))
+}
+
+/// A name that every file system accepts.
+pub fn safe_name(name: &str) -> String {
+    let stem: String = name
+        .chars()
+        .map(|letter| if letter.is_alphanumeric() || "-_.".contains(letter) { letter } else { '-' })
+        .collect();
+    let stem = stem.trim_matches(['.', '-']);
+    if stem.is_empty() { "scenario".to_owned() } else { stem.to_owned() }
+}
+
+/// Opens a scenario file, or shows it as text with its error. Any other file goes to the paste dialog.
+pub fn open(playground: &Playground, sheets: &UseReducerDispatcher<SheetState>, file: web_sys::File) {
+    let (playground, sheets) = (playground.clone(), sheets.clone());
+    spawn_local(async move {
+        match read(&file).await {
+            Err(error) => playground.report(Err(error)),
+            Ok(text) if text.text.trim().is_empty() => playground.say(Err(format!("{} is empty.", file.name()))),
+            Ok(text) if course::own::is_lesson(&text.text) => crate::pages::dropped::open(file),
+            Ok(text) if !is_scenario(&text.text) => sheets.dispatch(SheetAction::Paste(text)),
+            Ok(text) => {
+                let Pasted { scenario, report } = file::read(&text);
+                match scenario
+                    .and_then(|scenario| playground.open(Opening { notices: report.notes, ..Opening::new(scenario) }))
+                {
+                    Ok(()) => playground.say(Ok(format!("Opened {}.", file.name()))),
+                    Err(error) => sheets.dispatch(SheetAction::Draft(Some(text.text.into()), Some(error))),
+                }
+            }
+        }
+    });
+}
+
+async fn read(file: &web_sys::File) -> Result<FileText, InputError> {
+    file::check_size(file.size() as usize)?;
+    let unreadable = |_| InputError::new("file.unreadable", format!("The browser cannot read {}.", file.name()));
+    let buffer = JsFuture::from(file.array_buffer()).await.map_err(unreadable)?;
+    file::decode(&js_sys::Uint8Array::new(&buffer).to_vec())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::safe_name;
+
+    #[test]
+    fn a_file_gets_a_name_that_every_system_accepts() {
+        assert_eq!(["two services", "a/b", "../x", ""].map(safe_name), ["two-services", "a-b", "x", "scenario"]);
+    }
+}

@@ -1,0 +1,228 @@
+//! The playground's session and workbench, and the timer that advances long work between frames.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use engine::InputError;
+use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
+use player::Player;
+use playground::examples::EXAMPLES;
+use playground::recording::{Recording, StoredRecording};
+use playground::{Opening, Workbench};
+use yew::Properties;
+
+use super::last_run::LastRun;
+use crate::ui::session::{Rate, Session, Subscription};
+use crate::ui::unsaved::{self, Work};
+use crate::ui::{share, store};
+
+/// Work that is done within this time shows no progress.
+const AT_ONCE_MS: f64 = 150.0;
+/// Longer work is done in slices of this length.
+const SLICE_MS: f64 = 30.0;
+
+/// The name under which the lesson that is being recorded is stored.
+const RECORDING: &str = "recording";
+
+/// A shared handle. Every change is a new revision of its session.
+#[derive(Clone)]
+pub struct Playground(Rc<Inner>);
+
+/// The properties of a part that needs nothing else.
+#[derive(Clone, PartialEq, Properties)]
+pub struct PlaygroundProps {
+    /// The playground.
+    pub playground: Playground,
+}
+
+struct Inner {
+    session: Session,
+    bench: RefCell<Workbench>,
+    next_slice: RefCell<Option<Timeout>>,
+    saving: RefCell<Option<Subscription>>,
+    last_run: RefCell<LastRun>,
+    stored_recording: RefCell<StoredRecording>,
+    /// The link of the run when this tab last added a step. From then on, its run is stored even without a command.
+    recorded_link: RefCell<Option<String>>,
+    other_tabs: RefCell<Option<EventListener>>,
+}
+
+impl PartialEq for Playground {
+    fn eq(&self, other: &Playground) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl AsRef<Session> for Playground {
+    fn as_ref(&self) -> &Session {
+        &self.0.session
+    }
+}
+
+impl Playground {
+    /// With nothing open. It lives until [`Playground::close`].
+    pub fn new() -> Playground {
+        let session = Session::new(Workbench::blank_player());
+        let playground = Playground(Rc::new(Inner {
+            session: session.clone(),
+            bench: RefCell::default(),
+            next_slice: RefCell::default(),
+            saving: RefCell::default(),
+            last_run: RefCell::default(),
+            stored_recording: RefCell::default(),
+            recorded_link: RefCell::default(),
+            other_tabs: RefCell::default(),
+        }));
+        playground.load_recording();
+        let follower = playground.clone();
+        let listen =
+            |window: web_sys::Window| EventListener::new(&window, "storage", move |_| follower.load_recording());
+        playground.0.other_tabs.replace(web_sys::window().map(listen));
+        let saved = playground.clone();
+        playground.0.saving.replace(Some(session.listen(Rate::Speech, move |_| saved.save())));
+        playground
+    }
+
+    /// Saves the state and ends the session.
+    pub fn close(&self) {
+        self.save();
+        drop((self.0.next_slice.take(), self.0.saving.take(), self.0.other_tabs.take()));
+        self.0.session.close();
+    }
+
+    /// The session of the figure.
+    pub fn session(&self) -> Session {
+        self.0.session.clone()
+    }
+
+    /// Reads the workbench and the player.
+    pub fn read<R>(&self, look: impl FnOnce(&Workbench, &Player) -> R) -> R {
+        self.0.session.read(|player| look(&self.0.bench.borrow(), player))
+    }
+
+    /// Changes them, and does the work that this leaves.
+    pub fn update<R>(&self, job: impl FnOnce(&mut Workbench, &mut Player) -> R) -> R {
+        let result = self.0.session.apply(|player| job(&mut self.0.bench.borrow_mut(), player));
+        self.0.last_run.borrow_mut().note_change();
+        self.work(AT_ONCE_MS);
+        result
+    }
+
+    /// Changes the recording, and stores it at once.
+    pub fn record<R>(&self, job: impl FnOnce(&mut Recording, &mut Player) -> R) -> R {
+        self.load_recording();
+        let result = self.0.session.apply(|player| job(&mut self.0.bench.borrow_mut().recording, player));
+        let write = |text: Option<&str>| store::set(RECORDING, text);
+        let saved = self.0.stored_recording.borrow_mut().save(&self.0.bench.borrow().recording, write);
+        unsaved::report(Work::Recording, saved);
+        result
+    }
+
+    /// Deletes the recording, with any stored steps that this release cannot read.
+    pub fn discard_recording(&self) {
+        self.record(|recording, _| recording.discard());
+        unsaved::report(Work::Recording, store::set(RECORDING, None));
+    }
+
+    /// Takes over what another tab has recorded.
+    fn load_recording(&self) {
+        let (stored, text) = (&self.0.stored_recording, store::get(RECORDING));
+        if !stored.borrow().is_current(text.as_deref()) {
+            self.0.session.apply(|_| stored.borrow_mut().load(&mut self.0.bench.borrow_mut().recording, text));
+        }
+    }
+
+    /// Notes that what is being opened is this stored link.
+    pub fn resume(&self, link: &str) {
+        self.0.last_run.borrow_mut().resume(link);
+    }
+
+    /// Whether the steps belong to a run of another tab or visit. A new step would replace that run for good.
+    pub fn has_foreign_steps(&self) -> bool {
+        self.read(|Workbench { recording, .. }, player| {
+            self.0.recorded_link.borrow().as_ref() != Some(&recording.link)
+                && recording.steps().iter().any(|step| step.is_outdated(player))
+        })
+    }
+
+    /// Stores the run that a step has just been added to.
+    pub fn save_recorded_run(&self) {
+        let link = self.link();
+        self.0.recorded_link.replace(Some(link.clone()));
+        self.record(|recording, _| recording.link = link);
+        self.0.last_run.borrow_mut().note_change();
+        self.save();
+    }
+
+    /// Opens a scenario.
+    pub fn open(&self, opening: Opening) -> Result<(), InputError> {
+        self.update(|bench, player| bench.open(player, opening))
+    }
+
+    /// Shows an error in the status line.
+    pub fn report(&self, result: Result<(), InputError>) {
+        if let Err(error) = result {
+            self.say(Err(error.to_string()));
+        }
+    }
+
+    /// Shows a sentence or a problem in the status line.
+    pub fn say(&self, result: Result<String, String>) {
+        self.0.session.apply(|_| self.0.bench.borrow_mut().say(result));
+    }
+
+    /// Drops the work in hand. If nothing was open before it, the default example opens.
+    pub fn cancel(&self) {
+        self.update(Workbench::cancel);
+        self.open_default();
+    }
+
+    /// The share link of this moment.
+    pub fn link(&self) -> String {
+        self.0.session.read(|player| self.0.bench.borrow_mut().link(player))
+    }
+
+    fn open_default(&self) {
+        if !self.0.bench.borrow().is_open() {
+            self.report(self.open(Opening::of_example(&EXAMPLES[0])));
+        }
+    }
+
+    fn work(&self, millis: f64) {
+        // A link's scenario may arrive after the page has been left.
+        let is_closed = self.0.saving.borrow().is_none();
+        if is_closed || self.0.bench.borrow().progress().is_none() {
+            return;
+        }
+        let clock = web_sys::window().and_then(|window| window.performance());
+        let now = || clock.as_ref().map_or(0.0, web_sys::Performance::now);
+        let deadline = now() + millis;
+        let result = self.0.session.apply(|player| self.0.bench.borrow_mut().advance(player, &mut || now() < deadline));
+        if result.is_err() {
+            self.open_default();
+            return self.report(result);
+        }
+        let playground = self.clone();
+        self.0.next_slice.replace(Some(Timeout::new(0, move || playground.work(SLICE_MS))));
+    }
+
+    /// Keeps the link for the crash card, and for the next visit once the user has changed something.
+    fn save(&self) {
+        if !self.read(|bench, player| bench.is_open() && bench.progress().is_none() && !player.is_terminal_busy()) {
+            return;
+        }
+        if self.0.session.read(|player| self.0.bench.borrow_mut().follow(player)) {
+            self.0.last_run.borrow_mut().note_change();
+            self.0.session.apply(|_| ());
+        }
+        self.0.session.read(|player| self.0.bench.borrow_mut().recording.follow_terminal(player));
+        let link = self.link();
+        share::keep(&link);
+        if self.read(|bench, _| bench.can_undo_and_redo() != (false, false)) || self.0.recorded_link.borrow().is_some()
+        {
+            let saved = self.0.last_run.borrow_mut().save(&link);
+            unsaved::report(Work::Run, saved);
+        }
+    }
+}

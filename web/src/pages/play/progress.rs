@@ -1,0 +1,21 @@
+//! The progress of long work, with a button to cancel it.
+
+use yew::{Callback, Html, component, html};
+
+use super::dialog::Dialog;
+use super::handle::PlaygroundProps;
+use crate::ui::session::{Rate, use_selector};
+
+/// A modal dialog for as long as there is work in hand.
+#[component]
+pub fn ProgressDialog(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
+    let progress = use_selector(playground, Rate::Frame, |playground| playground.read(|bench, _| bench.progress()));
+    let Some(progress) = progress else { return Html::default() };
+    let playground = playground.clone();
+    let cancel = Callback::from(move |()| playground.cancel());
+    html! {
+        <Dialog title={format!("Simulating {}", views::words::duration(progress.goal.0))} class="play-progress" onclose={cancel} close_label="Cancel">
+            <progress aria-label="Progress" max="1000" value={progress.thousandths.to_string()} />
+        </Dialog>
+    }
+}

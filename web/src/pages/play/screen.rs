@@ -1,0 +1,64 @@
+//! Lays the playground out: toolbar, picture, status line, time bar and drawer.
+
+use picture::Action;
+use yew::{
+    Callback, DragEvent, Html, classes, component, html, use_callback, use_node_ref, use_reducer, use_reducer_eq,
+    use_state_eq,
+};
+
+use super::card::Cards;
+use super::files;
+use super::handle::PlaygroundProps;
+use super::panels::{self, Panels};
+use super::sheets::{Sheet, SheetAction, SheetState, Sheets};
+use super::status::{Problems, StatusLine};
+use super::toolbar::Toolbar;
+use crate::ui::drawer::{DrawerAction, Tab};
+use crate::ui::figure::{Figure, TimeBar};
+
+/// The whole page below the site's header. A file can be dropped anywhere on it.
+#[component]
+pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
+    let session = playground.session();
+    let (sheets, drawer) = (use_reducer(SheetState::default), use_reducer_eq(panels::first_state));
+    let (is_dragged_over, stage) = (use_state_eq(|| false), use_node_ref());
+    let on_action = use_callback(playground.clone(), |action: Action, playground| {
+        playground.update(|bench, player| bench.perform(player, &action)).map_err(|error| error.to_string())
+    });
+    let on_branch = use_callback(playground.clone(), |id: u64, playground| {
+        playground.report(playground.update(|bench, player| bench.open_branch(player, id)));
+    });
+    let onsheet = use_callback(sheets.dispatcher(), |sheet: Sheet, sheets| sheets.dispatch(SheetAction::Open(sheet)));
+    let oninspect = use_callback(drawer.dispatcher(), |(), drawer| {
+        drawer.dispatch(DrawerAction::Suggest(Some(Tab::Inspector)));
+    });
+    let ondrag = {
+        let (playground, sheets, is_over) = (playground.clone(), sheets.dispatcher(), is_dragged_over.setter());
+        Callback::from(move |event: DragEvent| {
+            let Some(data) = event.data_transfer().filter(|data| data.types().includes(&"Files".into(), 0)) else {
+                return;
+            };
+            event.prevent_default();
+            is_over.set(event.type_() == "dragover");
+            if let Some(file) = data.files().and_then(|files| files.get(0)).filter(|_| event.type_() == "drop") {
+                files::open(&playground, &sheets, file);
+            }
+        })
+    };
+    html! {
+        <article class={classes!("play", "figure-card", is_dragged_over.then_some("dragged-over"))}
+            ondragover={ondrag.clone()} ondragleave={ondrag.clone()} ondrop={ondrag}>
+            <h1 class="hidden-visually">{ "Playground" }</h1>
+            <Toolbar playground={playground.clone()} onsheet={onsheet.clone()} />
+            <div class="play-stage" ref={stage.clone()}>
+                <Figure session={session.clone()} {on_action} label="The simulation" />
+                <Cards playground={playground.clone()} {stage} {onsheet} {oninspect} />
+                <Problems playground={playground.clone()} />
+            </div>
+            <StatusLine playground={playground.clone()} />
+            <TimeBar {session} page_keys=true on_branch={on_branch.clone()} />
+            <Panels playground={playground.clone()} state={drawer} {on_branch} />
+            <Sheets playground={playground.clone()} state={sheets} />
+        </article>
+    }
+}

@@ -1,0 +1,149 @@
+//! The playground's dialogs, and which of them is open.
+
+use std::rc::Rc;
+
+use engine::InputError;
+use import::file::FileText;
+use playground::{Change, Entity, Opening};
+use yew::{AttrValue, Callback, Html, Properties, Reducible, UseReducerHandle, component, html, use_callback};
+
+use super::compare::ComparePicker;
+use super::dialog::Dialog;
+use super::handle::Playground;
+use super::record::Recorder;
+use super::scenario_text::ScenarioText;
+use super::scenarios::Scenarios;
+use crate::pages::play::editor::{CommandPicker, ConfigEditor};
+use crate::pages::play::paste::PasteDialog;
+
+/// A dialog.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Sheet {
+    /// Examples, and ways to bring or save a scenario.
+    Scenarios,
+    /// How a second run differs.
+    Compare,
+    /// The config editor.
+    Settings(Option<Entity>),
+    /// Every command.
+    Commands(Option<Entity>),
+    /// The initial state as text.
+    Text,
+    /// Pasted tool output and configs.
+    Paste,
+    /// The lesson that is being recorded.
+    Record,
+    /// A link that the browser did not let us copy.
+    Link(String),
+}
+
+/// The open dialog, and what was typed into those that are closed.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SheetState {
+    open: Option<Sheet>,
+    /// Scenario text that has not been applied.
+    pub draft: Option<AttrValue>,
+    /// Why it was refused.
+    pub draft_error: Option<InputError>,
+    file: Option<Rc<FileText>>,
+}
+
+/// A change to a [`SheetState`].
+pub enum SheetAction {
+    /// Open this dialog in place of any other.
+    Open(Sheet),
+    /// Close this dialog if it is still the open one.
+    Close(Sheet),
+    /// Show scenario text, or the scenario's own, with an error.
+    Draft(Option<AttrValue>, Option<InputError>),
+    /// Show a file in the paste dialog.
+    Paste(FileText),
+}
+
+impl Reducible for SheetState {
+    type Action = SheetAction;
+
+    fn reduce(self: Rc<Self>, action: SheetAction) -> Rc<Self> {
+        let state = SheetState::clone(&self);
+        Rc::new(match action {
+            SheetAction::Open(sheet) => SheetState { open: Some(sheet), ..state },
+            SheetAction::Close(sheet) => SheetState { open: state.open.filter(|open| *open != sheet), ..state },
+            SheetAction::Draft(draft, draft_error) => {
+                SheetState { open: Some(Sheet::Text), draft, draft_error, ..state }
+            }
+            SheetAction::Paste(file) => SheetState { open: Some(Sheet::Paste), file: Some(Rc::new(file)), ..state },
+        })
+    }
+}
+
+/// Properties of [`Sheets`] and of the dialogs that open others.
+#[derive(Clone, PartialEq, Properties)]
+pub struct SheetsProps {
+    /// The playground.
+    pub playground: Playground,
+    /// What is open.
+    pub state: UseReducerHandle<SheetState>,
+}
+
+/// The open dialog. The paste dialog stays mounted, so that it keeps its text.
+#[component]
+pub fn Sheets(props: &SheetsProps) -> Html {
+    let SheetsProps { playground, state } = props;
+    let on_change = use_callback(playground.clone(), |change: Change, playground| {
+        playground.update(|bench, player| bench.change(player, change))
+    });
+    let on_build = use_callback(playground.clone(), |(scenario, notices), playground| {
+        playground.open(Opening { notices, ..Opening::new(scenario) })
+    });
+    let on_add = use_callback(playground.clone(), |(pasted, notices), playground| {
+        let merged = import::merge(playground.session().scenario(0), &pasted);
+        playground.update(|bench, player| {
+            bench.change(player, Change::Scenario(Box::new(merged)))?;
+            bench.note(notices);
+            Ok(())
+        })
+    });
+    let closes = |sheet: Sheet| {
+        let state = state.dispatcher();
+        Callback::from(move |()| state.dispatch(SheetAction::Close(sheet.clone())))
+    };
+    let dialog = state.open.clone().and_then(|sheet| {
+        let (onclose, session) = (closes(sheet.clone()), playground.session());
+        let (title, class, content) = match sheet {
+            Sheet::Scenarios => ("Scenarios", "wide", html! { <Scenarios ..props.clone() /> }),
+            Sheet::Compare => {
+                ("Compare with a second run", "side", html! { <ComparePicker playground={playground.clone()} /> })
+            }
+            Sheet::Settings(entity) => ("Settings", "side", html! { <ConfigEditor {session} {entity} {on_change} /> }),
+            Sheet::Commands(entity) => (
+                "Commands",
+                "side",
+                html! { <CommandPicker {session} {entity} {on_change} ondone={onclose.clone()} /> },
+            ),
+            Sheet::Record => (
+                "Record a lesson",
+                "side",
+                html! { <Recorder playground={playground.clone()} onclose={onclose.clone()} /> },
+            ),
+            Sheet::Text => ("The initial state as text", "wide", html! { <ScenarioText ..props.clone() /> }),
+            Sheet::Link(address) => (
+                "Share",
+                "",
+                html! {
+                    <label class="field area">
+                        <span>{ "The browser did not allow copying. This is the link:" }</span>
+                        <input class="mono" type="text" readonly=true value={address} />
+                    </label>
+                },
+            ),
+            Sheet::Paste => return None,
+        };
+        Some(html! { <Dialog key={title} {title} {class} {onclose}>{ content }</Dialog> })
+    });
+    html! {
+        <>
+            <div>{ for dialog }</div>
+            <PasteDialog is_open={state.open == Some(Sheet::Paste)} file={state.file.clone()} {on_build} {on_add} onclose={closes(Sheet::Paste)} />
+        </>
+    }
+}

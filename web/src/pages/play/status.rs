@@ -1,0 +1,107 @@
+//! What came of the last action: a line under the picture, or a message over it if something went wrong.
+
+use std::rc::Rc;
+
+use picture::Action;
+use player::Player;
+use playground::examples::{EXAMPLES, Example};
+use playground::{Report, Workbench};
+use yew::{AttrValue, Callback, Html, component, html, use_callback};
+
+use super::files;
+use super::handle::{Playground, PlaygroundProps};
+use crate::ui::controls::{Choice, Select};
+use crate::ui::export::ExportMenu;
+use crate::ui::figure::Legend;
+use crate::ui::icons::Icon;
+use crate::ui::session::{Rate, use_selector};
+use crate::ui::stage;
+
+/// Names that the list of foci holds.
+const FOCI_MAX: usize = 200;
+
+fn report(playground: &Playground) -> Report {
+    playground.read(Workbench::report).unwrap_or_default()
+}
+
+/// What to try, until the user has given a command.
+fn hint(_: &Workbench, player: &Player) -> &'static str {
+    let run = player.timeline(0);
+    if run.commands().is_empty() { Example::find(&run.scenario().name).unwrap_or(&EXAMPLES[0]).text } else { "" }
+}
+
+/// The view's focus, the report, the legend and the menu that saves the picture.
+#[component]
+pub fn StatusLine(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
+    let (report, hint) =
+        use_selector(playground, Rate::Table, |playground| (report(playground), playground.read(hint)));
+    let name = use_selector(playground, Rate::Table, files::stem);
+    let svg = use_callback(playground.session(), |theme, session| stage::picture::svg(session, theme));
+    let embed = use_callback(playground.clone(), |(), playground| {
+        vec![("link", playground.link()), ("steps", "none".to_owned())]
+    });
+    let line = match report {
+        Report { is_problem: true, .. } => String::new(),
+        Report { line, .. } if line.is_empty() => hint.to_owned(),
+        Report { line, details, .. } => format!("{line} {}", details.join("; ")),
+    };
+    html! {
+        <div class="play-status">
+            <FocusPicker playground={playground.clone()} />
+            <p role="status" title={line.clone()}>{ line }</p>
+            <Legend session={playground.session()} />
+            <ExportMenu {name} {svg} {embed} />
+        </div>
+    }
+}
+
+/// Chooses the topic, group or producer that the view is about.
+#[component]
+fn FocusPicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
+    let (names, focus) = use_selector(playground, Rate::Speech, |playground| {
+        playground.read(|_, player| (player.focus_names(), player.subject().focus.clone().unwrap_or_default()))
+    });
+    let mut names: Vec<&String> = names.iter().filter(|name| !name.starts_with("__") && **name != focus).collect();
+    // On a large cluster, the partitions give way to the rest.
+    if names.len() > FOCI_MAX {
+        names.retain(|name| name.rsplit_once('-').is_none_or(|(_, number)| number.parse::<u32>().is_err()));
+        names.truncate(FOCI_MAX);
+    }
+    names.extend((!focus.is_empty()).then_some(&focus));
+    names.sort();
+    let named = names.into_iter().map(|name| Choice::new(name.clone(), name.clone()));
+    let choices: Rc<[Choice]> = [Choice::new("", "Automatic")].into_iter().chain(named).collect();
+    let playground = playground.clone();
+    let onselect = Callback::from(move |name: AttrValue| {
+        playground.report(playground.update(|bench, player| bench.perform(player, &Action::Focus(name.to_string()))));
+    });
+    html! { <Select legend="Focus" {choices} selected={focus} {onselect} /> }
+}
+
+/// Refusals, and notices about what was opened. They stay until they are dismissed.
+#[component]
+pub fn Problems(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
+    let (problem, notices) = use_selector(playground, Rate::Table, |playground| {
+        (
+            Some(report(playground)).filter(|report| report.is_problem),
+            playground.read(|bench, _| bench.notices().to_vec()),
+        )
+    });
+    let playground = playground.clone();
+    html! {
+        <div class="play-problems" role="status">
+            if problem.is_some() || !notices.is_empty() {
+                <div class="play-problem-list" tabindex="0">
+                    if let Some(Report { line, details, .. }) = problem {
+                        <p class="field-error">{ line }</p>
+                        if !details.is_empty() { <ul>{ for details.iter().map(|detail| html! { <li>{ detail }</li> }) }</ul> }
+                    }
+                    { for notices.iter().map(|notice| html! { <p>{ notice }</p> }) }
+                </div>
+                <button type="button" class="icon" aria-label="Dismiss" onclick={move |_| playground.update(|bench, _| bench.dismiss())}>
+                    { Icon::Close.html() }
+                </button>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,131 @@
+//! The bar above the picture: the views, the scenario, undo and redo, and the buttons that open dialogs.
+
+use gloo_events::{EventListener, EventListenerOptions};
+use playground::Workbench;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, KeyboardEvent};
+use yew::{Callback, Html, MouseEvent, Properties, component, html, use_effect_with, use_node_ref};
+
+use super::handle::Playground;
+use super::sheets::Sheet;
+use crate::ui::controls::copy;
+use crate::ui::figure::ViewTabs;
+use crate::ui::figure::observe::use_width;
+use crate::ui::icons::Icon;
+use crate::ui::session::{Rate, use_selector};
+use crate::ui::share;
+
+/// Below this width the view tabs become a drop-down list.
+const TABS_WIDTH_MIN: u32 = 1_170;
+
+/// Properties of [`Toolbar`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct ToolbarProps {
+    /// The playground.
+    pub playground: Playground,
+    /// Opens a dialog.
+    pub onsheet: Callback<Sheet>,
+}
+
+/// The bar. Ctrl+Z and Ctrl+Shift+Z work on the whole page.
+#[component]
+pub fn Toolbar(ToolbarProps { playground, onsheet }: &ToolbarProps) -> Html {
+    let (title, (can_undo, can_redo), compares) = use_selector(playground, Rate::Table, |playground| {
+        playground.read(|bench, _| (bench.title().to_owned(), bench.can_undo_and_redo(), bench.comparison().is_some()))
+    });
+    let bar = use_node_ref();
+    let compact = *use_width(&bar) < TABS_WIDTH_MIN;
+    use_effect_with(playground.clone(), |playground| {
+        let listener = listen_for_undo(playground.clone());
+        move || drop(listener)
+    });
+    let step = |icon: Icon, label: &'static str, is_possible: bool, job: fn(&mut Workbench, &mut player::Player)| {
+        let playground = playground.clone();
+        html! {
+            <button type="button" class="button play-step" aria-label={label} title={label} aria-disabled={(!is_possible).to_string()}
+                onclick={move |_| playground.update(job)}>{ icon.html() }</button>
+        }
+    };
+    let opens = |sheet: Sheet| onsheet.reform(move |_| sheet.clone());
+    html! {
+        <div class="play-bar" ref={bar}>
+            <ViewTabs session={playground.session()} {compact} />
+            <button type="button" class="button play-scenario" aria-haspopup="dialog" aria-label={format!("Scenario: {title}")}
+                onclick={opens(Sheet::Scenarios)}><span>{ title }</span>{ Icon::Down.html() }</button>
+            <div class="play-tools">
+                { step(Icon::Undo, "Undo", can_undo, Workbench::undo) }
+                { step(Icon::Redo, "Redo", can_redo, Workbench::redo) }
+                { tool(Icon::Compare, "Compare", compares, opens(Sheet::Compare)) }
+                { tool(Icon::Command, "Commands", false, opens(Sheet::Commands(None))) }
+                { tool(Icon::Settings, "Settings", false, opens(Sheet::Settings(None))) }
+                <RecordButton playground={playground.clone()} onsheet={onsheet.clone()} />
+                { tool(Icon::Link, "Share", false, on_share(playground.clone(), onsheet.clone())) }
+            </div>
+        </div>
+    }
+}
+
+/// Pauses, so that the caption is about the moment at which the button was pressed.
+#[component]
+fn RecordButton(ToolbarProps { playground, onsheet }: &ToolbarProps) -> Html {
+    let has_begun = use_selector(playground, Rate::Frame, |it| it.read(|bench, _| bench.recording.has_begun()));
+    let playground = playground.clone();
+    let onclick = onsheet.reform(move |_| {
+        playground.record(|_, player| player.pause());
+        Sheet::Record
+    });
+    let (word, title) = if has_begun {
+        ("Caption", "Caption this moment, or export the lesson")
+    } else {
+        ("Record", "Record a lesson")
+    };
+    html! {
+        <button type="button" class={yew::classes!("button", "play-record", has_begun.then_some("active"))} aria-haspopup="dialog" {title} {onclick}>
+            { Icon::Record.html() }{ word }
+        </button>
+    }
+}
+
+fn tool(icon: Icon, label: &'static str, is_active: bool, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button type="button" class={yew::classes!("button", "play-tool", is_active.then_some("active"))} aria-label={label} title={label} {onclick}>
+            { icon.html() }<span>{ label }</span>
+        </button>
+    }
+}
+
+fn on_share(playground: Playground, onsheet: Callback<Sheet>) -> Callback<MouseEvent> {
+    Callback::from(move |_| {
+        let (playground, onsheet) = (playground.clone(), onsheet.clone());
+        let address = share::absolute(&playground.link());
+        copy(&address.clone(), move |is_copied| match is_copied {
+            true => playground.say(Ok("Link copied. It opens this run at this moment.".to_owned())),
+            false => onsheet.emit(Sheet::Link(address)),
+        });
+    })
+}
+
+fn listen_for_undo(playground: Playground) -> Option<EventListener> {
+    let document = web_sys::window()?.document()?;
+    Some(EventListener::new_with_options(
+        &document,
+        "keydown",
+        EventListenerOptions::enable_prevent_default(),
+        move |event| {
+            let Some(event) = event.dyn_ref::<KeyboardEvent>().filter(|event| event.ctrl_key() || event.meta_key())
+            else {
+                return;
+            };
+            let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+            if target.is_some_and(|target| matches!(target.closest("input, textarea, dialog"), Ok(Some(_)))) {
+                return;
+            }
+            match (event.key().to_lowercase().as_str(), event.shift_key()) {
+                ("z", false) => playground.update(Workbench::undo),
+                ("z", true) | ("y", false) => playground.update(Workbench::redo),
+                _ => return,
+            }
+            event.prevent_default();
+        },
+    ))
+}

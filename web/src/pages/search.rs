@@ -1,0 +1,184 @@
+//! The search dialog, which `/`, Ctrl+K and the header's button open.
+
+use std::rc::Rc;
+
+use course::Lesson;
+use course::search::{Entry, Search, Target};
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
+use web_sys::{Element, HtmlDialogElement, HtmlElement, HtmlInputElement};
+use yew::{
+    AttrValue, Callback, Html, InputEvent, KeyboardEvent, MouseEvent, TargetCast, component, html, use_effect_with,
+    use_mut_ref, use_node_ref, use_state, use_state_eq,
+};
+
+use super::home::cards;
+use crate::loading::data;
+use crate::pages::tables;
+use crate::ui::glossary;
+use crate::ui::icons::Icon;
+use crate::ui::router::{Location, Route};
+
+const DIALOG: &str = "search-dialog";
+const EXAMPLES: &str =
+    "Try an exception such as ProducerFencedException, a config such as linger.ms, or a word such as lag.";
+
+/// Returns the rows of the results for a query.
+pub type Finder = Rc<dyn Fn(&str) -> Vec<Html>>;
+
+/// Opens the dialog with its last query selected.
+pub fn open() {
+    let dialog = web_sys::window().and_then(|window| window.document()?.get_element_by_id(DIALOG));
+    let Some(dialog) = dialog.and_then(|dialog| dialog.dyn_into::<HtmlDialogElement>().ok()) else { return };
+    // It fails only if the dialog is open already.
+    let _ = dialog.show_modal();
+    if let Ok(Some(field)) = dialog.query_selector("input") {
+        field.unchecked_into::<HtmlInputElement>().select();
+    }
+}
+
+/// The dialog. It loads the course's text when it is first opened.
+#[component]
+pub fn SearchDialog() -> Html {
+    let dialog = use_node_ref();
+    let search = use_state(|| None::<Result<Finder, String>>);
+    let query = use_state_eq(AttrValue::default);
+    use_effect_with((), |()| {
+        let listener = shortcuts();
+        move || drop(listener)
+    });
+    let is_requested = use_mut_ref(|| false);
+    let onfocus = {
+        let search = search.setter();
+        Callback::from(move |_| {
+            if is_requested.replace(true) {
+                return;
+            }
+            let (search, is_requested) = (search.clone(), Rc::clone(&is_requested));
+            spawn_local(async move {
+                let loaded = match tables::load_course().await {
+                    Ok(table) => (table.search)().await,
+                    Err(error) => Err(error.to_string()),
+                };
+                // After a failure, the next focus tries again.
+                is_requested.replace(loaded.is_ok());
+                search.set(Some(loaded));
+            });
+        })
+    };
+    let oninput = {
+        let query = query.setter();
+        Callback::from(move |event: InputEvent| {
+            query.set(event.target_unchecked_into::<HtmlInputElement>().value().into())
+        })
+    };
+    let onclick = {
+        let dialog = dialog.clone();
+        Callback::from(move |event: MouseEvent| {
+            let target: Element = event.target_unchecked_into();
+            let closes = target.id() == DIALOG || target.closest("a, button").is_ok_and(|found| found.is_some());
+            if let Some(dialog) = dialog.cast::<HtmlDialogElement>().filter(|_| closes) {
+                dialog.close();
+            }
+        })
+    };
+    let onkeydown = {
+        let dialog = dialog.clone();
+        Callback::from(move |event: KeyboardEvent| _ = dialog.cast::<Element>().map(|dialog| steer(&dialog, &event)))
+    };
+    let found = search.iter().flatten().flat_map(|find| find(&query)).collect::<Vec<Html>>();
+    let status = match (&*search, found.len()) {
+        (Some(Err(error)), _) => error.clone(),
+        _ if query.trim().is_empty() => EXAMPLES.to_owned(),
+        (None, _) => "Loading the course…".to_owned(),
+        (_, 0) => "Nothing found. Try fewer words.".to_owned(),
+        (_, count) => views::words::count(count as u64, "result"),
+    };
+    html! {
+        <dialog id={DIALOG} class="search" aria-label="Search" ref={dialog} {onclick} {onkeydown}>
+            <div class="search-field">
+                { Icon::Inspector.html() }
+                <input type="text" role="searchbox" aria-label="Search the course" placeholder="Lessons, configs and exceptions"
+                    autocomplete="off" autocapitalize="off" spellcheck="false" {oninput} {onfocus} />
+                <button type="button" class="icon" aria-label="Close search">{ Icon::Close.html() }</button>
+            </div>
+            <p role="status">{ status }</p>
+            <ul aria-label="Results">{ for found }</ul>
+        </dialog>
+    }
+}
+
+fn result(entry: &Entry) -> Html {
+    let (kind, location) = match &entry.target {
+        Target::Lesson { slug, step: None } => ("Lesson", Some(Location::new(Route::Learn(slug.clone())))),
+        Target::Lesson { slug, step: Some(step) } => {
+            ("Step", Some(Location::new(Route::Learn(slug.clone())).with("step", step)))
+        }
+        Target::Term(slug) => ("Glossary", Some(Location::new(Route::Glossary(slug.clone())))),
+        Target::Config => ("Config", None),
+    };
+    let content = html! { <><strong>{ &entry.title }</strong><small>{ kind }</small><span>{ &entry.detail }</span></> };
+    match location {
+        Some(location) => html! { <li><a href={location.to_string()}>{ content }</a></li> },
+        None => html! { <li><div tabindex="0">{ content }</div></li> },
+    }
+}
+
+/// The arrow keys move between the field and the results, and Enter in the field opens the first result.
+fn steer(dialog: &Element, event: &KeyboardEvent) -> Option<()> {
+    // The figure behind the dialog has keys of its own.
+    event.stop_propagation();
+    let row = event.target_unchecked_into::<Element>().closest("li").ok()?;
+    let find = |selector: &str| dialog.query_selector(selector).ok()?;
+    let next = match (event.key().as_str(), row) {
+        ("Enter", None) if event.target_dyn_into::<HtmlInputElement>().is_some() => {
+            event.prevent_default();
+            return find("li:first-child a").map(|link| link.unchecked_into::<HtmlElement>().click());
+        }
+        ("ArrowDown", None) => find("li > *"),
+        ("ArrowDown", Some(row)) => row.next_element_sibling()?.first_element_child(),
+        ("ArrowUp", Some(row)) => {
+            row.previous_element_sibling().map_or_else(|| find("input"), |row| row.first_element_child())
+        }
+        _ => None,
+    }?;
+    event.prevent_default();
+    next.unchecked_into::<HtmlElement>().focus().ok()
+}
+
+fn shortcuts() -> Option<EventListener> {
+    // In the capture phase, because the dialog keeps its keys, and its field has the focus for a frame after it closes.
+    let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
+    let document = web_sys::window()?.document()?;
+    Some(EventListener::new_with_options(&document, "keydown", options, |event| {
+        let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
+        // Inside a widget's shadow root, only the composed path names the field.
+        let target = event.composed_path().get(0).dyn_into::<Element>();
+        let is_typing = target.is_ok_and(|target| {
+            target.matches(":is(input, textarea, select):not(dialog:not([open]) *)").unwrap_or(false)
+        });
+        let has_modifier = event.ctrl_key() || event.meta_key();
+        if event.key() == if has_modifier { "k" } else { "/" } && (has_modifier || !is_typing) {
+            event.prevent_default();
+            open();
+        }
+    }))
+}
+
+/// Reads every lesson, the glossary and the configs.
+pub async fn load() -> Result<Finder, String> {
+    let lessons: Vec<_> = cards::chapters().await?.into_iter().flat_map(|chapter| chapter.lessons).collect();
+    let paths: Vec<String> = lessons.iter().map(|(entry, _)| format!("lessons/{}.toml", entry.slug)).collect();
+    // All files are requested at once. One that fails is requested again below, which reports the error.
+    let request = |path: String| future_to_promise(async move { Ok(JsValue::from(data::load(&path).await.is_ok())) });
+    let _ = JsFuture::from(js_sys::Promise::all(&paths.iter().cloned().map(request).collect::<js_sys::Array>())).await;
+    let mut search = Search::default();
+    for (path, (_, card)) in paths.iter().zip(&lessons) {
+        let text = data::load(path).await.map_err(|error| error.to_string())?;
+        search.add_lesson(&Lesson::from_toml(&text).map_err(|error| error.to_string())?, &card.keywords);
+    }
+    search.add_glossary(&glossary::load().await?);
+    search.add_configs();
+    Ok(Rc::new(move |query| search.find(query).into_iter().map(result).collect()))
+}

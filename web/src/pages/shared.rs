@@ -1,0 +1,34 @@
+//! A share link: read first, then shown by the lesson that it belongs to, or by the playground.
+
+use yew::{AttrValue, Html, Properties, component, html};
+
+use super::lesson::LessonPage;
+use crate::loading::parsers::parsers;
+use crate::loading::parts::{Part, lazy};
+use crate::pages::tables;
+
+/// The link.
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct SharedProps {
+    /// Its text.
+    pub link: AttrValue,
+}
+
+/// The page.
+#[component]
+pub fn SharedPage(props: &SharedProps) -> Html {
+    let link = props.link.clone();
+    match (parsers().decode_link)(&props.link) {
+        Ok(shared) => match shared.lesson {
+            Some(slug) => html! { <LessonPage {slug} link={Some(link)} /> },
+            None => lazy(Part::Tools, move || (tables::tools().shared_playground)(link.clone())),
+        },
+        Err(reason) => html! {
+            <section class="notice" role="alert">
+                <h1>{ "This link cannot be opened" }</h1>
+                <p>{ reason.to_string() }</p>
+                <p class="button-row"><a class="button" href="#/">{ "Go to the first page" }</a><a class="button" href="#/play">{ "Open the playground" }</a></p>
+            </section>
+        },
+    }
+}

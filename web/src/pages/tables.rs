@@ -1,0 +1,31 @@
+//! The ways into the site's code that is in a [part](crate::loading::parts) of its own.
+
+pub(crate) mod course;
+pub(crate) mod lesson_page;
+pub(crate) mod simulator;
+pub(crate) mod tools;
+
+use engine::InputError;
+use yew::{Callback, Html};
+
+use crate::loading::parts::{Part, tables};
+
+/// Renders the site.
+pub type Shell = fn(web_sys::Element);
+
+/// Renders the list of lessons, which reports the button that starts or continues the course.
+pub type CourseList = fn(Callback<Html>) -> Html;
+
+/// Loads [`Part::Parsers`], unless that has been done.
+pub async fn load_course() -> Result<&'static course::Course, InputError> {
+    Part::Parsers.load().await.map(|()| course())
+}
+
+tables! {
+    course, COURSE: &'static course::Course;
+    shell, SHELL: Shell;
+    course_list, COURSE_LIST: CourseList;
+    simulator, SIMULATOR: &'static simulator::Simulator;
+    lesson_page, LESSON_PAGE: &'static lesson_page::LessonPage;
+    tools, TOOLS: &'static tools::Tools;
+}

@@ -1,0 +1,31 @@
+//! The table of [`crate::loading::parts::Part::LessonPage`].
+
+use yew::{Html, html};
+
+use crate::loading::parts::{Part, lazy};
+use crate::pages::glossary::GlossaryPage;
+use crate::pages::lesson::{self, Place};
+use crate::pages::shared::SharedPage;
+use crate::ui::router::{Location, Route};
+
+/// The site's pages that need the simulator but no tools.
+pub struct LessonPage {
+    /// A lesson, a share link or the glossary.
+    pub page: fn(&Location) -> Html,
+}
+
+pub(crate) static LESSON_PAGE: LessonPage = LessonPage { page };
+
+fn page(location: &Location) -> Html {
+    match &location.route {
+        Route::Learn(slug) => {
+            html! { <lesson::LessonPage key={location.to_string()} slug={slug.clone()} place={Place::of(location)} /> }
+        }
+        Route::Glossary(term) => html! { <GlossaryPage term={term.clone()} /> },
+        Route::Shared(link) => {
+            let link = link.clone();
+            lazy(Part::Parsers, move || html! { <SharedPage key={link.clone()} link={link.clone()} /> })
+        }
+        _ => Html::default(),
+    }
+}

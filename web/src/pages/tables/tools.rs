@@ -1,0 +1,63 @@
+//! The table of [`crate::loading::parts::Part::Tools`].
+
+use std::rc::Rc;
+
+use yew::{AttrValue, Html, html};
+
+use crate::pages::assign::AssignPage;
+use crate::pages::docs::DocsPage;
+use crate::pages::dropped;
+use crate::pages::embed::EmbedPage;
+use crate::pages::keys::KeysPage;
+use crate::pages::lesson::panels::lesson_panel;
+use crate::pages::model::ModelPage;
+use crate::pages::open::OpenPage;
+use crate::pages::play::PlayPage;
+use crate::pages::practice::{PracticeList, PracticePage};
+use crate::pages::size::SizePage;
+use crate::ui::drawer::SessionPanel;
+use crate::ui::router::{Location, Route};
+use crate::ui::stage::cluster::ClusterFrame;
+use crate::ui::tables::Panels;
+
+/// The ways into everything that a lesson does not need.
+pub struct Tools {
+    /// The playground, a lab, or another page that the simulator does not have.
+    pub page: fn(&Location) -> Html,
+    /// The playground at a share link.
+    pub shared_playground: fn(AttrValue) -> Html,
+}
+
+pub(crate) static TOOLS: Tools = Tools { page, shared_playground: |link| html! { <PlayPage link={Some(link)} /> } };
+
+pub(crate) static PANELS: Panels = Panels {
+    cluster: |props| {
+        html! {
+            <ClusterFrame session={props.session.clone()} point_at={Rc::clone(&props.point_at)} strip={props.strip}
+                label={props.label.clone()} />
+        }
+    },
+    cluster_svg: crate::ui::stage::picture::cluster,
+    session_panel: |props| html! { <SessionPanel key={props.tab.name()} ..props.clone() /> },
+    lesson_panel,
+};
+
+fn page(location: &Location) -> Html {
+    match &location.route {
+        Route::Play => html! { <PlayPage /> },
+        Route::Practice(id) if id.is_empty() => html! { <PracticeList /> },
+        Route::Practice(id) => html! { <PracticePage key={id.clone()} id={id.clone()} /> },
+        Route::Keys => html! { <KeysPage /> },
+        Route::Assign => html! { <AssignPage /> },
+        Route::Size => html! { <SizePage /> },
+        Route::Embed => html! { <EmbedPage /> },
+        Route::Docs(page) => {
+            html! { <DocsPage page={page.clone()} section={location.option("section").map(str::to_owned)} /> }
+        }
+        Route::Open => {
+            html! { <OpenPage key={location.to_string()} file={location.option("file").and(dropped::file())} /> }
+        }
+        Route::Model => html! { <ModelPage /> },
+        _ => Html::default(),
+    }
+}

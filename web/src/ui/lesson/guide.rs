@@ -1,0 +1,369 @@
+//! The handle that owns a lesson's runner and its session, shared by the lesson page and the widget.
+
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeSet;
+use std::rc::{Rc, Weak};
+
+use course::slices::{Slices, pause};
+use course::{Answer, Panel, Settings};
+use engine::InputError;
+use gloo_timers::callback::Timeout;
+use picture::Action;
+use player::{LessonRunner, News, Opening, Page, Player};
+use views::View;
+use yew::{Callback, hook, use_effect_with, use_force_update};
+
+use crate::loading::parts::{self, Part};
+use crate::loading::prefetch;
+use crate::ui::frame_loop;
+use crate::ui::session::{Changed, Rate, Session, Subscription};
+
+/// How long a lesson must be at rest before its next step is prepared.
+const REST_MS: u32 = 150;
+
+/// Why the step that the user asked for is not there yet.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Wait {
+    /// It is being simulated.
+    Simulation,
+    /// It runs a command, and the terminal is being downloaded.
+    Terminal,
+    /// That download failed, with this message.
+    Failed(String),
+}
+
+/// A move through the lesson that may take long.
+pub enum Move {
+    /// The step's button.
+    Next,
+    /// The same, after answering or skipping the prediction with this id.
+    Answer(String, Option<Answer>),
+    /// The back button.
+    Back,
+    /// What has waited for a part.
+    Resume,
+    /// The rest of a rehearsal that lacked the console.
+    Rehearse,
+}
+
+/// What the components of a lesson show. It changes with a step or a setting, never with a frame.
+#[derive(Clone, Debug, PartialEq)]
+pub struct GuideState {
+    /// The current step.
+    pub page: Rc<Page>,
+    /// The settings in force.
+    pub settings: Settings,
+    /// The panels that the act and its steps have opened so far, without the names that stand for a view.
+    pub panels: BTreeSet<Panel>,
+    /// The ids that the step points at in the cluster view.
+    pub point_at: Rc<[String]>,
+    /// The view on screen.
+    pub view: View,
+    /// The number of runs that are compared.
+    pub sides: usize,
+    /// The ids of the lesson's steps that were ever completed.
+    pub completed: BTreeSet<String>,
+    /// What the user waits for.
+    pub wait: Option<Wait>,
+}
+
+/// A running lesson. Clones share it, and two handles are equal if they are of the same one.
+#[derive(Clone)]
+pub struct Guide(Rc<Inner>);
+
+type NewsListener = Rc<dyn Fn(&Guide, &News)>;
+
+struct Inner {
+    runner: RefCell<LessonRunner>,
+    session: Session,
+    state: RefCell<Rc<GuideState>>,
+    watchers: RefCell<Vec<Weak<dyn Fn()>>>,
+    news_listeners: RefCell<Vec<NewsListener>>,
+    subscription: RefCell<Option<Subscription>>,
+    part_watcher: RefCell<Option<Rc<dyn Fn()>>>,
+    is_moving: Cell<bool>,
+    /// How the download of the terminal is going, once a step has waited for it.
+    download: RefCell<Option<Wait>>,
+    /// The state for which the next step has been prepared.
+    prepared: RefCell<Weak<GuideState>>,
+    rest: RefCell<Option<Timeout>>,
+}
+
+impl PartialEq for Guide {
+    fn eq(&self, other: &Guide) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl std::fmt::Debug for Guide {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        out.debug_tuple("Guide").field(&self.0.session).finish()
+    }
+}
+
+impl Guide {
+    /// Opens a lesson in a new session. Call [`Guide::close`] when it is no longer shown.
+    ///
+    /// # Errors
+    /// The act, the step or a setting does not exist or does not fit.
+    pub fn open(opening: Opening) -> Result<Guide, InputError> {
+        LessonRunner::open(opening).map(Guide::new)
+    }
+
+    /// The same in short tasks. The browser compiles each function at its first call, which takes most of the time.
+    ///
+    /// Afterwards it loads the parts that later steps need.
+    pub async fn open_in_slices(opening: Opening) -> Result<Guide, InputError> {
+        let later = prefetch::later_parts(&opening);
+        let open = async {
+            pause().await;
+            let (runner, mut player) = LessonRunner::open_in_slices(opening).await?;
+            player.prepare().await;
+            Ok::<_, InputError>((runner, player))
+        };
+        let guide = Guide::new(frame_loop::in_slices(Slices::new(open)).await?);
+        prefetch::load_in_background(later);
+        Ok(guide)
+    }
+
+    fn new((runner, player): (LessonRunner, Player)) -> Guide {
+        let state = RefCell::new(Rc::new(state_of(&runner, &player)));
+        let guide = Guide(Rc::new(Inner {
+            runner: RefCell::new(runner),
+            session: Session::new(player),
+            state,
+            watchers: RefCell::default(),
+            news_listeners: RefCell::default(),
+            subscription: RefCell::default(),
+            part_watcher: RefCell::default(),
+            is_moving: Cell::new(false),
+            download: RefCell::default(),
+            prepared: RefCell::default(),
+            rest: RefCell::default(),
+        }));
+        let inner = Rc::downgrade(&guide.0);
+        let subscription = guide.session().listen(Rate::Frame, move |_| {
+            if let Some(inner) = inner.upgrade() {
+                Guide(inner).refresh();
+            }
+        });
+        guide.0.subscription.replace(Some(subscription));
+        let inner = Rc::downgrade(&guide.0);
+        guide.0.part_watcher.replace(Some(parts::watch(move || {
+            if let Some(inner) = inner.upgrade() {
+                Guide(inner).refresh();
+            }
+        })));
+        guide
+    }
+
+    /// Stops the session and drops the listeners.
+    pub fn close(&self) {
+        drop(self.0.subscription.take());
+        drop(self.0.part_watcher.take());
+        drop(self.0.news_listeners.take());
+        drop(self.0.rest.take());
+        self.0.session.close();
+    }
+
+    /// The session, which is the same for the whole lesson.
+    pub fn session(&self) -> &Session {
+        &self.0.session
+    }
+
+    /// What is shown now.
+    pub fn state(&self) -> Rc<GuideState> {
+        Rc::clone(&self.0.state.borrow())
+    }
+
+    /// The current step.
+    pub fn page(&self) -> Rc<Page> {
+        Rc::clone(&self.0.state.borrow().page)
+    }
+
+    /// Reads the runner and the player.
+    pub fn read<R>(&self, look: impl FnOnce(&LessonRunner, &Player) -> R) -> R {
+        self.0.session.read(|player| look(&self.0.runner.borrow(), player))
+    }
+
+    /// Changes the runner and the player now, then updates the components.
+    pub fn apply<R>(&self, job: impl FnOnce(&mut LessonRunner, &mut Player) -> R) -> R {
+        let result = self.0.session.apply(|player| job(&mut self.0.runner.borrow_mut(), player));
+        self.refresh();
+        result
+    }
+
+    /// Makes a move in slices, and updates the components when it is done.
+    pub fn take(&self, next: Move) {
+        self.0.download.borrow_mut().take_if(|wait| *wait != Wait::Terminal);
+        self.0.session.apply_in_slices(|player| {
+            self.0.is_moving.set(true);
+            self.moved(player, next)
+        });
+        self.refresh();
+    }
+
+    /// Downloads the terminal again after a failure. The step that waits for it then runs.
+    pub fn retry(&self) {
+        self.0.download.take();
+        self.refresh();
+    }
+
+    /// The work of a move, on copies.
+    fn moved(&self, mut player: Player, next: Move) -> Slices<'static, Option<Changed>> {
+        let (mut runner, inner) = (self.0.runner.borrow().clone(), Rc::downgrade(&self.0));
+        Slices::new(async move {
+            match next {
+                Move::Next => runner.advance_in_slices(&mut player).await,
+                Move::Answer(id, answer) => {
+                    runner.answer_in_slices(&mut player, &id, answer).await;
+                    runner.advance_in_slices(&mut player).await;
+                }
+                Move::Back => runner.back_in_slices(&mut player).await,
+                Move::Resume => runner.resume(&mut player).await,
+                Move::Rehearse => runner.complete_rehearsal(&mut player).await,
+            }
+            player.prepare().await;
+            let then = move || {
+                let Some(inner) = inner.upgrade() else { return };
+                inner.runner.replace(runner);
+                inner.is_moving.set(false);
+                Guide(inner).refresh();
+            };
+            Some((player, Box::new(then) as Box<dyn FnOnce()>))
+        })
+    }
+
+    /// Uses the time while the user reads.
+    fn prepare_next(&self) {
+        let state = self.state();
+        if self.read(LessonRunner::can_complete_rehearsal) {
+            self.0.session.work_while_idle(|player| self.moved(player, Move::Rehearse));
+        } else if state.page.next.is_some() && !self.0.prepared.borrow().ptr_eq(&Rc::downgrade(&state)) {
+            self.0.session.work_while_idle(|player| {
+                let (runner, inner) = (self.0.runner.borrow().clone(), Rc::downgrade(&self.0));
+                Slices::new(async move {
+                    runner.prepare_next(player).await;
+                    inner.upgrade()?.prepared.replace(Rc::downgrade(&state));
+                    None
+                })
+            });
+        }
+    }
+
+    /// What the user waits for. Starts the download of the terminal if a step needs it.
+    fn wait(&self) -> Option<Wait> {
+        if self.0.is_moving.get() {
+            return Some(Wait::Simulation);
+        }
+        if !self.0.runner.borrow().awaits_console() {
+            self.0.download.borrow_mut().take_if(|wait| *wait != Wait::Terminal);
+            return None;
+        }
+        let start = || {
+            let inner = Rc::downgrade(&self.0);
+            wasm_bindgen_futures::spawn_local(async move {
+                if let (Err(error), Some(inner)) = (Part::Console.load().await, inner.upgrade()) {
+                    inner.download.replace(Some(Wait::Failed(error.to_string())));
+                    Guide(inner).refresh();
+                }
+            });
+            Wait::Terminal
+        };
+        Some(self.0.download.borrow_mut().get_or_insert_with(start).clone())
+    }
+
+    /// An event handler that runs a method of the runner, such as `LessonRunner::back`.
+    pub fn handler<E>(&self, job: fn(&mut LessonRunner, &mut Player)) -> Callback<E> {
+        let guide = self.clone();
+        Callback::from(move |_| guide.apply(job))
+    }
+
+    /// Does what a control in the picture asks for.
+    ///
+    /// # Errors
+    /// The setting or the command was refused.
+    pub fn perform(&self, action: &Action) -> Result<(), InputError> {
+        self.apply(|runner, player| runner.perform(player, action))
+    }
+
+    /// Plays or pauses.
+    pub fn toggle_play(&self) {
+        self.apply(LessonRunner::toggle_play);
+    }
+
+    /// Calls `listener` for each completed step, completed act and answered prediction, until the guide is closed.
+    pub fn on_news(&self, listener: impl Fn(&Guide, &News) + 'static) {
+        self.0.news_listeners.borrow_mut().push(Rc::new(listener));
+    }
+
+    /// Calls `watcher` whenever [`Guide::state`] changes, for as long as the caller keeps the `Rc`.
+    pub fn watch(&self, watcher: &Rc<dyn Fn()>) {
+        let mut watchers = self.0.watchers.borrow_mut();
+        watchers.retain(|watcher| watcher.strong_count() > 0);
+        watchers.push(Rc::downgrade(watcher));
+    }
+
+    /// Lets the runner see where the playhead is. Listeners run with nothing borrowed, so they may call back.
+    fn refresh(&self) {
+        let is_moving = self.0.is_moving.get();
+        if !is_moving && self.0.runner.borrow().can_resume() {
+            return self.take(Move::Resume);
+        }
+        let (mut state, news) = self.0.session.read(|player| {
+            let mut runner = self.0.runner.borrow_mut();
+            // The copy that a move works on reports the news.
+            if is_moving {
+                return (GuideState::clone(&self.state()), Vec::new());
+            }
+            runner.sync(player);
+            (state_of(&runner, player), runner.take_news())
+        });
+        state.wait = self.wait();
+        if !self.0.session.read(Player::is_playing) {
+            let inner = Rc::downgrade(&self.0);
+            let prepare = move || inner.upgrade().map(Guide).iter().for_each(Guide::prepare_next);
+            self.0.rest.replace(Some(Timeout::new(REST_MS, prepare)));
+        }
+        if state != *self.state() {
+            self.0.state.replace(Rc::new(state));
+            let watchers: Vec<_> = self.0.watchers.borrow().iter().filter_map(Weak::upgrade).collect();
+            watchers.iter().for_each(|watcher| watcher());
+        }
+        for news in &news {
+            let listeners = self.0.news_listeners.borrow().clone();
+            listeners.iter().for_each(|listener| listener(self, news));
+        }
+    }
+}
+
+fn state_of(runner: &LessonRunner, player: &Player) -> GuideState {
+    let progress = runner.progress().lessons.get(&runner.lesson().slug);
+    GuideState {
+        point_at: runner.step().map(|step| step.point_at.as_slice().into()).unwrap_or_default(),
+        page: Rc::new(runner.page(player)),
+        settings: runner.settings().clone(),
+        panels: runner.panels().iter().copied().filter(|panel| panel.view().is_none()).collect(),
+        view: player.view(),
+        sides: player.sides(),
+        completed: progress.map(|progress| progress.steps.clone()).unwrap_or_default(),
+        wait: None,
+    }
+}
+
+/// The state of a guide. The component renders again when it changes.
+#[hook]
+pub fn use_guide(guide: &Guide) -> Rc<GuideState> {
+    let update = use_force_update();
+    let state = guide.state();
+    let rendered = Rc::clone(&state);
+    use_effect_with(guide.clone(), move |guide| {
+        if !Rc::ptr_eq(&rendered, &guide.state()) {
+            update.force_update();
+        }
+        let watcher: Rc<dyn Fn()> = Rc::new(move || update.force_update());
+        guide.watch(&watcher);
+        move || drop(watcher)
+    });
+    state
+}

@@ -1,0 +1,105 @@
+//! The parts of an open item: its card, a challenge's checks, and the picture. The page and the widget lay them out.
+
+use std::rc::Rc;
+
+use course::Panel;
+use picture::Action;
+use yew::{Callback, Html, Properties, classes, component, html};
+
+use super::challenge::{ChallengeCard, checks};
+use super::desk::{Desk, Task};
+use super::prompt::PromptCard;
+use super::quiz::QuizCard;
+use crate::ui::drawer::Tab;
+use crate::ui::figure::{BarParts, Figure, Legend, Offered, TimeBar, ViewTabs};
+use crate::ui::lesson::drawer::Drawer;
+use crate::ui::lesson::guide::Guide;
+use crate::ui::lesson::step::Onward;
+
+/// Properties of [`Board`] and of the cards.
+#[derive(Clone, PartialEq, Properties)]
+pub struct BoardProps {
+    /// The item.
+    pub desk: Desk,
+    /// Changes when the desk does.
+    pub revision: u32,
+    /// Where the button leads at the end. A widget has none, and starts again instead.
+    #[prop_or_default]
+    pub onward: Option<Onward>,
+}
+
+impl BoardProps {
+    /// Whether this is a widget.
+    pub(super) fn is_embedded(&self) -> bool {
+        self.onward.is_none()
+    }
+
+    /// The button at the end.
+    pub(super) fn last_button(&self) -> Onward {
+        let desk = self.desk.clone();
+        let restart = || Onward { label: "Start again".into(), onclick: Callback::from(move |()| desk.restart()) };
+        self.onward.clone().unwrap_or_else(restart)
+    }
+}
+
+/// Everything below the title.
+#[component]
+pub fn Board(props: &BoardProps) -> Html {
+    let desk = &props.desk;
+    let (card, strip) = match &*desk.task() {
+        Task::Quiz(_) => (html! { <QuizCard ..props.clone() /> }, None),
+        Task::Challenge(attempt) => (html! { <ChallengeCard ..props.clone() /> }, Some(checks(desk, attempt))),
+        Task::Prompt => (html! { <PromptCard ..props.clone() /> }, None),
+    };
+    html! { <>{ card }{ strip }{ desk.guide().map(|guide| stage(props, &guide)) }</> }
+}
+
+/// While a question is open there is no time bar and no other view, because they would give the answer away.
+fn stage(props: &BoardProps, guide: &Guide) -> Html {
+    let (desk, session, is_embedded) = (&props.desk, guide.session(), props.is_embedded());
+    let (is_asking, story) = match &*desk.task() {
+        Task::Quiz(quiz) => (quiz.verdict().is_none(), None),
+        Task::Challenge(attempt) => {
+            (false, attempt.watched().map(|test| attempt.challenge().tests[test].story.clone()))
+        }
+        Task::Prompt => (false, None),
+    };
+    let (acting, playing, leaving) = (guide.clone(), guide.clone(), desk.clone());
+    let on_action = Callback::from(move |action: Action| acting.perform(&action).map_err(|error| error.to_string()));
+    let on_toggle_play = Callback::from(move |()| playing.toggle_play());
+    let panels = desk.item().challenge.as_ref().map(|challenge| challenge.panels.clone());
+    let tabs: Rc<[Tab]> = match panels {
+        Some(panels) if is_embedded => panels.into_iter().map(Tab::Panel).collect(),
+        Some(panels) => {
+            let own = panels.into_iter().filter(|panel| *panel != Panel::Terminal).map(Tab::Panel);
+            own.chain([Tab::Panel(Panel::Terminal), Tab::Events, Tab::Configs, Tab::Inspector]).collect()
+        }
+        None if is_embedded || is_asking => Rc::default(),
+        None => [Tab::Events, Tab::Inspector].into(),
+    };
+    let offered = Offered::First(guide.read(|runner, player| runner.views(player)).into());
+    let parts = BarParts { help: !is_embedded, branches: false, ..BarParts::ALL };
+    let place = if is_embedded { classes!("widget-stage") } else { classes!("lesson-stage", "figure-card") };
+    html! {
+        <section class={classes!(place, "practice-stage")} part="stage" aria-label="Simulation" role={is_embedded.then_some("group")}>
+            if let Some(story) = story {
+                <div class="practice-story">
+                    <p role="status"><b>{ "Test: " }</b>{ story }</p>
+                    <button type="button" class="button" onclick={move |_| leaving.watch(None)}>{ "Close the test" }</button>
+                </div>
+            } else if !is_embedded {
+                <div class="figure-bar">
+                    if !is_asking { <ViewTabs session={session.clone()} {offered} /> }
+                    <Legend session={session.clone()} />
+                </div>
+            }
+            <Figure session={session.clone()} {on_action} strip=false label={desk.entry().title.clone()} />
+            if is_asking {
+                <p class="practice-waiting">{ "Paused until you answer" }</p>
+            } else {
+                <TimeBar session={session.clone()} {parts} page_keys={!is_embedded} {on_toggle_play} />
+            }
+            if !tabs.is_empty() { <Drawer guide={guide.clone()} {tabs} /> }
+        </section>
+    }
+}

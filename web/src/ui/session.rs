@@ -1,0 +1,472 @@
+//! A player and everything that shows it: the bridge between the frame loop and Yew.
+
+mod hooks;
+mod listeners;
+mod places;
+mod work;
+
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use engine::event::{Event, EventKind};
+use engine::{Scenario, Snapshot};
+use picture::{Picture, Size};
+use player::Player;
+use scene::Palette;
+use web_sys::Element;
+
+pub use self::hooks::{use_selector, use_session};
+use self::listeners::Listeners;
+pub use self::listeners::Rate;
+use self::places::Places;
+pub use self::places::View;
+pub use self::work::Changed;
+use self::work::Work;
+use super::frame_loop::{self, Animated, Membership};
+use super::{statistics, theme};
+use crate::loading::parts;
+
+/// Queue entries that one frame may process; at 60 frames a second that is 1.2 million a second.
+const ENTRIES_PER_FRAME: u64 = 20_000;
+/// How long commands in the terminal may work in one frame.
+const TERMINAL_MS: f64 = 12.0;
+/// A longer gap between two frames (a busy machine, a tab that was hidden) counts as this long.
+const FRAME_MS_MAX: f64 = 100.0;
+/// Records of each partition that panels and pictures can see.
+const RECORDS_SHOWN: usize = 200;
+/// The same on a cluster with many partitions.
+const RECORDS_SHOWN_OF_MANY: usize = 24;
+/// From this many partitions on a cluster has many.
+const MANY_PARTITIONS: u64 = 64;
+/// Longer than any blend between two pictures.
+const BLEND_US_MAX: u64 = 10_000_000;
+/// Events that the moving layer can look back on.
+const RECENT_EVENTS: usize = 400;
+
+/// What is selected on a stage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Selection {
+    /// The side of the comparison.
+    pub side: usize,
+    /// The id of its item, such as `partition:events-2`.
+    pub id: Rc<str>,
+}
+
+type Job = Box<dyn FnOnce(&mut Player)>;
+type Painter = Rc<dyn Fn(&Session)>;
+/// By side: what was made from the state, with the revision of the state.
+type Cache<T> = RefCell<BTreeMap<usize, (u64, Rc<T>)>>;
+
+/// A shared handle; two handles are equal if they are of the same session.
+#[derive(Clone)]
+pub struct Session(Rc<Inner>);
+
+struct Inner {
+    player: RefCell<Player>,
+    jobs: RefCell<Vec<Job>>,
+    work: RefCell<Option<Work>>,
+    part_watcher: RefCell<Option<Rc<dyn Fn()>>>,
+    listeners: Listeners,
+    painters: RefCell<BTreeMap<u32, Painter>>,
+    next_id: Cell<u32>,
+    places: Rc<Places>,
+    selection: RefCell<Option<Selection>>,
+    revision: Cell<u64>,
+    is_dirty: Cell<bool>,
+    is_dead: Cell<bool>,
+    last_frame_ms: Cell<Option<f64>>,
+    snapshots: Cache<Snapshot>,
+    recent: Cache<[Event]>,
+    palette: RefCell<Option<Rc<Palette>>>,
+    /// The size of the figure that shows this session.
+    size: Cell<Option<Size>>,
+    picture: RefCell<Option<Rc<Picture>>>,
+    reduces_motion: Cell<bool>,
+    motion_watch: RefCell<Option<theme::Watch>>,
+    membership: RefCell<Option<Membership>>,
+}
+
+impl PartialEq for Session {
+    fn eq(&self, other: &Session) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl AsRef<Session> for Session {
+    fn as_ref(&self) -> &Session {
+        self
+    }
+}
+
+impl std::fmt::Debug for Session {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(out, "Session(revision {})", self.0.revision.get())
+    }
+}
+
+/// Ends what it was given for when it is dropped.
+pub struct Subscription {
+    end: Option<Box<dyn FnOnce()>>,
+}
+
+impl Drop for Subscription {
+    fn drop(&mut self) {
+        if let Some(end) = self.end.take() {
+            end();
+        }
+    }
+}
+
+impl Session {
+    /// A session around a player. It takes part in the page's frame loop until [`Session::close`].
+    pub fn new(mut player: Player) -> Session {
+        let reduces_motion = theme::reduced_motion();
+        player.set_reduced_motion(reduces_motion);
+        let session = Session(Rc::new(Inner {
+            player: RefCell::new(player),
+            jobs: RefCell::default(),
+            work: RefCell::default(),
+            part_watcher: RefCell::default(),
+            listeners: Listeners::default(),
+            painters: RefCell::default(),
+            next_id: Cell::new(0),
+            places: Rc::default(),
+            selection: RefCell::default(),
+            revision: Cell::new(1),
+            is_dirty: Cell::new(true),
+            is_dead: Cell::new(false),
+            last_frame_ms: Cell::new(None),
+            snapshots: RefCell::default(),
+            recent: RefCell::default(),
+            palette: RefCell::default(),
+            size: Cell::new(None),
+            picture: RefCell::default(),
+            reduces_motion: Cell::new(reduces_motion),
+            motion_watch: RefCell::default(),
+            membership: RefCell::default(),
+        }));
+        let membership = frame_loop::join(Rc::clone(&session.0) as Rc<dyn Animated>);
+        session.0.membership.replace(Some(membership));
+        let watched = Rc::downgrade(&session.0);
+        session.0.motion_watch.replace(Some(theme::Watch::new(move || {
+            if let Some(inner) = watched.upgrade() {
+                inner.reduces_motion.set(theme::reduced_motion());
+                Session(inner).apply(|_| ());
+            }
+        })));
+        let watched = Rc::downgrade(&session.0);
+        let watcher = parts::watch(move || watched.upgrade().map(Session).iter().for_each(Session::notice_loaded_view));
+        session.0.part_watcher.replace(Some(watcher));
+        session
+    }
+
+    /// Leaves the frame loop. A page that drops its session calls this once.
+    pub fn close(&self) {
+        self.0.is_dead.set(true);
+        drop((self.0.membership.take(), self.0.motion_watch.take(), self.0.part_watcher.take(), self.0.work.take()));
+        self.0.listeners.clear();
+        self.0.painters.borrow_mut().clear();
+    }
+
+    /// Queues something to be done to the player at the start of the next frame.
+    pub fn queue<R>(&self, job: impl FnOnce(&mut Player) -> R + 'static) {
+        self.0.cancel_idle_work();
+        self.0.jobs.borrow_mut().push(Box::new(move |player| drop_answer(job(player))));
+        self.0.is_dirty.set(true);
+        frame_loop::wake();
+    }
+
+    /// Does something to the player now and returns its answer; listeners hear of it in the next frame.
+    /// What was begun or queued before is done first, so that acts keep their order however late the next frame is.
+    /// The job may replace the player by another, with any number of sides.
+    pub fn apply<R>(&self, job: impl FnOnce(&mut Player) -> R) -> R {
+        self.finish_work();
+        let queued = self.0.jobs.take();
+        let mut player = self.0.player.borrow_mut();
+        queued.into_iter().for_each(|job| job(&mut player));
+        let answer = job(&mut player);
+        player.set_reduced_motion(self.0.reduces_motion.get());
+        drop(player);
+        self.0.changed();
+        answer
+    }
+
+    /// Reads the player.
+    pub fn read<R>(&self, look: impl FnOnce(&Player) -> R) -> R {
+        look(&self.0.player.borrow())
+    }
+
+    /// Reads what the player computes on demand, such as its key moments. `look` must not move it.
+    pub fn query<R>(&self, look: impl FnOnce(&mut Player) -> R) -> R {
+        look(&mut self.0.player.borrow_mut())
+    }
+
+    /// The frame on screen; `None` in the cluster view, and until a figure has reported its size.
+    pub fn picture(&self) -> Option<Rc<Picture>> {
+        self.0.picture.borrow().clone()
+    }
+
+    /// Lays the picture out for a size and paints it at once. An empty size is that of a hidden figure.
+    pub fn resize(&self, size: Size) {
+        if size.width > 0.0 && size.height > 0.0 && self.0.size.replace(Some(size)) != Some(size) {
+            self.paint(self.0.draw());
+            frame_loop::wake();
+        }
+    }
+
+    fn paint(&self, picture: Option<Rc<Picture>>) {
+        self.0.picture.replace(picture);
+        let painters: Vec<_> = self.0.painters.borrow().values().cloned().collect();
+        painters.iter().for_each(|paint| paint(self));
+    }
+
+    /// A component may ask for a side that is gone before its parent has removed it.
+    fn existing(&self, side: usize) -> usize {
+        side.min(self.read(Player::sides) - 1)
+    }
+
+    fn cached<T: ?Sized>(
+        &self,
+        cache: &Cache<T>,
+        side: usize,
+        make: impl FnOnce(&mut Player, usize) -> Rc<T>,
+    ) -> Rc<T> {
+        let (side, revision) = (self.existing(side), self.revision());
+        if let Some((_, value)) = cache.borrow().get(&side).filter(|(made, _)| *made == revision) {
+            return Rc::clone(value);
+        }
+        let value = self.query(|player| make(player, side));
+        cache.borrow_mut().insert(side, (revision, Rc::clone(&value)));
+        value
+    }
+
+    /// Changes whenever anything that is shown may have changed.
+    pub fn revision(&self) -> u64 {
+        self.0.revision.get()
+    }
+
+    /// Paints again without a change of state: another theme, another size.
+    pub fn repaint(&self) {
+        self.0.is_dirty.set(true);
+        frame_loop::wake();
+    }
+
+    /// Whether a side has so many partitions that less of each is shown, and less often.
+    pub fn has_many_partitions(&self, side: usize) -> bool {
+        self.read(|player| player.partition_count(self.existing(side)) >= MANY_PARTITIONS)
+    }
+
+    /// The state of a side, made once for each revision.
+    pub fn snapshot(&self, side: usize) -> Rc<Snapshot> {
+        let records = if self.has_many_partitions(side) { RECORDS_SHOWN_OF_MANY } else { RECORDS_SHOWN };
+        self.cached(&self.0.snapshots, side, |player, side| Rc::new(player.snapshot(side, records)))
+    }
+
+    /// The last events of a side that the moving layer may show.
+    pub fn recent_events(&self, side: usize) -> Rc<[Event]> {
+        self.cached(&self.0.recent, side, |player, side| {
+            player.timeline_mut(side).recent(RECENT_EVENTS, &is_shown_moving).into()
+        })
+    }
+
+    /// The last `limit` events of a side up to now that are accepted, oldest first.
+    pub fn recent_where(&self, side: usize, limit: usize, accept: &dyn Fn(&Event) -> bool) -> Vec<Event> {
+        self.recent_from(side, 0, limit, accept)
+    }
+
+    /// The same, of the events from number `first` on.
+    pub fn recent_from(&self, side: usize, first: u64, limit: usize, accept: &dyn Fn(&Event) -> bool) -> Vec<Event> {
+        let side = self.existing(side);
+        self.query(|player| player.timeline_mut(side).recent_from(first, limit, accept))
+    }
+
+    /// How many events a side has had up to now; it is the number of the next one.
+    pub fn event_count(&self, side: usize) -> u64 {
+        self.read(|player| player.timeline(self.existing(side)).observer().event_count())
+    }
+
+    /// The colors of this run's keys, the same on every side.
+    pub fn palette(&self) -> Rc<Palette> {
+        let mut palette = self.0.palette.borrow_mut();
+        Rc::clone(palette.get_or_insert_with(|| {
+            let player = self.0.player.borrow();
+            let timeline = player.timeline(0);
+            let commands = timeline.commands().iter().map(|timed| &*timed.command);
+            Rc::new(Palette::of_run(timeline.scenario(), commands))
+        }))
+    }
+
+    /// The scenario of a side.
+    pub fn scenario(&self, side: usize) -> Scenario {
+        self.read(|player| player.timeline(self.existing(side)).scenario().clone())
+    }
+
+    /// What is selected in the current view.
+    pub fn selection(&self) -> Option<Selection> {
+        self.read(|player| match player.view() {
+            views::View::Cluster => {
+                self.0.selection.borrow().clone().filter(|selection| selection.side < player.sides())
+            }
+            _ => player.subject().selection.as_deref().map(|id| Selection { side: 0, id: id.into() }),
+        })
+    }
+
+    /// Selects something, or nothing.
+    pub fn select(&self, selection: Option<Selection>) {
+        if self.read(Player::view) != views::View::Cluster {
+            let selection = selection.map(|selection| selection.id.to_string());
+            self.apply(|player| player.set_subject(views::Subject { selection, ..player.subject().clone() }));
+        } else if *self.0.selection.borrow() != selection {
+            *self.0.selection.borrow_mut() = selection;
+            self.0.changed();
+        }
+    }
+
+    /// Plays, from the start if the end was reached; or pauses.
+    pub fn toggle_play(&self) {
+        self.queue(|player| {
+            if player.is_playing() {
+                player.pause();
+            } else if !player.play() {
+                player.to_start();
+                player.play();
+            }
+        });
+    }
+
+    /// `tell` hears of changes at a rate, with the revision.
+    pub fn listen(&self, rate: Rate, tell: impl Fn(u64) + 'static) -> Subscription {
+        let id = self.0.take_id();
+        self.0.listeners.add(id, rate, Box::new(tell));
+        let inner = Rc::clone(&self.0);
+        Subscription { end: Some(Box::new(move || inner.listeners.remove(id))) }
+    }
+
+    /// `paint` is called in every frame in which the playhead moved or something changed.
+    pub fn on_frame(&self, paint: impl Fn(&Session) + 'static) -> Subscription {
+        let id = self.0.take_id();
+        self.0.painters.borrow_mut().insert(id, Rc::new(paint));
+        self.repaint();
+        let inner = Rc::clone(&self.0);
+        Subscription { end: Some(Box::new(move || drop(inner.painters.borrow_mut().remove(&id)))) }
+    }
+
+    /// A view of this session, to tell whether it can be seen; a session that nobody sees does not play on.
+    pub fn view(&self, element: Option<Element>) -> View {
+        self.0.places.add(self.0.take_id(), element)
+    }
+
+    /// Brings the stage onto the screen if it is off it, now or as soon as it is there: what a reader has started
+    /// would wait for ever below the edge of a small window.
+    pub fn show(&self) {
+        self.0.places.show();
+    }
+}
+
+impl Inner {
+    fn take_id(&self) -> u32 {
+        self.next_id.replace(self.next_id.get() + 1)
+    }
+
+    fn changed(&self) {
+        self.cancel_idle_work();
+        self.revision.set(self.revision.get() + 1);
+        self.palette.replace(None);
+        self.listeners.hurry();
+        self.is_dirty.set(true);
+        frame_loop::wake();
+    }
+
+    /// Applies what was queued, then advances the clock. Whether anything has to be painted.
+    fn advance(&self, elapsed_ms: f64) -> bool {
+        let jobs = self.jobs.take();
+        let mut has_moved = self.is_dirty.replace(false);
+        let mut player = self.player.borrow_mut();
+        let before = player.revision();
+        let had_jobs = !jobs.is_empty();
+        jobs.into_iter().for_each(|job| job(&mut player));
+        if player.is_animating() && self.places.is_seen() {
+            let sequence = player.timeline(0).moment().sequence;
+            let changed = player.tick((elapsed_ms * 1_000.0) as u64, ENTRIES_PER_FRAME);
+            statistics::entries_processed(player.timeline(0).moment().sequence.saturating_sub(sequence));
+            has_moved = true;
+            if changed.finished || !player.is_animating() {
+                self.revision.set(self.revision.get() + 1);
+            }
+        }
+        if player.advance_terminal(&frame_loop::time_slice(TERMINAL_MS)) {
+            self.palette.replace(None);
+        }
+        if had_jobs || player.revision() != before {
+            self.revision.set(self.revision.get() + 1);
+            has_moved = true;
+        }
+        if had_jobs {
+            player.set_reduced_motion(self.reduces_motion.get());
+            self.palette.replace(None);
+            self.listeners.hurry();
+        }
+        has_moved
+    }
+
+    /// Makes the frame that painters show.
+    fn draw(&self) -> Option<Rc<Picture>> {
+        let size = self.size.get()?;
+        let mut player = self.player.borrow_mut();
+        let mut picture = player.picture(size);
+        // Off screen there are no further frames, and a printout must not show the start of a blend.
+        if player.is_animating() && !player.is_playing() && !self.places.is_seen() {
+            player.tick(BLEND_US_MAX, ENTRIES_PER_FRAME);
+            picture = player.picture(size);
+        }
+        picture
+    }
+
+    fn tell(&self, now_ms: f64) {
+        let is_playing = self.player.borrow().is_playing();
+        self.listeners.tell(self.revision.get(), is_playing, now_ms);
+    }
+}
+
+impl Animated for Inner {
+    fn wants_frame(&self) -> bool {
+        if self.is_dead.get() {
+            return false;
+        }
+        let is_running = self.player.try_borrow().is_ok_and(|player| player.is_animating()) && self.places.is_seen();
+        if !is_running {
+            self.last_frame_ms.set(None);
+        }
+        let is_terminal_busy = self.player.try_borrow().is_ok_and(|player| player.is_terminal_busy());
+        self.is_dirty.get() || is_running || is_terminal_busy || self.has_work()
+    }
+
+    fn frame(self: Rc<Self>, now_ms: f64) {
+        // Queued jobs wait for a change that is under way. Its first picture is painted in a frame of its own.
+        if self.is_changing() || (self.has_work() && !self.is_dirty.get()) {
+            return self.work_one_slice();
+        }
+        let elapsed_ms = self.last_frame_ms.replace(Some(now_ms)).map_or(0.0, |last| now_ms - last);
+        let has_moved = self.advance(elapsed_ms.clamp(0.0, FRAME_MS_MAX));
+        // First, because a listener may change the player.
+        self.tell(now_ms);
+        if has_moved {
+            let picture = self.draw();
+            Session(self).paint(picture);
+        }
+        statistics::frame_ended(now_ms);
+    }
+}
+
+/// A queued job's answer comes too late for anybody.
+fn drop_answer<R>(_answer: R) {}
+
+fn is_shown_moving(event: &Event) -> bool {
+    !matches!(
+        event.kind,
+        EventKind::RecordPartitioned { .. }
+            | EventKind::CommandApplied { .. }
+            | EventKind::HighWatermarkAdvanced { .. }
+    )
+}

@@ -1,0 +1,45 @@
+//! The functions that shared components call in a [part](crate::loading::parts) that loads later.
+
+use course::{Panel, Settings};
+use picture::{Picture, Theme};
+use wasm_bindgen::JsValue;
+use yew::{AttrValue, Html};
+
+use super::drawer::SessionPanelProps;
+use super::export::save::{self, Format};
+use super::figure::FigureProps;
+use super::session::Session;
+use crate::loading::parts::{Task, tables};
+
+type SaveTask = Task<Result<(), JsValue>>;
+
+/// Saving a picture. It comes with `Part::Home`.
+pub struct Saving {
+    /// A picture as an SVG document.
+    pub svg: fn(&Picture, Theme) -> String,
+    /// Saves an SVG document under a name.
+    pub save: fn(AttrValue, String, Format) -> SaveTask,
+}
+
+pub(crate) static SAVING_CODE: Saving = Saving {
+    svg: picture::svg,
+    save: |name, document, format| Box::pin(async move { save::save(&name, &document, format).await }),
+};
+
+/// The panels around a figure. They come with `Part::Tools`.
+pub struct Panels {
+    /// The cluster view.
+    pub cluster: fn(&FigureProps) -> Html,
+    /// The cluster view as an SVG document.
+    pub cluster_svg: fn(&Session, picture::Theme) -> String,
+    /// The content of a drawer.
+    pub session_panel: fn(SessionPanelProps) -> Html,
+    /// A panel that a lesson opens.
+    pub lesson_panel: fn(Panel, &Session, &Settings) -> Option<Html>,
+}
+
+tables! {
+    saving, SAVING: &'static Saving;
+    panels, PANELS: &'static Panels;
+    scrub_links, SCRUB_LINKS: fn();
+}
