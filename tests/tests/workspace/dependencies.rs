@@ -18,6 +18,8 @@ struct Rule {
 
 const RULES: &[Rule] = &[
     Rule { package: "order", ours: &[], third_party: Some(&[]) },
+    // Every package may use this one.
+    Rule { package: "units", ours: &[], third_party: Some(&[]) },
     Rule { package: "partitioner", ours: &[], third_party: Some(&[]) },
     Rule { package: "assignor", ours: &["order", "partitioner"], third_party: Some(&[]) },
     Rule {
@@ -224,7 +226,7 @@ fn packages_see_only_what_they_may() {
 impl Rule {
     fn allows(&self, name: &str, is_ours: bool, kind: DependencyKind) -> bool {
         if is_ours {
-            return self.ours.contains(&name);
+            return name == "units" || self.ours.contains(&name);
         }
         kind == DependencyKind::Development || self.third_party.is_none_or(|allowed| allowed.contains(&name))
     }
