@@ -74,7 +74,7 @@ pub(crate) fn send<O: Observer>(
 }
 
 /// Runs a few queue entries on the way to a time; true once that time has come.
-pub(crate) fn advance_toward<O: Observer>(timeline: &mut Timeline<O>, until: Time) -> bool {
+pub fn advance_toward<O: Observer>(timeline: &mut Timeline<O>, until: Time) -> bool {
     // The sides of a comparison take turns, and an idle one must not get far ahead.
     let time = until.min(timeline.now() + STEP_TIME_MAX).max(timeline.now());
     timeline.approach(Moment { time, sequence: u64::MAX }, STEP_ENTRIES_MAX) && time >= until

@@ -135,7 +135,10 @@ mod tests {
     }
 
     fn run(timeline: &mut Timeline, file: &str) -> Printed {
-        crate::run(timeline, &format!("kafka-delete-records.sh --bootstrap-server b --offset-json-file '{file}'"))
+        crate::harness::run(
+            timeline,
+            &format!("kafka-delete-records.sh --bootstrap-server b --offset-json-file '{file}'"),
+        )
     }
 
     fn entry(topic: &str, offset: i64) -> String {

@@ -192,7 +192,7 @@ mod tests {
         let mut scenario = Scenario::empty(1);
         scenario.cluster.features.insert("transaction.version".to_string(), 1);
         let mut timeline = Timeline::new(scenario, ()).expect("a valid scenario");
-        let printed = crate::run(&mut timeline, &format!("kafka-features.sh {line}"));
+        let printed = crate::harness::run(&mut timeline, &format!("kafka-features.sh {line}"));
         (printed.exit, printed.text().split_whitespace().collect::<Vec<_>>().join(" "))
     }
 

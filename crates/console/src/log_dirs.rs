@@ -179,7 +179,7 @@ mod tests {
         let mut timeline = Timeline::new(engine::Scenario::empty(3), ()).expect("an empty scenario is good");
         timeline.advance_to(engine::Time::ZERO);
         let mut check = |line: &str, exit: i32, first: &str| {
-            let printed = crate::run(&mut timeline, &format!("kafka-log-dirs.sh --bootstrap-server b {line}"));
+            let printed = crate::harness::run(&mut timeline, &format!("kafka-log-dirs.sh --bootstrap-server b {line}"));
             let told = if exit == 0 { &printed.stdout } else { &printed.stderr };
             assert_eq!((printed.exit, told.lines().next()), (exit, Some(first)), "{line}");
         };

@@ -25,12 +25,12 @@ pub(crate) fn in_log_dir(path: &str) -> Option<(u32, &str)> {
 }
 
 /// Unix milliseconds of a time that counts from the start of the run.
-pub(crate) fn unix_millis(millis: i64) -> i64 {
+pub fn unix_millis(millis: i64) -> i64 {
     RUN_START.saturating_add(millis)
 }
 
 /// A time of the day as the brokers' and tools' log lines begin with: `[2026-01-01 00:00:01,500]`.
-pub(crate) fn log_stamp(time: Time) -> String {
+pub fn log_stamp(time: Time) -> String {
     let millis = time.millis();
     let (day, of_day) = (millis / 86_400_000, millis % 86_400_000);
     let (hours, minutes, seconds) = (of_day / 3_600_000, of_day / 60_000 % 60, of_day / 1_000 % 60);

@@ -16,12 +16,12 @@ pub struct Printed {
 
 impl Printed {
     /// Writes to standard output.
-    pub(crate) fn out(&mut self, text: &str) {
+    pub fn out(&mut self, text: &str) {
         self.stdout.push_str(text);
     }
 
     /// Writes to standard error, after everything that was written before.
-    pub(crate) fn err(&mut self, text: &str) {
+    pub fn err(&mut self, text: &str) {
         self.stderr.push_str(text);
         self.turns.push((self.stdout.len(), self.stderr.len()));
     }

@@ -23,7 +23,7 @@ pub struct Progress {
 }
 
 impl Progress {
-    pub(crate) fn new(label: impl Into<String>, done: u64, total: u64) -> Progress {
+    pub fn new(label: impl Into<String>, done: u64, total: u64) -> Progress {
         Progress { label: label.into(), percent: (done.min(total) * 100).checked_div(total) }
     }
 

@@ -6,7 +6,8 @@ use std::collections::BTreeMap;
 
 use engine::{Command, Duration, Scenario, Timeline};
 
-use crate::{Input, run_with};
+use crate::Input;
+use crate::harness::run_with;
 
 /// A step of a sequence.
 enum Step {

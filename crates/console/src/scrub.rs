@@ -19,7 +19,7 @@ pub(crate) struct Scrubbed {
 impl Scrubbed {
     pub(crate) fn new<O: Observer>(timeline: &Timeline<O>, invocation: &Invocation) -> Scrubbed {
         let mut dropped = Dropped::default();
-        let (arguments, mut input) = (arguments(invocation, &mut dropped), invocation.input.clone());
+        let (arguments, mut input) = (scrub_arguments(invocation, &mut dropped), invocation.input.clone());
         // Before a line is split, because the key's separator may be the URL's own colon.
         input.lines.iter_mut().for_each(|line| dropped.scrub_text(line));
         Scrubbed { arguments, input, dropped, start: timeline.moment() }
@@ -44,7 +44,7 @@ impl Scrubbed {
 }
 
 /// The arguments with the values of secrets hidden. Secrets in the files that they name are reported as well.
-pub(crate) fn arguments(invocation: &Invocation, dropped: &mut Dropped) -> Vec<String> {
+pub fn scrub_arguments(invocation: &Invocation, dropped: &mut Dropped) -> Vec<String> {
     let mut clean = Vec::new();
     let mut is_in_login = false;
     for word in &invocation.arguments {

@@ -175,7 +175,7 @@ fn node<O: Observer>(timeline: &Timeline<O>, file: &str) -> Result<BrokerSnapsho
 mod tests {
     use engine::{Scenario, Timeline};
 
-    use crate::run;
+    use crate::harness::run;
 
     #[test]
     fn a_node_is_formatted_once_and_started() {

@@ -25,7 +25,7 @@ enum Kind {
 }
 
 /// A started tool.
-pub(crate) struct Task {
+pub struct Task {
     kind: Kind,
     /// The command that started its client, and the number of that command.
     origin: Option<(usize, Rc<Command>)>,
@@ -36,7 +36,7 @@ pub(crate) struct Task {
 impl Task {
     /// Starts a tool. In the foreground a consumer is not given up on, and with `reads_prompt` the console producer
     /// waits for [`Task::feed`].
-    pub(crate) fn start<O: Observer>(
+    pub fn start<O: Observer>(
         timeline: &mut Timeline<O>,
         invocation: &Invocation,
         is_foreground: bool,
@@ -60,7 +60,7 @@ impl Task {
     }
 
     /// [`Activity::Done`] only after the step that returned its last output.
-    pub(crate) fn activity(&self) -> Activity {
+    pub fn activity(&self) -> Activity {
         match &self.kind {
             Kind::Consumer { process, is_live: true, .. } if process.is_consuming() => Activity::Waiting,
             Kind::Producer(producer) if producer.is_reading() => Activity::Reading,
@@ -70,7 +70,7 @@ impl Task {
     }
 
     /// Whether it runs until somebody stops it.
-    pub(crate) fn is_live(&self) -> bool {
+    pub fn is_live(&self) -> bool {
         match &self.kind {
             Kind::Consumer { is_live, .. } => *is_live,
             Kind::Producer(producer) => producer.is_open(),
@@ -78,7 +78,7 @@ impl Task {
         }
     }
 
-    pub(crate) fn client(&self) -> Option<&str> {
+    pub fn client(&self) -> Option<&str> {
         match &self.kind {
             Kind::Consumer { process, .. } => process.client(),
             Kind::Producer(producer) => Some(producer.name()),
@@ -87,7 +87,7 @@ impl Task {
         }
     }
 
-    pub(crate) fn progress(&self) -> Option<Progress> {
+    pub fn progress(&self) -> Option<Progress> {
         match &self.kind {
             Kind::Producer(producer) => Some(producer.progress()),
             Kind::PerfTest(test) => Some(test.progress()),
@@ -96,20 +96,20 @@ impl Task {
     }
 
     /// Whether the timeline has lost the start of its client, by an undo, a fork or a change of scenario.
-    pub(crate) fn is_undone<O: Observer>(&self, timeline: &Timeline<O>) -> bool {
+    pub fn is_undone<O: Observer>(&self, timeline: &Timeline<O>) -> bool {
         self.origin.as_ref().is_some_and(|(number, command)| {
             !timeline.commands().get(*number).is_some_and(|given| Rc::ptr_eq(&given.command, command))
         })
     }
 
     /// Whether the timeline stands before the start of its client.
-    pub(crate) fn is_ahead<O: Observer>(&self, timeline: &Timeline<O>) -> bool {
+    pub fn is_ahead<O: Observer>(&self, timeline: &Timeline<O>) -> bool {
         let start = self.origin.as_ref().and_then(|(number, _)| timeline.commands().get(*number));
         start.is_some_and(|start| timeline.moment() < start.moment)
     }
 
     /// Goes on a little, and returns what was printed. When the tool exits, that has its status.
-    pub(crate) fn step<O: Observer>(&mut self, timeline: &mut Timeline<O>) -> Printed {
+    pub fn step<O: Observer>(&mut self, timeline: &mut Timeline<O>) -> Printed {
         let has_exited = match &mut self.kind {
             Kind::Consumer { process, is_foreground, is_live } => {
                 *is_live |= *is_foreground && process.is_open_ended(timeline.now());
@@ -130,7 +130,7 @@ impl Task {
     }
 
     /// Ctrl+C. The client closes in the following steps.
-    pub(crate) fn interrupt<O: Observer>(&mut self, timeline: &mut Timeline<O>) {
+    pub fn interrupt<O: Observer>(&mut self, timeline: &mut Timeline<O>) {
         match &mut self.kind {
             Kind::Consumer { process, .. } => process.interrupt(timeline),
             Kind::Producer(producer) => producer.interrupt(),
@@ -140,7 +140,7 @@ impl Task {
     }
 
     /// Typed lines, or the end of the input.
-    pub(crate) fn feed(&mut self, lines: Option<&str>) {
+    pub fn feed(&mut self, lines: Option<&str>) {
         if let Kind::Producer(producer) = &mut self.kind {
             let (mut lines, mut dropped) = (lines.map(str::to_string), Dropped::default());
             lines.iter_mut().for_each(|lines| dropped.scrub_text(lines));

@@ -91,6 +91,11 @@ pub(crate) const LATER: [&str; 10] = [
 ];
 
 impl Tool {
+    /// The file names of the simulated tools.
+    pub fn names() -> impl Iterator<Item = &'static str> {
+        HERE.iter().map(|(name, _)| *name)
+    }
+
     /// The tool that a command names, with or without its folder and its `.sh`.
     pub fn named(command: &str) -> Option<Tool> {
         let file = command.rsplit('/').next().unwrap_or(command);

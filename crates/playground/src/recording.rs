@@ -187,7 +187,7 @@ impl Recording {
         for entry in player.transcript() {
             let is_wanted = self.seen.insert((tab, entry.number)) && self.has_begun() && self.lines.len() < LINES_MAX;
             // A line that may hold a secret is exported as the commands that it gave, which hold none.
-            if is_wanted && console::is_storable(&entry.line) {
+            if is_wanted && shell::is_storable(&entry.line) {
                 let output = plan::output_checksum(entry);
                 self.lines.push(Line { time: entry.time, text: entry.line.to_string(), output });
             }

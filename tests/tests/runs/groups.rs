@@ -203,7 +203,7 @@ fn admin_removes_a_static_member_whose_process_is_gone() {
 
 fn tool(timeline: &mut Timeline, arguments: &str) -> String {
     let line = format!("kafka-consumer-groups.sh --bootstrap-server localhost:9092 {arguments}");
-    console::run(timeline, &line).text()
+    shell::run(timeline, &line).text()
 }
 
 #[test]

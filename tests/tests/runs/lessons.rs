@@ -126,7 +126,7 @@ fn printed(
 ) -> Option<Result<Finding, engine::InputError>> {
     let Check::Console { stage, line, expected } = check else { return None };
     Some(course::acceptance::timeline(stage, lesson, scenarios).map(|mut timeline| {
-        let printed = console::run(&mut timeline, line);
+        let printed = shell::run(&mut timeline, line);
         let mut got = printed.stdout + &printed.stderr;
         for topic in &timeline.snapshot(0).topics {
             got = got.replace(&*topic.topic_id, "<topic-id>");

@@ -165,9 +165,9 @@ fn type_line(line: &str) -> (console::Printed, String) {
     let files =
         [("a.properties".into(), file("num.io.threads=9")), ("b.properties".into(), file("send.buffer.bytes=9"))];
     let input = Input { lines: Vec::new(), files: files.into() };
-    let printed = console::run_with(&mut timeline, line, &input);
+    let printed = shell::run_with(&mut timeline, line, &input);
     let commands = format!("{:?}", timeline.commands());
-    assert_clean(&format!("{}\n{commands}\n{}", printed.text(), console::without_secrets(line)));
+    assert_clean(&format!("{}\n{commands}\n{}", printed.text(), shell::without_secrets(line)));
     assert!(!commands.contains("***"), "{commands}");
     (printed, commands)
 }
@@ -216,7 +216,7 @@ fn share(text: &str) -> (String, String) {
     let scenario = course::scenario_from_text("name = 'x'\ncluster = { brokers = 3 }\ntopic = [{ name = 't' }]");
     let scenario = scenario.expect("a scenario");
     let mut timeline = Timeline::new(scenario.clone(), ()).expect("a scenario");
-    let printed = console::run(&mut timeline, text);
+    let printed = shell::run(&mut timeline, text);
     let end = timeline.now() + Duration::from_secs(1);
     timeline.advance_to(end);
     let head = Shared::new(LinkScenario::Full(Box::new(scenario.clone())));
@@ -274,7 +274,7 @@ fn credentials_in_a_url_reach_no_record_and_no_config() {
         ];
         for text in texts {
             assert!(share(&text).0.contains(" dropped: "), "{text}");
-            assert_clean(&console::without_secrets(&text));
+            assert_clean(&shell::without_secrets(&text));
         }
     }
 }
@@ -328,5 +328,5 @@ fn records_that_look_like_secrets_are_produced_as_typed() {
     let line = "kafka-console-producer.sh --bootstrap-server b:1 --topic t\npassword=example";
     let (printed, commands) = type_line(line);
     assert!(printed.stderr.is_empty() && commands.contains("password=example"), "{printed:?} {commands}");
-    assert_eq!(console::without_secrets(line), line);
+    assert_eq!(shell::without_secrets(line), line);
 }

@@ -60,6 +60,7 @@ const RULES: &[Rule] = &[
         ours: &["decode", "engine", "partitioner", "secrets"],
         third_party: Some(&["base64", "regex-lite", "serde", "serde_json"]),
     },
+    Rule { package: "shell", ours: &["console", "engine", "secrets"], third_party: Some(&["regex-lite"]) },
     Rule {
         package: "import",
         ours: &["console", "course", "decode", "engine", "secrets"],
@@ -76,7 +77,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "player",
-        ours: &["console", "course", "engine", "keymap", "partitioner", "picture", "scene", "views"],
+        ours: &["console", "course", "engine", "keymap", "partitioner", "picture", "scene", "views", "shell"],
         third_party: Some(&["serde", "serde_json"]),
     },
     Rule {
@@ -86,7 +87,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "playground",
-        ours: &["console", "course", "engine", "partitioner", "picture", "player", "scene", "secrets", "views"],
+        ours: &["course", "engine", "partitioner", "picture", "player", "scene", "secrets", "views", "shell"],
         third_party: Some(&["serde", "serde_json"]),
     },
     // Numbers about a reader's own keys; it needs no cluster, so it sees no engine.
@@ -150,6 +151,7 @@ const RULES: &[Rule] = &[
             "practice",
             "secrets",
             "decode",
+            "shell",
         ],
         third_party: Some(&[
             "console_error_panic_hook",
@@ -182,10 +184,15 @@ const RULES: &[Rule] = &[
             "keymap",
             "views",
             "player",
+            "shell",
         ],
         third_party: None,
     },
-    Rule { package: "conform", ours: &["assignor", "console", "engine", "import", "partitioner"], third_party: None },
+    Rule {
+        package: "conform",
+        ours: &["assignor", "console", "engine", "import", "partitioner", "shell"],
+        third_party: None,
+    },
     Rule { package: "differential", ours: &["conform", "engine"], third_party: None },
     Rule { package: "fuzz", ours: &["engine", "partitioner"], third_party: None },
     Rule { package: "bench", ours: &["allocator", "assignor", "engine", "partitioner"], third_party: None },

@@ -47,7 +47,7 @@ pub struct Simulation {
     /// Why the run may differ from the link that it was opened from.
     link_notices: Vec<String>,
     dropped: Dropped,
-    shell: console::Shell,
+    shell: shell::Shell,
 }
 
 impl Simulation {

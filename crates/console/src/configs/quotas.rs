@@ -153,7 +153,7 @@ mod tests {
         let mut timeline = Timeline::new(Scenario::empty(1), ()).expect("an empty scenario is valid");
         timeline.advance_to(engine::Time::ZERO);
         for (line, expected) in lines {
-            let printed = crate::run(&mut timeline, &format!("kafka-configs.sh --bootstrap-server b {line}"));
+            let printed = crate::harness::run(&mut timeline, &format!("kafka-configs.sh --bootstrap-server b {line}"));
             match expected {
                 Ok(stdout) => assert_eq!((printed.exit, printed.stdout.as_str()), (0, *stdout), "{line}: {printed:?}"),
                 Err(end) => assert!(printed.exit == 1 && printed.stderr.trim_end().ends_with(end), "{printed:?}"),

@@ -8,7 +8,8 @@ use engine::{Scenario, Timeline};
 use super::arguments::{Arguments, OPTIONS};
 use super::{line, told};
 use crate::exception::Exception;
-use crate::{Input, Printed, run};
+use crate::harness::run;
+use crate::{Input, Printed};
 
 fn check_refused(text: &str, expected: &str) {
     let words: Vec<String> = text.split_whitespace().map(str::to_string).collect();

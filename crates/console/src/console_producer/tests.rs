@@ -5,7 +5,8 @@
 use engine::{Scenario, Timeline};
 
 use super::arguments::Arguments;
-use crate::{Input, run, run_with};
+use crate::Input;
+use crate::harness::{run, run_with};
 
 fn timeline() -> Timeline<()> {
     let mut timeline = Timeline::new(Scenario::empty(3), ()).expect("an empty scenario is good");

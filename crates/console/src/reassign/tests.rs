@@ -5,7 +5,8 @@
 use engine::{Scenario, Timeline};
 
 use super::plan::{check_to_execute, targets, to_json};
-use crate::{Printed, run};
+use crate::Printed;
+use crate::harness::run;
 use engine::command::PartitionName;
 
 fn check_plan(json: &str, expected: &str) {

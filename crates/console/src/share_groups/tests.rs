@@ -33,7 +33,7 @@ fn with_group() -> Timeline {
 }
 
 fn check(timeline: &mut Timeline, line: &str, exit: i32, expected: &str) {
-    let printed = crate::run(timeline, &format!("kafka-share-groups.sh --bootstrap-server b {line}"));
+    let printed = crate::harness::run(timeline, &format!("kafka-share-groups.sh --bootstrap-server b {line}"));
     let text = printed.text();
     let text = text.split("Option                     ").next().unwrap_or_default();
     assert_eq!((printed.exit, text), (exit, expected), "{line}");

@@ -4,7 +4,8 @@
 
 use engine::{Duration, Scenario, Timeline};
 
-use crate::{Printed, run};
+use crate::Printed;
+use crate::harness::run;
 
 fn timeline(delay: Duration) -> Timeline<()> {
     let mut scenario = Scenario::empty(3);
@@ -174,5 +175,4 @@ fn help_and_version_need_no_cluster() {
     assert_eq!((help.exit, help.stderr.contains("--replica-assignment")), (1, true));
     assert_eq!(run(&mut timeline, "kafka-topics.sh --version").stdout, "4.3.1\n");
     assert_eq!(run(&mut timeline, "kafka-acls.sh --list").exit, 1);
-    assert_eq!(run(&mut timeline, "nonsense").exit, 127);
 }

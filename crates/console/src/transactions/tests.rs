@@ -27,7 +27,7 @@ fn cluster() -> Timeline<()> {
 }
 
 fn check(timeline: &mut Timeline<()>, line: &str, exit: i32, stdout: &str, stderr: &str) {
-    let printed = crate::run(timeline, &format!("kafka-transactions.sh --bootstrap-server b {line}"));
+    let printed = crate::harness::run(timeline, &format!("kafka-transactions.sh --bootstrap-server b {line}"));
     assert_eq!((printed.exit, printed.stdout.as_str(), printed.stderr.as_str()), (exit, stdout, stderr), "{line}");
 }
 

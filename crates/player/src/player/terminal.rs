@@ -7,8 +7,9 @@ mod tab;
 
 use std::rc::Rc;
 
-use console::{Activity, Printed, Progress, Shell};
+use console::{Activity, Printed, Progress};
 use engine::Time;
+use shell::Shell;
 
 use super::Player;
 use foreground::Follower;

@@ -72,7 +72,7 @@ fn errors_and_console_output_match_in_both_wordings() {
         (paused.to_string(), "Broker 2 is paused. Resume it first.", "Broker 2 stands still. Let it go on first."),
         (no_brokers.to_string(), "A cluster must have 1 to 64 brokers.", "A cluster has 1 to 64 brokers."),
         (
-            console::run(&mut timeline, "kafka-topics.sh --help").stderr,
+            shell::run(&mut timeline, "kafka-topics.sh --help").stderr,
             "The broker to connect to (required).",
             "A broker to connect to; always needed.",
         ),

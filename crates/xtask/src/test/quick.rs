@@ -11,8 +11,19 @@ use super::{Job, stages};
 use crate::{files, workspace};
 
 /// Packages whose tests read nothing from `static/` or `web/`, besides the engine and what it uses.
-const SELF_CONTAINED: [&str; 10] =
-    ["console", "import", "address", "keylab", "assignlab", "conform", "bench", "workloads", "xtask", "bindgen"];
+const SELF_CONTAINED: [&str; 11] = [
+    "console",
+    "shell",
+    "import",
+    "address",
+    "keylab",
+    "assignlab",
+    "conform",
+    "bench",
+    "workloads",
+    "xtask",
+    "bindgen",
+];
 /// Packages that hold views and what they are drawn with.
 const VIEWS: [&str; 4] = ["picture", "keymap", "scene", "views"];
 /// Parts of the paths of files that the `types` stage depends on.
@@ -175,7 +186,7 @@ impl Plan {
     fn add_package(&mut self, package: &str, parts: &[&str], graph: &Graph) {
         self.rust = true;
         self.packages.extend(dependents(package, graph));
-        if ["console", "import"].contains(&package) || is_simulator(package, graph) {
+        if ["console", "shell", "import"].contains(&package) || is_simulator(package, graph) {
             self.outside = Selection::All;
         }
         if VIEWS.contains(&package) {

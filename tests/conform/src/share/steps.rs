@@ -42,7 +42,7 @@ impl Play<'_> {
             }
             "describe" => compare::group(arguments, &self.timeline.snapshot(0), &self.recording.group, is_shape),
             "cli" => {
-                let printed = console::run(&mut self.timeline, text(arguments, "command")?);
+                let printed = shell::run(&mut self.timeline, text(arguments, "command")?);
                 let members = compare::member_ids(&self.timeline.snapshot(0), &self.recording.group);
                 let shown = compare::without_ids(&tool_text::printed(&printed), &members);
                 let wanted = tool_text::comparable(text(arguments, "text")?);

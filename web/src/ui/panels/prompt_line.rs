@@ -14,7 +14,7 @@ use yew::{
 };
 
 use crate::ui::session::Session;
-use console::line_editor::{Key, Pressed, Prompt, Surroundings};
+use shell::line_editor::{Key, Pressed, Prompt, Surroundings};
 
 /// Lines of the field that are seen at once.
 const ROWS_MAX: usize = 4;

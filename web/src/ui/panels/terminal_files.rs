@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use console::Files;
 use engine::Snapshot;
 use serde::Serialize;
+use shell::Files;
 use yew::{
     AttrValue, Callback, Html, InputEvent, KeyboardEvent, MouseEvent, Properties, TargetCast, component, html,
     use_state, use_state_eq,

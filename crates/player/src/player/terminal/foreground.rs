@@ -1,8 +1,9 @@
 //! Runs what is typed into the terminal: in slices while a command has work, and along with the playhead while a
 //! console client waits.
 
-use console::{Activity, Job};
+use console::Activity;
 use engine::{Duration, Moment, Time};
+use shell::Job;
 
 use super::Interpreter;
 use super::tab::Tab;

@@ -2,9 +2,10 @@
 
 use std::sync::OnceLock;
 
-use console::{Job, Printed, Shell};
+use console::Printed;
 use engine::Timeline;
 use scene::Pace;
+use shell::{Job, Shell};
 
 static INSTALLED: OnceLock<&Interpreter> = OnceLock::new();
 
@@ -28,7 +29,7 @@ impl Interpreter {
         start: Job::start,
         feed: Job::feed,
         cancel: Job::cancel,
-        without_secrets: console::without_secrets,
+        without_secrets: shell::without_secrets,
         remember: Shell::remember,
     };
 

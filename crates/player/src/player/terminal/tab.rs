@@ -3,9 +3,10 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use console::{Activity, Job, Shell};
+use console::Activity;
 use engine::{Time, Timeline};
 use scene::pace::Pace;
+use shell::{Job, Shell};
 
 use super::output::{LINES_MAX, Output, RUNNING_LINES_MAX, shown};
 use super::{ConsoleEntry, Interpreter};
