@@ -33,7 +33,6 @@ pub mod scenario_file;
 mod scrub;
 pub mod search;
 pub mod settings;
-pub mod sizing;
 pub mod slices;
 mod stage;
 pub mod stage_keys;

@@ -17,7 +17,6 @@ mod projector;
 mod reel;
 mod sampling;
 mod simulated;
-pub mod sizing;
 
 pub use lesson::{
     FORMATS, Format, LessonReport, LessonRunner, News, Opening, Page, Poster, Preview, Problem, ReviewedStep, Severity,

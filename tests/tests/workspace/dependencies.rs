@@ -82,7 +82,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "practice",
-        ours: &["course", "engine", "partitioner", "player"],
+        ours: &["course", "engine", "partitioner", "player", "sizelab"],
         third_party: Some(&["serde", "serde_json"]),
     },
     Rule {
@@ -106,10 +106,11 @@ const RULES: &[Rule] = &[
             "thiserror",
         ]),
     },
+    Rule { package: "sizelab", ours: &["engine", "picture"], third_party: Some(&[]) },
     Rule { package: "assignlab", ours: &["assignor"], third_party: Some(&["thiserror"]) },
     Rule {
         package: "course",
-        ours: &["decode", "engine", "partitioner", "assignlab", "secrets"],
+        ours: &["decode", "engine", "partitioner", "assignlab", "secrets", "sizelab"],
         third_party: Some(&[
             "base64",
             "json_comments",
@@ -152,6 +153,7 @@ const RULES: &[Rule] = &[
             "secrets",
             "decode",
             "shell",
+            "sizelab",
         ],
         third_party: Some(&[
             "console_error_panic_hook",

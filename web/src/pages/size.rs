@@ -1,13 +1,13 @@
 //! The sizing lab: turns measured rates into a partition count, and shows what that count costs.
 //!
-//! The arithmetic is `course::sizing`; the page asks, shows, and keeps the numbers in the address. A lesson shows the
+//! The arithmetic is `sizelab`; the page asks, shows, and keeps the numbers in the address. A lesson shows the
 //! same calculator without an address.
 
 mod cost;
 
-use course::sizing::{FIELDS, FRIENDLY_COUNTS, Plan, Sizing};
 use engine::InputError;
 use picture::{Action, Size};
+use sizelab::{FIELDS, FRIENDLY_COUNTS, Plan, Sizing};
 use yew::{
     AttrValue, Callback, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_callback,
     use_memo, use_state,
@@ -74,7 +74,7 @@ fn Calculator(props: &CalculatorProps) -> Html {
     let numbers = Numbers { state, problems, keeps_address };
     let plan = sizing.plan();
     let draw = use_callback(sizing, |size: Size, sizing| match sizing.plan() {
-        Ok(plan) => player::sizing::draw(sizing, &plan, size),
+        Ok(plan) => sizelab::draw(sizing, &plan, size),
         Err(_) => picture::Picture::new(size),
     });
     let on_action = use_callback((), |_: Action, ()| Ok(()));

@@ -4,12 +4,12 @@
 
 use engine::log_view::LogView;
 use engine::{InputError, Time, Timeline};
+use sizelab::{Milli, Sizing};
 
 use super::compute::{Context, compared, failed, scenario, stage};
 use super::{Check, Finding, Stage};
 use crate::predict::of_kind;
 use crate::probe;
-use crate::sizing::{Milli, Sizing};
 
 pub(super) fn finding(check: &Check, ctx: &Context<'_>) -> Result<Finding, InputError> {
     match check {

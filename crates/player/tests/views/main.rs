@@ -16,7 +16,6 @@ mod released;
 mod replication;
 mod runner;
 mod sequence;
-mod sizing;
 mod slices;
 mod storage;
 mod support;

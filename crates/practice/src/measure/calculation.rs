@@ -1,9 +1,9 @@
 //! Answers that follow from hashing or arithmetic alone. Keys are `user-1` up to a count.
 
-use course::sizing::{BATCH_SIZE, BUFFER_MEMORY, Sizing};
 use engine::InputError;
 use partitioner::{Client, SignRule};
 use serde::Deserialize;
+use sizelab::{BATCH_SIZE, BUFFER_MEMORY, Sizing};
 
 use super::list;
 

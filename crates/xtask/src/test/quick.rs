@@ -11,13 +11,14 @@ use super::{Job, stages};
 use crate::{files, workspace};
 
 /// Packages whose tests read nothing from `static/` or `web/`, besides the engine and what it uses.
-const SELF_CONTAINED: [&str; 11] = [
+const SELF_CONTAINED: [&str; 12] = [
     "console",
     "shell",
     "import",
     "address",
     "keylab",
     "assignlab",
+    "sizelab",
     "conform",
     "bench",
     "workloads",

@@ -1,6 +1,6 @@
 //! What a partition count costs the cluster and the producer, next to the cost of a thousand partitions.
 
-use course::sizing::{BATCH_SIZE, BUFFER_MEMORY, Plan, Sizing};
+use sizelab::{BATCH_SIZE, BUFFER_MEMORY, Plan, Sizing};
 use views::words::grouped;
 use yew::{Html, html};
 

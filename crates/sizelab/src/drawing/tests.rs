@@ -1,12 +1,13 @@
 //! The picture of the sizing lab.
 
-use course::sizing::Sizing;
 use picture::{Picture, Size, check};
+
+use crate::Sizing;
 
 fn draw(query: &str, size: Size) -> Picture {
     let (sizing, problems) = Sizing::from_fields(query.split('&').filter_map(|pair| pair.split_once('=')));
     assert_eq!(problems, [""; 0]);
-    player::sizing::draw(&sizing, &sizing.plan().expect("the numbers fit together"), size)
+    super::draw(&sizing, &sizing.plan().expect("the numbers fit together"), size)
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use engine::InputError;
 
-use super::Milli;
+use crate::Milli;
 
 /// The largest number, in thousandths.
 const MILLI_MAX: u64 = 1_000_000_000;
@@ -17,7 +17,7 @@ impl Milli {
     /// decimal mark otherwise (`1,5`, `0,125`).
     ///
     /// ```
-    /// use course::sizing::Milli;
+    /// use sizelab::Milli;
     ///
     /// assert_eq!(Milli::parse("2,5"), Ok(Milli(2_500)));
     /// assert!(Milli::parse("2.5.1").is_err());

@@ -1,14 +1,9 @@
 //! How many partitions a topic needs, and what each one costs: the arithmetic of the sizing lab.
 //!
 //! Whole numbers only: rates are thousandths of a megabyte a second, so nothing is rounded by accident. Where a
-//! result is rounded, it says so. Deliberately not here: the page that asks for the numbers.
-
-mod fields;
-mod number;
+//! result is rounded, it says so.
 
 use engine::InputError;
-
-pub use fields::FIELDS;
 
 /// Counts with many divisors, from which a topic's count is best taken.
 pub const FRIENDLY_COUNTS: [u32; 9] = [6, 12, 24, 36, 48, 60, 72, 96, 120];
@@ -135,7 +130,7 @@ impl Sizing {
     /// Calculates the plan.
     ///
     /// ```
-    /// let plan = course::sizing::Sizing::default().plan()?;
+    /// let plan = sizelab::Sizing::default().plan()?;
     /// assert_eq!((plan.base.to_string(), plan.need_whole, plan.recommended), ("15".to_string(), 30, 36));
     /// # Ok::<(), engine::InputError>(())
     /// ```

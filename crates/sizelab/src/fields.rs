@@ -2,8 +2,7 @@
 
 use engine::InputError;
 
-use super::{COUNT_MAX, Milli, Sizing};
-use crate::suggest;
+use crate::{COUNT_MAX, Milli, Sizing};
 
 /// The names of the inputs, in the order of the address.
 pub const FIELDS: [&str; 8] =
@@ -62,7 +61,7 @@ impl Sizing {
             "count" => self.chosen = Some(count(text, COUNT_MAX)?),
             _ => {
                 let message = format!("The sizing lab has no input \"{name}\".");
-                return Err(InputError::new("sizing.unknown", message).hint(suggest::hint(name, FIELDS)));
+                return Err(InputError::new("sizing.unknown", message));
             }
         }
         Ok(())
