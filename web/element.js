@@ -2,16 +2,16 @@
 // Stage, clock and controls are drawn by wasm; here are attributes, life cycle, messages and the crash card.
 import { files } from "./build.js";
 import { LogariumError, guard, instanceWith, loadText, onCrash } from "./instance.js";
-import { misspelledAttributes } from "./element_attributes.js";
-import { readHeight, reserve } from "./element_box.js";
-import { reclaimChildren } from "./element_children.js";
-import { containInput } from "./element_input.js";
-import { loadLessonFile, watchInlineLesson } from "./element_lesson.js";
-import { Poster } from "./element_poster.js";
-import { Readiness, contentKey, isKeysOnly } from "./element_ready.js";
-import { followScheme } from "./element_scheme.js";
+import { misspelledAttributes } from "./widget/element_attributes.js";
+import { readHeight, reserve } from "./widget/element_box.js";
+import { reclaimChildren } from "./widget/element_children.js";
+import { containInput } from "./widget/element_input.js";
+import { loadLessonFile, watchInlineLesson } from "./widget/element_lesson.js";
+import { Poster } from "./widget/element_poster.js";
+import { Readiness, contentKey, isKeysOnly } from "./widget/element_ready.js";
+import { followScheme } from "./widget/element_scheme.js";
 import { adoptStyles, restoreStyles } from "./element_styles.js";
-import { Successor } from "./element_successor.js";
+import { Successor } from "./widget/element_successor.js";
 import { loadNextWhenIdle, stopWatchingNear, watchNear } from "./element_watch.js";
 import { defineNotice, isTooOld } from "./support.js";
 

@@ -1,6 +1,6 @@
 // Starts embed.html: one widget whose attributes are the page's query, which tells its height and events to the host page.
 // What the widget shows is not known here.
-import { adoptBundledLesson } from "./element_lesson.js";
+import { adoptBundledLesson } from "./widget/element_lesson.js";
 import { attributesOf } from "./embed_query.js";
 import { LogariumError } from "./logarium.js";
 

@@ -1,11 +1,11 @@
 // The one wasm instance behind all that a page uses: loading it once, noticing when it traps, starting a fresh one.
 // What runs inside is not known here: neither the API's functions nor the widgets.
 import { files } from "./build.js";
-import { counted, firstScreenDone, once } from "./downloads.js";
+import { counted, firstScreenDone, once } from "./loading/downloads.js";
 import { LogariumError } from "./error.js";
-import { compile as compileFile } from "./files_folder.js";
+import { compile as compileFile } from "./loading/files_folder.js";
 import createGlue from "./glue.js";
-import { partLoaders, prefetch, prefetchFile } from "./parts.js";
+import { partLoaders, prefetch, prefetchFile } from "./loading/parts.js";
 import { adoptRules } from "./sheets.js";
 
 export { LogariumError };

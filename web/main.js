@@ -1,9 +1,9 @@
 // Starts the app on index.html and draws the crash card. Everything else is Rust.
-import { loadTheRest } from "./background.js";
+import { loadTheRest } from "./loading/background.js";
 import { isPublishedSite } from "./build.js";
-import { afterPoster } from "./downloads.js";
+import { afterPoster } from "./loading/downloads.js";
 import { instanceWith, onCrash } from "./instance.js";
-import { showPosters } from "./site_poster.js";
+import { showPosters } from "./loading/site_poster.js";
 import { isTooOld } from "./support.js";
 
 const root = document.getElementById("app");

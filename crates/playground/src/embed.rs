@@ -52,7 +52,7 @@ impl Embed {
         self.0.iter().find(|(name, _)| *name == wanted).map(|(_, value)| value.as_str())
     }
 
-    /// The height that the widget reserves, as in `web/element_box.js`.
+    /// The height that the widget reserves, as in `web/widget/element_box.js`.
     fn height(&self) -> u32 {
         let has_run = ["lesson", "link", "scenario"].iter().any(|name| self.get(name).is_some());
         let has_text = self.get("steps") != Some("none") && self.get("panels").is_none_or(|all| all.contains("steps"));

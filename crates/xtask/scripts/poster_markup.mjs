@@ -1,4 +1,4 @@
-// The markup of the site's posters, which `web/site_poster.js` shows.
+// The markup of the site's posters, which `web/loading/site_poster.js` shows.
 //
 // It has the classes of the components in `web/src/pages` and `ui/lesson`, so that their styles lay it out in the same
 // way. `posters.spec.mjs` compares the two for every lesson.

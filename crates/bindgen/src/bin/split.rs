@@ -15,7 +15,7 @@ fn main() -> Result<()> {
     (options.output_dir, options.main_out_path) = (folder, &main);
     let loader = folder.join(options.link_name);
     let split = transform(options).map_err(|error| anyhow!("{error:?}"))?;
-    // Its loader serves one instance and only fetches. `web/parts.js` replaces it.
+    // Its loader serves one instance and only fetches. `web/loading/parts.js` replaces it.
     fs::remove_file(loader)?;
     let files = |stems: Vec<String>| stems.iter().map(|stem| format!("{stem}.wasm")).collect::<Vec<_>>();
     let parts: BTreeMap<_, _> = split.prefetch_map.into_iter().map(|(name, stems)| (name, files(stems))).collect();

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result};
 
-use super::Staged;
+use super::staged::{Staged, nested_scripts};
 use crate::{command, files, npm, tool_cache};
 
 /// Browsers that are too old for the site can still parse this, and then show a message.
@@ -60,11 +60,11 @@ fn join_strings(script: &str) -> String {
     script.split_inclusive('\n').map(|line| line.strip_suffix("\\\n").filter(is_continued).unwrap_or(line)).collect()
 }
 
-/// The scripts at the top of a site that is not bundled yet.
+/// The scripts of a site that is not bundled yet.
 pub fn source_scripts(site: &Staged) -> Result<Vec<String>> {
     let entries = fs::read_dir(&site.folder).context("cannot read the staged site")?.flatten();
     let names = entries.map(|entry| entry.file_name().to_string_lossy().into_owned());
-    Ok(names.filter(|name| name.ends_with(".js")).collect())
+    Ok(names.filter(|name| name.ends_with(".js")).chain(nested_scripts(&site.folder)?).collect())
 }
 
 fn esbuild() -> Result<std::process::Command> {

@@ -1,6 +1,6 @@
 //! The forms of the site that cannot fetch its files: the self-contained pages, and the entry points for bundlers.
 //!
-//! Both read the files from JSON objects, called packs; see `web/files_packed.js`.
+//! Both read the files from JSON objects, called packs; see `web/loading/files_packed.js`.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +20,7 @@ const SELF_CONTAINED: [&str; 2] = ["logarium.html", "embed.html"];
 /// Files of these kinds are data that the app may ask for by path.
 const DATA: [&str; 7] = ["css", "csv", "json", "md", "svg", "toml", "txt"];
 
-const FILES_IN_PAGE: &str = "import { fromPacks } from './files_packed.js';
+const FILES_IN_PAGE: &str = "import { fromPacks } from './loading/files_packed.js';
 let pack;
 export const files = fromPacks(async () => (pack ??= JSON.parse(document.getElementById('logarium-files').textContent)));";
 
@@ -78,13 +78,13 @@ pub fn write_for_bundlers(site: &Staged) -> Result<()> {
     }
     let imports: String = packs.keys().map(|name| format!("{name}: () => import('./packs/{name}.js'), ")).collect();
     let files = format!(
-        "import {{ fromPacks }} from './files_packed.js';\nconst places = {}, packs = {{ {imports} }};\n\
+        "import {{ fromPacks }} from './loading/files_packed.js';\nconst places = {}, packs = {{ {imports} }};\n\
          export const files = fromPacks(async (path) => (await packs[places[path] ?? 'data']()).default);",
         json!(places)
     );
     for entry in ["logarium.js", "partitioner.js"] {
         // The partitioner alone needs one pack, and its users' bundles should not hold the others.
-        let only_main = "import { fromPacks } from './files_packed.js';\n\
+        let only_main = "import { fromPacks } from './loading/files_packed.js';\n\
                          export const files = fromPacks(async () => (await import('./packs/main.js')).default);";
         let build = site.build_script(if entry == "logarium.js" { &files } else { only_main }, false);
         files::write(

@@ -5,11 +5,10 @@ use std::fs;
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
-use super::staged::PAGES;
+use super::staged::{PAGES, SCRIPT_FOLDERS};
 use super::visits::{self, Needs, Visits};
 use super::{Staged, bundle, packed};
-use crate::command;
-use crate::files;
+use crate::{command, files, tool_cache};
 
 /// Scripts that other pages import. They keep their names.
 const ENTRY_POINTS: [&str; 2] = ["logarium.js", "partitioner.js"];
@@ -49,6 +48,7 @@ pub fn finish(site: &mut Staged) -> Result<Visits> {
     for source in sources.iter().map(String::as_str).chain(["build.d.ts"]) {
         fs::remove_file(site.path(source)).with_context(|| format!("cannot remove {source}"))?;
     }
+    SCRIPT_FOLDERS.iter().try_for_each(|folder| tool_cache::remove(&site.path(folder)))?;
     bundles.push(("sw.js".to_owned(), worker));
     bundles.iter().try_for_each(|(path, script)| files::write(&site.path(path), script.as_bytes()))?;
     let visits = visits::of(site, &needs)?;
@@ -77,6 +77,7 @@ fn service_worker(site: &Staged, files: impl Iterator<Item = String>) -> Result<
         _ => path.contains('/').then(|| format!("{path}?v={version}")),
     };
     let paths: Vec<String> = files.filter_map(address).collect();
-    let entry = format!("import {{ serve }} from './service_worker.js';\nserve('{version}', {});", json!(paths));
+    let entry =
+        format!("import {{ serve }} from './loading/service_worker.js';\nserve('{version}', {});", json!(paths));
     bundle::script(site, "sw.js", &[("sw.js", &entry)])
 }

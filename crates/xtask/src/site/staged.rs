@@ -16,6 +16,8 @@ use crate::{files, tool_cache, workspace};
 /// The stylesheets that pages and widgets load. The others are imported by these.
 const STYLES: [&str; 6] =
     ["fonts.css", "tokens.css", "embed.css", "first_screen.css", "all_site.css", "all_widget.css"];
+/// The subfolders of `web/` that hold scripts. Bundling removes them from the published site.
+pub(super) const SCRIPT_FOLDERS: [&str; 2] = ["loading", "widget"];
 /// The pages, each with its script.
 pub(super) const PAGES: [(&str, &str); 2] = [("index.html", "main.js"), ("frame.html", "embed.js")];
 
@@ -88,11 +90,25 @@ fn sources() -> Result<BTreeMap<String, Vec<u8>>> {
             files.insert(name, files::read(&entry.path())?);
         }
     }
+    for path in nested_scripts(&root.join("web"))? {
+        let bytes = files::read(&root.join("web").join(&path))?;
+        files.insert(path, bytes);
+    }
     for name in STYLES {
         let css = stylesheet::with_imports(name, |name| files::read_text(&root.join("web/styles").join(name)))?;
         files.insert(format!("assets/styles/{name}"), css.into_bytes());
     }
     Ok(files)
+}
+
+/// The scripts in the [`SCRIPT_FOLDERS`] of `parent`, relative to it.
+pub(super) fn nested_scripts(parent: &Path) -> Result<Vec<String>> {
+    let mut paths = Vec::new();
+    for folder in SCRIPT_FOLDERS {
+        paths.extend(files::relative(&parent.join(folder))?.iter().map(|name| format!("{folder}/{name}")));
+    }
+    paths.retain(|path| path.ends_with(".js") && !path.contains("/."));
+    Ok(paths)
 }
 
 impl Staged {
@@ -130,7 +146,7 @@ impl Staged {
     /// The code that loads files from the site's folder, given the way there from the script.
     pub(super) fn files_in_folder(&self, way: &str) -> String {
         format!(
-            "import {{ fromFolder }} from './files_folder.js';\n\
+            "import {{ fromFolder }} from './loading/files_folder.js';\n\
              export const files = fromFolder(new URL('{way}', import.meta.url), '{}');",
             self.version
         )
@@ -161,4 +177,17 @@ fn link(from: &Path, to: &Path) -> Result<()> {
     fs::create_dir_all(to.parent().unwrap_or(to))
         .with_context(|| format!("cannot make the folder of {}", to.display()))?;
     fs::hard_link(from, to).or_else(|_| files::write(to, &files::read(from)?))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{files, sources, workspace};
+
+    #[test]
+    fn every_script_under_web_is_staged_at_the_same_path() {
+        let staged = sources().unwrap();
+        let mut missing = files::relative(&workspace::root().join("web")).unwrap();
+        missing.retain(|path| path.ends_with(".js") && !staged.contains_key(path));
+        assert!(missing.is_empty(), "add the folders of {missing:?} to SCRIPT_FOLDERS");
+    }
 }

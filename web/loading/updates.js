@@ -12,7 +12,7 @@ const SUCCESSOR = "successor";
  * Nothing in Node and in a development build, where this file is not part of a bundle.
  * @param {URL} folder
  * @param {string} version
- * @returns {import("./build.js").Updates | undefined}
+ * @returns {import("../build.js").Updates | undefined}
  */
 export function watchUpdates(folder, version) {
   const script = new URL(import.meta.url);

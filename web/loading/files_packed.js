@@ -1,11 +1,11 @@
 // Reads the site's files from packs: JSON inside a self-contained page, or scripts that a bundler can follow.
 // @ts-check
-import { LogariumError } from "./error.js";
+import { LogariumError } from "../error.js";
 
 /**
  * @param {(path: string) => Promise<Record<string, string>>} packOf Loads the pack that holds a file. A wasm file is
  *   stored as Base64 of gzip.
- * @returns {import("./build.js").Files}
+ * @returns {import("../build.js").Files}
  */
 export function fromPacks(packOf) {
   /** @param {string} path */

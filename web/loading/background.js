@@ -1,8 +1,8 @@
 // What the site does once its first screen is there: load the rest, and keep a copy for offline use.
 // @ts-check
-import { isPublishedSite, parts, tabs } from "./build.js";
+import { isPublishedSite, parts, tabs } from "../build.js";
 import { savesData, whenQuiet } from "./downloads.js";
-import { loadText } from "./instance.js";
+import { loadText } from "../instance.js";
 import { loadInBackground } from "./parts.js";
 
 /** @param {{ load_part(name: string): Promise<void> }} glue */

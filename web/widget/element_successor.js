@@ -21,7 +21,7 @@ export class Successor {
   constructor(outer, tag, attributes) {
     this.#outer = outer;
     this.#attributes = attributes;
-    this.#inner = /** @type {import("./logarium.js").LogariumWidget} */ (document.createElement(tag));
+    this.#inner = /** @type {import("../logarium.js").LogariumWidget} */ (document.createElement(tag));
     this.#inner.setAttribute("exportparts", PARTS);
   }
 

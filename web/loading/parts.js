@@ -1,6 +1,6 @@
 // Loads the parts of the split module into a running instance. `src/parts.rs` decides when.
 // @ts-check
-import { files, isPublishedSite, parts } from "./build.js";
+import { files, isPublishedSite, parts } from "../build.js";
 import { afterPoster, counted, once } from "./downloads.js";
 
 /** @type {Map<string, Promise<WebAssembly.Module[]>>} */

@@ -3,9 +3,9 @@
 // A poster is there before the app starts and outlasts several of its loading states, so the app does not render it.
 // It lies over the app's content, and each of its pieces goes when the real one appears. `posters.mjs` writes the markup.
 // @ts-check
-import { posters, tabs } from "./build.js";
+import { posters, tabs } from "../build.js";
 import { posterFirst } from "./downloads.js";
-import { loadText, preload } from "./instance.js";
+import { loadText, preload } from "../instance.js";
 import { loadSiteStyles } from "./parts.js";
 import { colorWords, filesAt, rememberPress } from "./poster.js";
 

@@ -1,12 +1,12 @@
 // Loads the site's files from its folder: over HTTP in a browser, from the disk in Node.
 // @ts-check
-import { LogariumError } from "./error.js";
+import { LogariumError } from "../error.js";
 import { watchUpdates } from "./updates.js";
 
 /**
  * @param {URL} folder
  * @param {string} version The hash of the build. Every request carries it, so that two builds are never mixed.
- * @returns {import("./build.js").Files}
+ * @returns {import("../build.js").Files}
  */
 export function fromFolder(folder, version) {
   /** @param {string} path */

@@ -1,6 +1,6 @@
 // The order of downloads: a poster comes first, then what something on screen waits for, and background work last.
 // @ts-check
-import { isPublishedSite } from "./build.js";
+import { isPublishedSite } from "../build.js";
 import { holdDownloadLock } from "./download_lock.js";
 
 // The network is quiet when nothing has been downloaded for this long.

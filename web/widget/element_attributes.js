@@ -1,6 +1,6 @@
 // Sorts the attributes that are not the widget's own into typos, which readers see, and others, which are only logged.
 // @ts-check
-import { nearest } from "./element_watch.js";
+import { nearest } from "../element_watch.js";
 
 // The global attributes of HTML, RDFa and XML.
 const GLOBAL = new Set(

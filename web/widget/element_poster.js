@@ -1,9 +1,9 @@
 // A still picture and the first text of a shipped lesson, shown in its widget until the simulator has loaded.
 // @ts-check
-import { posters } from "./build.js";
-import { adoptStyles } from "./element_styles.js";
-import { loadText, preload } from "./instance.js";
-import { colorWords, filesAt, rememberPress } from "./poster.js";
+import { posters } from "../build.js";
+import { adoptStyles } from "../element_styles.js";
+import { loadText, preload } from "../instance.js";
+import { colorWords, filesAt, rememberPress } from "../loading/poster.js";
 
 /**
  * `player::Poster`, as `posters.mjs` writes it.
@@ -16,7 +16,7 @@ import { colorWords, filesAt, rememberPress } from "./poster.js";
  * @property {number} steps
  * @property {string | null} button
  * @property {{ width: number, svg: string }[]} pictures
- * @property {import("./poster.js").Act[]} acts
+ * @property {import("../loading/poster.js").Act[]} acts
  */
 
 // With one of these, the widget does not open on the lesson's first frame.

@@ -1,7 +1,7 @@
 // The height of a widget, which is known from its attributes and reserved before anything loads.
 // @ts-check
 import { inlineLesson } from "./element_lesson.js";
-import { adoptRules } from "./sheets.js";
+import { adoptRules } from "../sheets.js";
 
 // A picture of 400 px and the border; with the time bar; with a row of controls; with a lesson's step.
 const HEIGHTS = { picture: 402, timeBar: 452, controls: 520, step: 680 };

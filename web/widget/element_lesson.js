@@ -1,6 +1,6 @@
 // A teacher's own lesson file for a widget: fetched from `src`, or taken from a script element inside the widget.
 // @ts-check
-import { LogariumError } from "./instance.js";
+import { LogariumError } from "../instance.js";
 
 const INLINE_TYPE = "application/toml";
 const SOURCES = ["lesson", "scenario", "link", "practice", "src"];
