@@ -1,4 +1,4 @@
-//! Pastes the files of `tests/imports` and their neighbors, and checks the state of the running simulation.
+//! Pastes the files of `tests/data/imports` and their neighbors, and checks the state of the running simulation.
 
 mod compose;
 mod configs;
@@ -14,7 +14,7 @@ use engine::{Scenario, Simulation, Snapshot, Time};
 
 use super::{Report, read};
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/imports");
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/data/imports");
 
 fn file(name: &str) -> String {
     std::fs::read_to_string(format!("{FOLDER}/{name}")).expect(name)

@@ -12,7 +12,7 @@ use serde_json::Value;
 use crate::{command, files, workspace};
 use files::read_text;
 
-/// The folders of `tests/conformance` whose recordings are searched.
+/// The folders of `tests/data/recordings` whose recordings are searched.
 const FOLDERS: [&str; 5] = ["rebalances", "group-cli", "librdkafka-groups", "share", "group-edges"];
 
 /// How many of a mutant's differing recordings get the full search without `--all`. Each takes several seconds.
@@ -37,7 +37,7 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
     };
     let mutants = read_mutants()?;
     let runner = build(&mutants)?;
-    let folders = FOLDERS.map(|folder| workspace::root().join("tests/conformance").join(folder));
+    let folders = FOLDERS.map(|folder| workspace::root().join("tests/data/recordings").join(folder));
     let unbroken = failures(&runner, "", &folders, &["--no-search"])?;
     ensure!(unbroken.is_empty(), "{} fails without a mutation", unbroken[0].0.display());
     println!("{:>6} {:>8} {:>10} {:>6}  mutant", "differ", "searched", "still fail", "panics");
@@ -112,7 +112,7 @@ fn copy(from: &Path, to: &Path) -> std::io::Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
         let name = entry?.file_name();
-        if !["node_modules", "artifacts", "conformance"].iter().any(|skipped| name == *skipped) {
+        if !["node_modules", "artifacts", "recordings"].iter().any(|skipped| name == *skipped) {
             copy(&from.join(&name), &to.join(&name))?;
         }
     }

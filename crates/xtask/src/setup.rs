@@ -28,7 +28,7 @@ pub fn run(arguments: &[String]) -> Result<()> {
         }),
         ("Chromium", || chromium::ensure().map(|path| path.display().to_string())),
         ("Firefox", || {
-            npm::ensure_packages("tests/smoke")?;
+            npm::ensure_packages("tests/browser/smoke")?;
             Ok(smoke::ensure_firefox()?.map_or_else(|| "not found".into(), |path| path.display().to_string()))
         }),
         (

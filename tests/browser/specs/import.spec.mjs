@@ -5,7 +5,7 @@ import { expect, test } from "../fixtures.mjs";
 import { fromScenarios, openFile } from "../playground_page.mjs";
 
 /** @param {string} name */
-const file = (name) => fileURLToPath(new URL(`../../imports/${name}`, import.meta.url));
+const file = (name) => fileURLToPath(new URL(`../../data/imports/${name}`, import.meta.url));
 
 test("a config file is previewed before it is built, and a scenario file simply opens", async ({ page }) => {
   await page.goto("#/play");

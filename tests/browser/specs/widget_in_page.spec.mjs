@@ -1,4 +1,4 @@
-// How a widget gets along with its page: `ready`, props, keys, frames and paper. tests/hosts checks the real hosts.
+// How a widget gets along with its page: `ready`, props, keys, frames and paper. tests/browser/hosts checks the real hosts.
 import { expect, test } from "../course_page.mjs";
 
 const tag = (attributes) => `<logarium-widget ${attributes}></logarium-widget>`;

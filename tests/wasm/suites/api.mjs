@@ -125,7 +125,7 @@ export async function run(t) {
   });
 
   await t.test("every assignor answers as it was recorded", async () => {
-    const folder = new URL("../../conformance/assignors/", import.meta.url);
+    const folder = new URL("../../data/recordings/assignors/", import.meta.url);
     for (const kind of ["client-range", "client-roundrobin", "client-sticky", "client-cooperative-sticky", "server-uniform", "server-range", "share-simple"]) {
       const text = await readFile(new URL(`${kind}.jsonl`, folder), "utf8");
       const lines = text.split("\n").filter(Boolean).map((line) => JSON.parse(line)).filter((line) => !line.owned_gone).slice(0, 150);

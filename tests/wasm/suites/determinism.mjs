@@ -1,5 +1,5 @@
 // The same scripts in wasm and in a native program: every trace hash must be equal.
-// What the scripts do is in tests/determinism/scripts.json; what a hash covers is the engine's affair.
+// What the scripts do is in tests/data/determinism/scripts.json; what a hash covers is the engine's affair.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
@@ -26,7 +26,7 @@ const STEPS = {
 export async function run(t) {
   const door = await import(pathToFileURL(`${t.dist}/logarium.js`).href);
   await door.default({ wasm: t.bytes });
-  const scripts = JSON.parse(await readFile(`${root}/tests/determinism/scripts.json`, "utf8"));
+  const scripts = JSON.parse(await readFile(`${root}/tests/data/determinism/scripts.json`, "utf8"));
   let expected = [];
   // Beside the other stages, playing every scenario can take longer than one case may.
   const traces = nativeTraces();

@@ -1,11 +1,11 @@
-// `importScenario` on the files of tests/imports. What each paste builds is tested natively, in the import crate.
+// `importScenario` on the files of tests/data/imports. What each paste builds is tested natively, in the import crate.
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 
 export const name = "import";
 
-const FOLDER = new URL("../../imports/", import.meta.url);
+const FOLDER = new URL("../../data/imports/", import.meta.url);
 
 /** @param {string} file */
 const bytes = (file) => readFileSync(new URL(file, FOLDER));

@@ -11,10 +11,10 @@ use crate::{binary, command, system, tool_cache, workspace};
 
 const PYTHON_PACKAGES: [&str; 3] = ["mkdocs-material", "nbconvert", "ipykernel"];
 
-/// Runs `tests/hosts`. The examples that use npm install their own packages.
+/// Runs `tests/browser/hosts`. The examples that use npm install their own packages.
 pub fn run(options: &Options) -> Result<Count> {
     let tools = [("LOGARIUM_PYTHON", python()?), ("LOGARIUM_MDBOOK", binary::mdbook()?)];
-    scripts::playwright(options, "tests/hosts", &tools)
+    scripts::playwright(options, "tests/browser/hosts", &tools)
 }
 
 /// The interpreter of a virtual environment with the Python tools.

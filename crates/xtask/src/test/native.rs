@@ -7,6 +7,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use super::options::Options;
+use super::packages;
 use super::report::{self, Count};
 use crate::{command, rustc_wrapper};
 
@@ -49,10 +50,9 @@ pub fn compile() -> Result<Vec<Program>> {
     messages.filter(is_test).map(|message| program(&message).context("cannot read cargo's list of tests")).collect()
 }
 
-/// Every package is named after its folder.
 fn program(artifact: &Value) -> Option<Program> {
     let folder = Path::new(artifact["manifest_path"].as_str()?).parent()?;
-    let package = folder.file_name()?.to_str()?.to_owned();
+    let package = packages::in_folder(folder.file_name()?.to_str()?).to_owned();
     Some(Program { package, folder: folder.to_owned(), executable: artifact["executable"].as_str()?.into() })
 }
 

@@ -7,8 +7,13 @@ use serde_json::Value;
 
 use crate::command;
 
-/// Each package of the workspace with the packages that it uses. A package is named after its folder.
+/// Each package of the workspace with the packages that it uses.
 pub type Graph = BTreeMap<String, Vec<String>>;
+
+/// The package in a folder of this name. Only `tests` is not named after its folder.
+pub fn in_folder(name: &str) -> &str {
+    if name == "integration" { "tests" } else { name }
+}
 
 /// `package` and every package that uses it, directly or not.
 pub fn dependents(package: &str, graph: &Graph) -> BTreeSet<String> {
@@ -35,15 +40,20 @@ pub fn graph() -> Result<Graph> {
 
 #[cfg(test)]
 mod tests {
-    use super::{dependents, graph};
+    use super::{dependents, graph, in_folder};
     use crate::workspace;
 
     #[test]
     fn packages_are_named_after_their_folders_and_know_their_indirect_users() {
         let graph = graph().unwrap();
+        let parents = ["crates", "tests", "tests/bench", "."].map(|parent| workspace::root().join(parent));
+        let folders = parents.iter().flat_map(|parent| parent.read_dir().unwrap().flatten());
+        let found: Vec<String> = folders
+            .filter(|folder| folder.path().join("Cargo.toml").exists())
+            .map(|folder| in_folder(&folder.file_name().to_string_lossy()).to_owned())
+            .collect();
         for package in graph.keys() {
-            let is_in = |folder: &str| workspace::root().join(folder).join(package).join("Cargo.toml").exists();
-            assert!(["crates", "tests", "tests/bench", "."].into_iter().any(is_in), "{package}");
+            assert!(found.contains(package), "{package}");
         }
         let users = dependents("keymap", &graph);
         assert!(users.contains("player") && users.contains("web") && !users.contains("engine"), "{users:?}");

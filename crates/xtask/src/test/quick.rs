@@ -159,9 +159,9 @@ impl Plan {
             ["tests", "browser", "specs" | "suites", ..] if name.contains(".spec.") || parts[2] == "suites" => {
                 self.browser.add(&[&format!("{stem}.")]);
             }
+            ["tests", "browser", "smoke" | "hosts", ..] => {}
             ["tests", "browser", ..] => self.browser = Selection::All,
-            ["tests", "smoke" | "hosts", ..] => {}
-            ["tests", "wasm" | "determinism", ..] => self.wasm = Selection::All,
+            ["tests", "wasm", ..] | ["tests", "data", "determinism", ..] => self.wasm = Selection::All,
             ["tests", "outside", ..] => self.outside = Selection::All,
             ["tests", "released", ..] => self.released = Selection::All,
             ["cli", ..] | ["tests", "package", ..] => (self.scripts, self.package) = (true, Selection::All),
@@ -170,7 +170,7 @@ impl Plan {
                 self.add_whole_site();
             }
             ["tests", "types", ..] => {}
-            ["tests", "conformance", ..] => drop(self.packages.insert("conform".into())),
+            ["tests", "data", "recordings", ..] => drop(self.packages.insert("conform".into())),
             ["tests", package, ..] if graph.contains_key(package) => self.packages.extend(dependents(package, graph)),
             ["tsconfig.json"] => self.scripts = true,
             ["clippy.toml" | "rustfmt.toml"] => self.rust = true,
@@ -311,6 +311,14 @@ mod tests {
         assert_eq!(stage_names(&spec), ["scripts", "native", "site", "browser"]);
         assert_eq!(spec.browser.filters().unwrap(), ["home."]);
         assert_eq!(stage_names(&plan(&["docs/development.md"])), ["native"]);
+    }
+
+    #[test]
+    fn nested_test_folders_select_only_their_own_stages() {
+        assert_eq!(Vec::from_iter(&plan(&["tests/data/recordings/draws.json"]).packages), ["conform", "tests"]);
+        assert_eq!(stage_names(&plan(&["tests/data/determinism/scripts.json"])), ["native", "site", "wasm"]);
+        let slow = plan(&["tests/browser/smoke/run.mjs", "tests/browser/hosts/vite.spec.mjs"]);
+        assert_eq!(stage_names(&slow), ["scripts", "native"]);
     }
 
     #[test]

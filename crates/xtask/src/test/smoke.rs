@@ -19,7 +19,7 @@ const FIREFOX_LOCATIONS: [&str; 2] =
 
 pub fn firefox(options: &Options) -> Result<Count> {
     let Some(program) = ensure_firefox()? else { return skip(options, "firefox", NO_FIREFOX) };
-    npm::ensure_packages("tests/smoke")?;
+    npm::ensure_packages("tests/browser/smoke")?;
     run(options, "firefox", program)
 }
 
@@ -29,7 +29,7 @@ pub fn webkit(options: &Options) -> Result<Count> {
 }
 
 fn run(options: &Options, browser: &str, program: PathBuf) -> Result<Count> {
-    let mut node = node_suite::plain("tests/smoke/run.mjs", &options.site())?;
+    let mut node = node_suite::plain("tests/browser/smoke/run.mjs", &options.site())?;
     let output = command::watch(node.arg(browser).arg(program), |line| line.contains("\"ok\":false"))?;
     Ok(report::json_lines(&output.text).with_exit(output.success))
 }

@@ -13,7 +13,7 @@ use crate::draw::Draw;
 
 /// The recordings of a family.
 fn recordings(family: &str) -> Vec<Recording> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../conformance").join(family);
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../data/recordings").join(family);
     let files = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let mut files: Vec<_> = files.filter(|path| path.extension().is_some_and(|ending| ending == "json")).collect();
     files.sort();

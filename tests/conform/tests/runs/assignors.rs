@@ -9,7 +9,7 @@ use conform::Verdict;
 use serde_json::{Value, json};
 
 fn recording(kind: &str) -> String {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../conformance/assignors");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../data/recordings/assignors");
     fs::read_to_string(folder.join(format!("{kind}.jsonl"))).expect("a recording")
 }
 

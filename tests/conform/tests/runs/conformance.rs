@@ -1,4 +1,4 @@
-//! Every recording in `tests/conformance` passes, and the runner reports one that does not.
+//! Every recording in `tests/data/recordings` passes, and the runner reports one that does not.
 
 use std::{
     fs,
@@ -17,8 +17,7 @@ fn every_recording_passes() {
         _ => None,
     });
     let failed: Vec<String> = failed.collect();
-    let advice =
-        "If only the timing or the random ids of groups changed, run `cargo xtask conform tests/conformance --pin`.";
+    let advice = "If only the timing or the random ids of groups changed, run `cargo xtask conform tests/data/recordings --pin`.";
     assert!(failed.is_empty(), "{}\n{advice}", failed.join("\n"));
     assert!(report.passed() >= 2_619, "{report}");
 }
@@ -245,7 +244,7 @@ fn required() -> Vec<PathBuf> {
 }
 
 fn recordings() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../conformance")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../data/recordings")
 }
 
 fn fingerprint(id: &str, difference: &str) -> u32 {

@@ -1,4 +1,4 @@
-//! Prints the trace hashes of every script in `tests/determinism/scripts.json`, one JSON object a line.
+//! Prints the trace hashes of every script in `tests/data/determinism/scripts.json`, one JSON object a line.
 //!
 //! The same scripts run in wasm through the JavaScript API; both must print the same. No rule is checked here.
 
@@ -45,9 +45,10 @@ struct Line<'a> {
 }
 
 fn main() -> Result<()> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let scenarios = root.join("static/scenarios");
-    let text = fs::read_to_string(root.join("tests/determinism/scripts.json")).context("cannot read the scripts")?;
+    let text =
+        fs::read_to_string(root.join("tests/data/determinism/scripts.json")).context("cannot read the scripts")?;
     let scripts: Vec<Script> = serde_json::from_str(&text).context("cannot understand the scripts")?;
     for script in &scripts {
         for scenario in chosen(&script.scenario, &scenarios)? {

@@ -12,7 +12,7 @@ use crate::sources;
 /// Holds `found` (name to size, only those above the limit) against the list in `file`.
 #[track_caller]
 pub fn hold(file: &str, found: &BTreeMap<String, usize>, rule: &str) {
-    let path = format!("tests/tests/workspace/{file}");
+    let path = format!("tests/integration/tests/workspace/{file}");
     let listed = parse(&sources::read(&path));
     let judged = judge(&listed, found);
     sources::assert_none(&judged.grown, rule);

@@ -5,12 +5,12 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
-import { serveHosts, serveSite } from "../browser/server.mjs";
-import { Report, setting } from "../node/report.mjs";
+import { serveHosts, serveSite } from "../server.mjs";
+import { Report, setting } from "../../node/report.mjs";
 import { until } from "./until.mjs";
 
 const DIST = setting("LOGARIUM_DIST");
-const ARTIFACTS = fileURLToPath(new URL("../browser/artifacts", import.meta.url));
+const ARTIFACTS = fileURLToPath(new URL("../artifacts", import.meta.url));
 const SCREENSHOT_MS = 5_000;
 const [engine, program] = process.argv.slice(2);
 const { launch } = await import(`./${engine}.mjs`);

@@ -67,5 +67,5 @@ fn toml_files(folder: &Path) -> Vec<PathBuf> {
 }
 
 fn static_folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../static")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static")
 }

@@ -1,6 +1,6 @@
 //! Links of version 1 are read forever, what is shared comes back, and no damage makes the reader panic.
 //!
-//! `tests/links/*.txt` are links as they were made once. They are never made again.
+//! `tests/data/links/*.txt` are links as they were made once. They are never made again.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -12,7 +12,7 @@ use course::link::{LinkScenario, Position, SavedCommand, Shared, Within, decode,
 use engine::{Command, Scenario, Time};
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("links")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../data/links")
 }
 
 fn settings(entries: &[(&str, &str)]) -> Settings {
@@ -72,7 +72,7 @@ fn what_is_shared_comes_back() {
 
 #[test]
 fn every_scenario_file_fits_into_a_link() {
-    let static_scenarios = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/scenarios");
+    let static_scenarios = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/scenarios");
     let mut count = 0;
     for entry in fs::read_dir(static_scenarios).expect("the folder exists") {
         let path = entry.expect("an entry").path();

@@ -17,7 +17,7 @@ fn random(state: &mut u64) -> u64 {
 
 /// Scenario files as TOML and as JSON.
 fn texts() -> Vec<String> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/scenarios");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/scenarios");
     let paths = fs::read_dir(folder).expect("the folder exists").map(|entry| entry.expect("an entry").path());
     let mut files: Vec<_> =
         paths.filter(|path| path.extension().is_some_and(|extension| extension == "toml")).collect();

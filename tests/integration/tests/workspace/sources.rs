@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Folders that hold nothing written here.
-const SKIPPED: [&str; 6] = ["target", "dist", "artifacts", "conformance", "released", "node_modules"];
+const SKIPPED: [&str; 6] = ["target", "dist", "artifacts", "recordings", "released", "node_modules"];
 
 /// The crates of the simulator.
 pub const SIMULATOR: [&str; 10] = [
@@ -39,7 +39,11 @@ impl Source {
 
 /// The folder that holds the root `Cargo.toml`.
 pub fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("tests lie one folder below the root").to_owned()
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .ancestors()
+        .nth(2)
+        .expect("the package is two folders below the root")
+        .to_owned()
 }
 
 /// One file as text.

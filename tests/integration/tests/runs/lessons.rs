@@ -21,7 +21,7 @@ mod search;
 const GROUP: &str = "topics-and-cli";
 
 fn folder(name: &str) -> PathBuf {
-    Path::new("../static").join(name)
+    Path::new("../../static").join(name)
 }
 
 fn text(path: &Path) -> String {

@@ -6,12 +6,12 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 
-import { DIST, expect, test as base } from "../browser/fixtures.mjs";
-import { serveSite } from "../browser/server.mjs";
+import { DIST, expect, test as base } from "../fixtures.mjs";
+import { serveSite } from "../server.mjs";
 
 export { expect };
 
-export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+export const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 
 /** The background of a widget. */
 export const PANEL = { light: "rgb(255, 255, 255)", dark: "rgb(23, 27, 30)" };

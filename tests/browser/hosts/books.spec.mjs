@@ -1,5 +1,5 @@
 // MkDocs Material and mdBook: the dark-mode switch, the keyboard shortcuts and the fallback text.
-import { setting } from "../node/report.mjs";
+import { setting } from "../../node/report.mjs";
 import { PANEL, expect, expectPicture, test } from "./example.mjs";
 
 // Without the `<div>` that the guide recommends, Markdown wraps the widget in a paragraph.

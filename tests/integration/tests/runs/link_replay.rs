@@ -15,7 +15,7 @@ fn read(path: &str) -> String {
 
 /// Version 1 links as the first release wrote them.
 fn released() -> Vec<Shared> {
-    let links: serde_json::Value = serde_json::from_str(&read("released/2b72a79/links.json")).expect("JSON");
+    let links: serde_json::Value = serde_json::from_str(&read("../released/2b72a79/links.json")).expect("JSON");
     let stages = links["stages"].as_array().expect("a list of links");
     stages.iter().map(|stage| decode(stage["link"].as_str().expect("text")).expect("a released link")).collect()
 }
@@ -24,7 +24,7 @@ fn scenario_of(shared: &Shared) -> Scenario {
     match &shared.scenario {
         LinkScenario::Full(scenario) => (**scenario).clone(),
         LinkScenario::Name(name) => {
-            course::scenario_from_text(&read(&format!("../static/scenarios/{name}.toml"))).expect("a valid scenario")
+            course::scenario_from_text(&read(&format!("../../static/scenarios/{name}.toml"))).expect("a valid scenario")
         }
     }
 }
@@ -256,7 +256,7 @@ fn a_setting_or_an_act_that_does_not_fit_is_named() {
         let error = replay(&shared, &scenario_of(&shared)).expect_err(name);
         assert!(error.to_string().contains(&format!("setting \"{name}\"")), "{error}");
     }
-    let lesson = Lesson::from_toml(&read("../static/lessons/grow-the-topic.toml")).expect("a lesson");
+    let lesson = Lesson::from_toml(&read("../../static/lessons/grow-the-topic.toml")).expect("a lesson");
     assert_eq!(find_act(&lesson, &lesson.acts[1].id), Ok(1));
     assert!(find_act(&lesson, "renamed").is_err_and(|error| error.message.contains("no act \"renamed\"")));
 }

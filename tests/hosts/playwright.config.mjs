@@ -1,4 +1,0 @@
-// Playwright's settings for `cargo xtask test hosts`. They are those of the browser tests, with time to install and build.
-import browser from "../browser/playwright.config.mjs";
-
-export default { ...browser, testMatch: "*.spec.mjs", outputDir: "../browser/artifacts/hosts", timeout: 600_000 };
