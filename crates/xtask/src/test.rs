@@ -28,11 +28,11 @@ use crate::{node, progress, reference};
 use changes::Snapshot;
 use options::Options;
 use report::Count;
-use stages::Stage;
+use stages::TestStage;
 
 /// A stage and what it is asked to do.
 pub struct Job {
-    stage: &'static Stage,
+    stage: &'static TestStage,
     options: Options,
 }
 
@@ -78,7 +78,7 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
 fn chosen_jobs(options: &Options) -> Vec<Job> {
     let site_tests = ["wasm", "outside", "released", "package", "browser", "firefox", "webkit", "hosts"];
     let tests_the_site = options.stages.iter().any(|name| site_tests.contains(&name.as_str()));
-    let is_chosen = |stage: &&Stage| match stage.name {
+    let is_chosen = |stage: &&TestStage| match stage.name {
         // The development build is brought up to date before it is tested. Trunk is compared with `dist/` only.
         "site" if options.dev && tests_the_site => true,
         "trunk" if options.dev => false,
@@ -134,19 +134,19 @@ fn run_job(Job { stage, options }: &Job, start: Instant) -> Outcome {
 mod tests {
     use std::sync::atomic::{AtomicBool, Ordering};
 
-    use super::{Count, Job, Options, Stage, chosen_jobs, run_jobs};
+    use super::{Count, Job, Options, TestStage, chosen_jobs, run_jobs};
 
     #[test]
     fn a_stage_waits_for_the_one_it_follows_and_runs_even_if_that_failed() {
         static HAS_RUN: AtomicBool = AtomicBool::new(false);
-        static STAGES: [Stage; 2] = [
-            Stage {
+        static STAGES: [TestStage; 2] = [
+            TestStage {
                 name: "second",
                 after: &["first", "not chosen"],
                 about: "",
                 run: |_| Ok(Count::one(HAS_RUN.load(Ordering::SeqCst))),
             },
-            Stage {
+            TestStage {
                 name: "first",
                 after: &[],
                 about: "",

@@ -10,7 +10,7 @@ use super::{hosts, lints, native, scripts, smoke, trunk};
 use crate::{build, command, reference, tool_cache, wasm_target};
 
 /// One step of the test command.
-pub struct Stage {
+pub struct TestStage {
     pub name: &'static str,
     /// The stages that must end first, if they run at all.
     pub after: &'static [&'static str],
@@ -20,25 +20,35 @@ pub struct Stage {
 }
 
 /// Every stage. `native` and `site` compile into different folders and start at once; the rest fills the gaps.
-pub const ALL: [Stage; 17] = [
-    Stage { name: "format", after: &[], about: "cargo fmt", run: lints::format },
-    Stage { name: "scripts", after: &[], about: "ESLint and tsc", run: scripts::lint },
-    Stage { name: "native", after: &[], about: "unit, conformance, lesson and tidy tests", run: native::run },
-    Stage { name: "types", after: &["native"], about: "generated types and schemas", run: scripts::types },
-    Stage { name: "site", after: &[], about: "build the site", run: site },
-    Stage { name: "web lints", after: &["site"], about: "clippy for wasm-only code", run: lints::web_clippy },
-    Stage { name: "trunk", after: &["site", "web lints"], about: "Trunk builds the same site", run: trunk::same_site },
-    Stage { name: "wasm", after: &["site"], about: "the JavaScript API in Node", run: scripts::wasm },
-    Stage { name: "outside", after: &["site"], about: "commands as Kafka's users bring them", run: scripts::outside },
-    Stage { name: "released", after: &["site"], about: "what earlier releases promised", run: scripts::released },
-    Stage { name: "package", after: &["site"], about: "the npm package and its commands", run: scripts::package },
-    Stage { name: "browser", after: &["site", "native", "released"], about: "Playwright", run: scripts::browser },
+pub const ALL: [TestStage; 17] = [
+    TestStage { name: "format", after: &[], about: "cargo fmt", run: lints::format },
+    TestStage { name: "scripts", after: &[], about: "ESLint and tsc", run: scripts::lint },
+    TestStage { name: "native", after: &[], about: "unit, conformance, lesson and tidy tests", run: native::run },
+    TestStage { name: "types", after: &["native"], about: "generated types and schemas", run: scripts::types },
+    TestStage { name: "site", after: &[], about: "build the site", run: site },
+    TestStage { name: "web lints", after: &["site"], about: "clippy for wasm-only code", run: lints::web_clippy },
+    TestStage {
+        name: "trunk",
+        after: &["site", "web lints"],
+        about: "Trunk builds the same site",
+        run: trunk::same_site,
+    },
+    TestStage { name: "wasm", after: &["site"], about: "the JavaScript API in Node", run: scripts::wasm },
+    TestStage {
+        name: "outside",
+        after: &["site"],
+        about: "commands as Kafka's users bring them",
+        run: scripts::outside,
+    },
+    TestStage { name: "released", after: &["site"], about: "what earlier releases promised", run: scripts::released },
+    TestStage { name: "package", after: &["site"], about: "the npm package and its commands", run: scripts::package },
+    TestStage { name: "browser", after: &["site", "native", "released"], about: "Playwright", run: scripts::browser },
     // These two use the time in which the browser tests wait for their pages.
-    Stage { name: "lints", after: &["site", "native", "released"], about: "clippy", run: lints::clippy },
-    Stage { name: "docs", after: &["lints"], about: "rustdoc", run: lints::docs },
-    Stage { name: "firefox", after: &["site", "docs"], about: "a smoke suite in Firefox", run: smoke::firefox },
-    Stage { name: "webkit", after: &["site", "docs", "firefox"], about: "the same in WebKit", run: smoke::webkit },
-    Stage { name: "hosts", after: &["site"], about: "the examples in their real hosts", run: hosts::run },
+    TestStage { name: "lints", after: &["site", "native", "released"], about: "clippy", run: lints::clippy },
+    TestStage { name: "docs", after: &["lints"], about: "rustdoc", run: lints::docs },
+    TestStage { name: "firefox", after: &["site", "docs"], about: "a smoke suite in Firefox", run: smoke::firefox },
+    TestStage { name: "webkit", after: &["site", "docs", "firefox"], about: "the same in WebKit", run: smoke::webkit },
+    TestStage { name: "hosts", after: &["site"], about: "the examples in their real hosts", run: hosts::run },
 ];
 
 fn site(options: &Options) -> Result<Count> {
