@@ -8,8 +8,8 @@ use picture::{Picture, marks};
 use crate::definition::{Definition, SIZE_MIN};
 use crate::input::Input;
 use crate::{
-    buffer, group, keys, no_coordinator, playground, producer, replication, sequence, storage, timeline, topic,
-    transaction,
+    buffer, group, keys, no_coordinator, playground, producer, replication, sequence, side_by_side, storage, timeline,
+    topic, transaction,
 };
 
 static INSTALLED: [OnceLock<&Definition>; View::ALL.len()] = [const { OnceLock::new() }; View::ALL.len()];
@@ -132,7 +132,10 @@ impl View {
     fn draw_with(self, draw: fn(&Input<'_>) -> Picture, input: &Input<'_>) -> Picture {
         if input.size.width >= SIZE_MIN.width && input.size.height >= SIZE_MIN.height {
             let compares = matches!(self, View::Keys | View::Group | View::Timeline | View::Buffer);
-            return if input.subject.is_playground { playground::draw(input, draw, compares) } else { draw(input) };
+            let is_playground = input.subject.is_playground;
+            let one = |input: &Input<'_>| if is_playground { playground::selectable(draw(input)) } else { draw(input) };
+            let is_repeated = is_playground && !compares;
+            return if is_repeated { side_by_side::draw(input, &one) } else { one(input) };
         }
         let whole = draw(&Input { size: SIZE_MIN, ..*input });
         Picture { facts: whole.facts, ..marks::notice(input.size, self.title(), &whole.summary, None) }

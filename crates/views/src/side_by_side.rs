@@ -1,0 +1,96 @@
+//! Draws a view once for each compared run: side by side, or one at a time with a switch where that is too narrow.
+
+use std::rc::Rc;
+
+use picture::{Action, Area, Control, ControlKind, Item, Part, Picture, Segment, Size, Tone, font, marks, text};
+
+use crate::ownership::titles;
+use crate::{Input, SIZE_MIN};
+
+/// The setting that chooses [`crate::Subject::shown_run`].
+pub const SHOWN_RUN: &str = "shown-run";
+/// The height of the line that names a run.
+const HEADING: f32 = 24.0;
+/// The height of the switch between runs.
+const SWITCH: f32 = 34.0;
+
+pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture) -> Picture {
+    let one = |side: usize, size: Size| {
+        let runs = &input.runs[side..=side];
+        view(&Input { runs, size, cue: input.cue.filter(|_| side == 0), ..*input })
+    };
+    let (count, whole) = (input.runs.len(), input.size.area());
+    if count == 1 {
+        return view(input);
+    }
+    let group = input.run().last.groups.first().map_or("", |group| &group.group);
+    let titles: Vec<String> = titles::of(input.runs, group).into_iter().map(|title| title.name).collect();
+    let mut picture = Picture::new(input.size);
+    if whole.width / count as f32 >= SIZE_MIN.width && whole.height - HEADING >= SIZE_MIN.height {
+        for (side, title) in titles.iter().enumerate() {
+            let (heading, body) = whole.column(side, count, 0.0).split_top(HEADING, 0.0);
+            let name =
+                text(heading.center().offset(0.0, 4.0), title).size(14.0).bold().middle().fit(heading.width - 16.0);
+            let divider = (side > 0).then(|| Part::line([heading.at(0.0, 0.3), body.at(0.0, 0.98)], Tone::Wire, 1.0));
+            picture.add(Item::new(format!("run:{side}")).with(name).with_all(divider).label(title));
+            insert(&mut picture, one(side, Size::new(body.width, body.height)), body, side, title);
+        }
+        return picture;
+    }
+    if whole.height - SWITCH < SIZE_MIN.height {
+        return first_of(count, one(0, input.size));
+    }
+    let shown = input.subject.shown_run.min(count - 1);
+    let (row, body) = whole.split_top(SWITCH, 0.0);
+    insert(&mut picture, one(shown, Size::new(body.width, body.height)), body, 0, &titles[shown]);
+    picture.controls.push(switch(&titles, shown, row.inset(8.0, 2.0)));
+    picture
+}
+
+/// The first run with a note that it is the only one drawn, where there is no room for a heading or a switch.
+fn first_of(count: usize, mut picture: Picture) -> Picture {
+    let note = format!("Run 1 of {count}. Enlarge to compare.");
+    let width = marks::pill_width(&note, font::SIZE_MIN);
+    let area = Area::new(picture.size.width - width - 4.0, picture.size.height - 20.0, width, 18.0);
+    picture.summary = format!("Only the first of {count} runs fits this height. {}", picture.summary);
+    picture
+        .add(Item::new("run-note").with_all(marks::pill(area, &note, font::SIZE_MIN, Tone::Warn, false)).label(note));
+    picture
+}
+
+/// Adds the picture of one run. Only the first keeps its ids and controls, since commands reach all runs.
+fn insert(whole: &mut Picture, part: Picture, area: Area, side: usize, title: &str) {
+    let own = |id: String| if side == 0 { id } else { format!("run-{side}/{id}") };
+    let heading = whole.item(&format!("run:{side}")).map(|heading| heading.id.clone());
+    for item in part.items {
+        let item = Rc::unwrap_or_clone(item).moved(area.x, area.y);
+        let parent = item.parent.map(own).or_else(|| heading.clone().filter(|_| item.label.is_some()));
+        let click = item.click.filter(|action| side == 0 || matches!(action, Action::Select(_) | Action::Focus(_)));
+        let menu = if side == 0 { item.menu } else { Vec::new() };
+        whole.add(Item { id: own(item.id), parent, click, menu, ..item });
+    }
+    let summary = format!("{} {title}: {}", whole.summary, part.summary);
+    whole.summary = summary.trim_start().to_owned();
+    if side == 0 {
+        let moved = |control: Control| Control {
+            area: Area { x: control.area.x + area.x, y: control.area.y + area.y, ..control.area },
+            ..control
+        };
+        whole.controls = part.controls.into_iter().map(moved).collect();
+        (whole.legend, whole.facts) = (part.legend, part.facts);
+    }
+}
+
+fn switch(titles: &[String], shown: usize, area: Area) -> Control {
+    let control = |label: &dyn Fn(usize) -> String| {
+        let segment = |side: usize| Segment {
+            label: label(side),
+            action: Action::Set(SHOWN_RUN.to_owned(), side.to_string()),
+            is_on: side == shown,
+        };
+        let kind = ControlKind::Segments((0..titles.len()).map(segment).collect());
+        Control { id: SHOWN_RUN.to_owned(), label: "Run".to_owned(), area, kind }
+    };
+    let named = control(&|side| titles[side].clone());
+    if named.natural_width() <= area.width { named } else { control(&|side| format!("Run {}", side + 1)) }
+}
