@@ -51,10 +51,8 @@ async fn install(part: Part) -> Result<(), Failed> {
         Part::LessonWidget => keep(&element::LESSON_WIDGET, with_simulator(points::lesson_widget().await?)),
         Part::Parsers => keep_parsing(with_simulator(points::parsers().await?)),
         Part::Console => with_simulator(points::console().await?).install(),
-        Part::View(view) if view != View::Cluster => {
-            with_simulator(load_view(view).await?).into_iter().for_each(|code| view.install(code));
-        }
-        Part::Tools | Part::View(_) => {
+        Part::View(view) => view.install(with_simulator(load_view(view).await?)),
+        Part::Tools => {
             let tools = with_simulator(points::tools().await?);
             (tools.install)();
             keep_parsing(tools.parsers);
@@ -84,7 +82,7 @@ fn with_simulator<T>((simulator, rest): (&'static Simulator, T)) -> T {
     rest
 }
 
-async fn load_view(view: View) -> Result<(&'static Simulator, Option<&'static Definition>), Failed> {
+async fn load_view(view: View) -> Result<(&'static Simulator, &'static Definition), Failed> {
     match view {
         View::Keys => points::keys().await,
         View::Producer => points::producer().await,
@@ -96,6 +94,6 @@ async fn load_view(view: View) -> Result<(&'static Simulator, Option<&'static De
         View::Replication => points::replication().await,
         View::Storage => points::storage().await,
         View::Buffer => points::buffer().await,
-        View::Cluster => Ok((points::simulator().await?, None)),
+        View::Cluster => points::cluster().await,
     }
 }

@@ -69,6 +69,14 @@ pub const EXAMPLES: &[Example] = &[
         "Kill brokers until acks=all starts to fail."
     ),
     example!(
+        "cross-rack",
+        Cluster,
+        None,
+        6,
+        "Traffic across racks",
+        "Kill a broker, and see where its leaders and their traffic go."
+    ),
+    example!(
         "transactions",
         Transaction,
         None,

@@ -6,6 +6,7 @@
 
 mod beat;
 mod buffer;
+mod cluster;
 mod definition;
 mod describe;
 mod disks;

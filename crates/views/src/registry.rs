@@ -8,8 +8,8 @@ use picture::{Picture, marks};
 use crate::definition::{Definition, SIZE_MIN};
 use crate::input::Input;
 use crate::{
-    buffer, group, keys, no_coordinator, playground, producer, replication, sequence, side_by_side, storage, timeline,
-    topic, transaction,
+    buffer, cluster, group, keys, no_coordinator, playground, producer, replication, sequence, side_by_side, storage,
+    timeline, topic, transaction,
 };
 
 static INSTALLED: [OnceLock<&Definition>; View::ALL.len()] = [const { OnceLock::new() }; View::ALL.len()];
@@ -37,7 +37,7 @@ pub enum View {
     Storage,
     /// Why does `send()` block?
     Buffer,
-    /// What is on every broker? The `scene` crate draws it, at its own height and pace.
+    /// What is on every broker?
     #[default]
     Cluster,
 }
@@ -84,20 +84,20 @@ impl View {
         self.names().1
     }
 
-    /// The view's code; `None` for the cluster view. Call it in a constant to refer to that of no other view.
-    pub const fn code(self) -> Option<&'static Definition> {
+    /// The view's code. Call it in a constant to refer to that of no other view.
+    pub const fn code(self) -> &'static Definition {
         match self {
-            View::Keys => Some(&keys::DEFINITION),
-            View::Producer => Some(&producer::DEFINITION),
-            View::Topic => Some(&topic::DEFINITION),
-            View::Transaction => Some(&transaction::DEFINITION),
-            View::Group => Some(&group::DEFINITION),
-            View::Timeline => Some(&timeline::DEFINITION),
-            View::Sequence => Some(&sequence::DEFINITION),
-            View::Replication => Some(&replication::DEFINITION),
-            View::Storage => Some(&storage::DEFINITION),
-            View::Buffer => Some(&buffer::DEFINITION),
-            View::Cluster => None,
+            View::Keys => &keys::DEFINITION,
+            View::Producer => &producer::DEFINITION,
+            View::Topic => &topic::DEFINITION,
+            View::Transaction => &transaction::DEFINITION,
+            View::Group => &group::DEFINITION,
+            View::Timeline => &timeline::DEFINITION,
+            View::Sequence => &sequence::DEFINITION,
+            View::Replication => &replication::DEFINITION,
+            View::Storage => &storage::DEFINITION,
+            View::Buffer => &buffer::DEFINITION,
+            View::Cluster => &cluster::DEFINITION,
         }
     }
 
@@ -106,9 +106,9 @@ impl View {
         INSTALLED[self as usize].get_or_init(|| code);
     }
 
-    /// `None` for the cluster view, and with the feature `split` for a view that is not installed yet.
+    /// `None` with the feature `split` for a view that is not installed yet.
     pub fn definition(self) -> Option<&'static Definition> {
-        if cfg!(feature = "split") { INSTALLED[self as usize].get().copied() } else { self.code() }
+        if cfg!(feature = "split") { INSTALLED[self as usize].get().copied() } else { Some(self.code()) }
     }
 
     /// Whether it works from [`crate::Sample`]s instead of events. It is drawn at each of them.
@@ -121,11 +121,11 @@ impl View {
         View::ALL.into_iter().find(|view| view.id() == id)
     }
 
-    /// Draws it; `None` for the cluster view.
+    /// Draws it; `None` if it is not installed yet.
     pub fn draw(self, input: &Input<'_>) -> Option<Picture> {
         let code = self.definition()?;
         let draw = |input: &Input<'_>| self.draw_with(code.draw, input);
-        let shows_clients = !matches!(self, View::Keys | View::Replication | View::Storage);
+        let shows_clients = !matches!(self, View::Keys | View::Replication | View::Storage | View::Cluster);
         Some(if shows_clients { no_coordinator::explained(input, &draw) } else { draw(input) })
     }
 
@@ -134,7 +134,7 @@ impl View {
             let compares = matches!(self, View::Keys | View::Group | View::Timeline | View::Buffer);
             let is_playground = input.subject.is_playground;
             let one = |input: &Input<'_>| if is_playground { playground::selectable(draw(input)) } else { draw(input) };
-            let is_repeated = is_playground && !compares;
+            let is_repeated = self == View::Cluster || (is_playground && !compares);
             return if is_repeated { side_by_side::draw(input, &one) } else { one(input) };
         }
         let whole = draw(&Input { size: SIZE_MIN, ..*input });

@@ -48,7 +48,7 @@ static TOOLS: Tools = Tools {
 
 fn install() {
     for view in View::ALL {
-        view.code().into_iter().for_each(|code| view.install(code));
+        view.install(view.code());
     }
     Interpreter::CODE.install();
 }
@@ -79,7 +79,7 @@ macro_rules! parts {
 /// The splitter makes one file for each set of parts that share some code. A part that needs the simulator refers to all
 /// of it, which keeps the simulator in one piece.
 type WithSimulator<T> = (&'static Simulator, T);
-type ViewCode = WithSimulator<Option<&'static Definition>>;
+type ViewCode = WithSimulator<&'static Definition>;
 
 parts! {
     shell: Shell = shell::start;
@@ -101,4 +101,5 @@ parts! {
     replication: ViewCode = (&SIMULATOR, View::Replication.code());
     storage: ViewCode = (&SIMULATOR, View::Storage.code());
     buffer: ViewCode = (&SIMULATOR, View::Buffer.code());
+    cluster: ViewCode = (&SIMULATOR, View::Cluster.code());
 }

@@ -2,6 +2,7 @@
 
 mod brokers;
 mod buffer;
+mod cluster;
 mod group;
 mod group_aspects;
 mod keys;

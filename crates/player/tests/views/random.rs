@@ -149,7 +149,7 @@ fn flaws(player: &mut Player, dice: &mut Dice) -> Vec<String> {
 fn every_view_is_legible_on_random_scenarios_and_sizes() {
     let number = |name: &str| std::env::var(name).ok().map(|value| value.parse::<u64>().expect("a number"));
     let seeds = number("SEED").map_or(0..number("SEEDS").unwrap_or(SEEDS), |seed| seed..seed + 1);
-    let is_wanted = |view: &View| *view != View::Cluster && is_chosen(view.id());
+    let is_wanted = |view: &View| is_chosen(view.id());
     let mut found = Vec::new();
     for seed in seeds {
         let scenario = scenario(seed, &mut Dice(Stream::new(seed, "scenario", "views")));

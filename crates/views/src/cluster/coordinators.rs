@@ -1,0 +1,117 @@
+//! The tabs under a broker that is the active controller or a coordinator.
+
+use std::collections::BTreeMap;
+
+use picture::{Action, Area, Face, Item, Part, Picture, Tone, font, text};
+
+use super::layout::Layout;
+use super::model::Model;
+
+const GAP: f32 = 2.0;
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Kind {
+    Controller,
+    Group,
+    Transaction,
+    Share,
+}
+
+/// A role of a broker, and the groups or transactional ids that it has that role for.
+type Tab<'a> = (Kind, &'a [&'a str]);
+
+impl Kind {
+    /// The longest first.
+    fn titles(self) -> [&'static str; 4] {
+        match self {
+            Kind::Controller => ["Controller", "Controller", "Ctrl", "C"],
+            Kind::Group => ["Group coordinator", "Group coord.", "Group", "G"],
+            Kind::Transaction => ["Transaction coordinator", "Txn coord.", "Txn", "T"],
+            Kind::Share => ["Share coordinator", "Share coord.", "Share", "S"],
+        }
+    }
+
+    fn id(self, name: &str, broker: u32) -> String {
+        match self {
+            Kind::Controller => "controller".to_owned(),
+            Kind::Group => format!("group:{name}"),
+            Kind::Transaction => format!("transaction:{name}"),
+            Kind::Share => format!("share:{name}:{broker}"),
+        }
+    }
+}
+
+/// The broker that is also the active controller. The simulator always runs the controller in a broker's process, so
+/// this is `None` if that broker's `process.roles` says that controllers are separate nodes.
+pub fn controller(model: &Model<'_>) -> Option<u32> {
+    const ROLES: &str = "process.roles";
+    let host = model.run.snapshot.brokers.iter().find(|broker| broker.is_controller)?;
+    let own = host.static_configs.get(ROLES).map(|roles| &**roles);
+    let roles = own.or(model.run.scenario.cluster.configs.get(ROLES).map(String::as_str));
+    roles.is_none_or(|roles| roles.contains("controller")).then_some(host.id)
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    let state = model.run.snapshot;
+    let mut hosts = BTreeMap::from([((Kind::Controller, "", None), controller(model))]);
+    hosts.extend(state.group_offsets.iter().map(|of| ((Kind::Group, &*of.group, None), of.coordinator)));
+    hosts.extend(state.groups.iter().map(|of| ((Kind::Group, &*of.group, None), of.coordinator)));
+    hosts
+        .extend(state.transactions.iter().map(|of| ((Kind::Transaction, &*of.transactional_id, None), of.coordinator)));
+    // Each partition of a share group has its own coordinator.
+    hosts.extend(state.share_partitions.iter().map(|of| ((Kind::Share, &*of.group, of.coordinator), of.coordinator)));
+    for (broker, card) in model.brokers.iter().zip(&layout.grid.cards) {
+        let mut roles: BTreeMap<Kind, Vec<&str>> = BTreeMap::new();
+        for ((kind, name, _), _) in hosts.iter().filter(|(_, host)| **host == Some(broker.state.id)) {
+            roles.entry(*kind).or_default().push(name);
+        }
+        let tabs: Vec<Tab<'_>> = roles.iter().map(|(kind, names)| (*kind, &names[..])).collect();
+        let row = Area::new(card.x, card.bottom(), card.width, layout.grid.tab).inset(3.0, 0.0);
+        for (tab, place) in tabs.iter().zip(places(&tabs, row)) {
+            let item = item(model, *tab, broker.state.id);
+            // Without room for a tab, the role is still there for screen readers and rings.
+            picture.add(if row.height > 0.0 {
+                item.with_all(place)
+            } else {
+                Item { click: None, ..item }.with(Part::rect(*card, 4.0))
+            });
+        }
+    }
+}
+
+/// The shapes of tabs that are centered in a row, with the longest titles that fit.
+fn places(tabs: &[Tab<'_>], row: Area) -> Vec<[Part; 2]> {
+    let title = |(kind, names): &Tab<'_>, form: usize| match names.len() {
+        count @ 2.. if form < 3 => format!("{} ×{count}", kind.titles()[form]),
+        _ => kind.titles()[form].to_owned(),
+    };
+    let width = |tab: &Tab<'_>, form| font::width(&title(tab, form), 12.0, Face::Sans) + 8.0 + GAP;
+    let total = |form| tabs.iter().map(|tab| width(tab, form)).sum::<f32>();
+    let form = (0..3).find(|form| total(*form) <= row.width).unwrap_or(3);
+    let scale = (row.width / total(form)).min(1.0);
+    let mut x = row.center().x - (total(form) * scale - GAP) / 2.0;
+    let place = |tab: &Tab<'_>| {
+        let area = Area { x, width: width(tab, form) * scale - GAP, ..row };
+        x = area.right() + GAP;
+        let title = text(area.center(), title(tab, form)).size(12.0).middle().fit(area.width);
+        [Part::rect(area, 5.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0), title.into()]
+    };
+    tabs.iter().map(place).collect()
+}
+
+/// Clicks select the tab's groups or transactional ids in turn, and then clear the selection.
+fn item(model: &Model<'_>, (kind, names): Tab<'_>, broker: u32) -> Item {
+    let target = |name: &&str| if kind == Kind::Share { Kind::Group } else { kind }.id(name, broker);
+    let selected = names.iter().position(|name| Some(target(name)) == model.input.subject.selection);
+    let next = &names[selected.map_or(0, |index| (index + 1).min(names.len() - 1))];
+    let mut item = Item::new(kind.id(names[0], broker)).inside(format!("broker:{broker}"));
+    item.names = names.iter().map(|name| (kind.id(name, broker), Tone::Ink)).collect();
+    match kind {
+        Kind::Controller => item.label("Active controller"),
+        _ => item.on_click(Action::Select(target(next))).label(format!(
+            "{} of {}",
+            kind.titles()[0],
+            units::list_at_most(names, 8)
+        )),
+    }
+}

@@ -1,0 +1,137 @@
+//! The two lines under the cluster: the topics and the legend, then cross-rack traffic and what is left out.
+
+use engine::snapshot::TopicSnapshot;
+use picture::{Area, Face, Item, Part, Picture, Tone, font, text};
+
+use super::layout::Layout;
+use super::model::{Model, Role};
+use super::traffic::Traffic;
+use super::{tiles, wires};
+
+const GAP: f32 = 10.0;
+const SWATCH: f32 = 20.0;
+/// Room for "+250 topics".
+const MORE_TOPICS: f32 = 80.0;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic) {
+    let (first, mut second) = (layout.footer.row(0, 2, 0.0), layout.footer.row(1, 2, 0.0));
+    let used = topics(picture, model, first);
+    legend(picture, model, first.split_left(used, GAP).1);
+    let notes = [
+        ("leaderless", leaderless(model), Tone::Bad),
+        ("cross-rack", cross_rack(traffic), wires::CROSS_RACK),
+        ("omitted", omitted(model, layout), Tone::Dim),
+    ];
+    let shortest = |wordings: &[String]| wordings.last().map_or(0.0, |line| font::width(line, 12.0, Face::Sans) + GAP);
+    for (index, (id, wordings, tone)) in notes.iter().enumerate().filter(|(_, note)| !note.1.is_empty()) {
+        let reserved: f32 = notes[index + 1..].iter().map(|note| shortest(&note.1)).sum();
+        let room = (second.width - reserved).max(shortest(wordings)).min(second.width);
+        let line =
+            text(second.at(0.0, 0.5), font::first_that_fits(wordings, 12.0, Face::Sans, room)).size(12.0).tone(*tone);
+        second = second.split_left((line.width() + GAP).min(second.width), 0.0).1;
+        picture.add(Item::new(*id).with(line).label(&wordings[0]));
+    }
+}
+
+fn describe(topic: &TopicSnapshot) -> [String; 3] {
+    let partitions = units::count(topic.partitions.len(), "partition");
+    [
+        format!(" · {partitions} · replication factor {}", topic.replication_factor),
+        format!(" · {partitions}"),
+        String::new(),
+    ]
+}
+
+/// Names the topics that fit, and returns the width that they take.
+fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) -> f32 {
+    let topics: Vec<_> =
+        model.topics.iter().enumerate().filter_map(|(index, topic)| Some((index, topic.now?))).collect();
+    if topics.is_empty() {
+        let line = "There is no topic yet";
+        picture.add(Item::new("topics").with(text(row.at(0.0, 0.5), line).size(12.0).dim()).label(line));
+        return row.width;
+    }
+    let share = (row.width - 250.0) / topics.len() as f32;
+    let mut room = row;
+    for (nth, (index, topic)) in topics.iter().enumerate() {
+        let (at, sign, details) = (room.at(0.0, 0.5), model.sign(*index), describe(topic));
+        let tone = if sign.is_some() { model.tone((*index, 0)) } else { Tone::Ink };
+        let start = if sign.is_some() { text(at.offset(13.0, 0.0), "") } else { text(at, "Topic ") };
+        let name = start.size(12.0).dim().then(&topic.name).bold().tone(tone).fit(share.max(170.0));
+        let detail = font::first_that_fits(&details, 12.0, Face::Sans, share - name.width() - 2.0 * GAP);
+        let line = name.then(detail).dim();
+        let width = line.bounds().right() - room.x;
+        if width + if nth + 1 < topics.len() { MORE_TOPICS + GAP } else { 0.0 } > room.width {
+            let more = format!("+{}", units::count(topics.len() - nth, "topic"));
+            let mut item = Item::new("topics").with(text(at, &more).size(12.0).dim().fit(room.width)).label(more);
+            item.names = topics[nth..].iter().map(|(_, topic)| (format!("topic:{}", topic.name), Tone::Ink)).collect();
+            picture.add(item);
+            return row.width;
+        }
+        let id = format!("topic:{}", topic.name);
+        let item =
+            Item::new(&id).with(line).with_all(sign.map(|sign| Part::icon(sign, at.offset(5.0, 0.0), 9.0, tone)));
+        picture.add(item.named(id, tone).label(format!("Topic {}{}", topic.name, details[0].replace(" ·", ","))));
+        room = room.split_left(width, GAP).1;
+    }
+    row.width - room.width - GAP
+}
+
+/// As many entries as fit, aligned to the right.
+fn legend(picture: &mut Picture, model: &Model<'_>, room: Area) {
+    let entries = [
+        (Role::Leader, "Leader"),
+        (Role::Follower, "Follower"),
+        (Role::OutOfSync, "Out of sync"),
+        (Role::Offline, "Offline"),
+    ];
+    let is_reassigning = model.partitions().any(|partition| !partition.adding.is_empty());
+    let (mut item, mut x) = (Item::new("legend"), room.x);
+    for (role, word) in entries.into_iter().chain(is_reassigning.then_some((Role::Adding, "Being added"))) {
+        let swatch = Area::new(x, room.y + 2.0, SWATCH, room.height - 4.0);
+        let word = text(swatch.at(1.0, 0.5).offset(5.0, 0.0), word).size(12.0).dim();
+        if word.bounds().right() > room.right() {
+            break;
+        }
+        x = word.bounds().right() + GAP;
+        let (body, ink) = tiles::body(swatch, role, Tone::Series(0));
+        item = item
+            .with(body)
+            .with_all((role == Role::Leader).then(|| tiles::crown(swatch.center(), 10.0, ink)))
+            .with(word);
+    }
+    if !item.parts.is_empty() {
+        picture.add(item.moved(room.right() + GAP - x, 0.0));
+    }
+}
+
+fn leaderless(model: &Model<'_>) -> Vec<String> {
+    match model.leaderless_count() {
+        0 => Vec::new(),
+        count => vec![format!("{} without a leader", units::count(count, "partition")), format!("{count} leaderless")],
+    }
+}
+
+fn cross_rack(traffic: &Traffic) -> Vec<String> {
+    let kinds = traffic.cross_rack.iter().filter(|(_, rate)| *rate > 0);
+    let rates: Vec<String> = kinds.clone().map(|(kind, rate)| format!("{kind} {}", units::byte_rate(*rate))).collect();
+    match kinds.map(|(_, rate)| rate).sum() {
+        0 => Vec::new(),
+        total => vec![format!("Cross-rack {}", rates.join(" · ")), format!("Cross-rack {}", units::byte_rate(total))],
+    }
+}
+
+fn omitted(model: &Model<'_>, layout: &Layout) -> Vec<String> {
+    let has_replicas = model.partitions().next().is_some();
+    let things = [
+        ("racks", model.rack_count() > 0 && layout.grid.frames.is_empty()),
+        ("single replicas", has_replicas && layout.tiles.is_none()),
+        ("partition numbers", has_replicas && layout.tiles.is_some_and(|grid| !tiles::is_named(model, grid.tile))),
+        ("coordinators", layout.grid.tab == 0.0),
+    ];
+    let things: Vec<&str> = things.into_iter().filter(|(_, is_omitted)| *is_omitted).map(|(thing, _)| thing).collect();
+    match things[..] {
+        [] => Vec::new(),
+        _ => vec![format!("Not shown: {}", things.join(", ")), "Details hidden".to_owned()],
+    }
+}

@@ -1,0 +1,161 @@
+//! Wires between clients and the replicas that they use, the rates on them, and the records that travel.
+
+use engine::NodeId;
+use engine::event::LinkState;
+use engine::snapshot::BrokerState;
+use picture::{Area, Dash, Item, Part, Picture, Point, Shade, Tone, marks, point, text};
+
+use super::layout::{ClientPlace, Layout};
+use super::model::{Client, Model};
+use super::traffic::{self, Flow, Traffic};
+
+pub const CROSS_RACK: Tone = Tone::Series(1);
+/// With more clients than this, only those that are selected or pointed at get wires.
+const LANES_MAX: usize = 6;
+/// Records in motion in one beat.
+const DOTS_MAX: usize = 32;
+const LABEL_HEIGHT: f32 = 20.0;
+
+/// Where the wires of one client run.
+#[derive(Clone, Copy)]
+struct Lane {
+    y: f32,
+    /// From -0.5 to 0.5: keeps the wires of different clients apart where they leave a tile.
+    shift: f32,
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic) {
+    let wired = wired_clients(model, layout);
+    let (mut labels, mut dots) = (Vec::new(), Vec::new());
+    for (place, &index) in layout.clients.iter().flat_map(|place| place.clients.iter().map(move |index| (place, index)))
+    {
+        let (client, flows) = (&model.clients[index], &traffic.flows[index]);
+        let lane = layout.channel.zip(wired.iter().position(|other| *other == index)).map(|(channel, nth)| {
+            let share = (nth as f32 + 0.5) / wired.len() as f32;
+            Lane { y: channel.y + (channel.height - 10.0) * share + 2.0, shift: share - 0.5 }
+        });
+        let mut drawn: Vec<(&Flow, Vec<Point>)> = Vec::new();
+        for flow in flows.iter().filter(|flow| lane.is_some() || flow.moved.is_some()) {
+            let mut route = route(model, layout, flow, place.area, lane);
+            if client.is_producer() {
+                route.reverse();
+            }
+            if let Some(event) = flow.moved.filter(|_| dots.len() < DOTS_MAX) {
+                dots.push(dot(format!("records:{event}:{}", model.name(flow.key)), &route, model.tone(flow.key)));
+            }
+            if lane.is_some() && drawn.iter().all(|(_, other)| *other != route) {
+                picture.add(wire(model, client, flow, &route));
+                drawn.push((flow, route));
+            }
+        }
+        if let Some((lane, channel)) = lane.zip(layout.channel).filter(|_| model.rack_count() > 1) {
+            let room = Area::around(point(channel.center().x, lane.y), channel.width, LABEL_HEIGHT);
+            let room = Area { y: room.y.max(channel.y), ..room };
+            let label = label(client, flows, &drawn, room, &labels);
+            labels.extend(label);
+        }
+    }
+    dots.into_iter().chain(labels).for_each(|item| picture.add(item));
+}
+
+/// A producer writes to most leaders, so next to consumers its wires are drawn only if it has a rack or is marked.
+fn wired_clients(model: &Model<'_>, layout: &Layout) -> Vec<usize> {
+    let single = |place: &ClientPlace| (place.is_wired && place.clients.len() == 1).then(|| place.clients[0]);
+    let has_consumers = model.clients.iter().any(|client| !client.is_producer());
+    let is_usual = |client: &Client<'_>| !client.is_producer() || client.rack.is_some() || !has_consumers;
+    let mut wired: Vec<usize> = layout.clients.iter().filter_map(single).collect();
+    let are_few = wired.iter().filter(|index| is_usual(&model.clients[**index])).count() <= LANES_MAX;
+    wired.retain(|index| (are_few && is_usual(&model.clients[*index])) || model.is_marked(&model.clients[*index].id));
+    wired
+}
+
+/// From the replica to the client. It starts at the card if other tiles are in the way, and goes around other cards.
+fn route(model: &Model<'_>, layout: &Layout, flow: &Flow, client: Area, lane: Option<Lane>) -> Vec<Point> {
+    let (grid, shift) = (&layout.grid, lane.map_or(0.0, |lane| lane.shift));
+    let card = grid.cards[flow.broker];
+    let tile = layout.tile(model, flow.broker, flow.key);
+    let source = tile.filter(|tile| tile.height > card.height / 2.0 && tile.height >= 40.0).unwrap_or(card);
+    let mut route = vec![source.at(0.5 + shift * 0.5, 1.0).offset(0.0, 1.0)];
+    let Some(lane) = lane else { return vec![route[0], client.at(0.5, 0.0)] };
+    if grid.cards.iter().any(|other| other.x == card.x && other.y > card.y) {
+        let (x, y) = (card.right() + grid.spacing.gap / 2.0, card.bottom() + grid.tab * 0.6 + grid.spacing.gap / 2.0);
+        let start = card.at(1.0, 1.0).offset(-12.0, 1.0);
+        route = vec![start, point(start.x, y), point(x, y)];
+    }
+    let (x, reach) = (route[route.len() - 1].x, client.inset(16.0, 0.0));
+    // Wires that cross racks arrive further out than local ones.
+    let reach = if flow.crosses_racks == Some(false) { reach.inset(10.0, 0.0) } else { reach };
+    let end = match x {
+        _ if (client.x + 12.0..client.right() - 12.0).contains(&x) => x,
+        _ => x.clamp(reach.x, reach.right()),
+    };
+    if end != x {
+        route.extend([point(x, lane.y), point(end, lane.y)]);
+    }
+    route.push(point(end, client.y - 2.0));
+    route
+}
+
+fn wire(model: &Model<'_>, client: &Client<'_>, flow: &Flow, route: &[Point]) -> Item {
+    let broker = model.brokers[flow.broker].state;
+    let is_end = |node: &NodeId| match node {
+        NodeId::Broker { id } => *id == broker.id,
+        NodeId::Producer { name } | NodeId::Consumer { name } => **name == *client.name,
+        _ => false,
+    };
+    let is_cut = model
+        .run
+        .snapshot
+        .links
+        .iter()
+        .any(|link| link.link == LinkState::Cut && is_end(&link.from) && is_end(&link.to));
+    let arrow = match flow.crosses_racks {
+        _ if is_cut || broker.state == BrokerState::Stopped => Part::arrow(route, Tone::Bad, 1.5).dash(Dash::Dashed),
+        Some(true) => Part::arrow(route, CROSS_RACK, 2.5),
+        _ => Part::arrow(route, Tone::Faint, 1.25),
+    };
+    Item::new(format!("wire:{}:{}@{}", client.id, model.name(flow.key), broker.id)).with(arrow)
+}
+
+fn dot(id: String, route: &[Point], tone: Tone) -> Item {
+    let last = route.len() - 1;
+    let body = Part::circle(route[last], 4.0).fill(tone).stroke(tone.shade(Shade::Soft), 2.0);
+    Item::new(id).with(body).enters_from(route[0]).via(&route[1..last]).cause()
+}
+
+/// The rate of a client's cross-rack wires, or else of its other wires, on the longest of them.
+fn label(
+    client: &Client<'_>,
+    flows: &[Flow],
+    wires: &[(&Flow, Vec<Point>)],
+    room: Area,
+    taken: &[Item],
+) -> Option<Item> {
+    let ends = |route: &[Point]| (route[0].x, route[route.len() - 1].x);
+    let spans = wires.iter().map(|(flow, route)| (flow.crosses_racks, ends(route)));
+    let (crosses_racks, (from, to)) = spans.max_by_key(|(crosses, (from, to))| (*crosses, (from - to).abs() as u32))?;
+    let rate = units::byte_rate(traffic::total(flows, crosses_racks));
+    let verb = if client.is_producer() { "produce" } else { "fetch" };
+    let (title, tone) = match crosses_racks {
+        Some(true) => (format!("Cross-rack {verb} · {rate}"), CROSS_RACK),
+        Some(false) => (format!("Local {verb} · {rate}"), Tone::Dim),
+        None if client.rack.is_none() && !client.is_producer() => (format!("No client.rack · {rate}"), Tone::Dim),
+        None => return None,
+    };
+    let place = |wording: &str| {
+        let width = marks::pill_width(wording, 12.0);
+        let places = [0.5, 0.3, 0.7].map(|share| Area { x: from + (to - from) * share - width / 2.0, width, ..room });
+        let is_free = |area: &Area| room.holds(*area) && taken.iter().all(|other| !other.bounds().overlaps(*area));
+        places.into_iter().find(is_free).filter(|_| width < room.width / 2.0)
+    };
+    let (wording, area) = [&title, &rate].into_iter().find_map(|wording| Some((wording, place(wording)?)))?;
+    let (body, words) =
+        (Part::rect(area, LABEL_HEIGHT / 2.0), text(area.center(), wording).size(12.0).middle().tone(tone));
+    let item = Item::new(format!("rate:{}", client.id)).inside(&client.id).label(&title);
+    Some(match crosses_racks {
+        Some(true) => {
+            item.with(body.fill(tone.shade(Shade::Tint)).stroke(tone.shade(Shade::Vivid), 1.0)).with(words.bold())
+        }
+        _ => item.with(body.fill(Tone::Panel).stroke(Tone::Line, 1.0)).with(words),
+    })
+}
