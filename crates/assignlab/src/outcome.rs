@@ -164,7 +164,7 @@ impl Outcome {
         }
         let mut parts: Vec<String> = targets.iter().map(|(to, list)| moving(plan, to, list)).collect();
         if !self.dealt.is_empty() {
-            let verb = if self.dealt.len() == 1 { "is" } else { "are" };
+            let verb = units::agree(self.dealt.len(), "is", "are");
             parts.push(format!("{} {verb} newly assigned.", named(plan, &self.dealt)));
         }
         match (parts.is_empty(), self.stayed) {
@@ -260,8 +260,8 @@ fn owners(assignment: &Assignment, own: TopicPartition) -> impl Iterator<Item = 
 /// `P2 and P5 move to C.`.
 fn moving(plan: &Plan, to: &[String], list: &[TopicPartition]) -> String {
     let what = match (to.is_empty(), list.len() == 1) {
-        (false, true) => format!("moves to {}", joined(to)),
-        (false, false) => format!("move to {}", joined(to)),
+        (false, true) => format!("moves to {}", units::list(to)),
+        (false, false) => format!("move to {}", units::list(to)),
         (true, true) => "is no longer assigned".to_owned(),
         (true, false) => "are no longer assigned".to_owned(),
     };
@@ -273,14 +273,5 @@ fn named(plan: &Plan, list: &[TopicPartition]) -> String {
     if list.len() > 4 {
         return format!("{} partitions", list.len());
     }
-    joined(&list.iter().map(|own| plan.label(*own)).collect::<Vec<_>>())
-}
-
-/// `a, b and c`.
-fn joined(texts: &[String]) -> String {
-    match texts {
-        [] => String::new(),
-        [one] => one.clone(),
-        [first @ .., last] => format!("{} and {last}", first.join(", ")),
-    }
+    units::list(list.iter().map(|own| plan.label(*own)))
 }

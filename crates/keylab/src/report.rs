@@ -51,7 +51,7 @@ impl Share {
 impl fmt::Display for Share {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.basis_points() {
-            Some(points) => write!(f, "{}.{:02}%", points / 100, points % 100),
+            Some(points) => f.write_str(&units::percent(points, 10_000, 2)),
             None => f.write_str("none"),
         }
     }

@@ -2,12 +2,13 @@
 
 use picture::font::{self, Face};
 use picture::{Area, Item, Picture, Point, Tone, text};
+use units::grouped;
 
 use crate::controls::{ControlRow, key_field};
 use crate::grid::Grid;
 use crate::map::Baseline;
 use crate::outcome::Outcome;
-use crate::wording::{self, number};
+use crate::wording;
 
 /// Keys without a column whose names point at the note that counts them.
 const HIDDEN_NAMES_MAX: usize = 64;
@@ -68,8 +69,8 @@ pub fn has_context(outcome: &Outcome<'_>, grid: &Grid) -> bool {
 /// What the picture leaves out, from the longest wording to the shortest.
 fn omissions(outcome: &Outcome<'_>, grid: &Grid) -> Vec<String> {
     let named = grid.columns.iter().filter(|column| column.is_named).count();
-    let (counted, omitted) = (number(outcome.keys.len() as u64), outcome.map.omitted);
-    let total = number(omitted.saturating_add(outcome.keys.len() as u64));
+    let (counted, omitted) = (grouped(outcome.keys.len()), outcome.map.omitted);
+    let total = grouped(omitted.saturating_add(outcome.keys.len() as u64));
     let verb = if grid.columns.len() > named { "named" } else { "shown" };
     let short = [format!("{named} of {total} keys {verb}"), format!("{named} of {total} {verb}")];
     match (named < outcome.keys.len(), omitted) {

@@ -2,10 +2,10 @@
 
 use picture::font::{self, Face};
 use picture::{Area, Dash, Item, Part, Picture, Shade, Text, Tone, marks, point, text};
+use units::{count, grouped};
 
 use crate::grid::{Grid, Row};
 use crate::outcome::{Change, Outcome};
-use crate::wording::{count, number};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
@@ -131,11 +131,11 @@ fn words(grid: &Grid, area: Area, titles: &[String], notes: &[String], tone: Ton
 
 /// The keys without a column: those that stayed in gray, then those that moved in color.
 fn bar(id: String, area: Area, tally: Tally, most: usize) -> Item {
-    let room = area.width - font::width(&format!("+{}", number(most as u64)), 12.0, Face::Sans) - 10.0;
+    let room = area.width - font::width(&format!("+{}", grouped(most)), 12.0, Face::Sans) - 10.0;
     let length = |keys: usize| room.max(0.0) * keys as f32 / most.max(1) as f32;
     let whole = Area::new(area.x, area.center().y - 6.0, length(tally.hidden), 12.0);
     let moved = whole.split_right(length(tally.hidden_moved), 0.0).0;
-    let words = if tally.hidden == 0 { String::new() } else { format!("+{}", number(tally.hidden as u64)) };
+    let words = if tally.hidden == 0 { String::new() } else { format!("+{}", grouped(tally.hidden)) };
     Item::new(id)
         .with(Part::rect(whole, 3.0).fill(Tone::Wire))
         .with(Part::rect(moved, 3.0).fill(Tone::Accent))

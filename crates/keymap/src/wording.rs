@@ -2,6 +2,7 @@
 
 use partitioner::KeyRule;
 use picture::Picture;
+use units::{count, grouped, list};
 
 use crate::map::{Baseline, Mapping};
 use crate::outcome::{Change, Outcome, Placed};
@@ -10,19 +11,6 @@ use crate::outcome::{Change, Outcome, Placed};
 const NAMED_MAX: usize = 6;
 /// Keys whose partitions are facts.
 const FACTS_MAX: usize = 32;
-
-/// "20,000".
-pub fn number(value: u64) -> String {
-    match value {
-        0..1_000 => value.to_string(),
-        _ => format!("{},{:03}", number(value / 1_000), value % 1_000),
-    }
-}
-
-/// "1 key", "3 keys".
-pub fn count(value: usize, noun: &str) -> String {
-    format!("{} {noun}{}", number(value as u64), if value == 1 { "" } else { "s" })
-}
 
 /// "partition 3".
 pub fn place(partition: Option<u32>) -> String {
@@ -49,33 +37,26 @@ pub fn hash(mapping: &Mapping) -> Option<&'static str> {
 pub fn difference(mapping: &Mapping, other: &Mapping) -> String {
     let parts = [
         (mapping.client.id != other.client.id).then(|| client(mapping)),
-        (mapping.partitions != other.partitions).then(|| count(mapping.partitions as usize, "partition")),
+        (mapping.partitions != other.partitions).then(|| count(mapping.partitions, "partition")),
         (mapping.encoding != other.encoding).then(|| format!("{} keys", mapping.encoding.name())),
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
     if parts.is_empty() { client(mapping) } else { list(&parts) }
 }
 
-fn list(items: &[String]) -> String {
-    match items.split_last() {
-        Some((last, others)) if !others.is_empty() => format!("{} and {last}", others.join(", ")),
-        _ => items.concat(),
-    }
-}
-
 fn key_list(outcome: &Outcome<'_>, has_moved: bool) -> String {
     let total = if has_moved { outcome.moved } else { outcome.keys.len() - outcome.moved };
     let keys = outcome.keys.iter().filter(|placed| placed.has_moved() == has_moved);
     let mut names: Vec<String> = keys.take(NAMED_MAX).map(|placed| placed.key.shown()).collect();
-    names.extend((total > NAMED_MAX).then(|| format!("{} more", number((total - NAMED_MAX) as u64))));
+    names.extend((total > NAMED_MAX).then(|| format!("{} more", grouped(total - NAMED_MAX))));
     if names.is_empty() { "no key".to_owned() } else { list(&names) }
 }
 
 /// The result in a few words.
 pub fn headline(outcome: &Outcome<'_>) -> Vec<String> {
-    let (total, moved) = (outcome.keys.len(), number(outcome.moved as u64));
-    let (keys, partitions) = (count(total, "key"), count(outcome.map.mapping.partitions as usize, "partition"));
-    let share = format!("{moved} of {}", number(total as u64));
+    let (total, moved) = (outcome.keys.len(), grouped(outcome.moved));
+    let (keys, partitions) = (count(total, "key"), count(outcome.map.mapping.partitions, "partition"));
+    let share = format!("{moved} of {}", grouped(total));
     match (outcome.change, outcome.moved) {
         _ if outcome.undecided == total => match outcome.map.mapping.client.key_rule {
             KeyRule::NotReproducible(_) => vec!["The partitions are unknown".into(), "Unknown".into()],
@@ -129,7 +110,7 @@ pub fn subline(outcome: &Outcome<'_>) -> Vec<String> {
 }
 
 fn resized(before: u32, now: u32) -> Vec<String> {
-    let change = format!("From {before} to {}.", count(now as usize, "partition"));
+    let change = format!("From {before} to {}.", count(now, "partition"));
     let (long, short) = match now > before {
         true => ("Old records stay where they were.", "Old records stay."),
         false => ("Kafka cannot shrink a topic: this takes a new one.", "This takes a new topic."),
@@ -153,7 +134,7 @@ pub fn summary(outcome: &Outcome<'_>) -> String {
     let (now, name) = (&map.mapping, client(&map.mapping));
     let sender = map.producer.as_ref().map_or(name.clone(), |producer| format!("{}, using {name},", producer.label));
     let topic = map.topic.as_ref().map(|topic| format!(" of {topic}")).unwrap_or_default();
-    let first = format!("{sender} sends {total} to {}{topic}.", count(now.partitions as usize, "partition"));
+    let first = format!("{sender} sends {total} to {}{topic}.", count(now.partitions, "partition"));
     let second = match map.before().filter(|_| outcome.change != Change::None) {
         _ if outcome.undecided == outcome.keys.len() => format!("{}.", headline(outcome)[0]),
         Some(before) if outcome.moved == 0 => {
@@ -161,7 +142,7 @@ pub fn summary(outcome: &Outcome<'_>) -> String {
         }
         Some(before) => {
             let verb = if outcome.change == Change::Comparison { "differ" } else { "moved" };
-            let (old, moved) = (difference(&before, now), number(outcome.moved as u64));
+            let (old, moved) = (difference(&before, now), grouped(outcome.moved));
             format!("Compared with {old}, {moved} of {total} {verb}: {}.", key_list(outcome, true))
         }
         None => {
@@ -188,7 +169,7 @@ pub fn add_facts(picture: &mut Picture, outcome: &Outcome<'_>) {
         ("like_java", outcome.like_java()),
         ("percent", (outcome.moved * 100 + total / 2) / total),
     ];
-    counts.into_iter().for_each(|(name, value)| picture.fact(name, number(value as u64)));
+    counts.into_iter().for_each(|(name, value)| picture.fact(name, grouped(value)));
     let change = match outcome.change {
         Change::None => "none",
         Change::Client => "client",

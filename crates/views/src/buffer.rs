@@ -23,11 +23,10 @@ mod pipes;
 mod pool;
 mod summary;
 mod thread;
-mod units;
 
 use picture::{Area, Item, Picture, Tone, marks, text};
 
-use crate::{Definition, Input, logs, words};
+use crate::{Definition, Input, logs};
 use layout::Layout;
 use model::Model;
 
@@ -62,7 +61,7 @@ fn draw(input: &Input<'_>) -> Picture {
 /// `hidden` is the number of runs after this one that there is no room for.
 fn title(model: &Model<'_>, models: &[Model<'_>], line: Area, hidden: usize) -> Item {
     let name = summary::title(model, models);
-    let note = if hidden > 0 { format!("  {} not shown", words::count(hidden as u64, "run")) } else { String::new() };
+    let note = if hidden > 0 { format!("  {} not shown", units::count(hidden, "run")) } else { String::new() };
     let words = text(line.at(0.0, 0.5), &name).size(15.0).bold().then(note).size(12.0).dim().fit(line.width);
     Item::new(model.id("title")).with(words).named(model.id("title"), Tone::Ink).label(name)
 }

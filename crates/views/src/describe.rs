@@ -11,8 +11,7 @@ mod transaction;
 
 use engine::event::{BatchView, Decision, MessageView, Record, RefreshReason, TopicPartition};
 use engine::{EventKind, Outcome};
-
-use crate::words::count;
+use units::count;
 
 /// Longest value that a sentence quotes, in bytes.
 const QUOTED_BYTES_MAX: usize = 40;
@@ -43,10 +42,8 @@ fn client(kind: &EventKind) -> Option<String> {
                 RefreshReason::Age => "refreshed its metadata",
                 RefreshReason::Error => "refreshed its metadata after an error",
             };
-            let known: Vec<String> = topics
-                .iter()
-                .map(|(topic, it)| format!("{topic} has {}", count(u64::from(*it), "partition")))
-                .collect();
+            let known: Vec<String> =
+                topics.iter().map(|(topic, it)| format!("{topic} has {}", count(*it, "partition"))).collect();
             let found = if known.is_empty() { "no topic was found".to_owned() } else { known.join(", ") };
             format!("{client} {did}: {found}.")
         }
@@ -58,7 +55,7 @@ fn client(kind: &EventKind) -> Option<String> {
             format!("{producer} switched its sticky partition to {topic}-{after} after {}.", count(*records, "record"))
         }
         EventKind::BatchAcknowledged { producer, batch, base_offset } => {
-            let (records, partition) = (count(batch.records.len() as u64, "record"), &batch.partition);
+            let (records, partition) = (count(batch.records.len(), "record"), &batch.partition);
             match base_offset {
                 Some(offset) => format!("{producer} got an ack for {records} in {partition} at offset {offset}."),
                 None => format!("{producer} sent {records} to {partition} without waiting for an ack (acks=0)."),
@@ -126,7 +123,7 @@ fn sent(message: &MessageView) -> String {
     let content = match &message.error {
         Some(error) => format!(": {}", error.error),
         None if message.batches.is_empty() => String::new(),
-        None => format!(" with {}", count(records as u64, "record")),
+        None => format!(" with {}", count(records, "record")),
     };
     format!("{} sent {article} {name} to {}{content}.", message.from, message.to)
 }

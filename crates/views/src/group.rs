@@ -36,7 +36,7 @@ use engine::Time;
 use picture::Picture;
 
 use crate::ownership::{self, Aspect, Kind, Pace, Roster};
-use crate::{Beat, Definition, Input, Trace, words};
+use crate::{Beat, Definition, Input, Trace};
 use layout::Layout;
 use model::Model;
 
@@ -86,7 +86,7 @@ fn summary(model: &Model<'_>) -> String {
     let owners: Vec<_> = model.members.iter().filter(|member| !member.held.is_empty()).collect();
     let mut sentences = vec![format!("Group {} is {}.", model.roster.group, model.state().name())];
     if owners.len() > 4 {
-        let owned = words::count(model.owned_count() as u64, "partition");
+        let owned = units::count(model.owned_count(), "partition");
         sentences.push(format!("{} consumers share {owned}.", owners.len()));
     } else if !owners.is_empty() {
         let owns = |member: &&member::Member<'_>| {
@@ -96,7 +96,7 @@ fn summary(model: &Model<'_>) -> String {
     }
     let unowned = model.unowned();
     if !unowned.is_empty() {
-        let verb = if unowned.len() == 1 { "has" } else { "have" };
+        let verb = units::agree(unowned.len(), "has", "have");
         sentences.push(format!("{} {verb} no owner.", model.ledger.list(&unowned)));
     }
     sentences.join(" ")
@@ -105,7 +105,7 @@ fn summary(model: &Model<'_>) -> String {
 /// How many partitions each member has: "4 and 2".
 fn split(model: &Model<'_>) -> String {
     let present = model.members.iter().filter(|member| member.record.is_some());
-    words::list(&present.map(|member| member.held.len().to_string()).collect::<Vec<_>>())
+    units::list(present.map(|member| member.held.len().to_string()))
 }
 
 fn add_facts(picture: &mut Picture, model: &Model<'_>) {
@@ -132,7 +132,7 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     }
     for (prefix, from) in [("", model.axis.from), ("last.", model.latest_change())] {
         let cost = model.ledger.cost(from, Time::MAX, now);
-        picture.fact(format!("{prefix}total"), words::duration(cost.unowned));
+        picture.fact(format!("{prefix}total"), units::duration(cost.unowned));
         picture.fact(format!("{prefix}stopped"), cost.stopped);
         picture.fact(format!("{prefix}moved"), cost.moved);
     }

@@ -15,7 +15,7 @@ use keymap::{Baseline, Controls, KeyMap, Mapping};
 use picture::{Action, ControlKind, Picture, Tone, marks};
 
 use self::source::Source;
-use crate::{Beat, Definition, Input, Trace, words};
+use crate::{Beat, Definition, Input, Trace, click};
 
 pub const DEFINITION: Definition = Definition { keeps, beats, has_clock: false, draw };
 
@@ -187,7 +187,7 @@ fn declared(input: &Input<'_>, source: &Source<'_>) -> Option<u32> {
 fn growth(source: &Source<'_>) -> Option<Action> {
     let (topic, count) = (source.topic.to_owned(), source.mapping.partitions);
     let command = Command::CreatePartitions { topic, partitions: count as i32 + 1, assignment: None };
-    (count < engine::limits::PARTITIONS_MAX).then(|| words::run(&[command]))
+    (count < engine::limits::PARTITIONS_MAX).then(|| click::run(&[command]))
 }
 
 /// Lets the producer's and the topic's name switch the focus, and the topic's name add a partition.
@@ -247,6 +247,6 @@ fn notice(input: &Input<'_>, source: Option<&Source<'_>>) -> Picture {
         }),
     };
     let commands: Vec<Command> = create.into_iter().chain([send]).collect();
-    let offer = input.subject.may_adjust("commands").then(|| ("Send records with keys", words::run(&commands)));
+    let offer = input.subject.may_adjust("commands").then(|| ("Send records with keys", click::run(&commands)));
     marks::notice(input.size, &heading, "This view shows which partition each key goes to.", offer)
 }

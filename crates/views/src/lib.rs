@@ -6,6 +6,7 @@
 
 mod beat;
 mod buffer;
+pub mod click;
 mod cluster;
 mod definition;
 mod describe;
@@ -28,7 +29,6 @@ mod storage;
 mod timeline;
 mod topic;
 mod transaction;
-pub mod words;
 
 pub use beat::{Beat, Trace};
 pub use definition::{Definition, SIZE_MIN};

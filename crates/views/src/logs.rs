@@ -16,7 +16,7 @@ pub use controls::{control, place_right, switcher};
 pub use lane::{Cells, Lane, RecordIds, key_width, record_chip};
 pub use overflow::Overflow;
 
-use crate::{Input, Run, words};
+use crate::{Input, Run, click};
 
 /// A topic now and at the end of the look-ahead. It may be missing from either.
 #[derive(Clone, Copy, Debug)]
@@ -118,7 +118,7 @@ impl Log<'_> {
     pub fn label(&self) -> String {
         let leader = self.state.and_then(|state| state.leader);
         let leader = leader.map_or("no leader".to_owned(), |broker| format!("led by broker {broker}"));
-        let records = words::count(self.record_count, "record");
+        let records = units::count(self.record_count, "record");
         format!("Partition {}: {records}, log start {}, log end {}, {leader}", self.name, self.start, self.end)
     }
 }
@@ -167,7 +167,7 @@ pub fn no_topic(input: &Input<'_>) -> Picture {
         assignment: None,
         configs: Default::default(),
     };
-    let offer = input.subject.may_adjust("commands").then(|| ("Create a topic", words::run(&[create])));
+    let offer = input.subject.may_adjust("commands").then(|| ("Create a topic", click::run(&[create])));
     let detail = "Producers write records to a topic, and consumers read them.";
     marks::notice(input.size, "There is no topic yet", detail, offer)
 }

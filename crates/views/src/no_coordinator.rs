@@ -6,7 +6,7 @@ use engine::topic_names::{CONSUMER_OFFSETS, SHARE_GROUP_STATE, TRANSACTION_STATE
 use engine::transaction::Call;
 use picture::{Area, Face, Item, Part, Picture, Shade, Size, Tone, font, marks, point, text};
 
-use crate::{Input, Run, SIZE_MIN, words};
+use crate::{Input, Run, SIZE_MIN};
 
 const HEADING: &str = "No coordinator";
 const LINE_HEIGHT: f32 = 17.0;
@@ -66,7 +66,7 @@ fn shortage(run: &Run<'_>) -> Option<String> {
         return None;
     }
     parts.push(format!("the cluster has {count}"));
-    Some(words::list(&parts))
+    Some(units::list(&parts))
 }
 
 /// A consumer that assigns itself partitions needs one for its committed offsets, unless it seeks first.

@@ -10,8 +10,6 @@ use engine::transaction::{Call, TransactionEvent, WaitReason};
 use engine::{Event, KafkaError, Snapshot, Time};
 use picture::Tone;
 
-use crate::words;
-
 /// A call that has waited this many microseconds is blocked. Shorter waits only slow the application down.
 const BLOCKED_AFTER: u64 = 250_000;
 
@@ -109,7 +107,7 @@ impl Level {
                 None => ("The application is blocked".to_owned(), Tone::Warn),
             }
         } else if self.unreachable > before.unreachable {
-            let partitions = words::counted(self.unreachable as u64, ("partition", "partitions"));
+            let partitions = units::count(self.unreachable, "partition");
             (format!("{partitions} can't be reached"), Tone::Bad)
         } else if self.unreachable == 0 && before.unreachable > 0 {
             ("All partitions can be reached again".to_owned(), Tone::Good)

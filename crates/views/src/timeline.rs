@@ -18,7 +18,7 @@ mod totals;
 use picture::{Action, Area, Dash, Face, Item, Part, Picture, Tone, font, point, text};
 
 use crate::ownership::{self, Axis, Bars, Kind, Pace, Roster};
-use crate::{Definition, Input, words};
+use crate::{Definition, Input};
 use side::Side;
 
 const PACE: Pace = Pace { handover: 120, other: 40, is_key: is_pinned };
@@ -149,7 +149,7 @@ fn describe(picture: &mut Picture, input: &Input<'_>, group: &str, sides: &[Side
         let cost = |side: &Side| period.map_or(side.total, |index| side.periods[index].cost);
         for side in sides {
             let run = format!("run{}.{prefix}", side.number);
-            picture.fact(format!("{run}total"), words::duration(cost(side).unowned));
+            picture.fact(format!("{run}total"), units::duration(cost(side).unowned));
             picture.fact(format!("{run}stopped"), cost(side).stopped);
             picture.fact(format!("{run}moved"), cost(side).moved);
         }
@@ -159,11 +159,11 @@ fn describe(picture: &mut Picture, input: &Input<'_>, group: &str, sides: &[Side
         }
     }
     sides.iter().for_each(|side| picture.fact(format!("run{}.title", side.number), &side.title.name));
-    let total = |side: &Side| format!("{} {}", side.title.name, words::duration(side.total.unowned));
+    let total = |side: &Side| format!("{} {}", side.title.name, units::duration(side.total.unowned));
     picture.summary = format!(
         "Time without an owner in group {group} up to {}, added up over {}: {}.",
-        words::duration(input.now.0),
-        words::count(partitions as u64, "partition"),
+        units::duration(input.now.0),
+        units::count(partitions, "partition"),
         sides.iter().map(total).collect::<Vec<_>>().join(", "),
     );
 }

@@ -16,7 +16,7 @@ mod progress;
 mod share;
 mod table;
 
-use views::words::grouped;
+use units::grouped;
 use yew::{Callback, Html, Properties, component, html, use_force_update, use_memo, use_node_ref, use_state_eq};
 
 use self::agreement::Agreement;
@@ -140,7 +140,7 @@ fn counted(view: &View) -> String {
                 "Read {} and skipped {}. The table shows {}.",
                 plural(keys as u64, "key"),
                 plural(skipped.into(), "line"),
-                grouped(rows.len() as u64)
+                grouped(rows.len())
             )
         }
         _ => String::new(),
@@ -210,7 +210,7 @@ fn Charts(props: &ChartsProps) -> Html {
 
 /// A number of things: "1 key", "30 keys".
 fn plural(number: u64, noun: &str) -> String {
-    let ending = if number == 1 { "" } else { "s" };
+    let ending = units::agree(number, "", "s");
     format!("{} {noun}{ending}", grouped(number))
 }
 

@@ -93,7 +93,7 @@ pub fn SearchDialog() -> Html {
         _ if query.trim().is_empty() => EXAMPLES.to_owned(),
         (None, _) => "Loading the course…".to_owned(),
         (_, 0) => "Nothing found. Try fewer words.".to_owned(),
-        (_, count) => views::words::count(count as u64, "result"),
+        (_, count) => units::count(count, "result"),
     };
     html! {
         <dialog id={DIALOG} class="search" aria-label="Search" ref={dialog} {onclick} {onkeydown}>

@@ -279,7 +279,7 @@ impl Collector {
             ));
         }
         if self.keyless_records > 0 {
-            let records = if self.keyless_records == 1 { "record has" } else { "records have" };
+            let records = units::agree(self.keyless_records, "record has", "records have");
             notes.push(format!(
                 "{} {records} no key (null or an empty field). Such records are not partitioned by a hash.",
                 self.keyless_records

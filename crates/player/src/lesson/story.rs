@@ -60,7 +60,7 @@ impl Sources<'_> {
         Some(match probe::read(self.snapshot, name).ok()? {
             Reading::YesNo(is_so) => if is_so { "yes" } else { "no" }.to_owned(),
             Reading::Number(number) => number.to_string(),
-            Reading::Numbers(numbers) => views::words::list(&numbers.iter().map(u64::to_string).collect::<Vec<_>>()),
+            Reading::Numbers(numbers) => units::list(numbers.iter().map(u64::to_string)),
             Reading::Text(text) => text,
         })
     }

@@ -14,27 +14,21 @@ pub enum Unit {
 
 /// With at most so many decimals, and with commas between thousands.
 fn number(value: f64, decimals: u32) -> String {
-    let (scale, value) = (10_u64.pow(decimals), value.max(0.0));
-    let scaled = (value * scale as f64).round() as u64;
-    let fraction = format!(".{:01$}", scaled % scale, decimals as usize);
-    views::words::grouped(scaled / scale) + fraction.trim_end_matches('0').trim_end_matches('.')
+    let scale = 10_u64.pow(decimals);
+    units::decimal((value * scale as f64).round() as u64, scale, decimals)
 }
 
 impl Unit {
     /// A value with its unit, such as "1.5 MiB".
     pub fn show(self, value: f64) -> String {
-        const KIB: f64 = 1_024.0;
         match self {
             Unit::Count => number(value, 1),
             Unit::PerSecond => number(value, if value < 10.0 { 2 } else { 0 }) + "/s",
             Unit::Ratio => number(value, 3),
-            Unit::Bytes if value < KIB => number(value, 0) + " B",
-            Unit::Bytes if value < KIB * KIB => number(value / KIB, 1) + " KiB",
-            Unit::Bytes => number(value / KIB / KIB, 1) + " MiB",
-            Unit::Nanos => Unit::Millis.show(value / 1e6),
-            Unit::Millis if value < 1e3 => number(value, 1) + " ms",
-            Unit::Millis => Unit::Seconds.show(value / 1e3),
-            Unit::Seconds => number(value, 1) + " s",
+            Unit::Bytes => units::memory(value.round() as u64),
+            Unit::Nanos => units::short_duration((value / 1e3) as u64),
+            Unit::Millis => units::short_duration((value * 1e3) as u64),
+            Unit::Seconds => units::short_duration((value * 1e6) as u64),
         }
     }
 }

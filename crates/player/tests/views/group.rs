@@ -183,7 +183,7 @@ fn shipped_groups_are_legible_and_agree_with_the_engine() {
                 continue;
             };
             let stood = stood(&scenario, &run, group);
-            assert_eq!(picture.facts["total"], views::words::duration(stood.partition_time.0), "{name} at {millis} ms");
+            assert_eq!(picture.facts["total"], units::duration(stood.partition_time.0), "{name} at {millis} ms");
             let tiles = picture.items.iter().filter(|item| item.id.starts_with("partition:"));
             let red = tiles.filter(|tile| is_striped_red(tile)).count();
             assert_eq!(red, stood.now as usize, "{name} at {millis} ms");

@@ -6,7 +6,7 @@ use picture::{Action, Picture, Shape, Size, Tone, check};
 use player::{FORMATS, Player};
 use views::View;
 
-use crate::group::{crowd, stood, words};
+use crate::group::{crowd, stood};
 use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
 
 /// The runs of a shipped scenario under a `compare` setting, and a player that shows them at a time.
@@ -59,7 +59,7 @@ fn totals_are_those_of_the_engine_at_any_time() {
                 let run = StageRun::new(scenario, &[], Duration::from_millis(millis)).expect("the scenario is valid");
                 let stood = stood(scenario, &run, &picture.facts["group"]);
                 let fact = |name: &str| picture.facts[&format!("run{number}.{name}")].clone();
-                let expected = [views::words::duration(stood.partition_time.0), stood.stopped.to_string()];
+                let expected = [units::duration(stood.partition_time.0), stood.stopped.to_string()];
                 assert_eq!([fact("total"), fact("stopped")], expected, "run {number} of {name} at {millis} ms");
             }
         }

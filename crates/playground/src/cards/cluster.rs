@@ -4,7 +4,6 @@ use engine::command::{ElectionKind, PartitionName};
 use engine::event::LinkState;
 use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
 use engine::{Command, Duration, NodeId, Snapshot};
-use views::words;
 
 use super::{Card, Effect, Offer};
 use crate::Entity;
@@ -24,9 +23,9 @@ pub fn broker(snapshot: &Snapshot, id: u32) -> Option<Card> {
         BrokerState::ShuttingDown => "Shutting down".to_owned(),
         BrokerState::Paused => "Frozen".to_owned(),
         BrokerState::Running if topics.len() == 1 && (1..=NAMED_MAX).contains(&led.len()) => {
-            format!("Leader of {}", words::list(&led))
+            format!("Leader of {}", units::list(&led))
         }
-        BrokerState::Running => format!("Leader of {}", words::count(led.len() as u64, "partition")),
+        BrokerState::Running => format!("Leader of {}", units::count(led.len(), "partition")),
     };
     let freeze =
         (broker.state == BrokerState::Running).then(|| Offer::new("Freeze", [Command::PauseBroker { broker: id }]));
@@ -45,7 +44,7 @@ fn add_partition(topic: &TopicSnapshot) -> Option<Offer> {
 
 pub fn topic(snapshot: &Snapshot, name: &str) -> Option<Card> {
     let topic = snapshot.topics.iter().find(|topic| &*topic.name == name)?;
-    let partitions = words::count(topic.partitions.len() as u64, "partition");
+    let partitions = units::count(topic.partitions.len(), "partition");
     let detail = format!("{partitions}, replication factor {}", topic.replication_factor);
     Some(Card::new(Entity::Topic(name.to_owned()), format!("Topic {name}"), detail).with("", add_partition(topic)))
 }

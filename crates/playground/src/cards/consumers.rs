@@ -6,7 +6,6 @@ use engine::scenario::ConsumerSpec;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot};
 use engine::{Command, Snapshot};
 use player::Player;
-use views::words;
 
 use super::{Card, Effect, Offer};
 use crate::{Entity, clients};
@@ -41,7 +40,7 @@ pub fn consumer(player: &Player, snapshot: &Snapshot, name: &str) -> Option<Card
 
 pub fn group(player: &Player, snapshot: &Snapshot, name: &str) -> Option<Card> {
     let group = snapshot.groups.iter().find(|group| &*group.group == name)?;
-    let detail = format!("{}, {}", group.state.name(), words::count(group.members.len() as u64, "member"));
+    let detail = format!("{}, {}", group.state.name(), units::count(group.members.len(), "member"));
     let card = Card::new(Entity::Group(name.to_owned()), format!("Group {name}"), detail);
     Some(card.with("Rebalance protocol", protocols(player, snapshot, name)))
 }

@@ -11,7 +11,7 @@ use super::layout::{Layout, PIPE_Y};
 use super::model::Model;
 use super::pipes::BRANCH;
 use crate::sample::partitions::{self, Outage, Partition};
-use crate::{logs, words};
+use crate::{click, logs};
 
 /// The least height of a card in a column, and the least width of one in a row.
 const HEIGHT_MIN: f32 = 56.0;
@@ -39,7 +39,7 @@ impl Broker<'_> {
                 ("Reconnect", Command::HealLink { from: producer.to_owned(), to })
             }
         };
-        (format!("{verb} broker {broker}"), words::run(&[command]))
+        (format!("{verb} broker {broker}"), click::run(&[command]))
     }
 
     /// From the longest to the shortest.
@@ -116,7 +116,7 @@ fn card(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, area: Are
     let (titles, size) = (broker.titles(), if is_large { 13.0 } else { 12.0 });
     let title = font::first_that_fits(&titles, size, Face::Bold, line.width);
     let led: Vec<String> = broker.partitions.iter().map(|partition| model.label(partition)).collect();
-    let label = if led.is_empty() { titles[0].clone() } else { format!("{}: {}", titles[0], words::list(&led)) };
+    let label = if led.is_empty() { titles[0].clone() } else { format!("{}: {}", titles[0], units::list(&led)) };
     let (verb, action) = broker.action(model.name);
     let item = Item::new(&id).with(body).with(text(line.at(0.0, 0.5), title).size(size).bold().tone(tone));
     picture.add(item.named(&id, tone).label(label).offers(&verb, action.clone()));
@@ -134,7 +134,7 @@ fn chips(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, row: Are
     let count = broker.partitions.len();
     let cell = |index: usize| row.column(index, count.max((row.width / 40.0) as usize), 2.0);
     if cell(0).width < 6.0 {
-        let words = text(row.at(0.0, 0.5), words::count(count as u64, "partition")).size(12.0).dim().fit(row.width);
+        let words = text(row.at(0.0, 0.5), units::count(count, "partition")).size(12.0).dim().fit(row.width);
         return picture.add(Item::new(model.id(&format!("partitions:{}", broker.id))).with(words));
     }
     let fits = |partition: &&Partition<'_>| font::width(&model.label(partition), 12.0, Face::Bold) <= cell(0).width;

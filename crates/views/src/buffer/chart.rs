@@ -5,7 +5,6 @@ use picture::{Action, Area, Dash, Face, Item, Part, Picture, Point, Shade, Tone,
 
 use super::model::Model;
 use crate::sample::Level;
-use crate::words;
 
 /// The least distance between two ticks of the time axis.
 const TICK_PITCH: f32 = 64.0;
@@ -34,7 +33,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     // The chart begins with the run, even if the time bar begins later.
     let plot = Plot { area: inner, window: (Time::ZERO, model.input.window.1) };
     let top = text(gutter.at(1.0, 0.1).offset(-6.0, 0.0), "Full").size(12.0).dim().end();
-    let full = model.full_at().map(|time| format!("first full at {}", words::duration(time.0)));
+    let full = model.full_at().map(|time| format!("first full at {}", units::duration(time.0)));
     let title = text(heading.at(0.0, 0.5), "Memory in use").bold().then(format!("  {}", full.as_deref().unwrap_or("")));
     let id = model.id("chart");
     let item = Item::new(&id)
@@ -63,7 +62,7 @@ fn tick_labels(plot: Plot, line: Area) -> impl Iterator<Item = Part> {
     let steps = (5..18).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
     let step = steps.into_iter().find(|step| *step >= least).unwrap_or(u64::MAX);
     let label = move |tick: u64| {
-        let words = words::duration(tick * step).replace(".0 ", " ");
+        let words = units::duration(tick * step).replace(".0 ", " ");
         text(point(plot.at(Time(tick * step), 0.0).x, line.center().y), words).size(12.0).dim().middle()
     };
     (0..=plot.span() / step).map(label).filter(move |label| line.holds(label.bounds())).map(Part::from)
@@ -90,7 +89,7 @@ fn wait(model: &Model<'_>, plot: Plot) -> Option<Item> {
     let (start, end) = model.longest_wait()?;
     let (left, right) = (plot.at(start, 0.5), plot.at(end, 0.5));
     let bar = Area::new(left.x, left.y - 10.0, (right.x - left.x - 2.0).max(1.0), 20.0);
-    let time = words::duration(end.since(start).0);
+    let time = units::duration(end.since(start).0);
     let wordings = [format!("The thread is blocked for {time}"), format!("Blocked {time}"), time, String::new()];
     let words = font::first_that_fits(&wordings, 12.0, Face::Bold, bar.width - 8.0);
     let item =

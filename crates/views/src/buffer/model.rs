@@ -6,10 +6,9 @@ use engine::transaction::{Call, WaitReason};
 use engine::{KafkaError, Time};
 use picture::{Action, Tone};
 
-use super::units;
 use crate::sample::partitions::{self, Partition};
 use crate::sample::{Level, is_refusal};
-use crate::{Input, Run, words};
+use crate::{Input, Run};
 
 /// Rates are measured over at least this many microseconds.
 const RATE_WINDOW: u64 = 1_000_000;
@@ -100,7 +99,7 @@ impl<'a> Model<'a> {
         let (sent, failed) = (level.sent.saturating_sub(before.sent), level.failed.saturating_sub(before.failed));
         let (taken, acknowledged) =
             (accepted(sent, failed, level.error.as_deref()), level.acknowledged.saturating_sub(before.acknowledged));
-        self.rates = (units::per_second(taken, span), units::per_second(acknowledged, span));
+        self.rates = (per_second(taken, span), per_second(acknowledged, span));
         let waited = level.waited.saturating_sub(before.waited);
         let call = self.producer.calls.first();
         let is_waiting = call.is_some_and(|call| call.reason == WaitReason::Buffer);
@@ -131,9 +130,9 @@ impl<'a> Model<'a> {
         self.producer.buffer.messages.is_some()
     }
 
-    /// What it counts its memory in, for one and for several.
-    pub fn unit(&self) -> (&'static str, &'static str) {
-        if self.is_queue() { ("message", "messages") } else { ("batch", "batches") }
+    /// The unit in which its memory is counted.
+    pub fn unit(&self) -> &'static str {
+        if self.is_queue() { "message" } else { "batch" }
     }
 
     /// How many of that unit fit; 0 for a client whose memory is not simulated.
@@ -151,7 +150,7 @@ impl<'a> Model<'a> {
     /// Its limit: "32 MiB", or "100,000 messages".
     pub fn size(&self) -> String {
         match self.is_queue() {
-            true => words::counted(self.capacity(), self.unit()),
+            true => units::count(self.capacity(), self.unit()),
             false => units::memory(self.producer.buffer.total_bytes),
         }
     }
@@ -209,7 +208,7 @@ impl<'a> Model<'a> {
         let stuck: Vec<_> = self.partitions.iter().filter(|partition| partition.is_stuck).collect();
         let names = match stuck.len() {
             0 => return None,
-            1 | 2 => words::list(&stuck.iter().map(|partition| self.label(partition)).collect::<Vec<_>>()),
+            1 | 2 => units::list(stuck.iter().map(|partition| self.label(partition))),
             count => format!("{count} partitions"),
         };
         let reason = match (stuck.iter().any(|partition| partition.has_leader), stuck.len()) {
@@ -232,4 +231,11 @@ impl<'a> Model<'a> {
         let may_adjust = self.input.runs.len() == 1 && self.input.subject.may_adjust(setting);
         may_adjust.then(|| [(half >= range.0).then(|| set(half)), (double <= range.1).then(|| set(double))])
     }
+}
+
+/// A count per second, to two significant digits: records leave in batches, so more digits would only flicker.
+fn per_second(count: u64, micros: u64) -> u64 {
+    let rate = (count as f64 * 1e6 / micros.max(1) as f64).round() as u64;
+    let step = 10_u64.pow(rate.max(10).ilog10() - 1);
+    (rate + step / 2) / step * step
 }

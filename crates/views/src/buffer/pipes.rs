@@ -6,7 +6,6 @@ use picture::{Action, Area, ControlKind, Face, Icon, Item, Part, Picture, Point,
 use super::layout::{Layout, PIPE_Y};
 use super::model::{Model, State};
 use crate::logs;
-use crate::words;
 
 /// In a downward layout, the width that the pipes take at the left edge.
 pub const GUTTER: f32 = 44.0;
@@ -80,9 +79,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
             let (x, bottom) = (area.x + GUTTER / 2.0, if is_inlet { layout.tank.y } else { area.bottom() });
             ([point(x, area.y), point(x, bottom)], Area::new(x - 10.0, area.y, 20.0, bottom - area.y))
         };
-        let label = format!("{}: {} records per second", pipe.name.1, words::grouped(pipe.rate));
+        let label = format!("{}: {} records per second", pipe.name.1, units::grouped(pipe.rate));
         let item = Item::new(&id).with(Part::rect(body, 0.0).fill(pipe.tone.shade(Shade::Tint)));
-        let acknowledged = (!is_inlet).then(|| words::grouped(pipe.total));
+        let acknowledged = (!is_inlet).then(|| units::grouped(pipe.total));
         let words = if layout.is_wide { above(&pipe, area, acknowledged) } else { beside(&pipe, area, acknowledged) };
         let item = item.with_all(words).named(&id, pipe.tone).label(label);
         picture.add(with_menu(item, pipe.labels, pipe.actions.clone()));
@@ -104,7 +103,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 
 fn above(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
     let line = |y: f32, words: &str| text(point(area.center().x, area.y + y), words).size(12.0).middle();
-    let rate = line(PIPE_Y - 43.0, &words::grouped(pipe.rate)).size(20.0).bold().tone(pipe.tone).fit(area.width - 4.0);
+    let rate = line(PIPE_Y - 43.0, &units::grouped(pipe.rate)).size(20.0).bold().tone(pipe.tone).fit(area.width - 4.0);
     let mut lines = vec![line(PIPE_Y - 63.0, pipe.name.1).dim(), rate, line(PIPE_Y - 23.0, "records/s").dim()];
     if let Some(count) = acknowledged {
         lines.push(line(PIPE_Y + 70.0, &count).size(15.0).bold().fit(area.width - 4.0));
@@ -116,7 +115,7 @@ fn above(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
 fn beside(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
     let room = area.split_left(GUTTER, 0.0).1;
     let lead = text(room.at(0.0, 0.5), format!("{} ", pipe.name.1)).size(12.0).dim();
-    let rate = lead.then(words::grouped(pipe.rate)).size(14.0).bold().tone(pipe.tone);
+    let rate = lead.then(units::grouped(pipe.rate)).size(14.0).bold().tone(pipe.tone);
     let rate = rate.then(" records/s").size(12.0).dim().fit(room.width);
     let total = acknowledged.map(|count| {
         let wordings = [format!("{count} acknowledged"), format!("{count} acked"), String::new()];

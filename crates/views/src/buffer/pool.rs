@@ -7,7 +7,6 @@ use super::model::Model;
 use super::pipes;
 use crate::logs;
 use crate::sample::partitions;
-use crate::words;
 
 /// The most cells for batches and for messages, and the least area of one. Beyond that, a cell stands for several.
 const CELLS_MAX: (u64, u64) = (2_048, 250);
@@ -83,7 +82,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     picture.add(Item::new(model.id("cells")).with_all(grid.lines()));
     plates(picture, model, grid.area);
     if model.side == 0 && model.capacity() > 0 && model.input.runs.len() == 1 {
-        let cell = words::counted(grid.scale, model.unit());
+        let cell = units::count(grid.scale, model.unit());
         picture.explain(Swatch::Filled, Tone::Series(0), format!("{cell}, colored by partition"));
         picture.explain(Swatch::Filled, Tone::Dim, "Free memory");
     }
@@ -95,7 +94,7 @@ fn noun(model: &Model<'_>) -> &'static str {
 
 /// "56 of 128 batches".
 pub fn usage(model: &Model<'_>) -> String {
-    format!("{} of {}", words::grouped(model.used()), words::counted(model.capacity(), model.unit()))
+    format!("{} of {}", units::grouped(model.used()), units::count(model.capacity(), model.unit()))
 }
 
 fn header(picture: &mut Picture, model: &Model<'_>, layout: &Layout, room: Area) {
@@ -104,7 +103,7 @@ fn header(picture: &mut Picture, model: &Model<'_>, layout: &Layout, room: Area)
     let room = room.split_left(if has_pipe { pipes::GUTTER } else { 0.0 }, 0.0).1;
     let (badge, room) = room.split_right(46.0, 4.0);
     let name = text(room.at(0.0, 0.5), noun(model)).size(if layout.is_wide { 16.0 } else { 14.0 }).bold();
-    let short = format!("{} of {}", words::grouped(model.used()), words::grouped(model.capacity()));
+    let short = format!("{} of {}", units::grouped(model.used()), units::grouped(model.capacity()));
     let has_size = !model.is_queue() && picture.controls.iter().all(|control| control.id != "memory");
     let sized = if has_size { format!("{}, {}", model.size(), usage(model)) } else { usage(model) };
     let wordings = if model.capacity() > 0 { vec![sized, usage(model), short, String::new()] } else { Vec::new() };
@@ -150,8 +149,8 @@ fn plates(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let is_large = area.height >= 200.0;
     let (size, height) = if is_large { (22.0, 62.0) } else { (14.0, 40.0) };
     let whose = font::first_that_fits(&stuck.map(|words| format!("for {words}")), 12.0, Face::Sans, area.width - 28.0);
-    let number = words::counted(held, model.unit());
-    let widest = font::width(&words::counted(model.capacity(), model.unit()), size, Face::Bold);
+    let number = units::count(held, model.unit());
+    let widest = font::width(&units::count(model.capacity(), model.unit()), size, Face::Bold);
     let width = (font::width(&whose, 12.0, Face::Sans).max(widest) + 20.0).min(area.width - 8.0);
     // The plate floats above the level until there is room for it below.
     let y = if model.level.stuck < 0.5 { area.y + area.height * 0.3 } else { area.y + area.height * 0.7 };
@@ -164,7 +163,7 @@ fn plates(picture: &mut Picture, model: &Model<'_>, area: Area) {
         .named(model.id("stuck"), Tone::Bad);
     picture.add(item.label(format!("{number} {whose}")).inside(model.id("pool")));
     if is_large && model.level.stuck >= 0.5 {
-        let words = format!("{} for the healthy partitions", words::counted(rest, model.unit()));
+        let words = format!("{} for the healthy partitions", units::count(rest, model.unit()));
         let words = font::fit(&words, 12.0, Face::Bold, area.width - 28.0);
         let plate = Area::around(plate.at(0.5, 0.0).offset(0.0, -20.0), marks::pill_width(&words, 12.0), 26.0);
         let item = Item::new(model.id("rest")).with(Part::rect(plate, 10.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0));

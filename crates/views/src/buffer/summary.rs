@@ -6,7 +6,6 @@ use super::model::{Model, State};
 use super::{pool, thread};
 use crate::sample::error_name;
 use crate::sample::partitions;
-use crate::words;
 
 fn library<'a>(model: &Model<'a>) -> &'a str {
     if &*model.producer.client == "java" { "Java" } else { &model.producer.client }
@@ -27,13 +26,13 @@ pub fn title(model: &Model<'_>, models: &[Model<'_>]) -> String {
 
 fn sentence(model: &Model<'_>, title: &str) -> String {
     let stuck = model.stuck_words().map(|[whose, _]| {
-        format!(", {} of them for {whose}", words::grouped(partitions::held(&model.partitions, true)))
+        format!(", {} of them for {whose}", units::grouped(partitions::held(&model.partitions, true)))
     });
     let memory = match model.capacity() {
         0 => "This client's memory is not simulated".to_owned(),
         _ => format!("It holds {}{}", pool::usage(model), stuck.unwrap_or_default()),
     };
-    let [entering, leaving] = [model.rates.0, model.rates.1].map(words::grouped);
+    let [entering, leaving] = [model.rates.0, model.rates.1].map(units::grouped);
     format!("{title}: {}, with {entering} records per second in and {leaving} out. {memory}.", thread::status(model).0)
 }
 
@@ -53,7 +52,7 @@ pub fn describe(picture: &mut Picture, models: &[Model<'_>]) {
             ("acknowledged", model.level.acknowledged),
             ("failed", model.level.failed),
         ];
-        counts.into_iter().for_each(|(name, count)| fact(name, words::grouped(count)));
+        counts.into_iter().for_each(|(name, count)| fact(name, units::grouped(count)));
         let (state, deadline) = match model.state {
             State::Absent => ("absent", None),
             State::Stopped(_) => ("stopped", None),
@@ -72,7 +71,7 @@ pub fn describe(picture: &mut Picture, models: &[Model<'_>]) {
             ("blocked", model.longest_wait().map(|(start, end)| end.since(start).0)),
         ];
         for (name, micros) in times {
-            micros.into_iter().for_each(|micros| fact(name, words::duration(micros)));
+            micros.into_iter().for_each(|micros| fact(name, units::duration(micros)));
         }
     }
 }

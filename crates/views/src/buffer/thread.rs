@@ -10,7 +10,6 @@ use picture::{Area, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, m
 use super::layout::{Layout, PIPE_Y};
 use super::model::{Model, State};
 use crate::sample::error_name;
-use crate::words;
 
 /// Straight pieces of the countdown's arc.
 const ARC_LEGS: u8 = 32;
@@ -60,8 +59,8 @@ fn failure<'a>(model: &'a Model<'_>) -> Option<(&'a str, String)> {
     let error = model.level.error.as_deref()?;
     let count = match model.level.failed {
         0 => "The call failed".to_owned(),
-        failed if error.error == "_QUEUE_FULL" => format!("{} refused", words::counted(failed, ("call", "calls"))),
-        failed => format!("{} failed", words::counted(failed, ("record", "records"))),
+        failed if error.error == "_QUEUE_FULL" => format!("{} refused", units::count(failed, "call")),
+        failed => format!("{} failed", units::count(failed, "record")),
     };
     Some((error_name(error), count))
 }
@@ -153,7 +152,7 @@ fn countdown(model: &Model<'_>, call: &CallSnapshot, center: Point, radius: f32)
         let (sine, cosine) = (TAU * share * f32::from(leg) / f32::from(ARC_LEGS)).sin_cos();
         center.offset(ring * sine, -ring * cosine)
     };
-    let (time, size) = (words::duration(left), (radius * 0.42).clamp(12.0, 21.0));
+    let (time, size) = (units::duration(left), (radius * 0.42).clamp(12.0, 21.0));
     let time =
         font::first_that_fits(&[time.as_str(), time.trim_end_matches(" s")], size, Face::Bold, 2.0 * (radius - width));
     let is_large = radius >= 34.0;

@@ -4,8 +4,7 @@ use std::cmp::Ordering;
 
 use engine::EventKind;
 use engine::event::{DeleteReason, LinkState, RollReason};
-
-use crate::words::count;
+use units::count;
 
 /// `None` if the event's stable text serves.
 pub(super) fn sentence(kind: &EventKind) -> Option<String> {

@@ -4,8 +4,7 @@ use std::rc::Rc;
 
 use engine::command::{RawRequest, SCRIPT_FROM};
 use engine::{Command, EventKind};
-
-use crate::words::count;
+use units::count;
 
 /// "You stopped broker 1 cleanly.", or "The script stopped broker 1 cleanly."
 pub(super) fn sentence(command: &Rc<Command>, number: u64) -> String {
@@ -34,10 +33,10 @@ fn admin(command: &Command) -> Option<String> {
         Command::AlterConfigs { .. } => "changed the default configs of all brokers".to_owned(),
         Command::AlterGroupConfigs { group, .. } => format!("changed the configs of group {group}"),
         Command::Reassign { partitions, .. } => {
-            format!("asked to reassign {}", count(partitions.len() as u64, "partition"))
+            format!("asked to reassign {}", count(partitions.len(), "partition"))
         }
         Command::CancelReassignment { partitions } => {
-            format!("cancelled the reassignment of {}", count(partitions.len() as u64, "partition"))
+            format!("cancelled the reassignment of {}", count(partitions.len(), "partition"))
         }
         Command::RollSegment { topic, partition } => format!("rolled the active segment of {topic}-{partition}"),
         Command::Request(RawRequest::AbortPartition { .. }) => "sent an abort marker with WriteTxnMarkers".to_owned(),

@@ -2,8 +2,7 @@
 
 use engine::event::TopicPartition;
 use engine::group::{GroupEvent, GroupType, RemovalReason};
-
-use crate::words::count;
+use units::count;
 
 /// `None` if the event's stable text serves.
 pub(super) fn sentence(event: &GroupEvent) -> Option<String> {
@@ -13,7 +12,7 @@ pub(super) fn sentence(event: &GroupEvent) -> Option<String> {
 fn coordinator(event: &GroupEvent) -> Option<String> {
     Some(match event {
         GroupEvent::GroupsLoaded { broker, partition, groups } => {
-            let groups = count(u64::from(*groups), "group");
+            let groups = count(*groups, "group");
             format!("Broker {broker} loaded {groups} from __consumer_offsets-{partition}.")
         }
         GroupEvent::GroupStateChanged { group, group_type, state, epoch, .. } => {
@@ -33,7 +32,7 @@ fn coordinator(event: &GroupEvent) -> Option<String> {
             format!("{member} was removed from {group}: {why}.")
         }
         GroupEvent::GenerationStarted { group, generation, protocol, leader, members, .. } => {
-            let members = count(members.len() as u64, "member");
+            let members = count(members.len(), "member");
             format!(
                 "Generation {generation} of {group} started with {members}, leader {leader} and assignor {protocol}."
             )

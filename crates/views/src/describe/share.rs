@@ -1,15 +1,15 @@
 //! Sentences about share groups: acquisition locks, acknowledgements and share partition state.
 
 use engine::share::{AcknowledgementResult, ArchiveReason, RecordRange, ShareEvent};
+use units::count;
 
 use super::group::list;
-use crate::words::count;
 
 /// `None` if the event's stable text serves.
 pub(super) fn sentence(event: &ShareEvent) -> Option<String> {
     Some(match event {
         ShareEvent::ShareCoordinatorLoaded { broker, partition, share_partitions } => {
-            let loaded = count(u64::from(*share_partitions), "share partition");
+            let loaded = count(*share_partitions, "share partition");
             format!("Broker {broker} loaded {loaded} from __share_group_state-{partition}.")
         }
         ShareEvent::SharePartitionsInitialized { group, partitions, .. } => {
@@ -69,7 +69,7 @@ fn result(result: &AcknowledgementResult) -> String {
         None => "succeeded".to_owned(),
         Some(error) => format!("failed with {}", error.to_string().trim_end_matches('.')),
     };
-    format!("{} for {} {outcome}", count(result.offsets.len() as u64, "acknowledgement"), result.partition)
+    format!("{} for {} {outcome}", count(result.offsets.len(), "acknowledgement"), result.partition)
 }
 
 /// "tasks-0@3", or "tasks-0@3 to 5".

@@ -2,8 +2,7 @@
 
 use engine::Duration;
 use engine::transaction::{MarkerKind, TransactionEvent, WaitReason};
-
-use crate::words::{count, duration};
+use units::{count, duration};
 
 /// `None` if the event's stable text serves.
 pub(super) fn sentence(event: &TransactionEvent) -> Option<String> {
@@ -39,7 +38,7 @@ fn client(event: &TransactionEvent) -> Option<String> {
 fn broker(event: &TransactionEvent) -> Option<String> {
     Some(match event {
         TransactionEvent::CoordinatorLoaded { broker, partition, transactional_ids } => {
-            let ids = count(u64::from(*transactional_ids), "transactional id");
+            let ids = count(*transactional_ids, "transactional id");
             format!("Broker {broker} loaded {ids} from __transaction_state-{partition}.")
         }
         TransactionEvent::TransactionStateLogged { transactional_id, state, .. } => {

@@ -13,7 +13,6 @@ use super::layout::Layout;
 use super::status::Status;
 use super::tiles::{self, Inscription, Look};
 use crate::ownership::{Ledger, Roster};
-use crate::words;
 
 /// The assignors that one picture compares.
 pub const LANES_MAX: usize = 4;
@@ -112,7 +111,7 @@ fn notes(topics: &[&str], prefixes: &[String], has_moves: bool) -> Vec<String> {
     let list = match topics {
         [] => "There is no topic.".to_owned(),
         [only] => format!("Topic {only}."),
-        _ => format!("Topics {}.", words::list(&topics.iter().zip(prefixes).map(keyed).collect::<Vec<_>>())),
+        _ => format!("Topics {}.", units::list(topics.iter().zip(prefixes).map(keyed))),
     };
     let moves = "Outlined tiles changed owner.";
     if has_moves { vec![format!("{list} {moves}"), moves.to_owned()] } else { vec![list] }
@@ -142,8 +141,8 @@ impl Lane<'_> {
     fn list(&self, partitions: &[TopicPartition]) -> String {
         match partitions.len() {
             0 => "no partition".to_owned(),
-            1..=LISTED_MAX => words::list(&partitions.iter().map(|own| self.step.plan.label(*own)).collect::<Vec<_>>()),
-            count => words::count(count as u64, "partition"),
+            1..=LISTED_MAX => units::list(partitions.iter().map(|own| self.step.plan.label(*own))),
+            count => units::count(count, "partition"),
         }
     }
 
@@ -160,7 +159,7 @@ impl Lane<'_> {
         }
         if self.step.change.is_some() {
             let (revoked, short) = (outcome.revoked, format!("{moved} moved"));
-            let long = format!("{} revoked, {short}", words::count(revoked.into(), "partition"));
+            let long = format!("{} revoked, {short}", units::count(revoked, "partition"));
             return vec![long, format!("{revoked} revoked, {short}"), short];
         }
         let counts: Vec<String> = outcome.counts().iter().map(usize::to_string).collect();
@@ -168,7 +167,7 @@ impl Lane<'_> {
             None => vec!["Nothing is assigned".to_owned(), "Unassigned".to_owned()],
             Some((least, most)) if least == most => vec![format!("{most} per consumer")],
             Some(_) if counts.len() <= LISTED_MAX => {
-                vec![format!("{} partitions", words::list(&counts)), words::list(&counts)]
+                vec![format!("{} partitions", units::list(&counts)), units::list(&counts)]
             }
             Some((least, most)) => vec![format!("{least} to {most} per consumer"), format!("{least} to {most}")],
         }
@@ -200,7 +199,7 @@ impl Lane<'_> {
             (None, 0, _) => vec!["Not in the group".to_owned(), "Absent".to_owned()],
             (None, ..) => vec!["Left the group".to_owned(), "Left".to_owned()],
             _ if held.is_empty() => vec!["Idle".to_owned()],
-            _ if self.step.change.is_none() => vec![words::count(held.len() as u64, "partition")],
+            _ if self.step.change.is_none() => vec![units::count(held.len(), "partition")],
             (_, 0, 0) => vec!["No change".to_owned()],
             (_, 0, _) => one_way("Got", &gained),
             (_, _, 0) => one_way("Lost", &lost),

@@ -122,7 +122,7 @@ impl Card<'_> {
         let count = self.held_count;
         let body = Part::rect(slots, (slots.height / 4.0).min(10.0)).fill(self.tone.shade(Shade::Strong));
         let size = (slots.height * 0.45).clamp(12.0, 20.0);
-        let wordings = [crate::words::count(count as u64, "partition"), count.to_string()];
+        let wordings = [units::count(count, "partition"), count.to_string()];
         let mut labels = wordings.into_iter().map(|wording| text(slots.center(), wording).size(size).bold().middle());
         let label = labels.find(|label| count > 0 && slots.holds(label.bounds()));
         [body.opacity(if count > 0 { 1.0 } else { 0.0 })].into_iter().chain(label.map(Part::from)).collect()

@@ -6,7 +6,6 @@ use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, te
 use super::layout::{Layout, Style};
 use super::menu;
 use super::model::Model;
-use crate::words;
 
 /// Room for the arrow between two states.
 const ARROW: f32 = 24.0;
@@ -76,7 +75,7 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
         format!("Group coordinator{}. {}", broker.map(|id| format!(" on broker {id}")).unwrap_or_default(), details[0]);
     let mut titles = vec!["Group coordinator".to_owned(), "Coordinator".to_owned()];
     if layout.style == Style::Bare {
-        let consumers = words::count(model.members.len() as u64, "consumer");
+        let consumers = units::count(model.members.len(), "consumer");
         titles = vec![format!("Coordinator of {consumers}"), consumers];
         details = [&format!("Group {name} · one box per consumer"), "one box each", ""].map(str::to_owned).to_vec();
     }

@@ -7,7 +7,6 @@ use picture::{Action, Area, Control, ControlKind, Face, Item, Part, Picture, Ton
 use super::menu;
 use super::model::Model;
 use crate::ownership::{self, Axis, Bars, Change, Kind, TOGETHER};
-use crate::words;
 
 const TITLE: f32 = 28.0;
 const PINS: f32 = 19.0;
@@ -42,7 +41,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     if has_pins {
         picture.add(add_pins(model, axis, Area { x: rows.x, width: rows.width, ..pins }));
     }
-    let (x, clock) = (axis.x(input.now), words::duration(input.now.0));
+    let (x, clock) = (axis.x(input.now), units::duration(input.now.0));
     let width = marks::pill_width(&clock, 12.0);
     let pill = Area::around(point(axis.keep_inside(x, width), ticks.center().y + 1.5), width, 19.0);
     for (time, label) in axis.ticks(pill.center().y).into_iter().filter(|(_, label)| !label.bounds().overlaps(pill)) {
@@ -71,7 +70,7 @@ fn add_controls(picture: &mut Picture, model: &Model<'_>, mut line: Area) -> Are
 fn heading(model: &Model<'_>, line: Area) -> Item {
     let total = model.ledger.cost(model.axis.from, Time::MAX, model.input.now).unowned;
     let size = if model.input.size.is_narrow() { 13.0 } else { 14.0 };
-    let sum = words::duration(total);
+    let sum = units::duration(total);
     let sums = [format!("{sum} without an owner in total"), format!("{sum} unowned")];
     let sums = sums.into_iter().map(|sum| text(line.at(1.0, 0.5), sum).size(size - 1.0).bold().end().tone(Tone::Bad));
     let is_counting = total > 0 || model.partitions.iter().any(|place| place.unowned_since.is_some());
@@ -87,7 +86,7 @@ fn heading(model: &Model<'_>, line: Area) -> Item {
     let topics = [model.ledger.topic_list(), String::new()];
     let topics = font::first_that_fits(&topics, 13.0, Face::Sans, room - title.width() - 6.0);
     let topics = text(title.at.offset(title.width(), 0.0), topics).dim();
-    let label = format!("Ownership over time: {} without an owner in total", words::duration(total));
+    let label = format!("Ownership over time: {} without an owner in total", units::duration(total));
     Item::new("history").with(title).with(topics).with_all(sum).named("history", Tone::Bad).counting().label(label)
 }
 

@@ -12,8 +12,8 @@ use picture::{Action, Area, Face, Item, Part, Picture, Size, Swatch, Tone, font,
 use super::layout::{Grid, Layout};
 use super::model::Model;
 use super::{add_facts, cards, menu, rows, split, tiles};
+use crate::Input;
 use crate::ownership::{self, Roster, titles};
-use crate::{Input, words};
 
 const LANES_MAX: usize = 3;
 /// Moves that get a square each beside their count.
@@ -93,7 +93,7 @@ fn moved(model: &Model<'_>) -> usize {
 
 /// What came of a lane's latest rebalance, in a long and a short wording.
 fn outcome(model: &Model<'_>) -> [String; 2] {
-    let partitions = |count: usize| words::count(count as u64, "partition");
+    let partitions = |count: usize| units::count(count, "partition");
     match (moved(model), model.owned_count(), model.unowned().len()) {
         (0, 0, _) => ["Nothing is assigned".to_owned(), "Unassigned".to_owned()],
         (0, _, 0) if (2..=LISTED_MAX).contains(&model.members.len()) && model.members[1].record.is_some() => {

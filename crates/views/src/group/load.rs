@@ -27,7 +27,7 @@ fn shares(model: &Model<'_>) -> Vec<f32> {
 }
 
 fn percent(share: f32) -> String {
-    format!("{}%", (share * 100.0).round() as u32)
+    units::percent((share * 100.0).round() as u64, 100, 0)
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {

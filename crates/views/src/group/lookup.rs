@@ -16,7 +16,7 @@ use picture::{Area, Control, ControlKind, Face, Icon, Item, Part, Picture, Tone,
 
 use super::rows;
 use crate::ownership::{self, Aspect, OFFSETS, Roster};
-use crate::{Beat, Input, Trace, words};
+use crate::{Beat, Input, Trace};
 
 /// The default of `offsets.topic.num.partitions`, for a run in which the topic is never created.
 const PARTITIONS_DEFAULT: usize = 50;
@@ -201,7 +201,7 @@ fn describe(picture: &mut Picture, lookup: &Lookup<'_>) {
     picture.fact("offsets.partitions", lookup.count);
     picture.fact("offsets.partition", number);
     picture.fact("coordinator", leader.map_or("none".to_owned(), |id| id.to_string()));
-    picture.fact("neighbors", if neighbors.is_empty() { "none".to_owned() } else { words::list(&neighbors) });
+    picture.fact("neighbors", if neighbors.is_empty() { "none".to_owned() } else { units::list(&neighbors) });
     let hashes = format!("Group {group} hashes to partition {number} of {OFFSETS}.");
     picture.summary = match leader {
         _ if lookup.stage == Stage::Id => format!("No member of group {group} has looked for its coordinator yet."),

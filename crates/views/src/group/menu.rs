@@ -10,8 +10,8 @@ use picture::{Action, Item};
 
 use super::member::Member;
 use super::model::Model;
+use crate::click;
 use crate::ownership::Aspect;
-use crate::words;
 
 /// Configs that only one of the two protocols accepts.
 const PROTOCOL_CONFIGS: [&str; 4] =
@@ -73,7 +73,7 @@ pub fn add_member(model: &Model<'_>) -> Option<Action> {
         Command::ShareConsumer(spec) => Command::ShareConsumer(ShareConsumerSpec { name, ..spec }),
         _ => return None,
     };
-    Some(words::run(&[command]))
+    Some(click::run(&[command]))
 }
 
 /// The coordinator's item, with a menu to add a member, to switch protocol or assignor, and to show another aspect.
@@ -152,5 +152,5 @@ pub fn for_member(item: Item, model: &Model<'_>, member: &Member<'_>) -> Item {
             },
         ],
     };
-    offers.into_iter().fold(item, |item, (label, command)| item.offers(label, words::run(&[command])))
+    offers.into_iter().fold(item, |item, (label, command)| item.offers(label, click::run(&[command])))
 }

@@ -5,7 +5,6 @@ use picture::{Area, Face, Icon, Item, Part, Tone, font, point, text};
 
 use super::layout::Layout;
 use super::model::{Model, Whereabouts};
-use crate::words;
 
 /// The room that the note leaves around tiles and trails.
 const MARGIN: f32 = 14.0;
@@ -36,7 +35,7 @@ fn wording(model: &Model<'_>) -> Wording {
     let (rows, total) = (model.unowned(), model.ledger.count());
     let since = rows.iter().filter_map(|&row| model.partitions[row].unowned_since).min();
     let strings = |wordings: &[&str]| wordings.iter().map(|wording| (*wording).to_owned()).collect();
-    let count = words::count(rows.len() as u64, "partition");
+    let count = units::count(rows.len(), "partition");
     let Some(since) = since else {
         let (tone, heading, short) = match rows.len() {
             _ if total == 0 => (Tone::Dim, "The group's topics do not exist".to_owned(), "No topic"),
@@ -45,7 +44,7 @@ fn wording(model: &Model<'_>) -> Wording {
         };
         return Wording { tone, heading: strings(&[&heading, short]), detail: Vec::new(), short };
     };
-    let heading = format!("No owner for {}", words::duration(model.input.now.since(since).0));
+    let heading = format!("No owner for {}", units::duration(model.input.now.since(since).0));
     let detail = match rows.len() {
         1 => strings(&["Nobody is consuming this partition", &format!("1 of {total} stopped")]),
         count if count == total => {

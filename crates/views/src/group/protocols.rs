@@ -9,7 +9,6 @@ use picture::{Area, Face, Item, Picture, Tone, font, marks, text};
 use super::member::Member;
 use super::model::Model;
 use super::{menu, rows};
-use crate::words;
 
 const KIP_848: &str = "KIP-848";
 const COOPERATIVE: &str = "cooperative-sticky";
@@ -104,6 +103,6 @@ fn add_row(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, used: 
         _ => ["Eager: revokes everything", "Eager", ""],
     };
     let note = text(end, font::first_that_fits(&manner, 13.0, Face::Sans, room.width)).dim().end();
-    let label = format!("{} supports {}. {}", model.roster.title(member.place), words::list(&names), manner[0]);
+    let label = format!("{} supports {}. {}", model.roster.title(member.place), units::list(&names), manner[0]);
     picture.add(row.with_all(lead).with(note).label(label).inside("protocol"));
 }

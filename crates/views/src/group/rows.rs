@@ -5,7 +5,6 @@ use picture::{Area, Face, Item, Picture, Tone, font, marks, text};
 
 use super::member::Member;
 use super::model::Model;
-use crate::words;
 
 /// The height of a panel's title.
 pub const TITLE: f32 = 28.0;
@@ -14,7 +13,7 @@ const ROW: (f32, f32) = (20.0, 52.0);
 
 /// Adds the simulated time at the right end of a line, and returns what is left of the line.
 pub fn add_clock(picture: &mut Picture, now: Time, line: Area) -> Area {
-    let clock = words::duration(now.0);
+    let clock = units::duration(now.0);
     let (room, rest) = line.split_right(marks::pill_width("000.0 s", 12.0).max(marks::pill_width(&clock, 12.0)), 6.0);
     let pill = marks::pill(Area::around(room.center(), room.width, 19.0), &clock, 12.0, Tone::Dim, false);
     picture.add(Item::new("clock").with_all(pill).counting());

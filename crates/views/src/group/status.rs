@@ -6,7 +6,6 @@ use picture::{Icon, Tone};
 
 use super::member::Member;
 use super::model::Model;
-use crate::words;
 
 /// The same status in several wordings, the longest first.
 pub struct Status {
@@ -39,7 +38,7 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Status {
             0 if member.record.is_none() => plain(["Joining the group", "Joining"]),
             0 if model.state() != GroupState::Stable => plain(["Waiting for an assignment", "Waiting"]),
             0 => plain(["Idle: it has no partition", "Idle"]),
-            count => plain([&format!("Consuming {}", words::count(count as u64, "partition")), "Consuming"]),
+            count => plain([&format!("Consuming {}", units::count(count, "partition")), "Consuming"]),
         })
 }
 

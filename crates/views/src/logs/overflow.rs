@@ -3,7 +3,6 @@
 use picture::{Area, Item, Part, Shade, Tone, marks, text};
 
 use super::Topic;
-use crate::words;
 
 /// Bars in the row. With more partitions, neighbors share a bar.
 const BARS_MAX: usize = 48;
@@ -31,7 +30,7 @@ impl Overflow {
         if counts.is_empty() {
             return item;
         }
-        let partitions = words::count(counts.len() as u64, "more partition");
+        let partitions = units::count(counts.len(), "more partition");
         let caption = text(self.area.at(0.0, 0.5).offset(10.0, 0.0), &partitions).size(12.0).dim();
         let caption = caption.fit(self.area.width - 20.0);
         let chart = self.area.inset(10.0, 3.0).split_left(caption.width(), 10.0).1;
@@ -42,7 +41,7 @@ impl Overflow {
             let bar = Area::new(chart.x + pitch * index as f32, chart.bottom() - height, pitch * 0.75, height);
             Part::rect(bar, 1.0).fill(Tone::Dim.shade(Shade::Strong))
         });
-        let records = words::count(counts.iter().sum(), "record");
+        let records = units::count(counts.iter().sum::<u64>(), "record");
         item.with(caption).with_all(bars).label(format!("{partitions} with {records}"))
     }
 }

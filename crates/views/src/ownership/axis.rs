@@ -84,6 +84,6 @@ fn tick_label(time: Time, step: u64) -> String {
     match step / 1_000 {
         3_600_000.. => format!("{} h", time.0 / (3_600 * SECOND)),
         60_000.. => format!("{} min", time.0 / (60 * SECOND)),
-        _ => format!("{} s", time.millis() as f64 / 1_000.0),
+        _ => format!("{} s", units::decimal(time.0, SECOND, 3)),
     }
 }

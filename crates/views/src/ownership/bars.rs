@@ -4,7 +4,6 @@ use engine::Time;
 use picture::{Area, Color, Face, Item, Part, Picture, Shade, Text, Tone, font, point, text};
 
 use super::{Axis, Ledger, Roster, Row, Span, chart, unowned};
-use crate::words;
 
 /// Beyond these, the bars give way to a chart of counts.
 const ROWS_MAX: usize = 64;
@@ -118,7 +117,7 @@ impl Bars<'_> {
         let gaps = self.spans(row).iter().filter(|span| span.owner.is_none() && self.pitch() >= LINE);
         let labelled = gaps.flat_map(|span| {
             let area = self.extent(index, span, self.now);
-            let length = words::duration(span.to.min(self.now).since(span.from).0);
+            let length = units::duration(span.to.min(self.now).since(span.from).0);
             let label = |content: &str| text(area.center(), content).size(12.0).bold().middle().tone(Tone::Panel);
             let bounds = label(&length).bounds();
             let fits = bounds.width + 4.0 <= area.width && self.is_free(bounds);
@@ -213,7 +212,7 @@ impl Bars<'_> {
         let past: Vec<&Span> = self.spans(row).iter().filter(|span| span.from <= self.now).collect();
         let phrase = |span: &&Span| match span.owner {
             Some(_) => self.roster.list(&span.owners().collect::<Vec<_>>()),
-            None => format!("no owner for {}", words::duration(span.to.min(self.now).since(span.from).0)),
+            None => format!("no owner for {}", units::duration(span.to.min(self.now).since(span.from).0)),
         };
         let phrases: Vec<String> = past[past.len().saturating_sub(5)..].iter().map(phrase).collect();
         let story = if phrases.is_empty() { "not assigned".to_owned() } else { phrases.join(", then ") };

@@ -4,7 +4,7 @@ use engine::event::TopicPartition;
 use picture::Tone;
 
 use super::{Happening, Kind, Roster, TOGETHER, changes, group_of, happenings};
-use crate::{Beat, Trace, words};
+use crate::{Beat, Trace};
 
 /// How a view spends display time.
 #[derive(Clone, Copy)]
@@ -57,7 +57,7 @@ fn key_moment(motion: &[Happening<'_>], roster: &Roster<'_>, pace: Pace) -> Opti
     let partitions: Vec<&TopicPartition> = alike.flat_map(|happening| happening.partitions).collect();
     let object = match partitions.len() {
         0 => String::new(),
-        1..=2 => format!(" {}", words::list(&partitions.iter().map(ToString::to_string).collect::<Vec<_>>())),
+        1..=2 => format!(" {}", units::list(partitions.iter().map(ToString::to_string))),
         count => format!(" {count} partitions"),
     };
     Some(match change.members[..] {

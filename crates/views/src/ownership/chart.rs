@@ -4,7 +4,6 @@ use engine::Time;
 use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, point, text};
 
 use super::{Bars, unowned};
-use crate::words;
 
 /// The narrowest column, in pixels.
 const COLUMN: f32 = 4.0;
@@ -24,7 +23,7 @@ pub fn draw(bars: &Bars<'_>, picture: &mut Picture, parent: &str) {
     let passed = Part::rect(passed, 3.0).fill(Tone::Ink.shade(Shade::Wash));
     picture.add(Item::new(format!("{}:passed", bars.id)).with(passed));
     let red = columns(bars, bars.now).into_iter().flat_map(|column| unowned(column, 0.0));
-    let all = words::count(bars.ledger.count() as u64, "partition");
+    let all = units::count(bars.ledger.count(), "partition");
     let wordings = [format!("Red shows how many of the {all} had no owner"), "Count without an owner".to_owned()];
     let wording = font::first_that_fits(&wordings, 12.0, Face::Sans, area.width - 16.0);
     let note = text(point(area.x + 8.0, area.y + 10.0), wording).size(12.0).dim();

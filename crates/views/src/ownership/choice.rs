@@ -7,7 +7,7 @@ use engine::scenario::ConsumerSpec;
 use engine::{Command, Scenario, Snapshot};
 use picture::{Action, Area, Control, ControlKind, Picture, Segment, marks};
 
-use crate::{Input, Subject, words};
+use crate::{Input, Subject, click};
 
 pub const OFFSETS: &str = "__consumer_offsets";
 
@@ -135,7 +135,7 @@ pub fn no_group(input: &Input<'_>) -> Picture {
         Command::Consumer(ConsumerSpec { name, subscribe: vec![topic.clone()], configs, ..ConsumerSpec::default() })
     });
     let commands: Vec<Command> = creation.into_iter().flatten().chain(consumers).collect();
-    let offer = input.subject.may_adjust("commands").then(|| ("Add a consumer group", words::run(&commands)));
+    let offer = input.subject.may_adjust("commands").then(|| ("Add a consumer group", click::run(&commands)));
     let detail = "This view shows how the members of a group share the partitions of their topics.";
     marks::notice(input.size, "There is no consumer group", detail, offer)
 }

@@ -9,7 +9,7 @@ use engine::transaction::TransactionEvent;
 use engine::{EventKind, Time};
 
 use super::Roster;
-use crate::{Run, words};
+use crate::Run;
 
 /// Partitions that a sentence names one by one.
 const LISTED_MAX: usize = 3;
@@ -203,9 +203,9 @@ impl Ledger {
     /// "P2 and P5", "12 partitions".
     pub fn list(&self, rows: &[usize]) -> String {
         if rows.len() > LISTED_MAX {
-            return words::count(rows.len() as u64, "partition");
+            return units::count(rows.len(), "partition");
         }
-        words::list(&rows.iter().map(|&row| self.label(row)).collect::<Vec<_>>())
+        units::list(rows.iter().map(|&row| self.label(row)))
     }
 
     /// "Topic orders", "Topics orders (o) and payments (p)".
@@ -214,7 +214,7 @@ impl Ledger {
         match &self.topics[..] {
             [] => String::new(),
             [only] => format!("Topic {}", only.name),
-            topics => format!("Topics {}", words::list(&topics.iter().map(keyed).collect::<Vec<_>>())),
+            topics => format!("Topics {}", units::list(topics.iter().map(keyed))),
         }
     }
 

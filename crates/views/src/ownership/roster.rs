@@ -7,7 +7,7 @@ use engine::{Scenario, Snapshot};
 use picture::{Tone, marks};
 
 use super::choice::memberships;
-use crate::{Subject, words};
+use crate::Subject;
 
 /// Members that a sentence names one by one.
 const LISTED_MAX: usize = 3;
@@ -92,8 +92,8 @@ impl<'a> Roster<'a> {
     /// "A and B", "12 consumers".
     pub fn list(&self, members: &[usize]) -> String {
         if members.len() > LISTED_MAX {
-            return words::count(members.len() as u64, "consumer");
+            return units::count(members.len(), "consumer");
         }
-        words::list(&members.iter().map(|&member| self.label(member)).collect::<Vec<_>>())
+        units::list(members.iter().map(|&member| self.label(member)))
     }
 }

@@ -3,7 +3,7 @@
 use engine::group::GroupType;
 use engine::scenario::ConsumerSpec;
 
-use crate::{Run, words};
+use crate::Run;
 
 #[derive(Clone, PartialEq)]
 pub struct Title {
@@ -29,7 +29,7 @@ pub fn of(runs: &[Run<'_>], group: &str) -> Vec<Title> {
     };
     let partitions = |run: &Run<'_>| {
         let topics = run.last.topics.iter().filter(|topic| !topic.is_internal);
-        title(words::count(topics.map(|topic| topic.partitions.len() as u64).sum(), "partition"), "")
+        title(units::count(topics.map(|topic| topic.partitions.len() as u64).sum::<u64>(), "partition"), "")
     };
     let clients = |run: &Run<'_>| {
         let clients: Vec<&str> = run.scenario.producers.iter().map(|producer| producer.client.as_str()).collect();

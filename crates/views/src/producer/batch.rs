@@ -7,7 +7,6 @@ use picture::{Area, Color, Face, Item, Part, Picture, Shade, Tone, font, text};
 use super::layout::{Form, Layout};
 use super::model::Model;
 use crate::logs::{self, RecordIds};
-use crate::words;
 
 /// Records in one row of the batch.
 const COLUMNS: usize = 16;
@@ -28,7 +27,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         true => format!("Batch for P{partition}"),
         false => format!("Batch for partition {partition}"),
     });
-    let (size, count) = (if is_row { 12.0 } else { 13.0 }, words::count(records.len() as u64, "record"));
+    let (size, count) = (if is_row { 12.0 } else { 13.0 }, units::count(records.len(), "record"));
     let title = text(head.at(0.0, 0.5), &heading).size(size).bold().fit(head.width);
     let beside = head.width - title.width() - 4.0;
     let mut item = Item::new("batch").with(marks::card(area)).with(title).named("batch", Tone::Dim);

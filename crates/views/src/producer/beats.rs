@@ -6,7 +6,7 @@ use engine::{Event, EventKind};
 use picture::Tone;
 
 use super::model::{Source, Stage, error_name};
-use crate::{Beat, Trace, logs, words};
+use crate::{Beat, Trace, logs};
 
 /// A record that follows another within this many microseconds skips the stations.
 const BURST: u64 = 50_000;
@@ -70,7 +70,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 Beat::at(event, 700).key_moment(format!("send() failed with {}", error_name(error)), Tone::Bad)
             }
             EventKind::PartitionsCreated { topic, after, .. } if &**topic == source.topic => {
-                let partitions = words::count(u64::from(*after), "partition");
+                let partitions = units::count(*after, "partition");
                 Beat::at(event, 700).key_moment(format!("{topic} grew to {partitions}"), Tone::Accent)
             }
             EventKind::BatchAppended { batch, .. } if &*batch.partition.topic == source.topic => {

@@ -6,7 +6,7 @@ use picture::{Action, Area, Color, Control, ControlKind, Face, Item, Part, Pictu
 
 use super::layout::{Form, Layout};
 use super::model::{Model, Stage};
-use crate::{logs, words};
+use crate::logs;
 
 /// One client for each of the three common hash functions.
 const CLIENTS: [(&str, &str); 3] = [("java", "Java"), ("librdkafka", "librdkafka"), ("sarama", "Sarama")];
@@ -134,7 +134,7 @@ fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
     let (topic, count) = (&model.topic, model.topic.partition_count() as u32);
     let first = model.run.scenario.topics.first().filter(|first| first.name == topic.name);
     let planned = first.and_then(|first| first.partitions.or(first.assignment.as_ref().map(|all| all.len() as u32)));
-    let partitions = words::count(u64::from(count), "partition");
+    let partitions = units::count(count, "partition");
     let mut detail = partitions.clone();
     if planned == Some(count) && model.input.subject.may_adjust("partitions") {
         let set = |count: u32| Action::Set("partitions".to_owned(), count.to_string());

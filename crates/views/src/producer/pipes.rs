@@ -8,7 +8,6 @@ use picture::{Color, Dash, Item, Part, Picture, Shade, Swatch, Tone, point, text
 use super::layout::{Form, Layout};
 use super::model::{Model, Outcome, Stage};
 use crate::logs::{self, Lane, RecordIds};
-use crate::words;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
     let (tone, chosen) = (model.tone, model.partition());
@@ -109,6 +108,6 @@ pub fn draw_travellers(
         let (area, [start, ..]) = (layout.waiting_place(index), layout.pipe(index));
         let chip = Item::new(id).with_all(logs::record_chip(area, &label, style, 12.0, Emphasis::Solid)).floating();
         let chip = chip.enters_from(layout.key_chip().center()).via([start]);
-        picture.add(chip.label(format!("{} on the way", words::count(count, "record"))));
+        picture.add(chip.label(format!("{} on the way", units::count(count, "record"))));
     }
 }

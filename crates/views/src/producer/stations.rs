@@ -11,7 +11,7 @@ use picture::{Area, Color, Dash, Face, Icon, Item, Part, Picture, Shade, Swatch,
 use super::header;
 use super::layout::{Form, Layout};
 use super::model::{Model, Outcome, Stage, error_name};
-use crate::{logs, words};
+use crate::logs;
 
 /// The color of the partitioner's frame.
 const PARTITIONER: Tone = Tone::Series(8);
@@ -150,7 +150,7 @@ fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         return picture.add(item.label(format!("Serializer: {}", word.content())).with(word));
     };
     let hex: Vec<String> = bytes.iter().take(64).map(|byte| format!("{byte:02x}")).collect();
-    let label = format!("Serializer: {}, {}", words::count(bytes.len() as u64, "byte"), hex.join(" "));
+    let label = format!("Serializer: {}, {}", units::count(bytes.len(), "byte"), hex.join(" "));
     picture.add(item.with_all(byte_cells(model, bytes, content)).label(label));
 }
 

@@ -8,7 +8,7 @@ use picture::{Action, Control, ControlKind};
 
 use super::clients::acks_of;
 use super::model::{Model, Replica};
-use crate::{logs, topic, words};
+use crate::{click, logs, topic};
 
 /// Entries of an item's menu.
 pub type Menu = Vec<(String, Action)>;
@@ -31,7 +31,7 @@ pub fn buttons(model: &Model<'_>, replica: &Replica<'_>) -> Vec<Control> {
         BrokerState::Running => vec![kill, ("Pause", Command::HoldFetches { broker })],
     };
     let button = |(index, (label, command)): (usize, (&str, Command))| {
-        logs::control(&format!("broker:{broker}:{index}"), label, ControlKind::Button(words::run(&[command])))
+        logs::control(&format!("broker:{broker}:{index}"), label, ControlKind::Button(click::run(&[command])))
     };
     commands.into_iter().enumerate().map(button).collect()
 }
@@ -41,7 +41,7 @@ pub fn of_broker(model: &Model<'_>, replica: &Replica<'_>) -> Menu {
         return Menu::new();
     }
     let (broker, mut menu) = (replica.id, topic::of_broker(model.snapshot, replica.broker));
-    let mut offer = |label: &str, command: Command| menu.push((label.to_owned(), words::run(&[command])));
+    let mut offer = |label: &str, command: Command| menu.push((label.to_owned(), click::run(&[command])));
     if replica.is_held() {
         offer("Fetch once", Command::FetchOnce { broker });
         offer("Resume fetching", Command::ReleaseFetches { broker });
@@ -61,7 +61,7 @@ pub fn of_minimum(model: &Model<'_>) -> Menu {
         let set = BTreeMap::from([(CONFIG.to_owned(), value.to_string())]);
         let alter = Command::AlterConfigs { topic: Some(topic.to_string()), broker: None, set, delete: Vec::new() };
         let action = match may_command(model) {
-            true => words::run(&[alter]),
+            true => click::run(&[alter]),
             false if model.input.subject.may_adjust(&setting) => Action::Set(setting.clone(), value.to_string()),
             false => return None,
         };
@@ -85,7 +85,7 @@ pub fn of_producer(model: &Model<'_>, producer: &ProducerSnapshot) -> Menu {
             spec.configs.remove("request.required.acks");
             spec.configs.insert("acks".to_owned(), acks.to_owned());
             let commands = [Command::Crash { client: spec.name.clone() }, Command::Producer(spec)];
-            menu.push((format!("Restart with acks={acks}"), words::run(&commands)));
+            menu.push((format!("Restart with acks={acks}"), click::run(&commands)));
         } else if model.input.subject.may_adjust("producer.acks") {
             menu.push((format!("Set acks={acks}"), Action::Set("producer.acks".to_owned(), acks.to_owned())));
         }

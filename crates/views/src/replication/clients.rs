@@ -3,11 +3,12 @@
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, PositionSnapshot, ProducerSnapshot, ProducerState};
 use engine::{EventKind, KafkaError, Snapshot, Time};
 use picture::{Icon, Tone};
+use units::grouped;
 
 use super::actions::{self, Menu};
 use super::model::Model;
 use super::status::PENDING;
-use super::wording::{self, number, records, seconds};
+use super::wording::{self, records, seconds};
 
 /// How the error codes begin that mean too few in-sync replicas.
 pub const TOO_FEW: &str = "NOT_ENOUGH_REPLICAS";
@@ -133,7 +134,7 @@ fn consumer(model: &Model<'_>, name: &str, count: usize) -> Card {
     let Some(&PositionSnapshot { position, read_from, .. }) = now.and_then(|consumer| position(model, consumer)) else {
         return card.says(Tone::Dim, &["Not reading yet", "Idle"], &[]);
     };
-    let at = number(position);
+    let at = grouped(position);
     let read = [&*format!("It has read up to offset {at}"), &format!("Next offset {at}"), &format!("At {at}")];
     if !model.is_served() {
         return card.says(Tone::Bad, &["Cannot read", "Stalled"], &read);
@@ -154,7 +155,7 @@ fn consumer(model: &Model<'_>, name: &str, count: usize) -> Card {
     if position < model.high_watermark {
         card.says(Tone::Accent, &["Reading"], &read[1..])
     } else if hidden > 0 {
-        let details = [&*format!("It cannot see {} yet", records(hidden)), &format!("{} hidden", number(hidden))];
+        let details = [&*format!("It cannot see {} yet", records(hidden)), &format!("{} hidden", grouped(hidden))];
         card.says(Tone::Accent, &[&format!("Held at offset {at}"), &format!("Held at {at}"), "Held"], &details)
     } else {
         card.says(Tone::Accent, &["Up to date"], &read[1..])
@@ -213,7 +214,7 @@ fn producer(model: &Model<'_>, name: &str, more: usize) -> Card {
     let card = Card::new(format!("producer:{name}"), titles(model, ("Producer", name), &tag, more));
     let Some(producer) = now else { return card.says(Tone::Dim, &["Not started"], &[]) };
     let card = Card { menu: actions::of_producer(model, producer), ..card };
-    let acknowledged = number(producer.acknowledged_count);
+    let acknowledged = grouped(producer.acknowledged_count);
     let totals = [
         &*format!("{} acknowledged so far", records(producer.acknowledged_count)),
         &format!("{acknowledged} acknowledged"),
@@ -227,11 +228,11 @@ fn producer(model: &Model<'_>, name: &str, more: usize) -> Card {
         producer.batches.iter().filter(|it| it.topic == partition.topic && it.partition == partition.partition);
     let pending: u64 = batches.map(|batch| u64::from(batch.record_count)).sum();
     let waiting =
-        [&*format!("No ack yet for {}", records(pending)), &format!("{} without ack", number(pending)), "No ack yet"];
+        [&*format!("No ack yet for {}", records(pending)), &format!("{} without ack", grouped(pending)), "No ack yet"];
     if let Some(error) = writes.failed {
         let failed = [
             &*format!("It gave up on {}", records(producer.failed_count)),
-            &format!("{} failed", number(producer.failed_count)),
+            &format!("{} failed", grouped(producer.failed_count)),
         ];
         return Card { link: Link::Failed(name_of(error).to_owned()), ..card }.says(
             Tone::Bad,

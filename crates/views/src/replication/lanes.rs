@@ -1,11 +1,12 @@
 //! The lane of each replica: its background, its log end, what it lacks, and its leader epochs.
 
 use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, font, point, text};
+use units::grouped;
 
 use super::layout::{EPOCH_STRIP, Form, Layout, Row};
 use super::model::{Model, Replica};
 use super::status::PENDING;
-use super::wording::{fitting, number, records};
+use super::wording::{fitting, records};
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     for (replica, row) in model.replicas.iter().zip(&layout.rows) {
@@ -44,7 +45,7 @@ fn draw_end(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: 
     let is_titled = layout.form != Form::Narrow && track.height >= 36.0;
     let size = if is_titled { 18.0 } else { 14.0 };
     let at = point(x + if layout.form == Form::Narrow { 8.0 } else { 10.0 }, track.center().y);
-    let value = text(at.offset(0.0, if is_titled { 8.0 } else { 0.0 }), number(replica.end())).size(size).bold();
+    let value = text(at.offset(0.0, if is_titled { 8.0 } else { 0.0 }), grouped(replica.end())).size(size).bold();
     let title = is_titled.then(|| text(at.offset(0.0, -11.0), "Log end").size(12.0).dim());
     let taken = title.iter().fold(value.bounds().right(), |right, title| right.max(title.bounds().right()));
     let missing = layout.axis.span(track, replica.end(), model.end.max(replica.end()));
@@ -53,7 +54,7 @@ fn draw_end(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: 
     let is_outlined = model.behind(replica) > 0 && (missing.right() + 6.0 >= taken || !model.survey.is_bulk);
     let outline = Part::rect(missing, 8.0).stroke(PENDING.shade(Shade::Vivid), 1.0).dash(Dash::Dashed);
     let behind = model.behind(replica);
-    let wordings = [format!("{} behind", records(behind)), format!("{} behind", number(behind)), String::new()];
+    let wordings = [format!("{} behind", records(behind)), format!("{} behind", grouped(behind)), String::new()];
     let room = if is_outlined { missing.right() - taken - 14.0 } else { 0.0 };
     let words = fitting(missing.at(1.0, 0.5).offset(-7.0, 0.0), &wordings, 12.0, Face::Bold, room.max(0.0));
     let gap = Item::new(format!("missing:{}", replica.id)).with(outline).with(words.end().tone(PENDING));

@@ -3,7 +3,6 @@
 use picture::{Area, Face, Point, font, point};
 
 use super::model::Model;
-use super::wording;
 
 const ROW_MIN: f32 = 26.0;
 const ROW_MAX: f32 = 104.0;
@@ -67,7 +66,7 @@ impl Axis {
         let end = logs().map(|log| log.log_end_offset).max().unwrap_or(0);
         let last = model.survey.final_end.max(end);
         let start = model.state.map_or(0, |state| state.log_start_offset).min(end);
-        let digits = |size: f32| font::width(&wording::number(last), size, Face::Bold);
+        let digits = |size: f32| font::width(&units::grouped(last), size, Face::Bold);
         let label = if form == Form::Narrow { digits(14.0) + 14.0 } else { digits(18.0).max(52.0) + 18.0 };
         let room = (track.width - label).max(1.0);
         if model.survey.is_bulk {

@@ -3,12 +3,13 @@
 use engine::EventKind;
 use engine::event::Record;
 use picture::{Area, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, text};
+use units::{bytes, grouped};
 
 use super::clients::Card;
 use super::layout::{Layout, Row};
 use super::model::{Model, Replica};
 use super::status::PENDING;
-use super::wording::{bytes, fitting, number, records};
+use super::wording::{fitting, records};
 
 /// A snapshot with this many records may have left older ones out. With fewer, missing offsets are compacted.
 const RECORDS_LISTED_MIN: usize = 8;
@@ -80,9 +81,9 @@ fn cell(replica: &Replica<'_>, area: Area, offset: u64, record: Option<&Record>,
     let key = record.and_then(|record| record.key_text.as_deref());
     let fits = |key: &&str| area.height >= 34.0 && font::width(key, 12.0, Face::Sans) <= area.width - 3.0;
     let shown = key.filter(fits);
-    let is_large = area.height >= 42.0 && font::width(&number(offset), 18.0, Face::Bold) + 8.0 <= area.width;
+    let is_large = area.height >= 42.0 && font::width(&grouped(offset), 18.0, Face::Bold) + 8.0 <= area.width;
     let at = area.center().offset(0.0, if shown.is_some() { -8.0 } else { 0.0 });
-    let digits = text(at, number(offset)).size(if is_large { 18.0 } else { 12.0 }).bold().middle().tone(tone);
+    let digits = text(at, grouped(offset)).size(if is_large { 18.0 } else { 12.0 }).bold().middle().tone(tone);
     let item =
         Item::new(format!("record:{}:{offset}{identity}", replica.id)).with_all(parts).with(digits.fit(area.width));
     let below = at.offset(0.0, if is_large { 19.0 } else { 15.0 });
@@ -129,7 +130,7 @@ fn draw_bars(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica:
         let is_sized = log.size_bytes >= 1_000_000 && (to - from) * 100 >= (replica.end() - start) * 99;
         let wordings = match is_sized {
             true => [bytes(log.size_bytes), String::new(), String::new()],
-            false => [records(to - from), number(to - from), String::new()],
+            false => [records(to - from), grouped(to - from), String::new()],
         };
         let size = if area.height >= 36.0 { 14.0 } else { 12.0 };
         let words = fitting(area.center(), &wordings, size, Face::Bold, (area.width - 12.0).max(0.0));

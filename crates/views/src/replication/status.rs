@@ -2,9 +2,10 @@
 
 use engine::snapshot::BrokerState;
 use picture::{Icon, Tone};
+use units::grouped;
 
 use super::model::{Model, Replica};
-use super::wording::{bytes, number, records, seconds};
+use super::wording::{records, seconds};
 
 /// The color of what is stored but not replicated, and of whoever holds it up.
 pub const PENDING: Tone = Tone::Series(1);
@@ -77,7 +78,7 @@ pub fn status(model: &Model<'_>, replica: &Replica<'_>) -> Status {
 
 fn fault(model: &Model<'_>, replica: &Replica<'_>) -> Option<Status> {
     let place = match replica.diverges {
-        Some(offset) => format!("Diverges at {}", number(offset)),
+        Some(offset) => format!("Diverges at {}", grouped(offset)),
         None if replica.is_in_sync => "Still in the ISR".to_owned(),
         None => "Out of the ISR".to_owned(),
     };
@@ -111,7 +112,7 @@ fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
 }
 
 fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
-    let (behind, fetching) = (model.behind(replica), format!("Next offset {}", number(replica.end())));
+    let (behind, fetching) = (model.behind(replica), format!("Next offset {}", grouped(replica.end())));
     if model.leader().is_none() {
         return Status::new("May not lead", "May not lead", "Not in ISR or ELR", Tone::Bad);
     }
@@ -119,16 +120,16 @@ fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
         return Status::new(
             "Differs from the leader",
             "Diverged",
-            format!("From offset {}", number(offset)),
+            format!("From offset {}", grouped(offset)),
             Tone::Bad,
         );
     }
     if let Some((before, after)) = model.fresh_cut(replica) {
-        let title = format!("Truncated to offset {}", number(after));
+        let title = format!("Truncated to offset {}", grouped(after));
         return Status::new(&title, "Truncated", format!("{} lost", records(before - after)), Tone::Bad);
     }
     if replica.is_held() {
-        let own = number(replica.log.map_or(0, |log| log.high_watermark));
+        let own = grouped(replica.log.map_or(0, |log| log.high_watermark));
         let waited = seconds(model.input.now.since(model.last_sign(replica)).0);
         let place = if replica.is_in_sync { "Still in the ISR" } else { "Out of the ISR" };
         let status = match behind {
@@ -141,7 +142,7 @@ fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     let is_leaving = model.state.is_some_and(|state| state.removing.contains(&replica.id));
     match model.throttle(replica) {
         Some(rate) => {
-            let rate = format!("{}/s", bytes(rate));
+            let rate = units::byte_rate(rate);
             Status::new(&format!("Throttled to {rate}"), &rate, "Not in the ISR", PENDING).behind(Icon::Clock)
         }
         None if !replica.is_in_sync => Status::new("Catching up", "Catching up", "Not in the ISR", PENDING),

@@ -2,11 +2,12 @@
 
 use engine::order::Order;
 use picture::{Picture, Swatch, Tone};
+use units::{bytes, grouped};
 
 use super::clients::{Card, Link};
 use super::model::Model;
 use super::status::PENDING;
-use super::wording::{self, bytes, ids, number, records};
+use super::wording::{self, ids, records};
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
     picture.explain(Swatch::Filled, Tone::Accent, "Replicated");
@@ -23,10 +24,10 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
     for replica in &model.replicas {
         let id = replica.id;
         picture.fact(format!("broker.{id}"), id);
-        picture.fact(format!("log_end.{id}"), number(replica.end()));
-        picture.fact(format!("behind.{id}"), number(model.behind(replica)));
+        picture.fact(format!("log_end.{id}"), grouped(replica.end()));
+        picture.fact(format!("behind.{id}"), grouped(model.behind(replica)));
         picture.fact(format!("size.{id}"), bytes(replica.log.map_or(0, |log| log.size_bytes)));
-        picture.fact(format!("diverges.{id}"), replica.diverges.map_or("none".to_owned(), number));
+        picture.fact(format!("diverges.{id}"), replica.diverges.map_or("none".to_owned(), grouped));
     }
     for card in cards {
         if let Some(name) = card.id.strip_prefix("producer:") {
@@ -53,9 +54,9 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
     for (name, value) in
         [("high_watermark", model.high_watermark), ("log_end", model.end), ("unreplicated", unreplicated)]
     {
-        picture.fact(name, number(value));
+        picture.fact(name, grouped(value));
     }
-    picture.fact("throttle", throttle.map_or("none".to_owned(), |rate| format!("{}/s", bytes(rate))));
+    picture.fact("throttle", throttle.map_or("none".to_owned(), |rate| units::byte_rate(rate)));
     picture.fact("copied", model.copied_percent().map_or("none".to_owned(), |percent| format!("{percent}%")));
     let Some(leader) = state.leader else {
         picture.summary = format!("{partition} has no leader, so nobody can write to it or read from it.");
@@ -70,6 +71,6 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
     picture.summary = format!(
         "Broker {leader} {leads} {partition}, with {} in sync{enough}. The high watermark is {}, so {hidden}.",
         wording::brokers(&isr),
-        number(model.high_watermark)
+        grouped(model.high_watermark)
     );
 }

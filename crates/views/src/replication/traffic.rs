@@ -1,11 +1,11 @@
 //! What passes between the clients, the followers and the leader: writes, reads, acks, errors and fetch requests.
 
 use picture::{Area, Face, Icon, Item, Part, Picture, Point, Shade, Text, Tone, font, marks, point, text};
+use units::grouped;
 
 use super::clients::{Card, Link};
 use super::layout::Layout;
 use super::model::Model;
-use super::wording::number;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Card]) {
     let (mut band, mut notes) = (layout.band, Vec::new());
@@ -93,7 +93,7 @@ fn draw_notes(picture: &mut Picture, notes: Vec<(&Card, Text)>, band: Area) {
 fn draw_fetches(picture: &mut Picture, model: &Model<'_>, layout: &Layout, band: &mut Area) {
     for (replica, row) in model.replicas.iter().zip(&layout.rows).filter(|(replica, _)| model.is_fetching(replica)) {
         let wordings =
-            [format!("Fetch from offset {}", number(replica.end())), format!("Fetch {}", number(replica.end()))];
+            [format!("Fetch from offset {}", grouped(replica.end())), format!("Fetch {}", grouped(replica.end()))];
         let words = font::first_that_fits(&wordings, 12.0, Face::Bold, layout.band.width / 2.0 - 24.0);
         let Some(pill) = take(band, layout.axis.x(model.end) + 30.0, &words) else { continue };
         let request =

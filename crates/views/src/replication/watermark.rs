@@ -1,11 +1,12 @@
 //! The high watermark: a line through the in-sync replicas, and what it means for either side.
 
 use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, font, marks, point};
+use units::grouped;
 
 use super::layout::Layout;
 use super::model::Model;
 use super::status::PENDING;
-use super::wording::{fitting, number, records};
+use super::wording::{fitting, records};
 
 /// The line from the ISR down to its label. It passes behind the replicas that do not count.
 pub fn draw_stem(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
@@ -44,7 +45,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 }
 
 fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout, x: f32) {
-    let (footer, offset) = (layout.footer, number(model.high_watermark));
+    let (footer, offset) = (layout.footer, grouped(model.high_watermark));
     let label =
         font::first_that_fits(&[format!("High watermark {offset}"), offset], 13.0, Face::Bold, footer.width - 16.0);
     let width = marks::pill_width(&label, 13.0).min(footer.width);

@@ -3,10 +3,10 @@
 use engine::event::MessageView;
 use engine::{Event, EventKind};
 use picture::{Action, Area, Control, ControlKind, Face, Item, Part, Picture, Tone, font, marks, point, text};
+use units::count;
 
 use super::story::{clock, name};
 use crate::Input;
-use crate::words::count;
 
 const LINE: f32 = 16.0;
 const BUTTON_HEIGHT: f32 = 30.0;
@@ -129,7 +129,7 @@ fn draw_fields(picture: &mut Picture, input: &Input<'_>, message: &MessageView, 
         let height = LINE * if is_beside { 1.0 } else { (lines.len() + 1) as f32 } + 2.0;
         let left = route.len() + details.fields.len() - nth;
         if height + if left > 1 { LINE } else { 0.0 } > rest.height {
-            return picture.add(remark(rest, &format!("and {}", count(left as u64, "more field"))));
+            return picture.add(remark(rest, &format!("and {}", count(left, "more field"))));
         }
         let tone =
             if details.error.as_ref().is_some_and(|error| value.contains(error)) { Tone::Bad } else { Tone::Ink };

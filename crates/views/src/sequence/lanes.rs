@@ -9,7 +9,7 @@ use super::Diagram;
 use super::cast::{Lane, Role};
 use super::notes::Kind;
 use super::story::{clock, name};
-use crate::{Input, words};
+use crate::{Input, click};
 
 /// The state of a process at the playhead.
 #[derive(Clone, Copy, PartialEq)]
@@ -106,9 +106,7 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (String, String, Tone, Vec<St
             match (lane.only_partition(), lane.role) {
                 (Some((partition, key)), _) => (partition.to_string(), own, run.keys.of(key.as_deref()).tone, names),
                 (None, Role::Coordinator) => ("Coordinator".to_owned(), own, Tone::Ink, names),
-                (None, Role::Leader) => {
-                    (own, words::count(lane.partitions.len() as u64, "partition"), Tone::Ink, names)
-                }
+                (None, Role::Leader) => (own, units::count(lane.partitions.len(), "partition"), Tone::Ink, names),
                 (None, _) => (own, String::new(), Tone::Ink, names),
             }
         }
@@ -183,7 +181,7 @@ pub fn playhead(picture: &mut Picture, diagram: &Diagram<'_>) {
         };
         picture.add(
             item.label(format!("Crash {} here", name(input, &lane.node)))
-                .on_click(words::insert(&[command]))
+                .on_click(click::insert(&[command]))
                 .floating(),
         );
     }

@@ -5,9 +5,9 @@ use engine::group::{Callback, GroupEvent, GroupState, RemovalReason};
 use engine::transaction::{Call, MarkerKind, TransactionEvent, TransactionState};
 use engine::{Event, EventKind, KafkaError, Time};
 use picture::Tone;
+use units::count;
 
 use crate::KeyStyles;
-use crate::words::count;
 
 /// On whose lifeline an event is written.
 #[derive(Debug)]
@@ -146,14 +146,14 @@ impl Note {
                 let key = records.first().and_then(|record| record.key_text.as_deref());
                 let what = match key {
                     Some(key) if records.len() == 1 && !key.is_empty() => key.to_owned(),
-                    _ => count(records.len() as u64, "record"),
+                    _ => count(records.len(), "record"),
                 };
                 let note = plain(format!("{what} at {base_offset}"), keys.of(key).tone);
                 note.within(partition, is_titled).named(format!("record:{partition}@{base_offset}"))
             }
             EventKind::RecordsRead { records, .. } => {
                 let tone = keys.of(records.first().and_then(|record| record.key_text.as_deref())).tone;
-                let number = count(records.len() as u64, "record");
+                let number = count(records.len(), "record");
                 match records.first().and_then(|record| record.key_text.as_deref()) {
                     Some(key) if records.len() == 1 && !key.is_empty() => plain(format!("Reads {key}"), tone).or(key),
                     _ => plain(format!("Reads {number}"), tone).or(number),

@@ -7,7 +7,6 @@ use super::notes::{Kind, Note};
 use super::placement::{PLAYHEAD_HEIGHT, Spot};
 use super::story::{clock, name};
 use super::{Diagram, lanes};
-use crate::words;
 
 /// The distance between two times in the gutter.
 const TIME_PITCH: f32 = 16.0;
@@ -104,7 +103,7 @@ fn wait(diagram: &Diagram<'_>, y: f32, micros: u64, sequence: u64) -> Item {
     let frame = &diagram.frame;
     let area = Area::new(frame.gutter, y - 8.0, frame.rows.width - frame.gutter, 16.0);
     let ground = if y > diagram.placement.playhead() { Color::LANE } else { Tone::Panel.into() };
-    let words = format!("{} later", words::duration(micros));
+    let words = format!("{} later", units::duration(micros));
     let item = Item::new(format!("wait:{sequence}"))
         .with(Part::rect(area, 0.0).fill(ground))
         .with(Part::hatch(area, 0.0, Tone::Ink.shade(Shade::Wash)))

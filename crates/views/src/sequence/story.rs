@@ -11,14 +11,11 @@ use picture::{font, point, text};
 
 use super::scope::{Scope, memberships};
 use super::{Diagram, notes};
-use crate::{Input, words};
+use crate::Input;
 
 /// "3.02 s", or less exactly in a long run.
 pub fn clock(time: Time) -> String {
-    match time.0.saturating_add(5_000) / 10_000 {
-        hundredths @ ..10_000 => format!("{}.{:02} s", hundredths / 100, hundredths % 100),
-        _ => words::duration(time.0),
-    }
+    if time < Time::from_millis(100_000) { units::clock(time.0 + 5_000, 2) } else { units::duration(time.0) }
 }
 
 pub fn name(input: &Input<'_>, node: &NodeId) -> String {
@@ -133,8 +130,8 @@ pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
     let has_later = placement.first + placement.spots.len() < script.rows.len() || script.is_cut.1;
     let times: Vec<&str> =
         [has_earlier.then_some("earlier"), has_later.then_some("later")].into_iter().flatten().collect();
-    let requests = (!times.is_empty()).then(|| format!("{} requests", words::list(&times)));
-    let others = (cast.left_out > 0).then(|| words::count(cast.left_out as u64, "participant"));
+    let requests = (!times.is_empty()).then(|| format!("{} requests", units::list(&times)));
+    let others = (cast.left_out > 0).then(|| units::count(cast.left_out, "participant"));
     let missing: Vec<&str> = [&others, &requests].into_iter().flatten().map(String::as_str).collect();
     let said =
         if missing.is_empty() { "Not to scale".to_owned() } else { format!("Not shown: {}", missing.join(", ")) };

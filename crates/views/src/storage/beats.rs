@@ -4,10 +4,10 @@ use engine::event::{DeleteReason, TopicPartition};
 use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind};
 use picture::Tone;
+use units::grouped;
 
 use super::model::Replica;
 use super::widgets::{ACTIVE, DATA};
-use crate::words::grouped;
 use crate::{Beat, Trace};
 
 /// Events less than this many microseconds apart are one motion.

@@ -10,9 +10,9 @@ use super::model::Model;
 use super::widgets::{ACTIVE, Gauge, PIN, consumer_pin, line, note, placeholder};
 use super::wording::{elapsed, period};
 use crate::logs;
-use crate::words::{counted, grouped};
 use log::Grid;
 use slots::{Content, Slot};
+use units::{count, grouped};
 
 /// Columns come in fours, so that a few more records do not shift the others.
 const COLUMNS: (u64, u64) = (12, 32);
@@ -45,7 +45,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     let gaps = (log.log_end_offset - log.local_log_start_offset).saturating_sub(model.record_count());
     picture.fact("gaps", gaps);
     picture.fact("tombstones", slots.iter().filter(|slot| slot.is_tombstone()).count());
-    let records = counted(model.record_count(), ("record", "records"));
+    let records = count(model.record_count(), "record");
     picture.summary = match model.has_policy("compact") {
         true => format!("{} holds {records}. Compaction has removed {}.", model.name, grouped(gaps)),
         false => format!("{} holds {records}. Its cleanup.policy does not include compact.", model.name),
@@ -150,7 +150,7 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], area: A
         };
         picture.add(gauge.item(area.split_left(area.width.min(480.0), 0.0).0).inside(model.id()));
     } else if hidden > 0 {
-        let words = [format!("Not shown: {}", counted(hidden, ("older offset", "older offsets")))];
+        let words = [format!("Not shown: {}", count(hidden, "older offset"))];
         picture.add(Item::new("older").with(note(area.at(0.0, 0.5), &words, area.width)).label(&words[0]));
     }
 }

@@ -2,13 +2,13 @@
 
 use engine::log_view::SegmentView;
 use picture::{Area, Picture, Tone};
+use units::{bytes, count, grouped};
 
 use super::model::Model;
 use super::segment::{self, Role};
 use super::widgets::{ACTIVE, Gauge};
-use super::wording::{bytes, elapsed, period};
+use super::wording::{elapsed, period};
 use crate::logs;
-use crate::words::{counted, grouped};
 
 /// The smallest card, side by side and stacked.
 const WIDTH_MIN: f32 = 180.0;
@@ -42,8 +42,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
         "The directory of {} on broker {} holds {} in {}.",
         model.name,
         model.log.broker,
-        counted(model.record_count(), ("record", "records")),
-        counted(segments.len() as u64, ("segment", "segments")),
+        count(model.record_count(), "record"),
+        count(segments.len(), "segment"),
     );
     if let Some(active) = segments.last() {
         let places =

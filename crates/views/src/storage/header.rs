@@ -2,12 +2,12 @@
 
 use engine::Command;
 use picture::{Action, Area, Control, ControlKind, Item, Picture, Segment, Tone, text};
+use units::count;
 
 use super::model::Model;
 use super::query::{QUERY, Query};
 use super::widgets::note;
-use crate::words::counted;
-use crate::{logs, words};
+use crate::{click, logs};
 
 const ROW: f32 = 30.0;
 /// From this width on, the heading and all controls share one row.
@@ -37,8 +37,8 @@ fn title(model: &Model<'_>, area: Area) -> Item {
     let name = text(area.at(0.0, 0.5), &model.name).size(15.0).bold().fit(area.width);
     let rest = area.split_left(name.width(), 6.0).1;
     let place = format!("on broker {}", model.log.broker);
-    let records = counted(model.record_count(), ("record", "records"));
-    let segments = counted(model.log.segments.len() as u64, ("segment", "segments"));
+    let records = count(model.record_count(), "record");
+    let segments = count(model.log.segments.len(), "segment");
     let whole = format!("{place}: {records} in {segments}");
     let mut item = Item::new(model.id()).with(name).with(note(rest.at(0.0, 0.5), &[&whole, &place], rest.width));
     // The menu repeats the controls, some of which a narrow picture has no room for.
@@ -99,5 +99,5 @@ fn commands(model: &Model<'_>) -> Vec<(&'static str, Action)> {
         let (name, value) = ("cleanup.policy".to_owned(), Some("compact".to_owned()));
         commands.push(("Enable compaction", Command::AlterTopicConfig { topic, name, value }));
     }
-    commands.into_iter().map(|(label, command)| (label, words::run(&[command]))).collect()
+    commands.into_iter().map(|(label, command)| (label, click::run(&[command]))).collect()
 }

@@ -11,8 +11,8 @@ use super::segment::{self, Role};
 use super::widgets::{SEARCH, line};
 use super::wording::offsets;
 use crate::logs;
-use crate::words::counted;
 use search::Search;
+use units::count;
 
 /// From this width on, the headings of the steps stand beside their rows.
 const BESIDE_MIN: f32 = 760.0;
@@ -118,7 +118,7 @@ fn heading(
         1 if is_offset => ("Pick the segment", format!("The last file whose name is at most {wanted}")),
         1 => ("Pick the segment", format!("The first file with a record from {wanted} on")),
         2 => ("Search its index", format!("A binary search finds the last entry up to {wanted}")),
-        _ => ("Scan forward", format!("From there, skip {} to reach {wanted}", counted(skipped, ("batch", "batches")))),
+        _ => ("Scan forward", format!("From there, skip {} to reach {wanted}", count(skipped, "batch"))),
     };
     let (area, tone) = (row.heading, if is_on { SEARCH } else { Tone::Faint });
     let is_beside = area.height > 40.0;

@@ -7,10 +7,10 @@ use picture::{Area, Face, Item, Part, Picture, Swatch, Tone, point};
 
 use super::model::Model;
 use super::widgets::{DATA, consumer_pin, line, note};
-use super::wording::{bytes, elapsed};
-use crate::words::{counted, grouped};
+use super::wording::elapsed;
 use axis::Axis;
 use tier::Tier;
+use units::{bytes, count, grouped};
 
 const RULER: f32 = 22.0;
 const FIGURES: f32 = 46.0;
@@ -115,7 +115,7 @@ fn describe(picture: &mut Picture, model: &Model<'_>, axis: &Axis, oldest_ms: Op
     picture.summary = format!(
         "{} has {} on the disk{remote} ({limit}). The log starts at offset {}{oldest}.",
         model.name,
-        counted(log.segments.len() as u64, ("segment", "segments")),
+        count(log.segments.len(), "segment"),
         grouped(log.log_start_offset),
     );
 }

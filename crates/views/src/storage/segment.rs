@@ -4,12 +4,12 @@ use std::ops::Range;
 
 use engine::log_view::SegmentView;
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, marks, point, text};
+use units::{bytes, count, grouped};
 
 use super::model::Model;
 use super::query::Query;
 use super::widgets::{ACTIVE, DATA, SEARCH, file_name, line, note, placeholder};
-use super::wording::{bytes, offsets};
-use crate::words::{counted, grouped};
+use super::wording::offsets;
 
 /// Up to this many batches are drawn one by one.
 const BLOCKS_MAX: u64 = 24;
@@ -36,7 +36,7 @@ pub fn window(count: usize, slots: usize, wanted: Option<usize>) -> Range<usize>
 
 /// The card that stands for the segments without one.
 pub fn more(model: &Model<'_>, hidden: usize, area: Area) -> Item {
-    let wordings = [counted(hidden as u64, ("more segment", "more segments")), format!("{hidden} more")];
+    let wordings = [count(hidden, "more segment"), format!("{hidden} more")];
     let words = note(area.center(), &wordings, area.width - 8.0).middle();
     Item::new("more-segments").with(marks::lane(area)).with(words).label(&wordings[0]).inside(model.id())
 }
@@ -143,7 +143,7 @@ fn indexes(segment: &SegmentView) -> impl DoubleEndedIterator<Item = (&'static s
 fn file(segment: &SegmentView, ending: &str, entries: usize) -> (Item, Tone) {
     let tone = if ending == "txnindex" { Tone::Bad } else { SEARCH };
     let item = Item::new(format!("{ending}:{}", segment.base_offset)).named(ending, tone);
-    let label = format!(".{ending} file with {}", counted(entries as u64, ("entry", "entries")));
+    let label = format!(".{ending} file with {}", count(entries, "entry"));
     (item.label(label).inside(format!("segment:{}", segment.base_offset)), tone)
 }
 
@@ -152,7 +152,7 @@ fn list_files(picture: &mut Picture, segment: &SegmentView, area: Area) {
     for (place, (ending, entries)) in indexes(segment).enumerate() {
         let ((item, tone), row) = (file(segment, ending, entries), row(place));
         let name = text(row.at(0.0, 0.5).offset(8.0, 0.0), format!(".{ending}")).size(12.0).mono().tone(tone);
-        let size = [counted(entries as u64, ("entry", "entries"))];
+        let size = [count(entries, "entry")];
         let size = note(row.at(1.0, 0.5).offset(-8.0, 0.0), &size, row.width - name.width() - 20.0).end();
         picture.add(item.with(Part::rect(row, 6.0).fill(tone.shade(Shade::Wash))).with(name).with(size));
     }

@@ -3,7 +3,6 @@
 use picture::{Area, Item, Part, Shade, Tone, marks, point, text};
 
 use crate::ownership::{Bars, Span};
-use crate::words;
 
 /// A gap narrower than this has no room for its duration.
 const WIDTH_MAX: f32 = 36.0;
@@ -17,14 +16,14 @@ pub fn all_stop(bars: &Bars<'_>) -> Option<Item> {
     let (axis, is_gap) = (bars.axis, |span: &&Span| span.owner.is_none());
     let is_shared = |gap: &&Span| {
         let is_same =
-            |span: &Span| words::duration(span.to.since(span.from).0) == words::duration(gap.to.since(gap.from).0);
+            |span: &Span| units::duration(span.to.since(span.from).0) == units::duration(gap.to.since(gap.from).0);
         others.iter().all(|row| row.within(gap.from, gap.to).iter().filter(is_gap).any(is_same))
     };
     let is_short = |gap: &&Span| gap.to <= bars.now && axis.x(gap.to) - axis.x(gap.from) < WIDTH_MAX;
     let gap = first.within(axis.from, bars.now).iter().filter(is_gap).filter(is_short).find(is_shared)?;
     let length = match gap.to.since(gap.from).0 {
         0 => "an instant".to_owned(),
-        micros => words::duration(micros),
+        micros => units::duration(micros),
     };
     let wording = format!("All {} stop for {length}", bars.ledger.rows.len());
     let (tip, width) = (axis.x(gap.to) + 6.0, marks::pill_width(&wording, 12.0) - 6.0);

@@ -4,8 +4,8 @@ use engine::order::Order;
 use picture::{Area, Item, Part, Picture, Tone, marks, point};
 
 use super::side::{self, Side};
+use crate::Input;
 use crate::ownership::{Axis, Change, Roster};
-use crate::{Input, words};
 
 /// Pins of one run that are drawn, if there is room.
 pub const PINS_MAX: usize = 24;
@@ -45,7 +45,7 @@ fn pins(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side], axis: Axis, line
     let mut pins: Vec<Item> = Vec::new();
     for &change in &changes {
         let (sentence, x, tone) = (change.sentence(roster), axis.x(change.time), tone(roster, change));
-        let timed = format!("{} · {sentence}", words::duration(change.time.0));
+        let timed = format!("{} · {sentence}", units::duration(change.time.0));
         let is_timed = sides.len() == 1 && line.width > 220.0 * changes.len() as f32;
         let wording = if is_timed { &timed } else { &sentence };
         let width = marks::pill_width(wording, 12.0).min(line.width / 2.0);

@@ -4,8 +4,8 @@ use picture::{Area, Color, Face, Item, Part, Picture, Shade, Text, Tone, font, p
 
 use super::ruler;
 use super::side::Side;
+use crate::Input;
 use crate::ownership::{Cost, Roster, unowned};
-use crate::{Input, words};
 
 /// The least height that a run needs in the panel.
 pub const BLOCK_MIN: f32 = 104.0;
@@ -57,7 +57,7 @@ fn item(side: &Side, sums: &[Sum]) -> Item {
     let phrase = |sum: &Sum| {
         let Cost { unowned, stopped, moved } = sum.cost?;
         let heading = &sum.heading;
-        Some(format!("{heading}: {} without an owner, {stopped} stopped, {moved} moved", words::duration(unowned)))
+        Some(format!("{heading}: {} without an owner, {stopped} stopped, {moved} moved", units::duration(unowned)))
     };
     let id = format!("total:{}", side.number);
     let item = Item::new(&id).named(id, Tone::Bad).named("unowned", Tone::Bad).counting();
@@ -67,7 +67,7 @@ fn item(side: &Side, sums: &[Sum]) -> Item {
 fn explanation(sides: &[Side]) -> String {
     let count = sides[0].ledger.count();
     let is_same = sides.iter().all(|side| side.ledger.count() == count);
-    if is_same { words::count(count as u64, "partition") } else { "all partitions".to_owned() }
+    if is_same { units::count(count, "partition") } else { "all partitions".to_owned() }
 }
 
 /// The panel, with a block beside each run.
@@ -109,7 +109,7 @@ fn cell(sum: &Sum, partitions: usize, largest: u64, area: Area) -> Vec<Part> {
         text(at(y), font::first_that_fits(wordings, 12.0, Face::Sans, area.width + 8.0)).size(12.0).dim()
     };
     let Cost { unowned: micros, stopped, moved } = sum.cost.unwrap_or_default();
-    let length = words::duration(micros);
+    let length = units::duration(micros);
     let (value, unit) = length.split_once(' ').filter(|_| sum.cost.is_some()).unwrap_or(("–", ""));
     let figure = |size: f32| {
         let value = text(at(number), value).size(size).bold().tone(if micros > 0 { Tone::Ink } else { Tone::Faint });
@@ -143,7 +143,7 @@ pub fn inline(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side], side: &Sid
         let add = |line: Text, (sum, cost): (&Sum, Cost)| {
             let gap = if line.width() > 0.0 { " · " } else { "" };
             let line = line.then(format!("{gap}{} ", sum.heading)).size(12.0).dim();
-            line.then(words::duration(cost.unowned)).size(13.0).bold().tone(if cost.unowned > 0 {
+            line.then(units::duration(cost.unowned)).size(13.0).bold().tone(if cost.unowned > 0 {
                 Tone::Bad
             } else {
                 Tone::Dim

@@ -10,7 +10,7 @@ use picture::Action;
 
 use super::consumers::is_closed;
 use super::model::Model;
-use crate::words;
+use crate::click;
 
 /// The keys that a new producer sends in turn.
 const KEYS: [&str; 6] = ["alice", "bob", "carol", "dave", "erin", "frank"];
@@ -21,7 +21,7 @@ const RECORDS: u64 = 600;
 pub type Menu = Vec<(String, Action)>;
 
 fn entry(label: &str, command: Command) -> (String, Action) {
-    (label.to_owned(), words::run(&[command]))
+    (label.to_owned(), click::run(&[command]))
 }
 
 fn unused_name(snapshot: &Snapshot, prefix: &str, from: usize) -> String {
@@ -42,7 +42,7 @@ pub fn add_producer(last: &Snapshot, topic: &str) -> Action {
         count: Some(RECORDS),
         ..Workload::default()
     };
-    words::run(&[Command::Producer(ProducerSpec {
+    click::run(&[Command::Producer(ProducerSpec {
         name: unused_name(last, "producer", last.producers.len()),
         client: "java".to_owned(),
         configs: BTreeMap::new(),
@@ -62,7 +62,7 @@ pub fn add_consumer(model: &Model<'_>) -> Action {
     let mut configs = BTreeMap::from([("group.id".to_owned(), group.to_owned())]);
     if last.share_consumers.iter().any(|member| &*member.group == group) {
         let spec = ShareConsumerSpec { name, subscribe, configs, ..ShareConsumerSpec::default() };
-        return words::run(&[Command::ShareConsumer(spec)]);
+        return click::run(&[Command::ShareConsumer(spec)]);
     }
     configs.insert("auto.offset.reset".to_owned(), "earliest".to_owned());
     let peer = scenario.consumers.iter().find(|spec| spec.configs.get("group.id").is_some_and(|own| own == group));
@@ -74,13 +74,13 @@ pub fn add_consumer(model: &Model<'_>) -> Action {
     let writer = peer.filter(|spec| spec.configs.contains_key(pipeline::OUTPUT_TOPIC) && !spec.subscribe.is_empty());
     let (subscribe, processing) = writer.map_or((subscribe, None), |spec| (spec.subscribe.clone(), spec.processing));
     let spec = ConsumerSpec { name, client, subscribe, configs, processing, ..ConsumerSpec::default() };
-    words::run(&[Command::Consumer(spec)])
+    click::run(&[Command::Consumer(spec)])
 }
 
 /// Adds one partition to the first topic.
 pub fn add_partition(model: &Model<'_>) -> Action {
     let (topic, partitions) = (model.topic().name.to_owned(), model.topic().partition_count() as i32 + 1);
-    words::run(&[Command::CreatePartitions { topic, partitions, assignment: None }])
+    click::run(&[Command::CreatePartitions { topic, partitions, assignment: None }])
 }
 
 fn faults(name: &str, process: ClientProcess) -> Menu {
@@ -159,7 +159,7 @@ pub fn of_broker(snapshot: &Snapshot, state: &BrokerSnapshot) -> Menu {
         let others = snapshot.brokers.iter().filter(|other| other.id != broker).map(|other| other.id);
         let others = others.map(|id| NodeId::Broker { id }).chain([NodeId::Controller]);
         let own = NodeId::Broker { id: broker };
-        words::run(&others.map(|other| command(own.in_commands(), other.in_commands())).collect::<Vec<_>>())
+        click::run(&others.map(|other| command(own.in_commands(), other.in_commands())).collect::<Vec<_>>())
     };
     let kill = entry("Kill", Command::KillBroker { broker });
     let mut menu = match state.state {

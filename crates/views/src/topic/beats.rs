@@ -11,7 +11,7 @@ use picture::Tone;
 
 use super::incidents;
 use super::model::topics_in_view;
-use crate::{Beat, Trace, words};
+use crate::{Beat, Trace};
 
 /// Events less than this many microseconds apart can be one motion.
 const TOGETHER: u64 = 20_000;
@@ -196,7 +196,7 @@ fn is_visible(command: &Command) -> bool {
 fn key_moment(event: &Event, trace: &Trace<'_>) -> Moment {
     Some(match &event.kind {
         EventKind::PartitionsCreated { topic, after, .. } => {
-            (format!("{topic} grew to {}", words::count(u64::from(*after), "partition")), Tone::Accent)
+            (format!("{topic} grew to {}", units::count(*after, "partition")), Tone::Accent)
         }
         EventKind::TopicDeleted { topic } => (format!("{topic} was deleted"), Tone::Bad),
         EventKind::BrokerStopped { broker, is_clean: true } => (format!("Broker {broker} shut down"), Tone::Warn),

@@ -6,8 +6,8 @@ use picture::{Area, Dash, Icon, Item, Part, Picture, Point, Shade, Swatch, Tone,
 
 use super::actions;
 use super::racks::Racks;
+use crate::Input;
 use crate::logs::{self, Topic};
-use crate::{Input, words};
 
 const CARD_MIN: f32 = 84.0;
 const CARD_MAX: f32 = 340.0;
@@ -137,7 +137,7 @@ fn card(input: &Input<'_>, topics: &[Topic<'_>], broker: &BrokerSnapshot, area: 
         item.menu = actions::of_broker(snapshot, broker);
     }
     let state = trouble.map(|(word, _)| format!("{word}, ")).unwrap_or_default();
-    let (led, followed) = (words::count(led as u64, "partition"), replicas.len() - led);
+    let (led, followed) = (units::count(led, "partition"), replicas.len() - led);
     item.label(format!("Broker {}: {state}leader of {led}, follower of {followed}", broker.id))
 }
 

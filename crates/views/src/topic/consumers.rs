@@ -9,7 +9,6 @@ use super::layout::Layout;
 use super::model::{Consumer, Model, assigned, is_share};
 use super::{actions, links, producers};
 use crate::logs::{self, Lane};
-use crate::words;
 
 /// Copies in a card, and wires into all cards.
 const COPIES_MAX: usize = 4;
@@ -173,7 +172,7 @@ fn card(model: &Model<'_>, layout: &Layout<'_>, consumer: &Consumer<'_>, now: &C
         item.menu = actions::of_consumer(now, is_share(now));
     }
     let group = consumer.group.map(|group| format!(" of group {group}")).unwrap_or_default();
-    let partitions = words::count(assigned(now).count() as u64, "partition");
+    let partitions = units::count(assigned(now).count() as u64, "partition");
     let incident = incident.map(|incident| format!(", {}", incident.wordings[0])).unwrap_or_default();
     item.label(format!("Consumer {name}{group}: {partitions}, {}{incident}", wordings[0])).selectable()
 }
@@ -194,7 +193,7 @@ fn assignment(
     let owned: Vec<_> = shown.collect();
     let is_mixed = owned.iter().any(|(topic, partition, _)| *topic != owned[0].0 || *partition >= 100);
     if is_mixed || owned.len() as f32 * (TILE + 3.0) > area.width + 3.0 {
-        return line(words::count(owned.len() as u64, "partition"));
+        return line(units::count(owned.len(), "partition"));
     }
     let tile = |(index, partition): (usize, u32)| {
         let tile = Area::new(area.x + (TILE + 3.0) * index as f32, area.y, TILE, area.height);

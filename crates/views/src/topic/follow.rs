@@ -10,7 +10,7 @@ use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, text};
 use super::layout::Layout;
 use super::model::Model;
 use crate::logs::{self, Topic};
-use crate::{Input, Run, words};
+use crate::{Input, Run};
 
 /// The narrowest chip in the row of read records, and the most chips.
 const CHIP_MIN: f32 = 40.0;
@@ -130,7 +130,7 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     }
     let fault = faults.iter().flatten().max().copied();
     let numbers: Vec<String> = arrivals.iter().map(|read| format!("#{}", read.number)).collect();
-    let numbers = words::list(&numbers[numbers.len().saturating_sub(CHIPS_MAX)..]);
+    let numbers = units::list(&numbers[numbers.len().saturating_sub(CHIPS_MAX)..]);
     picture.fact("order", fault.unwrap_or("In order").to_lowercase());
     picture.fact("received", arrivals.len());
     picture.fact("received.list", &numbers);

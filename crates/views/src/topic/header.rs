@@ -7,7 +7,6 @@ use super::layout::Layout;
 use super::model::Model;
 use super::{actions, pipeline, scale};
 use crate::logs::{self, Topic};
-use crate::words;
 
 /// The room that controls leave to a topic's title.
 const TITLE_MIN: f32 = 130.0;
@@ -24,7 +23,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     }
     if may_add {
         let count = topic.partition_count() as u64;
-        let value = if room.width >= 480.0 { words::count(count, "partition") } else { count.to_string() };
+        let value = if room.width >= 480.0 { units::count(count, "partition") } else { count.to_string() };
         let stepper = ControlKind::Stepper { value, less: None, more: Some(actions::add_partition(model)) };
         controls.push(logs::control("partitions", "Partitions", stepper));
     }
@@ -66,10 +65,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 }
 
 fn title(topic: &Topic<'_>, area: Area, size: f32) -> Item {
-    let partitions = words::count(topic.partition_count() as u64, "partition");
+    let partitions = units::count(topic.partition_count(), "partition");
     let records = topic.now.iter().flat_map(|now| 0..now.partitions.len() as u32).map(|number| topic.log(number));
     let records =
-        words::count(records.map(|log| log.record_count.min(log.end.saturating_sub(log.start))).sum(), "record");
+        units::count(records.map(|log| log.record_count.min(log.end.saturating_sub(log.start))).sum::<u64>(), "record");
     let lead = if area.width >= 190.0 { "Topic " } else { "" };
     let name = text(area.at(0.0, 0.5), lead).size(size).dim().then(topic.name).bold().fit(area.width);
     let details = match topic.now {

@@ -9,7 +9,6 @@ use picture::{Area, Item, Picture, Tone, marks, point};
 use super::model::Model;
 use super::spans::{Kind, Span};
 use crate::logs::Topic;
-use crate::words;
 
 /// Output records by partition and offset: when each was appended, and the input record that it was made from.
 type Outputs<'a> = BTreeMap<(u32, u64), (Moment, &'a str)>;
@@ -99,7 +98,7 @@ pub fn badge(picture: &mut Picture, model: &Model<'_>, topic: &str, heading: &mu
     picture.fact(format!("duplicates.{topic}"), count);
     let (label, tone) = match count {
         0 => ("No duplicates".to_owned(), Tone::Good),
-        _ => (words::count(count, "duplicate"), Tone::Bad),
+        _ => (units::count(count, "duplicate"), Tone::Bad),
     };
     let width = marks::pill_width(&label, 12.0);
     if heading.width < title_min + width {

@@ -10,7 +10,6 @@ use super::layout::Layout;
 use super::model::{Model, Producer};
 use super::{actions, links, pipeline};
 use crate::logs::{self, Bundle, Lane, RecordIds};
-use crate::words;
 
 /// The width of a chip that waits on a wire or in a card.
 const CHIP: f32 = 66.0;
@@ -77,7 +76,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 /// The card for the clients without one: each has a name, a tone and whether it has started.
 pub fn rest_card(noun: &str, area: Area, hidden: Vec<(&str, Tone, bool)>) -> Item {
     let count = hidden.iter().filter(|(_, _, has_started)| *has_started).count();
-    let label = words::count(count as u64, &format!("more {noun}"));
+    let label = units::count(count, &format!("more {noun}"));
     let wordings = [label.clone(), format!("{count} more"), format!("+{count}")];
     let line = font::first_that_fits(&wordings, 12.0, Face::Sans, area.width - 6.0);
     let mut item = Item::new(format!("more-{noun}s"));
@@ -130,7 +129,7 @@ fn knowledge(model: &Model<'_>, producer: &ProducerSnapshot) -> Option<(Vec<Stri
     let spec = model.run.scenario.topics.iter().find(|spec| spec.name == topic.name)?;
     let known = *producer.metadata.get(topic.name)? as usize;
     spec.partitions.filter(|first| (*first as usize) < topic.lane_count())?;
-    let wordings = vec![format!("Knows {}", words::count(known as u64, "partition")), format!("Knows {known}")];
+    let wordings = vec![format!("Knows {}", units::count(known, "partition")), format!("Knows {known}")];
     Some((wordings, if known < topic.partition_count() { Tone::Warn } else { Tone::Dim }))
 }
 
@@ -223,7 +222,7 @@ pub fn draw_bundles(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
         };
         lit_wire(layout, &id, *card, *place, style.tone).into_iter().for_each(|lit| picture.add(lit));
         let chip = Item::new(id).with_all(logs::record_chip(*place, &label, style, 12.0, Emphasis::Solid));
-        let label = format!("{} on the way", words::count(count, "record"));
+        let label = format!("{} on the way", units::count(count, "record"));
         picture.add(chip.enters_from(outlet(layout, *card)).floating().label(label));
     }
 }

@@ -13,7 +13,6 @@ use super::layout::Layout;
 use super::model::Model;
 use super::pipeline;
 use crate::logs::{self, Log};
-use crate::words;
 
 /// The events at the start of the past that are searched for first reads, and those at its end for repeated ones.
 const EVENTS_MAX: usize = 2_000;
@@ -49,7 +48,7 @@ impl Kind {
         match self {
             Kind::Skipped => vec![format!("{count} skipped")],
             Kind::Duplicates => {
-                vec![format!("{count} processed twice"), words::count(count, "duplicate"), format!("{count} twice")]
+                vec![format!("{count} processed twice"), units::count(count, "duplicate"), format!("{count} twice")]
             }
         }
     }

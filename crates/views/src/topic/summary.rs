@@ -4,7 +4,6 @@ use picture::Picture;
 
 use super::model::{Model, assigned, is_share};
 use super::pipeline;
-use crate::words;
 
 /// Consumers that the summary names one by one.
 const NAMED_MAX: usize = 3;
@@ -40,12 +39,12 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
             _ => format!("{name} has a lag of {lag}"),
         }));
         let shares = is_share(consumer) && assigned(consumer).any(|(other, ..)| other == topic.name);
-        readers.extend(shares.then(|| format!("{name} has read {}", words::count(consumer.read_count, "record"))));
+        readers.extend(shares.then(|| format!("{name} has read {}", units::count(consumer.read_count, "record"))));
         total_lag += lag;
     }
-    let partitions = words::count(logs.len() as u64, "partition");
+    let partitions = units::count(logs.len(), "partition");
     let mut summary = match topic.now {
-        Some(_) => format!("Topic {} holds {} in {partitions}", topic.name, words::count(records, "record")),
+        Some(_) => format!("Topic {} holds {} in {partitions}", topic.name, units::count(records, "record")),
         None => format!("Topic {} does not exist", topic.name),
     };
     if in_flight > 0 {
@@ -53,7 +52,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
     }
     picture.summary = match readers.len() {
         0 => format!("{summary}. No consumer is reading it."),
-        1..=NAMED_MAX => format!("{summary}. Consumer {}.", words::list(&readers)),
+        1..=NAMED_MAX => format!("{summary}. Consumer {}.", units::list(&readers)),
         count if total_lag == 0 => format!("{summary}. {count} consumers read it."),
         count => format!("{summary}. {count} consumers read it, with a total lag of {total_lag}."),
     };

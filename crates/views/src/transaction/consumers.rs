@@ -7,7 +7,6 @@ use super::chips::{self, first_fitting};
 use super::lane::Track;
 use super::partition::fate;
 use super::story::Story;
-use crate::words;
 
 /// Consumers that a caption can name, at most.
 const NAMED_MAX: usize = 8;
@@ -22,7 +21,7 @@ pub fn draw(picture: &mut Picture, story: &Story<'_>, audience: &Audience<'_>, a
     let tone = if audience.is_read_committed { Tone::Accent } else { Tone::Ink };
     let who = match audience.names[..] {
         [_] => "Consumer".to_owned(),
-        _ => words::count(audience.names.len() as u64, "consumer"),
+        _ => units::count(audience.names.len(), "consumer"),
     };
     let mut card = Item::new(&id).with(marks::card(area)).named(&id, tone);
     card = audience.names.iter().take(NAMED_MAX).fold(card, |card, name| card.named(format!("consumer:{name}"), tone));

@@ -17,7 +17,6 @@ use super::layout::Layout;
 use super::offers;
 use super::state_log::{Entry, Stage, is_decision, marker_of};
 use super::story::Story;
-use crate::words;
 
 const ID: &str = "coordinator";
 const GAP: f32 = 6.0;
@@ -132,7 +131,7 @@ fn whereabouts(story: &Story<'_>) -> [String; 2] {
     match known[..] {
         [] => [host.clone(), host],
         [one] if story.cast.ids.len() == 1 => [format!("__transaction_state-{} {host}", one.partition), host],
-        _ => [format!("{} {host}", words::count(known.len() as u64, "transactional ID")), host],
+        _ => [format!("{} {host}", units::count(known.len(), "transactional ID")), host],
     }
 }
 
@@ -145,7 +144,7 @@ fn complaint(story: &Story<'_>) -> Option<[String; 2]> {
                 if is_cast(transactional_id) =>
             {
                 return Some([
-                    format!("Aborted after the timeout of {}", words::duration(limit.0)),
+                    format!("Aborted after the timeout of {}", units::duration(limit.0)),
                     "Timed out".to_owned(),
                 ]);
             }
@@ -265,7 +264,7 @@ fn details(story: &Story<'_>, entry: &Entry<'_>) -> Vec<String> {
     let wordings: &[&str] = match entry.state {
         _ if story.cast.ids.len() > 1 => &[entry.transactional_id],
         _ if story.shows_epochs() => return vec![format!("Epoch {}", entry.epoch)],
-        TransactionState::Ongoing => return vec![words::count(entry.partition_count as u64, "partition")],
+        TransactionState::Ongoing => return vec![units::count(entry.partition_count, "partition")],
         TransactionState::Empty | TransactionState::Dead => &[],
         _ if entry.stage == Stage::Due => &["After the markers", "Next"],
         _ if !is_decision(entry.state) => &["Markers written", "Done"],

@@ -9,7 +9,6 @@ use super::layout::Lane;
 use super::partition::{Partition, fate, marker_in};
 use super::slots::Slots;
 use super::story::Story;
-use crate::words;
 
 /// A partition with its place in the picture.
 pub struct Track<'a> {
@@ -213,7 +212,7 @@ impl<'a> Track<'a> {
             .with(Part::hatch(area, 8.0, Tone::Dim.shade(Shade::Tint)).opacity(if is_open { 1.0 } else { 0.0 }))
             .with_all(lines)
             .label(
-                words::count(count, "earlier offset") + if is_open { ", where an open transaction begins" } else { "" },
+                units::count(count, "earlier offset") + if is_open { ", where an open transaction begins" } else { "" },
             )
             .inside(self.id())
     }
@@ -287,7 +286,7 @@ impl<'a> Track<'a> {
 /// One row for the partitions that have no lane: a sign for each, as far as they fit, and their number.
 pub fn overflow(story: &Story<'_>, partitions: &[Partition<'_>], area: Area) -> Item {
     let open = partitions.iter().filter(|partition| partition.open_from().is_some()).count();
-    let more = words::count(partitions.len() as u64, "more partition");
+    let more = units::count(partitions.len(), "more partition");
     let sentence = format!("{more}, {open} in an open transaction");
     let wordings = [&sentence, &format!("{more}, {open} open"), &more];
     let line =

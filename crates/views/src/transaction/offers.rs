@@ -9,7 +9,7 @@ use engine::{Command, Snapshot};
 use picture::Action;
 
 use super::story::Story;
-use crate::words;
+use crate::click;
 
 /// The label of [`add_producer`].
 pub const ADD_PRODUCER: &str = "Add a transactional producer";
@@ -37,7 +37,7 @@ pub fn add_producer(story: &Story<'_>) -> Option<Action> {
     commands.push(Command::BeginTransaction { producer: name.clone() });
     commands.push(send(&name, topic, 1, None));
     commands.push(Command::CommitTransaction { producer: name, timeout_ms: None });
-    Some(words::run(&commands))
+    Some(click::run(&commands))
 }
 
 /// The menu of a producer: the calls that its state allows, and what can happen to its process.
@@ -65,7 +65,7 @@ pub fn menu(story: &Story<'_>, producer: &ProducerSnapshot) -> Vec<(&'static str
         let commands = start(&unused_name(story, &producer.name), &producer.client, configs);
         menu.push(("Start another producer with this ID", commands.into()));
     }
-    menu.into_iter().map(|(label, commands)| (label, words::run(&commands))).collect()
+    menu.into_iter().map(|(label, commands)| (label, click::run(&commands))).collect()
 }
 
 fn calls(story: &Story<'_>, producer: &ProducerSnapshot) -> Vec<(&'static str, Vec<Command>)> {

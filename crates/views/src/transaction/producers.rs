@@ -9,7 +9,6 @@ use super::cast::id_of;
 use super::chips::first_fitting;
 use super::story::Story;
 use super::{fleet, offers};
-use crate::words;
 
 /// The smallest card: a name and one call.
 const CARD_MIN: (f32, f32) = (150.0, 42.0);
@@ -35,7 +34,7 @@ pub fn draw(picture: &mut Picture, story: &Story<'_>, area: Area) -> Vec<Option<
         cards[place] = Some(*cell);
     }
     if let Some(cell) = cells.get(shown).filter(|_| shown < producers.len()) {
-        let more = words::count((producers.len() - shown) as u64, "more producer");
+        let more = units::count((producers.len() - shown) as u64, "more producer");
         let next = producers[(first + shown) % producers.len()].name.to_string();
         let item = Item::new("more-producers").with(Part::rect(*cell, 10.0).stroke(Tone::Wire, 1.0));
         picture.add(

@@ -13,7 +13,7 @@ use super::partition::{self, Partition, Rejection};
 use super::state_log::{self, StateLog};
 use super::timeout::Timeout;
 use super::{excerpt, fleet};
-use crate::{Input, words};
+use crate::Input;
 
 /// The state of the transactions at one moment.
 pub struct Story<'a> {
@@ -107,7 +107,7 @@ impl<'a> Story<'a> {
     /// Sets the summary, the facts and the legend.
     pub fn describe(&self, picture: &mut Picture) {
         let received = self.audiences.iter().map(|audience| format!("{} has {}", audience.level(), audience.tally()));
-        let received = words::list(&received.collect::<Vec<_>>());
+        let received = units::list(received);
         picture.summary = self.state_sentence();
         if self.is_fleet() && self.fenced() > 0 {
             let (fenced, all) = (self.fenced(), self.started());
@@ -152,17 +152,16 @@ impl<'a> Story<'a> {
         let (id, epoch) = (&known.transactional_id, known.epoch.unwrap_or(0));
         let verb = if state_log::marker_of(known.state) == Some(MarkerKind::Commit) { "commit" } else { "abort" };
         match known.state {
-            TransactionState::Ongoing => format!(
-                "The transaction of {id} is open in {}.",
-                words::count(known.partitions.len() as u64, "partition")
-            ),
+            TransactionState::Ongoing => {
+                format!("The transaction of {id} is open in {}.", units::count(known.partitions.len(), "partition"))
+            }
             TransactionState::PrepareCommit | TransactionState::PrepareAbort => match self.markers_due() {
                 0 => format!(
                     "The coordinator has decided to {verb} the transaction of {id}, and its markers are being replicated."
                 ),
                 due => format!(
                     "The coordinator has decided to {verb} the transaction of {id}, with {} still to be written.",
-                    words::count(due, "marker")
+                    units::count(due, "marker")
                 ),
             },
             TransactionState::CompleteCommit => {

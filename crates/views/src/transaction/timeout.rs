@@ -8,7 +8,7 @@ use super::cast::Cast;
 use super::chips::first_fitting;
 use super::excerpt;
 use super::state_log::marker_of;
-use crate::{Input, words};
+use crate::Input;
 
 /// Where the limit is on the gauge. The rest is for the time until the coordinator next checks.
 const LIMIT_AT: f32 = 0.8;
@@ -57,13 +57,13 @@ impl Timeout {
         let share = self.open_for.unwrap_or(0) as f32 / self.limit.max(1) as f32 * LIMIT_AT;
         let (allowed, late) = track.split_left(track.width * LIMIT_AT, 0.0);
         let tone = if self.has_expired || share > LIMIT_AT { Tone::Bad } else { Tone::Warn };
-        let time = self.open_for.map(|open_for| format!("Open for {}", words::duration(open_for)));
+        let time = self.open_for.map(|open_for| format!("Open for {}", units::duration(open_for)));
         let time = time.unwrap_or_else(|| "No open transaction".to_owned());
         let verdict = if self.has_expired { ", aborted" } else { "" };
         let ink = if self.open_for.is_some() { tone } else { Tone::Dim };
         let title = text(line.at(0.0, 0.45).offset(2.0, 0.0), &time).size(size).bold().tone(ink);
         let title = title.then(verdict).size(size).bold().tone(ink);
-        let limit = words::duration(self.limit);
+        let limit = units::duration(self.limit);
         let at = point(late.x - 6.0, title.at.y);
         let limits = [format!("transaction.timeout.ms: {limit}"), format!("Timeout: {limit}"), limit.clone()];
         let limits = limits.map(|wording| text(at, wording).size(size.min(13.0)).end());

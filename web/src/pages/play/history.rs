@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use engine::event::EventKind;
 use engine::timeline::{BranchInfo, TimedCommand};
-use views::words;
 use yew::{Callback, Html, Properties, component, html};
 
 use crate::ui::session::{Rate, Session, use_selector};
@@ -38,7 +37,7 @@ pub fn History(HistoryProps { session, on_branch }: &HistoryProps) -> Html {
     };
     let branch = |&BranchInfo { id, forked, end, command_count }: &BranchInfo| {
         let words =
-            format!("Reopen the branch that ran to {} with {}", end.time, words::count(command_count, "more command"));
+            format!("Reopen the branch that ran to {} with {}", end.time, units::count(command_count, "more command"));
         html! { <li><button type="button" onclick={on_branch.reform(move |_| id)}><time>{ forked.time.to_string() }</time>{ words }</button></li> }
     };
     html! {

@@ -14,7 +14,7 @@ pub fn ProgressDialog(PlaygroundProps { playground }: &PlaygroundProps) -> Html 
     let playground = playground.clone();
     let cancel = Callback::from(move |()| playground.cancel());
     html! {
-        <Dialog title={format!("Simulating {}", views::words::duration(progress.goal.0))} class="play-progress" onclose={cancel} close_label="Cancel">
+        <Dialog title={format!("Simulating {}", units::duration(progress.goal.0))} class="play-progress" onclose={cancel} close_label="Cancel">
             <progress aria-label="Progress" max="1000" value={progress.thousandths.to_string()} />
         </Dialog>
     }

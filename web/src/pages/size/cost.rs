@@ -1,7 +1,7 @@
 //! What a partition count costs the cluster and the producer, next to the cost of a thousand partitions.
 
 use sizelab::{BATCH_SIZE, BUFFER_MEMORY, Plan, Sizing};
-use views::words::grouped;
+use units::grouped;
 use yew::{Html, html};
 
 /// The other count of the comparison: the one that is often asked for.
@@ -16,7 +16,7 @@ pub fn cost(sizing: &Sizing, plan: &Plan) -> Html {
         true => "This count does not split evenly among any group of 2 to 24 consumers.".to_owned(),
         false => format!(
             "This count splits evenly among {} consumers.",
-            views::words::list(&groups).replace(" and ", " or ")
+            units::alternatives(&groups)
         ),
     };
     let row = |what: &'static str, value: fn(&Plan) -> String| {
@@ -24,7 +24,7 @@ pub fn cost(sizing: &Sizing, plan: &Plan) -> Html {
     };
     html! {
         <section class="lab-card size-cost" aria-label="Cost">
-            <h2>{ format!("The cost of {}", views::words::count(plan.count.into(), "partition")) }</h2>
+            <h2>{ format!("The cost of {}", units::count(plan.count, "partition")) }</h2>
             <p>{ even }</p>
             <div class="lab-columns">
                 <div class="table-frame" tabindex="0" role="region" aria-label="Cost by partition count">

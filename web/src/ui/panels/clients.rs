@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use partitioner::{Client, Decision};
-use views::words::count;
+use units::count;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html, use_memo, use_state};
 
 /// Which key, and over how many partitions.
@@ -34,7 +34,7 @@ pub fn ClientsTable(props: &ClientsTableProps) -> Html {
     html! {
         <div class="clients-table">
             <p class="clients-sum">
-                { format!("With {}, {agreeing} of {} clients send this key to the same partition as Java.", count(props.partitions.into(), "partition"), rows.len()) }
+                { format!("With {}, {agreeing} of {} clients send this key to the same partition as Java.", count(props.partitions, "partition"), rows.len()) }
                 <label class="check"><input type="checkbox" checked={*shows_all} {onchange} />{ "Include non-default partitioners" }</label>
             </p>
             <div class="table-frame" tabindex="0" role="region" aria-label="The same key with every client">

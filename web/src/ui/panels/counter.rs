@@ -3,7 +3,7 @@
 //! Counts of the snapshot, compared with nothing.
 
 use engine::snapshot::{PartitionSnapshot, ProducerSnapshot, TopicSnapshot};
-use views::words::count;
+use units::count;
 use yew::{Html, Properties, component, html};
 
 use crate::ui::session::{Rate, Session, use_session};

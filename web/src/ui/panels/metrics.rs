@@ -35,7 +35,7 @@ pub fn Metrics(props: &MetricsProps) -> Html {
     let choices: Rc<[Choice]> = Source::ALL.iter().map(|source| Choice::new(source.title(), source.title())).collect();
     let onselect =
         Callback::from(move |title: AttrValue| chosen.set(Source::ALL.into_iter().find(|it| it.title() == &*title)));
-    let now = views::words::duration(session.read(player::Player::now).0);
+    let now = units::duration(session.read(player::Player::now).0);
     html! {
         <section class="panel metrics" aria-label="Metrics">
             <Segments legend="Metrics of" quiet=true {choices} selected={source.title()} {onselect} />

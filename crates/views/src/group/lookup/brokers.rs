@@ -5,7 +5,6 @@ use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, po
 
 use super::{Lookup, Stage};
 use crate::ownership::unowned;
-use crate::words;
 
 /// The narrowest card.
 const CARD_MIN: f32 = 88.0;
@@ -82,7 +81,7 @@ fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area)
 
     let group = lookup.input.run().snapshot.groups.iter().find(|group| &*group.group == lookup.group);
     let status = group.filter(|_| is_led).map_or([String::new(), String::new(), String::new()], |group| {
-        let members = words::count(group.members.len() as u64, "member");
+        let members = units::count(group.members.len(), "member");
         [format!("{} · {members}", group.state.name()), members, String::new()]
     });
     let titles =

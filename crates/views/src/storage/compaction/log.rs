@@ -2,12 +2,12 @@
 
 use engine::transaction::MarkerKind;
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, curve, font, marks, point, text};
+use units::grouped;
 
 use super::slots::{Content, Slot};
 use crate::logs;
 use crate::storage::model::Model;
 use crate::storage::widgets::{ACTIVE, line, placeholder};
-use crate::words::grouped;
 
 /// The height of a segment's title, and of the line of offsets.
 const TITLE: f32 = 24.0;

@@ -1,11 +1,11 @@
 //! The insides of the two files that a lookup opens: the index and the log.
 
 use picture::{Area, Face, Item, Part, Picture, Point, Shade, Tone, curve, font, marks, point};
+use units::{count, grouped};
 
 use super::search::Search;
 use crate::storage::query::Query;
 use crate::storage::widgets::{SEARCH, file_name, line, note};
-use crate::words::{counted, grouped};
 
 const CELL_HEIGHT: f32 = 44.0;
 const CELLS_MAX: usize = 6;
@@ -53,8 +53,8 @@ fn open(picture: &mut Picture, search: &Search<'_>, ending: &str, area: Area, ab
 pub fn draw_index(picture: &mut Picture, search: &Search<'_>, area: Area) -> Area {
     let (mut cells, remark) = open(picture, search, &format!(".{}", search.target.index()), area, 0.0);
     let (entries, batches) = (search.entry_count(), search.segment.batch_count);
-    let size = counted(entries as u64, ("entry", "entries"));
-    let wordings = [format!("Sparse: {size} for {}", counted(batches, ("batch", "batches"))), size];
+    let size = count(entries, "entry");
+    let wordings = [format!("Sparse: {size} for {}", count(batches, "batch")), size];
     let mut funnel = Item::new("search").named("search", SEARCH).label(&wordings[0]).inside("step:2");
     if cells.width >= 540.0 && entries > 1 {
         let room;

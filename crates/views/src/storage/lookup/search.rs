@@ -2,11 +2,11 @@
 
 use engine::log_view::{BatchInSegment, SegmentView};
 use picture::Picture;
+use units::{count, grouped};
 
 use crate::storage::model::Model;
 use crate::storage::query::Target;
 use crate::storage::wording::clock;
-use crate::words::{counted, grouped};
 
 pub struct Search<'a> {
     pub target: Target,
@@ -82,7 +82,7 @@ impl<'a> Search<'a> {
         let offset = grouped(self.entry_offset(place));
         match self.target {
             Target::Offset(_) => {
-                let byte = grouped(u64::from(self.segment.offset_index[place].1));
+                let byte = grouped(self.segment.offset_index[place].1);
                 [[format!("Offset {offset}"), offset], [format!("at byte {byte}"), format!("byte {byte}")]]
             }
             Target::Timestamp(_) => {
@@ -107,14 +107,14 @@ impl<'a> Search<'a> {
         picture.fact("target", self.target.short());
         picture.fact("offset", grouped(self.offset));
         picture.fact("segment", grouped(self.segment.base_offset));
-        picture.fact("entries", grouped(self.entry_count() as u64));
+        picture.fact("entries", grouped(self.entry_count()));
         let entry_offset = self.entry.map_or(self.segment.base_offset, |place| self.entry_offset(place));
         picture.fact("entry_offset", grouped(entry_offset));
         picture.fact("entry_byte", grouped(start));
         picture.fact("skipped", self.found - self.first);
         picture.fact("byte", grouped(byte));
         let noun = if let Target::Offset(_) = self.target { "offset" } else { "the first record from" };
-        let skipped = counted((self.found - self.first) as u64, ("batch", "batches"));
+        let skipped = count(self.found - self.first, "batch");
         let sentences = [
             format!(
                 "To find {noun} {}, the broker picks segment {}.",

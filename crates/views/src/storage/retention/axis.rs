@@ -2,9 +2,10 @@
 
 use engine::EventKind;
 use engine::log_view::SegmentView;
+use units::bytes;
 
 use crate::storage::model::Model;
-use crate::storage::wording::{bytes, elapsed, period};
+use crate::storage::wording::{elapsed, period};
 
 /// The newest segments of each tier that are measured.
 const SEGMENTS_MAX: usize = 64;

@@ -1,12 +1,12 @@
 //! One tier of the retention picture, the broker's disk or remote storage: its limit and its segments.
 
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Tone, marks, point};
+use units::grouped;
 
 use super::axis::{Axis, Limit, Span};
 use crate::storage::query::Query;
 use crate::storage::widgets::{ACTIVE, DATA, PIN, line, note, placeholder};
 use crate::storage::wording::offsets;
-use crate::words::grouped;
 
 /// The narrowest segment, with its gap.
 const PITCH_MIN: f32 = 7.0;

@@ -1,0 +1,18 @@
+//! Click actions that carry commands for the simulation.
+
+use engine::Command;
+use picture::Action;
+
+/// The action that gives these commands.
+pub fn run(commands: &[Command]) -> Action {
+    Action::Run(json(commands))
+}
+
+/// The action that gives these commands and pauses.
+pub fn insert(commands: &[Command]) -> Action {
+    Action::Insert(json(commands))
+}
+
+fn json(commands: &[Command]) -> String {
+    serde_json::to_string(commands).expect("commands are made of text, numbers and lists")
+}
