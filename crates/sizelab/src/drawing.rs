@@ -93,7 +93,7 @@ pub fn draw(sizing: &Sizing, plan: &Plan, size: Size) -> Picture {
 }
 
 fn headline(plan: &Plan) -> String {
-    let (partitions, verb) = (partition_count(plan.count), if plan.count == 1 { "is" } else { "are" });
+    let (partitions, verb) = (units::count(plan.count, "partition"), units::agree(plan.count, "is", "are"));
     match plan.count {
         chosen if chosen == plan.recommended => format!("Use {partitions}"),
         chosen if chosen < plan.need_whole => format!("{partitions} {verb} too few"),
@@ -108,10 +108,11 @@ fn reasons(plan: &Plan) -> Vec<String> {
         Binds::Consumers => "Consumers need",
         Binds::SecondGroup => "The second group needs",
     };
-    let (need, recommended) = (format!("{who} at least {}", plan.need_whole), plan.recommended);
-    let mut wordings = if plan.count != recommended {
+    let (need, recommended) =
+        (format!("{who} at least {}", units::grouped(plan.need_whole)), units::grouped(plan.recommended));
+    let mut wordings = if plan.count != plan.recommended {
         vec![format!("{need}. The recommended count is {recommended}."), format!("{need}. Use {recommended}.")]
-    } else if FRIENDLY_COUNTS.contains(&recommended) {
+    } else if FRIENDLY_COUNTS.contains(&plan.recommended) {
         let short = format!("{need}, and {recommended} splits evenly");
         vec![format!("{short} among consumer groups of many sizes."), short + "."]
     } else {
@@ -129,8 +130,9 @@ fn add_card(picture: &mut Picture, sizing: &Sizing, side: &Side, area: Area) -> 
     let (words, slots) = inner.split_top(if is_tall { size + 26.0 } else { 17.0 }, (area.height / 16.0).min(8.0));
     let line = words.split_top(size + 4.0, 0.0).0;
     let name = text(line.at(0.0, 0.5), side.name).size(size).bold().tone(side.tone);
-    let needs = partition_count(side.need);
-    let wordings = [format!("Sets the minimum: {needs}"), format!("Minimum: {}", side.need), needs.clone()];
+    let needs = units::count(side.need, "partition");
+    let wordings =
+        [format!("Sets the minimum: {needs}"), format!("Minimum: {}", units::grouped(side.need)), needs.clone()];
     let wordings = if side.is_limit { &wordings[..2] } else { &wordings[2..] };
     let need = font::first_that_fits(wordings, size, Face::Bold, line.width - name.width() - 4.0);
     let need =
@@ -202,11 +204,7 @@ fn add_legend(picture: &mut Picture, plan: &Plan, scale: Scale, line: Area) {
         x += 13.0 + words.width() + if is_wide { 10.0 } else { 3.0 };
         item = item.with(words);
     }
-    let units = [format!("1 tile = {}", partition_count(scale.unit)), format!("1 tile = {}", scale.unit)];
+    let units = [format!("1 tile = {}", units::count(scale.unit, "partition")), format!("1 tile = {}", scale.unit)];
     let unit = font::first_that_fits(&units, 12.0, Face::Sans, line.right() - x);
     picture.add(item.with(text(line.at(1.0, 0.5), unit).size(12.0).dim().end()).cause());
-}
-
-fn partition_count(count: u32) -> String {
-    format!("{count} partition{}", if count == 1 { "" } else { "s" })
 }
