@@ -105,7 +105,7 @@ pub enum Refused {
     },
 }
 
-/// Why the text of a link is no story.
+/// Why the text of a link is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum LinkError {
     /// A later version of the lab made it.

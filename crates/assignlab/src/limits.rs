@@ -8,7 +8,7 @@ pub const PARTITIONS_MAX: u32 = 100;
 pub const PARTITIONS_TOTAL_MAX: u32 = 240;
 /// Members of a group.
 pub const MEMBERS_MAX: usize = 24;
-/// Changes of a story.
+/// Changes of a history.
 pub const CHANGES_MAX: usize = 40;
 /// Characters of a member's id, an instance id or a rack.
 pub const ID_LENGTH_MAX: usize = 24;

@@ -9,7 +9,7 @@ use crate::{Assignor, Group, GroupMember, GroupTopic, Plan};
 /// A rebalance of the cooperative assignor is followed by another one until nothing is taken away; two are enough.
 const ROUNDS_MAX: u32 = 4;
 
-/// A partition whose members changed. One that nobody had before does not move, it is dealt.
+/// A partition whose members changed. One that nobody had before does not move: it is newly assigned.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
     /// The partition.
@@ -34,7 +34,7 @@ pub struct Outcome {
     /// What changed hands.
     pub moves: Vec<Move>,
     /// What nobody had before.
-    pub dealt: Vec<TopicPartition>,
+    pub newly_assigned: Vec<TopicPartition>,
     /// How many partitions stayed where they were.
     pub stayed: u32,
     /// How many partitions were taken from members that stay in the group, if only to be given back.
@@ -86,7 +86,7 @@ impl Outcome {
             to.sort_unstable();
             match (from.is_empty(), from == to) {
                 (true, true) => {}
-                (true, false) => self.dealt.push(own),
+                (true, false) => self.newly_assigned.push(own),
                 (false, true) => self.stayed += 1,
                 (false, false) => self.moves.push(Move { partition: own, from, to }),
             }
@@ -163,9 +163,9 @@ impl Outcome {
             }
         }
         let mut parts: Vec<String> = targets.iter().map(|(to, list)| moving(plan, to, list)).collect();
-        if !self.dealt.is_empty() {
-            let verb = units::agree(self.dealt.len(), "is", "are");
-            parts.push(format!("{} {verb} newly assigned.", named(plan, &self.dealt)));
+        if !self.newly_assigned.is_empty() {
+            let verb = units::agree(self.newly_assigned.len(), "is", "are");
+            parts.push(format!("{} {verb} newly assigned.", named(plan, &self.newly_assigned)));
         }
         match (parts.is_empty(), self.stayed) {
             (true, 0) => parts.push("There is nothing to assign.".to_owned()),

@@ -1,10 +1,10 @@
-//! A story as the fields of a link, and back.
+//! A history as the fields of a link, and back.
 //!
 //! `topics=orders:6,payments:3:a~b.c` names topics with partitions and, for each partition, the racks of its replicas.
 //! `members=A,B:instance:rack:orders~payments` are the members of the start, and `do=join:C,leave:B` what followed.
 //! Deliberately not here: the address of a page.
 
-use crate::{Assignor, Change, LinkError, Member, Plan, Story, Subscription, Topic};
+use crate::{Assignor, Change, History, LinkError, Member, Plan, Subscription, Topic};
 
 /// Stories to begin with: a title, and the text of a link.
 pub const SAMPLES: [(&str, &str); 6] = [
@@ -28,8 +28,8 @@ pub const SAMPLES: [(&str, &str); 6] = [
 /// What a link restores.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
-    /// The story, at the step that is looked at.
-    pub story: Story,
+    /// The history, at the step that is looked at.
+    pub history: History,
     /// The assignors that are shown.
     pub shown: Vec<Assignor>,
     /// Whether partitions of one number are drawn together.
@@ -38,7 +38,7 @@ pub struct Settings {
 
 impl Default for Settings {
     fn default() -> Self {
-        Self::from_link(SAMPLES[0].1).expect("the first sample is a story")
+        Self::from_link(SAMPLES[0].1).expect("the first sample is valid")
     }
 }
 
@@ -54,7 +54,7 @@ impl Settings {
     /// # Ok::<(), assignlab::LinkError>(())
     /// ```
     pub fn fields(&self) -> Vec<(&'static str, String)> {
-        let steps = self.story.steps();
+        let steps = self.history.steps();
         let start = &steps[0].plan;
         let changes: Vec<String> = steps.iter().filter_map(|step| step.change.as_ref()).map(change_text).collect();
         let mut fields = vec![
@@ -65,8 +65,8 @@ impl Settings {
         if !changes.is_empty() {
             fields.push(("do", changes.join(",")));
         }
-        if self.story.at() + 1 != steps.len() {
-            fields.push(("at", self.story.at().to_string()));
+        if self.history.at() + 1 != steps.len() {
+            fields.push(("at", self.history.at().to_string()));
         }
         if self.shown != Assignor::current() {
             fields.push(("show", listed(self.shown.iter().map(|assignor| assignor.id().to_owned()))));
@@ -114,16 +114,16 @@ impl Settings {
                 _ => return Err(LinkError::UnknownField { field: shortened(field) }),
             }
         }
-        let mut story = Story::new(plan)?;
+        let mut history = History::new(plan)?;
         for change in changes {
-            story.act(change)?;
+            history.act(change)?;
         }
         if let Some(at) = at {
-            story.go(at);
+            history.go(at);
         }
         // They are shown in one order, whatever the link says.
         let shown = Assignor::ALL.into_iter().filter(|assignor| shown.contains(assignor)).collect();
-        Ok(Self { story, shown, has_links })
+        Ok(Self { history, shown, has_links })
     }
 }
 

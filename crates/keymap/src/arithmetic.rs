@@ -16,7 +16,7 @@ const BYTES_MAX: usize = 8;
 const ARROW: f32 = 34.0;
 
 /// One mapping's decision about the key.
-struct Working {
+struct Calculation {
     mapping: Mapping,
     /// "Before", "Now" or the client's name.
     title: String,
@@ -24,8 +24,8 @@ struct Working {
     hashed: Result<Hashed, String>,
 }
 
-impl Working {
-    fn new(key: &Key, mapping: Mapping, title: String) -> Working {
+impl Calculation {
+    fn new(key: &Key, mapping: Mapping, title: String) -> Calculation {
         let explain = |bytes: Vec<u8>| mapping.client.explain(Some(&bytes), mapping.partitions).decision;
         let hashed = match (&key.route, key.bytes(mapping.encoding).map(explain)) {
             (Route::Explicit(Some(partition)), _) => Err(format!("The application sets partition {partition} itself.")),
@@ -34,7 +34,7 @@ impl Working {
             (_, Ok(Decision::NotHashed(why))) => Err(format!("Not hashed, because {}.", why.reason())),
             (_, Ok(Decision::Hashed(hashed))) => Ok(hashed),
         };
-        Working { mapping, title, hashed }
+        Calculation { mapping, title, hashed }
     }
 
     /// "murmur2, sign bit cleared".
@@ -63,16 +63,16 @@ impl Working {
 }
 
 /// The workings under the baseline, if there is one, and now.
-fn workings(outcome: &Outcome<'_>, key: &Key) -> (Option<Working>, Working) {
+fn workings(outcome: &Outcome<'_>, key: &Key) -> (Option<Calculation>, Calculation) {
     let now = outcome.map.mapping;
     let Some(before) = outcome.map.before().filter(|_| outcome.change != Change::None) else {
-        return (None, Working::new(key, now, wording::client(&now)));
+        return (None, Calculation::new(key, now, wording::client(&now)));
     };
     let (old, new) = match outcome.change {
         Change::Partitions | Change::Other => ("Before".to_owned(), "Now".to_owned()),
         _ => (wording::difference(&before, &now), wording::difference(&now, &before)),
     };
-    (Some(Working::new(key, before, old)), Working::new(key, now, new))
+    (Some(Calculation::new(key, before, old)), Calculation::new(key, now, new))
 }
 
 /// Adds the arithmetic as a row of stages if `is_staged`, otherwise as two lines of text.
@@ -89,18 +89,20 @@ pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, area: Area, is_staged: 
         true => stages(key, before.as_ref(), &now, rest),
         false => lines(key, before.as_ref(), &now, rest),
     };
-    let sentence = |working: &Working| format!("{} ({}): {}", working.title, working.method(), working.results()[0]);
+    let sentence = |calculation: &Calculation| {
+        format!("{} ({}): {}", calculation.title, calculation.method(), calculation.results()[0])
+    };
     let sentences: Vec<String> = before.iter().chain([&now]).map(sentence).collect();
     let label = format!("How {} gets its partition. {}", key.shown(), sentences.join("; "));
     let item = Item::new("arithmetic").with(Part::rect(rest, 0.0)).with_all(parts);
     picture.add(item.named("arithmetic", key.style.tone).label(label).cause());
 }
 
-fn lines(key: &Key, before: Option<&Working>, now: &Working, area: Area) -> Vec<Part> {
+fn lines(key: &Key, before: Option<&Calculation>, now: &Calculation, area: Area) -> Vec<Part> {
     let size = if area.width >= 330.0 { 13.0 } else { 12.0 };
-    let titled = |working: &Working| {
-        let (title, results) = (&working.title, working.results());
-        let hash = wording::hash(&working.mapping).map(|hash| format!("{title} ({hash}): {}", results[0]));
+    let titled = |calculation: &Calculation| {
+        let (title, results) = (&calculation.title, calculation.results());
+        let hash = wording::hash(&calculation.mapping).map(|hash| format!("{title} ({hash}): {}", results[0]));
         // Of a client with a partitioner in brackets, the partitioner says more.
         let variant = title.strip_suffix(')').and_then(|title| title.split_once(" (")).map_or(&**title, |(_, it)| it);
         let short = font::fit(variant, size, Face::Bold, area.width * 0.48);
@@ -127,7 +129,7 @@ fn lines(key: &Key, before: Option<&Working>, now: &Working, area: Area) -> Vec<
 }
 
 /// The steps that both workings have in common, as a caption and a value each.
-fn shared_steps(key: &Key, before: Option<&Working>, now: &Working) -> Vec<(String, String)> {
+fn shared_steps(key: &Key, before: Option<&Calculation>, now: &Calculation) -> Vec<(String, String)> {
     let encoding = now.mapping.encoding;
     let Some(bytes) = key.bytes(encoding).ok().filter(|_| before.is_none_or(|old| old.mapping.encoding == encoding))
     else {
@@ -151,10 +153,10 @@ fn shared_steps(key: &Key, before: Option<&Working>, now: &Working) -> Vec<(Stri
     steps
 }
 
-fn stages(key: &Key, before: Option<&Working>, now: &Working, area: Area) -> Vec<Part> {
+fn stages(key: &Key, before: Option<&Calculation>, now: &Calculation, area: Area) -> Vec<Part> {
     let mut steps = shared_steps(key, before, now);
     let follows_hash = steps.len() > 1;
-    let results: Vec<&Working> = before.into_iter().chain([now]).collect();
+    let results: Vec<&Calculation> = before.into_iter().chain([now]).collect();
     let least = if follows_hash { 190.0 } else { 300.0 } * results.len() as f32;
     let width = |(caption, value): &(String, String)| {
         font::width(caption, 12.0, Face::Sans).max(font::width(value, 15.0, Face::Mono)) + ARROW
@@ -175,34 +177,35 @@ fn stages(key: &Key, before: Option<&Working>, now: &Working, area: Area) -> Vec
         rest = rest.split_left(width(step) - ARROW, gap).1;
         parts.push(arrow(rest));
     }
-    for (index, working) in results.iter().enumerate() {
+    for (index, calculation) in results.iter().enumerate() {
         let area = boxes.column(index, results.len(), 10.0);
-        parts.extend(result(working, area, key.style.tone, index + 1 == results.len(), follows_hash));
+        parts.extend(result(calculation, area, key.style.tone, index + 1 == results.len(), follows_hash));
     }
     parts
 }
 
 /// A box with the remainder. If the hash is not among the stages before it, the box names it.
-fn result(working: &Working, area: Area, tone: Tone, is_now: bool, follows_hash: bool) -> [Part; 3] {
+fn result(calculation: &Calculation, area: Area, tone: Tone, is_now: bool, follows_hash: bool) -> [Part; 3] {
     let body = Part::rect(area, 10.0).stroke(tone.shade(Shade::Vivid), 1.0);
     let (body, ink) =
         if is_now { (body.fill(tone.shade(Shade::Tint)), tone) } else { (body.dash(Dash::Dashed), Tone::Dim) };
-    let (mut titles, mut results) = (vec![working.title.clone()], working.results());
-    match &working.hashed {
+    let (mut titles, mut results) = (vec![calculation.title.clone()], calculation.results());
+    match &calculation.hashed {
         Ok(hashed) if follows_hash => {
             let sign = if hashed.remainder.is_some_and(|remainder| remainder < 0) { ", negated" } else { "" };
-            let division = format!("mod {}{sign} =", working.mapping.partitions);
+            let division = format!("mod {}{sign} =", calculation.mapping.partitions);
             results =
                 vec![format!("{division} partition {}", hashed.partition), format!("{division} P{}", hashed.partition)];
         }
         Ok(_) => {
-            let methods = [working.method(), wording::hash(&working.mapping).unwrap_or_default().to_owned()];
-            titles.splice(..0, methods.map(|method| format!("{}: {method}", working.title)));
+            let methods = [calculation.method(), wording::hash(&calculation.mapping).unwrap_or_default().to_owned()];
+            titles.splice(..0, methods.map(|method| format!("{}: {method}", calculation.title)));
         }
         Err(_) => {}
     }
     let (at, room) = (area.at(0.0, 0.5).offset(14.0, 0.0), area.width - 20.0);
-    let (size, face) = (if working.hashed.is_ok() { 15.0 } else { 13.0 }, if is_now { Face::Bold } else { Face::Sans });
+    let (size, face) =
+        (if calculation.hashed.is_ok() { 15.0 } else { 13.0 }, if is_now { Face::Bold } else { Face::Sans });
     let title =
         text(at.offset(0.0, -11.0), font::first_that_fits(&titles, 12.0, Face::Sans, room)).size(12.0).tone(ink);
     let value = text(at.offset(0.0, 9.0), font::first_that_fits(&results, size, face, room)).size(size).tone(ink);

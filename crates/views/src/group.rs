@@ -5,7 +5,7 @@
 //! `protocols` and `lookup` list the names and facts that they add.
 //!
 //! Names: `consumer:NAME`, `partition:TOPIC-N` (its tile), `bar:TOPIC-N`, `coordinator`, `state`, `barrier` (classic
-//! groups), `unowned` (the partitions in the air) and `history` (the bars and their total).
+//! groups), `unowned` (the partitions in transit) and `history` (the bars and their total).
 //!
 //! Facts: `group`, `state`, `epoch`, `assignor`, `count.NAME`, `split` (all counts, as "4 and 2"),
 //! `members`, `partitions`, `owned`, `unowned` (counts), `unowned.list`, `waits_for`
@@ -13,7 +13,6 @@
 //! `epoch.NAME`, and for the whole axis `total`, `stopped` and `moved`. The last three also exist as `last.total`,
 //! `last.stopped` and `last.moved`, counted from the latest change of membership.
 
-mod air;
 pub mod assignments;
 mod barrier;
 mod cards;
@@ -31,6 +30,7 @@ mod protocols;
 mod rows;
 mod status;
 mod tiles;
+mod transit;
 
 use engine::Time;
 use picture::Picture;
@@ -74,7 +74,7 @@ fn draw(input: &Input<'_>) -> Picture {
     }
     let slots = tiles::Slots::new(&model, &layout);
     tiles::draw(&mut picture, &model, &layout, &slots);
-    air::draw(&mut picture, &model, &layout, &slots);
+    transit::draw(&mut picture, &model, &layout, &slots);
     let shown = model.members.iter().filter(|member| member.has_started || input.shows_future);
     ownership::explain(&mut picture, &roster, &shown.map(|member| member.place).collect::<Vec<_>>());
     picture.summary = summary(&model);

@@ -1,22 +1,22 @@
 //! What the `group` and `timeline` views share: a group's members, who owned what and when, and the bars that show it.
 
+mod activities;
 mod axis;
 mod bars;
 mod beats;
 mod chart;
 mod choice;
-mod happenings;
 mod ledger;
 mod roster;
 pub mod titles;
 
 use picture::{Area, Part, Picture, Swatch, Tone};
 
+pub use activities::{Activity, Change, Kind, TOGETHER, activities, changes, keeps};
 pub use axis::Axis;
 pub use bars::Bars;
 pub use beats::{Pace, beats};
 pub use choice::{Aspect, OFFSETS, group_of, group_switch, groups_reading, no_group};
-pub use happenings::{Change, Happening, Kind, TOGETHER, changes, happenings, keeps};
 pub use ledger::{Cost, Ledger, Row, Span};
 pub use roster::Roster;
 

@@ -14,25 +14,25 @@
 
 mod arrows;
 mod card;
-mod cast;
+mod excerpt;
 mod frame;
 mod lanes;
 mod notes;
+mod participants;
 mod placement;
 mod rows;
 mod scope;
-mod script;
-mod story;
+mod summary;
 
 use picture::{Picture, marks};
 
 use crate::{Definition, Input};
 use card::Card;
-use cast::Cast;
+use excerpt::Excerpt;
 use frame::Frame;
+use participants::Participants;
 use placement::Placement;
 use scope::Scope;
-use script::Script;
 
 pub const DEFINITION: Definition = Definition { keeps: scope::keeps, beats: scope::beats, has_clock: false, draw };
 
@@ -40,8 +40,8 @@ pub const DEFINITION: Definition = Definition { keeps: scope::keeps, beats: scop
 struct Diagram<'a> {
     input: &'a Input<'a>,
     frame: Frame,
-    cast: Cast,
-    script: Script<'a>,
+    participants: Participants,
+    excerpt: Excerpt<'a>,
     placement: Placement,
     card: Option<Card<'a>>,
 }
@@ -52,17 +52,17 @@ fn draw(input: &Input<'_>) -> Picture {
     let card = Card::selected(input);
     let frame = Frame::new(input.size, card.is_some());
     let (past, future) = scope.nearby(input);
-    let mut cast = Cast::new(past.iter().chain(&future).copied(), &scope, run.last);
-    if cast.lanes.is_empty() {
+    let mut participants = Participants::new(past.iter().chain(&future).copied(), &scope, run.last);
+    if participants.lanes.is_empty() {
         let detail = "Requests appear here as arrows as soon as a producer or consumer talks to a broker.";
         let mut picture = marks::notice(input.size, "No requests yet", detail, None);
-        story::facts(&mut picture, input, &scope);
+        summary::facts(&mut picture, input, &scope);
         return picture;
     }
-    cast.keep(frame.lanes_max());
-    let script = Script::new(input, &cast, (&past, &future), frame.rows_max());
-    let placement = Placement::around_playhead(input, &frame, &script, cast.lanes.len());
-    let diagram = Diagram { input, frame, cast, script, placement, card };
+    participants.keep(frame.lanes_max());
+    let excerpt = Excerpt::new(input, &participants, (&past, &future), frame.rows_max());
+    let placement = Placement::around_playhead(input, &frame, &excerpt, participants.lanes.len());
+    let diagram = Diagram { input, frame, participants, excerpt, placement, card };
 
     let mut picture = Picture::new(input.size);
     if diagram.frame.shows_rows {
@@ -70,12 +70,12 @@ fn draw(input: &Input<'_>) -> Picture {
         arrows::draw(&mut picture, &diagram);
         rows::draw(&mut picture, &diagram);
         lanes::playhead(&mut picture, &diagram);
-        story::footer(&mut picture, &diagram, &scope);
+        summary::footer(&mut picture, &diagram, &scope);
     }
     if let Some((card, area)) = diagram.card.as_ref().zip(diagram.frame.card) {
         card.draw(&mut picture, input, area);
     }
-    story::facts(&mut picture, input, &scope);
-    picture.summary = story::summary(input, &scope, &past);
+    summary::facts(&mut picture, input, &scope);
+    picture.summary = summary::summary(input, &scope, &past);
     picture
 }

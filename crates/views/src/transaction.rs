@@ -14,11 +14,10 @@
 //! whose latest write was rejected), `producers`, `fenced` (producers whose id has a newer owner),
 //! `read_committed` and `read_uncommitted` (records received), `lso.fares-2` and `exception.NAME`.
 
-mod audience;
 mod beats;
 mod calls;
-mod cast;
 mod chips;
+mod consumer_set;
 mod consumers;
 mod coordinator;
 mod excerpt;
@@ -26,12 +25,13 @@ mod fleet;
 mod lane;
 mod layout;
 mod markers;
+mod model;
 mod offers;
+mod participants;
 mod partition;
 mod producers;
 mod slots;
 mod state_log;
-mod story;
 mod timeout;
 mod writes;
 
@@ -40,34 +40,34 @@ use picture::{Picture, marks};
 use crate::{Definition, Input};
 use lane::Track;
 use layout::Layout;
-use story::Story;
+use model::Model;
 
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
 
 fn draw(input: &Input<'_>) -> Picture {
-    let story = Story::new(input);
-    if story.cast.producers.is_empty() {
+    let model = Model::new(input);
+    if model.participants.producers.is_empty() {
         let detail =
             "A producer with a transactional.id can write to several partitions and commit all of its records at once.";
-        let offer = offers::add_producer(&story).map(|action| (offers::ADD_PRODUCER, action));
+        let offer = offers::add_producer(&model).map(|action| (offers::ADD_PRODUCER, action));
         return marks::notice(input.size, "No transactional producer", detail, offer);
     }
-    let layout = Layout::new(&story, input.size);
+    let layout = Layout::new(&model, input.size);
     let mut picture = Picture::new(input.size);
-    if let Some((timeout, area)) = story.timeout.as_ref().zip(layout.timeout) {
+    if let Some((timeout, area)) = model.timeout.as_ref().zip(layout.timeout) {
         picture.add(timeout.draw(area));
     }
-    let cards = producers::draw(&mut picture, &story, layout.producers);
+    let cards = producers::draw(&mut picture, &model, layout.producers);
     let origin = |producer: &str| {
-        let card = story.cast.place(producer).and_then(|place| cards[place]);
+        let card = model.participants.place(producer).and_then(|place| cards[place]);
         card.unwrap_or(layout.producers).at(0.5, 1.0)
     };
-    let outlets = coordinator::draw(&mut picture, &story, &layout);
-    let tracks: Vec<_> = story
+    let outlets = coordinator::draw(&mut picture, &model, &layout);
+    let tracks: Vec<_> = model
         .partitions
         .iter()
         .zip(&layout.lanes)
-        .map(|(partition, lane)| Track::new(&story, partition, *lane))
+        .map(|(partition, lane)| Track::new(&model, partition, *lane))
         .collect();
     for track in &tracks {
         track.draw(&mut picture, origin);
@@ -77,11 +77,11 @@ fn draw(input: &Input<'_>) -> Picture {
         markers::draw(&mut picture, track, &layout, &outlets, !is_header_taken);
     }
     if let Some(area) = layout.overflow {
-        picture.add(lane::overflow(&story, &story.partitions[tracks.len()..], area));
+        picture.add(lane::overflow(&model, &model.partitions[tracks.len()..], area));
     }
-    for (audience, area) in story.audiences.iter().zip(&layout.consumers) {
-        consumers::draw(&mut picture, &story, audience, *area, &tracks);
+    for (consumer_set, area) in model.consumer_sets.iter().zip(&layout.consumers) {
+        consumers::draw(&mut picture, &model, consumer_set, *area, &tracks);
     }
-    story.describe(&mut picture);
+    model.describe(&mut picture);
     picture
 }

@@ -49,8 +49,8 @@ fn every_step_is_legible_at_every_size() {
     let sizes = [(988.0, 560.0), (640.0, 230.0), (357.0, 380.0), (300.0, 280.0)];
     for link in SAMPLES.iter().map(|(_, link)| *link).chain(extremes.iter().map(String::as_str)) {
         let mut settings = Settings::from_link(link).expect("the link is valid");
-        for at in 0..settings.story.steps().len() {
-            settings.story.go(at);
+        for at in 0..settings.history.steps().len() {
+            settings.history.go(at);
             for assignors in Assignor::ALL.chunks(LANES_MAX).chain([&Assignor::ALL[..1]]) {
                 for (width, height) in sizes {
                     let flaws = check::flaws(&assignments::draw(&settings, assignors, Size::new(width, height)), &[]);

@@ -7,7 +7,7 @@ mod acts;
 mod calm;
 mod races;
 mod rest;
-mod stage;
+mod setup;
 mod watch;
 
 use std::collections::BTreeMap;
@@ -20,7 +20,7 @@ use engine::standstill::DowntimeTracker;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Event, NodeId, Scenario, Simulation, Timeline};
 
-use stage::Plan;
+use setup::Plan;
 use watch::Watch;
 
 /// How long the longest of all timeouts takes once every fault is over: a session, then a rebalance.
@@ -150,8 +150,8 @@ pub fn run(seed: u64) {
 
 fn play(seed: u64) -> Result<(), String> {
     let mut dice = Stream::new(seed, "groups", "");
-    let plans = stage::plans(&mut dice);
-    let scenario = stage::scenario(&mut dice, &plans);
+    let plans = setup::plans(&mut dice);
+    let scenario = setup::scenario(&mut dice, &plans);
     let mut run = Run::new(scenario, plans, dice.below(2) == 0)?;
     run.pass(Duration::from_millis(500))?;
     let pause = if dice.below(2) == 0 { 900_000 } else { 4_000_000 };

@@ -5,7 +5,7 @@
 mod acts;
 mod orphans;
 mod rules;
-mod stage;
+mod setup;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -126,7 +126,7 @@ fn is_careful(spec: &ProducerSpec) -> bool {
 /// Runs one seed; panics with the rule that it breaks.
 pub fn run(seed: u64) {
     let mut dice = Stream::new(seed, "transactions", "");
-    let scenario = stage::scenario(&mut dice);
+    let scenario = setup::scenario(&mut dice);
     let mut run = Run::new(seed, scenario);
     run.pass(Duration::from_millis(500));
     let pause = if dice.below(2) == 0 { 60_000 } else { 900_000 };

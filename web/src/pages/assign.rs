@@ -1,13 +1,13 @@
 //! The assignment lab: a group that changes, and how each assignor reassigns its partitions.
 //!
-//! `assignlab` computes the assignments. The page shows them, and keeps the story in the address.
+//! `assignlab` computes the assignments. The page shows them, and keeps the history in the address.
 
 mod bench;
 mod comparison;
 mod figure;
 mod group;
+mod history;
 mod lab;
-mod story;
 mod table;
 
 use yew::{Callback, Html, component, html, use_force_update, use_memo};
@@ -48,7 +48,7 @@ pub fn AssignPage() -> Html {
                 <section class="lab-figure figure-card" aria-label="Assignments">
                     <AssignmentFigure settings={view.settings.clone()} />
                 </section>
-                { story::story(&lab, &view) }
+                { history::history(&lab, &view) }
             </div>
             { comparison::comparison(&lab, &view) }
             { group::group(&lab, &view) }

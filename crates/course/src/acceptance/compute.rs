@@ -293,7 +293,7 @@ pub(super) fn scenario(ctx: &Context<'_>, act: &str, settings: &Settings) -> Res
 fn dealt(link: &str, assignor: &str) -> Result<Vec<usize>, InputError> {
     let settings = assignlab::Settings::from_link(link).map_err(|error| failed(error.to_string()))?;
     let assignor = assignlab::Assignor::from_id(assignor).map_err(|error| failed(error.to_string()))?;
-    Ok(settings.story.step().outcome(assignor).counts())
+    Ok(settings.history.step().outcome(assignor).counts())
 }
 
 fn prediction(ctx: &Context<'_>, id: &str, settings: &Settings) -> Result<crate::predict::Answer, InputError> {

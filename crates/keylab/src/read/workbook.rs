@@ -24,10 +24,10 @@ pub struct Workbook {
     tables: Tables,
     /// One for each sheet that has been looked at.
     ratings: Vec<Rating>,
-    stage: Stage,
+    phase: ReadPhase,
 }
 
-enum Stage {
+enum ReadPhase {
     /// The parts with the shared strings and the styles, until each has been read.
     Tables {
         strings: Option<Box<Xml>>,
@@ -71,19 +71,19 @@ impl Workbook {
             let link = links.iter().find(|link| link[1].ends_with(kind))?;
             archive.xml(&path(&link[2])).map(Box::new)
         };
-        let stage = Stage::Tables { strings: part("/sharedStrings"), styles: part("/styles") };
+        let phase = ReadPhase::Tables { strings: part("/sharedStrings"), styles: part("/styles") };
         let properties = archive.xml(INDEX).map_or(Ok(Vec::new()), |xml| elements(xml, "workbookPr", ["date1904"]))?;
         let styles = Styles::new(properties.iter().any(|[flag]| flag == "1" || flag == "true"));
         let tables = Tables { strings: SharedStrings::default(), styles };
-        Ok(Self { archive, sheets, tables, ratings: Vec::new(), stage })
+        Ok(Self { archive, sheets, tables, ratings: Vec::new(), phase })
     }
 
     /// Does one step, which may append rows to `out`. Returns `None` after the last one.
     pub fn advance(&mut self, out: &mut Output<'_>) -> Result<Option<Progress>, InputError> {
         let total = self.archive.size();
         let mut done = 0;
-        match &mut self.stage {
-            Stage::Tables { strings, styles } => match (strings.as_mut(), styles.as_mut()) {
+        match &mut self.phase {
+            ReadPhase::Tables { strings, styles } => match (strings.as_mut(), styles.as_mut()) {
                 (Some(xml), _) => {
                     if !self.tables.strings.advance(xml)? {
                         *strings = None;
@@ -94,22 +94,22 @@ impl Workbook {
                         *styles = None;
                     }
                 }
-                (None, None) => self.stage = Stage::Rating,
+                (None, None) => self.phase = ReadPhase::Rating,
             },
-            Stage::Rating if self.ratings.len() < self.sheets.len() => {
+            ReadPhase::Rating if self.ratings.len() < self.sheets.len() => {
                 self.ratings.push(self.rate(self.ratings.len())?)
             }
-            Stage::Rating => {
+            ReadPhase::Rating => {
                 let best = self.best().ok_or_else(|| damaged("it has no visible sheet"))?;
-                self.stage = Stage::Rows(Box::new(self.sheet(best, self.ratings[best].width)?));
+                self.phase = ReadPhase::Rows(Box::new(self.sheet(best, self.ratings[best].width)?));
             }
-            Stage::Rows(sheet) => {
+            ReadPhase::Rows(sheet) => {
                 done = total.saturating_sub(sheet.xml.bytes_left());
                 if !sheet.advance(&self.tables, out)? {
-                    self.stage = Stage::Done;
+                    self.phase = ReadPhase::Done;
                 }
             }
-            Stage::Done => return Ok(None),
+            ReadPhase::Done => return Ok(None),
         }
         Ok(Some(Progress { done, total }))
     }

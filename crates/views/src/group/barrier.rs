@@ -33,7 +33,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let wordings = reasons.map(|reason| format!("Barrier: {reason}"));
     let item = item.with(Part::line(ends, Tone::Warn, 4.0)).label(&wordings[0]);
     if layout.is_narrow {
-        let at = point(layout.air.x + 7.0, layout.air.bottom() - 8.0);
+        let at = point(layout.transit.x + 7.0, layout.transit.bottom() - 8.0);
         let word = text(at.offset(10.0, 0.0), "Barrier").size(12.0).bold().tone(Tone::Warn);
         return picture.add(item.with(Part::icon(Icon::Lock, at, 14.0, Tone::Warn)).with(word));
     }

@@ -92,10 +92,9 @@ fn heading(model: &Model<'_>, line: Area) -> Item {
 
 /// "C joins", "B gives up P5".
 fn pin_label(model: &Model<'_>, change: &Change) -> String {
-    let first = model.happenings.partition_point(|happening| happening.time() < change.time);
-    let near =
-        model.happenings[first..].iter().take_while(|happening| happening.time().since(change.time).0 <= TOGETHER);
-    let partitions = near.filter(|happening| happening.kind == change.kind).flat_map(|happening| happening.partitions);
+    let first = model.activities.partition_point(|activity| activity.time() < change.time);
+    let near = model.activities[first..].iter().take_while(|activity| activity.time().since(change.time).0 <= TOGETHER);
+    let partitions = near.filter(|activity| activity.kind == change.kind).flat_map(|activity| activity.partitions);
     let mut rows: Vec<usize> = partitions.filter_map(|partition| model.ledger.place(partition)).collect();
     rows.order();
     format!("{} {}", change.sentence(model.roster), model.ledger.list(&rows)).trim_end().to_owned()
@@ -104,7 +103,7 @@ fn pin_label(model: &Model<'_>, change: &Change) -> String {
 /// Changes of membership get their labels first; handovers get the room that is left.
 fn add_pins(model: &Model<'_>, axis: Axis, line: Area) -> Item {
     let input = model.input;
-    let mut changes = ownership::changes(&model.happenings, |kind| kind != Kind::Other);
+    let mut changes = ownership::changes(&model.activities, |kind| kind != Kind::Other);
     changes.retain(|change| axis.holds(change.time) && (input.shows_future || change.time <= input.now));
     changes.order_by_key(|change| (!change.kind.is_change(), axis.opens_with(change.time), change.kind == Kind::Gets));
     let mut taken: Vec<Area> = Vec::new();

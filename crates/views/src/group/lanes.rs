@@ -108,7 +108,7 @@ fn outcome(model: &Model<'_>) -> [String; 2] {
 /// Lines up the partitions that are not assigned at the right end of `room`. Whether there are any, and they fit.
 fn add_unassigned(lane: &mut Picture, model: &Model<'_>, room: Area) -> bool {
     let mut rows = model.unowned();
-    rows.retain(|&row| model.partitions[row].is_in_air() && model.partitions[row].origin.is_none());
+    rows.retain(|&row| model.partitions[row].is_in_transit() && model.partitions[row].origin.is_none());
     let grid = Grid::fit(room.inset(0.0, 2.0), rows.len(), Size::new(48.0, 26.0));
     if rows.is_empty() || grid.rows > 1 || grid.tile.width < 12.0 {
         return false;

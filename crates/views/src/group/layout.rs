@@ -1,4 +1,4 @@
-//! Where the header, the air, the cards and the bars go, and how much a card can show at that size.
+//! Where the header, the transit area, the cards and the bars go, and how much a card can show at that size.
 
 use engine::group::GroupType;
 use picture::{Area, Size};
@@ -11,7 +11,7 @@ const ITEMS_MAX: usize = 260;
 /// The height of the name and status under the tiles of a full card.
 pub const FOOTER: f32 = 46.0;
 /// The width of the column in which a phone shows partitions without an owner.
-const AIR_WIDTH: f32 = 72.0;
+const TRANSIT_WIDTH: f32 = 72.0;
 /// Room for the title, the pins and the ticks around the bars.
 const HISTORY_CHROME: f32 = 70.0;
 
@@ -44,16 +44,16 @@ pub struct Layout {
     pub is_narrow: bool,
     pub header: Area,
     /// Where partitions without an owner wait: above the cards, or beside them on a phone.
-    pub air: Area,
-    /// The strip between the air and the cards.
+    pub transit: Area,
+    /// The strip between the transit area and the cards.
     pub barrier: Area,
     pub history: Area,
     pub cards: Vec<Area>,
     pub style: Style,
     /// The slots of every card. `None` if cards show counts.
     pub grid: Option<Grid>,
-    /// Whether every card borders on the air, so that a trail crosses no other card.
-    pub borders_air: bool,
+    /// Whether every card borders on the transit area, so that a trail crosses no other card.
+    pub borders_transit: bool,
     /// The largest that a tile gets.
     pub tile_max: Size,
     /// One of several groups in the picture. It has only cards: a tile without an owner waits in the slot it had.
@@ -152,7 +152,7 @@ struct Demand {
 }
 
 impl Demand {
-    /// The arrangement in this style with the largest tiles. Cards that all border on the air are preferred.
+    /// The arrangement in this style with the largest tiles. Cards that all border on the transit area are preferred.
     fn best(&self, style: Style, capacity: usize) -> Option<Arrangement> {
         let arrange = |columns: usize| {
             let rows = self.count.div_ceil(columns);
@@ -169,8 +169,8 @@ impl Demand {
             })
         };
         let score = |cards: &Arrangement| {
-            let borders_air = if self.is_narrow { cards.columns == 1 } else { cards.rows == 1 };
-            cards.grid.score() * if borders_air { 1.4 } else { 1.0 }
+            let borders_transit = if self.is_narrow { cards.columns == 1 } else { cards.rows == 1 };
+            cards.grid.score() * if borders_transit { 1.4 } else { 1.0 }
         };
         let is_tight = |columns: &usize| self.count.div_ceil(self.count.div_ceil(*columns)) == *columns;
         (1..=self.count).filter(is_tight).filter_map(arrange).max_by(|one, other| score(one).total_cmp(&score(other)))
@@ -207,13 +207,13 @@ impl Layout {
         };
         let wanted = HISTORY_CHROME + model.ledger.rows.len().max(1) as f32 * (size.height / 20.0).max(24.0);
         let wanted = if Aspect::of(model.input.subject) == Aspect::Ownership { wanted } else { size.height };
-        let (history, stage) = rest.split_bottom(wanted.min(size.height * share), if is_narrow { 4.0 } else { 8.0 });
+        let (history, body) = rest.split_bottom(wanted.min(size.height * share), if is_narrow { 4.0 } else { 8.0 });
         let scale = (size.height / 480.0).clamp(1.0, 1.6);
         let tile_max = if is_narrow { Size::new(56.0, 46.0) } else { Size::new(96.0 * scale, 64.0 * scale) };
-        let (air, barrier, zone) = split_stage(stage, size, has_barrier(model));
+        let (transit, barrier, zone) = split_body(body, size, has_barrier(model));
         let demand = Demand { zone, count, capacity: model.capacity(), tile_max, is_narrow };
         let tile_count = if model.ledger.is_shared { count * demand.capacity } else { model.ledger.rows.len() };
-        let mut layout = Layout { is_narrow, header, air, barrier, history, tile_max, ..Layout::default() };
+        let mut layout = Layout { is_narrow, header, transit, barrier, history, tile_max, ..Layout::default() };
         if let Some((cards, has_tiles)) = demand.arrange(tile_count + count <= ITEMS_MAX) {
             layout.place(cards, has_tiles, &demand);
         }
@@ -235,7 +235,7 @@ impl Layout {
         if let Some((cards, has_tiles)) = demand.arrange(item_count <= ITEMS_MAX) {
             layout.place(cards, has_tiles, &demand);
         }
-        Layout { borders_air: false, ..layout }
+        Layout { borders_transit: false, ..layout }
     }
 
     /// Cards are no taller than their content needs; what is left over goes above and below them.
@@ -245,13 +245,13 @@ impl Layout {
         let spare = spare.min(card.height - cards.style.least().height) * cards.rows as f32;
         let zone = demand.zone.inset(0.0, spare / 2.0);
         if !self.is_narrow {
-            self.air.y += spare / 2.0;
+            self.transit.y += spare / 2.0;
             self.barrier.y += spare / 2.0;
         }
         self.cards = (0..demand.count).map(|index| cards.card(zone, index)).collect();
         self.style = cards.style;
         self.grid = has_tiles.then_some(cards.grid);
-        self.borders_air = if self.is_narrow { cards.columns == 1 } else { cards.rows == 1 };
+        self.borders_transit = if self.is_narrow { cards.columns == 1 } else { cards.rows == 1 };
     }
 
     /// A slot of a card; `None` if the card has no such slot.
@@ -270,14 +270,14 @@ fn has_barrier(model: &Model<'_>) -> bool {
         || own.any(|own| &*own.group == model.roster.group && own.protocol == GroupType::Classic)
 }
 
-/// The air, the strip for the barrier, and the room for the cards.
-fn split_stage(stage: Area, size: Size, has_barrier: bool) -> (Area, Area, Area) {
+/// The transit area, the strip for the barrier, and the room for the cards.
+fn split_body(body: Area, size: Size, has_barrier: bool) -> (Area, Area, Area) {
     if size.is_narrow() {
-        let (air, rest) = stage.split_right(AIR_WIDTH, 0.0);
+        let (transit, rest) = body.split_right(TRANSIT_WIDTH, 0.0);
         let (barrier, zone) = rest.split_right(if has_barrier { 12.0 } else { 6.0 }, 0.0);
-        return (air, barrier, zone);
+        return (transit, barrier, zone);
     }
-    let (air, rest) = stage.split_top((size.height * 0.125).clamp(34.0, 100.0), 0.0);
+    let (transit, rest) = body.split_top((size.height * 0.125).clamp(34.0, 100.0), 0.0);
     let (barrier, zone) = rest.split_top(if has_barrier { 26.0 } else { 12.0 }, 0.0);
-    (air, barrier, zone)
+    (transit, barrier, zone)
 }

@@ -21,9 +21,9 @@ use crate::{Beat, Input, Trace};
 /// The default of `offsets.topic.num.partitions`, for a run in which the topic is never created.
 const PARTITIONS_DEFAULT: usize = 50;
 
-/// How far the lookup has got. Each stage is one phase of the beat at which the group's first member starts.
+/// How far the lookup has got. These are the phases of the beat at which the group's first member starts.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Stage {
+enum LookupPhase {
     Id,
     Hash,
     Modulo,
@@ -31,13 +31,13 @@ enum Stage {
     Leader,
 }
 
-const PHASES: [Stage; 4] = [Stage::Hash, Stage::Modulo, Stage::Partition, Stage::Leader];
+const PHASES: [LookupPhase; 4] = [LookupPhase::Hash, LookupPhase::Modulo, LookupPhase::Partition, LookupPhase::Leader];
 
 /// One group's way to its coordinator, now.
 struct Lookup<'a> {
     input: &'a Input<'a>,
     group: &'a str,
-    stage: Stage,
+    phase: LookupPhase,
     /// Partitions of the offsets topic, even while it does not exist.
     count: usize,
     partitions: &'a [PartitionSnapshot],
@@ -82,8 +82,8 @@ pub fn keeps(event: &Event) -> bool {
 
 /// The first event of any of the group's members.
 fn beginning<'a>(events: impl Iterator<Item = &'a Event>, roster: &Roster<'_>) -> Option<&'a Event> {
-    let happenings = ownership::happenings(events, roster);
-    happenings.iter().find(|happening| happening.member.is_some()).map(|happening| happening.event)
+    let activities = ownership::activities(events, roster);
+    activities.iter().find(|activity| activity.member.is_some()).map(|activity| activity.event)
 }
 
 pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
@@ -116,13 +116,13 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     beats
 }
 
-fn stage(input: &Input<'_>, group: &str) -> Stage {
+fn phase(input: &Input<'_>, group: &str) -> LookupPhase {
     let run = input.run();
     let roster = Roster::new(group, [(run.scenario, run.last)], input.subject);
     match (beginning(run.past.iter(), &roster), input.cue) {
         (Some(first), Some(cue)) if cue.event == first.index => PHASES[usize::from(cue.phase) % PHASES.len()],
-        (None, _) if run.snapshot.groups.iter().all(|known| &*known.group != group) => Stage::Id,
-        _ => Stage::Leader,
+        (None, _) if run.snapshot.groups.iter().all(|known| &*known.group != group) => LookupPhase::Id,
+        _ => LookupPhase::Leader,
     }
 }
 
@@ -131,7 +131,7 @@ pub fn draw(input: &Input<'_>, group: &str) -> Picture {
     let count = partition_count(run.last);
     let number = partition_for(group, count as u32) as usize;
     let lookup =
-        Lookup { input, group, stage: stage(input, group), count, partitions: partitions(run.snapshot), number };
+        Lookup { input, group, phase: phase(input, group), count, partitions: partitions(run.snapshot), number };
     let mut picture = Picture::new(size);
     let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 20.0 }, if size.is_narrow() { 5.0 } else { 9.0 });
     let all = all.inset(0.0, (all.height - 560.0).max(0.0) / 2.0);
@@ -162,18 +162,18 @@ fn add_header(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {
 /// The id, its hash and the remainder, each value sliding out of the station before it. Returns the last station.
 fn add_formula(picture: &mut Picture, lookup: &Lookup<'_>, area: Area) -> Area {
     let stations = [
-        ("id", 0.4, Stage::Id, "group.id".to_owned(), lookup.group.to_owned()),
-        ("hash", 0.35, Stage::Hash, "hashCode()".to_owned(), hash(lookup.group)),
-        ("modulo", 0.25, Stage::Modulo, format!("abs % {}", lookup.count), lookup.number.to_string()),
+        ("id", 0.4, LookupPhase::Id, "group.id".to_owned(), lookup.group.to_owned()),
+        ("hash", 0.35, LookupPhase::Hash, "hashCode()".to_owned(), hash(lookup.group)),
+        ("modulo", 0.25, LookupPhase::Modulo, format!("abs % {}", lookup.count), lookup.number.to_string()),
     ];
     let gap = (area.width * 0.045).max(14.0);
     let (mut rest, mut before) = (area, None::<Area>);
-    for (name, share, stage, caption, value) in stations {
+    for (name, share, phase, caption, value) in stations {
         let (card, after) = rest.split_left((area.width - gap * 2.0) * share, gap);
         let heading = text(card.at(0.5, 0.27), &caption).size(12.0).mono().dim().middle().fit(card.width - 4.0);
         let arrow = before.map(|_| Part::icon(Icon::Arrow, card.at(0.0, 0.5).offset(-gap / 2.0, 0.0), 13.0, Tone::Dim));
         let item = Item::new(name).with(marks::card(card)).with(heading).with_all(arrow).named(name, Tone::Accent);
-        let is_known = lookup.stage >= stage;
+        let is_known = lookup.phase >= phase;
         picture.add(item.label(format!("{caption}: {}", if is_known { &value } else { "not computed yet" })));
         if is_known {
             let room = card.width - 6.0;
@@ -204,7 +204,9 @@ fn describe(picture: &mut Picture, lookup: &Lookup<'_>) {
     picture.fact("neighbors", if neighbors.is_empty() { "none".to_owned() } else { units::list(&neighbors) });
     let hashes = format!("Group {group} hashes to partition {number} of {OFFSETS}.");
     picture.summary = match leader {
-        _ if lookup.stage == Stage::Id => format!("No member of group {group} has looked for its coordinator yet."),
+        _ if lookup.phase == LookupPhase::Id => {
+            format!("No member of group {group} has looked for its coordinator yet.")
+        }
         Some(id) => format!("{hashes} Its leader, broker {id}, is the coordinator."),
         None => format!("{hashes} That partition has no running leader, so the group has no coordinator."),
     };

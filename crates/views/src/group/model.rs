@@ -9,14 +9,14 @@ use engine::snapshot::GroupSnapshot;
 
 use super::member::{Member, clients};
 use crate::Input;
-use crate::ownership::{Axis, Happening, Ledger, Roster, Row, Span, happenings};
+use crate::ownership::{Activity, Axis, Ledger, Roster, Row, Span, activities};
 
 /// Members beyond this many get no card.
 const CARDS_MAX: usize = 240;
 
 /// Where a partition is. Members are given by their place in the roster.
 #[derive(Clone, Default)]
-pub struct Whereabouts {
+pub struct Ownership {
     /// One at most, except in a share group.
     pub owners: Vec<usize>,
     /// The member whose `onPartitionsAssigned` is running for it.
@@ -38,7 +38,7 @@ pub struct Model<'a> {
     pub ledger: Ledger,
     pub axis: Axis,
     /// The past and the look-ahead.
-    pub happenings: Vec<Happening<'a>>,
+    pub activities: Vec<Activity<'a>>,
     /// `None` before the first member joins, and while there is no coordinator.
     pub group: Option<&'a GroupSnapshot>,
     /// Those that take part at some time on the axis, in the order of their cards.
@@ -46,12 +46,12 @@ pub struct Model<'a> {
     /// Members that take part but have no card.
     pub hidden_count: usize,
     /// By row of the ledger.
-    pub partitions: Vec<Whereabouts>,
+    pub partitions: Vec<Ownership>,
 }
 
-impl Whereabouts {
+impl Ownership {
     /// Whether no member has it.
-    pub fn is_in_air(&self) -> bool {
+    pub fn is_in_transit(&self) -> bool {
         self.owners.is_empty() && self.loader.is_none()
     }
 }
@@ -64,7 +64,7 @@ impl<'a> Model<'a> {
             roster,
             ledger: Ledger::new(run, roster),
             axis: Axis::new(input, roster.group),
-            happenings: happenings(run.events(), roster),
+            activities: activities(run.events(), roster),
             group: run.snapshot.groups.iter().find(|group| &*group.group == roster.group),
             members: Vec::new(),
             hidden_count: 0,
@@ -74,8 +74,8 @@ impl<'a> Model<'a> {
         model.partitions = model.ledger.rows.iter().map(|row| model.locate(row, &members)).collect();
         model.distribute(&mut members);
         let mut takes_part = vec![false; members.len()];
-        let on_axis = model.happenings.iter().filter(|happening| model.axis.holds(happening.time()));
-        on_axis.filter_map(|happening| happening.member).for_each(|member| takes_part[member] = true);
+        let on_axis = model.activities.iter().filter(|activity| model.axis.holds(activity.time()));
+        on_axis.filter_map(|activity| activity.member).for_each(|member| takes_part[member] = true);
         model.partitions.iter().filter_map(|place| place.origin).for_each(|member| takes_part[member] = true);
         members.retain(|member| {
             takes_part[member.place] || member.record.is_some() || (member.has_started && !member.client.has_ended())
@@ -101,13 +101,13 @@ impl<'a> Model<'a> {
             Member { place, client, record, has_started, ..Member::default() }
         };
         let mut members: Vec<Member<'a>> = self.roster.names.iter().enumerate().map(member).collect();
-        let past = self.happenings.iter().filter(|happening| happening.time() < self.input.now);
-        past.filter_map(|happening| happening.member).for_each(|member| members[member].has_started = true);
+        let past = self.activities.iter().filter(|activity| activity.time() < self.input.now);
+        past.filter_map(|activity| activity.member).for_each(|member| members[member].has_started = true);
         members
     }
 
     /// Spans only know times. Where several meet at this instant, the members' own state says which one is current.
-    fn locate(&self, row: &Row, members: &[Member<'_>]) -> Whereabouts {
+    fn locate(&self, row: &Row, members: &[Member<'_>]) -> Ownership {
         let now = self.input.now;
         let first = row.spans.partition_point(|span| span.to < now);
         let touching = row.within(now, now);
@@ -118,20 +118,20 @@ impl<'a> Model<'a> {
             spans => (spans.iter().rposition(|span| span.owner.is_some() && span.owners().all(is_claimed)))
                 .or_else(|| spans.iter().position(|span| span.owner.is_none())),
         };
-        let Some(index) = current.map(|offset| first + offset) else { return Whereabouts::default() };
+        let Some(index) = current.map(|offset| first + offset) else { return Ownership::default() };
         let span = &row.spans[index];
         if span.owner.is_some() {
-            return Whereabouts { owners: span.owners().collect(), since: span.from, ..Whereabouts::default() };
+            return Ownership { owners: span.owners().collect(), since: span.from, ..Ownership::default() };
         }
         let before = index.checked_sub(1).map(|before| &row.spans[before]);
         let may_look_ahead = self.input.shows_future && self.protocol() != GroupType::Classic;
         let next = row.spans.get(index + 1).filter(|next| may_look_ahead && next.from <= self.axis.to);
-        Whereabouts {
+        Ownership {
             since: before.map_or(now, |before| before.from),
             unowned_since: Some(span.from),
             origin: before.and_then(|before| before.owner),
             destination: next.and_then(|next| next.owner),
-            ..Whereabouts::default()
+            ..Ownership::default()
         }
     }
 
@@ -155,7 +155,7 @@ impl<'a> Model<'a> {
             }
             let Some((Callback::Assigned, given)) = member.client.callback else { continue };
             for row in given.iter().filter_map(|partition| self.ledger.place(partition)) {
-                if self.partitions[row].is_in_air() && !member.client.has_ended() {
+                if self.partitions[row].is_in_transit() && !member.client.has_ended() {
                     self.partitions[row].loader = Some(member.place);
                     member.loading.push(row);
                 }
@@ -201,9 +201,8 @@ impl<'a> Model<'a> {
 
     /// When the set of members last changed.
     pub fn latest_change(&self) -> Time {
-        let is_past_change =
-            |happening: &&Happening<'_>| happening.kind.is_change() && happening.time() <= self.input.now;
-        self.happenings.iter().rfind(is_past_change).map_or(Time::ZERO, Happening::time)
+        let is_past_change = |activity: &&Activity<'_>| activity.kind.is_change() && activity.time() <= self.input.now;
+        self.activities.iter().rfind(is_past_change).map_or(Time::ZERO, Activity::time)
     }
 
     /// Whether a partition has another owner now than it had before `since`. Moves before the axis do not count.

@@ -1,10 +1,10 @@
-//! The note in the air that says how many partitions have no owner, and for how long.
+//! The note in the transit area that says how many partitions have no owner, and for how long.
 
 use engine::order::Order;
 use picture::{Area, Face, Icon, Item, Part, Tone, font, point, text};
 
 use super::layout::Layout;
-use super::model::{Model, Whereabouts};
+use super::model::{Model, Ownership};
 
 /// The room that the note leaves around tiles and trails.
 const MARGIN: f32 = 14.0;
@@ -60,27 +60,27 @@ pub fn item(model: &Model<'_>, layout: &Layout, taken: &[Area]) -> Item {
     let Wording { tone, heading, detail, short } = wording(model);
     let label = heading.iter().take(1).chain(detail.first()).cloned().collect::<Vec<_>>().join(". ");
     // The first part never moves, so the note changes in place and does not travel across the tiles.
-    let anchor = Part::rect(Area::around(layout.air.center(), 0.0, 0.0), 0.0);
+    let anchor = Part::rect(Area::around(layout.transit.center(), 0.0, 0.0), 0.0);
     let item = Item::new("unowned").named("unowned", Tone::Bad).counting().label(label).inside("coordinator");
     // It turns red together with the first tile that lifts.
-    let is_fresh = |place: &Whereabouts| place.unowned_since.is_none_or(|since| since == model.input.now);
+    let is_fresh = |place: &Ownership| place.unowned_since.is_none_or(|since| since == model.input.now);
     let item = if tone == Tone::Bad && model.partitions.iter().all(is_fresh) { item.cause() } else { item };
     if layout.is_narrow {
-        let above = taken.iter().map(|area| (area.y - 11.0).max(layout.air.y + 8.0)).reduce(f32::min);
-        let at = point(layout.air.center().x, above.unwrap_or(layout.air.center().y + 10.0));
+        let above = taken.iter().map(|area| (area.y - 11.0).max(layout.transit.y + 8.0)).reduce(f32::min);
+        let at = point(layout.transit.center().x, above.unwrap_or(layout.transit.center().y + 10.0));
         let line = text(at, short).size(12.0).middle().tone(tone);
         let line = if tone == Tone::Bad { line.bold() } else { line };
         let check = (tone == Tone::Good).then(|| Part::icon(Icon::Check, at.offset(0.0, -19.0), 16.0, tone));
-        return item.with(anchor).with(line.fit(layout.air.width + 4.0)).with_all(check);
+        return item.with(anchor).with(line.fit(layout.transit.width + 4.0)).with_all(check);
     }
-    let gap = widest_gap(layout.air, taken);
+    let gap = widest_gap(layout.transit, taken);
     if tone == Tone::Good {
         let at = gap.at(0.0, 0.6);
         let line = text(at.offset(24.0, 0.0), &heading[0]).size(14.0).tone(tone);
         return item.with(anchor).with(Part::icon(Icon::Check, at.offset(9.0, 0.0), 16.0, tone)).with(line);
     }
     // It stands next to the tiles that it is about.
-    let is_before = gap.x <= layout.air.x && !taken.is_empty();
+    let is_before = gap.x <= layout.transit.x && !taken.is_empty();
     let (x, y) = (if is_before { gap.right() } else { gap.x }, gap.center().y);
     let has_detail = !detail.is_empty() && gap.width >= 100.0;
     let heading = font::first_that_fits(&heading, 15.0, Face::Bold, gap.width);

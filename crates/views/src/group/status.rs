@@ -120,7 +120,7 @@ fn reconciling(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
     if !coming.is_empty() {
         let list = model.ledger.list(&coming);
         let waiting = format!("Waiting for {list}");
-        let is_free = coming.iter().all(|&row| model.partitions[row].is_in_air());
+        let is_free = coming.iter().all(|&row| model.partitions[row].is_in_transit());
         let longest = if is_free { format!("Gets {list} at its next heartbeat") } else { waiting.clone() };
         return Some(plain([&longest, &waiting, if member.held.is_empty() { "Waiting" } else { "Consuming" }]));
     }

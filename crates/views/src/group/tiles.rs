@@ -25,17 +25,17 @@ pub enum Look {
 }
 
 /// What is written on a tile.
-pub struct Inscription<'a> {
+pub struct TileLabel<'a> {
     pub partition: &'a TopicPartition,
     /// "P3"; with several topics "o-3" for `orders-3`.
     pub short: String,
     pub has_one_topic: bool,
 }
 
-impl<'a> Inscription<'a> {
-    fn of(model: &'a Model<'_>, row: usize) -> Inscription<'a> {
+impl<'a> TileLabel<'a> {
+    fn of(model: &'a Model<'_>, row: usize) -> TileLabel<'a> {
         let ledger = &model.ledger;
-        Inscription {
+        TileLabel {
             partition: &ledger.rows[row].partition,
             short: ledger.short(row),
             has_one_topic: ledger.has_one_topic(),
@@ -116,7 +116,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
             }
             let dash = if area.height < 16.0 { Dash::Solid } else { Dash::Dashed };
             let edge = Part::rect(area, radius(area)).stroke(tone.shade(Shade::Vivid), 1.0).dash(dash);
-            let words = labels(&Inscription::of(model, row), area, false).map(|label| label.tone(tone));
+            let words = labels(&TileLabel::of(model, row), area, false).map(|label| label.tone(tone));
             let id = format!("slot:{}@{name}", model.ledger.rows[row].partition);
             outlines.push((Item::new(id).with(edge).with_all(words), content));
         }
@@ -143,9 +143,13 @@ fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: 
         item.parts[0] = item.parts[0].clone().stroke(model.roster.tone(next), 2.0).dash(Dash::Dashed);
     }
     // It comes down onto its slot, or in from the side on a phone.
-    if place.since == model.input.now && layout.borders_air && !model.ledger.is_shared {
+    if place.since == model.input.now && layout.borders_transit && !model.ledger.is_shared {
         let at = area.center();
-        item = item.via([if layout.is_narrow { point(layout.air.x, at.y) } else { point(at.x, layout.air.bottom()) }]);
+        item = item.via([if layout.is_narrow {
+            point(layout.transit.x, at.y)
+        } else {
+            point(at.x, layout.transit.bottom())
+        }]);
     }
     let state = match (is_loading, has_moved) {
         (true, _) => "being loaded by",
@@ -160,7 +164,7 @@ fn radius(area: Area) -> f32 {
 }
 
 /// The partition's number and, if the group has several topics and there is room, its topic above it.
-fn labels(inscription: &Inscription<'_>, area: Area, is_bold: bool) -> [Text; 2] {
+fn labels(inscription: &TileLabel<'_>, area: Area, is_bold: bool) -> [Text; 2] {
     let partition = inscription.partition;
     let topic_room = area.width - 6.0;
     let has_topic = !inscription.has_one_topic
@@ -181,11 +185,11 @@ fn labels(inscription: &Inscription<'_>, area: Area, is_bold: bool) -> [Text; 2]
 
 /// The tile of a row of the ledger.
 pub fn tile(model: &Model<'_>, row: usize, area: Area, look: Look) -> Item {
-    inscribed(&Inscription::of(model, row), area, look)
+    inscribed(&TileLabel::of(model, row), area, look)
 }
 
 /// A partition's tile. It has the same parts in every look, so that one turns smoothly into another.
-pub fn inscribed(inscription: &Inscription<'_>, area: Area, look: Look) -> Item {
+pub fn inscribed(inscription: &TileLabel<'_>, area: Area, look: Look) -> Item {
     let id = format!("partition:{}", inscription.partition);
     let words = labels(inscription, area, true);
     let written = words.iter().filter(|label| label.width() > 0.0).map(Text::bounds).reduce(Area::union);

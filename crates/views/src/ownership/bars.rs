@@ -215,7 +215,7 @@ impl Bars<'_> {
             None => format!("no owner for {}", units::duration(span.to.min(self.now).since(span.from).0)),
         };
         let phrases: Vec<String> = past[past.len().saturating_sub(5)..].iter().map(phrase).collect();
-        let story = if phrases.is_empty() { "not assigned".to_owned() } else { phrases.join(", then ") };
-        format!("History of {}: {story}", row.partition)
+        let description = if phrases.is_empty() { "not assigned".to_owned() } else { phrases.join(", then ") };
+        format!("History of {}: {description}", row.partition)
     }
 }

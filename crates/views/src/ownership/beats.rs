@@ -3,7 +3,7 @@
 use engine::event::TopicPartition;
 use picture::Tone;
 
-use super::{Happening, Kind, Roster, TOGETHER, changes, group_of, happenings};
+use super::{Activity, Kind, Roster, TOGETHER, activities, changes, group_of};
 use crate::{Beat, Trace};
 
 /// How a view spends display time.
@@ -21,15 +21,15 @@ pub struct Pace {
 pub fn beats(trace: &Trace<'_>, pace: Pace) -> Vec<Beat> {
     let Some(group) = group_of(trace.scenario, trace.last, trace.subject) else { return Vec::new() };
     let roster = Roster::new(group, [(trace.scenario, trace.last)], trace.subject);
-    let happenings = happenings(trace.events.iter(), &roster);
+    let activities = activities(trace.events.iter(), &roster);
     let mut beats = Vec::new();
-    let mut rest = &happenings[..];
+    let mut rest = &activities[..];
     while !rest.is_empty() {
         let (motion, later) = rest.split_at(motion_length(rest));
-        let hands_over = motion.iter().any(|happening| happening.kind.lifts() || happening.kind == Kind::Gets);
+        let hands_over = motion.iter().any(|activity| activity.kind.lifts() || activity.kind == Kind::Gets);
         let millis = if hands_over { pace.handover } else { pace.other };
         let (first, last) = (beats.len(), beats.len() + motion.len() - 1);
-        beats.extend(motion.iter().map(|happening| Beat::at(happening.event, millis).joined(true)));
+        beats.extend(motion.iter().map(|activity| Beat::at(activity.event, millis).joined(true)));
         beats[first].is_joined = false;
         beats[last].key_moment = key_moment(motion, &roster, pace);
         rest = later;
@@ -37,24 +37,24 @@ pub fn beats(trace: &Trace<'_>, pace: Pace) -> Vec<Beat> {
     beats
 }
 
-/// How many of the first happenings make one motion.
-fn motion_length(happenings: &[Happening<'_>]) -> usize {
+/// How many of the first activities make one motion.
+fn motion_length(activities: &[Activity<'_>]) -> usize {
     let (mut lifts, mut lands, mut joins) = (false, false, false);
-    let ends = |happening: &Happening<'_>| {
-        let turns = (happening.kind.lifts() && (lands || joins)) || (happening.kind == Kind::Gets && lifts);
-        lifts |= happening.kind.lifts();
-        lands |= happening.kind == Kind::Gets;
-        joins |= happening.kind == Kind::Joins;
-        turns || happening.time().since(happenings[0].time()).0 > TOGETHER
+    let ends = |activity: &Activity<'_>| {
+        let turns = (activity.kind.lifts() && (lands || joins)) || (activity.kind == Kind::Gets && lifts);
+        lifts |= activity.kind.lifts();
+        lands |= activity.kind == Kind::Gets;
+        joins |= activity.kind == Kind::Joins;
+        turns || activity.time().since(activities[0].time()).0 > TOGETHER
     };
-    happenings.iter().position(ends).unwrap_or(happenings.len())
+    activities.iter().position(ends).unwrap_or(activities.len())
 }
 
 /// The first thing in a motion that is worth a label.
-fn key_moment(motion: &[Happening<'_>], roster: &Roster<'_>, pace: Pace) -> Option<(String, Tone)> {
+fn key_moment(motion: &[Activity<'_>], roster: &Roster<'_>, pace: Pace) -> Option<(String, Tone)> {
     let change = changes(motion, pace.is_key).into_iter().next()?;
-    let alike = motion.iter().filter(|happening| happening.kind == change.kind);
-    let partitions: Vec<&TopicPartition> = alike.flat_map(|happening| happening.partitions).collect();
+    let alike = motion.iter().filter(|activity| activity.kind == change.kind);
+    let partitions: Vec<&TopicPartition> = alike.flat_map(|activity| activity.partitions).collect();
     let object = match partitions.len() {
         0 => String::new(),
         1..=2 => format!(" {}", units::list(partitions.iter().map(ToString::to_string))),

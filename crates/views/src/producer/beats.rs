@@ -5,7 +5,7 @@ use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind};
 use picture::Tone;
 
-use super::model::{Source, Stage, error_name};
+use super::model::{SendPhase, Source, error_name};
 use crate::{Beat, Trace, logs};
 
 /// A record that follows another within this many microseconds skips the stations.
@@ -28,8 +28,8 @@ pub fn keeps(event: &Event) -> bool {
     }
 }
 
-fn stages(decision: &Decision, is_in_burst: bool) -> &'static [(Stage, u32)] {
-    use Stage::{Bytes, Hash, Key, Pick, Sent, Sign};
+fn phases(decision: &Decision, is_in_burst: bool) -> &'static [(SendPhase, u32)] {
+    use SendPhase::{Bytes, Hash, Key, Pick, Sent, Sign};
     match decision {
         Decision::Keyless { .. } => &[(Sent, 450)],
         _ if is_in_burst => &[(Sent, 450)],
@@ -49,11 +49,11 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
             EventKind::RecordPartitioned { record, producer, partition, decision, .. }
                 if is_own(producer, &partition.topic) =>
             {
-                let stages = stages(decision, last_sent.is_some_and(|last| time < last + BURST));
+                let phases = phases(decision, last_sent.is_some_and(|last| time < last + BURST));
                 let pace = if sent < SLOW_RECORDS { 10 } else { 6 };
-                let beat = |(stage, millis): &(Stage, u32)| Beat::at(event, millis * pace / 10).phase(*stage as u8);
-                beats.extend(stages.iter().map(beat));
-                let placed = (stages.len() > 1 && sent < KEY_MOMENTS_MAX).then(|| {
+                let beat = |(phase, millis): &(SendPhase, u32)| Beat::at(event, millis * pace / 10).phase(*phase as u8);
+                beats.extend(phases.iter().map(beat));
+                let placed = (phases.len() > 1 && sent < KEY_MOMENTS_MAX).then(|| {
                     format!("{} goes to partition {}", logs::key_label(logs::key_of(record)), partition.partition)
                 });
                 if let (Some(beat), Some(sentence)) = (beats.last_mut(), switch.take().or(placed)) {

@@ -5,7 +5,7 @@ use partitioner::encoding::Encoding;
 use picture::{Action, Area, Color, Control, ControlKind, Face, Item, Part, Picture, Segment, Tone, font, marks, text};
 
 use super::layout::{Form, Layout};
-use super::model::{Model, Stage};
+use super::model::{Model, SendPhase};
 use crate::logs;
 
 /// One client for each of the three common hash functions.
@@ -91,7 +91,7 @@ fn client_control(model: &Model<'_>, room: f32) -> Option<Control> {
 
 fn key_field(model: &Model<'_>, layout: &Layout<'_>) -> Option<Control> {
     model.source.workload.filter(|_| model.input.subject.may_adjust("keys"))?;
-    let (chip, station) = (layout.key_chip(), layout.station(Stage::Key));
+    let (chip, station) = (layout.key_chip(), layout.station(SendPhase::Key));
     let area = match layout.form {
         Form::Rows => Area::new(chip.right() + 6.0, station.y + 1.0, station.right() - chip.right() - 8.0, 28.0),
         _ => Area::new(chip.x, chip.bottom() + 8.0, chip.width, 28.0),

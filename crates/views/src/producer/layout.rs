@@ -2,7 +2,7 @@
 
 use picture::{Area, Point, point};
 
-use super::model::{Model, Outcome, Stage};
+use super::model::{Model, Outcome, SendPhase};
 use crate::logs::{self, Cells, Lane, Log, Overflow};
 
 const WIDTH_MAX: f32 = 1_360.0;
@@ -32,7 +32,7 @@ pub struct Layout<'a> {
     /// The producer.
     pub card: Area,
     pub header: Area,
-    /// By stage, up to [`Stage::Pick`].
+    /// By phase, up to [`SendPhase::Pick`].
     stations: [Area; 5],
     /// The topic's heading.
     pub title: Area,
@@ -64,7 +64,7 @@ impl<'a> Layout<'a> {
         let mut layout =
             Layout { form, card, header, stations, title, lanes: Vec::new(), overflow: None, outlet_pitch: None };
         layout.place_lanes(model, logs, rows);
-        let outlets = if form == Form::Rows { layout.content(Stage::Pick) } else { stations[4].inset(5.0, 0.0) };
+        let outlets = if form == Form::Rows { layout.content(SendPhase::Pick) } else { stations[4].inset(5.0, 0.0) };
         let pitch = (outlets.width / count.max(1) as f32).min(if form == Form::Rows { 30.0 } else { 42.0 });
         let fits = layout.overflow.is_none() && pitch >= if count > 10 { 19.0 } else { 17.0 };
         layout.outlet_pitch = fits.then_some(pitch);
@@ -101,18 +101,18 @@ impl<'a> Layout<'a> {
     }
 
     /// The whole station.
-    pub fn station(&self, stage: Stage) -> Area {
-        self.stations[(stage as usize).min(4)]
+    pub fn station(&self, phase: SendPhase) -> Area {
+        self.stations[(phase as usize).min(4)]
     }
 
     /// The hash and sign stations together, for what takes their place.
     pub fn panel(&self) -> Area {
-        self.station(Stage::Hash).union(self.station(Stage::Sign))
+        self.station(SendPhase::Hash).union(self.station(SendPhase::Sign))
     }
 
     /// What a station's title and the passing record leave free.
-    pub fn content(&self, stage: Stage) -> Area {
-        let station = self.station(stage);
+    pub fn content(&self, phase: SendPhase) -> Area {
+        let station = self.station(phase);
         match self.form {
             Form::Rows => station.inset(5.0, 1.0).split_left(68.0, 0.0).1,
             _ => Area::new(station.x + 8.0, station.y + 29.0, station.width - 16.0, station.height - 42.0),
@@ -121,7 +121,7 @@ impl<'a> Layout<'a> {
 
     /// The center of the outlet for the lane or row at this place.
     pub fn outlet(&self, index: usize) -> Point {
-        let (content, pitch) = (self.content(Stage::Pick), self.outlet_pitch.unwrap_or(0.0));
+        let (content, pitch) = (self.content(SendPhase::Pick), self.outlet_pitch.unwrap_or(0.0));
         let from_middle = pitch * (index as f32 - (self.lanes.len() as f32 - 1.0) / 2.0);
         match self.form {
             Form::Rows => content.at(0.0, 0.5).offset(pitch * (index as f32 + 0.5), 0.0),
@@ -134,8 +134,8 @@ impl<'a> Layout<'a> {
         let overflow = self.overflow.as_ref().map(|overflow| overflow.area);
         let end = self.lanes.get(index).map(|lane| lane.area).or(overflow).unwrap_or(self.title).at(1.0, 0.5);
         let start = match self.form {
-            Form::Rows => point(self.card.right() - DOT / 2.0, self.station(Stage::Pick).bottom()),
-            _ => point(self.outlet(index).x, self.station(Stage::Pick).bottom()),
+            Form::Rows => point(self.card.right() - DOT / 2.0, self.station(SendPhase::Pick).bottom()),
+            _ => point(self.outlet(index).x, self.station(SendPhase::Pick).bottom()),
         };
         [start, point(start.x, end.y), end]
     }
@@ -157,22 +157,22 @@ impl<'a> Layout<'a> {
     }
 
     /// Where the record is while it passes a station.
-    pub fn passing_place(&self, stage: Stage, partition: u32) -> Area {
-        let station = self.station(stage);
-        match (self.form, stage) {
+    pub fn passing_place(&self, phase: SendPhase, partition: u32) -> Area {
+        let station = self.station(phase);
+        match (self.form, phase) {
             (Form::Rows, _) => Area::around(point(self.card.x + 14.0, station.center().y), 18.0, 18.0),
-            (_, Stage::Pick) => {
+            (_, SendPhase::Pick) => {
                 let x = self.outlet(self.index_of(partition)).x.min(self.card.right() - CHIP / 2.0);
                 Area::around(point(x, station.bottom() + 1.0), CHIP, 22.0)
             }
-            (_, Stage::Key) => self.key_chip(),
+            (_, SendPhase::Key) => self.key_chip(),
             _ => Area::around(station.at(0.5, 1.0).offset(0.0, 1.0), CHIP, 22.0),
         }
     }
 
     /// The key that is sent.
     pub fn key_chip(&self) -> Area {
-        let (station, content) = (self.station(Stage::Key), self.content(Stage::Key));
+        let (station, content) = (self.station(SendPhase::Key), self.content(SendPhase::Key));
         match self.form {
             Form::Rows => content.inset(0.0, 2.0).split_left((content.width - 84.0).min(130.0), 0.0).0,
             Form::Compact => Area::around(station.center(), station.width, 34.0),

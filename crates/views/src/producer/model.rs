@@ -14,7 +14,7 @@ use crate::{Input, Run, Subject};
 
 /// The station that a record has reached. It is the phase of a beat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Stage {
+pub enum SendPhase {
     Key,
     Bytes,
     Hash,
@@ -23,7 +23,8 @@ pub enum Stage {
     Sent,
 }
 
-const STAGES: [Stage; 6] = [Stage::Key, Stage::Bytes, Stage::Hash, Stage::Sign, Stage::Pick, Stage::Sent];
+const PHASES: [SendPhase; 6] =
+    [SendPhase::Key, SendPhase::Bytes, SendPhase::Hash, SendPhase::Sign, SendPhase::Pick, SendPhase::Sent];
 
 /// Failed sends that are passed over in search of the newest record.
 const SENDS_MAX: usize = 256;
@@ -65,7 +66,7 @@ pub struct Model<'a> {
     /// The color of the stations and the pipe that the record passes.
     pub tone: Tone,
     pub outcome: Outcome<'a>,
-    pub stage: Stage,
+    pub phase: SendPhase,
     /// This producer's records on their way to the topic.
     pub bundles: Vec<Bundle<'a>>,
 }
@@ -149,10 +150,12 @@ impl<'a> Model<'a> {
             Some(record) => logs::key_of(record).map(str::to_owned),
             None => source.planned_key(now.map_or(0, |now| now.sent_count.saturating_sub(now.waiting_count))),
         };
-        let stage = match (outcome, cue) {
-            (Outcome::Placed { .. }, Some(cue)) => STAGES.get(usize::from(cue.phase)).copied().unwrap_or(Stage::Sent),
-            (Outcome::Placed { .. }, None) => Stage::Sent,
-            _ => Stage::Key,
+        let phase = match (outcome, cue) {
+            (Outcome::Placed { .. }, Some(cue)) => {
+                PHASES.get(usize::from(cue.phase)).copied().unwrap_or(SendPhase::Sent)
+            }
+            (Outcome::Placed { .. }, None) => SendPhase::Sent,
+            _ => SendPhase::Key,
         };
         let style = run.keys.of(key.as_deref());
         let is_own = |bundle: &Bundle<'_>| bundle.producer == &*source.producer.name && bundle.topic == source.topic;
@@ -167,7 +170,7 @@ impl<'a> Model<'a> {
             tone: if key.is_some() { style.tone } else { Tone::Accent },
             key,
             outcome,
-            stage,
+            phase,
             bundles: logs::bundles(input).into_iter().filter(is_own).collect(),
         }
     }
@@ -217,7 +220,7 @@ impl<'a> Model<'a> {
     /// The record's partition, once the record has reached the last station.
     pub fn partition(&self) -> Option<u32> {
         match self.outcome {
-            Outcome::Placed { partition, .. } if self.stage >= Stage::Pick => Some(partition),
+            Outcome::Placed { partition, .. } if self.phase >= SendPhase::Pick => Some(partition),
             _ => None,
         }
     }

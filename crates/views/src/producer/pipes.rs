@@ -6,7 +6,7 @@ use picture::marks::{self, Emphasis, KeyStyle};
 use picture::{Color, Dash, Item, Part, Picture, Shade, Swatch, Tone, point, text};
 
 use super::layout::{Form, Layout};
-use super::model::{Model, Outcome, Stage};
+use super::model::{Model, Outcome, SendPhase};
 use crate::logs::{self, Lane, RecordIds};
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
@@ -80,9 +80,9 @@ pub fn draw_travellers(
     let (mut current, mut inside) = (None, batched);
     if let (Some(record), Outcome::Placed { partition, .. }) = (model.record, model.outcome) {
         current = Some(partition);
-        if model.stage < Stage::Sent {
+        if model.phase < SendPhase::Sent {
             inside = 1;
-            let area = layout.passing_place(model.stage, partition);
+            let area = layout.passing_place(model.phase, partition);
             let chip = logs::record_chip(area, model.key_label(), model.style, 12.0, Emphasis::Solid);
             picture.add(Item::new(ids.claim(record)).with_all(chip).floating().cause());
         }

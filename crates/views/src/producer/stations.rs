@@ -10,7 +10,7 @@ use picture::{Area, Color, Dash, Face, Icon, Item, Part, Picture, Shade, Swatch,
 
 use super::header;
 use super::layout::{Form, Layout};
-use super::model::{Model, Outcome, Stage, error_name};
+use super::model::{Model, Outcome, SendPhase, error_name};
 use crate::logs;
 
 /// The color of the partitioner's frame.
@@ -42,9 +42,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 }
 
 /// A station's box with the first title that fits. In a row, the last title is the only one.
-pub fn station(model: &Model<'_>, layout: &Layout<'_>, stage: Stage, name: &str, titles: &[String]) -> Item {
-    let (area, tone) = (layout.station(stage), model.tone);
-    let is_active = model.record.is_some() && model.stage.min(Stage::Pick) == stage;
+pub fn station(model: &Model<'_>, layout: &Layout<'_>, phase: SendPhase, name: &str, titles: &[String]) -> Item {
+    let (area, tone) = (layout.station(phase), model.tone);
+    let is_active = model.record.is_some() && model.phase.min(SendPhase::Pick) == phase;
     let (body, title) = if layout.form == Form::Rows {
         let fill = if is_active { tone.shade(Shade::Wash) } else { Color::LANE };
         let title = text(area.at(0.0, 0.5).offset(6.0, 0.0), titles.last().map_or("", String::as_str));
@@ -55,15 +55,15 @@ pub fn station(model: &Model<'_>, layout: &Layout<'_>, stage: Stage, name: &str,
         let body = if is_active { marks::card(area).stroke(tone, 2.0) } else { marks::card(area) };
         (body, text(area.at(0.5, 0.0).offset(0.0, 16.0), title).size(size).bold().middle())
     };
-    let tone = if stage == Stage::Sign { Tone::Warn } else { tone };
+    let tone = if phase == SendPhase::Sign { Tone::Warn } else { tone };
     let item = Item::new(name).with(body).with(title).named(name, tone);
     item.inside(format!("producer:{}", model.source.producer.name)).label(titles.first().cloned().unwrap_or_default())
 }
 
 fn frames(layout: &Layout<'_>) -> Item {
     let frame = |area: Area| Area::new(area.x - 8.0, area.y - 27.0, area.width + 16.0, area.height + 39.0);
-    let serializer = frame(layout.station(Stage::Bytes));
-    let partitioner = frame(layout.panel().union(layout.station(Stage::Pick)));
+    let serializer = frame(layout.station(SendPhase::Bytes));
+    let partitioner = frame(layout.panel().union(layout.station(SendPhase::Pick)));
     let heading = |area: Area, name: &str| text(point(area.x + 12.0, area.y + 14.0), name).bold();
     let note = heading(partitioner, "Partitioner").tone(PARTITIONER);
     let note_at = note.at.offset(note.width() + 4.0, 0.0);
@@ -78,14 +78,14 @@ fn frames(layout: &Layout<'_>) -> Item {
 
 /// The band that joins the stations, colored as far as the record has come.
 fn conveyor(model: &Model<'_>, layout: &Layout<'_>) -> Item {
-    let steps = [Stage::Key, Stage::Bytes, Stage::Hash, Stage::Sign, Stage::Pick];
-    let link = |pair: &[Stage]| {
+    let steps = [SendPhase::Key, SendPhase::Bytes, SendPhase::Hash, SendPhase::Sign, SendPhase::Pick];
+    let link = |pair: &[SendPhase]| {
         let (from, to) = (layout.station(pair[0]), layout.station(pair[1]));
-        let is_passed = model.stage >= pair[1];
+        let is_passed = model.phase >= pair[1];
         let band = if is_passed { model.tone.shade(Shade::Tint) } else { Tone::Ink.shade(Shade::Wash) };
         let ink = if is_passed { model.tone } else { Tone::Faint };
         if layout.form == Form::Rows {
-            let on_rail = |stage: Stage| layout.passing_place(stage, 0).center();
+            let on_rail = |phase: SendPhase| layout.passing_place(phase, 0).center();
             let dot = Part::circle(on_rail(pair[1]), 3.0).fill(ink);
             return [Part::line([on_rail(pair[0]).offset(0.0, 6.0), on_rail(pair[1])], band, 6.0), dot];
         }
@@ -97,7 +97,7 @@ fn conveyor(model: &Model<'_>, layout: &Layout<'_>) -> Item {
 
 /// Draws the key. Its station answers to the keys of the run that are nowhere else in the picture.
 pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
-    let (chip, station) = (layout.key_chip(), layout.station(Stage::Key));
+    let (chip, station) = (layout.key_chip(), layout.station(SendPhase::Key));
     let name = |key: Option<&str>| key.map_or("keyless".to_owned(), |key| format!("key:{key}"));
     let size = if layout.form == Form::Roomy { 16.0 } else { 13.0 };
     let heading = match layout.form {
@@ -105,7 +105,7 @@ pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         _ => text(chip.at(0.5, 0.0).offset(0.0, -14.0), "Key").size(13.0).bold().middle(),
     };
     // The passing record lies on the key until it leaves, and carries the words.
-    let is_covered = layout.form != Form::Rows && model.stage == Stage::Key && model.decision().is_some();
+    let is_covered = layout.form != Form::Rows && model.phase == SendPhase::Key && model.decision().is_some();
     let label = if is_covered { "" } else { model.key_label() };
     let mut item = Item::new("key").with_all(marks::key_chip(chip, label, model.style, size, Emphasis::Edged));
     item = item.with(heading).named(name(model.key.as_deref()), model.style.tone).cause();
@@ -121,11 +121,11 @@ pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 
 fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let titles = ["Turn it into bytes", "Serialize", "Bytes"].map(str::to_owned);
-    let mut item = station(model, layout, Stage::Bytes, "serializer", &titles);
+    let mut item = station(model, layout, SendPhase::Bytes, "serializer", &titles);
     for (encoding, action) in header::encodings(model) {
         item = item.offers(format!("Serialize as {}", encoding.name()), action);
     }
-    let mut content = layout.content(Stage::Bytes);
+    let mut content = layout.content(SendPhase::Bytes);
     if layout.form != Form::Rows {
         let (footer, rest) = content.split_bottom(if layout.form == Form::Roomy { 28.0 } else { 26.0 }, 2.0);
         content = rest;
@@ -140,7 +140,7 @@ fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         }
     }
     let bytes = model.bytes().filter(|bytes| !bytes.is_empty());
-    if model.stage < Stage::Bytes {
+    if model.phase < SendPhase::Bytes {
         let empty = Area::around(content.center(), content.width, content.height.min(28.0) - 4.0);
         return picture.add(item.with(Part::rect(empty, 6.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed)));
     }
@@ -218,17 +218,17 @@ fn draw_arithmetic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
     });
     let dividend = hashed.and_then(|hashed| hashed.dividend).map(|number| (number as u32, number.to_string()));
     let stations = [
-        (Stage::Hash, "hash", &hash_titles[..], raw.clone()),
-        (Stage::Sign, "sign", &sign_titles[..], dividend.or(raw)),
+        (SendPhase::Hash, "hash", &hash_titles[..], raw.clone()),
+        (SendPhase::Sign, "sign", &sign_titles[..], dividend.or(raw)),
     ];
     let has_sign = sign.reads_signed() && !is_digest;
-    for (stage, name, titles, value) in stations {
-        let value = value.filter(|_| model.stage >= stage);
-        let mut item = station(model, layout, stage, name, titles);
+    for (phase, name, titles, value) in stations {
+        let value = value.filter(|_| model.phase >= phase);
+        let mut item = station(model, layout, phase, name, titles);
         if let Some((_, number)) = &value {
             item = item.label(format!("{}: {number}", titles[0]));
         }
-        picture.add(item.with_all(bits(model, layout, stage, value, has_sign)));
+        picture.add(item.with_all(bits(model, layout, phase, value, has_sign)));
     }
     picture.explain(Swatch::Filled, model.tone, "Bit is 1");
     if has_sign {
@@ -240,11 +240,11 @@ fn draw_arithmetic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
 fn bits(
     model: &Model<'_>,
     layout: &Layout<'_>,
-    stage: Stage,
+    phase: SendPhase,
     value: Option<(u32, String)>,
     has_sign: bool,
 ) -> Vec<Part> {
-    let (content, is_row) = (layout.content(stage), layout.form == Form::Rows);
+    let (content, is_row) = (layout.content(phase), layout.form == Form::Rows);
     let (line, grid) = if is_row { content.split_right(82.0, 4.0) } else { content.split_bottom(20.0, 2.0) };
     let grid = match is_row {
         true => Area::around(grid.center(), grid.width, 14.0),

@@ -4,7 +4,7 @@ use partitioner::{KeylessRule, SignRule};
 use picture::{Dash, Face, Item, Part, Picture, Shade, Tone, font, text};
 
 use super::layout::{Form, Layout};
-use super::model::{Model, Stage};
+use super::model::{Model, SendPhase};
 use super::stations::station;
 
 /// Titles of the station, the longest first, and what it says before its result.
@@ -34,9 +34,9 @@ fn wording(model: &Model<'_>) -> (Vec<String>, String) {
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let (titles, formula) = wording(model);
-    let (content, tone, partition) = (layout.content(Stage::Pick), model.tone, model.partition());
+    let (content, tone, partition) = (layout.content(SendPhase::Pick), model.tone, model.partition());
     let result = partition.map(i64::from).or(model.explicit()).map_or("?".to_owned(), |number| number.to_string());
-    let mut item = station(model, layout, Stage::Pick, "modulo", &titles);
+    let mut item = station(model, layout, SendPhase::Pick, "modulo", &titles);
     item = item.label(format!("{}: {formula} {result}", titles[0]));
     let ink = if partition.is_some() { tone } else { Tone::Faint };
     let chosen = partition.map(|partition| layout.index_of(partition));
@@ -80,6 +80,6 @@ fn outlets(model: &Model<'_>, layout: &Layout<'_>, chosen: Option<usize>) -> Ite
             false => [circle.fill(Tone::Panel).stroke(Tone::Wire, 1.0), number.dim().into()],
         }
     };
-    let item = Item::new("outlets").with(Part::rect(layout.station(Stage::Pick), 0.0));
+    let item = Item::new("outlets").with(Part::rect(layout.station(SendPhase::Pick), 0.0));
     item.with_all((0..outlet_count(model, layout)).flat_map(outlet))
 }

@@ -16,24 +16,24 @@ const RECORDS_LISTED_MIN: usize = 8;
 
 /// How safe a record is.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Grade {
+enum Durability {
     Replicated,
     Unreplicated,
     Divergent,
 }
 
-fn paint(area: Area, grade: Grade, is_down: bool) -> (Vec<Part>, Tone) {
-    let tone = match grade {
-        Grade::Divergent => Tone::Bad,
+fn paint(area: Area, durability: Durability, is_down: bool) -> (Vec<Part>, Tone) {
+    let tone = match durability {
+        Durability::Divergent => Tone::Bad,
         _ if is_down => Tone::Dim,
-        Grade::Replicated => Tone::Accent,
-        Grade::Unreplicated => PENDING,
+        Durability::Replicated => Tone::Accent,
+        Durability::Unreplicated => PENDING,
     };
     let radius = (area.width.min(area.height) * 0.2).min(9.0);
     let edge = if tone == Tone::Dim { tone.shade(Shade::Soft) } else { tone.shade(Shade::Vivid) };
-    let body = Part::rect(area, radius).stroke(edge, if grade == Grade::Divergent { 2.0 } else { 1.25 });
-    let parts = match grade {
-        Grade::Replicated => vec![body.fill(tone.shade(if is_down { Shade::Wash } else { Shade::Tint }))],
+    let body = Part::rect(area, radius).stroke(edge, if durability == Durability::Divergent { 2.0 } else { 1.25 });
+    let parts = match durability {
+        Durability::Replicated => vec![body.fill(tone.shade(if is_down { Shade::Wash } else { Shade::Tint }))],
         _ => vec![body.fill(Tone::Panel), Part::hatch(area.inset(1.0, 1.0), radius, tone.shade(Shade::Tint))],
     };
     (parts, tone)
@@ -52,12 +52,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
             if record.is_none() && unlisted.is_none_or(|first| offset > first.offset) {
                 continue;
             }
-            let grade = match offset {
-                _ if offset >= replica.shared_end() => Grade::Divergent,
-                _ if offset >= model.high_watermark => Grade::Unreplicated,
-                _ => Grade::Replicated,
+            let durability = match offset {
+                _ if offset >= replica.shared_end() => Durability::Divergent,
+                _ if offset >= model.high_watermark => Durability::Unreplicated,
+                _ => Durability::Replicated,
             };
-            let item = cell(replica, layout.axis.cell(row.track, offset), offset, record, grade);
+            let item = cell(replica, layout.axis.cell(row.track, offset), offset, record, durability);
             let origin = record.and_then(|record| origin(layout, cards, replica, offset, record));
             picture.add(origin.into_iter().fold(item, Item::enters_from));
         }
@@ -74,8 +74,8 @@ fn origin(layout: &Layout, cards: &[Card], replica: &Replica<'_>, offset: u64, r
     cards.iter().zip(&layout.cards).find(|(card, _)| card.id == id).map(|(_, area)| area.at(0.25, 0.8))
 }
 
-fn cell(replica: &Replica<'_>, area: Area, offset: u64, record: Option<&Record>, grade: Grade) -> Item {
-    let (parts, tone) = paint(area, grade, replica.is_down());
+fn cell(replica: &Replica<'_>, area: Area, offset: u64, record: Option<&Record>, durability: Durability) -> Item {
+    let (parts, tone) = paint(area, durability, replica.is_down());
     // Two records can have one offset, one before and one after a truncation.
     let identity = record.map(|record| format!(":{}.{}", record.id.producer, record.id.number)).unwrap_or_default();
     let key = record.and_then(|record| record.key_text.as_deref());
@@ -89,7 +89,7 @@ fn cell(replica: &Replica<'_>, area: Area, offset: u64, record: Option<&Record>,
     let below = at.offset(0.0, if is_large { 19.0 } else { 15.0 });
     let item = item.with_all(shown.map(|key| text(below, key).size(12.0).middle().tone(tone)));
     let item = key.into_iter().fold(item, |item, key| item.named(format!("key:{key}"), tone));
-    if grade == Grade::Divergent { item.named("divergent", Tone::Bad) } else { item }
+    if durability == Durability::Divergent { item.named("divergent", Tone::Bad) } else { item }
 }
 
 /// The first record that a truncation removed lies at the end of the lane until the replica fetches again.
@@ -108,7 +108,7 @@ fn draw_scrap(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica
     if area.x >= layout.axis.x(model.end) - 14.0 && area.x >= layout.axis.x(offset + 2) - 14.0 && area.width > 0.0 {
         let cross =
             Part::icon(Icon::Cross, area.at(1.0, 0.0).offset(-2.0, 1.0), 12.0, Tone::Bad).stroke(Tone::Bad, 2.5);
-        let scrap = cell(replica, area, offset, record, Grade::Divergent).with(cross).tilted(14.0).floating();
+        let scrap = cell(replica, area, offset, record, Durability::Divergent).with(cross).tilted(14.0).floating();
         let label = format!("Offset {offset} was cut from the log of broker {}", replica.id);
         picture.add(scrap.exits_along([area.center().offset(0.0, 40.0)]).label(label));
     }
@@ -120,13 +120,13 @@ fn draw_bars(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica:
     let start = log.log_start_offset.min(replica.shared_end());
     let safe = model.high_watermark.clamp(start, replica.shared_end());
     let bars = [
-        ("replicated", Grade::Replicated, start, safe),
-        ("unreplicated", Grade::Unreplicated, safe, replica.shared_end()),
-        ("divergent", Grade::Divergent, replica.shared_end(), replica.end()),
+        ("replicated", Durability::Replicated, start, safe),
+        ("unreplicated", Durability::Unreplicated, safe, replica.shared_end()),
+        ("divergent", Durability::Divergent, replica.shared_end(), replica.end()),
     ];
-    for (name, grade, from, to) in bars {
+    for (name, durability, from, to) in bars {
         let area = layout.axis.span(row.track, from, to);
-        let (parts, tone) = paint(area, grade, replica.is_down());
+        let (parts, tone) = paint(area, durability, replica.is_down());
         let is_sized = log.size_bytes >= 1_000_000 && (to - from) * 100 >= (replica.end() - start) * 99;
         let wordings = match is_sized {
             true => [bytes(log.size_bytes), String::new(), String::new()],
@@ -135,6 +135,6 @@ fn draw_bars(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica:
         let size = if area.height >= 36.0 { 14.0 } else { 12.0 };
         let words = fitting(area.center(), &wordings, size, Face::Bold, (area.width - 12.0).max(0.0));
         let bar = Item::new(format!("{name}:{}", replica.id)).with_all(parts).with(words.middle().tone(tone));
-        picture.add(if grade == Grade::Divergent && from < to { bar.named(name, tone) } else { bar });
+        picture.add(if durability == Durability::Divergent && from < to { bar.named(name, tone) } else { bar });
     }
 }

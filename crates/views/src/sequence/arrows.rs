@@ -5,14 +5,15 @@ use engine::transaction::MarkerKind;
 use picture::{Action, Area, Color, Dash, Icon, Item, Part, Picture, Shade, Tone, marks, point, text};
 
 use super::Diagram;
+use super::excerpt::Message;
 use super::placement::Route;
-use super::script::Message;
-use super::story::{clock, name};
+use super::summary::{clock, name};
 
 pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
-    let Diagram { script, placement, .. } = diagram;
-    script.messages.iter().for_each(|response| waits(picture, diagram, response));
-    let routed = || script.messages.iter().zip(&placement.routes).filter_map(|(it, route)| Some((it, route.as_ref()?)));
+    let Diagram { excerpt, placement, .. } = diagram;
+    excerpt.messages.iter().for_each(|response| waits(picture, diagram, response));
+    let routed =
+        || excerpt.messages.iter().zip(&placement.routes).filter_map(|(it, route)| Some((it, route.as_ref()?)));
     routed().for_each(|(message, route)| arrow(picture, diagram, message, route));
     routed().for_each(|(message, route)| tag(picture, diagram, message, route));
 }
@@ -24,8 +25,8 @@ fn id(message: &Message<'_>) -> String {
 
 /// Bars from a request to its response, on the lifeline of the broker that holds it and of a client that waits for it.
 fn waits(picture: &mut Picture, diagram: &Diagram<'_>, response: &Message<'_>) {
-    let Diagram { frame, script, placement, cast, .. } = diagram;
-    let Some(request) = script.request_of(response) else { return };
+    let Diagram { frame, excerpt, placement, participants, .. } = diagram;
+    let Some(request) = excerpt.request_of(response) else { return };
     let row_of = |message: &Message<'_>| message.sent.map(|(_, row)| row);
     if request.ends == row_of(response) {
         return;
@@ -44,7 +45,7 @@ fn waits(picture: &mut Picture, diagram: &Diagram<'_>, response: &Message<'_>) {
         let Some((top, bottom)) = rows.map(|(from, to)| (y(from), y(to))).filter(|(top, bottom)| top < bottom) else {
             continue;
         };
-        let (x, now) = (frame.x(lane, cast.lanes.len()) - 3.5, placement.playhead().clamp(top, bottom));
+        let (x, now) = (frame.x(lane, participants.lanes.len()) - 3.5, placement.playhead().clamp(top, bottom));
         let bar =
             |bottom: f32, shade: Shade| Part::rect(Area::new(x, top, 7.0, bottom - top), 3.5).fill(tone.shade(shade));
         picture.add(

@@ -5,7 +5,7 @@ use engine::{Event, EventKind};
 use picture::{Action, Area, Control, ControlKind, Face, Item, Part, Picture, Tone, font, marks, point, text};
 use units::count;
 
-use super::story::{clock, name};
+use super::summary::{clock, name};
 use crate::Input;
 
 const LINE: f32 = 16.0;

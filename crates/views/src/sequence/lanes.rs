@@ -6,21 +6,21 @@ use picture::{Action, Area, Color, Dash, Face, Handle, Icon, Item, Part, Picture
 use picture::{point, text};
 
 use super::Diagram;
-use super::cast::{Lane, Role};
 use super::notes::Kind;
-use super::story::{clock, name};
+use super::participants::{Lane, Role};
+use super::summary::{clock, name};
 use crate::{Input, click};
 
 /// The state of a process at the playhead.
 #[derive(Clone, Copy, PartialEq)]
-enum Life {
+enum ProcessState {
     /// It cannot be crashed: it has not started or has closed, or it is no process of its own.
     Absent,
     Running,
     Crashed,
 }
 
-fn life(input: &Input<'_>, node: &NodeId) -> Life {
+fn life(input: &Input<'_>, node: &NodeId) -> ProcessState {
     let snapshot = input.run().snapshot;
     let is_down = |process: ClientProcess, is_closed: bool| {
         Some(process == ClientProcess::Crashed).filter(|has_crashed| *has_crashed || !is_closed)
@@ -39,15 +39,15 @@ fn life(input: &Input<'_>, node: &NodeId) -> Life {
         }
         NodeId::Controller | NodeId::Admin => None,
     };
-    found.map_or(Life::Absent, |is_down| if is_down { Life::Crashed } else { Life::Running })
+    found.map_or(ProcessState::Absent, |is_down| if is_down { ProcessState::Crashed } else { ProcessState::Running })
 }
 
 pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
     let (rows, now) = (diagram.frame.rows, diagram.placement.playhead());
     let future = Area::new(0.0, now, rows.width, rows.bottom() - now);
     picture.add(Item::new("future").with(Part::rect(future, 0.0).fill(Color::LANE)));
-    for (place, lane) in diagram.cast.lanes.iter().enumerate() {
-        let x = diagram.frame.x(place, diagram.cast.lanes.len());
+    for (place, lane) in diagram.participants.lanes.iter().enumerate() {
+        let x = diagram.frame.x(place, diagram.participants.lanes.len());
         for (nth, (top, bottom)) in lifetimes(diagram, place, lane).into_iter().enumerate() {
             let line = |from: f32, to: f32, tone: Tone| Part::line([point(x, from), point(x, to)], tone, 1.5);
             let middle = now.clamp(top, bottom);
@@ -60,17 +60,17 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
 
 /// The stretches of a lifeline during which its process runs.
 fn lifetimes(diagram: &Diagram<'_>, place: usize, lane: &Lane) -> Vec<(f32, f32)> {
-    let Diagram { frame, script, placement, .. } = diagram;
-    let own = || script.rows.iter().enumerate().skip(placement.first).filter(|(_, row)| row.lane == place);
+    let Diagram { frame, excerpt, placement, .. } = diagram;
+    let own = || excerpt.rows.iter().enumerate().skip(placement.first).filter(|(_, row)| row.lane == place);
     let is_change = |kind: &Kind| matches!(kind, Kind::Crash | Kind::Stop | Kind::Start);
     let was_running = match own().find_map(|(_, row)| row.kind().filter(is_change)) {
         Some(kind) => kind != Kind::Start,
-        None => life(diagram.input, &lane.node) != Life::Crashed,
+        None => life(diagram.input, &lane.node) != ProcessState::Crashed,
     };
     let (mut since, mut stretches) = (was_running.then_some(frame.header.bottom() - 4.0), Vec::new());
     for (index, row) in own() {
         let Some(y) = placement.spot(index).map(|spot| spot.area.center().y) else { break };
-        let sends = || script.messages.iter().any(|message| message.sent.is_some_and(|(_, sent)| sent == index));
+        let sends = || excerpt.messages.iter().any(|message| message.sent.is_some_and(|(_, sent)| sent == index));
         match row.kind() {
             Some(Kind::Crash | Kind::Stop) => stretches.extend(since.take().map(|top| (top, y))),
             // A consumer that comes back under its name has no event that says so.
@@ -95,7 +95,7 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (String, String, Tone, Vec<St
             let is_committed = run.last.consumers.iter().any(|it| it.name == *name && it.is_read_committed);
             let detail = if own.to_lowercase().contains("consumer") { "" } else { "Consumer" };
             let detail = if is_committed && own != "read_committed" { "read_committed" } else { detail };
-            let tone = if diagram.cast.is_group { marks::member_tone(lane.nth) } else { Tone::Ink };
+            let tone = if diagram.participants.is_group { marks::member_tone(lane.nth) } else { Tone::Ink };
             (own, detail.to_owned(), tone, client("consumer", name))
         }
         NodeId::Broker { id } => {
@@ -117,10 +117,10 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (String, String, Tone, Vec<St
 fn heading(diagram: &Diagram<'_>, lane: &Lane, x: f32) -> Item {
     let frame = &diagram.frame;
     let (gap, size) = if frame.is_narrow() { (3.0, 12.0) } else { (10.0, 13.0) };
-    let width = (frame.pitch(diagram.cast.lanes.len()) - gap).min(170.0);
+    let width = (frame.pitch(diagram.participants.lanes.len()) - gap).min(170.0);
     let area = Area::new(x - width / 2.0, frame.header.bottom() - 37.0 - gap / 2.0, width, 35.0 + gap / 2.0);
     let (title, detail, tone, names) = describe(diagram, lane);
-    let is_down = life(diagram.input, &lane.node) == Life::Crashed;
+    let is_down = life(diagram.input, &lane.node) == ProcessState::Crashed;
     let body = match tone {
         _ if is_down => marks::card(area).stroke(Tone::Bad, 1.25).dash(Dash::Dashed),
         Tone::Ink => marks::card(area),
@@ -152,13 +152,15 @@ pub fn grip(id: &str, at: Point, tone: Tone, handle: Handle) -> Item {
 }
 
 pub fn playhead(picture: &mut Picture, diagram: &Diagram<'_>) {
-    let Diagram { input, frame, cast, .. } = diagram;
-    let (y, count, drag) = (diagram.placement.playhead(), cast.lanes.len(), Action::Drag(Handle::Playhead));
+    let Diagram { input, frame, participants, .. } = diagram;
+    let (y, count, drag) = (diagram.placement.playhead(), participants.lanes.len(), Action::Drag(Handle::Playhead));
     let line = Part::line([point(1.0, y), point(frame.rows.right() - 1.0, y)], Tone::Ink, 1.5);
     // The line lies below the messages that cross it.
     picture.add(Item::new("playhead-line").with(line).on_click(drag.clone()));
     picture.add(grip("playhead", point(frame.rows.right() - 13.0, y), Tone::Ink, Handle::Playhead));
-    for (place, lane) in cast.lanes.iter().enumerate().filter(|(_, lane)| life(input, &lane.node) == Life::Running) {
+    for (place, lane) in
+        participants.lanes.iter().enumerate().filter(|(_, lane)| life(input, &lane.node) == ProcessState::Running)
+    {
         let command = match &lane.node {
             NodeId::Broker { id } => Command::KillBroker { broker: *id },
             client => Command::Crash { client: client.in_commands() },

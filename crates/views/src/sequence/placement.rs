@@ -2,9 +2,9 @@
 
 use picture::{Area, Face, Point, font, point};
 
+use super::excerpt::{Excerpt, Message};
 use super::frame::Frame;
 use super::notes::Kind;
-use super::script::{Message, Script};
 use crate::Input;
 
 const CHIP_HEIGHT: f32 = 20.0;
@@ -59,7 +59,7 @@ pub struct Placement {
 
 struct Placer<'a> {
     frame: &'a Frame,
-    script: &'a Script<'a>,
+    excerpt: &'a Excerpt<'a>,
     lanes: usize,
     placed: Placement,
     taken: Vec<Area>,
@@ -70,28 +70,28 @@ struct Placer<'a> {
 
 impl Placement {
     /// The rows that fit: those that are pinned, the last ones if the playhead is among them, or those around it.
-    pub fn around_playhead(input: &Input<'_>, frame: &Frame, script: &Script<'_>, lanes: usize) -> Placement {
-        let from = |first: usize| Placer::new(frame, script, lanes, first).place(Some(frame.rows.bottom() - 2.0));
-        let pinned = input.subject.top.and_then(|top| script.rows.iter().position(|row| row.moment.sequence == top));
+    pub fn around_playhead(input: &Input<'_>, frame: &Frame, excerpt: &Excerpt<'_>, lanes: usize) -> Placement {
+        let from = |first: usize| Placer::new(frame, excerpt, lanes, first).place(Some(frame.rows.bottom() - 2.0));
+        let pinned = input.subject.top.and_then(|top| excerpt.rows.iter().position(|row| row.moment.sequence == top));
         if let Some(placement) = pinned.map(from).filter(|placement| placement.playhead.is_some()) {
             return placement;
         }
-        let survey = Placer::new(frame, script, lanes, 0).place(None).spots;
+        let survey = Placer::new(frame, excerpt, lanes, 0).place(None).spots;
         let first_within = |count: usize, room: f32| {
             let floor = survey[..count].last().map_or(0.0, |spot| spot.floor);
             survey[..count].iter().position(|spot| floor - spot.area.y <= room).unwrap_or(0)
         };
         let share = if input.shows_future { PLAYHEAD_SHARE.0 } else { PLAYHEAD_SHARE.1 };
-        let following = first_within(script.present, frame.rows.height * share);
-        if input.shows_future && !script.is_cut.1 {
+        let following = first_within(excerpt.present, frame.rows.height * share);
+        if input.shows_future && !excerpt.is_cut.1 {
             let last = first_within(survey.len(), frame.rows.height - PLAYHEAD_HEIGHT);
-            let is_whole = |it: &Placement| it.playhead.is_some() && it.first + it.spots.len() == script.rows.len();
+            let is_whole = |it: &Placement| it.playhead.is_some() && it.first + it.spots.len() == excerpt.rows.len();
             let has_past = |it: &Placement| it.first <= following || it.playhead() - frame.rows.y >= PAST_HEIGHT_MIN;
-            if let Some(placement) = (last..=script.present).take(8).map(from).find(is_whole).filter(has_past) {
+            if let Some(placement) = (last..=excerpt.present).take(8).map(from).find(is_whole).filter(has_past) {
                 return placement;
             }
         }
-        (following..=script.present).map(from).find(|placement| placement.playhead.is_some()).unwrap_or_default()
+        (following..=excerpt.present).map(from).find(|placement| placement.playhead.is_some()).unwrap_or_default()
     }
 
     pub fn playhead(&self) -> f32 {
@@ -111,19 +111,19 @@ fn edge(area: Area, toward: Point) -> Point {
 }
 
 impl<'a> Placer<'a> {
-    fn new(frame: &'a Frame, script: &'a Script<'a>, lanes: usize, first: usize) -> Placer<'a> {
-        let placed = Placement { first, routes: vec![None; script.messages.len()], ..Placement::default() };
-        Placer { frame, script, lanes, placed, taken: Vec::new(), barrier: frame.rows.y, floor: frame.rows.y }
+    fn new(frame: &'a Frame, excerpt: &'a Excerpt<'a>, lanes: usize, first: usize) -> Placer<'a> {
+        let placed = Placement { first, routes: vec![None; excerpt.messages.len()], ..Placement::default() };
+        Placer { frame, excerpt, lanes, placed, taken: Vec::new(), barrier: frame.rows.y, floor: frame.rows.y }
     }
 
     /// Without a limit, it places all rows and leaves no room for the playhead.
     fn place(mut self, limit: Option<f32>) -> Placement {
-        for index in self.placed.first..=self.script.rows.len() {
-            if let Some(limit) = limit.filter(|_| index == self.script.present) {
+        for index in self.placed.first..=self.excerpt.rows.len() {
+            if let Some(limit) = limit.filter(|_| index == self.excerpt.present) {
                 let band = self.band(PLAYHEAD_HEIGHT);
                 self.placed.playhead = (self.floor <= limit).then_some(band);
             }
-            if index == self.script.rows.len() || !self.add(index, limit.unwrap_or(f32::MAX)) {
+            if index == self.excerpt.rows.len() || !self.add(index, limit.unwrap_or(f32::MAX)) {
                 break;
             }
         }
@@ -159,8 +159,8 @@ impl<'a> Placer<'a> {
 
     /// Places a row and the message that ends there; false if there is no room left.
     fn add(&mut self, index: usize, limit: f32) -> bool {
-        let row = &self.script.rows[index];
-        let before = self.placed.spots.last().map(|spot| (spot.area.center().y, self.script.rows[index - 1].moment));
+        let row = &self.excerpt.rows[index];
+        let before = self.placed.spots.last().map(|spot| (spot.area.center().y, self.excerpt.rows[index - 1].moment));
         let pause = before.map_or(0, |(_, moment)| row.moment.time.0 - moment.time.0);
         let wait = (pause >= WAIT_MIN).then(|| (self.band(WAIT_HEIGHT), pause));
         let at = point(self.frame.x(row.lane, self.lanes), 0.0);
@@ -173,7 +173,7 @@ impl<'a> Placer<'a> {
         if is_crash {
             area.y = self.band(CHIP_HEIGHT + 4.0) - CHIP_HEIGHT / 2.0;
         } else {
-            let origin = row.arrival.and_then(|place| self.origin(&self.script.messages[place]));
+            let origin = row.arrival.and_then(|place| self.origin(&self.excerpt.messages[place]));
             let air = self.frame.air();
             let after = before.map_or(0.0, |(y, _)| y + 5.0 + air);
             let middle = after.max(origin.map_or(0.0, |origin| origin.center().y + 10.0 + air));
@@ -184,7 +184,7 @@ impl<'a> Placer<'a> {
                 area.y += 2.0;
             }
         }
-        let route = row.arrival.map(|place| (place, self.land(&self.script.messages[place], &mut area)));
+        let route = row.arrival.map(|place| (place, self.land(&self.excerpt.messages[place], &mut area)));
         let tag = route.as_ref().and_then(|(_, route)| route.tag.as_ref()).map(|(tag, _)| *tag);
         let bottom = area.bottom().max(tag.map_or(0.0, Area::bottom));
         if bottom > limit {
@@ -238,7 +238,7 @@ impl<'a> Placer<'a> {
 
     /// Messages that are sent within the rows and end below them, or at a time that is not known yet.
     fn add_unfinished(&mut self, limit: f32) {
-        for (place, message) in self.script.messages.iter().enumerate() {
+        for (place, message) in self.excerpt.messages.iter().enumerate() {
             let Some(origin) = self.origin(message).filter(|_| self.placed.routes[place].is_none()) else { continue };
             let below = point(self.frame.x(message.lanes.1, self.lanes), (self.floor + 44.0).min(limit));
             let end = point(origin.center().toward(below, 0.8).x, below.y);

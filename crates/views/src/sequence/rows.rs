@@ -5,7 +5,7 @@ use picture::{Action, Area, Color, Dash, Handle, Icon, Item, Part, Picture, Shad
 
 use super::notes::{Kind, Note};
 use super::placement::{PLAYHEAD_HEIGHT, Spot};
-use super::story::{clock, name};
+use super::summary::{clock, name};
 use super::{Diagram, lanes};
 
 /// The distance between two times in the gutter.
@@ -25,14 +25,14 @@ impl Diagram<'_> {
 }
 
 pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
-    let Diagram { script, placement, .. } = diagram;
+    let Diagram { excerpt, placement, .. } = diagram;
     let mut last_time = (f32::MIN, String::new());
     for (index, spot) in (placement.first..).zip(&placement.spots) {
-        let (row, is_past) = (&script.rows[index], index < script.present);
+        let (row, is_past) = (&excerpt.rows[index], index < excerpt.present);
         if let Some((y, micros)) = spot.wait {
             picture.add(wait(diagram, y, micros, row.moment.sequence));
         }
-        if index == placement.first || script.rows[index - 1].moment != row.moment {
+        if index == placement.first || excerpt.rows[index - 1].moment != row.moment {
             let (y, time) = (spot.area.center().y, clock(row.moment.time));
             let is_clear = y - last_time.0 >= TIME_PITCH && (y - placement.playhead()).abs() > 19.0;
             let area = Area::new(0.0, y - 8.0, diagram.frame.gutter.max(16.0), 16.0);
@@ -46,7 +46,7 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
             picture.add(diagram.finish(stop.on_click(seek), None).opacity(1.0));
         }
         let Some((event, note)) = &row.note else { continue };
-        let who = name(diagram.input, &diagram.cast.lanes[row.lane].node);
+        let who = name(diagram.input, &diagram.participants.lanes[row.lane].node);
         let state = if is_past { "" } else { ", still to come" };
         let label = format!("{}: {who}, {}{state}", clock(row.moment.time), note.wordings[0]);
         if note.kind == Kind::Crash {
@@ -74,13 +74,13 @@ fn chip(event: &Event, note: &Note, spot: &Spot, is_past: bool) -> Item {
 
 /// A red line across the picture. It keeps its id when the crash is moved, so that it slides there.
 fn crash(picture: &mut Picture, diagram: &Diagram<'_>, (event, index): (&Event, usize), spot: &Spot, label: String) {
-    let Diagram { input, frame, script, .. } = diagram;
-    let lane = script.rows[index].lane;
-    let earlier = script.rows[..index].iter().filter(|row| row.lane == lane && row.kind() == Some(Kind::Crash));
-    let id = format!("crash:{}:{}", earlier.count(), diagram.cast.lanes[lane].node.in_commands());
+    let Diagram { input, frame, excerpt, .. } = diagram;
+    let lane = excerpt.rows[index].lane;
+    let earlier = excerpt.rows[..index].iter().filter(|row| row.lane == lane && row.kind() == Some(Kind::Crash));
+    let id = format!("crash:{}:{}", earlier.count(), diagram.participants.lanes[lane].node.in_commands());
     let is_command = |other: &&Event| matches!(other.kind, EventKind::CommandApplied { .. });
     let is_movable = input.run().events().rfind(is_command).is_some_and(|last| last.moment == event.moment);
-    let (area, y, is_past) = (spot.area, spot.area.center().y, index < script.present);
+    let (area, y, is_past) = (spot.area, spot.area.center().y, index < excerpt.present);
     let ends = [point(frame.gutter.max(1.0), y), point(frame.rows.right() - 2.0, y)];
     let line = Part::line(ends, Tone::Bad, 2.5).dash(if is_past { Dash::Solid } else { Dash::Dashed });
     let click =

@@ -5,8 +5,8 @@ use engine::event::{Api, Name};
 use engine::group::GroupEvent;
 use engine::{Event, EventKind, NodeId, Snapshot};
 
-use super::cast::Cast;
 use super::notes::{self, Site};
+use super::participants::Participants;
 use crate::{Beat, Input, Subject, Trace};
 
 /// A picture is made from one to two times this many events on either side of the playhead.
@@ -39,7 +39,7 @@ pub fn keeps(event: &Event) -> bool {
 pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     let scope = Scope::new(trace.last, trace.subject);
     let events = trace.events.iter().filter(|event| scope.holds(event));
-    let cast = Cast::new(events.clone(), &scope, trace.last);
+    let participants = Participants::new(events.clone(), &scope, trace.last);
     let mut before = None;
     let beat = |event: &Event| {
         let millis = match &event.kind {
@@ -54,7 +54,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
             None => beat,
         }
     };
-    events.filter(|event| cast.lane_of(event).is_some()).map(beat).collect()
+    events.filter(|event| participants.lane_of(event).is_some()).map(beat).collect()
 }
 
 /// Whether requests of this API are sent all the time, and say little.
@@ -117,7 +117,7 @@ impl Scope {
         }
     }
 
-    /// The past and the future near the playhead. The range moves in long strides, so that the cast rarely changes.
+    /// The past and the future near the playhead. The range moves in long strides, so that the lanes rarely change.
     pub fn nearby<'a>(&self, input: &Input<'a>) -> (Vec<&'a Event>, Vec<&'a Event>) {
         let run = input.run();
         let stride = run.past.len() / NEARBY;

@@ -39,7 +39,7 @@ impl Side {
         let horizon = if input.shows_future { axis.to } else { input.now };
         let side = |(index, (run, title))| {
             let ledger = Ledger::new(run, roster);
-            let mut pins = ownership::changes(&ownership::happenings(run.events(), roster), is_pinned);
+            let mut pins = ownership::changes(&ownership::activities(run.events(), roster), is_pinned);
             pins.retain(|pin| axis.holds(pin.time));
             let periods = periods(&ledger, &pins, axis, input.now, horizon);
             let total = ledger.cost(axis.from, Time::MAX, input.now);
@@ -51,7 +51,7 @@ impl Side {
 }
 
 fn periods(ledger: &Ledger, pins: &[Change], axis: Axis, now: Time, horizon: Time) -> Vec<Period> {
-    // The removal of a member that has crashed or left is the end of that story, not a new one.
+    // The removal of a member that has crashed or left belongs to that crash or leave.
     let mut gone = BTreeSet::new();
     let is_new = |pin: &&Change| match pin.kind {
         Kind::Leaves | Kind::Crashes => {

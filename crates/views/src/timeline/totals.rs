@@ -27,8 +27,9 @@ struct Sum {
 
 /// A sum for each change if all runs have the same few changes, and otherwise one sum in all.
 fn sums(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side], side: &Side, most: usize) -> Vec<Sum> {
-    let story = |side: &Side| side.periods.iter().map(|period| period.change.sentence(roster)).collect::<Vec<_>>();
-    if !(1..=most).contains(&side.periods.len()) || sides.iter().any(|other| story(other) != story(side)) {
+    let description =
+        |side: &Side| side.periods.iter().map(|period| period.change.sentence(roster)).collect::<Vec<_>>();
+    if !(1..=most).contains(&side.periods.len()) || sides.iter().any(|other| description(other) != description(side)) {
         return vec![Sum { heading: "Total".to_owned(), tone: Tone::Ink, cost: Some(side.total), peak: side.peak }];
     }
     let sums = side.periods.iter().enumerate().map(|(index, period)| {

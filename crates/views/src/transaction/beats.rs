@@ -8,8 +8,8 @@ use engine::{Event, EventKind, NodeId, Time};
 use picture::Tone;
 
 use super::calls::{self, call_into, call_of};
-use super::cast::Cast;
 use super::chips::{marker_tone, marker_word};
+use super::participants::Participants;
 use super::partition::rejection_in;
 use super::state_log::{is_decision, marker_of};
 use crate::{Beat, Subject, Trace};
@@ -51,10 +51,10 @@ pub fn is_for_coordinator(message: &MessageView) -> bool {
 
 /// What takes display time.
 pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
-    let cast = Cast::new(trace.last, trace.events.iter(), trace.subject.focus.as_deref());
+    let participants = Participants::new(trace.last, trace.events.iter(), trace.subject.focus.as_deref());
     let mut picker = Picker {
-        partitions: cast.partitions.iter().collect(),
-        cast: &cast,
+        partitions: participants.partitions.iter().collect(),
+        participants: &participants,
         subject: trace.subject,
         commands: BTreeSet::new(),
     };
@@ -83,7 +83,7 @@ fn sends_markers(event: &Event) -> bool {
 }
 
 struct Picker<'a> {
-    cast: &'a Cast<'a>,
+    participants: &'a Participants<'a>,
     partitions: BTreeSet<&'a TopicPartition>,
     subject: &'a Subject,
     /// The commands that have a line on a card.
@@ -93,7 +93,7 @@ struct Picker<'a> {
 impl Picker<'_> {
     fn beat(&mut self, event: &Event) -> Option<Beat> {
         if let Some(producer) = calls::producer_of(event) {
-            self.cast.place(producer)?;
+            self.participants.place(producer)?;
             return self.producer_beat(event, producer);
         }
         let shown = |at: &TopicPartition, millis: u32| self.partitions.contains(at).then(|| Beat::at(event, millis));
@@ -140,13 +140,13 @@ impl Picker<'_> {
                 Some(match call_of(command)? {
                     (_, Call::Send, key) => beat.key_moment(
                         format!("{} sent {}", self.subject.label(producer), key.unwrap_or("a record")),
-                        self.cast.tone(producer),
+                        self.participants.tone(producer),
                     ),
                     _ => beat,
                 })
             }
             EventKind::ProducerStarted { .. } if event.moment.time > Time::ZERO => {
-                moment("started", self.cast.tone(producer))
+                moment("started", self.participants.tone(producer))
             }
             EventKind::SendFailed { .. } => Some(Beat::at(event, 500)),
             EventKind::Transaction(change) => match change {
@@ -168,14 +168,15 @@ impl Picker<'_> {
         let NodeId::Producer { name } = (if message.is_response { &message.to } else { &message.from }) else {
             return None;
         };
-        self.cast.place(name)?;
+        self.participants.place(name)?;
         match message.api {
             Api::Produce if message.is_response => Some(
                 Beat::at(event, 600)
                     .key_moment(format!("A write from {} was rejected", self.subject.label(name)), Tone::Bad),
             ),
             Api::Produce => Some(Beat::at(event, 700)),
-            _ => (self.cast.producers.len() == 1 && !self.cast.ids.is_empty()).then(|| Beat::at(event, 400)),
+            _ => (self.participants.producers.len() == 1 && !self.participants.ids.is_empty())
+                .then(|| Beat::at(event, 400)),
         }
     }
 
@@ -197,6 +198,6 @@ impl Picker<'_> {
             TransactionEvent::CoordinatorLoaded { transactional_ids: 1.., .. } => return Some(Beat::at(event, 400)),
             _ => return None,
         };
-        self.cast.ids.contains(&**id).then_some(beat)
+        self.participants.ids.contains(&**id).then_some(beat)
     }
 }

@@ -4,7 +4,7 @@ use engine::event::{Name, Record};
 use engine::transaction::{Call, ClientState, TransactionEvent};
 use engine::{Command, Event, EventKind, KafkaError, NodeId, Outcome};
 
-use super::cast::Cast;
+use super::participants::Participants;
 
 /// More than the tallest card shows.
 const LINES_MAX: usize = 12;
@@ -63,13 +63,13 @@ pub fn call_into(state: ClientState) -> Option<Call> {
     }
 }
 
-/// The latest lines of each producer of the cast, oldest first.
-pub fn lines<'a>(cast: &Cast<'_>, past: &'a [Event]) -> Vec<Vec<Line<'a>>> {
-    let mut cards: Vec<Card<'a>> = vec![Card::default(); cast.producers.len()];
+/// The latest lines of each participating producer, oldest first.
+pub fn lines<'a>(participants: &Participants<'_>, past: &'a [Event]) -> Vec<Vec<Line<'a>>> {
+    let mut cards: Vec<Card<'a>> = vec![Card::default(); participants.producers.len()];
     for event in past {
         if let EventKind::CommandFinished { outcome } = &event.kind {
             cards.iter_mut().any(|card| card.finish(outcome));
-        } else if let Some(place) = producer_of(event).and_then(|name| cast.place(name)) {
+        } else if let Some(place) = producer_of(event).and_then(|name| participants.place(name)) {
             cards[place].hear(event);
         }
     }

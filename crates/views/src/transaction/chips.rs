@@ -6,7 +6,7 @@ use engine::snapshot::Fate;
 use engine::transaction::MarkerKind;
 use picture::{Area, Face, Icon, Part, Shade, Text, Tone, font, point, text};
 
-use super::story::Story;
+use super::model::Model;
 
 /// "COMMIT" or "ABORT".
 pub fn marker_word(kind: MarkerKind) -> &'static str {
@@ -36,8 +36,8 @@ pub fn value_of(record: &Record) -> String {
 }
 
 /// The color of a record's key.
-pub fn tone_of(story: &Story<'_>, record: &Record) -> Tone {
-    story.input.run().keys.of(record.key_text.as_deref()).tone
+pub fn tone_of(model: &Model<'_>, record: &Record) -> Tone {
+    model.input.run().keys.of(record.key_text.as_deref()).tone
 }
 
 /// The first of these lines that fits, if one does.
@@ -47,8 +47,8 @@ pub fn first_fitting(lines: impl IntoIterator<Item = Text>, room: f32) -> Option
 
 /// A record: hatched while its transaction is open, gray and struck through once it is aborted. There are always the
 /// same parts, so that a small chip in flight grows into its slot.
-pub fn chip(story: &Story<'_>, area: Area, record: &Record, fate: Option<Fate>) -> Vec<Part> {
-    let style = story.input.run().keys.of(record.key_text.as_deref());
+pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) -> Vec<Part> {
+    let style = model.input.run().keys.of(record.key_text.as_deref());
     let (is_open, is_aborted) = (fate == Some(Fate::Open), fate == Some(Fate::Aborted));
     let tone = if is_aborted { Tone::Faint } else { style.tone };
     let radius = (area.height.min(area.width) * 0.25).min(11.0);

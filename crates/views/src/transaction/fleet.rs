@@ -6,10 +6,10 @@ use engine::snapshot::ProducerSnapshot;
 use picture::{Area, Icon, Item, Part, Shade, Tone, point, text};
 
 use super::calls::Line;
-use super::cast::id_of;
 use super::chips::first_fitting;
+use super::model::Model;
+use super::participants::id_of;
 use super::producers::condition;
-use super::story::Story;
 
 /// Up to this many producers have cards with their calls.
 pub const CARDS_MAX: usize = 4;
@@ -48,10 +48,10 @@ pub fn superseded(producers: &[Option<&ProducerSnapshot>]) -> Vec<bool> {
 }
 
 /// How a producer is doing, in wordings from long to short.
-pub fn status(story: &Story<'_>, place: usize, producer: &ProducerSnapshot) -> (Vec<String>, Tone, Icon) {
-    let condition = condition(producer).or(story.is_superseded[place].then_some(("fenced", Tone::Bad, Icon::Lock)));
+pub fn status(model: &Model<'_>, place: usize, producer: &ProducerSnapshot) -> (Vec<String>, Tone, Icon) {
+    let condition = condition(producer).or(model.is_superseded[place].then_some(("fenced", Tone::Bad, Icon::Lock)));
     if let Some((word, tone, icon)) = condition {
-        let exception = story.calls[place].last().and_then(Line::exception).filter(|_| tone == Tone::Bad);
+        let exception = model.calls[place].last().and_then(Line::exception).filter(|_| tone == Tone::Bad);
         let names = exception.into_iter().flat_map(|name| [name, name.trim_end_matches("Exception")]);
         return (names.map(str::to_owned).chain([word[..1].to_uppercase() + &word[1..]]).collect(), tone, icon);
     }
@@ -65,13 +65,13 @@ pub fn status(story: &Story<'_>, place: usize, producer: &ProducerSnapshot) -> (
 }
 
 /// The name and the epoch, the transactional id where there is room, and the status.
-pub fn tile(item: Item, story: &Story<'_>, place: usize, producer: &ProducerSnapshot, area: Area) -> Item {
-    let (wordings, tone, icon) = status(story, place, producer);
+pub fn tile(item: Item, model: &Model<'_>, place: usize, producer: &ProducerSnapshot, area: Area) -> Item {
+    let (wordings, tone, icon) = status(model, place, producer);
     let is_large = area.height >= 56.0 && area.width >= 130.0;
     let inner = if is_large { area.inset(9.0, (area.height - 44.0) / 4.0) } else { area.inset(4.0, 1.0) };
     let rows = if inner.height >= 49.0 { 3 } else { 2 };
     let row = |index: usize| inner.row(index, rows, 0.0);
-    let label = story.input.subject.label(&producer.name);
+    let label = model.input.subject.label(&producer.name);
     let name = text(row(0).at(0.0, 0.5), label).size(if is_large { 14.0 } else { 12.0 }).bold().fit(inner.width);
     let epoch = producer.producer_epoch.filter(|_| id_of(producer).is_some());
     let epoch = epoch.map(|epoch| text(row(0).at(1.0, 0.5), format!("Epoch {epoch}")).size(12.0).end().tone(tone));

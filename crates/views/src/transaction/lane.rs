@@ -6,13 +6,13 @@ use picture::{Action, Area, Dash, Face, Item, Part, Picture, Point, Shade, Text,
 
 use super::chips::{self, first_fitting, marker_tone, marker_word};
 use super::layout::Lane;
+use super::model::Model;
 use super::partition::{Partition, fate, marker_in};
 use super::slots::Slots;
-use super::story::Story;
 
 /// A partition with its place in the picture.
 pub struct Track<'a> {
-    pub story: &'a Story<'a>,
+    pub model: &'a Model<'a>,
     pub partition: &'a Partition<'a>,
     pub lane: Lane,
     pub slots: Slots,
@@ -23,7 +23,7 @@ pub struct Track<'a> {
 
 impl<'a> Track<'a> {
     /// Lays a partition out in its lane.
-    pub fn new(story: &'a Story<'a>, partition: &'a Partition<'a>, lane: Lane) -> Track<'a> {
+    pub fn new(model: &'a Model<'a>, partition: &'a Partition<'a>, lane: Lane) -> Track<'a> {
         let size = if lane.header.height >= 26.0 && lane.header.width >= 440.0 { 16.0 } else { 13.0 };
         let at = point(lane.header.x + 2.0, lane.header.bottom() - (lane.header.height / 2.0).min(size * 0.9));
         let name = text(at, &partition.name).size(size).bold();
@@ -35,7 +35,7 @@ impl<'a> Track<'a> {
         let room = lane.header.width * 0.55;
         let title = first_fitting([leader], room.min(lane.header.width - 210.0)).unwrap_or_else(|| name.fit(room));
         let aside = lane.header.split_left(title.width() + 2.0, 8.0).1;
-        Track { story, partition, lane, slots: Slots::new(story, partition, &lane), aside, title }
+        Track { model, partition, lane, slots: Slots::new(model, partition, &lane), aside, title }
     }
 
     /// The id of the lane's own item.
@@ -83,7 +83,7 @@ impl<'a> Track<'a> {
                 Some(record) => picture.add(self.record(record, slot).enters_from(origin(&record.record.producer))),
                 None => self.placeholder(picture, offset, slot),
             }
-            let is_due = offset == partition.next_marker_offset() && self.story.marker_due(partition).is_some();
+            let is_due = offset == partition.next_marker_offset() && self.model.marker_due(partition).is_some();
             if let Some(line) = self
                 .footer(offset, record, slot, tag)
                 .filter(|line| (offset < partition.end_offset() || is_due) && line.bounds().x >= taken)
@@ -102,10 +102,12 @@ impl<'a> Track<'a> {
     fn nothing_written(&self) -> Option<Item> {
         let partition = self.partition;
         let has_crashed = |one: &&ProducerSnapshot| {
-            self.story.producer(&one.name).is_some_and(|now| now.process == ClientProcess::Crashed)
+            self.model.producer(&one.name).is_some_and(|now| now.process == ClientProcess::Crashed)
         };
         let is_idle = partition.first_offset == partition.final_offset && partition.arriving.is_empty();
-        if !is_idle || self.story.marker_due(partition).is_some() || !self.story.cast.producers.iter().any(has_crashed)
+        if !is_idle
+            || self.model.marker_due(partition).is_some()
+            || !self.model.participants.producers.iter().any(has_crashed)
         {
             return None;
         }
@@ -119,14 +121,14 @@ impl<'a> Track<'a> {
 
     /// Without transactions the last stable offset holds nothing back, so it is not drawn.
     pub fn has_stable_offset(&self) -> bool {
-        !self.story.cast.ids.is_empty()
+        !self.model.participants.ids.is_empty()
     }
 
     /// The lane stands in for records and markers that have no slot yet.
     fn with_future_names(&self, mut item: Item) -> Item {
         let partition = self.partition;
-        let has_slot = |offset: &u64| self.story.input.shows_future && self.slots.get(*offset).is_some();
-        let is_outlined = self.story.marker_due(partition).is_some();
+        let has_slot = |offset: &u64| self.model.input.shows_future && self.slots.get(*offset).is_some();
+        let is_outlined = self.model.marker_due(partition).is_some();
         if let Some((_, kind)) = partition
             .markers
             .range(partition.end_offset()..)
@@ -138,7 +140,7 @@ impl<'a> Track<'a> {
         for (_, record) in
             partition.records.range(partition.end_offset()..).filter(|(offset, _)| !has_slot(offset)).take(4)
         {
-            item = item.named(format!("key:{}", chips::key_of(record)), chips::tone_of(self.story, record));
+            item = item.named(format!("key:{}", chips::key_of(record)), chips::tone_of(self.model, record));
         }
         item
     }
@@ -151,9 +153,9 @@ impl<'a> Track<'a> {
 
     fn record(&self, record: &LogRecord, slot: Area) -> Item {
         let id = self.partition.item_id("record", record.offset);
-        let tone = chips::tone_of(self.story, &record.record);
+        let tone = chips::tone_of(self.model, &record.record);
         Item::new(&id)
-            .with_all(chips::chip(self.story, slot, &record.record, fate(record)))
+            .with_all(chips::chip(self.model, slot, &record.record, fate(record)))
             .named(format!("key:{}", chips::key_of(&record.record)), tone)
             .named(id, if fate(record) == Some(Fate::Aborted) { Tone::Dim } else { tone })
             .label(format!("Offset {}: {}", record.offset, chips::describe(&record.record, fate(record))))
@@ -165,7 +167,7 @@ impl<'a> Track<'a> {
     fn placeholder(&self, picture: &mut Picture, offset: u64, slot: Area) {
         let (partition, body) = (self.partition, Part::rect(slot, (slot.height.min(slot.width) * 0.22).min(10.0)));
         let item = Item::new(partition.item_id("slot", offset));
-        let due = self.story.marker_due(partition).filter(|_| offset == partition.next_marker_offset());
+        let due = self.model.marker_due(partition).filter(|_| offset == partition.next_marker_offset());
         let diamond = |tone: Tone| {
             Part::diamond(slot.center(), self.marker_radius(slot) - 1.0).stroke(tone, 1.0).dash(Dash::Dashed)
         };
@@ -178,11 +180,11 @@ impl<'a> Track<'a> {
             picture.add(item.with(body.fill(Tone::Series(11).shade(Shade::Tint))));
         } else if let Some(kind) = due {
             picture.add(self.named_marker(item.with(diamond(marker_tone(kind))), kind));
-        } else if !self.story.input.shows_future {
+        } else if !self.model.input.shows_future {
         } else if let Some(kind) = partition.markers.get(&offset) {
             picture.add(self.named_marker(item.with(diamond(Tone::Wire)).cause(), *kind));
         } else if let Some(record) = partition.records.get(&offset) {
-            let tone = chips::tone_of(self.story, record);
+            let tone = chips::tone_of(self.model, record);
             let item = item.with(body.stroke(Tone::Wire, 1.0).dash(Dash::Dashed)).cause();
             picture.add(
                 item.named(format!("key:{}", chips::key_of(record)), tone)
@@ -225,9 +227,9 @@ impl<'a> Track<'a> {
         let mut lines = Vec::new();
         if let Some((record, origin)) = record
             .and_then(|record| Some((record, record.origin?)))
-            .filter(|(_, origin)| origin.is_transactional && self.story.shows_epochs())
+            .filter(|(_, origin)| origin.is_transactional && self.model.shows_epochs())
         {
-            let tone = origin.marker.map_or_else(|| self.story.cast.tone(&record.record.producer), marker_tone);
+            let tone = origin.marker.map_or_else(|| self.model.participants.tone(&record.record.producer), marker_tone);
             lines.push(number.clone().then(format!("\u{a0}Epoch {}", origin.epoch)).bold().tone(tone));
             lines.push(text(at, format!("Epoch {}", origin.epoch)).size(12.0).bold().middle().tone(tone));
         }
@@ -284,7 +286,7 @@ impl<'a> Track<'a> {
 }
 
 /// One row for the partitions that have no lane: a sign for each, as far as they fit, and their number.
-pub fn overflow(story: &Story<'_>, partitions: &[Partition<'_>], area: Area) -> Item {
+pub fn overflow(model: &Model<'_>, partitions: &[Partition<'_>], area: Area) -> Item {
     let open = partitions.iter().filter(|partition| partition.open_from().is_some()).count();
     let more = units::count(partitions.len(), "more partition");
     let sentence = format!("{more}, {open} in an open transaction");
@@ -297,7 +299,7 @@ pub fn overflow(story: &Story<'_>, partitions: &[Partition<'_>], area: Area) -> 
     let sign = |(place, partition): (usize, &Partition<'_>)| {
         let at = point(signs.x + 7.0 + 15.0 * place as f32, signs.center().y);
         let square = Part::rect(Area::around(at, 10.0, 10.0), 2.0);
-        match (story.marker_due(partition), partition.log().last().and_then(marker_in)) {
+        match (model.marker_due(partition), partition.log().last().and_then(marker_in)) {
             (Some(kind), _) => Part::diamond(at, 6.5).stroke(marker_tone(kind), 1.0),
             _ if partition.open_from().is_some() => square.stroke(Tone::Dim, 1.0),
             (_, Some(kind)) => Part::diamond(at, 6.5).fill(marker_tone(kind)),

@@ -5,7 +5,7 @@
 
 use picture::{Area, Size, point};
 
-use super::story::Story;
+use super::model::Model;
 
 /// Wider pictures are centered.
 const WIDTH_MAX: f32 = 1400.0;
@@ -18,7 +18,7 @@ const OVERFLOW: f32 = 26.0;
 
 /// The places of everything in the picture.
 pub struct Layout {
-    /// For the gauge, if the story has one and the picture has room for it.
+    /// For the gauge, if the model has one and the picture has room for it.
     pub timeout: Option<Area>,
     pub producers: Area,
     pub coordinator: Area,
@@ -26,11 +26,11 @@ pub struct Layout {
     pub bus: Area,
     /// The strip to the right of the lanes along which they travel on.
     pub gutter: Area,
-    /// For the first partitions of the story.
+    /// For the first partitions of the model.
     pub lanes: Vec<Lane>,
     /// For the other partitions, if there are any.
     pub overflow: Option<Area>,
-    /// For each audience; empty where a rejected write needs their room.
+    /// For each consumer set; empty where a rejected write needs their room.
     pub consumers: Vec<Area>,
     pub is_coordinator_below: bool,
 }
@@ -54,8 +54,8 @@ pub struct Lane {
 
 impl Layout {
     /// Depends only on what stays the same during a run.
-    pub fn new(story: &Story<'_>, size: Size) -> Layout {
-        let is_coordinator_below = story.cast.producers.len() > 1 || story.has_rejections();
+    pub fn new(model: &Model<'_>, size: Size) -> Layout {
+        let is_coordinator_below = model.participants.producers.len() > 1 || model.has_rejections();
         let padding = if size.is_narrow() {
             point(8.0, 8.0)
         } else if size.width < 860.0 {
@@ -63,11 +63,11 @@ impl Layout {
         } else {
             point(20.0, 14.0)
         };
-        let height_max = 480.0 + PITCH.1 * story.partitions.len().saturating_sub(1) as f32;
+        let height_max = 480.0 + PITCH.1 * model.partitions.len().saturating_sub(1) as f32;
         let area = size.area().inset(padding.x, padding.y);
         let area = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height.min(height_max));
         let gauge = area.split_top(if area.height >= 420.0 { 42.0 } else { 30.0 }, area.height * 0.025);
-        let (timeout, area) = match story.timeout {
+        let (timeout, area) = match model.timeout {
             Some(_) if area.height >= 340.0 => (Some(gauge.0), gauge.1),
             _ => (None, area),
         };
@@ -83,16 +83,16 @@ impl Layout {
             consumers: Vec::new(),
             is_coordinator_below,
         };
-        let rest = if size.is_narrow() { layout.stack(story, area) } else { layout.spread(story, area) };
-        layout.place_lanes(story, rest, size.is_narrow());
+        let rest = if size.is_narrow() { layout.stack(model, area) } else { layout.spread(model, area) };
+        layout.place_lanes(model, rest, size.is_narrow());
         layout
     }
 
     /// The wide layout. Returns the room for the lanes and the gutter.
-    fn spread(&mut self, story: &Story<'_>, area: Area) -> Area {
+    fn spread(&mut self, model: &Model<'_>, area: Area) -> Area {
         let is_crowded =
-            story.is_fleet() || story.partitions.len() > 2 || (self.is_coordinator_below && story.partitions.len() > 1);
-        let top_height = match story.is_fleet() {
+            model.is_fleet() || model.partitions.len() > 2 || (self.is_coordinator_below && model.partitions.len() > 1);
+        let top_height = match model.is_fleet() {
             true => (area.height * 0.42).min(260.0),
             false => (area.height * if is_crowded { 0.24 } else { 0.32 }).clamp(50.0, 150.0),
         };
@@ -104,7 +104,7 @@ impl Layout {
             let (coordinator, rest) =
                 rest.split_bottom((area.height * if is_crowded { 0.19 } else { 0.27 }).clamp(54.0, 130.0), 0.0);
             let (bus, rest) = rest.split_bottom(
-                if story.partitions.len() == 1 { (area.height * 0.09).clamp(28.0, 44.0) } else { 16.0 },
+                if model.partitions.len() == 1 { (area.height * 0.09).clamp(28.0, 44.0) } else { 16.0 },
                 0.0,
             );
             (self.coordinator, self.bus, middle) = (coordinator, bus, rest.split_top(8.0, 0.0).1);
@@ -113,8 +113,8 @@ impl Layout {
             (self.producers, self.coordinator) = top.split_left((area.width * 0.29).clamp(212.0, 340.0), gap);
             (self.bus, middle) = rest.split_top(bus_height, 0.0);
         }
-        let count = story.audiences.len();
-        if count == 0 || (story.has_rejections() && area.width < 1200.0) {
+        let count = model.consumer_sets.len();
+        if count == 0 || (model.has_rejections() && area.width < 1200.0) {
             return middle;
         }
         let is_side_by_side = area.width >= 900.0;
@@ -132,9 +132,9 @@ impl Layout {
     }
 
     /// The phone layout. Returns the room for the lanes and the gutter.
-    fn stack(&mut self, story: &Story<'_>, mut area: Area) -> Area {
-        let count = if story.has_rejections() { 0 } else { story.audiences.len() };
-        let is_one_lane = story.partitions.len() <= 1;
+    fn stack(&mut self, model: &Model<'_>, mut area: Area) -> Area {
+        let count = if model.has_rejections() { 0 } else { model.consumer_sets.len() };
+        let is_one_lane = model.partitions.len() <= 1;
         let spare = (area.height - 384.0).max(0.0);
         if count > 0 {
             let height = match area.height {
@@ -147,13 +147,13 @@ impl Layout {
             area = rest;
         }
         let is_roomy = is_one_lane && area.height >= 290.0;
-        let top_height = match story.cast.producers.len() {
-            _ if story.is_fleet() => area.height * 0.41,
+        let top_height = match model.participants.producers.len() {
+            _ if model.is_fleet() => area.height * 0.41,
             1 if is_roomy => 84.0,
             2.. if is_roomy || area.height >= 360.0 => 102.0,
             _ => 46.0,
         };
-        let coordinator_height = if story.is_fleet() {
+        let coordinator_height = if model.is_fleet() {
             52.0
         } else if area.height >= 340.0 {
             76.0
@@ -177,10 +177,10 @@ impl Layout {
         lanes
     }
 
-    fn place_lanes(&mut self, story: &Story<'_>, area: Area, is_narrow: bool) {
-        let total = story.partitions.len();
+    fn place_lanes(&mut self, model: &Model<'_>, area: Area, is_narrow: bool) {
+        let total = model.partitions.len();
         let has_own_route = self.is_coordinator_below && total == 1;
-        let has_side = has_own_route && story.has_rejections() && area.width >= 600.0;
+        let has_side = has_own_route && model.has_rejections() && area.width >= 600.0;
         let gutter_width = match () {
             () if has_side => (area.width * 0.3).clamp(190.0, 300.0),
             () if has_own_route => {
@@ -204,7 +204,7 @@ impl Layout {
         let pitch = (rest.height / count.max(1) as f32).min(PITCH.1);
         let rows = Area::around(rest.center(), rest.width, pitch * count as f32);
         let lane = |place: usize| {
-            let bounces_off_top = story.partitions[place].ever_rejects && !has_side;
+            let bounces_off_top = model.partitions[place].ever_rejects && !has_side;
             let lane =
                 Lane::new(rows.row(place, count, 0.0), bounces_off_top, !self.is_coordinator_below && !is_narrow);
             Lane {

@@ -8,19 +8,19 @@ use engine::transaction::ClientState;
 use engine::{Command, Snapshot};
 use picture::Action;
 
-use super::story::Story;
+use super::model::Model;
 use crate::click;
 
 /// The label of [`add_producer`].
 pub const ADD_PRODUCER: &str = "Add a transactional producer";
 
 /// Adds a transactional producer that commits one record, and a topic for it if there is none.
-pub fn add_producer(story: &Story<'_>) -> Option<Action> {
-    if !story.input.subject.may_adjust("commands") {
+pub fn add_producer(model: &Model<'_>) -> Option<Action> {
+    if !model.input.subject.may_adjust("commands") {
         return None;
     }
-    let snapshot = story.input.run().snapshot;
-    let name = unused_name(story, "writer");
+    let snapshot = model.input.run().snapshot;
+    let name = unused_name(model, "writer");
     let mut commands = Vec::new();
     let topic = user_topic(snapshot).unwrap_or_else(|| {
         let topic = "orders".to_owned();
@@ -41,8 +41,8 @@ pub fn add_producer(story: &Story<'_>) -> Option<Action> {
 }
 
 /// The menu of a producer: the calls that its state allows, and what can happen to its process.
-pub fn menu(story: &Story<'_>, producer: &ProducerSnapshot) -> Vec<(&'static str, Action)> {
-    if !story.input.subject.may_adjust("commands") {
+pub fn menu(model: &Model<'_>, producer: &ProducerSnapshot) -> Vec<(&'static str, Action)> {
+    if !model.input.subject.may_adjust("commands") {
         return Vec::new();
     }
     let name = || producer.name.to_string();
@@ -52,7 +52,7 @@ pub fn menu(story: &Story<'_>, producer: &ProducerSnapshot) -> Vec<(&'static str
         ClientProcess::Running => {
             // Only its own application calls the producer of a consume-transform-produce application.
             if engine::pipeline::consumer_of(producer).is_none() {
-                menu = calls(story, producer);
+                menu = calls(model, producer);
             }
             menu.push(("Freeze", vec![Command::Freeze { client: name() }]));
             menu.push(("Crash", vec![Command::Crash { client: name() }]));
@@ -62,17 +62,17 @@ pub fn menu(story: &Story<'_>, producer: &ProducerSnapshot) -> Vec<(&'static str
     }
     if let Some(id) = &producer.transactional_id {
         let configs = BTreeMap::from([("transactional.id".to_owned(), id.to_string())]);
-        let commands = start(&unused_name(story, &producer.name), &producer.client, configs);
+        let commands = start(&unused_name(model, &producer.name), &producer.client, configs);
         menu.push(("Start another producer with this ID", commands.into()));
     }
     menu.into_iter().map(|(label, commands)| (label, click::run(&commands))).collect()
 }
 
-fn calls(story: &Story<'_>, producer: &ProducerSnapshot) -> Vec<(&'static str, Vec<Command>)> {
+fn calls(model: &Model<'_>, producer: &ProducerSnapshot) -> Vec<(&'static str, Vec<Command>)> {
     let name = || producer.name.to_string();
     // Successive records go to the partitions in the picture in turn.
     let targets: Vec<_> =
-        story.partitions.iter().filter(|one| one.state.is_some() && !one.at.topic.starts_with("__")).collect();
+        model.partitions.iter().filter(|one| one.state.is_some() && !one.at.topic.starts_with("__")).collect();
     let record = targets.get(producer.sent_count as usize % targets.len().max(1)).map(|target| {
         let partition = i32::try_from(target.at.partition).ok();
         ("Send a record", send(&producer.name, target.at.topic.to_string(), producer.sent_count + 1, partition))
@@ -125,8 +125,8 @@ fn user_topic(snapshot: &Snapshot) -> Option<String> {
     snapshot.topics.iter().find(|topic| !topic.is_internal).map(|topic| topic.name.to_string())
 }
 
-fn unused_name(story: &Story<'_>, stem: &str) -> String {
-    let last = story.input.run().last;
+fn unused_name(model: &Model<'_>, stem: &str) -> String {
+    let last = model.input.run().last;
     let taken = || last.producers.iter().map(|one| &one.name).chain(last.consumers.iter().map(|one| &one.name));
     let mut names = std::iter::once(stem.to_owned()).chain((2..).map(|number: u32| format!("{stem}-{number}")));
     names.find(|name| taken().all(|other| **other != **name)).unwrap_or_default()

@@ -1,4 +1,4 @@
-//! One partition as the story sees it: its log, what is on its way there, and what it rejected.
+//! One partition: its log, what is on its way there, and what it rejected.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use engine::snapshot::{Fate, LogRecord, PartitionSnapshot};
 use engine::transaction::{MarkerKind, TransactionEvent};
 use engine::{Event, EventKind, KafkaError, NodeId};
 
-use super::cast::{self, Cast};
+use super::participants::{self, Participants};
 use crate::Run;
 
 /// Errors with which a leader refuses a write that belongs to no valid transaction.
@@ -86,11 +86,15 @@ pub fn fate(record: &LogRecord) -> Option<Fate> {
     record.origin?.fate
 }
 
-/// The partitions of the cast, in its order. `start` and `end` are events from beyond those of `run`.
-pub fn partitions<'a>(cast: &Cast<'_>, run: &Run<'a>, [start, end]: [&'a [Event]; 2]) -> Vec<Partition<'a>> {
+/// The partitions of the participants, in their order. `start` and `end` are events from beyond those of `run`.
+pub fn partitions<'a>(
+    participants: &Participants<'_>,
+    run: &Run<'a>,
+    [start, end]: [&'a [Event]; 2],
+) -> Vec<Partition<'a>> {
     let mut tracker = Tracker {
-        places: cast.partitions.iter().enumerate().map(|(place, at)| (at, place)).collect(),
-        partitions: cast.partitions.iter().map(|at| Partition::new(at, run)).collect(),
+        places: participants.partitions.iter().enumerate().map(|(place, at)| (at, place)).collect(),
+        partitions: participants.partitions.iter().map(|at| Partition::new(at, run)).collect(),
         epochs: BTreeMap::new(),
     };
     start.iter().for_each(|event| tracker.hear(event));
@@ -117,7 +121,7 @@ pub fn partitions<'a>(cast: &Cast<'_>, run: &Run<'a>, [start, end]: [&'a [Event]
 
 impl<'a> Partition<'a> {
     fn new(at: &TopicPartition, run: &Run<'a>) -> Partition<'a> {
-        let state = cast::find(run.snapshot, at);
+        let state = participants::find(run.snapshot, at);
         let end = state.map_or(0, |state| state.log_end_offset);
         let is_from_run = |record: &&LogRecord| {
             record.origin.is_some_and(|origin| origin.is_transactional)
@@ -130,7 +134,7 @@ impl<'a> Partition<'a> {
             first_offset: state
                 .and_then(|state| state.records.iter().find(is_from_run))
                 .map_or(end, |first| first.offset),
-            final_offset: cast::find(run.last, at).map_or(0, |last| last.log_end_offset).max(end),
+            final_offset: participants::find(run.last, at).map_or(0, |last| last.log_end_offset).max(end),
             records: BTreeMap::new(),
             markers: BTreeMap::new(),
             arriving: Vec::new(),

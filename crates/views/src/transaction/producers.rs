@@ -5,9 +5,9 @@ use engine::transaction::{Call, ClientState};
 use picture::{Action, Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, marks, point, text};
 
 use super::calls::{Line, Progress};
-use super::cast::id_of;
 use super::chips::first_fitting;
-use super::story::Story;
+use super::model::Model;
+use super::participants::id_of;
 use super::{fleet, offers};
 
 /// The smallest card: a name and one call.
@@ -15,22 +15,22 @@ const CARD_MIN: (f32, f32) = (150.0, 42.0);
 /// The width between two cards that share a transactional id.
 const LINK: f32 = 200.0;
 
-/// Draws the producers, and returns the card of each producer of the cast that has one.
-pub fn draw(picture: &mut Picture, story: &Story<'_>, area: Area) -> Vec<Option<Area>> {
-    let producers = &story.cast.producers;
-    let is_linked = story.cast.has_rivals && producers.len() == 2 && area.width >= 900.0;
+/// Draws the producers, and returns the card of each participating producer that has one.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<Area>> {
+    let producers = &model.participants.producers;
+    let is_linked = model.participants.has_shared_id && producers.len() == 2 && area.width >= 900.0;
     let cells = match () {
         () if is_linked => vec![area.column(0, 2, LINK), area.column(1, 2, LINK)],
-        () if story.is_fleet() => fleet::grid(area, producers.len()),
+        () if model.is_fleet() => fleet::grid(area, producers.len()),
         () => grid(area, producers.len()),
     };
     let shown = if cells.len() < producers.len() { cells.len() - 1 } else { producers.len() };
-    let focus = story.input.subject.focus.as_deref().and_then(|name| story.cast.place(name));
+    let focus = model.input.subject.focus.as_deref().and_then(|name| model.participants.place(name));
     let first = focus.filter(|_| shown < producers.len()).unwrap_or(0);
     let mut cards = vec![None; producers.len()];
     for (turn, cell) in cells.iter().take(shown).enumerate() {
         let place = (first + turn) % producers.len();
-        card(picture, story, place, *cell, !is_linked);
+        card(picture, model, place, *cell, !is_linked);
         cards[place] = Some(*cell);
     }
     if let Some(cell) = cells.get(shown).filter(|_| shown < producers.len()) {
@@ -43,8 +43,8 @@ pub fn draw(picture: &mut Picture, story: &Story<'_>, area: Area) -> Vec<Option<
                 .on_click(Action::Focus(next)),
         );
     }
-    if is_linked && (story.input.shows_future || producers.iter().all(|one| story.producer(&one.name).is_some())) {
-        picture.add(link(story, Area::around(area.center(), LINK, 54.0_f32.min(area.height))));
+    if is_linked && (model.input.shows_future || producers.iter().all(|one| model.producer(&one.name).is_some())) {
+        picture.add(link(model, Area::around(area.center(), LINK, 54.0_f32.min(area.height))));
     }
     cards
 }
@@ -60,11 +60,15 @@ fn grid(area: Area, count: usize) -> Vec<Area> {
     (0..count).map(|place| area.row(place / columns, rows, 6.0).column(place % columns, columns, gap)).collect()
 }
 
-fn link(story: &Story<'_>, area: Area) -> Item {
+fn link(model: &Model<'_>, area: Area) -> Item {
     let body = area.inset(26.0, 0.0);
-    let id = story.cast.ids.first().copied().unwrap_or_default();
+    let id = model.participants.ids.first().copied().unwrap_or_default();
     let wire = |side: f32, place: usize| {
-        Part::line([area.at(side, 0.5), body.at(side, 0.5)], story.cast.tone(&story.cast.producers[place].name), 2.0)
+        Part::line(
+            [area.at(side, 0.5), body.at(side, 0.5)],
+            model.participants.tone(&model.participants.producers[place].name),
+            2.0,
+        )
     };
     Item::new("transactional-id")
         .with(marks::card(body))
@@ -75,15 +79,16 @@ fn link(story: &Story<'_>, area: Area) -> Item {
         .label(format!("Both producers have the transactional ID {id}"))
 }
 
-fn card(picture: &mut Picture, story: &Story<'_>, place: usize, area: Area, shows_id: bool) {
-    let name = &*story.cast.producers[place].name;
-    let (id, label, tone) = (format!("producer:{name}"), story.input.subject.label(name), story.cast.tone(name));
-    let is_alone = story.cast.producers.len() == 1;
+fn card(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area, shows_id: bool) {
+    let name = &*model.participants.producers[place].name;
+    let (id, label, tone) =
+        (format!("producer:{name}"), model.input.subject.label(name), model.participants.tone(name));
+    let is_alone = model.participants.producers.len() == 1;
     // A link in a caption cannot contain a space.
-    let item = Item::new(&id).named(id.replace(' ', "-"), if is_alone || story.is_fleet() { Tone::Ink } else { tone });
+    let item = Item::new(&id).named(id.replace(' ', "-"), if is_alone || model.is_fleet() { Tone::Ink } else { tone });
     let item = item.named("producers", Tone::Ink);
-    let Some(producer) = story.producer(name) else {
-        if story.input.shows_future {
+    let Some(producer) = model.producer(name) else {
+        if model.input.shows_future {
             let words = text(area.center(), label).middle().dim();
             let whole = first_fitting([words.clone().then(" has not started").dim()], area.width - 12.0);
             let words = whole.unwrap_or_else(|| words.fit(area.width - 12.0));
@@ -98,10 +103,10 @@ fn card(picture: &mut Picture, story: &Story<'_>, place: usize, area: Area, show
         }
         return;
     };
-    let item = described(item, story, place, producer).named(format!("epoch:{name}"), tone);
-    if story.is_fleet() {
+    let item = described(item, model, place, producer).named(format!("epoch:{name}"), tone);
+    if model.is_fleet() {
         return picture
-            .add(fleet::tile(item, story, place, producer, area).named(format!("call:{name}"), tone).cause());
+            .add(fleet::tile(item, model, place, producer, area).named(format!("call:{name}"), tone).cause());
     }
     let is_tall = area.height >= 100.0;
     let inner = area.inset(if is_tall && area.width >= 240.0 { 8.0 } else { 4.0 }, if is_tall { 7.0 } else { 2.0 });
@@ -109,7 +114,7 @@ fn card(picture: &mut Picture, story: &Story<'_>, place: usize, area: Area, show
     let mut room = header.inset(7.0, 0.0);
     let mut item = item.with(marks::card(area));
     if let Some(epoch) = producer.producer_epoch.filter(|_| producer.transactional_id.is_some()) {
-        let size = if is_tall && story.shows_epochs() { 14.0 } else { 12.0 };
+        let size = if is_tall && model.shows_epochs() { 14.0 } else { 12.0 };
         let word = format!("Epoch {epoch}");
         let (pill, rest) =
             room.split_right(font::width(&word, size, Face::Bold) + if is_tall { 18.0 } else { 8.0 }, 4.0);
@@ -118,33 +123,33 @@ fn card(picture: &mut Picture, story: &Story<'_>, place: usize, area: Area, show
             pill,
             &word,
             size,
-            if story.shows_epochs() { tone } else { Tone::Dim },
-            story.shows_epochs(),
+            if model.shows_epochs() { tone } else { Tone::Dim },
+            model.shows_epochs(),
         ));
         room = rest;
     }
-    item = item.with_all(title(story, producer, room, if is_tall { 15.0 } else { 13.0 }, shows_id));
-    if story.calls[place].is_empty() {
+    item = item.with_all(title(model, producer, room, if is_tall { 15.0 } else { 13.0 }, shows_id));
+    if model.calls[place].is_empty() {
         let words = if producer.sent_count > 0 { "No recent calls" } else { "No calls yet" };
         let words = text(body.at(0.0, 0.0).offset(7.0, (body.height / 2.0).min(12.0)), words).size(12.0).dim();
         item = item.with(words).named(format!("call:{name}"), tone);
     }
     picture.add(item.cause());
-    calls(picture, story, place, body);
+    calls(picture, model, place, body);
 }
 
 /// With the producer's label for screen readers, and its menu.
-fn described(item: Item, story: &Story<'_>, place: usize, producer: &ProducerSnapshot) -> Item {
-    let (name, label) = (&*producer.name, story.input.subject.label(&producer.name));
+fn described(item: Item, model: &Model<'_>, place: usize, producer: &ProducerSnapshot) -> Item {
+    let (name, label) = (&*producer.name, model.input.subject.label(&producer.name));
     let epoch = producer.producer_epoch.map(|epoch| format!(", epoch {epoch}")).unwrap_or_default();
     let called = if label == name { String::new() } else { format!(" ({label})") };
-    let state = match story.is_fleet() {
-        true => fleet::status(story, place, producer).0.into_iter().next(),
+    let state = match model.is_fleet() {
+        true => fleet::status(model, place, producer).0.into_iter().next(),
         false => condition(producer).map(|(word, ..)| word.to_owned()),
     };
     let state = state.map(|state| format!(", {state}")).unwrap_or_default();
     let item = item.label(format!("Producer {name}{called}{epoch}{state}")).selectable();
-    offers::menu(story, producer).into_iter().fold(item, |item, (label, action)| item.offers(label, action))
+    offers::menu(model, producer).into_iter().fold(item, |item, (label, action)| item.offers(label, action))
 }
 
 /// What is wrong with a producer, if anything is.
@@ -162,10 +167,10 @@ pub fn condition(producer: &ProducerSnapshot) -> Option<(&'static str, Tone, Ico
 }
 
 /// The name, and after it the producer's condition or id. An icon says the condition where words do not fit.
-fn title(story: &Story<'_>, producer: &ProducerSnapshot, room: Area, size: f32, shows_id: bool) -> Vec<Part> {
-    let label = story.input.subject.label(&producer.name);
-    let is_alone = story.cast.producers.len() == 1;
-    let ink = if is_alone { Tone::Ink } else { story.cast.tone(&producer.name) };
+fn title(model: &Model<'_>, producer: &ProducerSnapshot, room: Area, size: f32, shows_id: bool) -> Vec<Part> {
+    let label = model.input.subject.label(&producer.name);
+    let is_alone = model.participants.producers.len() == 1;
+    let ink = if is_alone { Tone::Ink } else { model.participants.tone(&producer.name) };
     let start = |word: &str, size: f32| text(room.at(0.0, 0.5), word).size(size).bold().tone(ink);
     let after = |title: &str, word: &str| start(title, size).then(format!("\u{a0}\u{a0}{word}")).size(13.0).dim();
     let condition = condition(producer);
@@ -173,7 +178,7 @@ fn title(story: &Story<'_>, producer: &ProducerSnapshot, room: Area, size: f32, 
         (Some((word, tone, _)), _) => Some(after(label, word).bold().tone(tone)),
         _ if is_alone => Some(after("Producer", label)),
         (_, Some(id)) => (shows_id && id != label).then(|| after(label, id)),
-        (_, None) => (!story.cast.ids.is_empty()).then(|| after(label, "no transactions")),
+        (_, None) => (!model.participants.ids.is_empty()).then(|| after(label, "no transactions")),
     };
     if let Some(whole) = first_fitting(whole, room.width) {
         return vec![whole.into()];
@@ -186,15 +191,15 @@ fn title(story: &Story<'_>, producer: &ProducerSnapshot, room: Area, size: f32, 
 }
 
 /// The latest calls, the newest highlighted.
-fn calls(picture: &mut Picture, story: &Story<'_>, place: usize, area: Area) {
-    let (name, lines) = (&*story.cast.producers[place].name, &story.calls[place]);
+fn calls(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area) {
+    let (name, lines) = (&*model.participants.producers[place].name, &model.calls[place]);
     let rows = ((area.height / 19.0) as usize).max(1);
     let rows = if area.height >= 88.0 { rows.min((area.height / 22.0) as usize) } else { rows };
     let shown = &lines[lines.len().saturating_sub(rows)..];
     for (row, line) in shown.iter().enumerate() {
         let is_last = row + 1 == shown.len();
         let cell = area.row(row, rows, 0.0);
-        let tone = if line.exception().is_some() { Tone::Bad } else { story.cast.tone(name) };
+        let tone = if line.exception().is_some() { Tone::Bad } else { model.participants.tone(name) };
         let words = match line.exception() {
             Some(exception) => format!("{}() failed with {exception}", line.call.method()),
             None if line.progress == Progress::Waiting => format!("{}() is waiting", line.call.method()),
@@ -202,7 +207,7 @@ fn calls(picture: &mut Picture, story: &Story<'_>, place: usize, area: Area) {
         };
         let item = Item::new(format!("call:{}", line.event))
             .with(Part::rect(cell, 7.0).fill(tone.shade(Shade::Tint)).opacity(if is_last { 0.8 } else { 0.0 }))
-            .with_all(line_parts(line, cell.inset(7.0, 0.0), tone, is_last, story.shows_epochs()))
+            .with_all(line_parts(line, cell.inset(7.0, 0.0), tone, is_last, model.shows_epochs()))
             .label(words)
             .cause()
             .inside(format!("producer:{name}"));

@@ -7,8 +7,8 @@ use picture::{Area, Face, font};
 
 use super::chips::{key_of, value_of};
 use super::layout::Lane;
+use super::model::Model;
 use super::partition::Partition;
-use super::story::Story;
 
 /// Offsets from before the run that are shown where there is room.
 const OLD_MAX: u64 = 3;
@@ -42,11 +42,11 @@ struct Widths {
 
 impl Slots {
     /// Lays out one partition.
-    pub fn new(story: &Story<'_>, partition: &Partition<'_>, lane: &Lane) -> Slots {
+    pub fn new(model: &Model<'_>, partition: &Partition<'_>, lane: &Lane) -> Slots {
         let row = lane.cells;
-        let (least, most) = widths(story, lane);
-        let has_markers = !story.cast.ids.is_empty();
-        let due = story.marker_due(partition).map(|_| partition.next_marker_offset() + 1);
+        let (least, most) = widths(model, lane);
+        let has_markers = !model.participants.ids.is_empty();
+        let due = model.marker_due(partition).map(|_| partition.next_marker_offset() + 1);
         // A transaction that stays open still has room for its marker.
         let is_unfinished = has_markers && !partition.markers.contains_key(&partition.final_offset.wrapping_sub(1));
         let end = (partition.final_offset + u64::from(is_unfinished)).max(due.unwrap_or(0));
@@ -145,19 +145,19 @@ impl Slots {
 }
 
 /// The narrowest slots that show their keys, and the most comfortable ones. All lanes share them.
-fn widths(story: &Story<'_>, lane: &Lane) -> (Widths, Widths) {
+fn widths(model: &Model<'_>, lane: &Lane) -> (Widths, Widths) {
     let records =
-        story.partitions.iter().take(8).flat_map(|partition| partition.records.values().take(SLOTS_MAX as usize));
+        model.partitions.iter().take(8).flat_map(|partition| partition.records.values().take(SLOTS_MAX as usize));
     let (mut key, mut value) = (0.0_f32, 0.0_f32);
     for record in records {
         key = key.max(font::width(key_of(record), 1.0, Face::Bold));
         value = value.max(font::width(&value_of(record), 1.0, Face::Mono));
     }
-    if story.partitions.iter().any(|partition| partition.at.topic.starts_with("__")) || key == 0.0 {
+    if model.partitions.iter().any(|partition| partition.at.topic.starts_with("__")) || key == 0.0 {
         key = key.max(7.0);
     }
     let height = lane.cells.height;
-    let footer = if story.shows_epochs() && lane.footer.height > 0.0 { 76.0 } else { 0.0 };
+    let footer = if model.shows_epochs() && lane.footer.height > 0.0 { 76.0 } else { 0.0 };
     let least = Widths { record: (key * 12.0 + 10.0).clamp(36.0, 104.0), marker: height.clamp(20.0, 40.0), gap: 5.0 };
     let record = if height >= 48.0 {
         (key * 17.0 + 60.0).max(value * 13.0 + 30.0)

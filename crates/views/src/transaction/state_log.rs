@@ -7,7 +7,7 @@ use engine::snapshot::TransactionSnapshot;
 use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
 use engine::{Event, EventKind, Moment};
 
-use super::cast::Cast;
+use super::participants::Participants;
 use crate::Run;
 
 /// More than the widest card shows, of the past and of the future each.
@@ -22,14 +22,14 @@ pub struct Entry<'a> {
     pub producer_id: u64,
     pub epoch: u16,
     pub partition_count: usize,
-    pub stage: Stage,
+    pub status: EntryStatus,
     /// When it is appended; the start of the run if that event is no longer kept.
     pub moment: Moment,
 }
 
 /// How far an entry is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stage {
+pub enum EntryStatus {
     Replicated,
     Appended,
     /// Not written, but certain to follow the decision before it.
@@ -38,7 +38,7 @@ pub enum Stage {
     Future,
 }
 
-/// The entries of all transactional ids of the cast, in the order in which they are written.
+/// The entries of all transactional ids of the participants, in the order in which they are written.
 pub struct StateLog<'a> {
     pub entries: Vec<Entry<'a>>,
     /// What the coordinators know now.
@@ -61,22 +61,27 @@ pub fn is_decision(state: TransactionState) -> bool {
 
 impl<'a> StateLog<'a> {
     /// Written entries come from the snapshot, which leaves out what a crash has truncated.
-    pub fn new(cast: &Cast<'_>, run: &Run<'a>) -> StateLog<'a> {
-        let is_cast = |entry: &Entry<'_>| cast.ids.contains(entry.transactional_id);
-        let recent = run.past.iter().rev().filter_map(logged).filter(is_cast).take(2 * ENTRIES_MAX);
+    pub fn new(participants: &Participants<'_>, run: &Run<'a>) -> StateLog<'a> {
+        let is_participant = |entry: &Entry<'_>| participants.ids.contains(entry.transactional_id);
+        let recent = run.past.iter().rev().filter_map(logged).filter(is_participant).take(2 * ENTRIES_MAX);
         let mut moments = BTreeMap::new();
         for entry in recent {
             moments.entry((entry.transactional_id, entry.offset)).or_insert(entry.moment);
         }
-        let transactions: Vec<_> =
-            run.snapshot.transactions.iter().filter(|known| cast.ids.contains(&*known.transactional_id)).collect();
+        let transactions: Vec<_> = run
+            .snapshot
+            .transactions
+            .iter()
+            .filter(|known| participants.ids.contains(&*known.transactional_id))
+            .collect();
         let mut entries: Vec<Entry<'a>> = transactions.iter().flat_map(|known| written(known)).collect();
         for entry in &mut entries {
             entry.moment = moments.get(&(entry.transactional_id, entry.offset)).copied().unwrap_or_default();
         }
         entries.order_by_key(|entry| entry.moment);
         entries.drain(..entries.len().saturating_sub(ENTRIES_MAX));
-        let mut future: Vec<_> = run.future.iter().filter_map(logged).filter(is_cast).take(ENTRIES_MAX).collect();
+        let mut future: Vec<_> =
+            run.future.iter().filter_map(logged).filter(is_participant).take(ENTRIES_MAX).collect();
         if let Some(due) = entries.last().and_then(Entry::completion) {
             if future
                 .first()
@@ -105,7 +110,7 @@ impl<'a> StateLog<'a> {
 impl<'a> Entry<'a> {
     /// Whether it is in the log now.
     pub fn is_written(&self) -> bool {
-        matches!(self.stage, Stage::Replicated | Stage::Appended)
+        matches!(self.status, EntryStatus::Replicated | EntryStatus::Appended)
     }
 
     fn completion(&self) -> Option<Entry<'a>> {
@@ -114,7 +119,7 @@ impl<'a> Entry<'a> {
             TransactionState::PrepareAbort => TransactionState::CompleteAbort,
             _ => return None,
         };
-        Some(Entry { state, offset: self.offset + 1, stage: Stage::Due, ..self.clone() })
+        Some(Entry { state, offset: self.offset + 1, status: EntryStatus::Due, ..self.clone() })
     }
 }
 
@@ -129,7 +134,7 @@ fn written(known: &TransactionSnapshot) -> impl Iterator<Item = Entry<'_>> {
             producer_id: record.producer_id,
             epoch: record.epoch.unwrap_or(0),
             partition_count: record.partitions.len(),
-            stage: if is_pending { Stage::Appended } else { Stage::Replicated },
+            status: if is_pending { EntryStatus::Appended } else { EntryStatus::Replicated },
             moment: Moment::default(),
         }
     })
@@ -155,7 +160,7 @@ fn logged(event: &Event) -> Option<Entry<'_>> {
         producer_id: *producer_id,
         epoch: *epoch,
         partition_count: partitions.len(),
-        stage: Stage::Future,
+        status: EntryStatus::Future,
         moment: event.moment,
     })
 }

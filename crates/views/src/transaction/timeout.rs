@@ -4,9 +4,9 @@ use engine::transaction::{TransactionEvent, TransactionState};
 use engine::{Event, EventKind};
 use picture::{Area, Item, Part, Shade, Tone, point, text};
 
-use super::cast::Cast;
 use super::chips::first_fitting;
 use super::excerpt;
+use super::participants::Participants;
 use super::state_log::marker_of;
 use crate::Input;
 
@@ -33,10 +33,11 @@ fn timed_out(event: &Event) -> Option<(&str, u64, u64)> {
 }
 
 impl Timeout {
-    /// Follows the first id of the cast whose transaction times out, if there is one.
-    pub fn new(cast: &Cast<'_>, input: &Input<'_>) -> Option<Timeout> {
+    /// Follows the first id of the participants whose transaction times out, if there is one.
+    pub fn new(participants: &Participants<'_>, input: &Input<'_>) -> Option<Timeout> {
         let run = input.run();
-        let (id, _, limit) = excerpt::events(run).filter_map(timed_out).find(|(id, ..)| cast.ids.contains(id))?;
+        let (id, _, limit) =
+            excerpt::events(run).filter_map(timed_out).find(|(id, ..)| participants.ids.contains(id))?;
         let moves_on = |event: &Event| {
             matches!(&event.kind,
                 EventKind::Transaction(TransactionEvent::TransactionStateLogged { transactional_id, state, .. })

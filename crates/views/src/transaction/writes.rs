@@ -54,24 +54,24 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, origin: impl Fn(&str) -> P
 
 /// A record outside the log. If it will be appended, it has the id of its slot.
 fn travelling(track: &Track<'_>, record: &Record, offset: Option<u64>, area: Area) -> Item {
-    let story = track.story;
+    let model = track.model;
     let id = offset.map_or_else(
         || format!("write:{}.{}", record.id.producer, record.id.number),
         |offset| track.partition.item_id("record", offset),
     );
-    let is_transactional = story.producer(&record.producer).is_some_and(|producer| producer.transactional_id.is_some());
-    let epoch = story.producer(&record.producer).and_then(|producer| producer.producer_epoch);
+    let is_transactional = model.producer(&record.producer).is_some_and(|producer| producer.transactional_id.is_some());
+    let epoch = model.producer(&record.producer).and_then(|producer| producer.producer_epoch);
     let epoch = track.partition.rejection.map_or(epoch, |rejection| rejection.epoch).filter(|_| area.height >= 52.0);
     let badge = epoch.map(|epoch| {
         let word = format!("Epoch {epoch}");
         let width = marks::pill_width(&word, 12.0);
         let pill = Area::new(area.right() - width - 8.0, area.y - 14.0, width, 19.0);
-        marks::pill(pill, &word, 12.0, story.cast.tone(&record.producer), true)
+        marks::pill(pill, &word, 12.0, model.participants.tone(&record.producer), true)
     });
     Item::new(id)
-        .with_all(chips::chip(story, area, record, is_transactional.then_some(Fate::Open)))
+        .with_all(chips::chip(model, area, record, is_transactional.then_some(Fate::Open)))
         .with_all(badge.into_iter().flatten())
-        .named(format!("key:{}", chips::key_of(record)), chips::tone_of(story, record))
+        .named(format!("key:{}", chips::key_of(record)), chips::tone_of(model, record))
         .inside(track.id())
         .floating()
 }
@@ -108,20 +108,20 @@ fn upper_header(track: &Track<'_>) -> Option<Area> {
 
 /// The epoch of the partition, if a producer that is still running holds an older one.
 fn fence_epoch(track: &Track<'_>) -> Option<u16> {
-    let (story, partition) = (track.story, track.partition);
+    let (model, partition) = (track.model, track.partition);
     if let Some(rejection) = partition.rejection {
-        return story.epoch_at(partition, &rejection.record.producer).filter(|epoch| Some(*epoch) > rejection.epoch);
+        return model.epoch_at(partition, &rejection.record.producer).filter(|epoch| Some(*epoch) > rejection.epoch);
     }
-    let mut producers = story.cast.producers.iter().filter_map(|one| story.producer(&one.name));
+    let mut producers = model.participants.producers.iter().filter_map(|one| model.producer(&one.name));
     producers.find_map(|producer| {
-        story.epoch_at(partition, &producer.name).filter(|epoch| Some(*epoch) > producer.producer_epoch)
+        model.epoch_at(partition, &producer.name).filter(|epoch| Some(*epoch) > producer.producer_epoch)
     })
 }
 
 /// Returns whether there is a fence now.
 fn fence(picture: &mut Picture, track: &Track<'_>) -> bool {
     let (partition, lane) = (track.partition, &track.lane);
-    if !partition.ever_rejects || !(track.story.input.shows_future || partition.rejection.is_some()) {
+    if !partition.ever_rejects || !(track.model.input.shows_future || partition.rejection.is_some()) {
         return false;
     }
     let area = match lane.side {
@@ -168,7 +168,7 @@ fn fence(picture: &mut Picture, track: &Track<'_>) -> bool {
 }
 
 fn rejected(picture: &mut Picture, track: &Track<'_>, rejection: Rejection<'_>, origin: Point) {
-    let has_bounced = track.story.input.cue != Some(Cue { event: rejection.event, phase: IMPACT });
+    let has_bounced = track.model.input.cue != Some(Cue { event: rejection.event, phase: IMPACT });
     let recoil = if has_bounced { 1.0 } else { 0.0 };
     let reason = match (rejection.epoch, &*rejection.error.error) {
         (Some(epoch), "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED") => format!("Epoch {epoch} is too old"),
@@ -212,7 +212,8 @@ fn rejected(picture: &mut Picture, track: &Track<'_>, rejection: Rejection<'_>, 
         let wire = [point(x, origin.y), point(x, area.center().y - 7.0), point(area.right(), area.center().y - 7.0)];
 
         verdict = verdict.with_all(sparks).with_all(
-            is_above(side, origin).then(|| Part::line(wire, track.story.cast.tone(&rejection.record.producer), 2.0)),
+            is_above(side, origin)
+                .then(|| Part::line(wire, track.model.participants.tone(&rejection.record.producer), 2.0)),
         );
     }
     picture.add(verdict);

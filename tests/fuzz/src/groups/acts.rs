@@ -9,7 +9,7 @@ use engine::rng::Stream;
 use engine::{Command, Duration};
 
 use super::Run;
-use super::stage::{self, CONSUMERS, PATTERNS, TOPICS};
+use super::setup::{self, CONSUMERS, PATTERNS, TOPICS};
 use crate::faults;
 
 /// Does one thing.
@@ -49,7 +49,7 @@ fn process(dice: &mut Stream, run: &mut Run, consumer: String) {
             if dice.below(3) == 0 {
                 run.act(Command::Crash { client });
             }
-            let spec = stage::member(dice, &consumer, stage::plan_of(&run.plans, &consumer));
+            let spec = setup::member(dice, &consumer, setup::plan_of(&run.plans, &consumer));
             run.act(Command::Consumer(spec))
         }
     };

@@ -12,7 +12,7 @@ use engine::{Command, Duration};
 
 use super::Run;
 use super::rest::{self, Member};
-use super::stage::{self, Kind, Way};
+use super::setup::{self, Kind, Way};
 
 /// The consumer that joins.
 const NEWCOMER: &str = "newcomer";
@@ -31,7 +31,7 @@ pub(super) fn check(dice: &mut Stream, run: &mut Run) -> Result<(), String> {
             Kind::Rolling | Kind::Mixed => continue,
         };
         let name = format!("{NEWCOMER}-{place}");
-        let mut spec = stage::member(dice, &name, &(group.clone(), kind));
+        let mut spec = setup::member(dice, &name, &(group.clone(), kind));
         spec.configs.remove("group.instance.id");
         // A topic that it made would be a second change.
         spec.configs.insert("allow.auto.create.topics".to_string(), "false".to_string());

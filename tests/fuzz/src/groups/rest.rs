@@ -11,7 +11,7 @@ use engine::snapshot::{
 };
 
 use super::Run;
-use super::stage::PATTERNS;
+use super::setup::PATTERNS;
 
 type Check = Result<(), String>;
 

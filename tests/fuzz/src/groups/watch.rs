@@ -12,7 +12,7 @@ use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind, NodeId, Time};
 
 use super::races::Races;
-use super::stage::{self, Way};
+use super::setup::{self, Way};
 
 pub(super) type Partitions = BTreeSet<TopicPartition>;
 type Check = Result<(), String>;
@@ -78,7 +78,7 @@ impl Watch {
         let text = |name: &str| spec.configs.get(name).cloned();
         let consumer = Consumer {
             group: text("group.id").unwrap_or_default().as_str().into(),
-            way: stage::way(spec),
+            way: setup::way(spec),
             instance: text("group.instance.id"),
             member: "".into(),
             generation: -1,

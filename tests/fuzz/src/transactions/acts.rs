@@ -1,4 +1,4 @@
-//! What happens to a stage: transactions, calls in any order, second instances, crashes and faults.
+//! What happens to a setup: transactions, calls in any order, second instances, crashes and faults.
 //!
 //! Deliberately not here: what must hold (`rules.rs`).
 
@@ -8,7 +8,7 @@ use engine::Command;
 use engine::rng::Stream;
 
 use super::Run;
-use super::stage::{self, LONELY, PRODUCERS, TOPIC};
+use super::setup::{self, LONELY, PRODUCERS, TOPIC};
 use crate::faults;
 
 /// Does one thing, or a transaction from its beginning to its end.
@@ -130,7 +130,7 @@ fn process(dice: &mut Stream, run: &mut Run, name: String) {
             if dice.below(2) == 0 {
                 run.act(Command::Crash { client: name.clone() });
             }
-            let spec = stage::producer(dice, &name);
+            let spec = setup::producer(dice, &name);
             if run.act(Command::Producer(spec.clone())).is_some() {
                 run.specs.insert(name.clone(), spec);
                 run.act(Command::InitTransactions { producer: name, timeout_ms: timeout(dice) });

@@ -7,7 +7,7 @@ use super::lab::{Lab, View};
 
 /// The section with the toggles and the table.
 pub fn comparison(lab: &Lab, view: &View) -> Html {
-    let (step, shown) = (view.settings.story.step(), &view.settings.shown);
+    let (step, shown) = (view.settings.history.step(), &view.settings.shown);
     let toggle = |assignor: Assignor| {
         let onclick = lab.doing(move |lab| lab.toggle(assignor));
         html! { <button key={assignor.id()} class="button" aria-pressed={shown.contains(&assignor).to_string()} {onclick}>{ assignor.title() }</button> }

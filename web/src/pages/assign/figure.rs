@@ -7,14 +7,14 @@ use picture::{Action, Size};
 use views::assignments::{self, LANES_MAX};
 use yew::{AttrValue, Html, Properties, component, html, use_callback, use_state_eq};
 
-use super::story::step_title;
+use super::history::step_title;
 use crate::ui::controls::{Choice, Segments};
 use crate::ui::figure::SavableFigure;
 
 /// What is drawn.
 #[derive(Clone, PartialEq, Properties)]
 pub struct FigureProps {
-    /// The story and the assignors to compare.
+    /// The history and the assignors to compare.
     pub settings: Rc<Settings>,
 }
 
@@ -35,7 +35,7 @@ pub fn AssignmentFigure(props: &FigureProps) -> Html {
     html! {
         <>
             <div class="lab-bar">
-                <h2>{ step_title(props.settings.story.step()) }</h2>
+                <h2>{ step_title(props.settings.history.step()) }</h2>
                 if is_split {
                     <Segments legend="Assignors" {choices} selected={(*side).clone()} {onselect} />
                 }

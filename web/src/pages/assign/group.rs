@@ -1,7 +1,7 @@
 //! The group and its topics: who is in it, with instance id, rack and subscription; how many partitions there are.
 //!
 //! A subscription and a count change as something that happens. An instance id and a rack are how a program was
-//! started, so they change from the start of the story on.
+//! started, so they change from the start of the history on.
 
 use assignlab::{Change, Member, Plan, Subscription, Topic};
 use yew::{AttrValue, Callback, Html, html};
@@ -14,7 +14,7 @@ const TOPICS: [&str; 8] = ["orders", "payments", "shipments", "refunds", "custom
 
 /// The two panels.
 pub fn group(lab: &Lab, view: &View) -> Html {
-    let plan = &view.settings.story.step().plan;
+    let plan = &view.settings.history.step().plan;
     let joins = accepting(lab, |lab, text| lab.act(Change::Join(Member::new(text.trim()))));
     let creates = accepting(lab, |lab, text| lab.act(Change::Create(topic(text)?)));
     html! {
@@ -53,8 +53,8 @@ fn member_row(lab: &Lab, plan: &Plan, member: &Member) -> Html {
         let id = id.clone();
         accepting(lab, move |lab, text| {
             let text = Some(text.trim().to_owned()).filter(|text| !text.is_empty());
-            lab.edit(|story| {
-                story.amend(|plan| {
+            lab.edit(|history| {
+                history.amend(|plan| {
                     plan.member(&id).into_iter().for_each(|place| write(&mut plan.members[place], text.clone()))
                 })
             })
@@ -109,8 +109,8 @@ fn topic_row(lab: &Lab, topic: &Topic) -> Html {
         let name = name.clone();
         accepting(lab, move |lab, text| {
             let list = racks(text);
-            lab.edit(|story| {
-                story.amend(|plan| {
+            lab.edit(|history| {
+                history.amend(|plan| {
                     plan.topic(&name).into_iter().for_each(|place| plan.topics[place].racks.clone_from(&list))
                 })
             })

@@ -1,11 +1,11 @@
-//! The lab behind the page: the story, what is shown of it, and the way back.
+//! The lab behind the page: the history, what is shown of it, and the way back.
 //!
 //! No markup here, and no arithmetic: that is `assignlab`.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use assignlab::{Assignor, Change, Plan, Refused, SAMPLES, Settings, Story};
+use assignlab::{Assignor, Change, History, Plan, Refused, SAMPLES, Settings};
 use yew::{AttrValue, Callback, MouseEvent};
 
 use crate::ui::router::{Location, Route};
@@ -16,7 +16,7 @@ const UNDO_MAX: usize = 50;
 /// All that the page shows, cheap to clone.
 #[derive(Clone, PartialEq)]
 pub struct View {
-    /// The story, and what is shown of it.
+    /// The history, and what is shown of it.
     pub settings: Rc<Settings>,
     /// Whether an edit can be taken back.
     pub can_undo: bool,
@@ -63,7 +63,7 @@ impl Lab {
         Callback::from(move |_| act(&lab))
     }
 
-    /// Takes the story of an address; without options the lab stays as it is.
+    /// Takes the history of an address; without options the lab stays as it is.
     pub fn open(&self, location: &Location) {
         if location.query.is_empty() {
             return;
@@ -77,12 +77,12 @@ impl Lab {
 
     /// Begins with a sample.
     pub fn open_sample(&self, link: &str) {
-        let settings = Settings::from_link(link).expect("a test holds the samples to be stories");
+        let settings = Settings::from_link(link).expect("a test checks the samples");
         self.show(settings, true);
         self.keep();
     }
 
-    /// The sample whose story this is, whatever step is looked at.
+    /// The sample whose history this is, whatever step is looked at.
     pub fn sample(&self) -> Option<usize> {
         let fields = self.view().settings.fields();
         let own: Vec<String> = fields.into_iter().map(|(name, value)| format!("{name}={value}")).collect();
@@ -96,25 +96,25 @@ impl Lab {
     /// # Errors
     /// The sentence that Kafka or the lab refuses it with.
     pub fn act(&self, change: Change) -> Result<(), String> {
-        self.edit(move |story| story.act(change))
+        self.edit(move |history| history.act(change))
     }
 
-    /// Does something to the story that can be taken back.
+    /// Does something to the history that can be taken back.
     ///
     /// # Errors
     /// The sentence that Kafka or the lab refuses it with.
-    pub fn edit(&self, edit: impl FnOnce(&mut Story) -> Result<(), Refused>) -> Result<(), String> {
+    pub fn edit(&self, edit: impl FnOnce(&mut History) -> Result<(), Refused>) -> Result<(), String> {
         let mut settings = (*self.view().settings).clone();
-        edit(&mut settings.story).map_err(|error| error.to_string())?;
+        edit(&mut settings.history).map_err(|error| error.to_string())?;
         self.show(settings, true);
         self.keep();
         Ok(())
     }
 
-    /// Takes the present group as the start of a new story.
+    /// Takes the present group as the start of a new history.
     pub fn start_here(&self) {
         let mut settings = (*self.view().settings).clone();
-        settings.story = settings.story.anew();
+        settings.history = settings.history.anew();
         self.show(settings, true);
         self.keep();
     }
@@ -128,19 +128,19 @@ impl Lab {
 
     /// The same for a change that depends on the group as it is now.
     pub fn try_act_on(&self, change: impl FnOnce(&Plan) -> Option<Change>) {
-        if let Some(change) = change(&self.view().settings.story.step().plan) {
+        if let Some(change) = change(&self.view().settings.history.step().plan) {
             self.try_act(change);
         }
     }
 
     /// Goes forward or back by a number of steps.
     pub fn go_by(&self, steps: isize) {
-        self.look(|settings| settings.story.go(settings.story.at().saturating_add_signed(steps)));
+        self.look(|settings| settings.history.go(settings.history.at().saturating_add_signed(steps)));
     }
 
     /// Looks at another step.
     pub fn go(&self, at: usize) {
-        self.look(|settings| settings.story.go(at));
+        self.look(|settings| settings.history.go(at));
     }
 
     /// Shows an assignor, or hides it.
@@ -204,11 +204,11 @@ impl Lab {
         changed.emit(());
     }
 
-    /// Keeps the story in the address, without an entry in the history for each change.
+    /// Keeps the history in the address, without an entry in the browser history for each change.
     fn keep(&self) {
         if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
             let address = self.location().to_string();
-            // A page opened from a file may not rewrite its address; the story stays on the page then.
+            // A page opened from a file may not rewrite its address; the history stays on the page then.
             let _ = history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&address));
         }
     }

@@ -7,7 +7,7 @@ use super::lab::View;
 
 /// The section. Partitions are listed by number if the picture groups them that way.
 pub fn table(view: &View) -> Html {
-    let (step, shown) = (view.settings.story.step(), &view.settings.shown);
+    let (step, shown) = (view.settings.history.step(), &view.settings.shown);
     let mut partitions: Vec<TopicPartition> = step.plan.partitions().collect();
     if view.settings.has_links {
         partitions.sort_unstable_by_key(|own| (own.partition, own.topic));

@@ -3,7 +3,7 @@
 use engine::order::Order;
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, point, text};
 
-use super::{Lookup, Stage};
+use super::{Lookup, LookupPhase};
 use crate::ownership::unowned;
 
 /// The narrowest card.
@@ -29,7 +29,7 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
         let more = text(note.at(1.0, 0.6), format!("{most} of {total} brokers shown")).size(12.0).dim().end();
         picture.add(Item::new("brokers").with(more));
     }
-    let is_found = lookup.stage == Stage::Leader;
+    let is_found = lookup.phase == LookupPhase::Leader;
     for (index, &id) in ids.iter().enumerate() {
         let card = area.column(index, ids.len(), (area.width * 0.02).min(18.0));
         let is_host = is_found && host == Some(id);
@@ -44,34 +44,37 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
 }
 
 /// The room on a card under the broker's name.
-fn seat(card: Area) -> Area {
+fn content_area(card: Area) -> Area {
     let padding = (card.width / 24.0).min(14.0);
     card.inset(padding, padding).split_top((card.height * 0.22).max(22.0), 0.0).1
 }
 
 fn broker(lookup: &Lookup<'_>, id: u32, card: Area, is_follower: bool) -> Item {
-    let (name, is_up, seat) = (format!("broker:{id}"), lookup.is_up(id), seat(card));
+    let (name, is_up, content_area) = (format!("broker:{id}"), lookup.is_up(id), content_area(card));
     let (tone, icon) = if is_up { (tone(id), Icon::Server) } else { (Tone::Bad, Icon::Bolt) };
     let body = if is_up {
         marks::tinted_card(card, tone)
     } else {
         Part::rect(card, 12.0).stroke(tone, 1.5).dash(Dash::Dashed)
     };
-    let (at, size) = (point(seat.x + 9.0, (card.y + seat.y) / 2.0), if card.width < 160.0 { 13.0 } else { 15.0 });
+    let (at, size) =
+        (point(content_area.x + 9.0, (card.y + content_area.y) / 2.0), if card.width < 160.0 { 13.0 } else { 15.0 });
     let titles =
         [format!("Broker {id}{}", if is_up { "" } else { " is down" }), format!("Broker {id}"), id.to_string()];
-    let title = font::first_that_fits(&titles, size, Face::Bold, seat.width - 20.0);
+    let title = font::first_that_fits(&titles, size, Face::Bold, content_area.width - 20.0);
     let title = text(at.offset(12.0, 0.0), title).size(size).bold().tone(tone);
     let roles = [format!("Has a replica of P{}", lookup.number), "Replica".to_owned()];
-    let role = text(seat.center(), font::first_that_fits(&roles, 13.0, Face::Sans, seat.width - 4.0)).dim().middle();
-    let outline = Part::rect(seat, 9.0).stroke(Tone::Faint, 1.0).dash(Dash::Dashed);
+    let role = text(content_area.center(), font::first_that_fits(&roles, 13.0, Face::Sans, content_area.width - 4.0))
+        .dim()
+        .middle();
+    let outline = Part::rect(content_area, 9.0).stroke(Tone::Faint, 1.0).dash(Dash::Dashed);
     let replica = is_follower.then(|| [outline, role.into()]).into_iter().flatten();
     let item = Item::new(&name).with(body).with(Part::icon(icon, at, 15.0, tone)).with(title).with_all(replica);
     item.named(name, tone).label(&titles[0])
 }
 
 fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area) {
-    let (seat, is_led) = (seat(card), lookup.leader(lookup.number).is_some());
+    let (content_area, is_led) = (content_area(card), lookup.leader(lookup.number).is_some());
     let tone = if is_led { Tone::Accent } else { Tone::Bad };
     let (start, end) = (slot.at(0.5, 1.0), card.at(0.5, 0.0).offset(0.0, -2.0));
     let turn = start.y + (end.y - start.y) * 0.4;
@@ -86,13 +89,13 @@ fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area)
     });
     let titles =
         if is_led { ["Group coordinator", "Coordinator", "Leader"] } else { ["No coordinator", "Down", "Down"] };
-    let (room, is_tall) = (seat.width - 6.0, seat.height >= 76.0);
+    let (room, is_tall) = (content_area.width - 6.0, content_area.height >= 76.0);
     let size = if room >= 170.0 { 16.0 } else { 12.0 };
-    let at = seat.center().offset(0.0, if is_tall { 4.0 } else { -8.0 });
+    let at = content_area.center().offset(0.0, if is_tall { 4.0 } else { -8.0 });
     let title = text(at, font::first_that_fits(&titles, size, Face::Bold, room)).size(size).bold();
     let status = text(at.offset(0.0, size + 4.0), font::first_that_fits(&status, 12.0, Face::Sans, room)).size(12.0);
     let sign = Part::icon(if is_led { Icon::Crown } else { Icon::Cross }, at.offset(0.0, -24.0), 22.0, Tone::Panel);
-    let [body, stripes] = unowned(seat, 9.0);
+    let [body, stripes] = unowned(content_area, 9.0);
     let item = Item::new("coordinator").with(body.fill(tone)).with(stripes.opacity(if is_led { 0.0 } else { 0.2 }));
     let item = item.with(sign.opacity(if is_tall { 1.0 } else { 0.0 }));
     let item = item.with_all([title, status].map(|line| line.middle().tone(Tone::Panel))).named("coordinator", tone);

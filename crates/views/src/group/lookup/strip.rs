@@ -2,7 +2,7 @@
 
 use picture::{Area, Item, Part, Picture, Shade, Tone, point, text};
 
-use super::{Lookup, Stage, brokers};
+use super::{Lookup, LookupPhase, brokers};
 use crate::ownership::{OFFSETS, unowned};
 
 /// With more partitions than this, the topic is one plain bar.
@@ -15,7 +15,7 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
     let cell = |number: usize| bar.column(number, lookup.count, if lookup.count > CELLS_MAX { 0.0 } else { 1.0 });
     let x = cell(lookup.number).center().x.clamp(bar.x + SLOT_WIDTH / 2.0, bar.right() - SLOT_WIDTH / 2.0);
     let slot = Area::around(point(x, bar.center().y), SLOT_WIDTH, bar.height + 12.0);
-    let is_found = lookup.stage >= Stage::Partition;
+    let is_found = lookup.phase >= LookupPhase::Partition;
 
     let mut item = Item::new("offsets").with(Part::rect(bar, 3.0).fill(Tone::Ink.shade(Shade::Trace)));
     for number in (0..lookup.partitions.len().min(lookup.count)).filter(|_| lookup.count <= CELLS_MAX) {

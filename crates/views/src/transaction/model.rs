@@ -5,10 +5,10 @@ use engine::snapshot::ProducerSnapshot;
 use engine::transaction::{MarkerKind, TransactionState};
 use picture::{Picture, Swatch, Tone};
 
-use super::audience::{self, Audience};
 use super::calls::{self, Line};
-use super::cast::Cast;
 use super::chips::{marker_tone, marker_word};
+use super::consumer_set::{self, ConsumerSet};
+use super::participants::Participants;
 use super::partition::{self, Partition, Rejection};
 use super::state_log::{self, StateLog};
 use super::timeout::Timeout;
@@ -16,41 +16,41 @@ use super::{excerpt, fleet};
 use crate::Input;
 
 /// The state of the transactions at one moment.
-pub struct Story<'a> {
+pub struct Model<'a> {
     pub input: &'a Input<'a>,
     /// The latest events, oldest first.
     pub past: &'a [Event],
-    pub cast: Cast<'a>,
-    /// For each producer of the cast, whether another one holds a newer epoch of its id.
+    pub participants: Participants<'a>,
+    /// For each participating producer, whether another one holds a newer epoch of its id.
     pub is_superseded: Vec<bool>,
-    /// The calls of each producer of the cast.
+    /// The calls of each participating producer.
     pub calls: Vec<Vec<Line<'a>>>,
     pub log: StateLog<'a>,
     pub partitions: Vec<Partition<'a>>,
-    pub audiences: Vec<Audience<'a>>,
+    pub consumer_sets: Vec<ConsumerSet<'a>>,
     pub timeout: Option<Timeout>,
 }
 
-impl<'a> Story<'a> {
+impl<'a> Model<'a> {
     /// Reads the first run.
-    pub fn new(input: &'a Input<'a>) -> Story<'a> {
+    pub fn new(input: &'a Input<'a>) -> Model<'a> {
         let run = &excerpt::near(input.run());
-        let cast = Cast::new(run.last, excerpt::events(input.run()), input.subject.focus.as_deref());
-        let partitions = partition::partitions(&cast, run, excerpt::ends(input.run()));
-        let mut running = vec![None; cast.producers.len()];
+        let participants = Participants::new(run.last, excerpt::events(input.run()), input.subject.focus.as_deref());
+        let partitions = partition::partitions(&participants, run, excerpt::ends(input.run()));
+        let mut running = vec![None; participants.producers.len()];
         for producer in &run.snapshot.producers {
-            cast.place(&producer.name).into_iter().for_each(|place| running[place] = Some(producer));
+            participants.place(&producer.name).into_iter().for_each(|place| running[place] = Some(producer));
         }
-        Story {
+        Model {
             input,
             past: run.past,
             is_superseded: fleet::superseded(&running),
-            timeout: Timeout::new(&cast, input),
-            calls: calls::lines(&cast, run.past),
-            log: StateLog::new(&cast, run),
-            audiences: audience::audiences(&partitions, run),
+            timeout: Timeout::new(&participants, input),
+            calls: calls::lines(&participants, run.past),
+            log: StateLog::new(&participants, run),
+            consumer_sets: consumer_set::consumer_sets(&partitions, run),
             partitions,
-            cast,
+            participants,
         }
     }
 
@@ -61,11 +61,11 @@ impl<'a> Story<'a> {
 
     /// Whether there are so many producers that each is drawn as a tile.
     pub fn is_fleet(&self) -> bool {
-        self.cast.producers.len() > fleet::CARDS_MAX
+        self.participants.producers.len() > fleet::CARDS_MAX
     }
 
     fn started(&self) -> usize {
-        self.cast.producers.iter().filter(|one| self.producer(&one.name).is_some()).count()
+        self.participants.producers.iter().filter(|one| self.producer(&one.name).is_some()).count()
     }
 
     fn fenced(&self) -> usize {
@@ -79,7 +79,7 @@ impl<'a> Story<'a> {
 
     /// Whether records, markers and states show their epochs.
     pub fn shows_epochs(&self) -> bool {
-        self.cast.has_rivals || self.has_rejections()
+        self.participants.has_shared_id || self.has_rejections()
     }
 
     /// The marker that a partition is owed: the coordinator has decided, and the transaction is still open there.
@@ -106,7 +106,10 @@ impl<'a> Story<'a> {
 
     /// Sets the summary, the facts and the legend.
     pub fn describe(&self, picture: &mut Picture) {
-        let received = self.audiences.iter().map(|audience| format!("{} has {}", audience.level(), audience.tally()));
+        let received = self
+            .consumer_sets
+            .iter()
+            .map(|consumer_set| format!("{} has {}", consumer_set.level(), consumer_set.tally()));
         let received = units::list(received);
         picture.summary = self.state_sentence();
         if self.is_fleet() && self.fenced() > 0 {
@@ -116,11 +119,11 @@ impl<'a> Story<'a> {
             let writer = self.input.subject.label(&rejection.record.producer);
             picture.summary +=
                 &format!(" {} rejected a write from {writer} with {}.", partition.name, rejection.error.error);
-        } else if self.audiences.iter().any(|audience| !audience.receipts.is_empty()) {
+        } else if self.consumer_sets.iter().any(|consumer_set| !consumer_set.receipts.is_empty()) {
             picture.summary += &format!(" Of the records written, {received}.");
         }
         self.add_facts(picture);
-        if self.cast.ids.is_empty() {
+        if self.participants.ids.is_empty() {
             return picture.explain(Swatch::Filled, Tone::Dim, "Written");
         }
         picture.explain(Swatch::Hatched, Tone::Dim, "In an open transaction");
@@ -142,7 +145,7 @@ impl<'a> Story<'a> {
 
     fn state_sentence(&self) -> String {
         let Some(known) = self.log.latest() else {
-            let sentence = if self.cast.ids.is_empty() {
+            let sentence = if self.participants.ids.is_empty() {
                 "No producer has a transactional.id, so each record is written on its own."
             } else {
                 "The coordinator has no state yet: no call to initTransactions() has succeeded."
@@ -192,13 +195,13 @@ impl<'a> Story<'a> {
             picture.fact("decision", entry.state.name());
             picture.fact("marker", marker_word(kind));
         }
-        for audience in &self.audiences {
-            picture.fact(audience.level(), audience.received);
+        for consumer_set in &self.consumer_sets {
+            picture.fact(consumer_set.level(), consumer_set.received);
         }
         for partition in &self.partitions {
             picture.fact(format!("lso.{}", partition.name), partition.stable_offset());
         }
-        for (producer, lines) in self.cast.producers.iter().zip(&self.calls) {
+        for (producer, lines) in self.participants.producers.iter().zip(&self.calls) {
             let exception = lines.iter().rev().find_map(Line::exception);
             picture.fact(format!("exception.{}", producer.name), exception.unwrap_or("none"));
         }

@@ -7,8 +7,8 @@ use engine::event::{MessageView, TopicPartition};
 use engine::{Event, EventKind, Moment};
 use picture::Tone;
 
-use super::cast::Cast;
 use super::notes::{self, Kind, Note};
+use super::participants::Participants;
 use super::scope::is_routine;
 use crate::Input;
 
@@ -40,7 +40,7 @@ pub struct Message<'a> {
 }
 
 #[derive(Debug, Default)]
-pub struct Script<'a> {
+pub struct Excerpt<'a> {
     pub rows: Vec<Row<'a>>,
     pub messages: Vec<Message<'a>>,
     /// How many rows have happened.
@@ -50,25 +50,25 @@ pub struct Script<'a> {
     places: BTreeMap<u64, usize>,
 }
 
-impl<'a> Script<'a> {
+impl<'a> Excerpt<'a> {
     /// A row has up to three events, so this makes at least `rows` rows on either side if there are that many.
     pub fn new(
         input: &Input<'a>,
-        cast: &Cast,
+        participants: &Participants,
         (past, future): (&[&'a Event], &[&'a Event]),
         rows: usize,
-    ) -> Script<'a> {
-        let shown = |event: &&'a Event| Some((*event, cast.lane_of(event)?));
+    ) -> Excerpt<'a> {
+        let shown = |event: &&'a Event| Some((*event, participants.lane_of(event)?));
         let past: Vec<_> = past.iter().rev().filter_map(shown).take(rows * 3).collect();
         let future: Vec<_> = future.iter().filter_map(shown).take(rows * 3).collect();
-        let mut script = Script { is_cut: (past.len() == rows * 3, future.len() == rows * 3), ..Script::default() };
-        past.into_iter().rev().for_each(|(event, lane)| script.add(input, cast, event, lane));
-        script.present = script.rows.len();
-        future.into_iter().for_each(|(event, lane)| script.add(input, cast, event, lane));
-        script
+        let mut excerpt = Excerpt { is_cut: (past.len() == rows * 3, future.len() == rows * 3), ..Excerpt::default() };
+        past.into_iter().rev().for_each(|(event, lane)| excerpt.add(input, participants, event, lane));
+        excerpt.present = excerpt.rows.len();
+        future.into_iter().for_each(|(event, lane)| excerpt.add(input, participants, event, lane));
+        excerpt
     }
 
-    fn add(&mut self, input: &Input<'a>, cast: &Cast, event: &'a Event, lane: usize) {
+    fn add(&mut self, input: &Input<'a>, participants: &Participants, event: &'a Event, lane: usize) {
         let fresh = Row { lane, moment: event.moment, arrival: None, note: None };
         let is_open = |row: &Row<'_>| row.lane == lane && row.moment == event.moment;
         let note = match &event.kind {
@@ -77,17 +77,17 @@ impl<'a> Script<'a> {
                 if !self.rows.last().is_some_and(is_open) {
                     self.rows.push(fresh);
                 }
-                let place = self.message(input, cast, message);
+                let place = self.message(input, participants, message);
                 return self.messages[place].sent = Some((event, self.rows.len() - 1));
             }
             EventKind::MessageArrived { message } | EventKind::MessageLost { message } => {
-                let place = self.message(input, cast, message);
+                let place = self.message(input, participants, message);
                 self.messages[place].ends = Some(self.rows.len());
                 self.messages[place].is_lost = matches!(event.kind, EventKind::MessageLost { .. });
                 return self.rows.push(Row { arrival: Some(place), ..fresh });
             }
             _ => {
-                let titled = cast.lanes[lane].only_partition().map(|(partition, _)| partition);
+                let titled = participants.lanes[lane].only_partition().map(|(partition, _)| partition);
                 Note::of(event, input.run().keys, &|partition: &TopicPartition| titled == Some(partition))
             }
         };
@@ -98,7 +98,7 @@ impl<'a> Script<'a> {
     }
 
     /// The place of a message, which is added if it is new.
-    fn message(&mut self, input: &Input<'a>, cast: &Cast, view: &'a Rc<MessageView>) -> usize {
+    fn message(&mut self, input: &Input<'a>, participants: &Participants, view: &'a Rc<MessageView>) -> usize {
         let place = *self.places.entry(view.id).or_insert(self.messages.len());
         if place < self.messages.len() {
             return place;
@@ -119,7 +119,7 @@ impl<'a> Script<'a> {
                 view.end.filter(|_| !view.markers.is_empty()).map_or(Tone::Ink, notes::tone_of),
             ),
         };
-        let lanes = (cast.place(&view.from).unwrap_or(0), cast.place(&view.to).unwrap_or(0));
+        let lanes = (participants.place(&view.from).unwrap_or(0), participants.place(&view.to).unwrap_or(0));
         let request = details.and_then(|details| details.request);
         self.messages.push(Message { view, lanes, sent: None, ends: None, is_lost: false, request, wordings, tone });
         place

@@ -12,7 +12,7 @@ use crate::Run;
 const RECENT_MAX: usize = 64;
 
 /// The consumers that read the partitions with one isolation level.
-pub struct Audience<'a> {
+pub struct ConsumerSet<'a> {
     pub is_read_committed: bool,
     /// Their names, including those of consumers that start later.
     pub names: Vec<&'a str>,
@@ -24,7 +24,7 @@ pub struct Audience<'a> {
     pub total: Option<u64>,
 }
 
-/// One record as an audience sees it.
+/// One record as a consumer set sees it.
 #[derive(Clone, Copy)]
 pub struct Receipt<'a> {
     /// The place of its partition.
@@ -46,8 +46,8 @@ pub enum Delivery {
     NotFetched,
 }
 
-/// The `read_committed` audience, then the `read_uncommitted` one; each only if it has a consumer.
-pub fn audiences<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<Audience<'a>> {
+/// The `read_committed` consumer set, then the `read_uncommitted` one; each only if it has a consumer.
+pub fn consumer_sets<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<ConsumerSet<'a>> {
     let shown: BTreeSet<_> =
         order::set(partitions.iter().map(|partition| (&*partition.at.topic, partition.at.partition)));
     let reads_shown = |consumer: &&ConsumerSnapshot| {
@@ -68,7 +68,7 @@ pub fn audiences<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<Audienc
         |partition: &Partition<'_>| partition.log().first().is_none_or(|first| first.offset <= partition.first_offset);
     let is_complete = records.len() < RECENT_MAX && partitions.iter().all(is_whole);
     records.drain(..records.len().saturating_sub(RECENT_MAX));
-    let audience = |is_read_committed: bool| {
+    let consumer_set = |is_read_committed: bool| {
         let all = run.last.consumers.iter().chain(&run.snapshot.consumers);
         let names: BTreeSet<&str> = order::set(
             all.filter(|one| one.is_read_committed == is_read_committed).filter(reads_shown).map(|one| &*one.name),
@@ -76,7 +76,7 @@ pub fn audiences<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<Audienc
         let members: Vec<_> = run.snapshot.consumers.iter().filter(|one| names.contains(&*one.name)).collect();
         let receipts = receipts(partitions, &records, &members, is_read_committed);
         let known = receipts.iter().filter(|receipt| receipt.delivery == Delivery::Received).count() as u64;
-        (!names.is_empty()).then(|| Audience {
+        (!names.is_empty()).then(|| ConsumerSet {
             is_read_committed,
             names: names.into_iter().collect(),
             received: if is_complete { known } else { members.iter().map(|one| one.read_count).sum() },
@@ -84,7 +84,7 @@ pub fn audiences<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<Audienc
             receipts,
         })
     };
-    [true, false].into_iter().filter_map(audience).collect()
+    [true, false].into_iter().filter_map(consumer_set).collect()
 }
 
 fn receipts<'a>(
@@ -117,7 +117,7 @@ fn receipts<'a>(
     records.iter().map(receipt).collect()
 }
 
-impl Audience<'_> {
+impl ConsumerSet<'_> {
     /// The value of `isolation.level`.
     pub fn level(&self) -> &'static str {
         if self.is_read_committed { "read_committed" } else { "read_uncommitted" }

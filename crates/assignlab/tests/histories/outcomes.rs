@@ -2,12 +2,12 @@
 
 use assignlab::{Assignor, Change, Group, GroupMember, GroupTopic, TopicPartition};
 
-use crate::{held, moved, outcome, story};
+use crate::{held, history, moved, outcome};
 
 #[track_caller]
 fn check_sentence(link: &str, id: &str, expected: &str) {
-    let story = story(link);
-    assert_eq!(outcome(story.step(), id).sentence(&story.step().plan), expected, "{id} in {link}");
+    let history = history(link);
+    assert_eq!(outcome(history.step(), id).sentence(&history.step().plan), expected, "{id} in {link}");
 }
 
 #[test]
@@ -35,12 +35,12 @@ fn sentences_say_what_happened() {
 
 #[test]
 fn an_empty_group_has_no_assignment_and_comes_back() {
-    let story = story("topics=orders:2&members=A&do=leave:A,join:A");
+    let history = history("topics=orders:2&members=A&do=leave:A,join:A");
     for assignor in Assignor::ALL {
-        let [_, gone, back] = [0, 1, 2].map(|step| story.steps()[step].outcome(assignor).clone());
+        let [_, gone, back] = [0, 1, 2].map(|step| history.steps()[step].outcome(assignor).clone());
         assert_eq!((gone.rounds, gone.error, gone.moves.len()), (0, None, 2), "{assignor:?}");
         assert_eq!(gone.assignment, Vec::<Vec<TopicPartition>>::new());
-        assert_eq!((back.counts(), back.dealt.len(), back.moves.len()), (vec![2], 2, 0), "{assignor:?}");
+        assert_eq!((back.counts(), back.newly_assigned.len(), back.moves.len()), (vec![2], 2, 0), "{assignor:?}");
     }
 }
 
@@ -79,10 +79,10 @@ fn a_topic_without_metadata_is_refused_by_the_coordinators_assignors() {
 
 #[test]
 fn every_partition_has_one_member_in_every_step() {
-    let story = story(
+    let history = history(
         "topics=orders:6,payments:4&members=A,B&do=join:C,grow:orders:9,create:new:3,leave:A,delete:payments,subscribe:B:orders,join:D:i1",
     );
-    for step in story.steps() {
+    for step in history.steps() {
         for assignor in Assignor::ALL.into_iter().take(6) {
             for own in step.plan.partitions() {
                 assert_eq!(step.outcome(assignor).owners(own).count(), 1, "{own:?} {assignor:?} {:?}", step.change);
@@ -93,16 +93,16 @@ fn every_partition_has_one_member_in_every_step() {
 
 #[test]
 fn a_deleted_topic_takes_its_partitions_along() {
-    let mut story = story("topics=a:2,b:2&members=A,B:::b&do=delete:b");
-    assert_eq!(held(story.step(), "client-sticky"), "A P0,P1 · B");
-    assert_eq!(moved(story.step(), "client-sticky"), "");
-    story.act(Change::Create(assignlab::Topic::new("b", 2))).unwrap();
-    assert_eq!(outcome(story.step(), "client-sticky").dealt.len(), 2, "it is another topic");
+    let mut history = history("topics=a:2,b:2&members=A,B:::b&do=delete:b");
+    assert_eq!(held(history.step(), "client-sticky"), "A P0,P1 · B");
+    assert_eq!(moved(history.step(), "client-sticky"), "");
+    history.act(Change::Create(assignlab::Topic::new("b", 2))).unwrap();
+    assert_eq!(outcome(history.step(), "client-sticky").newly_assigned.len(), 2, "it is another topic");
 }
 
 #[test]
 fn members_of_a_share_group_share() {
-    let three = story("topics=orders:2&members=A,B,C");
+    let three = history("topics=orders:2&members=A,B,C");
     let outcome = outcome(three.step(), "share-simple");
     assert_eq!(outcome.counts().iter().sum::<usize>(), 4);
     assert_eq!(outcome.without_member(&three.step().plan), []);
@@ -110,9 +110,9 @@ fn members_of_a_share_group_share() {
 
 #[test]
 fn partitions_that_nobody_subscribes_to_have_nobody() {
-    let story = story("topics=a:2,b:1&members=A:::a");
+    let history = history("topics=a:2,b:1&members=A:::a");
     for assignor in Assignor::ALL {
-        let without = story.step().outcome(assignor).without_member(&story.step().plan);
+        let without = history.step().outcome(assignor).without_member(&history.step().plan);
         assert_eq!(without, [TopicPartition { topic: 1, partition: 0 }], "{assignor:?}");
     }
 }
@@ -122,11 +122,11 @@ fn the_whole_lab_at_its_limits_is_computed_soon() {
     let topics: Vec<String> = (0..8).map(|number| format!("t{number}:30")).collect();
     let members: Vec<String> =
         (0..23).map(|number| format!("m{number}:::t{}~t{}", number % 8, (number + 3) % 8)).collect();
-    let mut story = story(&format!("topics={}&members={}", topics.join(","), members.join(",")));
+    let mut history = history(&format!("topics={}&members={}", topics.join(","), members.join(",")));
     for number in 0..20 {
         let id = format!("x{number}");
-        story.act(Change::Join(assignlab::Member::new(id.clone()))).unwrap();
-        story.act(Change::Leave { member: id }).unwrap();
+        history.act(Change::Join(assignlab::Member::new(id.clone()))).unwrap();
+        history.act(Change::Leave { member: id }).unwrap();
     }
-    assert_eq!(story.steps().len(), 41);
+    assert_eq!(history.steps().len(), 41);
 }

@@ -15,26 +15,26 @@ use crate::ui::controls::{Choice, Select, copy};
 const LEAVERS: usize = 6;
 
 /// The inputs beside the picture.
-pub fn story(lab: &Lab, view: &View) -> Html {
-    let story = &view.settings.story;
-    let at = story.at();
-    let next = story.next().map_or_else(|| "Next".to_owned(), |change| format!("Next: {change}"));
+pub fn history(lab: &Lab, view: &View) -> Html {
+    let history = &view.settings.history;
+    let at = history.at();
+    let next = history.next().map_or_else(|| "Next".to_owned(), |change| format!("Next: {change}"));
     html! {
         <section class="lab-inputs" aria-label="Changes to the group">
             if let Some(error) = &view.error { <p class="lab-error" role="alert">{ error }</p> }
             <div class="assign-stepper">
                 <button class="button" disabled={at == 0} onclick={lab.doing(|lab| lab.go_by(-1))}>{ "Back" }</button>
-                <button class="button primary" disabled={story.next().is_none()} onclick={lab.doing(|lab| lab.go_by(1))}>{ next }</button>
+                <button class="button primary" disabled={history.next().is_none()} onclick={lab.doing(|lab| lab.go_by(1))}>{ next }</button>
             </div>
             <div class="lab-row" role="group" aria-label="Change the group">{ acts(lab, view) }</div>
-            if story.step().plan.topics.len() > 1 {
+            if history.step().plan.topics.len() > 1 {
                 <label class="check">
                     <input type="checkbox" checked={view.settings.has_links} onclick={lab.doing(Lab::toggle_links)} />
                     { "Link partitions with the same number" }
                 </label>
             }
             <h2>{ "Steps" }</h2>
-            <ol class="assign-steps">{ for story.steps().iter().enumerate().map(|(place, step)| step_button(lab, at, place, step)) }</ol>
+            <ol class="assign-steps">{ for history.steps().iter().enumerate().map(|(place, step)| step_button(lab, at, place, step)) }</ol>
             <div class="lab-row">
                 <button class="button" disabled={!view.can_undo} onclick={lab.doing(Lab::undo)}>{ "Undo" }</button>
                 <button class="button" disabled={at == 0} title="Drop the other steps and keep the current group" onclick={lab.doing(Lab::start_here)}>{ "Start from here" }</button>
@@ -68,7 +68,7 @@ pub fn step_title(step: &Step) -> String {
 
 /// Buttons that add a consumer, add a partition to the first topic, and remove a consumer.
 fn acts(lab: &Lab, view: &View) -> Html {
-    let plan = &view.settings.story.step().plan;
+    let plan = &view.settings.history.step().plan;
     let remove = |member: &Member| {
         let (text, change) = (format!("Remove {}", member.id), Change::Leave { member: member.id.clone() });
         html! { <button key={text.clone()} class="button" onclick={lab.doing(move |lab| lab.try_act(change.clone()))}>{ text }</button> }

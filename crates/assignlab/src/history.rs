@@ -1,12 +1,12 @@
 //! A plan and the changes that followed, with what every assignor made of each.
 //!
-//! Deliberately not here: undoing. A story is cheap to clone, so whoever wants to go back keeps the one before.
+//! Deliberately not here: undoing. A history is cheap to clone, so whoever wants to go back keeps the one before.
 
 use std::rc::Rc;
 
 use crate::{Assignor, Change, Outcome, Plan, Refused, limits};
 
-/// One plan of a story, and how it came to be.
+/// One plan of a history, and how it came to be.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
     /// What happened; `None` at the start.
@@ -19,7 +19,7 @@ pub struct Step {
 
 /// A plan and the changes that followed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Story {
+pub struct History {
     steps: Vec<Rc<Step>>,
     at: usize,
 }
@@ -40,8 +40,8 @@ impl Step {
     }
 }
 
-impl Story {
-    /// A story that begins with this plan.
+impl History {
+    /// A history that begins with this plan.
     ///
     /// # Errors
     /// What is wrong with the plan.
@@ -84,7 +84,7 @@ impl Story {
     /// this.
     ///
     /// # Errors
-    /// What Kafka or the lab refuses; the story stays as it is.
+    /// What Kafka or the lab refuses; the history stays as it is.
     pub fn act(&mut self, change: Change) -> Result<(), Refused> {
         if self.next() != Some(&change) {
             let plan = change.apply(&self.step().plan)?;
@@ -99,24 +99,24 @@ impl Story {
         Ok(())
     }
 
-    /// A story that begins with the present plan, as if everybody had just joined.
+    /// A history that begins with the present plan, as if everybody had just joined.
     pub fn anew(&self) -> Self {
         Self { steps: vec![Step::after(None, None, self.step().plan.clone())], at: 0 }
     }
 
-    /// The same story with another rack or instance id of a member, or other racks of a topic, from the start on.
+    /// The same history with another rack or instance id of a member, or other racks of a topic, from the start on.
     ///
     /// # Errors
-    /// What is wrong with the plan then; the story stays as it is.
+    /// What is wrong with the plan then; the history stays as it is.
     pub fn amend(&mut self, amend: impl Fn(&mut Plan)) -> Result<(), Refused> {
         let mut plan = self.steps[0].plan.clone();
         amend(&mut plan);
-        let mut story = Self::new(plan)?;
+        let mut history = Self::new(plan)?;
         for change in self.steps.iter().filter_map(|step| step.change.clone()) {
-            story.act(amended(change, &amend))?;
+            history.act(amended(change, &amend))?;
         }
-        story.go(self.at);
-        *self = story;
+        history.go(self.at);
+        *self = history;
         Ok(())
     }
 

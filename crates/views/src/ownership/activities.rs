@@ -31,7 +31,7 @@ pub enum Kind {
 
 /// One event of a group.
 #[derive(Clone, Copy, Debug)]
-pub struct Happening<'a> {
+pub struct Activity<'a> {
     pub event: &'a Event,
     pub kind: Kind,
     pub member: Option<usize>,
@@ -70,7 +70,7 @@ impl Kind {
     }
 }
 
-impl Happening<'_> {
+impl Activity<'_> {
     pub fn time(&self) -> Time {
         self.event.moment.time
     }
@@ -162,7 +162,7 @@ fn read_group(event: &GroupEvent) -> Option<(About<'_>, Kind)> {
 }
 
 /// The events of the roster's group. A departure takes several events; only the first one counts as leaving.
-pub fn happenings<'a>(events: impl Iterator<Item = &'a Event>, roster: &Roster<'_>) -> Vec<Happening<'a>> {
+pub fn activities<'a>(events: impl Iterator<Item = &'a Event>, roster: &Roster<'_>) -> Vec<Activity<'a>> {
     let mut ids: BTreeMap<&str, Option<usize>> = BTreeMap::new();
     let mut is_gone = vec![false; roster.names.len()];
     let mut found = Vec::new();
@@ -191,7 +191,7 @@ pub fn happenings<'a>(events: impl Iterator<Item = &'a Event>, roster: &Roster<'
             (Some(member), Kind::Joins | Kind::Gets) => is_gone[member] = false,
             _ => {}
         }
-        found.push(Happening { event, kind, member, partitions });
+        found.push(Activity { event, kind, member, partitions });
     }
     found
 }
@@ -216,17 +216,17 @@ pub const TOGETHER: u64 = 20_000;
 /// The same for joining: consumers that start together find their coordinator a few retries apart.
 const STARTING_TOGETHER: u64 = 500_000;
 
-/// The happenings of the wanted kinds, with simultaneous ones of a kind merged.
-pub fn changes(happenings: &[Happening<'_>], is_wanted: impl Fn(Kind) -> bool) -> Vec<Change> {
+/// The activities of the wanted kinds, with simultaneous ones of a kind merged.
+pub fn changes(activities: &[Activity<'_>], is_wanted: impl Fn(Kind) -> bool) -> Vec<Change> {
     let mut changes: Vec<Change> = Vec::new();
-    for happening in happenings.iter().filter(|happening| is_wanted(happening.kind)) {
-        let Some(member) = happening.member else { continue };
-        let reach = if happening.kind == Kind::Joins { STARTING_TOGETHER } else { TOGETHER };
-        let mut recent = changes.iter_mut().rev().take_while(|last| happening.time().since(last.time).0 <= reach);
-        match recent.find(|last| last.kind == happening.kind) {
+    for activity in activities.iter().filter(|activity| is_wanted(activity.kind)) {
+        let Some(member) = activity.member else { continue };
+        let reach = if activity.kind == Kind::Joins { STARTING_TOGETHER } else { TOGETHER };
+        let mut recent = changes.iter_mut().rev().take_while(|last| activity.time().since(last.time).0 <= reach);
+        match recent.find(|last| last.kind == activity.kind) {
             Some(last) if last.members.contains(&member) => {}
             Some(last) => last.members.push(member),
-            None => changes.push(Change { time: happening.time(), kind: happening.kind, members: vec![member] }),
+            None => changes.push(Change { time: activity.time(), kind: activity.kind, members: vec![member] }),
         }
     }
     changes

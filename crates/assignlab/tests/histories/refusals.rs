@@ -2,7 +2,7 @@
 
 use assignlab::{Change, Member, Plan, Settings, Subscription, Topic};
 
-use crate::story;
+use crate::history;
 
 /// What a link is refused for.
 #[track_caller]
@@ -59,38 +59,38 @@ fn limits_say_what_to_do() {
 }
 
 #[test]
-fn a_refused_change_leaves_the_story_as_it_is() {
-    let mut story = story("topics=orders:6&members=A&do=join:B&at=0");
-    let before = story.clone();
-    assert!(story.act(Change::Join(Member::new("A"))).is_err());
-    assert!(story.act(Change::Leave { member: "B".into() }).is_err());
-    assert!(story.amend(|plan| plan.topics[0].partitions = 0).is_err());
+fn a_refused_change_leaves_the_history_as_it_is() {
+    let mut history = history("topics=orders:6&members=A&do=join:B&at=0");
+    let before = history.clone();
+    assert!(history.act(Change::Join(Member::new("A"))).is_err());
+    assert!(history.act(Change::Leave { member: "B".into() }).is_err());
+    assert!(history.amend(|plan| plan.topics[0].partitions = 0).is_err());
     let nothing = Plan { topics: vec![Topic::new("a", 0)], ..Plan::default() };
-    assert!(assignlab::Story::new(nothing).is_err());
-    assert_eq!(story, before);
+    assert!(assignlab::History::new(nothing).is_err());
+    assert_eq!(history, before);
 }
 
 #[test]
 fn what_happened_later_is_forgotten_unless_it_happens_again() {
-    let mut story = story("topics=orders:6&members=A&do=join:B,join:C&at=0");
-    story.act(Change::Join(Member::new("B"))).unwrap();
-    assert_eq!((story.at(), story.steps().len()), (1, 3));
-    story.act(Change::Subscribe { member: "A".into(), subscription: Subscription::Named(vec![]) }).unwrap();
-    assert_eq!((story.at(), story.steps().len(), story.next()), (2, 3, None));
-    assert_eq!(story.ids(), ["A", "B"]);
-    assert_eq!(story.anew().step().plan, story.step().plan);
+    let mut history = history("topics=orders:6&members=A&do=join:B,join:C&at=0");
+    history.act(Change::Join(Member::new("B"))).unwrap();
+    assert_eq!((history.at(), history.steps().len()), (1, 3));
+    history.act(Change::Subscribe { member: "A".into(), subscription: Subscription::Named(vec![]) }).unwrap();
+    assert_eq!((history.at(), history.steps().len(), history.next()), (2, 3, None));
+    assert_eq!(history.ids(), ["A", "B"]);
+    assert_eq!(history.anew().step().plan, history.step().plan);
 }
 
 #[test]
 fn racks_are_amended_from_the_start_on() {
-    let mut story = story("topics=orders:2:a.b&members=A&do=join:B,leave:B,join:B&at=1");
+    let mut history = history("topics=orders:2:a.b&members=A&do=join:B,leave:B,join:B&at=1");
     let rack = |plan: &mut Plan| {
         let place = plan.member("B");
         place.into_iter().for_each(|place| plan.members[place].rack = Some("a".into()));
     };
-    story.amend(rack).unwrap();
-    assert_eq!(story.at(), 1);
+    history.amend(rack).unwrap();
+    assert_eq!(history.at(), 1);
     let racks: Vec<_> =
-        story.steps().iter().map(|step| step.plan.members.last().and_then(|member| member.rack.clone())).collect();
+        history.steps().iter().map(|step| step.plan.members.last().and_then(|member| member.rack.clone())).collect();
     assert_eq!(racks, [None, Some("a".to_owned()), None, Some("a".to_owned())]);
 }

@@ -2,7 +2,7 @@
 
 use assignlab::{Assignor, UnknownAssignor};
 
-use crate::{held, moved, outcome, story};
+use crate::{held, history, moved, outcome};
 
 const RANGE: &str = "client-range";
 const ROUND_ROBIN: &str = "client-roundrobin";
@@ -17,21 +17,21 @@ const IN_TURN: &str = "topics=orders:6&members=A&do=join:B,join:C,leave:B";
 #[track_caller]
 fn check_held(link: &str, cases: &[(&str, &str)]) {
     for (id, expected) in cases {
-        assert_eq!(held(story(link).step(), id), *expected, "{id} in {link}");
+        assert_eq!(held(history(link).step(), id), *expected, "{id} in {link}");
     }
 }
 
 #[track_caller]
 fn check_counts(link: &str, cases: &[(&str, &[usize])]) {
     for (id, expected) in cases {
-        assert_eq!(outcome(story(link).step(), id).counts(), *expected, "{id} in {link}");
+        assert_eq!(outcome(history(link).step(), id).counts(), *expected, "{id} in {link}");
     }
 }
 
 #[track_caller]
 fn check_moved(link: &str, cases: &[(&str, &str)]) {
     for (id, expected) in cases {
-        assert_eq!(moved(story(link).step(), id), *expected, "{id} in {link}");
+        assert_eq!(moved(history(link).step(), id), *expected, "{id} in {link}");
     }
 }
 
@@ -49,7 +49,7 @@ fn range_gives_runs_and_round_robin_deals() {
 
 #[test]
 fn eight_members_share_six_partitions_and_two_are_idle() {
-    let eight = story("topics=orders:6&members=c1,c2,c3,c4,c5,c6,c7,c8");
+    let eight = history("topics=orders:6&members=c1,c2,c3,c4,c5,c6,c7,c8");
     for id in [RANGE, ROUND_ROBIN] {
         let outcome = outcome(eight.step(), id);
         assert_eq!(outcome.counts(), [1, 1, 1, 1, 1, 1, 0, 0], "{id}");
@@ -65,7 +65,7 @@ fn range_loads_the_first_member_topic_after_topic() {
 
 #[test]
 fn partitions_of_one_number_meet_under_range_only() {
-    let two = story("topics=orders:3,payments:3&members=c1,c2");
+    let two = history("topics=orders:3,payments:3&members=c1,c2");
     assert_eq!(outcome(two.step(), RANGE).meetings(&two.step().plan), [Some(0), Some(0), Some(1)]);
     assert_eq!(outcome(two.step(), ROUND_ROBIN).meetings(&two.step().plan), [None; 3]);
 }
@@ -77,15 +77,15 @@ fn another_member_moves_more_under_round_robin() {
         &[(RANGE, "P2 P4 P5"), (ROUND_ROBIN, "P2 P3 P4 P5"), (SERVER_RANGE, "P2 P4 P5")],
     );
     check_moved("topics=orders:6&members=A,B,C&do=leave:B", &[(RANGE, "P2 P3"), (ROUND_ROBIN, "P1 P2 P3 P4")]);
-    assert_eq!(outcome(story("topics=orders:6&members=A,B&do=join:C").step(), RANGE).moves.len(), 3);
+    assert_eq!(outcome(history("topics=orders:6&members=A,B&do=join:C").step(), RANGE).moves.len(), 3);
 }
 
 #[test]
 fn sticky_moves_less() {
-    let mut story = story(IN_TURN);
+    let mut history = history(IN_TURN);
     let counters = [(STICKY, 2, 2), (COOPERATIVE, 2, 2), (RANGE, 3, 2), (ROUND_ROBIN, 4, 4), (UNIFORM, 2, 2)];
     for (id, joins, leaves) in counters {
-        let moves = [2, 3].map(|step| outcome(&story.steps()[step], id).moves.len());
+        let moves = [2, 3].map(|step| outcome(&history.steps()[step], id).moves.len());
         assert_eq!(moves, [joins, leaves], "{id}");
     }
     for (id, last) in [
@@ -94,36 +94,36 @@ fn sticky_moves_less() {
         (RANGE, "A P0,P1,P2 · C P3,P4,P5"),
         (ROUND_ROBIN, "A P0,P2,P4 · C P1,P3,P5"),
     ] {
-        assert_eq!(held(story.step(), id), last, "{id}");
+        assert_eq!(held(history.step(), id), last, "{id}");
     }
     for id in [STICKY, COOPERATIVE] {
-        let steps = story.steps();
+        let steps = history.steps();
         assert_eq!(held(&steps[0], id), "A P0,P1,P2,P3,P4,P5", "{id}");
         assert_eq!(held(&steps[1], id), "A P0,P1,P2 · B P3,P4,P5", "{id}");
         assert_eq!(moved(&steps[2], id), "P2 P5", "{id}");
         let to: Vec<_> = outcome(&steps[3], id).moves.iter().map(|moved| moved.to.join("")).collect();
         assert_eq!((moved(&steps[3], id).as_str(), to.join("")), ("P3 P4", "AC".to_owned()), "{id}");
     }
-    story.go(2);
-    let sentence = outcome(story.step(), STICKY).sentence(&story.step().plan);
+    history.go(2);
+    let sentence = outcome(history.step(), STICKY).sentence(&history.step().plan);
     assert_eq!(sentence, "P2 and P5 move to C. 4 partitions stay.");
 }
 
 #[test]
 fn sticky_takes_everything_away_and_cooperative_sticky_what_moves() {
-    let story = story(IN_TURN);
-    let joined = &story.steps()[2];
+    let history = history(IN_TURN);
+    let joined = &history.steps()[2];
     let figures = |id| (outcome(joined, id).revoked, outcome(joined, id).rounds, outcome(joined, id).freed.len());
     assert_eq!(figures(STICKY), (6, 1, 0));
     assert_eq!(figures(RANGE), (6, 1, 0));
     assert_eq!(figures(COOPERATIVE), (2, 2, 2));
     assert_eq!(figures(UNIFORM), (2, 1, 0));
-    assert_eq!(outcome(&story.steps()[3], COOPERATIVE).rounds, 1, "what B had is free already");
+    assert_eq!(outcome(&history.steps()[3], COOPERATIVE).rounds, 1, "what B had is free already");
 }
 
 #[test]
 fn assignors_of_the_coordinator_balance_counts() {
-    let joined = story("topics=orders:6&members=A&do=join:B,join:C");
+    let joined = history("topics=orders:6&members=A&do=join:B,join:C");
     assert_eq!(outcome(joined.step(), UNIFORM).counts(), [2, 2, 2]);
     assert_eq!(moved(joined.step(), UNIFORM), "P2 P5");
     assert_eq!(held(joined.step(), UNIFORM).rsplit(" · ").next(), Some("C P2,P5"));
@@ -145,7 +145,7 @@ fn assignors_of_the_coordinator_ignore_racks() {
     let racks = "topics=orders:6:a.b.c&members=A::c,B::a,C::b";
     let none = "topics=orders:6&members=A,B,C";
     for id in [UNIFORM, SERVER_RANGE, "share-simple"] {
-        assert_eq!(held(story(racks).step(), id), held(story(none).step(), id), "{id}");
+        assert_eq!(held(history(racks).step(), id), held(history(none).step(), id), "{id}");
     }
     check_held(racks, &[(RANGE, "A P2,P5 · B P0,P3 · C P1,P4")]);
 }

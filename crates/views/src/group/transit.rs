@@ -1,4 +1,4 @@
-//! The air above or beside the cards: partitions without an owner, and the trails that show where they travel.
+//! The transit area above or beside the cards: partitions without an owner, and the trails that show where they travel.
 
 use engine::order::Order;
 use picture::{Area, Dash, Item, Part, Picture, Point, Size, Tone, curve, point, text};
@@ -9,14 +9,14 @@ use super::tiles::{Look, Slots, tile};
 use super::{barrier, note};
 use crate::ownership::unowned;
 
-/// With more tiles in the air, trails would tangle.
+/// With more tiles in transit, trails would tangle.
 const TRAILS_MAX: usize = 3;
-/// With more tiles in the air, they line up instead of hovering near their slots.
+/// With more tiles in transit, they line up instead of hovering near their slots.
 const HOVERING_MAX: usize = 16;
 /// The room that the note needs beside the tiles.
 const NOTE_WIDTH: f32 = 150.0;
 
-/// A partition in the air, with the slots that it is between.
+/// A partition in transit, with the slots that it is between.
 struct Flight {
     row: usize,
     from: Option<(Area, Tone)>,
@@ -25,7 +25,7 @@ struct Flight {
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &Slots) {
     let mut rows = model.unowned();
-    rows.retain(|&row| model.partitions[row].is_in_air());
+    rows.retain(|&row| model.partitions[row].is_in_transit());
     let end = |member: Option<usize>, row: usize| {
         let member = member?;
         let card = layout.style.slots(*layout.cards.get(model.card_of(member)?)?);
@@ -36,13 +36,13 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
         Flight { row, from: end(place.origin, row), to: end(place.destination, row) }
     };
     let mut flights: Vec<Flight> = rows.iter().map(flight).collect();
-    let room = if layout.is_narrow { layout.air.inset(1.0, 19.0) } else { layout.air.inset(0.0, 3.0) };
+    let room = if layout.is_narrow { layout.transit.inset(1.0, 19.0) } else { layout.transit.inset(0.0, 3.0) };
     barrier::draw(picture, model, layout);
     let mut taken = Vec::new();
     match places(model, layout, room, &mut flights) {
         Some(places) => {
             for (flight, area) in flights.iter().zip(places) {
-                let has_trails = layout.borders_air && flights.len() <= TRAILS_MAX - usize::from(layout.is_narrow);
+                let has_trails = layout.borders_transit && flights.len() <= TRAILS_MAX - usize::from(layout.is_narrow);
                 let trails = if has_trails { trails(model, layout, flight, area) } else { Vec::new() };
                 taken.push(trails.iter().map(Item::bounds).fold(area, Area::union));
                 trails.into_iter().for_each(|trail| picture.add(trail));
@@ -126,9 +126,9 @@ fn flying(model: &Model<'_>, layout: &Layout, flight: &Flight, area: Area, count
     let item = tile(model, flight.row, area, Look::Unowned).named("unowned", Tone::Bad).tilted(tilt).cause();
     let item = item.label(format!("{partition}, no owner")).inside("unowned");
     // It leaves its card first, and then heads for its place.
-    match flight.from.filter(|_| since == model.input.now && layout.borders_air) {
-        Some((slot, _)) if layout.is_narrow => item.via([point(layout.air.x, slot.center().y)]),
-        Some((slot, _)) => item.via([point(slot.center().x, layout.air.bottom())]),
+    match flight.from.filter(|_| since == model.input.now && layout.borders_transit) {
+        Some((slot, _)) if layout.is_narrow => item.via([point(layout.transit.x, slot.center().y)]),
+        Some((slot, _)) => item.via([point(slot.center().x, layout.transit.bottom())]),
         None => item,
     }
 }
@@ -167,7 +167,7 @@ fn route(layout: &Layout, slot: Area, tile: Area) -> Vec<Point> {
     curve([start, start.toward(corner, 0.75), end.toward(corner, 0.6), end])
 }
 
-/// One tile with a count, for all partitions in the air.
+/// One tile with a count, for all partitions in transit.
 fn pile(model: &Model<'_>, layout: &Layout, room: Area, rows: &[usize]) -> Item {
     let (width, height) = (room.width.min(68.0), room.height.min(44.0));
     let center = if layout.is_narrow { room.center() } else { point(room.x + width / 2.0, room.center().y) };

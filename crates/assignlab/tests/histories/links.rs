@@ -27,7 +27,7 @@ fn the_samples_are_stories() {
     for (title, link) in SAMPLES {
         let settings = Settings::from_link(link).unwrap_or_else(|error| panic!("{title}: {error}"));
         assert_eq!(text(&settings), format!("v=1&{link}"), "{title}");
-        let results = settings.story.steps().iter().flat_map(|step| &step.outcomes);
+        let results = settings.history.steps().iter().flat_map(|step| &step.outcomes);
         assert!(results.into_iter().all(|outcome| outcome.error.is_none()), "{title}");
     }
     assert_eq!(Settings::default().shown, Assignor::current());

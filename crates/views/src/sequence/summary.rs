@@ -112,7 +112,7 @@ fn switch(input: &Input<'_>, scope: &Scope) -> Option<Control> {
 }
 
 pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
-    let Diagram { input, script, placement, cast, .. } = diagram;
+    let Diagram { input, excerpt, placement, participants, .. } = diagram;
     let mut rest = diagram.frame.footer.inset(6.0, 3.0);
     if let Some(mut control) = switch(input, scope) {
         (control.area, rest) = rest.split_right(control.natural_width(), 6.0);
@@ -126,12 +126,12 @@ pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
             picture.add(outcome.badge(area));
         }
     }
-    let has_earlier = placement.first > 0 || script.is_cut.0;
-    let has_later = placement.first + placement.spots.len() < script.rows.len() || script.is_cut.1;
+    let has_earlier = placement.first > 0 || excerpt.is_cut.0;
+    let has_later = placement.first + placement.spots.len() < excerpt.rows.len() || excerpt.is_cut.1;
     let times: Vec<&str> =
         [has_earlier.then_some("earlier"), has_later.then_some("later")].into_iter().flatten().collect();
     let requests = (!times.is_empty()).then(|| format!("{} requests", units::list(&times)));
-    let others = (cast.left_out > 0).then(|| units::count(cast.left_out, "participant"));
+    let others = (participants.left_out > 0).then(|| units::count(participants.left_out, "participant"));
     let missing: Vec<&str> = [&others, &requests].into_iter().flatten().map(String::as_str).collect();
     let said =
         if missing.is_empty() { "Not to scale".to_owned() } else { format!("Not shown: {}", missing.join(", ")) };

@@ -13,7 +13,7 @@ use picture::{Tone, marks};
 const IDLE_PARTITIONS: usize = 2;
 
 /// The participants of a whole run, so that they keep their places from its start to its end.
-pub struct Cast<'a> {
+pub struct Participants<'a> {
     /// As they are at the end of the look-ahead, in the order of their cards.
     pub producers: Vec<&'a ProducerSnapshot>,
     /// The transactional ids of those producers.
@@ -21,15 +21,15 @@ pub struct Cast<'a> {
     /// In the order of their lanes.
     pub partitions: Vec<TopicPartition>,
     /// Whether several producers share a transactional id, so that epochs tell them apart.
-    pub has_rivals: bool,
+    pub has_shared_id: bool,
     places: BTreeMap<&'a str, usize>,
     tones: Vec<Tone>,
 }
 
-impl<'a> Cast<'a> {
+impl<'a> Participants<'a> {
     /// A focus on a producer leaves out other transactional ids; one on a topic or partition puts it first.
     /// A partition in focus is shown even if nothing is written to it.
-    pub fn new(last: &'a Snapshot, events: impl Iterator<Item = &'a Event>, focus: Option<&str>) -> Cast<'a> {
+    pub fn new(last: &'a Snapshot, events: impl Iterator<Item = &'a Event>, focus: Option<&str>) -> Participants<'a> {
         let mut seen = BTreeSet::new();
         let mut producers: Vec<_> = last.producers.iter().rev().filter(|one| seen.insert(&one.name)).collect();
         producers.reverse();
@@ -67,19 +67,19 @@ impl<'a> Cast<'a> {
         // A producer without transactions matters where its records queue up behind an open one.
         producers
             .retain(|one| is_main(one) || (id_of(one).is_none() && own(one).iter().any(|at| touched.contains(at))));
-        let has_rivals = producers.iter().filter(|one| is_main(one) && id_of(one).is_some()).count() > ids.len();
+        let has_shared_id = producers.iter().filter(|one| is_main(one) && id_of(one).is_some()).count() > ids.len();
         let mut tones: Vec<_> = (0..producers.len()).map(marks::member_tone).collect();
-        if has_rivals && producers.len() <= 3 {
+        if has_shared_id && producers.len() <= 3 {
             // The successor comes first, and the zombie stands next to where its write bounces.
             producers.reverse();
             tones.swap(0, 1);
             tones.reverse();
         }
         let places = producers.iter().enumerate().map(|(place, one)| (&*one.name, place)).collect();
-        Cast { partitions: in_order(last, &touched, focus), producers, ids, has_rivals, places, tones }
+        Participants { partitions: in_order(last, &touched, focus), producers, ids, has_shared_id, places, tones }
     }
 
-    /// Where this producer is in [`Cast::producers`].
+    /// Where this producer is in [`Participants::producers`].
     pub fn place(&self, producer: &str) -> Option<usize> {
         self.places.get(producer).copied()
     }

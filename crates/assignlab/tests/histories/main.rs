@@ -5,12 +5,12 @@ mod links;
 mod outcomes;
 mod refusals;
 
-use assignlab::{Assignor, Outcome, Settings, Step, Story};
+use assignlab::{Assignor, History, Outcome, Settings, Step};
 
-/// The story of a link, at the step that the link says.
+/// The history of a link, at the step that the link says.
 #[track_caller]
-fn story(link: &str) -> Story {
-    Settings::from_link(link).unwrap_or_else(|error| panic!("{link}: {error}")).story
+fn history(link: &str) -> History {
+    Settings::from_link(link).unwrap_or_else(|error| panic!("{link}: {error}")).history
 }
 
 fn outcome<'a>(step: &'a Step, id: &str) -> &'a Outcome {

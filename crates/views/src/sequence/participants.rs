@@ -35,7 +35,7 @@ pub struct Lane {
 }
 
 #[derive(Debug, Default)]
-pub struct Cast {
+pub struct Participants {
     pub lanes: Vec<Lane>,
     /// Participants for which there is no room.
     pub left_out: usize,
@@ -45,17 +45,17 @@ pub struct Cast {
     pub is_group: bool,
 }
 
-impl Cast {
+impl Participants {
     /// Everyone who sends or receives something in these events.
-    pub fn new<'a>(events: impl Iterator<Item = &'a Event>, scope: &Scope, last: &Snapshot) -> Cast {
-        let mut cast = Cast { is_group: matches!(scope, Scope::Group(..)), ..Cast::default() };
-        events.for_each(|event| cast.note(event));
+    pub fn new<'a>(events: impl Iterator<Item = &'a Event>, scope: &Scope, last: &Snapshot) -> Participants {
+        let mut participants = Participants { is_group: matches!(scope, Scope::Group(..)), ..Participants::default() };
+        events.for_each(|event| participants.note(event));
         if let Scope::Records(Some(id)) = scope {
             // They get nothing until the transaction ends, and the lanes should not shift then.
             for consumer in last.consumers.iter().filter(|it| it.is_read_committed) {
-                cast.enter(&NodeId::Consumer { name: consumer.name.clone() });
+                participants.enter(&NodeId::Consumer { name: consumer.name.clone() });
             }
-            cast.lanes.retain(|lane| match &lane.node {
+            participants.lanes.retain(|lane| match &lane.node {
                 NodeId::Producer { name } => {
                     last.producers.iter().any(|it| it.name == *name && it.transactional_id.as_ref() == Some(id))
                 }
@@ -64,12 +64,12 @@ impl Cast {
                 NodeId::Controller | NodeId::Admin => false,
             });
         }
-        cast.lanes.order_by_key(|lane| lane.role);
-        for lanes in cast.lanes.chunk_by_mut(|one, other| one.role == other.role) {
+        participants.lanes.order_by_key(|lane| lane.role);
+        for lanes in participants.lanes.chunk_by_mut(|one, other| one.role == other.role) {
             lanes.iter_mut().enumerate().for_each(|(nth, lane)| lane.nth = nth);
         }
-        cast.number();
-        cast
+        participants.number();
+        participants
     }
 
     fn note(&mut self, event: &Event) {
@@ -133,7 +133,7 @@ impl Cast {
         self.places = self.lanes.iter().enumerate().map(|(place, lane)| (lane.node.clone(), place)).collect();
     }
 
-    /// Leaves at most so many lanes: first one of each main role, and then more of those that the story is about.
+    /// Leaves at most so many lanes: first one of each main role, and then more of those that the diagram is about.
     pub fn keep(&mut self, most: usize) {
         let has_coordinator = self.lanes.iter().any(|lane| lane.role == Role::Coordinator);
         let rank = |lane: &Lane| {
