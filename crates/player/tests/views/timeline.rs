@@ -6,7 +6,7 @@ use picture::{Action, Picture, Shape, Size, Tone, check};
 use player::{FORMATS, Player};
 use views::View;
 
-use crate::group::{crowd, stood};
+use crate::group::{crowd, stood, words};
 use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
 
 /// The runs of a shipped scenario under a `compare` setting, and a player that shows them at a time.
