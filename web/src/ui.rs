@@ -17,7 +17,6 @@ pub mod reveal;
 pub mod router;
 pub mod session;
 pub mod share;
-pub mod stage;
 pub mod statistics;
 pub mod store;
 pub(crate) mod tables;

@@ -6,7 +6,8 @@ use std::rc::Rc;
 
 use engine::event::MessageView;
 use engine::{Event, EventKind, MessageDetails, Timeline};
-use scene::Pace;
+
+use crate::run_stats::RunStats;
 
 /// Messages whose fields are remembered.
 const REMEMBERED_MAX: usize = 2_000;
@@ -17,19 +18,19 @@ const SEARCHED_MAX: u64 = 50_000;
 /// A copy of a run that is made at the first question, and the answers so far.
 #[derive(Clone, Debug, Default)]
 pub struct Archive {
-    copy: RefCell<Option<Timeline<Pace>>>,
+    copy: RefCell<Option<Timeline<RunStats>>>,
     details: RefCell<BTreeMap<u64, Rc<MessageDetails>>>,
     /// The index of the event that was last asked about, and its causes.
     causes: RefCell<Option<(u64, Vec<Event>)>>,
 }
 
 impl Archive {
-    fn copy(&self, run: &Timeline<Pace>) -> RefMut<'_, Timeline<Pace>> {
+    fn copy(&self, run: &Timeline<RunStats>) -> RefMut<'_, Timeline<RunStats>> {
         RefMut::map(self.copy.borrow_mut(), |copy| copy.get_or_insert_with(|| run.clone()))
     }
 
     /// The engine knows the fields of a message only while it is in flight, so this goes to where it was sent.
-    pub fn details(&self, run: &Timeline<Pace>, message: &MessageView) -> Rc<MessageDetails> {
+    pub fn details(&self, run: &Timeline<RunStats>, message: &MessageView) -> Rc<MessageDetails> {
         let mut known = self.details.borrow_mut();
         if known.len() >= REMEMBERED_MAX {
             known.clear();
@@ -42,7 +43,7 @@ impl Archive {
         Rc::clone(known.entry(message.id).or_insert_with(look_up))
     }
 
-    pub fn causes(&self, run: &Timeline<Pace>, event: &Event) -> Vec<Event> {
+    pub fn causes(&self, run: &Timeline<RunStats>, event: &Event) -> Vec<Event> {
         let mut last = self.causes.borrow_mut();
         last.take_if(|(index, _)| *index != event.index);
         last.get_or_insert_with(|| (event.index, causes(&mut self.copy(run), event))).1.clone()
@@ -52,7 +53,7 @@ impl Archive {
 /// What led to an event, the nearest cause first. It moves `timeline`.
 ///
 /// A message is listed once, where it was sent, and a loop such as that of heartbeats only in its last round.
-pub fn causes(timeline: &mut Timeline<Pace>, event: &Event) -> Vec<Event> {
+pub fn causes(timeline: &mut Timeline<RunStats>, event: &Event) -> Vec<Event> {
     timeline.seek_moment(event.moment);
     let cause_of = |effect: &Event| {
         let index = effect.cause.filter(|index| event.index - index <= SEARCHED_MAX)?;

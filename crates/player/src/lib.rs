@@ -5,8 +5,9 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod archive;
+pub mod comparison;
 pub mod event_filter;
-mod export;
+pub mod hash_strip;
 mod lesson;
 mod look_ahead;
 pub mod metrics;
@@ -15,17 +16,21 @@ mod player;
 mod position;
 mod projector;
 mod reel;
+mod run_stats;
 mod sampling;
+mod share_members;
 mod simulated;
 
 pub use lesson::{
     FORMATS, Format, LessonReport, LessonRunner, News, Opening, Page, Poster, Preview, Problem, ReviewedStep, Severity,
     Shipped, Verdict, Verdicts, check_lesson, check_opened, review, shown_names,
 };
+pub use pacing::PaceMode;
 pub use player::{
-    Changed, ConsoleEntry, Drag, FastForward, Interpreter, Player, SPEED_MAX, SPEED_MIN, TerminalScreen, TerminalTab,
-    memory_error, seek_start,
+    Changed, ConsoleEntry, Drag, Interpreter, Player, SPEED_MAX, SPEED_MIN, TerminalScreen, TerminalTab, memory_error,
+    seek_start,
 };
 pub use position::Position;
 pub use projector::KeyMoment;
+pub use run_stats::RunStats;
 pub use simulated::Simulated;

@@ -6,12 +6,13 @@ use course::slices::{pause, pause_at_entry};
 use engine::event::MessageView;
 use engine::standstill::DowntimeTracker;
 use engine::{Event, MessageDetails, Moment, Snapshot, Time, Timeline};
-use scene::{Pace, with_share_members};
 use views::{KeyStyles, Run, Sample, Subject, Trace};
 
 use crate::archive::Archive;
 use crate::position::Position;
+use crate::run_stats::RunStats;
 use crate::sampling;
+use crate::share_members::with_share_members;
 use crate::simulated::Simulated;
 
 /// Queue entries that are processed ahead of the playhead.
@@ -32,7 +33,7 @@ const PARTITIONS_FEW: u64 = 256;
 /// One run with its history and its near future.
 #[derive(Clone, Debug)]
 pub struct LookAhead {
-    timeline: Timeline<Pace>,
+    timeline: Timeline<RunStats>,
     archive: Archive,
     events: Vec<Event>,
     last: Snapshot,
@@ -46,19 +47,19 @@ pub struct LookAhead {
     pub cut: Option<Moment>,
 }
 
-fn snapshot(timeline: &Timeline<Pace>) -> Snapshot {
+fn snapshot(timeline: &Timeline<RunStats>) -> Snapshot {
     let records = if timeline.partition_count() < PARTITIONS_FEW { RECORDS.0 } else { RECORDS.1 };
     with_share_members(timeline.snapshot(records))
 }
 
 /// How far to look ahead. An entry's cost grows with the number of partitions, so a large cluster gets fewer.
-fn entries_ahead(timeline: &Timeline<Pace>) -> usize {
+fn entries_ahead(timeline: &Timeline<RunStats>) -> usize {
     (ENTRIES_AHEAD_MAX / (timeline.partition_count() / PARTITIONS_FEW + 1).pow(2) as usize).max(ENTRIES_AHEAD_MIN)
 }
 
 /// Processes at most so many entries on the way to `end`, and stops when they have taken [`BYTES_AHEAD_MAX`] of memory.
 /// Returns whether that was enough.
-pub(crate) async fn play(timeline: &mut Timeline<Pace>, end: Moment, entries: usize) -> bool {
+pub(crate) async fn play(timeline: &mut Timeline<RunStats>, end: Moment, entries: usize) -> bool {
     let bytes_max = timeline.memory_bytes() + BYTES_AHEAD_MAX;
     for _ in 0..=entries {
         let is_due =
@@ -89,7 +90,7 @@ impl LookAhead {
     ///
     /// A run that was rehearsed has checkpoints up to its `stops`. It is not cut: the middle of a long step is skipped.
     pub async fn new(
-        mut timeline: Timeline<Pace>,
+        mut timeline: Timeline<RunStats>,
         stops: &[Moment],
         end: Moment,
         keeps: fn(&Event) -> bool,
@@ -120,7 +121,7 @@ impl LookAhead {
 
     /// The same for a sampled view, which needs no events. A rehearsed run is not cut.
     pub async fn sampled(
-        mut timeline: Timeline<Pace>,
+        mut timeline: Timeline<RunStats>,
         stops: &[Time],
         end: Moment,
         is_rehearsed: bool,
@@ -138,7 +139,7 @@ impl LookAhead {
     }
 
     /// Without events or samples, from a timeline that stands at the end of the look-ahead.
-    fn at_end(timeline: Timeline<Pace>, is_cut: bool) -> LookAhead {
+    fn at_end(timeline: Timeline<RunStats>, is_cut: bool) -> LookAhead {
         LookAhead {
             archive: Archive::default(),
             events: Vec::new(),
@@ -146,7 +147,7 @@ impl LookAhead {
             first: Time::ZERO,
             cut: is_cut.then(|| timeline.moment()),
             last: snapshot(&timeline),
-            ownership: timeline.observer().standstill().clone(),
+            ownership: timeline.observer().downtime().clone(),
             keys: KeyStyles::new(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command)),
             timeline,
         }

@@ -8,11 +8,12 @@ use std::collections::BTreeMap;
 use engine::order::Order;
 use engine::timeline::TimedCommand;
 use engine::{Scenario, Time, Timeline};
-use scene::Pace;
+
+use catalog::{Metric, Reading};
 
 use crate::player::Player;
+use crate::run_stats::RunStats;
 use crate::sampling;
-use catalog::{Metric, Reading};
 
 /// Lines in one chart. Beyond that, those with the highest values are kept.
 pub const LINES_MAX: usize = 6;
@@ -79,7 +80,7 @@ impl Source {
     }
 }
 
-fn read(timeline: &Timeline<Pace>) -> Vec<Reading> {
+fn read(timeline: &Timeline<RunStats>) -> Vec<Reading> {
     catalog::read(&timeline.snapshot(0), timeline.observer().tally())
 }
 
@@ -97,7 +98,7 @@ impl Recorder {
     }
 
     /// Makes the samples those at the regular times before the timeline's present.
-    fn catch_up(&mut self, timeline: &mut Timeline<Pace>) {
+    fn catch_up(&mut self, timeline: &mut Timeline<RunStats>) {
         let is_same = |(scenario, commands): &(Scenario, Vec<_>)| {
             scenario == timeline.scenario() && commands == timeline.commands()
         };

@@ -20,6 +20,20 @@ const SETTLE: u64 = 200_000;
 /// A view with a clock shows waits of at least this much simulated time.
 const WAIT_MIN: u64 = 20_000;
 
+/// With even pacing, the picture is drawn at least this far apart in simulated time, and at most this many times.
+const EVEN_INTERVAL_MIN: u64 = 100_000;
+const EVEN_INTERVALS_MAX: u64 = 10_000;
+
+/// How simulated time becomes display time.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum PaceMode {
+    /// Each beat gets time to be seen, and quiet periods are skipped.
+    #[default]
+    Elastic,
+    /// One simulated second takes one second on screen.
+    Even,
+}
+
 /// A picture that playing passes through.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Keyframe {
@@ -124,6 +138,28 @@ pub fn fit(keyframes: &[Keyframe], (least, most): (u64, u64)) -> Vec<Keyframe> {
         }
     }
     kept
+}
+
+/// For even pacing: the stops and key moments, with a keyframe at regular times between them. Each takes as long on
+/// screen as in the simulation.
+pub fn evenly(keyframes: Vec<Keyframe>, (start, end): (Time, Time)) -> Vec<Keyframe> {
+    let interval = (end.since(start).0 / EVEN_INTERVALS_MAX).max(EVEN_INTERVAL_MIN);
+    let mut regular = (1..).map(|count| Time(start.0 + count * interval)).peekable();
+    let (mut paced, mut before) = (Vec::new(), start);
+    let mut push = |keyframe: Keyframe| {
+        let micros = keyframe.position.time.since(before).0.max(1);
+        before = keyframe.position.time;
+        paced.push(Keyframe { micros, ..keyframe });
+    };
+    for keyframe in keyframes.into_iter().filter(|keyframe| keyframe.is_stop || keyframe.key_moment.is_some()) {
+        while let Some(time) = regular.next_if(|time| *time < keyframe.position.time) {
+            push(Keyframe::resting(Position::after(time), false));
+        }
+        // A stop has to be the last keyframe of its rank.
+        regular.next_if_eq(&keyframe.position.time);
+        push(keyframe);
+    }
+    paced
 }
 
 /// Whether two keyframes belong to one simulated second.

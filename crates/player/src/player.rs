@@ -2,9 +2,7 @@
 //!
 //! Knows no frame loop and no browser; it is told how much real time has passed.
 
-mod clock;
 mod drag;
-mod fast_forward;
 mod memory;
 mod operate;
 mod screen;
@@ -14,7 +12,6 @@ mod transport;
 mod viewing;
 
 pub use drag::Drag;
-pub use fast_forward::FastForward;
 pub use memory::memory_error;
 pub use start::seek_start;
 pub use terminal::{ConsoleEntry, Interpreter, TerminalScreen, TerminalTab};
@@ -26,11 +23,12 @@ use engine::simulation::NextEntry;
 use engine::timeline::{BranchInfo, TimedCommand};
 use engine::{Command, Duration, InputError, Outcome, Scenario, Snapshot, Time, Timeline};
 
-use scene::pace::{Display, Pace, PaceMode};
-use scene::with_share_members;
 use views::Subject;
 
+use crate::pacing::PaceMode;
 use crate::position::{Position, SIDES_MAX};
+use crate::run_stats::RunStats;
+use crate::share_members::with_share_members;
 use screen::Screen;
 use terminal::Terminal;
 
@@ -43,8 +41,6 @@ pub struct Changed {
     pub moved: bool,
     /// Playing ended by itself.
     pub finished: bool,
-    /// The budget was too small for the speed; the rest of the time was let go.
-    pub behind: bool,
 }
 
 /// The slowest speed in thousandths.
@@ -67,10 +63,6 @@ pub struct Player {
     mode: PaceMode,
     is_playing: bool,
     revision: u64,
-    /// Real time that was too short for a microsecond of display, in thousandths.
-    rest: u64,
-    /// In a run that gets faster the longer it takes.
-    fast_forward: Option<FastForward>,
     /// Where playing ends, if not at the horizon.
     stop: Option<Position>,
     subject: Subject,
@@ -82,8 +74,7 @@ pub struct Player {
 
 #[derive(Clone, Debug)]
 struct Side {
-    timeline: Timeline<Pace>,
-    display: Display,
+    timeline: Timeline<RunStats>,
 }
 
 impl Side {
@@ -91,7 +82,7 @@ impl Side {
         self.timeline.peek()
     }
 
-    fn pace(&self) -> &Pace {
+    fn pace(&self) -> &RunStats {
         self.timeline.observer()
     }
 
@@ -116,7 +107,7 @@ impl Player {
             let message = format!("At most three runs can be compared at once, not {}.", sides.len());
             return Err(InputError::new("player.too_many_sides", message));
         }
-        let timeline = |(scenario, commands)| Timeline::with_commands(scenario, commands, Pace::default());
+        let timeline = |(scenario, commands)| Timeline::with_commands(scenario, commands, RunStats::default());
         Ok(Player::of_timelines(sides.into_iter().map(timeline).collect::<Result<_, _>>()?))
     }
 
@@ -124,9 +115,9 @@ impl Player {
     ///
     /// # Panics
     /// If there are none, or more than three.
-    pub fn of_timelines(timelines: Vec<Timeline<Pace>>) -> Player {
+    pub fn of_timelines(timelines: Vec<Timeline<RunStats>>) -> Player {
         assert!(timelines.len() <= SIDES_MAX, "a player has at most three sides");
-        let sides: Vec<Side> = timelines.into_iter().map(|timeline| Side { timeline, display: 0 }).collect();
+        let sides: Vec<Side> = timelines.into_iter().map(|timeline| Side { timeline }).collect();
         let mut player = Player {
             horizon: sides.iter().map(Side::horizon).max().expect("a player has at least one side"),
             sides,
@@ -135,8 +126,6 @@ impl Player {
             mode: PaceMode::Elastic,
             is_playing: false,
             revision: 0,
-            rest: 0,
-            fast_forward: None,
             stop: None,
             subject: Subject::default(),
             screen: RefCell::default(),
@@ -153,12 +142,12 @@ impl Player {
     }
 
     /// A timeline, for reading.
-    pub fn timeline(&self, side: usize) -> &Timeline<Pace> {
+    pub fn timeline(&self, side: usize) -> &Timeline<RunStats> {
         &self.sides[side].timeline
     }
 
     /// A timeline, for its event log, which may have to be derived again. To move it, use the player.
-    pub fn timeline_mut(&mut self, side: usize) -> &mut Timeline<Pace> {
+    pub fn timeline_mut(&mut self, side: usize) -> &mut Timeline<RunStats> {
         &mut self.sides[side].timeline
     }
 
@@ -176,14 +165,6 @@ impl Player {
     /// Simulated time of all sides.
     pub fn now(&self) -> Time {
         self.now
-    }
-
-    /// The playhead on the display axis of a side, in microseconds.
-    pub fn display(&self, side: usize) -> Display {
-        match self.mode {
-            PaceMode::Elastic => self.sides[side].display,
-            PaceMode::Even => self.now.0,
-        }
     }
 
     /// Changes whenever a snapshot may have changed.
@@ -219,7 +200,8 @@ impl Player {
     /// Chooses elastic or even time; the simulated time stays.
     pub fn set_mode(&mut self, mode: PaceMode) {
         self.mode = mode;
-        self.place_displays();
+        self.screen.get_mut().invalidate();
+        self.revision += 1;
     }
 
     /// Starts playing. At the end of the time bar it goes further, if anything is left to happen there. False, and
@@ -232,23 +214,15 @@ impl Player {
             self.horizon = self.now + EXTENSION;
             self.screen.get_mut().invalidate();
         }
-        (self.fast_forward, self.stop) = (None, None);
+        self.stop = None;
         self.is_playing = true;
         true
-    }
-
-    /// Starts playing up to a time that may be days away: for some seconds at the chosen speed, and then faster and
-    /// faster. The time bar reaches that far from now on. Pausing ends the fast-forward.
-    pub fn hurry_to(&mut self, until: Time) {
-        self.horizon = self.horizon.max(until);
-        self.fast_forward = Some(FastForward::default());
-        self.is_playing = true;
     }
 
     /// Stops playing.
     pub fn pause(&mut self) {
         self.is_playing = false;
-        (self.fast_forward, self.stop) = (None, None);
+        self.stop = None;
     }
 
     /// One event forward, on every side on which one happens at that time. The events, by side; none are left if
@@ -293,31 +267,6 @@ impl Player {
         events
     }
 
-    /// To the next mark within the time bar, or to the one before; false if there is none.
-    fn next_cluster_mark(&mut self, forward: bool) -> bool {
-        self.pause();
-        let horizon = self.horizon;
-        let here: Vec<_> = self.sides.iter().map(|side| side.timeline.moment()).collect();
-        let mut found = Vec::new();
-        for side in &mut self.sides {
-            found.push(side.timeline.step_to_mark(forward, horizon).then(|| side.timeline.moment()));
-        }
-        let times = found.iter().flatten().map(|moment| moment.time);
-        let Some(time) = (if forward { times.min() } else { times.max() }) else {
-            for (side, moment) in self.sides.iter_mut().zip(here) {
-                side.timeline.seek_moment(moment);
-            }
-            return false;
-        };
-        for (side, found) in self.sides.iter_mut().zip(found) {
-            if found.is_none_or(|moment| moment.time != time) {
-                side.timeline.seek(time);
-            }
-        }
-        self.settle(time);
-        true
-    }
-
     /// To a simulated time, forward or back: the state after the last event at it. It stops at the memory limit.
     pub fn seek(&mut self, time: Time) {
         let time = self.seek_within_memory(time);
@@ -359,7 +308,6 @@ impl Player {
         }
         self.horizon = self.horizon.max(self.now + EXTENSION);
         self.revision += 1;
-        self.keep_displays();
         Ok(outcomes)
     }
 
@@ -408,11 +356,19 @@ impl Player {
     /// After any jump: the clock is set, displays follow from it, and readers look again.
     fn settle(&mut self, now: Time) {
         self.now = now;
-        self.rest = 0;
         self.screen.get_mut().has_jumped = true;
         self.revision += 1;
         self.align();
-        self.place_displays();
+    }
+
+    /// Sets every timeline's own clock to the player's, where that takes no entry from its queue.
+    fn align(&mut self) {
+        for side in &mut self.sides {
+            let is_free = side.peek().is_none_or(|next| next.time > self.now);
+            if side.timeline.now() < self.now && is_free {
+                side.timeline.advance_to(self.now);
+            }
+        }
     }
 
     fn next_time(&self) -> Option<Time> {

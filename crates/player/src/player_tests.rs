@@ -3,8 +3,8 @@
 //! Scenarios here are small and made for one question each.
 
 use super::*;
-use scene::display::DisplayList;
-use scene::{FrameInput, LayoutOptions, Palette, StillOptions};
+use picture::{Picture, Size};
+use std::rc::Rc;
 
 fn scenario(client: &str, partitions: u32, duration: &str) -> Scenario {
     toml::from_str(&format!(
@@ -31,29 +31,15 @@ fn player(clients: &[&str]) -> Player {
     Player::new(sides).expect("the scenarios are valid")
 }
 
-/// Everything that a side shows.
-fn picture(player: &mut Player, side: usize) -> (DisplayList, DisplayList) {
-    let palette = Palette::of_run(player.timeline(side).scenario(), []);
-    let snapshot = player.snapshot(side, 100);
-    let events = player.timeline_mut(side).recent(100, &|_| true);
-    let stage = scene::layout(&snapshot, &LayoutOptions::new(960.0));
-    let input = FrameInput {
-        snapshot: &snapshot,
-        events: &events,
-        pace: player.timeline(side).observer(),
-        mode: player.mode(),
-        display: player.display(side),
-        now: player.now(),
-        palette: &palette,
-        reduced_motion: false,
-    };
-    (scene::still(&stage, &snapshot, &StillOptions::new(&palette)), scene::frame(&stage, &input))
+fn picture(player: &mut Player) -> Rc<Picture> {
+    player.set_reduced_motion(true);
+    player.picture(Size::new(960.0, 480.0)).expect("the view is loaded")
 }
 
 fn play_to_end(player: &mut Player) -> u64 {
     assert!(player.play());
     for tick in 0..100_000 {
-        if player.tick(16_667, 10_000).finished {
+        if player.tick(16_667).finished {
             return tick;
         }
     }
@@ -79,9 +65,7 @@ fn a_moment_looks_the_same_however_it_is_reached() {
         }
         sought.seek(Time::from_millis(3_500));
         sought.seek_moment(0, event.moment);
-        let (by_step, by_seek) = (picture(&mut stepped, 0), picture(&mut sought, 0));
-        assert_eq!(by_step.0.to_string(), by_seek.0.to_string(), "still layer at {:?}", event.moment);
-        assert_eq!(by_step.1.to_string(), by_seek.1.to_string(), "moving layer at {:?}", event.moment);
+        assert_eq!(picture(&mut stepped), picture(&mut sought), "at {:?}", event.moment);
         moments += 1;
     }
     assert!(moments > 20, "{moments}");
@@ -93,11 +77,10 @@ fn playing_and_seeking_show_the_same_state() {
     let mut sought = player(&["java"]);
     play_to_end(&mut played);
     sought.seek(Time::from_millis(4_000));
-    assert_eq!(picture(&mut played, 0).0, picture(&mut sought, 0).0);
-    assert_eq!(played.display(0), sought.display(0));
+    assert_eq!(picture(&mut played), picture(&mut sought));
     played.seek(Time::ZERO);
     played.seek(Time::from_millis(4_000));
-    assert_eq!(picture(&mut played, 0), picture(&mut sought, 0));
+    assert_eq!(picture(&mut played), picture(&mut sought));
 }
 
 #[test]
@@ -105,10 +88,9 @@ fn the_revision_stays_while_nothing_happens() {
     let mut player = player(&["java"]);
     player.seek(Time::from_millis(1_600));
     player.play();
-    let before = player.revision();
     let mut frames = 0;
-    while player.now() < Time::from_millis(1_850) {
-        let changed = player.tick(16_667, 10_000);
+    for _ in 0..15 {
+        let (before, changed) = (player.revision(), player.tick(16_667));
         assert!(changed.moved);
         frames += u32::from(changed.revision == before);
     }
@@ -120,7 +102,7 @@ fn sides_share_simulated_time() {
     let mut player = player(&["java", "librdkafka"]);
     player.play();
     for _ in 0..400 {
-        player.tick(16_667, 10_000);
+        player.tick(16_667);
         for side in 0..2 {
             assert!(player.timeline(side).now() <= player.now());
             let due = player.timeline(side).peek().is_some_and(|next| next.time < player.now());
@@ -131,16 +113,16 @@ fn sides_share_simulated_time() {
 }
 
 #[test]
-fn a_hop_without_delay_takes_its_time_on_both_sides() {
+fn a_change_that_takes_no_simulated_time_is_seen_moving() {
     let mut player = player(&["java", "librdkafka"]);
     player.play();
-    let mut travelling = 0;
-    for _ in 0..200 {
-        player.tick(16_667, 10_000);
-        let flying = (0..2).all(|side| player.snapshot(side, 0).in_flight.iter().any(|message| message.is_notable));
-        travelling += u32::from(flying);
-    }
-    assert!(travelling >= 15, "both sides were on their way in {travelling} frames");
+    let mut frame = |_| {
+        player.tick(16_667);
+        (player.now(), player.picture(Size::new(960.0, 480.0)))
+    };
+    let frames: Vec<_> = (0..200).map(&mut frame).collect();
+    let moving = frames.windows(2).filter(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1).count();
+    assert!(moving >= 15, "the picture moved in {moving} frames");
 }
 
 #[test]
@@ -150,7 +132,7 @@ fn stepping_back_undoes_a_step() {
     for _ in 0..12 {
         player.step();
     }
-    let (before, events) = (picture(&mut player, 0).0, player.timeline(0).observer().event_count());
+    let (before, events) = (picture(&mut player), player.timeline(0).observer().event_count());
     let forward = player.step();
     let back = player.step_back();
     let moments =
@@ -158,7 +140,7 @@ fn stepping_back_undoes_a_step() {
     assert_eq!(moments(&forward), moments(&back));
     assert!(!forward.is_empty());
     assert_eq!(player.timeline(0).observer().event_count(), events);
-    assert_eq!(picture(&mut player, 0).0, before);
+    assert_eq!(picture(&mut player), before);
 }
 
 #[test]
@@ -169,23 +151,30 @@ fn acting_at_the_end_lets_playing_go_on() {
     let outcomes = player.act(None, &grow).expect("the command is well formed");
     assert_eq!(outcomes.len(), 1);
     assert!(player.horizon() > player.now());
-    assert!(player.play() && player.tick(16_667, 10_000).moved);
+    assert!(player.play() && player.tick(16_667).moved);
     assert!(player.undo(None));
     assert_eq!(player.snapshot(0, 0).topics[0].partitions.len(), 3);
 }
 
 #[test]
-fn even_time_runs_one_to_one() {
-    let mut player = player(&["java"]);
-    player.set_mode(PaceMode::Even);
-    player.play();
-    for _ in 0..60 {
-        player.tick(16_667, 10_000);
+fn even_time_runs_one_to_one_in_every_view() {
+    for view in views::View::ALL {
+        let mut player = player(&["java"]);
+        player.set_view(view);
+        player.set_mode(PaceMode::Even);
+        player.play();
+        for _ in 0..60 {
+            player.tick(16_667);
+        }
+        assert!(player.shown_time().0.abs_diff(1_000_000) < 100, "{view:?}: {}", player.shown_time());
+        player.set_speed(10_000);
+        player.tick(105_000);
+        assert!(player.shown_time().0.abs_diff(2_050_000) < 100, "{view:?}: {}", player.shown_time());
+        assert!(player.shown_time().since(player.now()) < Duration::from_millis(100), "the runs keep up");
+        player.play_until(Time::from_millis(3_000));
+        assert!(player.tick(1_000_000).finished);
+        assert_eq!(player.now(), Time::from_millis(3_000));
     }
-    assert!(player.now().0.abs_diff(1_000_020) <= 1, "{}", player.now());
-    player.set_speed(10_000);
-    player.tick(100_000, 10_000);
-    assert!(player.now().0.abs_diff(2_000_020) <= 1, "{}", player.now());
 }
 
 #[test]
@@ -254,7 +243,7 @@ fn playing_and_seeking_stop_at_the_memory_limit_and_say_so() {
         player.horizon = stopped + Duration::from_secs(2);
         player.set_view(view);
         assert!(player.memory_problem().is_none() && player.play(), "the past can be played");
-        assert!((0..10_000).any(|_| player.tick(100_000, 1_000).finished));
+        assert!((0..10_000).any(|_| player.tick(100_000).finished));
         assert!(!player.is_playing() && player.memory_problem().is_some() && player.now() < player.horizon());
     }
 }

@@ -1,7 +1,8 @@
 //! A place of the playhead across all compared runs.
 
 use engine::{Moment, Time, Timeline};
-use scene::Pace;
+
+use crate::run_stats::RunStats;
 
 /// Runs that can be compared at once.
 pub const SIDES_MAX: usize = 3;
@@ -32,7 +33,7 @@ impl Position {
     }
 
     /// Moves one run here.
-    pub(crate) fn place(self, side: usize, timeline: &mut Timeline<Pace>) {
+    pub(crate) fn place(self, side: usize, timeline: &mut Timeline<RunStats>) {
         match self.moment(side) {
             moment if moment == timeline.moment() => {}
             Moment { time, sequence: u64::MAX } => timeline.seek(time),

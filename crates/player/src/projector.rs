@@ -6,6 +6,7 @@ use engine::Time;
 use picture::{Picture, Size, Tone, Tween, ease};
 use views::Cue;
 
+use crate::pacing::PaceMode;
 use crate::position::Position;
 use crate::reel::{Look, Reel};
 
@@ -14,7 +15,7 @@ const MOTION_SHARE: f32 = 0.88;
 /// Pictures that are kept: the two ends of the present motion, and the end of a lesson step.
 const DRAWN_MAX: usize = 3;
 /// Dots on a time bar. Beyond this, key moments are thinned out evenly.
-pub const KEY_MOMENTS_MAX: usize = 40;
+const KEY_MOMENTS_MAX: usize = 40;
 
 /// A labelled dot on the time bar.
 #[derive(Clone, Debug, PartialEq)]
@@ -102,6 +103,9 @@ impl Projector {
     pub fn shown_time(&self) -> Time {
         let from = self.from.0.time;
         let to = self.reel.keyframes.get(self.next).map_or(from, |keyframe| keyframe.position.time);
+        if self.reel.mode == PaceMode::Even {
+            return Time(from.0 + self.elapsed).min(to);
+        }
         Time(from.0 + (to.0.saturating_sub(from.0) as f64 * f64::from(ease(self.share()))) as u64)
     }
 

@@ -7,12 +7,12 @@
 use course::slices::pause;
 use engine::{Snapshot, Time, Timeline};
 use picture::{Picture, Size};
-use scene::Pace;
 use views::{Baseline, Cue, Definition, Input, Subject, View};
 
 use crate::look_ahead::LookAhead;
-use crate::pacing::{self, Keyframe};
+use crate::pacing::{self, Keyframe, PaceMode};
 use crate::position::Position;
+use crate::run_stats::RunStats;
 use crate::simulated::Simulated;
 
 /// Orders positions by what a view can tell apart: the time, then the number of its events that have happened.
@@ -22,7 +22,7 @@ pub type Rank = (Time, usize);
 #[derive(Clone, Debug)]
 pub struct Rehearsal {
     /// The runs with the commands of all those steps.
-    pub timelines: Vec<Timeline<Pace>>,
+    pub timelines: Vec<Timeline<RunStats>>,
     /// Where the time bar begins.
     pub start: Position,
     /// Where each step ends, in order.
@@ -35,7 +35,7 @@ pub struct Rehearsal {
 #[derive(Clone, Debug)]
 pub struct Stretch {
     /// Copies of the runs, which the reel keeps.
-    pub timelines: Vec<Timeline<Pace>>,
+    pub timelines: Vec<Timeline<RunStats>>,
     /// The playhead.
     pub here: Position,
     pub start: Position,
@@ -44,6 +44,7 @@ pub struct Stretch {
     pub stops: Vec<Position>,
     /// Whether the stops are those of lesson steps.
     pub is_lesson: bool,
+    pub mode: PaceMode,
     /// Where the samples come from, if the view works from samples.
     pub sampler: Option<Simulated>,
 }
@@ -70,11 +71,12 @@ pub struct Reel {
     pub is_cut: bool,
     /// It was made from a rehearsal.
     pub is_lesson: bool,
+    pub mode: PaceMode,
 }
 
 impl Reel {
     pub async fn new(stretch: Stretch, definition: &Definition, subject: &Subject) -> Reel {
-        let Stretch { timelines, here, mut start, mut end, stops, is_lesson, sampler } = stretch;
+        let Stretch { timelines, here, mut start, mut end, stops, is_lesson, mode, sampler } = stretch;
         let mut sides = Vec::new();
         for (side, mut timeline) in timelines.into_iter().enumerate() {
             pause().await;
@@ -97,14 +99,16 @@ impl Reel {
         }
         let window = (start.time, end.time);
         let mut reel =
-            Reel { sides, keyframes: Vec::new(), arrivals: Vec::new(), window, is_cut: cut.is_some(), is_lesson };
+            Reel { sides, keyframes: Vec::new(), arrivals: Vec::new(), window, is_cut: cut.is_some(), is_lesson, mode };
         pause().await;
         let mut keyframes = reel.unpaced(definition, subject, (start, end), &stops);
         if definition.has_clock {
             keyframes = pacing::with_waits(keyframes, start.time);
         }
         reel.keyframes.push(Keyframe { micros: 0, ..Keyframe::resting(start, true) });
-        if is_lesson {
+        if mode == PaceMode::Even {
+            reel.keyframes.extend(pacing::evenly(keyframes, window));
+        } else if is_lesson {
             let steps = keyframes.split_inclusive(|keyframe| keyframe.is_stop);
             reel.keyframes.extend(steps.flat_map(|step| pacing::fit(step, pacing::STEP)));
         } else {

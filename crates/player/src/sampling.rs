@@ -3,8 +3,9 @@
 use course::slices::pause;
 use engine::order::Order;
 use engine::{Time, Timeline};
-use scene::Pace;
 use views::Sample;
+
+use crate::run_stats::RunStats;
 
 /// Regular samples of one run.
 const SAMPLES_MAX: u64 = 48;
@@ -27,7 +28,7 @@ pub fn interval(end: Time) -> u64 {
     interval
 }
 
-async fn take(timeline: &mut Timeline<Pace>, time: Time, before: &Sample) -> Sample {
+async fn take(timeline: &mut Timeline<RunStats>, time: Time, before: &Sample) -> Sample {
     pause().await;
     timeline.seek(time);
     let first = timeline.observer().event_count().saturating_sub(EVENTS_SEARCHED_MAX);
@@ -35,7 +36,7 @@ async fn take(timeline: &mut Timeline<Pace>, time: Time, before: &Sample) -> Sam
 }
 
 /// The earliest sample up to `after` that has a turning point since `before`.
-async fn locate(timeline: &mut Timeline<Pace>, before: &Sample, mut after: Sample) -> Sample {
+async fn locate(timeline: &mut Timeline<RunStats>, before: &Sample, mut after: Sample) -> Sample {
     let mut low = before.time.0 / RESOLUTION;
     while after.time.0.div_ceil(RESOLUTION) > low + 1 {
         let middle = low.midpoint(after.time.0.div_ceil(RESOLUTION));
@@ -58,7 +59,7 @@ pub fn times(stops: &[Time], end: Time) -> Vec<Time> {
 }
 
 /// Samples at the start of the run, at these times, and at the turning points between them.
-pub async fn samples(timeline: &mut Timeline<Pace>, times: &[Time]) -> Vec<Sample> {
+pub async fn samples(timeline: &mut Timeline<RunStats>, times: &[Time]) -> Vec<Sample> {
     let (mut samples, mut located) = (vec![take(timeline, Time::ZERO, &Sample::default()).await], 0);
     for &time in times {
         while let Some(before) = samples.last().filter(|before| before.time < time) {

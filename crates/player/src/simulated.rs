@@ -6,9 +6,9 @@ use std::rc::Rc;
 
 use course::{Answer, Prediction, Settings};
 use engine::{Scenario, Time, Timeline};
-use scene::Pace;
 use views::Sample;
 
+use crate::run_stats::RunStats;
 use crate::sampling;
 
 /// The memory for runs, their logs included. Those that were used longest ago go first.
@@ -25,7 +25,7 @@ pub struct Simulated(Rc<RefCell<Kept>>);
 /// The latest come first.
 #[derive(Debug, Default)]
 struct Kept {
-    runs: Vec<Timeline<Pace>>,
+    runs: Vec<Timeline<RunStats>>,
     sampled: Vec<Sampled>,
     answered: Option<Answered>,
 }
@@ -49,14 +49,14 @@ impl Simulated {
     /// Moves a run with `go`, which reaches `time` at most. What is known already is not simulated again.
     pub(crate) async fn advance(
         &self,
-        own: &mut Timeline<Pace>,
+        own: &mut Timeline<RunStats>,
         time: Time,
-        go: impl AsyncFnOnce(&mut Timeline<Pace>),
+        go: impl AsyncFnOnce(&mut Timeline<RunStats>),
     ) {
         if !own.commands().is_empty() || !own.branches().is_empty() || time <= own.end().time {
             return;
         }
-        let is_longer = |run: &&Timeline<Pace>| run.scenario() == own.scenario() && run.end() > own.end();
+        let is_longer = |run: &&Timeline<RunStats>| run.scenario() == own.scenario() && run.end() > own.end();
         if let Some(known) = self.0.borrow().runs.iter().find(is_longer) {
             own.clone_from(known);
         }
@@ -71,7 +71,7 @@ impl Simulated {
     }
 
     /// The samples of a run at these times and at its turning points. The timeline may end up anywhere.
-    pub(crate) async fn samples(&self, timeline: &mut Timeline<Pace>, times: Vec<Time>) -> Rc<[Sample]> {
+    pub(crate) async fn samples(&self, timeline: &mut Timeline<RunStats>, times: Vec<Time>) -> Rc<[Sample]> {
         let is_kept = timeline.commands().is_empty();
         let is_same = |known: &&Sampled| is_kept && known.times == times && known.scenario == *timeline.scenario();
         if let Some(known) = self.0.borrow().sampled.iter().find(is_same) {

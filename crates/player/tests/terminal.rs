@@ -32,7 +32,7 @@ fn player(is_busy: bool) -> Player {
 }
 
 fn frame(player: &mut Player) {
-    player.tick(1_000_000, 20_000);
+    player.tick(1_000_000);
     let steps = Cell::new(0);
     player.advance_terminal(&|| steps.replace(steps.get() + 1) < STEPS);
 }

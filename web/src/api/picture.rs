@@ -4,16 +4,15 @@ use course::suggest;
 use engine::{InputError, Timeline};
 use picture::{Size, Theme};
 use player::Player;
-use scene::Pace;
+use player::RunStats;
 use serde::{Deserialize, Serialize};
 use views::{Subject, View};
 use wasm_bindgen::JsValue;
 
 use super::value;
 
-/// The size of a document unless the options give one. The cluster view takes the height that it needs.
+/// The size of a document unless the options give one.
 const SIZE: Size = Size::new(1_012.0, 480.0);
-const CLUSTER_SIZE: Size = Size::new(1_032.0, f32::INFINITY);
 /// Widths and heights that can be asked for, in pixels.
 const LENGTHS: std::ops::RangeInclusive<f32> = 100.0..=8_000.0;
 
@@ -39,7 +38,7 @@ pub fn views() -> JsValue {
 }
 
 /// The present moment. The simulation itself does not move: views look ahead on a copy.
-pub fn svg(timeline: &Timeline<Pace>, options: &str) -> Result<String, InputError> {
+pub fn svg(timeline: &Timeline<RunStats>, options: &str) -> Result<String, InputError> {
     let mut player = Player::of_timelines(vec![timeline.clone()]);
     player.set_view(View::Cluster);
     draw(player, options)
@@ -56,10 +55,9 @@ pub fn draw(mut player: Player, options: &str) -> Result<String, InputError> {
         Some("dark") => Theme::Dark,
         Some(other) => return Err(unknown("options.theme", "theme", other, ["light", "dark"])),
     };
-    let usual = if view == View::Cluster { CLUSTER_SIZE } else { SIZE };
     let size = Size::new(
-        length(options.width, "options.width")?.unwrap_or(usual.width),
-        length(options.height, "options.height")?.unwrap_or(usual.height),
+        length(options.width, "options.width")?.unwrap_or(SIZE.width),
+        length(options.height, "options.height")?.unwrap_or(SIZE.height),
     );
     if let Some(focus) = &options.focus {
         let names = player.focus_names();

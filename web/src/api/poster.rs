@@ -93,6 +93,6 @@ fn of_clip(opening: Opening, sizes: &[Size]) -> Result<Value, InputError> {
 
 /// The names of the parts that an opening waits for, as in `split/points.rs`.
 fn parts(opening: &Opening) -> Vec<&'static str> {
-    let views = opening.views().into_iter().map(|view| if view == View::Cluster { "tools" } else { view.id() });
+    let views = opening.views().into_iter().map(View::id);
     views.chain(opening.needs_console().then_some("console")).collect()
 }

@@ -4,7 +4,7 @@
 
 use course::{LinkScenario, LinkWriter, Settings, Shared};
 use engine::{Command, Event, InputError, Scenario, Time, Timeline, limits};
-use scene::Pace;
+use player::RunStats;
 use secrets::Dropped;
 use serde::Serialize;
 use wasm_bindgen::JsValue;
@@ -40,7 +40,7 @@ struct Printed {
 
 /// What `new Simulation` holds.
 pub struct Simulation {
-    timeline: Timeline<Pace>,
+    timeline: Timeline<RunStats>,
     /// Everything in a link except the run.
     origin: Shared,
     link_writer: LinkWriter,
@@ -190,10 +190,10 @@ impl Simulation {
         let settings = Settings { seed: seed.map(|seed| seed as u64), ..Settings::default() };
         let scenario = settings.apply(&scenario)?;
         let origin = Shared { settings, ..Shared::new(named) };
-        Ok(Simulation::running(Timeline::new(scenario, Pace::default())?, origin))
+        Ok(Simulation::running(Timeline::new(scenario, RunStats::default())?, origin))
     }
 
-    fn running(timeline: Timeline<Pace>, origin: Shared) -> Simulation {
+    fn running(timeline: Timeline<RunStats>, origin: Shared) -> Simulation {
         let (link_writer, link_notices, dropped, shell) = Default::default();
         Simulation { timeline, origin, link_writer, link_notices, dropped, shell }
     }
@@ -231,7 +231,7 @@ fn open_link(link: &str) -> Result<Simulation, InputError> {
         LinkScenario::Full(scenario) => (**scenario).clone(),
     };
     let replay = course::link::Placing::new(shared.clone(), &scenario)?.finish(limits::RUN_BYTES_MAX);
-    let mut timeline = Timeline::with_commands(replay.scenario, replay.commands, Pace::default())?;
+    let mut timeline = Timeline::with_commands(replay.scenario, replay.commands, RunStats::default())?;
     if !timeline.seek_within(Time(replay.moment.time.0.saturating_sub(1)), limits::RUN_BYTES_MAX) {
         return Err(player::memory_error(timeline.now(), limits::RUN_BYTES_MAX));
     }

@@ -26,7 +26,7 @@ use crate::ui::notices::Notices;
 use crate::ui::panels::code::Code;
 use crate::ui::panels::describe::Describe;
 use crate::ui::panels::log::Log;
-use crate::ui::stage::strip::HashStrip;
+use crate::ui::panels::strip::HashStrip;
 use crate::ui::statistics;
 
 /// More view tabs than this do not fit a phone, and become a drop-down list.
@@ -73,7 +73,7 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
                         if !locked.is_empty() { <SettingFields guide={guide.clone()} controls={locked} locked=true /> }
                         { buttons(model, &options) }
                     </div>
-                    <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()} point_at={Rc::clone(&state.point_at)}
+                    <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()}
                         strip={options.panels.is_none()} {label} />
                     <TimeBar session={session.clone()} parts={bar_parts(&options)} {on_toggle_play} />
                     if !has_steps { <Waiting guide={guide.clone()} /> }
@@ -128,7 +128,7 @@ pub fn panels(model: &Model, generation: u32) -> Html {
     let session = guide.session();
     let of_lessons =
         options.named_panels().filter_map(|panel| Some((panel.name(), lesson_panel(panel, session, &state.settings)?)));
-    let strip = [("strip", html! { <HashStrip session={session.clone()} is_pointed_at=false /> })];
+    let strip = [("strip", html! { <HashStrip session={session.clone()} /> })];
     let last = [
         ("code", html! { <Code session={session.clone()} /> }),
         ("describe", html! { <Describe session={session.clone()} /> }),

@@ -37,7 +37,7 @@ pub enum Part {
     LessonWidget,
     /// Reading TOML, Markdown and share links: a teacher's files, search, and the glossary's texts.
     Parsers,
-    /// One view. The cluster view is in [`Part::Tools`].
+    /// One view.
     View(View),
     /// Kafka's command-line tools.
     Console,

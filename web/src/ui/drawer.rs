@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use course::Panel;
 use player::Player;
-use scene::code::Language;
+use snippets::Language;
 use views::View;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlTextAreaElement};
@@ -23,8 +23,8 @@ use super::panels::inspector::Inspector;
 use super::panels::log::Log;
 use super::panels::metrics::Metrics;
 use super::panels::panel_title;
+use super::panels::titles::titles;
 use super::session::{Rate, Session, use_selector};
-use super::stage::titles::titles;
 
 /// A tab of the drawer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -204,8 +204,7 @@ pub fn use_inspector_for_selection(session: &Session, drawer: UseReducerDispatch
             let selection = source.selection();
             let is_new = last.replace(selection.clone()) != selection;
             let (view, has_cards) = source.read(|player| (player.view(), player.subject().is_playground));
-            if is_new && view == View::Cluster && selection.is_some_and(|one| !(has_cards && views::has_card(&one.id)))
-            {
+            if is_new && view == View::Cluster && selection.is_some_and(|id| !(has_cards && views::has_card(&id))) {
                 drawer.dispatch(DrawerAction::Suggest(Some(Tab::Inspector)));
             }
         });
@@ -240,12 +239,12 @@ pub fn SessionPanel(props: &SessionPanelProps) -> Html {
         Tab::Events => html! { <Log {session} {side} /> },
         Tab::Code => html! { <Code {session} {side} preferred={Rc::clone(&props.preferred)} /> },
         Tab::Metrics => html! { <Metrics {session} {side} /> },
-        Tab::Inspector => html! { <Inspector {session} /> },
+        Tab::Inspector => html! { <Inspector {session} {side} /> },
         Tab::Describe => html! { <Describe {session} {side} /> },
         Tab::Configs => html! { <Configs {session} {side} /> },
         Tab::History | Tab::FinePrint | Tab::Panel(_) => Html::default(),
     };
-    let has_sides = sides > 1 && matches!(tab, Tab::Events | Tab::Code | Tab::Metrics | Tab::Describe | Tab::Configs);
+    let has_sides = sides > 1 && !matches!(tab, Tab::History | Tab::FinePrint | Tab::Panel(_));
     let onselect = Callback::from(move |side: AttrValue| chosen.set(side.parse().unwrap_or_default()));
     html! {
         <div class="drawer-panel" role="group" aria-label={format!("{} panel", tab.name())} tabindex="0">

@@ -1,4 +1,4 @@
-//! Panels beside and below a stage: log, inspector, code, describe. Each reads a snapshot and changes nothing.
+//! Panels around a figure: log, inspector, code, describe. Each reads a snapshot and changes nothing.
 
 pub mod breaks;
 pub mod clients;
@@ -6,6 +6,7 @@ pub mod code;
 pub mod configs;
 pub mod counter;
 pub mod describe;
+pub mod differences;
 pub mod hash_steps;
 pub mod inspector;
 pub mod key_bytes;
@@ -15,32 +16,31 @@ pub mod printed;
 pub mod prompt_line;
 pub mod residue_wheel;
 pub mod sign_rules;
+pub mod strip;
 pub mod terminal;
 pub mod terminal_files;
+pub mod titles;
 pub mod transcript;
 
 use course::Panel;
 use engine::event::Record;
-use scene::Palette;
+use views::KeyStyles;
 use yew::{Html, html};
 
-/// A record's key as a chip in text, with the color and sign that it has on the stage.
-pub fn key_chip(palette: &Palette, record: &Record) -> Html {
-    match (&record.key, &record.key_text) {
-        (Some(key), Some(text)) => key_text_chip(palette, key, text),
-        _ => html! { <span class="key none">{ "no key" }</span> },
+/// A record's key as a chip, with the color and sign that it has in the views.
+pub fn key_chip(styles: &KeyStyles, record: &Record) -> Html {
+    match &record.key_text {
+        Some(text) => key_text_chip(styles, text),
+        None => html! { <span class="key none">{ "no key" }</span> },
     }
 }
 
 /// A key as a chip.
-pub fn key_text_chip(palette: &Palette, key: &[u8], text: &str) -> Html {
-    let look = palette.color(key);
-    let corners = scene::palette::figure(look.glyph);
-    let points: Vec<String> =
-        corners.iter().map(|(x, y)| format!("{:.1},{:.1}", 6.0 + x * 4.5, 6.0 + y * 4.5)).collect();
+pub fn key_text_chip(styles: &KeyStyles, text: &str) -> Html {
+    let style = styles.of(Some(text));
     html! {
-        <span class={format!("key k{}", look.color)} title={text.to_owned()}>
-            <svg width="12" height="12" aria-hidden="true"><polygon points={points.join(" ")} /></svg>
+        <span class={format!("key {}", style.tone.name())} title={text.to_owned()}>
+            <svg width="11" height="11" viewBox="0 0 16 16" aria-hidden="true"><path d={style.sign.map(picture::Icon::path)} /></svg>
             <span class="key-text">{ if text.is_empty() { "(empty)" } else { text } }</span>
         </span>
     }

@@ -9,11 +9,11 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use engine::event::{Event, EventKind};
+use engine::event::Event;
 use engine::{Scenario, Snapshot};
 use picture::{Picture, Size};
 use player::Player;
-use scene::Palette;
+use views::KeyStyles;
 use web_sys::Element;
 
 pub use self::hooks::{use_selector, use_session};
@@ -27,8 +27,6 @@ use super::frame_loop::{self, Animated, Membership};
 use super::{statistics, theme};
 use crate::loading::parts;
 
-/// Queue entries that one frame may process; at 60 frames a second that is 1.2 million a second.
-const ENTRIES_PER_FRAME: u64 = 20_000;
 /// How long commands in the terminal may work in one frame.
 const TERMINAL_MS: f64 = 12.0;
 /// A longer gap between two frames (a busy machine, a tab that was hidden) counts as this long.
@@ -41,22 +39,11 @@ const RECORDS_SHOWN_OF_MANY: usize = 24;
 const MANY_PARTITIONS: u64 = 64;
 /// Longer than any blend between two pictures.
 const BLEND_US_MAX: u64 = 10_000_000;
-/// Events that the moving layer can look back on.
-const RECENT_EVENTS: usize = 400;
-
-/// What is selected on a stage.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Selection {
-    /// The side of the comparison.
-    pub side: usize,
-    /// The id of its item, such as `partition:events-2`.
-    pub id: Rc<str>,
-}
+/// The size of a figure that has not been painted yet.
+const UNPAINTED: Size = Size::new(1_012.0, 480.0);
 
 type Job = Box<dyn FnOnce(&mut Player)>;
 type Painter = Rc<dyn Fn(&Session)>;
-/// By side: what was made from the state, with the revision of the state.
-type Cache<T> = RefCell<BTreeMap<usize, (u64, Rc<T>)>>;
 
 /// A shared handle; two handles are equal if they are of the same session.
 #[derive(Clone)]
@@ -71,14 +58,13 @@ struct Inner {
     painters: RefCell<BTreeMap<u32, Painter>>,
     next_id: Cell<u32>,
     places: Rc<Places>,
-    selection: RefCell<Option<Selection>>,
     revision: Cell<u64>,
     is_dirty: Cell<bool>,
     is_dead: Cell<bool>,
     last_frame_ms: Cell<Option<f64>>,
-    snapshots: Cache<Snapshot>,
-    recent: Cache<[Event]>,
-    palette: RefCell<Option<Rc<Palette>>>,
+    /// By run, with the revision that each was taken at.
+    snapshots: RefCell<BTreeMap<usize, (u64, Rc<Snapshot>)>>,
+    key_styles: RefCell<Option<Rc<KeyStyles>>>,
     /// The size of the figure that shows this session.
     size: Cell<Option<Size>>,
     picture: RefCell<Option<Rc<Picture>>>,
@@ -132,14 +118,12 @@ impl Session {
             painters: RefCell::default(),
             next_id: Cell::new(0),
             places: Rc::default(),
-            selection: RefCell::default(),
             revision: Cell::new(1),
             is_dirty: Cell::new(true),
             is_dead: Cell::new(false),
             last_frame_ms: Cell::new(None),
             snapshots: RefCell::default(),
-            recent: RefCell::default(),
-            palette: RefCell::default(),
+            key_styles: RefCell::default(),
             size: Cell::new(None),
             picture: RefCell::default(),
             reduces_motion: Cell::new(reduces_motion),
@@ -202,7 +186,7 @@ impl Session {
         look(&mut self.0.player.borrow_mut())
     }
 
-    /// The frame on screen; `None` in the cluster view, and until a figure has reported its size.
+    /// The frame on screen; `None` until the view is loaded and a figure has reported its size.
     pub fn picture(&self) -> Option<Rc<Picture>> {
         self.0.picture.borrow().clone()
     }
@@ -226,21 +210,6 @@ impl Session {
         side.min(self.read(Player::sides) - 1)
     }
 
-    fn cached<T: ?Sized>(
-        &self,
-        cache: &Cache<T>,
-        side: usize,
-        make: impl FnOnce(&mut Player, usize) -> Rc<T>,
-    ) -> Rc<T> {
-        let (side, revision) = (self.existing(side), self.revision());
-        if let Some((_, value)) = cache.borrow().get(&side).filter(|(made, _)| *made == revision) {
-            return Rc::clone(value);
-        }
-        let value = self.query(|player| make(player, side));
-        cache.borrow_mut().insert(side, (revision, Rc::clone(&value)));
-        value
-    }
-
     /// Changes whenever anything that is shown may have changed.
     pub fn revision(&self) -> u64 {
         self.0.revision.get()
@@ -252,22 +221,16 @@ impl Session {
         frame_loop::wake();
     }
 
-    /// Whether a side has so many partitions that less of each is shown, and less often.
-    pub fn has_many_partitions(&self, side: usize) -> bool {
-        self.read(|player| player.partition_count(self.existing(side)) >= MANY_PARTITIONS)
-    }
-
     /// The state of a side, made once for each revision.
     pub fn snapshot(&self, side: usize) -> Rc<Snapshot> {
-        let records = if self.has_many_partitions(side) { RECORDS_SHOWN_OF_MANY } else { RECORDS_SHOWN };
-        self.cached(&self.0.snapshots, side, |player, side| Rc::new(player.snapshot(side, records)))
-    }
-
-    /// The last events of a side that the moving layer may show.
-    pub fn recent_events(&self, side: usize) -> Rc<[Event]> {
-        self.cached(&self.0.recent, side, |player, side| {
-            player.timeline_mut(side).recent(RECENT_EVENTS, &is_shown_moving).into()
-        })
+        let (side, revision) = (self.existing(side), self.revision());
+        let mut snapshots = self.0.snapshots.borrow_mut();
+        snapshots.retain(|_, (taken, _)| *taken == revision);
+        let take = |player: &Player| {
+            let has_many = player.timeline(side).partition_count() >= MANY_PARTITIONS;
+            Rc::new(player.snapshot(side, if has_many { RECORDS_SHOWN_OF_MANY } else { RECORDS_SHOWN }))
+        };
+        Rc::clone(&snapshots.entry(side).or_insert_with(|| (revision, self.read(take))).1)
     }
 
     /// The last `limit` events of a side up to now that are accepted, oldest first.
@@ -287,13 +250,13 @@ impl Session {
     }
 
     /// The colors of this run's keys, the same on every side.
-    pub fn palette(&self) -> Rc<Palette> {
-        let mut palette = self.0.palette.borrow_mut();
-        Rc::clone(palette.get_or_insert_with(|| {
+    pub fn key_styles(&self) -> Rc<KeyStyles> {
+        let mut key_styles = self.0.key_styles.borrow_mut();
+        Rc::clone(key_styles.get_or_insert_with(|| {
             let player = self.0.player.borrow();
             let timeline = player.timeline(0);
             let commands = timeline.commands().iter().map(|timed| &*timed.command);
-            Rc::new(Palette::of_run(timeline.scenario(), commands))
+            Rc::new(KeyStyles::new(timeline.scenario(), commands))
         }))
     }
 
@@ -302,25 +265,19 @@ impl Session {
         self.read(|player| player.timeline(self.existing(side)).scenario().clone())
     }
 
-    /// What is selected in the current view.
-    pub fn selection(&self) -> Option<Selection> {
-        self.read(|player| match player.view() {
-            views::View::Cluster => {
-                self.0.selection.borrow().clone().filter(|selection| selection.side < player.sides())
-            }
-            _ => player.subject().selection.as_deref().map(|id| Selection { side: 0, id: id.into() }),
-        })
+    /// The id of the selected item, such as `partition:events-2`.
+    pub fn selection(&self) -> Option<Rc<str>> {
+        self.read(|player| player.subject().selection.as_deref().map(Rc::from))
     }
 
-    /// Selects something, or nothing.
-    pub fn select(&self, selection: Option<Selection>) {
-        if self.read(Player::view) != views::View::Cluster {
-            let selection = selection.map(|selection| selection.id.to_string());
-            self.apply(|player| player.set_subject(views::Subject { selection, ..player.subject().clone() }));
-        } else if *self.0.selection.borrow() != selection {
-            *self.0.selection.borrow_mut() = selection;
-            self.0.changed();
-        }
+    pub fn clear_selection(&self) {
+        self.apply(|player| player.set_subject(views::Subject { selection: None, ..player.subject().clone() }));
+    }
+
+    /// The frame on screen as an SVG document. It is empty while the view is loading.
+    pub fn svg(&self, theme: picture::Theme) -> String {
+        let picture = self.picture().or_else(|| self.apply(|player| player.picture(UNPAINTED)));
+        picture.map(|picture| picture::svg(&picture, theme)).unwrap_or_default()
     }
 
     /// Plays, from the start if the end was reached; or pauses.
@@ -372,7 +329,7 @@ impl Inner {
     fn changed(&self) {
         self.cancel_idle_work();
         self.revision.set(self.revision.get() + 1);
-        self.palette.replace(None);
+        self.key_styles.replace(None);
         self.listeners.hurry();
         self.is_dirty.set(true);
         frame_loop::wake();
@@ -388,7 +345,7 @@ impl Inner {
         jobs.into_iter().for_each(|job| job(&mut player));
         if player.is_animating() && self.places.is_seen() {
             let sequence = player.timeline(0).moment().sequence;
-            let changed = player.tick((elapsed_ms * 1_000.0) as u64, ENTRIES_PER_FRAME);
+            let changed = player.tick((elapsed_ms * 1_000.0) as u64);
             statistics::entries_processed(player.timeline(0).moment().sequence.saturating_sub(sequence));
             has_moved = true;
             if changed.finished || !player.is_animating() {
@@ -396,7 +353,7 @@ impl Inner {
             }
         }
         if player.advance_terminal(&frame_loop::time_slice(TERMINAL_MS)) {
-            self.palette.replace(None);
+            self.key_styles.replace(None);
         }
         if had_jobs || player.revision() != before {
             self.revision.set(self.revision.get() + 1);
@@ -404,7 +361,7 @@ impl Inner {
         }
         if had_jobs {
             player.set_reduced_motion(self.reduces_motion.get());
-            self.palette.replace(None);
+            self.key_styles.replace(None);
             self.listeners.hurry();
         }
         has_moved
@@ -417,7 +374,7 @@ impl Inner {
         let mut picture = player.picture(size);
         // Off screen there are no further frames, and a printout must not show the start of a blend.
         if player.is_animating() && !player.is_playing() && !self.places.is_seen() {
-            player.tick(BLEND_US_MAX, ENTRIES_PER_FRAME);
+            player.tick(BLEND_US_MAX);
             picture = player.picture(size);
         }
         picture
@@ -461,12 +418,3 @@ impl Animated for Inner {
 
 /// A queued job's answer comes too late for anybody.
 fn drop_answer<R>(_answer: R) {}
-
-fn is_shown_moving(event: &Event) -> bool {
-    !matches!(
-        event.kind,
-        EventKind::RecordPartitioned { .. }
-            | EventKind::CommandApplied { .. }
-            | EventKind::HighWatermarkAdvanced { .. }
-    )
-}

@@ -7,7 +7,6 @@ use yew::{AttrValue, Html};
 
 use super::drawer::SessionPanelProps;
 use super::export::save::{self, Format};
-use super::figure::FigureProps;
 use super::session::Session;
 use crate::loading::parts::{Task, tables};
 
@@ -28,10 +27,10 @@ pub(crate) static SAVING_CODE: Saving = Saving {
 
 /// The panels around a figure. They come with `Part::Tools`.
 pub struct Panels {
-    /// The cluster view.
-    pub cluster: fn(&FigureProps) -> Html,
-    /// The cluster view as an SVG document.
-    pub cluster_svg: fn(&Session, picture::Theme) -> String,
+    /// How compared runs differ.
+    pub differences: fn(&Session) -> Html,
+    /// How the last record got its partition.
+    pub strip: fn(&Session) -> Html,
     /// The content of a drawer.
     pub session_panel: fn(SessionPanelProps) -> Html,
     /// A panel that a lesson opens.

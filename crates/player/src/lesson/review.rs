@@ -13,7 +13,6 @@ use crate::player::Player;
 
 /// One frame of a 50 Hz screen, in microseconds.
 const FRAME: u64 = 20_000;
-const ENTRIES_PER_FRAME: u64 = 20_000;
 /// A step is given up after this many frames.
 const FRAMES_MAX: u64 = 3_000;
 /// Something has to move within this many frames of a click.
@@ -119,7 +118,7 @@ fn watch(
 fn play(player: &mut Player, mut look: impl FnMut(&mut Player, u64)) -> u64 {
     let mut frame = 0;
     while player.is_animating() && frame < FRAMES_MAX {
-        player.tick(FRAME, ENTRIES_PER_FRAME);
+        player.tick(FRAME);
         frame += 1;
         look(player, frame);
     }

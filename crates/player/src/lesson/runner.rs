@@ -434,7 +434,7 @@ impl LessonRunner {
         let mut story = Story::default();
         self.next_label = self.next_offer_label();
         if let Some((step, heading)) = self.step().and_then(|step| Some((step, step.heading.as_ref()?))) {
-            let mut copy = player.understudy(view);
+            let mut copy = player.copy_in_view(view);
             copy.go_in_slices(self.taken.stop, None).await;
             // In the rehearsal, the end of that instant would include the commands of the next step.
             let stop = copy.position();
@@ -452,7 +452,8 @@ impl LessonRunner {
         let unfollowed = changed.iter().filter(|name| self.step().is_some_and(|step| !step.follows.contains(name)));
         story.objections.extend(unfollowed.map(|name| format!("{name} was changed")));
         let has_summary = shown == View::Cluster && !story.objections.is_empty();
-        self.summary = has_summary.then(|| player.understudy(suiting(player)).summary()).flatten().unwrap_or_default();
+        self.summary =
+            has_summary.then(|| player.copy_in_view(suiting(player)).summary()).flatten().unwrap_or_default();
         self.story = story;
     }
 

@@ -260,7 +260,7 @@ impl Script<'_> {
         }
         let mut stops = self.bar(step, taken);
         let start = stops.remove(0);
-        let mut player = player.understudy(View::Cluster);
+        let mut player = player.headless_copy();
         player.go_in_slices(taken.stop, None).await;
         for (index, step) in steps.iter().enumerate().skip(step.map_or(0, |step| step + 1)) {
             if begins_bar(step, player.now()) || (uses_console(step) && !self.has_console) {

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use engine::{Command, Moment, Time, Timeline};
 use picture::{Action, Handle, Picture, Size};
-use scene::Pace;
 use views::Subject;
 
 use super::Player;
 use crate::position::Position;
+use crate::run_stats::RunStats;
 
 /// A handle that is being held.
 #[derive(Clone, Debug)]
@@ -18,7 +18,7 @@ pub struct Drag {
     /// The stop that it was last moved to.
     reached: Option<Moment>,
     /// The command that it carries, and the runs without that command.
-    carried: Option<(Rc<Command>, Vec<Timeline<Pace>>)>,
+    carried: Option<(Rc<Command>, Vec<Timeline<RunStats>>)>,
 }
 
 fn stops(picture: &Picture) -> Vec<(f32, Moment)> {
@@ -44,7 +44,7 @@ impl Player {
         }
         // The command moves among the things that would happen without it.
         let last = self.timeline(0).commands().last()?.clone();
-        let mut without = self.understudy(self.view());
+        let mut without = self.copy_in_view(self.view());
         without.go(Position::at(last.moment));
         without.undo(None);
         let stops = stops(&*without.picture(size)?);

@@ -5,12 +5,12 @@
 use engine::Timeline;
 
 use super::{EXTENSION, Player};
-use scene::pace::Pace;
+use crate::run_stats::RunStats;
 
 impl Player {
     /// Lets `work` use every side in turn. Simulated time may pass; afterwards all sides stand at the latest of
     /// their times. The answers, by side.
-    pub fn operate<R>(&mut self, mut work: impl FnMut(&mut Timeline<Pace>) -> R) -> Vec<R> {
+    pub fn operate<R>(&mut self, mut work: impl FnMut(&mut Timeline<RunStats>) -> R) -> Vec<R> {
         self.align();
         self.screen.get_mut().invalidate();
         let answers = self.sides.iter_mut().map(|side| work(&mut side.timeline)).collect();

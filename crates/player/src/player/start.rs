@@ -6,7 +6,7 @@ use engine::event::{Event, EventKind};
 use engine::{Moment, Time, Timeline};
 
 use super::Player;
-use scene::pace::Pace;
+use crate::run_stats::RunStats;
 
 /// Events of one entry that are looked at, at most.
 const EVENTS_MAX: usize = 400;
@@ -23,7 +23,7 @@ impl Player {
 }
 
 /// Goes to the start of a run.
-pub fn seek_start(timeline: &mut Timeline<Pace>) {
+pub fn seek_start(timeline: &mut Timeline<RunStats>) {
     timeline.seek_moment(Moment::default());
     while timeline.peek().is_some_and(|next| next.time == Time::ZERO) {
         let (here, before) = (timeline.moment(), timeline.observer().event_count());

@@ -1,20 +1,13 @@
 //! The time bar of a player: playing up to a position, progress, and key moments, in every view.
 
-use course::slices::{at_once, pause, pause_at_entry};
-use engine::timeline::MarkKind;
+use course::slices::{pause, pause_at_entry};
 use engine::{Time, Timeline};
-use picture::Tone;
-use scene::Pace;
-use views::View;
 
 use super::{Changed, Player};
-use crate::look_ahead;
 use crate::position::Position;
-use crate::projector::{KEY_MOMENTS_MAX, KeyMoment, Projector};
+use crate::projector::{KeyMoment, Projector};
+use crate::run_stats::RunStats;
 use crate::simulated::Simulated;
-
-/// Queue entries that a click on the time bar may process at once.
-const SEEK_ENTRIES_MAX: usize = 50_000;
 
 impl Player {
     /// Where the runs stand.
@@ -41,7 +34,7 @@ impl Player {
         let (before, share) = (Time(position.time.0.saturating_sub(1)), self.memory_share());
         for (index, side) in self.sides.iter_mut().enumerate() {
             if let Some(simulated) = simulated {
-                let go = async |run: &mut Timeline<Pace>| {
+                let go = async |run: &mut Timeline<RunStats>| {
                     simulate_until(run, before, share).await;
                     if run.seek_within(before, share) {
                         position.place(index, run);
@@ -72,9 +65,10 @@ impl Player {
         self.play_to(Position::after(time.max(self.now)));
     }
 
-    /// Plays up to a position and pauses there. The cluster view speeds up if that takes long.
+    /// Plays up to a position and pauses there.
     pub fn play_to(&mut self, stop: Position) {
-        self.hurry_to(stop.time);
+        self.horizon = self.horizon.max(stop.time);
+        self.is_playing = true;
         self.stop = Some(stop);
         self.revision += 1;
         let screen = self.screen.get_mut();
@@ -94,59 +88,34 @@ impl Player {
     /// Pauses at a place on the time bar. In a lesson it stops short of steps that were not taken yet.
     pub fn seek_progress(&mut self, progress: f32) {
         self.pause();
-        if !self.project(|projector, last| projector.seek(progress, last)) {
-            self.seek_or_hurry(Time((f64::from(progress.clamp(0.0, 1.0)) * self.horizon.0 as f64) as u64));
-        }
+        self.project(|projector, last| projector.seek(progress, last));
         self.screen.get_mut().cut();
-    }
-
-    /// Goes to a time if that takes little work. Otherwise it plays on toward it, which shows and can be paused.
-    fn seek_or_hurry(&mut self, time: Time) {
-        let goal = Position::after(time).moment(0);
-        let first = &mut self.sides[0].timeline;
-        if time <= first.end().time {
-            return self.seek(time);
-        }
-        first.seek_moment(first.end());
-        if at_once(look_ahead::play(first, goal, SEEK_ENTRIES_MAX)) {
-            return self.seek(time);
-        }
-        let reached = first.now();
-        self.seek(reached);
-        self.play_until(time);
     }
 
     /// The dots of the time bar, in order. Those ahead are left out while a prediction is open.
     pub fn key_moments(&mut self) -> Vec<KeyMoment> {
         let screen = self.prepared();
-        let mut moments = screen.projector.as_ref().map_or_else(|| self.cluster_moments(), Projector::key_moments);
+        let mut moments = screen.projector.as_ref().map(Projector::key_moments).unwrap_or_default();
         moments.retain(|moment| moment.is_past || !screen.framing.hides_future);
         moments
     }
 
     /// To the next key moment, or to the one before; false if there is none.
     pub fn next_mark(&mut self, forward: bool) -> bool {
-        if self.view() == View::Cluster { self.next_cluster_mark(forward) } else { self.go_to_neighbor(forward, true) }
+        self.go_to_neighbor(forward, true)
     }
 
     /// To the next change that the view shows, or to the one before; false if there is none.
     pub fn step_beat(&mut self, forward: bool) -> bool {
-        match (self.view(), forward) {
-            (View::Cluster, true) => !self.step().is_empty(),
-            (View::Cluster, false) => !self.step_back().is_empty(),
-            _ => self.go_to_neighbor(forward, false),
-        }
+        self.go_to_neighbor(forward, false)
     }
 
-    /// Advances by `elapsed_us` of real time. The cluster view takes at most `budget_entries` from the queues.
-    pub fn tick(&mut self, elapsed_us: u64, budget_entries: u64) -> Changed {
+    /// Advances by `elapsed_us` of real time.
+    pub fn tick(&mut self, elapsed_us: u64) -> Changed {
         let is_blending = self.screen.get_mut().tick(elapsed_us);
         let mut changed = Changed { moved: self.is_playing, ..Changed::default() };
         let has_arrived = if !self.is_playing || self.is_terminal_busy() || self.is_out_of_memory() {
             false
-        } else if self.view() == View::Cluster {
-            changed = self.tick_cluster(elapsed_us, budget_entries);
-            self.stop.is_some_and(|stop| changed.finished || self.has_reached(stop))
         } else {
             self.tick_reel(elapsed_us.saturating_mul(u64::from(self.speed)) / 1_000)
         };
@@ -228,38 +197,19 @@ impl Player {
         (time.0 as f64 / self.horizon.0.max(1) as f64).min(1.0) as f32
     }
 
-    fn cluster_moments(&self) -> Vec<KeyMoment> {
-        let timeline = &self.sides[0].timeline;
-        let marks = timeline.marks().iter().step_by(timeline.marks().len().div_ceil(KEY_MOMENTS_MAX).max(1));
-        let moments = marks.map(|mark| {
-            let (label, tone) = match mark.kind {
-                MarkKind::Command => ("A command was given", Tone::Dim),
-                MarkKind::Topology => ("The cluster changed", Tone::Accent),
-                MarkKind::Metadata => ("A client refreshed its metadata", Tone::Dim),
-                MarkKind::Switch => ("A producer switched partitions", Tone::Warn),
-                MarkKind::Transaction => ("A transaction changed its state", Tone::Good),
-                MarkKind::Group => ("A group changed", Tone::Accent),
-                MarkKind::Error => ("Something failed", Tone::Bad),
-            };
-            let (time, is_past) = (mark.moment.time, mark.moment <= timeline.moment());
-            KeyMoment { progress: self.share_of_horizon(time), time, label: label.to_owned(), tone, is_past }
-        });
-        moments.collect()
-    }
-
     /// The runs themselves. A copy would duplicate every checkpoint.
-    pub(crate) fn into_timelines(self) -> Vec<Timeline<Pace>> {
+    pub(crate) fn into_timelines(self) -> Vec<Timeline<RunStats>> {
         self.sides.into_iter().map(|side| side.timeline).collect()
     }
 
     /// Copies of the runs.
-    pub fn timelines(&self) -> Vec<Timeline<Pace>> {
+    pub fn timelines(&self) -> Vec<Timeline<RunStats>> {
         self.sides.iter().map(|side| side.timeline.clone()).collect()
     }
 }
 
 /// Simulates what is new up to `time`, within a memory limit. A seek to that time then finds a checkpoint nearby.
-async fn simulate_until(run: &mut Timeline<Pace>, time: Time, bytes_max: u64) {
+async fn simulate_until(run: &mut Timeline<RunStats>, time: Time, bytes_max: u64) {
     if time <= run.end().time {
         return;
     }

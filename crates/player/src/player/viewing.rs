@@ -97,12 +97,17 @@ impl Player {
         self.screen.get_mut().is_motion_reduced = is_reduced;
     }
 
-    /// The present frame; `None` for the cluster view. It is the same `Rc` for as long as nothing changes.
+    /// The present frame; `None` until the view is loaded. It is the same `Rc` for as long as nothing changes.
     pub fn picture(&mut self, size: Size) -> Option<Rc<Picture>> {
         self.prepared().picture(size)
     }
 
-    /// The view's own description of the present; `None` for the cluster view.
+    /// The present frame as a standalone SVG document.
+    pub fn svg(&mut self, size: Size, theme: picture::Theme) -> String {
+        picture::svg(&self.picture(size).unwrap_or_default(), theme)
+    }
+
+    /// The view's own description of the present; `None` until the view is loaded.
     pub fn summary(&self) -> Option<String> {
         let screen = &mut *self.prepared();
         Some(screen.projector.as_mut()?.last_still(screen.framing.look()).summary.clone())
@@ -173,12 +178,17 @@ impl Player {
     }
 
     /// A paused copy in another view, to look at without disturbing what is on screen.
-    pub(crate) fn understudy(&self, view: View) -> Player {
+    pub(crate) fn copy_in_view(&self, view: View) -> Player {
         let (mut copy, screen) = (Player::of_timelines(self.timelines()), self.screen.borrow());
         copy.screen.get_mut().framing = Framing { view, ..screen.framing.clone() };
         copy.screen.get_mut().rehearsal.clone_from(&screen.rehearsal);
         (copy.subject, copy.horizon) = (self.subject.clone(), self.horizon);
         copy
+    }
+
+    /// A paused copy of the runs alone, for simulating ahead.
+    pub(crate) fn headless_copy(&self) -> Player {
+        Player { horizon: self.horizon, ..Player::of_timelines(self.timelines()) }
     }
 
     pub(crate) fn set_baseline(&mut self, baseline: Option<Baseline>) {
@@ -305,6 +315,6 @@ impl Player {
         let start = if !is_lesson && here.time == Time::ZERO { here } else { start };
         let simulated = screen.rehearsal.as_ref().map(|rehearsal| rehearsal.simulated.clone());
         let sampler = screen.framing.view.is_sampled().then(|| simulated.unwrap_or_default());
-        Some((Stretch { timelines, here, start, end, stops, is_lesson, sampler }, definition))
+        Some((Stretch { timelines, here, start, end, stops, is_lesson, mode: self.mode, sampler }, definition))
     }
 }

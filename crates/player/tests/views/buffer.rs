@@ -99,7 +99,7 @@ fn the_future_is_hidden_while_a_prediction_is_open() {
     let (mut runner, mut player) = at_step("one-dead-leader", "grows");
     assert!(player.picture(LAPTOP).expect("the view draws").item("future").is_none());
     runner.answer(&mut player, "fills", None);
-    player.tick(1_000_000, 1);
+    player.tick(1_000_000);
     assert!(player.picture(LAPTOP).expect("the view draws").item("future").is_some());
 }
 

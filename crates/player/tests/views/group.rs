@@ -121,7 +121,7 @@ fn the_playhead_counts_the_time_that_it_passes() {
     let (mut runner, mut player) = at_step("consumer-protocol-rebalance", "epoch");
     runner.advance(&mut player);
     while player.is_animating() {
-        player.tick(40_000, 20_000);
+        player.tick(40_000);
         let picture = look(&mut player, LAPTOP);
         let Some(Shape::Text(clock)) = item(&picture, "playhead").parts.last().map(|part| &part.shape) else {
             panic!("a clock")

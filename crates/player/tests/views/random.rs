@@ -139,7 +139,7 @@ fn flaws(player: &mut Player, dice: &mut Dice) -> Vec<String> {
             } else if stage != "at rest" {
                 player.play();
             }
-            player.tick(700_000 + dice.below(900_000), 20_000);
+            player.tick(700_000 + dice.below(900_000));
         }
     }
     found

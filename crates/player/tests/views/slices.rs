@@ -29,7 +29,7 @@ struct Seen {
 
 fn seen((runner, player): &mut Open) -> Seen {
     player.set_reduced_motion(true);
-    player.tick(10_000_000, 20_000);
+    player.tick(10_000_000);
     runner.sync(player);
     let runs = (0..player.sides()).map(|side| player.timeline(side));
     Seen {

@@ -83,7 +83,7 @@ fn a_closed_segment_travels_to_remote_storage() {
     player.play();
     let mut seen = Vec::new();
     while player.now().0 < 700_000_000 {
-        player.tick(40_000, 20_000);
+        player.tick(40_000);
         seen.extend(player.picture(LAPTOP));
     }
     let last = seen.last().expect("there are frames");

@@ -45,7 +45,7 @@ pub fn frames(player: &mut Player, size: Size) -> Vec<Rc<Picture>> {
     let mut frames = Vec::from_iter(player.picture(size));
     while player.is_animating() {
         assert!(frames.len() < 10_000, "it does not come to rest");
-        player.tick(40_000, 20_000);
+        player.tick(40_000);
         frames.extend(player.picture(size));
     }
     frames

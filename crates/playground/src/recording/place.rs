@@ -5,8 +5,8 @@
 
 use engine::timeline::TimedCommand;
 use engine::{Moment, Time, Timeline};
+use player::RunStats;
 use player::{Player, Position};
-use scene::Pace;
 use serde::{Deserialize, Serialize};
 
 /// The end of an instant, or the point in it before the next command.
@@ -19,7 +19,7 @@ pub struct Place {
 
 impl Place {
     /// The first place at or after a run's playhead.
-    pub fn of(run: &Timeline<Pace>) -> Place {
+    pub fn of(run: &Timeline<RunStats>) -> Place {
         let Moment { time, sequence } = run.moment();
         // A command that the run has not reached yet may have the sequence number 0.
         let is_given =
@@ -34,7 +34,7 @@ impl Place {
     }
 
     /// A checksum of what decides the state here. A share link of the run has the same.
-    pub fn history(self, run: &Timeline<Pace>) -> u32 {
+    pub fn history(self, run: &Timeline<RunStats>) -> u32 {
         let before = &run.commands()[..self.commands_before(run.commands())];
         let commands: Vec<_> = before.iter().map(|timed| (timed.moment.time, &timed.command)).collect();
         let history = (course::link::scenario_hash(run.scenario()), commands);

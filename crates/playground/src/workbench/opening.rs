@@ -6,7 +6,7 @@ use course::{LinkScenario, Shared, Side};
 use engine::timeline::TimedCommand;
 use engine::{InputError, Moment, Scenario, Time, Timeline};
 use player::Position;
-use scene::Pace;
+use player::RunStats;
 use views::View;
 
 use super::version::{Setup, Version};
@@ -101,7 +101,7 @@ impl Opening {
             compare: self.compare.clone(),
             framing: Rc::new((self.view.unwrap_or_else(suiting), self.focus.clone())),
         };
-        let first = Timeline::with_commands(scenario.clone(), commands.clone(), Pace::default())?;
+        let first = Timeline::with_commands(scenario.clone(), commands.clone(), RunStats::default())?;
         Version::around(first, self.position, setup)
     }
 }

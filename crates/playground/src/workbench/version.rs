@@ -5,8 +5,8 @@ use std::rc::Rc;
 use course::{Settings, Side};
 use engine::timeline::by_time;
 use engine::{InputError, Scenario, Timeline};
+use player::RunStats;
 use player::{Player, Position};
-use scene::Pace;
 use views::{Subject, View};
 
 /// What is open, apart from the runs.
@@ -24,7 +24,7 @@ pub struct Setup {
 #[derive(Clone, Debug)]
 pub struct Version {
     /// They may not have reached the position yet.
-    pub timelines: Vec<Timeline<Pace>>,
+    pub timelines: Vec<Timeline<RunStats>>,
     pub position: Position,
     pub setup: Setup,
 }
@@ -36,10 +36,10 @@ impl Version {
     }
 
     /// A first run, and the others that the comparison asks for with the same commands.
-    pub fn around(first: Timeline<Pace>, position: Position, setup: Setup) -> Result<Version, InputError> {
+    pub fn around(first: Timeline<RunStats>, position: Position, setup: Setup) -> Result<Version, InputError> {
         let others =
             Settings { compare: setup.compare.clone(), ..Settings::default() }.apply_compare(first.scenario())?;
-        let other = |scenario| Timeline::with_commands(scenario, by_time(first.commands()), Pace::default());
+        let other = |scenario| Timeline::with_commands(scenario, by_time(first.commands()), RunStats::default());
         let mut timelines = others.into_iter().map(other).collect::<Result<Vec<_>, _>>()?;
         timelines.insert(0, first);
         Ok(Version { timelines, position, setup })

@@ -45,7 +45,7 @@ impl Page {
                 runner.advance(&mut player);
             }
             while player.is_playing() {
-                player.tick(1_000_000, u64::MAX);
+                player.tick(1_000_000);
             }
             assert!(seen(&player) == *expected, "step {} differs in\n{}", index + 1, export.text);
             assert_eq!(runner.objections(&player), [""; 0]);

@@ -26,7 +26,7 @@ const SELF_CONTAINED: [&str; 12] = [
     "bindgen",
 ];
 /// Packages that hold views and what they are drawn with.
-const VIEWS: [&str; 4] = ["picture", "keymap", "scene", "views"];
+const VIEWS: [&str; 3] = ["picture", "keymap", "views"];
 /// Parts of the paths of files that the `types` stage depends on.
 const TYPED: [&str; 8] = [
     "engine/src/",
@@ -194,10 +194,12 @@ impl Plan {
             // The native tests check the layout of every view. The browser confirms that pages show the changed one.
             self.wasm.add(&["api"]);
             self.browser.add(&[SMOKE_TAG]);
+            if matches!(parts, [_, "views", "src", "cluster" | "cluster.rs", ..]) {
+                self.browser.add(&["suites/stage."]);
+            }
             match parts {
                 [_, "views", "src", module, ..] => drop(self.views.insert(module.trim_end_matches(".rs").into())),
                 [_, "keymap", ..] => drop(self.views.insert("keys".into())),
-                [_, "scene", ..] => self.browser.add(&["suites/stage."]),
                 _ => {}
             }
         } else {

@@ -7,7 +7,7 @@ use course::link::{ENGINE_VERSION, Replay, Within, decode, encode, find_act, rep
 use course::{Lesson, LinkScenario, LinkWriter, Shared};
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Moment, Scenario, Time, Timeline};
-use scene::Pace;
+use player::RunStats;
 
 fn read(path: &str) -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).expect(path)
@@ -33,14 +33,14 @@ fn place(shared: &Shared) -> Replay {
     replay(shared, &scenario_of(shared)).expect("the link fits its scenario")
 }
 
-fn run(replay: &Replay) -> Timeline<Pace> {
-    let timeline = Timeline::with_commands(replay.scenario.clone(), replay.commands.clone(), Pace::default());
+fn run(replay: &Replay) -> Timeline<RunStats> {
+    let timeline = Timeline::with_commands(replay.scenario.clone(), replay.commands.clone(), RunStats::default());
     let mut timeline = timeline.expect("a valid run");
     timeline.seek_moment(replay.moment);
     timeline
 }
 
-fn save(head: &Shared, timeline: &Timeline<Pace>) -> Shared {
+fn save(head: &Shared, timeline: &Timeline<RunStats>) -> Shared {
     let link = LinkWriter::default().write(head.clone(), timeline, |time| timeline.observer().entries_before(time));
     let counted_again = LinkWriter::default().write(head.clone(), timeline, |_| None);
     assert_eq!(decode(&link), decode(&counted_again), "both ways of counting agree");
@@ -48,7 +48,7 @@ fn save(head: &Shared, timeline: &Timeline<Pace>) -> Shared {
 }
 
 #[track_caller]
-fn assert_reopens(head: &Shared, timeline: &Timeline<Pace>) {
+fn assert_reopens(head: &Shared, timeline: &Timeline<RunStats>) {
     let replay = place(&save(head, timeline));
     assert_eq!(replay.notices, [""; 0]);
     let reopened = run(&replay);
@@ -93,14 +93,14 @@ topic = [{ name = "events", partitions = 3, replication_factor = 3 }]
 producer = [{ name = "app", workload = { topic = "events", value = "v", every = "100 ms", burst = 3 } }]
 "#;
 
-fn busy() -> (Shared, Timeline<Pace>) {
+fn busy() -> (Shared, Timeline<RunStats>) {
     let scenario = course::scenario_from_text(BUSY).expect("a valid scenario");
     let head = Shared::new(LinkScenario::Full(Box::new(scenario.clone())));
-    (head, Timeline::new(scenario, Pace::default()).expect("a valid scenario"))
+    (head, Timeline::new(scenario, RunStats::default()).expect("a valid scenario"))
 }
 
 /// A run in which a broker is killed between two entries of a busy instant, and the playhead is one entry later.
-fn killed_mid_instant() -> (Shared, Timeline<Pace>) {
+fn killed_mid_instant() -> (Shared, Timeline<RunStats>) {
     let (head, mut timeline) = busy();
     timeline.advance_to(Time::from_millis(1_004));
     timeline.step_entry();
@@ -123,7 +123,7 @@ fn with_more_entries(mut shared: Shared, count: u64) -> Shared {
 }
 
 /// The sentences of everything that happens from the first second until a second after the playhead.
-fn story(mut timeline: Timeline<Pace>) -> Vec<String> {
+fn story(mut timeline: Timeline<RunStats>) -> Vec<String> {
     let end = timeline.now() + Duration::from_secs(1);
     timeline.advance_to(end);
     timeline.events(Time::from_millis(1_000), end, usize::MAX, &|_| true).iter().map(ToString::to_string).collect()
@@ -200,7 +200,7 @@ fn refused_commands_and_commands_ahead_of_the_playhead_keep_their_places() {
         command: std::rc::Rc::new(command),
     };
     let commands = vec![at(300, Command::KillBroker { broker: 9 }), at(5_000, Command::StartBroker { broker: 2 })];
-    let mut timeline = Timeline::with_commands(first.scenario().clone(), commands, Pace::default()).expect("valid");
+    let mut timeline = Timeline::with_commands(first.scenario().clone(), commands, RunStats::default()).expect("valid");
     assert_reopens(&head, &timeline);
     timeline.advance_to(Time::from_millis(1_004));
     assert_eq!(save(&head, &timeline).commands[1].moment.within, Within::End);
@@ -217,7 +217,7 @@ fn refused_commands_and_commands_ahead_of_the_playhead_keep_their_places() {
 fn a_writer_that_is_kept_follows_undo_and_a_changed_scenario() {
     let (head, mut timeline) = killed_mid_instant();
     let mut writer = LinkWriter::default();
-    let changes: [fn(&mut Timeline<Pace>); 4] = [
+    let changes: [fn(&mut Timeline<RunStats>); 4] = [
         |timeline| timeline.seek(Time::from_millis(200)),
         |timeline| timeline.rebase(Scenario { seed: 5, ..timeline.scenario().clone() }).expect("valid"),
         |timeline| timeline.seek(Time::from_millis(2_000)),

@@ -66,7 +66,7 @@ const RULES: &[Rule] = &[
         ours: &["console", "course", "decode", "engine", "secrets"],
         third_party: Some(&["saphyr-parser", "serde_json"]),
     },
-    Rule { package: "scene", ours: &["engine", "partitioner"], third_party: Some(&["serde"]) },
+    Rule { package: "snippets", ours: &["engine", "partitioner"], third_party: Some(&[]) },
     Rule { package: "picture", ours: &["order"], third_party: Some(&[]) },
     // The keys view can load without the simulator.
     Rule { package: "keymap", ours: &["order", "partitioner", "picture"], third_party: Some(&[]) },
@@ -77,7 +77,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "player",
-        ours: &["console", "course", "engine", "keymap", "partitioner", "picture", "scene", "views", "shell"],
+        ours: &["console", "course", "engine", "keymap", "partitioner", "picture", "views", "shell"],
         third_party: Some(&["serde", "serde_json"]),
     },
     Rule {
@@ -87,7 +87,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "playground",
-        ours: &["course", "engine", "partitioner", "picture", "player", "scene", "secrets", "views", "shell"],
+        ours: &["course", "engine", "partitioner", "picture", "player", "secrets", "views", "shell"],
         third_party: Some(&["serde", "serde_json"]),
     },
     // Numbers about a reader's own keys; it needs no cluster, so it sees no engine.
@@ -140,7 +140,7 @@ const RULES: &[Rule] = &[
             "engine",
             "console",
             "import",
-            "scene",
+            "snippets",
             "keylab",
             "assignlab",
             "course",
@@ -178,7 +178,6 @@ const RULES: &[Rule] = &[
             "engine",
             "console",
             "import",
-            "scene",
             "keylab",
             "assignlab",
             "course",

@@ -71,7 +71,7 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
             <section class="lesson-stage figure-card" aria-label={guide.read(|runner, _| stage_label(runner.scenario()))} data-view={state.view.id()}>
                 <div class="figure-bar"><ViewTabs session={session.clone()} {offered} /><Legend session={session.clone()} /></div>
                 <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()}
-                    point_at={state.point_at.clone()} label={title.clone()} />
+                    strip=true label={title.clone()} />
                 <TimeBar session={session.clone()} page_keys=true {on_toggle_play} />
                 <Drawer guide={guide.clone()} state={drawer} />
             </section>

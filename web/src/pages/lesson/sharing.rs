@@ -13,7 +13,7 @@ use crate::ui::icons::Icon;
 use crate::ui::lesson::guide::{Guide, use_guide};
 use crate::ui::router::{Location, Route};
 use crate::ui::session::{Rate, Subscription, use_session};
-use crate::ui::{share, stage};
+use crate::ui::share;
 
 /// The link to what is on screen now.
 fn link(guide: &Guide, writer: &mut LinkWriter) -> String {
@@ -48,7 +48,7 @@ pub fn embed(guide: &Guide) -> Callback<(), Attributes> {
 /// The menu that saves or embeds the picture.
 pub fn export_menu(guide: &Guide) -> Html {
     let (session, name) = (guide.session().clone(), guide.read(|runner, _| runner.lesson().slug.clone()));
-    let svg = Callback::from(move |theme| stage::picture::svg(&session, theme));
+    let svg = Callback::from(move |theme| session.svg(theme));
     html! { <ExportMenu {name} {svg} embed={embed(guide)} /> }
 }
 

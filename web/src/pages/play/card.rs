@@ -43,7 +43,7 @@ pub fn Cards(props: &CardsProps) -> Html {
 
 fn selected(playground: &Playground) -> Option<(Rc<str>, Rc<Card>)> {
     let session = playground.session();
-    let id = session.selection().map(|selection| selection.id).filter(|id| views::has_card(id))?;
+    let id = session.selection().filter(|id| views::has_card(id))?;
     let (picture, snapshot) = (session.picture(), session.snapshot(0));
     let menu = match &picture {
         Some(picture) => &picture.item(&id)?.menu[..],
@@ -70,7 +70,7 @@ fn ActionCard(props: &ActionCardProps) -> Html {
     let problem = use_state_eq(|| None::<String>);
     let clicks = Clicks { playground: outer.playground.clone(), problem: problem.setter() };
     let session = outer.playground.session();
-    let close = Callback::from(move |()| session.select(None));
+    let close = Callback::from(move |()| session.clear_selection());
     let onkeydown = {
         let close = close.clone();
         move |event: KeyboardEvent| {
@@ -165,7 +165,7 @@ impl Clicks {
             _ => false,
         };
         if is_done {
-            self.playground.session().select(None);
+            self.playground.session().clear_selection();
         }
     }
 
@@ -176,7 +176,7 @@ impl Clicks {
             let Some(sender) = selected(&clicks.playground).and_then(|(_, card)| card.sender.clone()) else { return };
             let typed = field.cast::<HtmlInputElement>().map(|field| field.value()).filter(|key| !key.is_empty());
             if clicks.give(sender.send(typed.as_ref().unwrap_or(&sender.proposed_key)), None) {
-                clicks.playground.session().select(None);
+                clicks.playground.session().clear_selection();
             }
         })
     }

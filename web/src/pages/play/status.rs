@@ -15,7 +15,6 @@ use crate::ui::export::ExportMenu;
 use crate::ui::figure::Legend;
 use crate::ui::icons::Icon;
 use crate::ui::session::{Rate, use_selector};
-use crate::ui::stage;
 
 /// Names that the list of foci holds.
 const FOCI_MAX: usize = 200;
@@ -36,7 +35,7 @@ pub fn StatusLine(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let (report, hint) =
         use_selector(playground, Rate::Table, |playground| (report(playground), playground.read(hint)));
     let name = use_selector(playground, Rate::Table, files::stem);
-    let svg = use_callback(playground.session(), |theme, session| stage::picture::svg(session, theme));
+    let svg = use_callback(playground.session(), |theme, session| session.svg(theme));
     let embed = use_callback(playground.clone(), |(), playground| {
         vec![("link", playground.link()), ("steps", "none".to_owned())]
     });

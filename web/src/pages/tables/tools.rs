@@ -1,7 +1,5 @@
 //! The table of [`crate::loading::parts::Part::Tools`].
 
-use std::rc::Rc;
-
 use yew::{AttrValue, Html, html};
 
 use crate::pages::assign::AssignPage;
@@ -16,8 +14,9 @@ use crate::pages::play::PlayPage;
 use crate::pages::practice::{PracticeList, PracticePage};
 use crate::pages::size::SizePage;
 use crate::ui::drawer::SessionPanel;
+use crate::ui::panels::differences::Differences;
+use crate::ui::panels::strip::HashStrip;
 use crate::ui::router::{Location, Route};
-use crate::ui::stage::cluster::ClusterFrame;
 use crate::ui::tables::Panels;
 
 /// The ways into everything that a lesson does not need.
@@ -31,13 +30,8 @@ pub struct Tools {
 pub(crate) static TOOLS: Tools = Tools { page, shared_playground: |link| html! { <PlayPage link={Some(link)} /> } };
 
 pub(crate) static PANELS: Panels = Panels {
-    cluster: |props| {
-        html! {
-            <ClusterFrame session={props.session.clone()} point_at={Rc::clone(&props.point_at)} strip={props.strip}
-                label={props.label.clone()} />
-        }
-    },
-    cluster_svg: crate::ui::stage::picture::cluster,
+    differences: |session| html! { <Differences session={session.clone()} /> },
+    strip: |session| html! { <HashStrip session={session.clone()} /> },
     session_panel: |props| html! { <SessionPanel key={props.tab.name()} ..props.clone() /> },
     lesson_panel,
 };

@@ -1,10 +1,7 @@
 //! The figure of a running simulation, in whichever view its player shows.
 
-use std::rc::Rc;
-
 use engine::Time;
 use picture::Action;
-use player::Player;
 use views::View;
 use yew::{AttrValue, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_node_ref};
 
@@ -29,11 +26,8 @@ pub struct FigureProps {
     /// The name of the items to draw a ring around.
     #[prop_or_default]
     pub highlight: Option<AttrValue>,
-    /// In the cluster view: the ids to point at.
+    /// Whether the cluster view has the hash strip below it, which older lesson files refer to.
     #[prop_or_default]
-    pub point_at: Rc<[String]>,
-    /// In the cluster view: whether the hash strip is shown.
-    #[prop_or(true)]
     pub strip: bool,
     /// What a screen reader calls the figure.
     #[prop_or(AttrValue::Static("Figure"))]
@@ -44,16 +38,26 @@ pub struct FigureProps {
 #[component]
 pub fn Figure(props: &FigureProps) -> Html {
     let session = &props.session;
-    let view = use_selector(session, Rate::Frame, |session| session.read(Player::view));
+    let (view, sides) =
+        use_selector(session, Rate::Frame, |session| session.read(|player| (player.view(), player.sides())));
     let node = use_node_ref();
     use_seen(session, &node);
     use_effect_with(node.clone(), |node| node.get().iter().for_each(colors::adopt));
+    let panel = |is_wanted: bool, render: fn(&Session) -> Html| {
+        let session = session.clone();
+        (is_wanted && view == View::Cluster).then(|| lazy(Part::Tools, move || render(&session)))
+    };
+    let above = panel(sides > 1, |session| (tables::panels().differences)(session));
+    let below = panel(props.strip, |session| (tables::panels().strip)(session));
     let props = props.clone();
-    let content = lazy(Part::View(view), move || match view {
-        View::Cluster => (tables::panels().cluster)(&props),
-        _ => html! { <SessionPicture ..props.clone() /> },
-    });
-    html! { <div class="figure" data-view={view.id()} ref={node}>{ content }</div> }
+    let picture = lazy(Part::View(view), move || html! { <SessionPicture ..props.clone() /> });
+    html! {
+        <div class="figure" data-view={view.id()} ref={node}>
+            if let Some(above) = above { <div class="figure-panel">{ above }</div> }
+            { picture }
+            if let Some(below) = below { <div class="figure-panel">{ below }</div> }
+        </div>
+    }
 }
 
 #[component]

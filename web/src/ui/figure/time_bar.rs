@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use engine::Time;
 use engine::order;
+use player::PaceMode;
 use player::Player;
-use scene::PaceMode;
 use views::View;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_effect_with, use_node_ref};
 
@@ -77,7 +77,7 @@ impl TimeBarProps {
 struct Status {
     is_playing: bool,
     speed: u32,
-    /// Only the cluster view has a choice of pace.
+    /// The cluster view offers even pacing. While it is on, any view can turn it off.
     pace: Option<PaceMode>,
     /// The latest branch, and when it was set aside.
     fork: Option<(u64, Time)>,
@@ -87,7 +87,7 @@ fn status_of(player: &Player) -> Status {
     Status {
         is_playing: player.is_playing(),
         speed: player.speed(),
-        pace: (player.view() == View::Cluster).then(|| player.mode()),
+        pace: (player.view() == View::Cluster || player.mode() == PaceMode::Even).then(|| player.mode()),
         fork: player.branches(0).last().map(|branch| (branch.id, branch.forked.time)),
     }
 }
@@ -118,8 +118,8 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
                 <div class="time-steps">
                     { button(session, PREVIOUS_MOMENT, "Previous key moment", |player| player.next_mark(false)) }
                     if status.pace.is_some() {
-                        { button(session, PREVIOUS_EVENT, "One event back", |player| player.step_beat(false)) }
-                        { button(session, NEXT_EVENT, "One event forward", |player| player.step_beat(true)) }
+                        { button(session, PREVIOUS_EVENT, "One event back", |player| !player.step_back().is_empty()) }
+                        { button(session, NEXT_EVENT, "One event forward", |player| !player.step().is_empty()) }
                     }
                     { button(session, NEXT_MOMENT, "Next key moment", |player| player.next_mark(true)) }
                 </div>

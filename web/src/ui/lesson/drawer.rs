@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use course::{Act, CodeLanguage, Panel, Settings, Step};
-use scene::code::Language;
+use snippets::Language;
 use views::View;
 use yew::{Html, Properties, UseReducerHandle, component, hook, html, use_effect_with, use_reducer_eq};
 

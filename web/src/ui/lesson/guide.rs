@@ -55,8 +55,6 @@ pub struct GuideState {
     pub settings: Settings,
     /// The panels that the act and its steps have opened so far, without the names that stand for a view.
     pub panels: BTreeSet<Panel>,
-    /// The ids that the step points at in the cluster view.
-    pub point_at: Rc<[String]>,
     /// The view on screen.
     pub view: View,
     /// The number of runs that are compared.
@@ -340,7 +338,6 @@ impl Guide {
 fn state_of(runner: &LessonRunner, player: &Player) -> GuideState {
     let progress = runner.progress().lessons.get(&runner.lesson().slug);
     GuideState {
-        point_at: runner.step().map(|step| step.point_at.as_slice().into()).unwrap_or_default(),
         page: Rc::new(runner.page(player)),
         settings: runner.settings().clone(),
         panels: runner.panels().iter().copied().filter(|panel| panel.view().is_none()).collect(),

@@ -2,7 +2,6 @@
 
 use engine::Time;
 use player::Player;
-use views::View;
 use yew::{Html, Properties, component, html};
 
 use crate::ui::panels::log::sentence;
@@ -29,9 +28,6 @@ pub fn Latest(props: &LatestProps) -> Html {
 
 /// A view's own moments come first: they are about what is on screen, and use the lesson's labels.
 fn key_moment(session: &Session) -> Option<(Time, String)> {
-    if session.read(Player::view) == View::Cluster {
-        return None;
-    }
     let moment = session.query(Player::key_moments).into_iter().rfind(|moment| moment.is_past)?;
     Some((moment.time, moment.label))
 }

@@ -1,6 +1,6 @@
-//! What goes wrong because a key has records in two partitions: order, compaction and joins. Found by `scene`.
+//! What goes wrong because a key has records in two partitions: order, compaction and joins.
 
-use scene::comparison::breaks;
+use player::comparison::breaks;
 use yew::{Html, Properties, component, html};
 
 use crate::ui::session::{Rate, Session, use_session};
@@ -24,7 +24,7 @@ pub fn Breaks(BreaksProps { session }: &BreaksProps) -> Html {
         if !found.is_empty() {
             <div class="breaks">
                 <h2>{ "What this breaks" }</h2>
-                <ul>{ for found.iter().take(LISTED_MAX).map(|broken| html! { <li>{ &broken.sentence }</li> }) }</ul>
+                <ul>{ for found.iter().take(LISTED_MAX).map(|broken| html! { <li>{ broken }</li> }) }</ul>
                 if found.len() > LISTED_MAX { <p>{ format!("and {} more", found.len() - LISTED_MAX) }</p> }
             </div>
         }

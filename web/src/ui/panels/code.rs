@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use scene::code::{CodeLine, Language, code, languages};
+use snippets::{CodeLine, Language, code, languages};
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_state};
 
 use crate::ui::controls::{Choice, Segments, Select};

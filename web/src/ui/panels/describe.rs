@@ -32,7 +32,7 @@ pub fn Describe(props: &DescribeProps) -> Html {
     html! {
         <div class="panel terminal" role="group" aria-label="Output of kafka-topics.sh --describe" tabindex="0">
             if snapshot.topics.is_empty() { <p class="empty">{ "There are no topics yet." }</p> }
-            { for scene::shown_topics(&snapshot).map(block) }
+            { for snapshot.topics.iter().filter(|topic| !topic.is_internal).map(block) }
             { for snapshot.topics.iter().filter(|topic| topic.is_internal).map(internal) }
         </div>
     }

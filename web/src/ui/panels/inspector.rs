@@ -19,6 +19,7 @@ use engine::snapshot::{BrokerState, LogRecord, PartitionSnapshot, TopicSnapshot}
 use yew::{Callback, Html, Properties, component, html};
 
 use super::key_chip;
+use super::strip::HashStrip;
 use crate::ui::session::{Rate, Session, use_session};
 
 /// Of what.
@@ -26,6 +27,8 @@ use crate::ui::session::{Rate, Session, use_session};
 pub struct InspectorProps {
     /// The session.
     pub session: Session,
+    /// Which of the compared runs.
+    pub side: usize,
 }
 
 /// The inspector.
@@ -36,10 +39,10 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     let selection = session.selection();
     let close = {
         let session = session.clone();
-        Callback::from(move |_| session.select(None))
+        Callback::from(move |_| session.clear_selection())
     };
     let body = match &selection {
-        Some(selection) => describe(session, selection.side, &selection.id).unwrap_or_else(
+        Some(selection) => describe(session, props.side, selection).unwrap_or_else(
             || html! { <p class="empty">{ "The selected item does not exist at this point in time." }</p> },
         ),
         None => {
@@ -53,6 +56,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
                 if selection.is_some() { <button class="button quiet" onclick={close}>{ "Clear" }</button> }
             </div>
             { body }
+            if selection.is_none_or(|id| id.starts_with("producer:")) { <HashStrip session={session.clone()} /> }
         </section>
     }
 }
@@ -95,7 +99,7 @@ fn record(session: &Session, snapshot: &Snapshot, name: &str) -> Option<Html> {
     let (topic, partition, held) = record_named(snapshot, name)?;
     let record = &held.record;
     let bytes = record.key.as_ref().map_or_else(|| "none (null key)".to_owned(), |key| hex(key));
-    let heading = html! { <>{ "Record " }{ key_chip(&session.palette(), record) }</> };
+    let heading = html! { <>{ "Record " }{ key_chip(&session.key_styles(), record) }</> };
     let mut rows = vec![
         ("partition", text(format!("{}-{}", topic.name, partition.partition))),
         ("offset", text(held.offset)),

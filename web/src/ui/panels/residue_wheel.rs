@@ -103,12 +103,12 @@ fn point(place: f64, places: u64, radius: f64) -> (f64, f64) {
 }
 
 fn table(session: &Session, old: u64, new: u64, places: u64, keys: &[(StageKey, u64)]) -> Html {
-    let palette = session.palette();
+    let key_styles = session.key_styles();
     let row = |(key, number): &(StageKey, u64)| {
         let stays = number % old == number % new;
         html! {
             <tr key={key.text.clone()} class={if stays { "" } else { "differs" }}>
-                <td>{ key_text_chip(&palette, &key.bytes, &key.text) }</td>
+                <td>{ key_text_chip(&key_styles, &key.text) }</td>
                 <td class="number">{ number % places }</td><td class="number">{ number % old }</td><td class="number">{ number % new }</td>
                 <td>{ if stays { "stays" } else { "moves" } }</td>
             </tr>

@@ -33,13 +33,13 @@ pub fn SignRules(props: &SignRulesProps) -> Html {
     let snapshot = session.snapshot(0);
     let planned = scenario.topics.first().and_then(|topic| topic.partitions).unwrap_or(1);
     let partitions = snapshot.topics.first().map_or(planned, |topic| topic.partitions.len() as u32);
-    let palette = session.palette();
+    let key_styles = session.key_styles();
     let rows = stage_keys(&scenario).into_iter().filter_map(|key| {
         let HashValue::Word(hash) = HashFunction::Murmur2.hash(&key.bytes) else { return None };
         let reference = SignRule::Mask.partition(hash, partitions);
         Some(html! {
             <tr key={key.text.clone()}>
-                <td>{ key_text_chip(&palette, &key.bytes, &key.text) }</td>
+                <td>{ key_text_chip(&key_styles, &key.text) }</td>
                 <td class="number">{ (hash as i32).to_string() }</td>
                 { for RULES.iter().map(|(rule, _)| cell(*rule, hash, partitions, reference)) }
             </tr>

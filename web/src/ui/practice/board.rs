@@ -93,7 +93,7 @@ fn stage(props: &BoardProps, guide: &Guide) -> Html {
                     <Legend session={session.clone()} />
                 </div>
             }
-            <Figure session={session.clone()} {on_action} strip=false label={desk.entry().title.clone()} />
+            <Figure session={session.clone()} {on_action} label={desk.entry().title.clone()} />
             if is_asking {
                 <p class="practice-waiting">{ "Paused until you answer" }</p>
             } else {

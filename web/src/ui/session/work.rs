@@ -56,7 +56,7 @@ impl Session {
 
     /// Shows another view as soon as it has looked ahead.
     pub fn show_view(&self, view: views::View) {
-        if view == views::View::Cluster || !Part::View(view).is_loaded() {
+        if !Part::View(view).is_loaded() {
             return self.apply(|player| player.set_view(view));
         }
         self.apply_in_slices(|mut player| {

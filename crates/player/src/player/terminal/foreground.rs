@@ -63,7 +63,7 @@ impl Player {
         self.follow_commands(&before, true);
     }
 
-    fn signal(&mut self, index: usize, send: &dyn Fn(&mut Job, &mut engine::Timeline<scene::Pace>)) {
+    fn signal(&mut self, index: usize, send: &dyn Fn(&mut Job, &mut engine::Timeline<crate::run_stats::RunStats>)) {
         self.align();
         let (before, tab) = (self.moments(), &mut self.terminal.tabs[index]);
         tab.typed.clear();
@@ -152,7 +152,6 @@ impl Player {
             if has_acted {
                 self.now = self.sides.iter().map(|side| side.timeline.now()).min().unwrap_or(self.now);
                 self.horizon = self.horizon.max(self.now);
-                self.place_displays();
             }
         } else if std::mem::take(&mut self.terminal.follower.has_moved) {
             self.operate(|_| ());

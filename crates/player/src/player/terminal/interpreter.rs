@@ -4,19 +4,20 @@ use std::sync::OnceLock;
 
 use console::Printed;
 use engine::Timeline;
-use scene::Pace;
 use shell::{Job, Shell};
+
+use crate::run_stats::RunStats;
 
 static INSTALLED: OnceLock<&Interpreter> = OnceLock::new();
 
 /// The functions of `console` that run commands.
 #[derive(Debug)]
 pub struct Interpreter {
-    pub(super) run: fn(&mut Shell, &mut Timeline<Pace>, &str) -> Printed,
-    pub(super) step: fn(&mut Job, &mut Shell, &mut Timeline<Pace>),
+    pub(super) run: fn(&mut Shell, &mut Timeline<RunStats>, &str) -> Printed,
+    pub(super) step: fn(&mut Job, &mut Shell, &mut Timeline<RunStats>),
     pub(super) start: fn(&mut Shell, &str) -> Job,
-    pub(super) feed: fn(&mut Job, &mut Timeline<Pace>, Option<&str>),
-    pub(super) cancel: fn(&mut Job, &mut Timeline<Pace>),
+    pub(super) feed: fn(&mut Job, &mut Timeline<RunStats>, Option<&str>),
+    pub(super) cancel: fn(&mut Job, &mut Timeline<RunStats>),
     pub(super) without_secrets: fn(&str) -> String,
     pub(super) remember: fn(&mut Shell, &str),
 }

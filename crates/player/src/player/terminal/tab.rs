@@ -5,12 +5,12 @@ use std::rc::Rc;
 
 use console::Activity;
 use engine::{Time, Timeline};
-use scene::pace::Pace;
 use shell::{Job, Shell};
 
 use super::output::{LINES_MAX, Output, RUNNING_LINES_MAX, shown};
 use super::{ConsoleEntry, Interpreter};
 use crate::player::Side;
+use crate::run_stats::RunStats;
 
 /// Commands that stay on the screen.
 const ENTRIES_MAX: usize = 100;
@@ -156,7 +156,7 @@ impl Tab {
     }
 
     /// Shows what a key looks like in a terminal, and passes it to the job of each side.
-    pub(super) fn signal(&mut self, sides: &mut [Side], echo: &str, send: &dyn Fn(&mut Job, &mut Timeline<Pace>)) {
+    pub(super) fn signal(&mut self, sides: &mut [Side], echo: &str, send: &dyn Fn(&mut Job, &mut Timeline<RunStats>)) {
         let Some(foreground) = &mut self.foreground else { return };
         for (run, side) in foreground.runs.iter_mut().zip(sides) {
             run.output.write(false, echo);

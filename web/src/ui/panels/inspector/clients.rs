@@ -7,8 +7,8 @@ use yew::{Html, html};
 
 use super::{buffer, facts, groups, items, shares, text};
 use crate::ui::panels::key_chip;
+use crate::ui::panels::strip::client_name;
 use crate::ui::session::Session;
-use crate::ui::stage::strip::client_name;
 
 /// A producer: what it knows, holds and was given.
 pub(super) fn producer(session: &Session, snapshot: &Snapshot, name: &str) -> Option<Html> {
@@ -35,7 +35,7 @@ pub(super) fn producer(session: &Session, snapshot: &Snapshot, name: &str) -> Op
             Decision::Hashed { explanation } => explanation.sentence(),
             Decision::Keyless { partitions, .. } => format!("chosen from {partitions} partitions without hashing a key"),
         };
-        html! { <>{ key_chip(&session.palette(), &last.record) }{ format!(" to {}-{}: {why}", last.topic, last.partition) }</> }
+        html! { <>{ key_chip(&session.key_styles(), &last.record) }{ format!(" to {}-{}: {why}", last.topic, last.partition) }</> }
     });
     let now = session.read(player::Player::now);
     let configs: Vec<String> = found.configs.iter().map(|(name, value)| format!("{name}={value}")).collect();

@@ -11,7 +11,7 @@ use yew::Html;
 use super::{facts, items, shares, text};
 use crate::ui::session::Session;
 
-/// A group: its state, its epochs, what stood still, its members, and where it is in each partition.
+/// A group: its state, its epochs, what paused still, its members, and where it is in each partition.
 pub(super) fn group(session: &Session, side: usize, snapshot: &Snapshot, name: &str) -> Option<Html> {
     let known = snapshot.groups.iter().find(|one| &*one.group == name);
     let members = || snapshot.consumers.iter().filter_map(|one| Some((one, one.membership.as_ref()?)));
@@ -27,13 +27,13 @@ pub(super) fn group(session: &Session, side: usize, snapshot: &Snapshot, name: &
         rows.push(("share partitions", items(&shares::of_group(snapshot, name), "none initialized")));
         return Some(facts(text(format!("Share group {name}")), rows));
     }
-    let stood = session.read(|player| player.timeline(side).observer().standstill().of(name, player.now()));
+    let paused = session.read(|player| player.timeline(side).observer().downtime().of(name, player.now()));
     rows.push((
         "paused",
         text(format!(
-            "{} partitions now, {} partition-seconds in total",
-            stood.now,
-            scene::text::tenths(stood.partition_time)
+            "{} partitions now, {} summed over partitions",
+            paused.now,
+            units::duration(paused.partition_time.0)
         )),
     ));
     rows.push(("members", items(&told, "none")));

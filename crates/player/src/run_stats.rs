@@ -1,0 +1,61 @@
+//! What the player counts while a run is simulated. It is part of each checkpoint, so seeking cannot change a count.
+
+mod instants;
+mod tally;
+
+use std::rc::Rc;
+
+use engine::standstill::DowntimeTracker;
+use engine::{Event, Moment, Observer, Time};
+
+use instants::Instants;
+pub use tally::Tally;
+
+/// The observer of every timeline that is played.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct RunStats {
+    event_count: u64,
+    tally: Tally,
+    /// Shared between checkpoints until a group changes.
+    downtime: Rc<DowntimeTracker>,
+    instants: Instants,
+}
+
+impl Observer for RunStats {
+    fn observe(&mut self, moment: Moment, events: &[Event]) {
+        self.instants.observe(moment, events);
+        self.event_count += events.len() as u64;
+        for event in events {
+            self.tally.count(&event.kind);
+            if DowntimeTracker::concerns(&event.kind) {
+                Rc::make_mut(&mut self.downtime).take(event);
+            }
+        }
+    }
+
+    fn bytes_beyond(&self, earlier: &RunStats) -> u64 {
+        if Rc::ptr_eq(&self.downtime, &earlier.downtime) { 0 } else { self.downtime.own_bytes() }
+    }
+}
+
+impl RunStats {
+    /// Entries processed before an instant. Known for the latest instant, and for earlier ones that have a command.
+    pub fn entries_before(&self, time: Time) -> Option<u64> {
+        self.instants.entries_before(time)
+    }
+
+    /// The number of events so far, which is the index of the next one.
+    pub fn event_count(&self) -> u64 {
+        self.event_count
+    }
+
+    /// How often ISRs have shrunk and expanded.
+    pub fn tally(&self) -> Tally {
+        self.tally
+    }
+
+    /// How long the partitions of each group have been without an owner.
+    pub fn downtime(&self) -> &DowntimeTracker {
+        &self.downtime
+    }
+}
