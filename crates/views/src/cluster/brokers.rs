@@ -11,6 +11,8 @@ use super::model::{Broker, Model, Replica, Role};
 use crate::topic::actions;
 
 const LINE: f32 = 15.0;
+/// A menu has a command for each other broker, so in a larger cluster it is made only once its broker is selected.
+const MENUS_MAX: usize = 12;
 
 /// What is wrong with a broker.
 #[derive(Clone, Copy)]
@@ -84,7 +86,7 @@ fn card(model: &Model<'_>, layout: &Layout, index: usize, broker: &Broker<'_>) -
         let partitions = replicas.iter().filter(|replica| replica.stands_for_partition());
         item.names.extend(partitions.map(|replica| (format!("partition:{}", model.name(replica.key)), Tone::Ink)));
     }
-    if model.input.subject.may_adjust("commands") && model.is_marked(&id) {
+    if model.input.subject.may_adjust("commands") && (model.brokers.len() <= MENUS_MAX || model.is_marked(&id)) {
         item.menu = actions::of_broker(snapshot, broker.state);
     }
     let rack = broker.rack.map(|rack| format!(" in rack {rack}")).unwrap_or_default();

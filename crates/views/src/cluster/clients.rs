@@ -117,7 +117,7 @@ fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> It
     }
     let parts = pill(area, name, &wordings, status.map_or(Tone::Dim, |(_, tone)| tone), has_ended(client));
     let mut item = Item::new(&client.id).with_all(parts).named(&client.id, Tone::Ink).selectable().label(label);
-    if model.input.subject.may_adjust("commands") && model.is_marked(&client.id) {
+    if model.input.subject.may_adjust("commands") {
         item.menu = menu(model, client);
     }
     item

@@ -4,7 +4,7 @@ use engine::snapshot::TopicSnapshot;
 use picture::{Area, Face, Item, Part, Picture, Tone, font, text};
 
 use super::layout::Layout;
-use super::model::{Model, Role};
+use super::model::{Client, Model, Role};
 use super::traffic::Traffic;
 use super::{tiles, wires};
 
@@ -123,11 +123,15 @@ fn cross_rack(traffic: &Traffic) -> Vec<String> {
 
 fn omitted(model: &Model<'_>, layout: &Layout) -> Vec<String> {
     let has_replicas = model.partitions().next().is_some();
+    let wired = wires::wired_clients(model, layout);
+    let lacks_wires =
+        |(index, client): (usize, &Client<'_>)| client.exists && !client.is_producer() && !wired.contains(&index);
     let things = [
         ("racks", model.rack_count() > 0 && layout.grid.frames.is_empty()),
-        ("single replicas", has_replicas && layout.tiles.is_none()),
+        ("individual replicas", has_replicas && layout.tiles.is_none()),
         ("partition numbers", has_replicas && layout.tiles.is_some_and(|grid| !tiles::is_named(model, grid.tile))),
         ("coordinators", layout.grid.tab == 0.0),
+        ("some fetches", !wired.is_empty() && model.clients.iter().enumerate().any(lacks_wires)),
     ];
     let things: Vec<&str> = things.into_iter().filter(|(_, is_omitted)| *is_omitted).map(|(thing, _)| thing).collect();
     match things[..] {

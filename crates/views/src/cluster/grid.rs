@@ -58,7 +58,7 @@ pub fn split_card(card: Area) -> (Area, Area) {
     let (heading, padding) = match () {
         () if card.height >= 116.0 && card.width >= 136.0 => (40.0, 10.0),
         () if card.height >= 64.0 && card.width >= 72.0 => (25.0, 5.0),
-        () if card.height >= 34.0 => (19.0, 3.0),
+        () if card.height >= 27.0 => (19.0, 3.0),
         () => (card.height, 3.0),
     };
     let (heading, body) = card.inset(padding, 0.0).split_top(heading, 0.0);
@@ -83,9 +83,9 @@ impl TileGrid {
         visible.max_by(|one, other| one.score().total_cmp(&other.score()))
     }
 
-    /// Text needs more width than height. Beyond a legible size, fewer rows are better, since wires reach only the last.
+    /// Text needs more width than height. Beyond a legible size, fewer rows are better, since wires can reach them.
     fn score(self) -> f32 {
-        (self.tile.width / 1.3).min(self.tile.height).min(44.0)
+        (self.tile.width / 1.3).min(self.tile.height).min(36.0)
     }
 
     pub fn place(self, room: Area, slot: usize) -> Area {
@@ -126,7 +126,7 @@ impl Grid {
         let tiles = TileGrid::new(body, request.slots);
         let needed = tiles.map_or(200.0, |tiles| tiles.place(body, request.slots.max(1) - 1).bottom() + body.x);
         let height = (pitch - tab).min(needed.max(116.0));
-        let legibility = tiles.map_or(0.0, TileGrid::score) + (width / 1.6).min(pitch).min(80.0) / 2.0;
+        let legibility = tiles.map_or(0.0, TileGrid::score) + (width / 1.6).min(pitch).min(68.0) / 2.0;
         let mut grid = Grid { spacing, tab, score: legibility - down * 0.5, ..Grid::default() };
         let mut y = 0.0;
         for row in rows {
@@ -158,7 +158,7 @@ impl Spacing {
     fn new(request: Request<'_>) -> Spacing {
         let per_broker = request.room.width * request.room.height / request.racks.iter().sum::<usize>() as f32;
         let (gap, padding, title) = match per_broker {
-            30_000.0.. => (12.0, 10.0, 38.0),
+            30_000.0.. if !request.room.is_narrow() => (12.0, 10.0, 38.0),
             8_000.0.. => (6.0, 6.0, 25.0),
             _ => (3.0, 3.0, 19.0),
         };

@@ -9,7 +9,7 @@ use super::model::{Model, PartitionKey};
 
 /// More replicas than this are counted, however much room there is, to keep frames cheap.
 const TILES_MAX: usize = 640;
-const CLIENT_WIDTH: (f32, f32) = (92.0, 190.0);
+const CLIENT_WIDTH: (f32, f32) = (92.0, 240.0);
 const CLIENT_GAP: f32 = 6.0;
 const FOOTER: f32 = 36.0;
 /// Wires get room only if the cards stay at least this large.
@@ -119,7 +119,11 @@ fn arrange(model: &Model<'_>, body: Area, has_frames: bool, has_wires: bool) -> 
         frame.height += channel.height + inside;
         let row =
             Area::new(frame.x, channel.bottom(), frame.width, pitch - CLIENT_GAP).inset(grid.spacing.padding, 0.0);
-        let seats = line_up(model, members(Some(rack)), row, 1).into_iter();
+        let members = members(Some(rack));
+        if members.len() > 1 && clients_across(row) == 1 {
+            return None;
+        }
+        let seats = line_up(model, members, row, 1).into_iter();
         places.extend(seats.map(|(clients, area)| ClientPlace { clients, area, rack: Some(rack), is_wired: true }));
     }
     let band = Area::new(body.x, channel.bottom() + inside + CLIENT_GAP, body.width, rows as f32 * pitch - CLIENT_GAP);

@@ -46,7 +46,11 @@ impl Form {
         Form {
             crown,
             sign,
-            name: if crown.is_some() { name.split_left(14.0, 0.0).1 } else { name },
+            name: if crown.is_some() && name.width < number_width(model) + 38.0 {
+                name.split_left(14.0, 0.0).1
+            } else {
+                name
+            },
             name_size: 12.0,
             lines,
         }

@@ -10,8 +10,11 @@ use super::model::{Client, Model};
 use super::traffic::{self, Flow, Traffic};
 
 pub const CROSS_RACK: Tone = Tone::Series(1);
-/// With more clients than this, only those that are selected or pointed at get wires.
+/// The most clients with wires, and the most pairs of such a client and a broker. Marked clients always get wires.
 const LANES_MAX: usize = 6;
+const PAIRS_MAX: usize = 18;
+/// With more clients than this, a producer without a rack gets no wires, since it writes to most leaders.
+const FEW_CLIENTS: usize = 3;
 /// Records in motion in one beat.
 const DOTS_MAX: usize = 32;
 const LABEL_HEIGHT: f32 = 20.0;
@@ -50,7 +53,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
         }
         if let Some((lane, channel)) = lane.zip(layout.channel).filter(|_| model.rack_count() > 1) {
             let room = Area::around(point(channel.center().x, lane.y), channel.width, LABEL_HEIGHT);
-            let room = Area { y: room.y.max(channel.y), ..room };
+            let mut room = Area { y: room.y.max(channel.y), ..room };
+            if let Some(rack) = place.rack.filter(|_| flows.iter().all(|flow| flow.crosses_racks == Some(false))) {
+                (room.x, room.width) = (layout.grid.frames[rack].x, layout.grid.frames[rack].width);
+            }
             let label = label(client, flows, &drawn, room, &labels);
             labels.extend(label);
         }
@@ -58,15 +64,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
     dots.into_iter().chain(labels).for_each(|item| picture.add(item));
 }
 
-/// A producer writes to most leaders, so next to consumers its wires are drawn only if it has a rack or is marked.
-fn wired_clients(model: &Model<'_>, layout: &Layout) -> Vec<usize> {
+/// The clients that get wires, as indexes into [`Model::clients`].
+pub fn wired_clients(model: &Model<'_>, layout: &Layout) -> Vec<usize> {
     let single = |place: &ClientPlace| (place.is_wired && place.clients.len() == 1).then(|| place.clients[0]);
-    let has_consumers = model.clients.iter().any(|client| !client.is_producer());
-    let is_usual = |client: &Client<'_>| !client.is_producer() || client.rack.is_some() || !has_consumers;
-    let mut wired: Vec<usize> = layout.clients.iter().filter_map(single).collect();
-    let are_few = wired.iter().filter(|index| is_usual(&model.clients[**index])).count() <= LANES_MAX;
-    wired.retain(|index| (are_few && is_usual(&model.clients[*index])) || model.is_marked(&model.clients[*index].id));
-    wired
+    let has_room = model.clients.len() <= FEW_CLIENTS || model.clients.iter().all(Client::is_producer);
+    let is_wanted = |client: &Client<'_>| has_room || !client.is_producer() || client.rack.is_some();
+    let candidates = || layout.clients.iter().filter_map(single);
+    let lanes = (PAIRS_MAX / model.brokers.len().max(1)).clamp(1, LANES_MAX);
+    let wanted: Vec<usize> = candidates().filter(|index| is_wanted(&model.clients[*index])).take(lanes).collect();
+    candidates().filter(|index| wanted.contains(index) || model.is_marked(&model.clients[*index].id)).collect()
 }
 
 /// From the replica to the client. It starts at the card if other tiles are in the way, and goes around other cards.
@@ -123,7 +129,7 @@ fn dot(id: String, route: &[Point], tone: Tone) -> Item {
     Item::new(id).with(body).enters_from(route[0]).via(&route[1..last]).cause()
 }
 
-/// The rate of a client's cross-rack wires, or else of its other wires, on the longest of them.
+/// The rate of a client's cross-rack wires, on the longest of them, or else the rate of its other wires.
 fn label(
     client: &Client<'_>,
     flows: &[Flow],
@@ -142,11 +148,15 @@ fn label(
         None if client.rack.is_none() && !client.is_producer() => (format!("No client.rack · {rate}"), Tone::Dim),
         None => return None,
     };
+    let xs = wires.iter().flat_map(|(_, route)| route).map(|at| at.x);
+    let (left, right) = (xs.clone().fold(from, f32::min), xs.fold(from, f32::max));
     let place = |wording: &str| {
         let width = marks::pill_width(wording, 12.0);
-        let places = [0.5, 0.3, 0.7].map(|share| Area { x: from + (to - from) * share - width / 2.0, width, ..room });
+        let on_wire = [0.5, 0.3, 0.7].map(|share| from + (to - from) * share - width / 2.0);
+        let beside = [left - width - 6.0, right + 6.0, on_wire[0]];
+        let places = if crosses_racks == Some(false) { beside } else { on_wire }.map(|x| Area { x, width, ..room });
         let is_free = |area: &Area| room.holds(*area) && taken.iter().all(|other| !other.bounds().overlaps(*area));
-        places.into_iter().find(is_free).filter(|_| width < room.width / 2.0)
+        places.into_iter().find(is_free).filter(|_| width < room.width * 0.55)
     };
     let (wording, area) = [&title, &rate].into_iter().find_map(|wording| Some((wording, place(wording)?)))?;
     let (body, words) =
