@@ -201,7 +201,7 @@ fn a_click_selects_what_the_inspector_knows() {
         let click = picture.hit(area(&picture, id).at(0.5, 0.1)).and_then(|item| item.click.clone()).unwrap();
         assert_eq!(click, Action::Select(id.to_owned()));
         player.perform(&click).unwrap();
-        player.tick(2_000_000, 20_000);
+        player.tick(2_000_000);
         assert!(area(&legible(&mut player, LAPTOP), &format!("selected:{id}")).holds(area(&picture, id)));
     }
 }
