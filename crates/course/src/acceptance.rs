@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use engine::order::Order;
 use engine::{InputError, Scenario, Timeline};
 
-use crate::check::{Check, Stage};
+use crate::check::{Check, RunSpec};
 use crate::lesson::Lesson;
 
 /// What a check found.
@@ -32,8 +32,8 @@ impl Finding {
 /// lesson's acts by name. Checks that look at the same run at several instants share it.
 pub fn run(lesson: &Lesson, scenarios: &BTreeMap<String, Scenario>) -> Vec<Result<Finding, InputError>> {
     let ctx = compute::Context::new(lesson, scenarios);
-    let stages: Vec<Option<&Stage>> = lesson.checks.iter().map(|named| named.check.stage()).collect();
-    let group = |stage: &Stage| stages.iter().position(|other| other.is_some_and(|other| other.is_same_run(stage)));
+    let stages: Vec<Option<&RunSpec>> = lesson.checks.iter().map(|named| named.check.stage()).collect();
+    let group = |stage: &RunSpec| stages.iter().position(|other| other.is_some_and(|other| other.is_same_run(stage)));
     let mut order: Vec<usize> = (0..lesson.checks.len()).collect();
     order.order_by_key(|place| stages[*place].map(|stage| (group(stage), stage.until)));
     let mut findings: Vec<_> =
@@ -44,7 +44,7 @@ pub fn run(lesson: &Lesson, scenarios: &BTreeMap<String, Scenario>) -> Vec<Resul
 
 /// The simulation at the end of a stage, for a check that types into a terminal.
 pub fn timeline(
-    stage: &Stage,
+    stage: &RunSpec,
     lesson: &Lesson,
     scenarios: &BTreeMap<String, Scenario>,
 ) -> Result<Timeline, InputError> {

@@ -1,6 +1,6 @@
 //! Acceptance checks of a lesson: what to compute from the stage, and the value it must have.
 
-mod stage;
+mod run_spec;
 
 use std::collections::BTreeMap;
 
@@ -8,10 +8,10 @@ use engine::Duration;
 use serde::Deserialize;
 
 use crate::predict::Answer;
-use crate::probe::Reading;
+use crate::query::state::Reading;
 use crate::settings::Settings;
 
-pub use stage::Stage;
+pub use run_spec::RunSpec;
 
 /// One acceptance value, tagged by `kind`. `keys` are a list in text (`user-1,user-2` or `user-1..30`).
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -168,14 +168,14 @@ pub enum Check {
     /// Log end offsets of the first topic.
     Lanes {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// One offset for each partition.
         expected: Vec<u64>,
     },
     /// Where the records of a key (or of a value) lie, such as `orders-1@2`, in log order.
     Lies {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The key.
         #[serde(default)]
         key: Option<String>,
@@ -191,7 +191,7 @@ pub enum Check {
     /// Partition of a producer's last record at some instants.
     LastAt {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The producer.
         producer: String,
         /// The instants.
@@ -202,21 +202,21 @@ pub enum Check {
     /// The first stretches on one partition, as [partition, records].
     Runs {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The stretches that must come first.
         expected: Vec<[u64; 2]>,
     },
     /// How many records stay in one place, whichever it is: the lengths of the first stretches.
     RunLengths {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The lengths that must come first.
         expected: Vec<u64>,
     },
     /// The first batches of a partition, as [records, bytes].
     Batches {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The partition, such as `clicks-2`.
         partition: String,
         /// The batches that must come first.
@@ -225,7 +225,7 @@ pub enum Check {
     /// When a client took over metadata, and how many partitions of the first topic it saw: [milliseconds, count].
     Refreshed {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// Producer or reader.
         client: String,
         /// All refreshes.
@@ -234,7 +234,7 @@ pub enum Check {
     /// Kafka's answer to the last command.
     Outcome {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The exception class; empty if it succeeded.
         exception: String,
         /// The text.
@@ -243,7 +243,7 @@ pub enum Check {
     /// The first failed send.
     Fails {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// When, in milliseconds.
         at_ms: u64,
         /// The exception class.
@@ -254,7 +254,7 @@ pub enum Check {
     /// Values of a key in the order in which readers got them.
     Read {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The key.
         key: String,
         /// Only this reader.
@@ -266,7 +266,7 @@ pub enum Check {
     /// Share of the records that a partition holds, in percent with one decimal.
     Share {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The partition.
         partition: u32,
         /// The share.
@@ -275,7 +275,7 @@ pub enum Check {
     /// How many partitions hold records.
     PartitionsUsed {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// How many.
         expected: u64,
     },
@@ -289,10 +289,10 @@ pub enum Check {
         /// The answer.
         expected: Answer,
     },
-    /// A value of the stage, found by a path of [`crate::probe`].
+    /// A value of the stage, found by a path of [`crate::query::state`].
     State {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The path.
         path: String,
         /// The value.
@@ -301,7 +301,7 @@ pub enum Check {
     /// Several values of the stage at once, by their paths.
     States {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The value at each path.
         expected: BTreeMap<String, Reading>,
     },
@@ -309,7 +309,7 @@ pub enum Check {
     /// without a record.
     Rebuilt {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The key.
         key: String,
         /// The topic.
@@ -322,7 +322,7 @@ pub enum Check {
     /// When the first event of a kind happens whose sentence contains a text, in milliseconds.
     EventAt {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The kind.
         event: String,
         /// Part of its sentence.
@@ -334,7 +334,7 @@ pub enum Check {
     /// How long partitions of a group stood still, summed over them, from an instant to the end of the run.
     Standstill {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The group.
         group: String,
         /// From here on.
@@ -358,7 +358,7 @@ pub enum Check {
     /// How often events of a kind happen whose sentence contains a text.
     EventCount {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The kind.
         event: String,
         /// Part of its sentence.
@@ -370,7 +370,7 @@ pub enum Check {
     /// The way from an offset to its bytes: segment, index entry, batches passed over, position.
     Lookup {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The broker.
         broker: u32,
         /// The topic.
@@ -385,7 +385,7 @@ pub enum Check {
     /// The first entries of a segment's offset index, as [relative offset, position].
     IndexEntries {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The broker.
         broker: u32,
         /// The topic.
@@ -400,7 +400,7 @@ pub enum Check {
     /// Names of files in a partition's folder that end so.
     Files {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The broker.
         broker: u32,
         /// The topic.
@@ -440,7 +440,7 @@ pub enum Check {
     /// What a command line prints. Run by the tests with the real console.
     Console {
         /// The run; the line is typed at its end.
-        stage: Stage,
+        stage: RunSpec,
         /// The line.
         line: String,
         /// Standard output and standard error together; topic ids are written `<topic-id>`.
@@ -449,7 +449,7 @@ pub enum Check {
     /// The records of a partition, as `40 trip-9001 4001/0`: offset, key (or value, or marker), producer id and epoch.
     Log {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The partition.
         partition: String,
         /// From this offset on.
@@ -462,7 +462,7 @@ pub enum Check {
     /// in milliseconds, the method, and the error or `ok`.
     Calls {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The producer.
         producer: String,
         /// The calls.
@@ -471,7 +471,7 @@ pub enum Check {
     /// The error of a call that fails.
     CallFails {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The producer.
         producer: String,
         /// The method.
@@ -496,7 +496,7 @@ pub enum Check {
     /// A sentence of the event log.
     Sentence {
         /// The run.
-        stage: Stage,
+        stage: RunSpec,
         /// The sentence, as one event's text.
         expected: String,
     },
@@ -504,7 +504,7 @@ pub enum Check {
 
 impl Check {
     /// The run that it looks at, unless it is about keys, a timeline, files or a question.
-    pub(crate) fn stage(&self) -> Option<&Stage> {
+    pub(crate) fn stage(&self) -> Option<&RunSpec> {
         match self {
             Check::Lanes { stage, .. }
             | Check::Lies { stage, .. }

@@ -1,5 +1,7 @@
 //! When a step is complete.
 
+mod reworded;
+
 use std::collections::BTreeSet;
 
 use engine::snapshot::ProducerSnapshot;
@@ -7,9 +9,8 @@ use engine::{Duration, Event, EventKind, Snapshot};
 use serde::{Deserialize, Serialize};
 
 use crate::panel::Panel;
-use crate::probe::{self, Reading};
 use crate::progress::Progress;
-use crate::reworded;
+use crate::query::state::{self, Reading};
 use crate::settings::Settings;
 
 /// Events since a step began that its condition may look at: the newest ones.
@@ -173,14 +174,14 @@ impl Condition {
         let snapshot = seen.snapshot;
         match self {
             Condition::Time { at } => snapshot.moment.time.0 >= at.0,
-            Condition::Lanes { topic, log_end_offsets } => probe::topic(snapshot, topic).is_some_and(|topic| {
+            Condition::Lanes { topic, log_end_offsets } => state::topic(snapshot, topic).is_some_and(|topic| {
                 topic.partitions.iter().map(|partition| partition.log_end_offset).eq(log_end_offsets.iter().copied())
             }),
             Condition::Records { partition, at_least } => {
-                probe::partition(snapshot, partition).is_some_and(|partition| partition.record_count >= *at_least)
+                state::partition(snapshot, partition).is_some_and(|partition| partition.record_count >= *at_least)
             }
             Condition::Partitions { topic, count } => {
-                probe::topic(snapshot, topic).is_some_and(|topic| topic.partitions.len() == *count as usize)
+                state::topic(snapshot, topic).is_some_and(|topic| topic.partitions.len() == *count as usize)
             }
             Condition::Acknowledged { producer, at_least } => {
                 producer_of(snapshot, producer).is_some_and(|producer| producer.acknowledged_count >= *at_least)
@@ -201,9 +202,9 @@ impl Condition {
             }
             Condition::Refused { contains } => reworded::contains(seen.refused, contains),
             Condition::Failed { contains } => seen.events.iter().any(|event| fails_with(event, contains)),
-            Condition::State { path, is } => probe::read(snapshot, path).is_ok_and(|found| found == *is),
+            Condition::State { path, is } => state::read(snapshot, path).is_ok_and(|found| found == *is),
             Condition::AtLeast { path, number } => {
-                matches!(probe::read(snapshot, path), Ok(Reading::Number(found)) if found >= *number)
+                matches!(state::read(snapshot, path), Ok(Reading::Number(found)) if found >= *number)
             }
             Condition::Printed { contains } => reworded::contains(seen.printed, contains),
             Condition::Set { setting, value } => seen.settings.get(setting).as_ref() == Some(value),

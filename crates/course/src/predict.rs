@@ -12,9 +12,9 @@ use serde::{Deserialize, Serialize};
 #[cfg(feature = "check")]
 pub(crate) use cluster::of_kind;
 
-use crate::probe::Reading;
+use crate::query::recording::{self, Placement, Planned, Recording};
+use crate::query::state::Reading;
 use crate::settings::{Protocol, Settings, Side};
-use crate::stage::{self, Placement, Planned, StageRun};
 
 /// The largest number that is offered when records are guessed.
 const RECORDS_GUESS_MAX: u64 = 1_000_000;
@@ -301,9 +301,9 @@ impl Prediction {
         match &self.compute {
             Question::Given { choices, .. } => Form::Choice(choices.clone()),
             Question::KeysThatStay { .. } | Question::KeysThatMove { .. } | Question::KeysThatDisagree { .. } => {
-                Form::Keys(stage::keys(stage))
+                Form::Keys(recording::keys(stage))
             }
-            Question::CountThatMove { .. } => Form::Number(stage::keys(stage).len() as u64),
+            Question::CountThatMove { .. } => Form::Number(recording::keys(stage).len() as u64),
             Question::PartitionsUsed { .. } | Question::PartitionsOfKey { .. } => {
                 Form::Number(u64::from(engine::limits::PARTITIONS_MAX))
             }
@@ -350,12 +350,12 @@ impl Prediction {
             },
             Question::KeysThatDisagree { client } => disagreeing(stage, client, settings),
             Question::PartitionsUsed { at } => {
-                let run = StageRun::in_slices(stage, &self.commands, *at).await?;
+                let run = Recording::in_slices(stage, &self.commands, *at).await?;
                 let partitions = run.snapshot.topics.iter().flat_map(|topic| &topic.partitions);
                 Ok(Answer::Number(partitions.filter(|partition| partition.log_end_offset > 0).count() as u64))
             }
             Question::FirstRun { within } => {
-                let runs = StageRun::in_slices(stage, &self.commands, *within).await?.runs(None);
+                let runs = Recording::in_slices(stage, &self.commands, *within).await?.runs(None);
                 Ok(Answer::Number(runs.first().map_or(0, |(_, records)| *records)))
             }
             Question::StandsStillLeast { group, from, to } => {
@@ -363,7 +363,7 @@ impl Prediction {
             }
             Question::SameForEncodings { key, first, second } => same_for_encodings(stage, key, first, second),
             Question::PartitionsOfKey { key, from, to } => {
-                let run = StageRun::in_slices(stage, &self.commands, *to).await?;
+                let run = Recording::in_slices(stage, &self.commands, *to).await?;
                 let records = run.placed().filter(|placed| placed.time.0 >= from.0 && placed.key == Some(key));
                 let mut partitions = BTreeSet::new();
                 partitions.extend(records.map(|placed| placed.partition));
@@ -393,7 +393,7 @@ fn other_count(own: u32, settings: &Settings) -> u32 {
 fn keys_by(stage: &Scenario, partitions: u32, moves: bool) -> Result<Answer, InputError> {
     let placement = Placement::new(stage, None)?;
     let mut answer = BTreeSet::new();
-    for key in stage::keys(stage) {
+    for key in recording::keys(stage) {
         if (placement.of(&key, placement.count())? != placement.of(&key, partitions)?) == moves {
             answer.insert(key);
         }
@@ -408,7 +408,7 @@ fn disagreeing(stage: &Scenario, client: &str, settings: &Settings) -> Result<An
     };
     let (here, there) = (Placement::new(stage, None)?, Placement::new(stage, Some(other))?);
     let mut answer = BTreeSet::new();
-    for key in stage::keys(stage) {
+    for key in recording::keys(stage) {
         if here.of(&key, here.count())? != there.of(&key, here.count())? {
             answer.insert(key);
         }
@@ -427,7 +427,7 @@ async fn stands_still_least(
         let settings = Settings { compare: Some(Side::Protocols(vec![protocol])), ..settings.clone() };
         let others = settings.apply_compare(scenario)?;
         for stage in &others {
-            let stood = StageRun::in_slices(stage, &[], to).await?.stood(group, from);
+            let stood = Recording::in_slices(stage, &[], to).await?.stood(group, from);
             found.push((stood.partition_time.0, protocol.text()));
         }
     }
@@ -440,7 +440,7 @@ async fn stands_still_least(
 fn same_for_encodings(stage: &Scenario, key: &str, first: &str, second: &str) -> Result<Answer, InputError> {
     let placement = Placement::new(stage, None)?;
     let place = |encoding: &str| {
-        let bytes = stage::encode(stage::find_encoding(encoding)?, key)?;
+        let bytes = recording::encode(recording::find_encoding(encoding)?, key)?;
         Ok::<_, InputError>(placement.of_bytes(&bytes))
     };
     Ok(Answer::YesNo(place(first)? == place(second)?))

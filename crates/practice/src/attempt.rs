@@ -12,9 +12,9 @@ use player::Player;
 
 use crate::item::{Challenge, Check, Item, Test};
 use crate::measure;
+use crate::playback::{Excerpt, Playback, Start};
 use crate::run::{self, Run};
-use crate::scene::{Cut, Scene, Start};
-use crate::stage::{self, Values};
+use crate::template::{self, Values};
 
 /// How long the system runs after a command, unless its action says otherwise.
 const WAIT: Duration = Duration::from_secs(2);
@@ -125,14 +125,14 @@ impl Attempt {
         let mut system = Player::new(vec![(self.scenario(Vec::new())?, Vec::new())])?;
         system.seek(engine::Time(self.now.0));
         for command in &action.commands {
-            let outcomes = system.act(None, &stage::typed::<Command>(command, &self.values)?)?;
+            let outcomes = system.act(None, &template::typed::<Command>(command, &self.values)?)?;
             if let Some(error) = outcomes.first().and_then(|outcome| outcome.error.as_ref()) {
                 return Err(invalid(&error.to_string()));
             }
         }
         let mut values = self.values.clone();
         let typed = action.console.iter().try_for_each(|line| {
-            let printed = system.run_console(&stage::fill(line, &values));
+            let printed = system.run_console(&template::fill(line, &values));
             let last = printed.stdout.trim().lines().next_back().unwrap_or_default();
             values.insert("printed".to_owned(), last.to_owned());
             let reason = printed.stdout.lines().chain(printed.stderr.lines()).find(|line| !line.trim().is_empty());
@@ -143,7 +143,7 @@ impl Attempt {
         self.append(&system, self.now, action.wait.unwrap_or(WAIT))
     }
 
-    /// Takes over the commands that were given to the player of the last scene, in the picture or the terminal.
+    /// Takes over the commands that were given to the player of the last playback, in the picture or the terminal.
     /// They apply to the system itself, even if a test or an earlier moment was on screen.
     ///
     /// # Errors
@@ -169,17 +169,17 @@ impl Attempt {
     ///
     /// # Errors
     /// The item is broken.
-    pub fn scene(&self) -> Result<Scene, InputError> {
+    pub fn playback(&self) -> Result<Playback, InputError> {
         let Some(test) = self.watched.map(|index| &self.challenge.tests[index]) else {
             // Just before the commands, so that their effect is seen to happen.
             let from = self.acted.map_or(self.now, |acted| Duration(acted.0.saturating_sub(1)));
-            let cut = Cut { from, until: self.now, view: None, focus: None, repeats: false };
+            let excerpt = Excerpt { from, until: self.now, view: None, focus: None, repeats: false };
             let start = if self.acted.is_some() { Start::Playing } else { Start::Paused };
-            return Scene::new(&self.item, self.scenario(Vec::new())?, &cut, start);
+            return Playback::new(&self.item, self.scenario(Vec::new())?, &excerpt, start);
         };
         let (from, until) = self.span(test);
-        let cut = Cut { from, until, view: test.view.as_ref(), focus: test.focus.as_ref(), repeats: true };
-        Scene::new(&self.item, self.tested(test)?, &cut, Start::Playing)
+        let excerpt = Excerpt { from, until, view: test.view.as_ref(), focus: test.focus.as_ref(), repeats: true };
+        Playback::new(&self.item, self.tested(test)?, &excerpt, Start::Playing)
     }
 
     /// Adds a player's commands to the script, the first of them at `at`.
@@ -203,11 +203,11 @@ impl Attempt {
         let stage = self.item.stage.as_ref().ok_or_else(|| invalid("A challenge needs a stage."))?;
         let mut script = [self.commands.clone(), test].concat();
         script.retain(|scripted| !self.is_denied(&scripted.command));
-        stage::scenario(stage, &self.values, &Settings::default(), script)
+        template::scenario(stage, &self.values, &Settings::default(), script)
     }
 
     fn is_denied(&self, command: &Command) -> bool {
-        let prefix = self.challenge.guard.as_ref().map(|guard| stage::fill(&guard.prefix, &self.values));
+        let prefix = self.challenge.guard.as_ref().map(|guard| template::fill(&guard.prefix, &self.values));
         let covers = |topic: &str| prefix.is_some_and(|prefix| !prefix.is_empty() && topic.starts_with(&prefix));
         matches!(command, Command::CreatePartitions { topic, .. } if covers(topic))
     }
@@ -218,14 +218,14 @@ impl Attempt {
 
     fn tested(&self, test: &Test) -> Result<Scenario, InputError> {
         let (from, until) = self.span(test);
-        let mut scenario = self.scenario(stage::script(&test.script, &self.values, from)?)?;
+        let mut scenario = self.scenario(template::script(&test.script, &self.values, from)?)?;
         // The engine would only skip a scripted client whose configs it refuses.
         for scripted in &scenario.script {
             if let Command::Producer(spec) = &scripted.command {
                 Simulation::new(&Scenario { producers: vec![spec.clone()], ..Scenario::empty(1) })?;
             }
         }
-        if stage::fill(&test.on_failure, &self.values) == "retry" {
+        if template::fill(&test.on_failure, &self.values) == "retry" {
             let retries = run::retries(&scenario, until)?;
             scenario.script.extend(retries);
         }
@@ -240,7 +240,9 @@ impl Attempt {
             for Check { text, measures, wants, found } in &test.checks {
                 // The learner may have deleted what a check looks at.
                 let (found, passes) = match measure::read_all(measures, Some(&run)) {
-                    Ok(read) => (stage::bind(found, &read), wants.iter().all(|want| holds(&stage::bind(want, &read)))),
+                    Ok(read) => {
+                        (template::bind(found, &read), wants.iter().all(|want| holds(&template::bind(want, &read))))
+                    }
                     Err(_) => ("Part of the system is missing".to_owned(), false),
                 };
                 findings.push(Finding { test: index, text: text.clone(), found, passes });

@@ -6,7 +6,7 @@ mod records;
 
 use std::collections::BTreeSet;
 
-use course::probe::{self, Reading};
+use course::query::state::{self, Reading};
 use engine::group::GroupEvent;
 use engine::snapshot::ProducerSnapshot;
 use engine::transaction::TransactionEvent;
@@ -26,7 +26,7 @@ pub enum Measure {
     Calculate { of: Calculation },
     /// `yes` if the stage cannot start because of this config, else `no`.
     Refused { config: String },
-    /// The value at a path of `course::probe`, at the end.
+    /// The value at a path of `course::query::state`, at the end.
     State { path: String },
     /// By how much the number at a path has grown since the start.
     Growth { path: String },
@@ -167,7 +167,7 @@ fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
 }
 
 fn state(snapshot: &Snapshot, path: &str) -> Option<String> {
-    Some(match probe::read(snapshot, path).ok()? {
+    Some(match state::read(snapshot, path).ok()? {
         Reading::YesNo(is_so) => if is_so { "yes" } else { "no" }.to_owned(),
         Reading::Number(number) => number.to_string(),
         Reading::Numbers(numbers) => list(numbers),

@@ -6,9 +6,9 @@ use engine::{InputError, Scenario};
 
 use crate::item::{Item, Question};
 use crate::measure;
+use crate::playback::{Excerpt, Playback, Start};
 use crate::run::Run;
-use crate::scene::{Cut, Scene, Start};
-use crate::stage;
+use crate::template;
 
 /// The choice for every answer that no other choice stands for.
 const OTHERWISE: &str = "*";
@@ -82,7 +82,7 @@ impl Quiz {
             let computed = readings.join("; ");
             let words = |answer: &str| question.choices.iter().find(|choice| choice.0 == answer);
             let correct = words(&computed).or(words(OTHERWISE)).map_or(&computed, |choice| &choice.1).clone();
-            let explanation = stage::bind(&question.explanation, &readings);
+            let explanation = template::bind(&question.explanation, &readings);
             let is_right = given.as_ref() == Some(&correct);
             self.verdicts.push(Verdict { given, computed, correct, is_right, explanation });
         }
@@ -93,23 +93,23 @@ impl Quiz {
     ///
     /// # Errors
     /// The item is broken.
-    pub fn scene(&self) -> Result<Option<Scene>, InputError> {
+    pub fn playback(&self) -> Result<Option<Playback>, InputError> {
         let question = self.question();
         let (Some(until), Some(scenario)) = (question.until, self.scenario()) else { return Ok(None) };
-        let cut = Cut { from: question.from, until, view: question.view.as_ref(), focus: None, repeats: true };
+        let excerpt = Excerpt { from: question.from, until, view: question.view.as_ref(), focus: None, repeats: true };
         let start = if self.verdict().is_some() { Start::Playing } else { Start::Hidden };
-        let mut scene = Scene::new(&self.item, scenario?, &cut, start)?;
+        let mut playback = Playback::new(&self.item, scenario?, &excerpt, start)?;
         if start == Start::Playing {
-            scene.opening.settings = question.reveal.clone();
+            playback.opening.settings = question.reveal.clone();
         }
-        Ok(Some(scene))
+        Ok(Some(playback))
     }
 
     fn scenario(&self) -> Option<Result<Scenario, InputError>> {
         let Question { stage, values, settings, script, .. } = self.question();
         let stage = stage.as_ref().or(self.item.stage.as_ref())?;
-        let script = stage::script(script, values, engine::Duration::ZERO);
-        Some(script.and_then(|script| stage::scenario(stage, values, settings, script)))
+        let script = template::script(script, values, engine::Duration::ZERO);
+        Some(script.and_then(|script| template::scenario(stage, values, settings, script)))
     }
 }
 

@@ -7,25 +7,25 @@ use engine::{InputError, Time, Timeline};
 use sizelab::{Milli, Sizing};
 
 use super::compute::{Context, compared, failed, scenario, stage};
-use super::{Check, Finding, Stage};
+use super::{Check, Finding, RunSpec};
 use crate::predict::of_kind;
-use crate::probe;
+use crate::query::state;
 
 pub(super) fn finding(check: &Check, ctx: &Context<'_>) -> Result<Finding, InputError> {
     match check {
         Check::State { stage: run, path, expected } => {
-            Ok(compared(expected, &probe::read(&stage(ctx, run)?.snapshot, path)?))
+            Ok(compared(expected, &state::read(&stage(ctx, run)?.snapshot, path)?))
         }
         Check::States { stage: run, expected } => {
             let run = stage(ctx, run)?;
-            let read = |path: &String| Ok((path.clone(), probe::read(&run.snapshot, path)?));
+            let read = |path: &String| Ok((path.clone(), state::read(&run.snapshot, path)?));
             Ok(compared(expected, &expected.keys().map(read).collect::<Result<_, InputError>>()?))
         }
         Check::Rebuilt { stage: run, key, topic, order, expected } => {
             let run = stage(ctx, run)?;
             let topic =
-                probe::topic(&run.snapshot, topic).ok_or_else(|| failed(format!("there is no topic {topic}")))?;
-            let value = probe::rebuilt(topic, order, key);
+                state::topic(&run.snapshot, topic).ok_or_else(|| failed(format!("there is no topic {topic}")))?;
+            let value = state::rebuilt(topic, order, key);
             Ok(compared(expected.as_str(), value.as_deref().unwrap_or("none")))
         }
         Check::EventAt { stage: run, event, contains, expected_ms } => {
@@ -91,13 +91,13 @@ fn of_files(check: &Check, ctx: &Context<'_>) -> Result<Finding, InputError> {
     }
 }
 
-fn view(run: &Stage, ctx: &Context<'_>, broker: u32, topic: &str, partition: u32) -> Result<LogView, InputError> {
+fn view(run: &RunSpec, ctx: &Context<'_>, broker: u32, topic: &str, partition: u32) -> Result<LogView, InputError> {
     let view = timeline(run, ctx)?.log_view(broker, topic, partition);
     view.ok_or_else(|| failed(format!("broker {broker} has no replica of {topic}-{partition}")))
 }
 
 /// The timeline of a run at its end.
-pub(super) fn timeline(run: &Stage, ctx: &Context<'_>) -> Result<Timeline, InputError> {
+pub(super) fn timeline(run: &RunSpec, ctx: &Context<'_>) -> Result<Timeline, InputError> {
     let mut timeline = Timeline::new(scenario(ctx, &run.act, &run.settings)?, ())?;
     for planned in &run.commands {
         timeline.advance_to(Time::ZERO + planned.at);

@@ -9,17 +9,17 @@ use std::fmt::Debug;
 use engine::{EventKind, InputError, Scenario};
 use partitioner::{Client, Decision, HashFunction, SignRule, StepKind};
 
-use super::{Check, Finding, Stage};
+use super::{Check, Finding, RunSpec};
 use crate::lesson::Lesson;
+use crate::query::recording::{Recording, encode, find_client, find_encoding};
 use crate::settings::Settings;
-use crate::stage::{StageRun, encode, find_client, find_encoding};
 
 /// What checks may look at.
 pub(super) struct Context<'a> {
     lesson: &'a Lesson,
     scenarios: &'a BTreeMap<String, Scenario>,
     /// The last run: a check of the same run at a later instant goes on with it.
-    last: RefCell<Option<(Stage, StageRun)>>,
+    last: RefCell<Option<(RunSpec, Recording)>>,
 }
 
 impl<'a> Context<'a> {
@@ -264,7 +264,7 @@ fn sign_rule(name: &str) -> Result<SignRule, InputError> {
 // Runs of the engine.
 
 /// The run of a stage, kept for the next check.
-pub(super) fn stage<'c>(ctx: &'c Context<'_>, stage: &Stage) -> Result<Ref<'c, StageRun>, InputError> {
+pub(super) fn stage<'c>(ctx: &'c Context<'_>, stage: &RunSpec) -> Result<Ref<'c, Recording>, InputError> {
     let mut last = ctx.last.borrow_mut();
     match last.as_mut().filter(|(kept, _)| kept.is_begun(stage)) {
         Some((kept, run)) => {
@@ -275,7 +275,7 @@ pub(super) fn stage<'c>(ctx: &'c Context<'_>, stage: &Stage) -> Result<Ref<'c, S
             // The old one goes first: a long run is large.
             *last = None;
             let scenario = scenario(ctx, &stage.act, &stage.settings)?;
-            *last = Some((stage.clone(), StageRun::new(&scenario, &stage.commands, stage.until)?));
+            *last = Some((stage.clone(), Recording::new(&scenario, &stage.commands, stage.until)?));
         }
     }
     drop(last);
@@ -386,12 +386,12 @@ fn of_texts(check: &Check, ctx: &Context<'_>) -> Result<Finding, InputError> {
     }
 }
 
-fn log_end_offsets(run: &StageRun) -> Vec<u64> {
+fn log_end_offsets(run: &Recording) -> Vec<u64> {
     let topic = run.snapshot.topics.first();
     topic.map_or_else(Vec::new, |topic| topic.partitions.iter().map(|partition| partition.log_end_offset).collect())
 }
 
-fn lies(run: &StageRun, key: Option<&str>, value: Option<&str>, producer: Option<&str>) -> Vec<String> {
+fn lies(run: &Recording, key: Option<&str>, value: Option<&str>, producer: Option<&str>) -> Vec<String> {
     let mut found = Vec::new();
     for topic in &run.snapshot.topics {
         for partition in &topic.partitions {
@@ -406,7 +406,7 @@ fn lies(run: &StageRun, key: Option<&str>, value: Option<&str>, producer: Option
     found
 }
 
-fn batches(run: &StageRun, name: &str) -> Vec<[u64; 2]> {
+fn batches(run: &Recording, name: &str) -> Vec<[u64; 2]> {
     let appended = run.events.iter().filter_map(|event| match &event.kind {
         EventKind::BatchAppended { batch, .. } => Some(batch),
         _ => None,
@@ -415,7 +415,7 @@ fn batches(run: &StageRun, name: &str) -> Vec<[u64; 2]> {
     own.map(|batch| [batch.records.len() as u64, u64::from(batch.size_bytes)]).collect()
 }
 
-fn refreshes(run: &StageRun, name: &str) -> Vec<[u64; 2]> {
+fn refreshes(run: &Recording, name: &str) -> Vec<[u64; 2]> {
     let topic = run.snapshot.topics.first().map(|topic| topic.name.clone());
     let refreshed = run.events.iter().filter_map(|event| match &event.kind {
         EventKind::MetadataRefreshed { client, topics, .. } if is_called(client, name) => {
@@ -434,7 +434,7 @@ fn is_called(node: &engine::NodeId, called: &str) -> bool {
     }
 }
 
-fn read(run: &StageRun, key: &str, only: Option<&str>) -> Vec<String> {
+fn read(run: &Recording, key: &str, only: Option<&str>) -> Vec<String> {
     let mut values = Vec::new();
     for event in &run.events {
         let EventKind::RecordsRead { consumer, records, .. } = &event.kind else { continue };

@@ -9,17 +9,17 @@ use engine::{Command, EventKind, InputError, Simulation, Time};
 
 use super::compute::{Context, compared, failed, scenario, stage};
 use super::{Check, Finding};
-use crate::probe;
-use crate::stage::StageRun;
+use crate::query::recording::Recording;
+use crate::query::state;
 
 pub(super) fn finding(check: &Check, ctx: &Context<'_>) -> Result<Finding, InputError> {
     match check {
         Check::Log { stage: run, partition, from, expected } => {
             let run = stage(ctx, run)?;
-            let found = probe::partition(&run.snapshot, partition);
+            let found = state::partition(&run.snapshot, partition);
             let found = found.ok_or_else(|| failed(format!("there is not a partition {partition}")))?;
             let records = found.records.iter().filter(|record| record.offset >= *from);
-            Ok(compared(expected, &records.map(probe::log_line).collect()))
+            Ok(compared(expected, &records.map(state::log_line).collect()))
         }
         Check::Calls { stage: run, producer, expected } => {
             let calls = calls(&*stage(ctx, run)?, producer);
@@ -73,7 +73,7 @@ fn class(error: &KafkaError) -> &str {
 }
 
 /// The calls of a producer in the order in which they were made.
-fn calls(run: &StageRun, producer: &str) -> Vec<Call> {
+fn calls(run: &Recording, producer: &str) -> Vec<Call> {
     let mut calls: BTreeMap<u64, Call> = BTreeMap::new();
     for event in &run.events {
         match &event.kind {

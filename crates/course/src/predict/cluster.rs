@@ -7,8 +7,8 @@ use engine::order;
 use engine::{Duration, Event, EventKind, InputError, Scenario, Simulation, Time};
 
 use super::{Answer, Question, partition_names};
-use crate::probe::{self, Reading};
-use crate::stage::{self, Planned, StageRun};
+use crate::query::recording::{self, Planned, Recording};
+use crate::query::state::{self, Reading};
 
 /// The answer to a question about the cluster.
 pub(super) async fn answer(
@@ -16,18 +16,18 @@ pub(super) async fn answer(
     scenario: &Scenario,
     commands: &[Planned],
 ) -> Result<Answer, InputError> {
-    let until = async |at: Duration| StageRun::in_slices(scenario, &before(commands, at), at).await;
+    let until = async |at: Duration| Recording::in_slices(scenario, &before(commands, at), at).await;
     match question {
         Question::Value { path, at, .. } => number(&until(*at).await?, path).map(Answer::Number),
         Question::RecordsOfKey { partition, key, at, .. } => {
             let snapshot = until(*at).await?.snapshot;
-            let partition = probe::partition(&snapshot, partition);
+            let partition = state::partition(&snapshot, partition);
             let records = partition.ok_or_else(|| unfit("there is no such partition".to_string()))?.records.iter();
             let of_key = records.filter(|entry| entry.record.key_text.as_deref() == Some(key.as_str()));
             Ok(Answer::Number(of_key.count() as u64))
         }
         Question::LatestValue { topic, key, at, .. } => latest_value(&until(*at).await?.snapshot, topic, key),
-        Question::Holds { path, at, is } => Ok(Answer::YesNo(probe::read(&until(*at).await?.snapshot, path)? == *is)),
+        Question::Holds { path, at, is } => Ok(Answer::YesNo(state::read(&until(*at).await?.snapshot, path)? == *is)),
         Question::Acknowledges { producer, from, to } => {
             let acknowledged = |event: &Event| {
                 matches!(&event.kind, EventKind::BatchAcknowledged { producer: name, .. } if **name == **producer)
@@ -37,12 +37,12 @@ pub(super) async fn answer(
         }
         Question::When { kind, contains, within } => {
             let first =
-                stage::first_event(scenario, &before(commands, *within), *within, &of_kind(kind, contains)).await?;
+                recording::first_event(scenario, &before(commands, *within), *within, &of_kind(kind, contains)).await?;
             let time = first.ok_or_else(|| unfit(format!("there is no {kind} within {within}")))?;
             Ok(Answer::Number(time.millis() / 1_000))
         }
         Question::Happens { kind, contains, by } => {
-            let first = stage::first_event(scenario, &before(commands, *by), *by, &of_kind(kind, contains)).await?;
+            let first = recording::first_event(scenario, &before(commands, *by), *by, &of_kind(kind, contains)).await?;
             Ok(Answer::YesNo(first.is_some()))
         }
         Question::Count { kind, contains, by, before, before_contains, .. } => {
@@ -79,16 +79,16 @@ pub(super) async fn answer(
 
 /// The last value of a key, as a number. It is 0 if the key has no record.
 fn latest_value(snapshot: &engine::Snapshot, topic: &str, key: &str) -> Result<Answer, InputError> {
-    let topic = probe::topic(snapshot, topic).ok_or_else(|| unfit(format!("there is no topic {topic}")))?;
+    let topic = state::topic(snapshot, topic).ok_or_else(|| unfit(format!("there is no topic {topic}")))?;
     let order: Vec<u32> = topic.partitions.iter().map(|partition| partition.partition).collect();
-    let value = probe::rebuilt(topic, &order, key);
+    let value = state::rebuilt(topic, &order, key);
     let number = value.map_or(Ok(0), |value| value.parse());
     number.map(Answer::Number).map_err(|_| unfit(format!("the value of {key} is not a number")))
 }
 
 /// A number of the stage.
-fn number(run: &StageRun, path: &str) -> Result<u64, InputError> {
-    match probe::read(&run.snapshot, path)? {
+fn number(run: &Recording, path: &str) -> Result<u64, InputError> {
+    match state::read(&run.snapshot, path)? {
         Reading::Number(number) => Ok(number),
         other => Err(unfit(format!("{path} is {other:?}, not a number"))),
     }
@@ -119,7 +119,7 @@ pub(crate) fn of_kind(kind: &str, contains: &str) -> impl Fn(&Event) -> bool {
     move |event| event.kind.name() == kind && event.kind.to_string().contains(contains)
 }
 
-fn leaders(run: &StageRun) -> Vec<Option<u32>> {
+fn leaders(run: &Recording) -> Vec<Option<u32>> {
     let topic = run.snapshot.topics.first();
     topic.map_or_else(Vec::new, |topic| topic.partitions.iter().map(|partition| partition.leader).collect())
 }
@@ -129,7 +129,7 @@ fn scanned(stage: &Scenario, name: &str, offset: u64) -> Result<Answer, InputErr
     simulation.run_until(Time::ZERO, &mut Vec::new());
     let (topic, number) = TopicPartition::split(name).ok_or_else(|| unfit(format!("{name} is not a partition")))?;
     let snapshot = simulation.snapshot(0);
-    let leader = probe::partition(&snapshot, name).and_then(|partition| partition.leader);
+    let leader = state::partition(&snapshot, name).and_then(|partition| partition.leader);
     let found = leader.and_then(|leader| simulation.lookup(leader, topic, number, offset));
     let found = found.ok_or_else(|| unfit(format!("{name} has no offset {offset}")))?;
     Ok(Answer::Number(u64::from(found.batches_scanned)))

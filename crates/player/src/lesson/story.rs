@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use course::probe::{self, Reading};
+use course::query::state::{self, Reading};
 use course::template::replace_names;
 use course::{Settings, Step, Template};
 use engine::order;
@@ -57,7 +57,7 @@ impl Sources<'_> {
         if let Some(setting) = name.strip_prefix("setting.") {
             return self.settings.get(setting);
         }
-        Some(match probe::read(self.snapshot, name).ok()? {
+        Some(match state::read(self.snapshot, name).ok()? {
             Reading::YesNo(is_so) => if is_so { "yes" } else { "no" }.to_owned(),
             Reading::Number(number) => number.to_string(),
             Reading::Numbers(numbers) => units::list(numbers.iter().map(u64::to_string)),

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 use std::rc::Rc;
 
-use course::StageRun;
+use course::Recording;
 use engine::standstill::{DowntimeTracker, Stood};
 use engine::{Duration, Scenario, Time};
 use picture::{Action, ControlKind, Item, Picture, Point, Shape, Size, Tone, check};
@@ -58,7 +58,7 @@ pub fn crowd(members: usize, partitions: usize) -> Scenario {
 }
 
 /// What the engine counts for a group, from the start of a run to its end.
-pub fn stood(scenario: &Scenario, run: &StageRun, group: &str) -> Stood {
+pub fn stood(scenario: &Scenario, run: &Recording, group: &str) -> Stood {
     let mut standstill = DowntimeTracker::new(scenario);
     run.events.iter().for_each(|event| standstill.take(event));
     standstill.of(group, run.snapshot.moment.time)
@@ -170,7 +170,7 @@ fn shipped_groups_are_legible_and_agree_with_the_engine() {
     assert!(names.len() > 10);
     for name in names {
         let scenario = scenario(name).chosen();
-        let mut run = StageRun::new(&scenario, &[], Duration::ZERO).expect("the scenario is valid");
+        let mut run = Recording::new(&scenario, &[], Duration::ZERO).expect("the scenario is valid");
         let mut player = player_at(&scenario, View::Group, 0);
         for millis in [0, 3_050, 10_000, 17_600, 20_250, 24_100, 31_000] {
             run.go_on(Duration::from_millis(millis));

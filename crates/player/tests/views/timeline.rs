@@ -1,6 +1,6 @@
 //! The timeline view: bars grow on one axis, and their totals are those of the engine.
 
-use course::{Settings, StageRun};
+use course::{Recording, Settings};
 use engine::{Duration, Scenario, Time};
 use picture::{Action, Picture, Shape, Size, Tone, check};
 use player::{FORMATS, Player};
@@ -56,7 +56,7 @@ fn totals_are_those_of_the_engine_at_any_time() {
             player.seek(Time::from_millis(millis));
             let picture = player.picture(LAPTOP).expect("the view draws");
             for (number, scenario) in (1..).zip(&runs) {
-                let run = StageRun::new(scenario, &[], Duration::from_millis(millis)).expect("the scenario is valid");
+                let run = Recording::new(scenario, &[], Duration::from_millis(millis)).expect("the scenario is valid");
                 let stood = stood(scenario, &run, &picture.facts["group"]);
                 let fact = |name: &str| picture.facts[&format!("run{number}.{name}")].clone();
                 let expected = [units::duration(stood.partition_time.0), stood.stopped.to_string()];

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use course::{Condition, Observation, Progress, Settings, StageRun};
+use course::{Condition, Observation, Progress, Recording, Settings};
 use engine::{Command, Duration, Event, Scenario, Simulation, Timeline};
 
 const SCENARIO: &str = r#"
@@ -19,8 +19,8 @@ fn scenario() -> Scenario {
     course::scenario_from_text(SCENARIO).expect("the scenario is valid")
 }
 
-fn run() -> StageRun {
-    StageRun::new(&scenario(), &[], Duration::from_millis(3_000)).expect("the scenario runs")
+fn run() -> Recording {
+    Recording::new(&scenario(), &[], Duration::from_millis(3_000)).expect("the scenario runs")
 }
 
 /// Whether a condition holds after the script, if `text` was printed and was also the step's error.

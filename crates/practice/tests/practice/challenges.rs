@@ -34,7 +34,7 @@ fn check(id: &str, untouched: &str, cases: &[(&str, &str)]) {
     for test in (0..start.challenge().tests.len()).map(Some).chain([None]) {
         let mut attempt = start.clone();
         attempt.watch(test);
-        assert_eq!(show(&attempt.scene().expect(id)).1.is_playing(), test.is_some());
+        assert_eq!(show(&attempt.playback().expect(id)).1.is_playing(), test.is_some());
     }
 }
 
@@ -134,14 +134,14 @@ fn c10_a_timeout_does_not_replace_fencing() {
 fn a_fix_typed_in_the_terminal_counts_even_while_a_test_is_shown() {
     let mut attempt = Attempt::new(item("C4")).expect("it is valid");
     attempt.watch(Some(1));
-    let (mut runner, mut player) = show(&attempt.scene().expect("it is valid"));
+    let (mut runner, mut player) = show(&attempt.playback().expect("it is valid"));
     player.seek(Time::from_millis(70 * 3_600_000));
     player.run_console(
         "kafka-configs.sh --bootstrap-server b:9092 --alter --topic logins --add-config segment.ms=3600000",
     );
     attempt.adopt(&player).expect("the run is short");
     assert_eq!((marks(&attempt).as_str(), attempt.watched()), ("++", None));
-    attempt.scene().and_then(|scene| scene.replace(&mut runner, &mut player)).expect("it is valid");
+    attempt.playback().and_then(|playback| playback.replace(&mut runner, &mut player)).expect("it is valid");
     assert_eq!((player.transcript().len(), player.timeline(0).commands().len()), (1, 0));
 }
 

@@ -8,7 +8,7 @@ mod questions;
 use std::rc::Rc;
 
 use player::{LessonRunner, Player};
-use practice::{Catalog, Item, Scene};
+use practice::{Catalog, Item, Playback};
 
 fn read(path: &str) -> String {
     std::fs::read_to_string(format!("{}/../../static/{path}", env!("CARGO_MANIFEST_DIR"))).expect(path)
@@ -26,10 +26,10 @@ fn item(id: &str) -> Rc<Item> {
     Rc::new(item)
 }
 
-fn show(scene: &Scene) -> (LessonRunner, Player) {
-    let (mut runner, mut player) = LessonRunner::open(scene.opening.clone()).expect("the scene opens");
-    scene.begin(&mut runner, &mut player);
+fn show(playback: &Playback) -> (LessonRunner, Player) {
+    let (mut runner, mut player) = LessonRunner::open(playback.opening.clone()).expect("the playback opens");
+    playback.begin(&mut runner, &mut player);
     let written = runner.act().view.as_deref();
-    assert_eq!(Some(player.view().id()), written, "a scene names a view that exists");
+    assert_eq!(Some(player.view().id()), written, "a playback names a view that exists");
     (runner, player)
 }

@@ -52,8 +52,8 @@ fn computed(id: &str) -> Result<String, engine::InputError> {
         let can_be_given = is_offered || (choices.is_empty() && verdict.correct.parse::<u64>().is_ok());
         answers.push(if can_be_given { verdict.computed } else { format!("{} (cannot be given)", verdict.computed) });
         assert!(!verdict.explanation.contains('{'), "{id}: {}", verdict.explanation);
-        if let Some(scene) = quiz.scene()? {
-            assert!(show(&scene).1.is_playing(), "{id} plays its answer");
+        if let Some(playback) = quiz.playback()? {
+            assert!(show(&playback).1.is_playing(), "{id} plays its answer");
         }
     }
     Ok(answers.join(" | "))
@@ -90,7 +90,7 @@ fn an_item_is_solved_only_if_every_first_answer_is_right() {
 #[test]
 fn an_open_question_waits_before_its_answer() {
     let mut quiz = Quiz::new(item("A8"));
-    let (_, player) = show(&quiz.scene().expect("it is valid").expect("it has a picture"));
+    let (_, player) = show(&quiz.playback().expect("it is valid").expect("it has a picture"));
     assert_eq!((player.is_playing(), player.now().millis()), (false, 15_000));
     assert!(quiz.answer(Some("6")).expect("a number").is_right);
 }

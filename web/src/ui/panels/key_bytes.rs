@@ -6,7 +6,7 @@ use yew::{Html, Properties, component, html};
 
 use super::inspector::hex;
 use crate::ui::session::{Rate, Session, use_session};
-use course::stage_keys::first_key;
+use course::query::keys::first_key;
 
 /// Of what.
 #[derive(Clone, Debug, PartialEq, Properties)]

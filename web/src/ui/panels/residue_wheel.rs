@@ -7,7 +7,7 @@ use yew::{Html, Properties, component, html};
 
 use super::key_text_chip;
 use crate::ui::session::{Rate, Session, use_session};
-use course::stage_keys::{StageKey, stage_keys};
+use course::query::keys::{EncodedKey, encoded_keys};
 
 /// Places of a wheel that can be drawn; a larger one is only counted.
 const PLACES_MAX: u64 = 240;
@@ -35,7 +35,7 @@ pub fn ResidueWheel(props: &ResidueWheelProps) -> Html {
     let Some(client) = client.filter(|_| old > 0 && new > 0) else { return Html::default() };
     let places = lcm(old, new);
     let staying = (0..places).filter(|place| place % old == place % new).count();
-    let keys: Vec<(StageKey, u64)> = stage_keys(&scenario)
+    let keys: Vec<(EncodedKey, u64)> = encoded_keys(&scenario)
         .into_iter()
         .filter_map(|key| {
             let Decision::Hashed(hashed) = client.explain(Some(&key.bytes), 1).decision else { return None };
@@ -55,7 +55,7 @@ pub fn ResidueWheel(props: &ResidueWheelProps) -> Html {
     }
 }
 
-fn wheel(old: u64, new: u64, places: u64, keys: &[(StageKey, u64)]) -> Html {
+fn wheel(old: u64, new: u64, places: u64, keys: &[(EncodedKey, u64)]) -> Html {
     let sector = |place: u64| {
         let stays = place % old == place % new;
         let holders: Vec<&str> =
@@ -102,9 +102,9 @@ fn point(place: f64, places: u64, radius: f64) -> (f64, f64) {
     (turn.sin() * radius, -turn.cos() * radius)
 }
 
-fn table(session: &Session, old: u64, new: u64, places: u64, keys: &[(StageKey, u64)]) -> Html {
+fn table(session: &Session, old: u64, new: u64, places: u64, keys: &[(EncodedKey, u64)]) -> Html {
     let key_styles = session.key_styles();
-    let row = |(key, number): &(StageKey, u64)| {
+    let row = |(key, number): &(EncodedKey, u64)| {
         let stays = number % old == number % new;
         html! {
             <tr key={key.text.clone()} class={if stays { "" } else { "differs" }}>

@@ -7,7 +7,7 @@ use yew::{Html, Properties, component, html};
 
 use super::key_text_chip;
 use crate::ui::session::{Rate, Session, use_session};
-use course::stage_keys::stage_keys;
+use course::query::keys::encoded_keys;
 
 /// Of what.
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -34,7 +34,7 @@ pub fn SignRules(props: &SignRulesProps) -> Html {
     let planned = scenario.topics.first().and_then(|topic| topic.partitions).unwrap_or(1);
     let partitions = snapshot.topics.first().map_or(planned, |topic| topic.partitions.len() as u32);
     let key_styles = session.key_styles();
-    let rows = stage_keys(&scenario).into_iter().filter_map(|key| {
+    let rows = encoded_keys(&scenario).into_iter().filter_map(|key| {
         let HashValue::Word(hash) = HashFunction::Murmur2.hash(&key.bytes) else { return None };
         let reference = SignRule::Mask.partition(hash, partitions);
         Some(html! {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use engine::InputError;
 use player::Player;
-use practice::{Attempt, Catalog, Entry, Item, Quiz, Scene, Status};
+use practice::{Attempt, Catalog, Entry, Item, Playback, Quiz, Status};
 use serde::Serialize;
 use yew::{Callback, hook, use_effect_with, use_force_update};
 
@@ -259,29 +259,29 @@ impl Desk {
         };
         if matches!(*self.task(), Task::Challenge(_)) && self.guide().is_some_and(has_commands) {
             let adopted = self.change(|attempt, player| attempt.adopt(player));
-            // Showing the scene again drops commands that could not be adopted.
+            // Showing the playback again drops commands that could not be adopted.
             self.settle(adopted.or_else(|error| self.show().and(Err(error))));
         }
     }
 
-    /// Puts the task's scene on screen.
+    /// Puts the task's playback on screen.
     fn show(&self) -> Result<(), InputError> {
-        let scene = match &*self.task() {
-            Task::Quiz(quiz) => quiz.scene()?,
-            Task::Challenge(attempt) => Some(attempt.scene()?),
+        let playback = match &*self.task() {
+            Task::Quiz(quiz) => quiz.playback()?,
+            Task::Challenge(attempt) => Some(attempt.playback()?),
             Task::Prompt => None,
         };
-        match (scene, self.guide()) {
-            (Some(scene), Some(guide)) => return guide.apply(|runner, player| scene.replace(runner, player)),
-            (Some(scene), None) => self.open(&scene)?,
+        match (playback, self.guide()) {
+            (Some(playback), Some(guide)) => return guide.apply(|runner, player| playback.replace(runner, player)),
+            (Some(playback), None) => self.open(&playback)?,
             (None, _) => self.close(),
         }
         Ok(())
     }
 
-    fn open(&self, scene: &Scene) -> Result<(), InputError> {
-        let (guide, desk) = (Guide::open(scene.opening.clone())?, Rc::downgrade(&self.0));
-        guide.apply(|runner, player| scene.begin(runner, player));
+    fn open(&self, playback: &Playback) -> Result<(), InputError> {
+        let (guide, desk) = (Guide::open(playback.opening.clone())?, Rc::downgrade(&self.0));
+        guide.apply(|runner, player| playback.begin(runner, player));
         let adopt = move |_| desk.upgrade().map(Desk).iter().for_each(Desk::adopt_commands);
         let subscription = guide.session().listen(Rate::Table, adopt);
         self.0.guide.replace(Some((guide, subscription)));

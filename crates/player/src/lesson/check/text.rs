@@ -1,6 +1,6 @@
 //! Checks the text of a played step: its bindings, its claims and its links.
 
-use course::{Step, markdown, probe, suggest};
+use course::{Step, markdown, query::state, suggest};
 use engine::Snapshot;
 use picture::Picture;
 
@@ -69,5 +69,5 @@ fn near_path(path: &str, snapshot: &Snapshot) -> Option<String> {
         let typed = letters.flat_map(move |letter| [rest, after].map(|end| format!("{before}{letter}{end}")));
         swapped.into_iter().chain([format!("{before}{after}")]).chain(typed)
     });
-    corrections.into_iter().find(|corrected| probe::read(snapshot, corrected).is_ok())
+    corrections.into_iter().find(|corrected| state::read(snapshot, corrected).is_ok())
 }

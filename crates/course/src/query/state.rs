@@ -42,7 +42,7 @@ pub enum Reading {
 /// Reads a value.
 ///
 /// ```
-/// use course::probe::{Reading, read};
+/// use course::query::state::{Reading, read};
 ///
 /// let simulation = engine::Simulation::new(&engine::Scenario::empty(3))?;
 /// assert_eq!(read(&simulation.snapshot(0), "broker/2/state")?, Reading::Text("running".to_string()));

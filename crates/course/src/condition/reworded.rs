@@ -3,7 +3,7 @@
 //! A lesson file can wait for a text with `refused` or `printed`, so rewording a message must not strand it.
 
 // Shared as a file, so that the table stays out of the engine's public API.
-#[path = "../../protocol/src/error/reworded.rs"]
+#[path = "../../../protocol/src/error/reworded.rs"]
 mod engine_errors;
 
 use engine_errors::restore;

@@ -27,7 +27,7 @@ pub struct Planned {
 
 /// What came of a run.
 #[derive(Clone, Debug)]
-pub struct StageRun {
+pub struct Recording {
     /// The state at the end, with all records that a snapshot may hold.
     pub snapshot: Snapshot,
     /// Everything that happened.
@@ -36,17 +36,17 @@ pub struct StageRun {
     standstill: DowntimeTracker,
 }
 
-impl StageRun {
+impl Recording {
     /// Runs a scenario up to an instant, everything at it included.
-    pub fn new(scenario: &Scenario, commands: &[Planned], until: Duration) -> Result<StageRun, InputError> {
-        at_once(StageRun::in_slices(scenario, commands, until))
+    pub fn new(scenario: &Scenario, commands: &[Planned], until: Duration) -> Result<Recording, InputError> {
+        at_once(Recording::in_slices(scenario, commands, until))
     }
 
     pub(crate) async fn in_slices(
         scenario: &Scenario,
         commands: &[Planned],
         until: Duration,
-    ) -> Result<StageRun, InputError> {
+    ) -> Result<Recording, InputError> {
         let mut simulation = Simulation::new(scenario)?;
         let mut events = Vec::new();
         for (number, planned) in (0..).zip(commands) {
@@ -55,7 +55,7 @@ impl StageRun {
         }
         run_until(&mut simulation, until, &mut events).await;
         let snapshot = simulation.snapshot(engine::limits::SNAPSHOT_RECORDS_MAX);
-        Ok(StageRun { snapshot, events, simulation, standstill: DowntimeTracker::new(scenario) })
+        Ok(Recording { snapshot, events, simulation, standstill: DowntimeTracker::new(scenario) })
     }
 
     /// Runs on to a later instant, everything at it included.

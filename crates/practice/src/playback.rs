@@ -12,13 +12,13 @@ use crate::item::Item;
 
 /// A scenario to show, from one moment to another.
 #[derive(Clone, Debug)]
-pub struct Scene {
+pub struct Playback {
     /// Opens at the first moment.
     pub opening: Opening,
     start: Start,
 }
 
-/// How a scene begins.
+/// How a playback begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Start {
     /// Paused, with nothing drawn that gives the future away.
@@ -28,7 +28,7 @@ pub(crate) enum Start {
 }
 
 /// The part of a scenario that is shown, and in which view if not the item's.
-pub(crate) struct Cut<'a> {
+pub(crate) struct Excerpt<'a> {
     pub from: Duration,
     pub until: Duration,
     pub view: Option<&'a String>,
@@ -37,32 +37,37 @@ pub(crate) struct Cut<'a> {
     pub repeats: bool,
 }
 
-impl Scene {
-    pub(crate) fn new(item: &Item, mut scenario: Scenario, cut: &Cut<'_>, start: Start) -> Result<Scene, InputError> {
-        let heading = cut.repeats.then_some("");
+impl Playback {
+    pub(crate) fn new(
+        item: &Item,
+        mut scenario: Scenario,
+        excerpt: &Excerpt<'_>,
+        start: Start,
+    ) -> Result<Playback, InputError> {
+        let heading = excerpt.repeats.then_some("");
         let act = json!({
             "id": "scene",
             "title": "",
             "scenario": scenario.name,
-            "view": cut.view.or(item.view.as_ref()),
-            "focus": cut.focus.or(item.focus.as_ref()),
+            "view": excerpt.view.or(item.view.as_ref()),
+            "focus": excerpt.focus.or(item.focus.as_ref()),
             "labels": item.labels,
             "step": [
-                { "id": "from", "caption": "", "action": { "instant": true, "run_to": microseconds(cut.from) } },
-                { "id": "until", "caption": "", "heading": heading, "action": { "run_to": microseconds(cut.until) } },
+                { "id": "from", "caption": "", "action": { "instant": true, "run_to": microseconds(excerpt.from) } },
+                { "id": "until", "caption": "", "heading": heading, "action": { "run_to": microseconds(excerpt.until) } },
             ],
         });
         let mut lesson = Lesson::around(&scenario.name);
         lesson.acts[0] =
             course::read::json(&act.to_string()).map_err(|refused| refused.input_error("practice.invalid"))?;
-        scenario.duration = Some(cut.until);
+        scenario.duration = Some(excerpt.until);
         let mut scenarios = BTreeMap::new();
         scenarios.insert(scenario.name.clone(), scenario);
         let opening = Opening { adjustable: Some(Vec::new()), ..Opening::new(Rc::new(lesson), scenarios) };
-        Ok(Scene { opening, start })
+        Ok(Playback { opening, start })
     }
 
-    /// Starts the scene on a runner that was opened with [`Scene::opening`].
+    /// Starts the playback on a runner that was opened with [`Playback::opening`].
     pub fn begin(&self, runner: &mut LessonRunner, player: &mut Player) {
         match self.start {
             Start::Hidden => player.set_hides_future(true),
@@ -71,7 +76,7 @@ impl Scene {
         }
     }
 
-    /// Shows the scene in place of another. The terminal keeps its lines.
+    /// Shows the playback in place of another. The terminal keeps its lines.
     ///
     /// # Errors
     /// The scenario's own error. Nothing is changed then.

@@ -8,7 +8,7 @@ pub const KEYS_MAX: usize = 60;
 
 /// One key.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StageKey {
+pub struct EncodedKey {
     /// As it is written in the scenario.
     pub text: String,
     /// Its bytes in the workload's encoding.
@@ -16,7 +16,7 @@ pub struct StageKey {
 }
 
 /// The different keys of the first workload in their order, at most [`KEYS_MAX`].
-pub fn stage_keys(scenario: &Scenario) -> Vec<StageKey> {
+pub fn encoded_keys(scenario: &Scenario) -> Vec<EncodedKey> {
     let Some(workload) = scenario.producers.iter().find_map(|producer| producer.workload.as_ref()) else {
         return Vec::new();
     };
@@ -25,12 +25,12 @@ pub fn stage_keys(scenario: &Scenario) -> Vec<StageKey> {
         let count = pattern.count.min(KEYS_MAX as u64);
         (0..count).map(|number| format!("{}{}", pattern.prefix, pattern.first.saturating_add(number)))
     });
-    let mut keys: Vec<StageKey> = Vec::new();
+    let mut keys: Vec<EncodedKey> = Vec::new();
     for text in workload.keys.iter().cloned().chain(patterned) {
         let is_known = keys.iter().any(|known| known.text == text);
         // A scenario whose keys have no bytes in their encoding is refused when it is loaded.
         if let Some(bytes) = encoding.encode(&text).ok().filter(|_| !is_known && keys.len() < KEYS_MAX) {
-            keys.push(StageKey { text, bytes });
+            keys.push(EncodedKey { text, bytes });
         }
     }
     keys
@@ -38,18 +38,18 @@ pub fn stage_keys(scenario: &Scenario) -> Vec<StageKey> {
 
 /// The first key's text, to try other encodings on.
 pub fn first_key(scenario: &Scenario) -> Option<String> {
-    stage_keys(scenario).into_iter().next().map(|key| key.text)
+    encoded_keys(scenario).into_iter().next().map(|key| key.text)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::stage_keys;
+    use super::encoded_keys;
 
     fn check(workload: &str, expected: &[(&str, &str)]) {
         let text =
             format!("name = \"keys\"\n[[topic]]\nname = \"t\"\n[[producer]]\nname = \"p\"\nworkload = {workload}");
         let scenario = crate::scenario_from_text(&text).expect("the scenario is valid");
-        let found: Vec<(String, String)> = stage_keys(&scenario)
+        let found: Vec<(String, String)> = encoded_keys(&scenario)
             .into_iter()
             .map(|key| (key.text, key.bytes.iter().map(|byte| format!("{byte:02x}")).collect()))
             .collect();
