@@ -1,6 +1,4 @@
-//! Acceptance checks of a lesson: what to compute from the stage, and the value it must have.
-
-mod run_spec;
+//! The `[[check]]` entries of a shipped lesson: what to compute, and the value that it must have.
 
 use std::collections::BTreeMap;
 
@@ -8,503 +6,224 @@ use engine::Duration;
 use serde::Deserialize;
 
 use crate::predict::Answer;
-use crate::query::state::Reading;
+use crate::query::{Planned, Reading};
 use crate::settings::Settings;
 
-pub use run_spec::RunSpec;
+/// The run that a check reads. Files call it `stage`.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RunSpec {
+    pub act: String,
+    /// Overrides the act's settings.
+    #[serde(default)]
+    pub settings: Settings,
+    #[serde(default)]
+    pub commands: Vec<Planned>,
+    pub until: Duration,
+}
 
-/// One acceptance value, tagged by `kind`. `keys` are a list in text (`user-1,user-2` or `user-1..30`).
+impl RunSpec {
+    /// Whether the two differ at most in `until`.
+    pub(crate) fn is_same_run(&self, other: &RunSpec) -> bool {
+        (&self.act, &self.settings, &self.commands) == (&other.act, &other.settings, &other.commands)
+    }
+
+    /// Whether `other` continues this run, with no command left to give.
+    pub(crate) fn is_prefix_of(&self, other: &RunSpec) -> bool {
+        let is_complete = self.commands.iter().all(|planned| planned.at <= self.until);
+        self.is_same_run(other) && self.until <= other.until && is_complete
+    }
+}
+
+/// One acceptance check, tagged by `kind`. An optional expectation is compared only if it is present.
+///
+/// `keys` is a list such as `user-1,user-2` or `user-1..30`. `settings` overrides the act's settings. `percent` has one
+/// decimal unless stated otherwise.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case", deny_unknown_fields)]
 pub enum Check {
-    /// The raw hashes, signed where the client reads them so.
+    /// The raw hash of each key, signed if the client treats it as signed.
     Hash {
-        /// The client whose function it is.
         #[serde(default = "java")]
         client: String,
-        /// The keys.
         keys: String,
-        /// How the keys become bytes.
         #[serde(default = "text")]
         encoding: String,
-        /// One hash for each key.
         expected: Vec<i64>,
     },
-    /// The numbers that are divided by the count.
+    /// For each key, the number that the client divides by the partition count.
     Dividend {
-        /// The client.
         #[serde(default = "java")]
         client: String,
-        /// The keys.
         keys: String,
-        /// One number for each key.
         expected: Vec<i64>,
     },
-    /// Bytes of the key and the state after each step of the hash, in hex.
-    Steps {
-        /// The key.
-        key: String,
-        /// The bytes, then seed, states and hash.
-        expected: Vec<String>,
-    },
-    /// Partitions; -1 where the key does not decide.
+    /// The bytes of a key, and murmur2's state after each step, in hex.
+    Steps { key: String, expected: Vec<String> },
+    /// The partition of each key, or -1 if the key does not determine one.
     Partition {
-        /// The client.
         #[serde(default = "java")]
         client: String,
-        /// The keys.
         keys: String,
-        /// How the keys become bytes.
         #[serde(default = "text")]
         encoding: String,
-        /// The count.
         partitions: u32,
-        /// One partition for each key.
         expected: Vec<i64>,
     },
-    /// Bytes, hash and partition of one key in several encodings.
+    /// One key's bytes in hex, Java hash and partition, in each of several encodings.
     Encodings {
-        /// The key.
         key: String,
-        /// The encodings.
         encodings: Vec<String>,
-        /// Bytes in hex, one for each encoding; not compared if absent.
-        #[serde(default)]
         bytes: Option<Vec<String>>,
-        /// Java's hash, one for each encoding; not compared if absent.
-        #[serde(default)]
         hashes: Option<Vec<i64>>,
-        /// The count.
         partitions: u32,
-        /// One partition for each encoding.
         expected: Vec<i64>,
     },
-    /// Keys that two clients put into the same partition.
+    /// How many keys two clients send to the same partition. `percent` has two decimals.
     Agree {
-        /// The two clients.
         clients: [String; 2],
-        /// The keys.
         keys: String,
-        /// The count.
         partitions: u32,
-        /// Such keys, if they are listed.
-        #[serde(default)]
         expected_keys: Option<Vec<String>>,
-        /// How many there are.
         expected: u64,
-        /// Their share with two decimals, if it is told.
-        #[serde(default)]
         percent: Option<String>,
     },
-    /// Keys that change their partition number when the count changes.
+    /// How many keys move when the partition count changes.
     Moved {
-        /// The client.
         #[serde(default = "java")]
         client: String,
-        /// The keys.
         keys: String,
-        /// The old count.
         from: u32,
-        /// The new count.
         to: u32,
-        /// Such keys, if they are listed.
-        #[serde(default)]
         expected_keys: Option<Vec<String>>,
-        /// How many there are.
         expected: u64,
-        /// Their share with one decimal, if it is told.
-        #[serde(default)]
         percent: Option<String>,
     },
-    /// Residues of hash mod lcm that keep the partition number, and the share that moves in theory.
-    Residues {
-        /// The old count.
-        from: u32,
-        /// The new count.
-        to: u32,
-        /// Residues that agree, of how many.
-        expected: [u64; 2],
-        /// The share that moves, in percent with one decimal.
-        percent: String,
-    },
-    /// Partitions of Java's hash under another sign rule; none where it gives no partition.
+    /// Hash residues modulo the counts' least common multiple, as `[staying, all]`, and the percentage that moves.
+    Residues { from: u32, to: u32, expected: [u64; 2], percent: String },
+    /// Each key's partition, or -1, under murmur2 with the rule `mask`, `unsigned`, `abs`, `naive-abs` or `signed`.
     Sign {
-        /// `mask`, `unsigned`, `abs`, `naive-abs` or `signed`.
         rule: String,
-        /// The keys.
         keys: String,
-        /// How the keys become bytes.
         #[serde(default = "text")]
         encoding: String,
-        /// The count.
         partitions: u32,
-        /// One partition for each key; -1 where the rule gives none.
         expected: Vec<i64>,
     },
-    /// Share of keys that another sign rule puts elsewhere than Java, in percent with one decimal.
-    SignShare {
-        /// The rule.
-        rule: String,
-        /// The keys.
-        keys: String,
-        /// The count.
-        partitions: u32,
-        /// The share.
-        percent: String,
-    },
-    /// Java's hash of group ids, and their partitions of `__consumer_offsets`.
-    Coordinator {
-        /// The group ids.
-        groups: Vec<String>,
-        /// One hash for each.
-        hashes: Vec<i32>,
-        /// Partitions of the topic.
-        partitions: u32,
-        /// The partition of each.
-        expected: Vec<u32>,
-        /// What clearing the sign bit would give.
-        masked: Vec<u32>,
-    },
-    /// Log end offsets of the first topic.
-    Lanes {
-        /// The run.
-        stage: RunSpec,
-        /// One offset for each partition.
-        expected: Vec<u64>,
-    },
-    /// Where the records of a key (or of a value) lie, such as `orders-1@2`, in log order.
-    Lies {
-        /// The run.
-        stage: RunSpec,
-        /// The key.
-        #[serde(default)]
-        key: Option<String>,
-        /// The value.
-        #[serde(default)]
-        value: Option<String>,
-        /// The producer.
-        #[serde(default)]
-        producer: Option<String>,
-        /// Partition and offset.
-        expected: Vec<String>,
-    },
-    /// Partition of a producer's last record at some instants.
-    LastAt {
-        /// The run.
-        stage: RunSpec,
-        /// The producer.
-        producer: String,
-        /// The instants.
-        at: Vec<Duration>,
-        /// One partition for each instant.
-        expected: Vec<u32>,
-    },
-    /// The first stretches on one partition, as [partition, records].
-    Runs {
-        /// The run.
-        stage: RunSpec,
-        /// The stretches that must come first.
-        expected: Vec<[u64; 2]>,
-    },
-    /// How many records stay in one place, whichever it is: the lengths of the first stretches.
-    RunLengths {
-        /// The run.
-        stage: RunSpec,
-        /// The lengths that must come first.
-        expected: Vec<u64>,
-    },
-    /// The first batches of a partition, as [records, bytes].
-    Batches {
-        /// The run.
-        stage: RunSpec,
-        /// The partition, such as `clicks-2`.
-        partition: String,
-        /// The batches that must come first.
-        expected: Vec<[u64; 2]>,
-    },
-    /// When a client took over metadata, and how many partitions of the first topic it saw: [milliseconds, count].
-    Refreshed {
-        /// The run.
-        stage: RunSpec,
-        /// Producer or reader.
-        client: String,
-        /// All refreshes.
-        expected: Vec<[u64; 2]>,
-    },
-    /// Kafka's answer to the last command.
-    Outcome {
-        /// The run.
-        stage: RunSpec,
-        /// The exception class; empty if it succeeded.
-        exception: String,
-        /// The text.
-        expected: String,
-    },
-    /// The first failed send.
-    Fails {
-        /// The run.
-        stage: RunSpec,
-        /// When, in milliseconds.
-        at_ms: u64,
-        /// The exception class.
-        exception: String,
-        /// The text.
-        expected: String,
-    },
-    /// Values of a key in the order in which readers got them.
-    Read {
-        /// The run.
-        stage: RunSpec,
-        /// The key.
-        key: String,
-        /// Only this reader.
-        #[serde(default)]
-        reader: Option<String>,
-        /// The values.
-        expected: Vec<String>,
-    },
-    /// Share of the records that a partition holds, in percent with one decimal.
-    Share {
-        /// The run.
-        stage: RunSpec,
-        /// The partition.
-        partition: u32,
-        /// The share.
-        percent: String,
-    },
-    /// How many partitions hold records.
-    PartitionsUsed {
-        /// The run.
-        stage: RunSpec,
-        /// How many.
-        expected: u64,
-    },
+    /// The percentage of keys that a sign rule places differently from Java.
+    SignShare { rule: String, keys: String, partitions: u32, percent: String },
+    /// Each group id's Java hash and `__consumer_offsets` partition. `masked` is what clearing the sign bit would give.
+    Coordinator { groups: Vec<String>, hashes: Vec<i32>, partitions: u32, expected: Vec<u32>, masked: Vec<u32> },
+    /// The log end offsets of the first topic.
+    Lanes { stage: RunSpec, expected: Vec<u64> },
+    /// Where the matching records are, such as `orders-1@2`, in log order.
+    Lies { stage: RunSpec, key: Option<String>, value: Option<String>, producer: Option<String>, expected: Vec<String> },
+    /// The partition of a producer's last record at each of several times.
+    LastAt { stage: RunSpec, producer: String, at: Vec<Duration>, expected: Vec<u32> },
+    /// The first streaks of consecutive records sent to one partition, as `[partition, records]`.
+    Runs { stage: RunSpec, expected: Vec<[u64; 2]> },
+    /// The lengths of those streaks, whichever partitions they went to.
+    RunLengths { stage: RunSpec, expected: Vec<u64> },
+    /// The first batches of a partition such as `clicks-2`, as `[records, bytes]`.
+    Batches { stage: RunSpec, partition: String, expected: Vec<[u64; 2]> },
+    /// All metadata refreshes of a producer or consumer, as `[milliseconds, partitions of the first topic]`.
+    Refreshed { stage: RunSpec, client: String, expected: Vec<[u64; 2]> },
+    /// The exception and message of the last command. Both are empty if it succeeded.
+    Outcome { stage: RunSpec, exception: String, expected: String },
+    /// The time, exception and message of the first failed send.
+    Fails { stage: RunSpec, at_ms: u64, exception: String, expected: String },
+    /// The values of a key in the order in which they were consumed. `reader` selects one consumer.
+    Read { stage: RunSpec, key: String, reader: Option<String>, expected: Vec<String> },
+    /// The percentage of the first topic's records that one partition holds.
+    Share { stage: RunSpec, partition: u32, percent: String },
+    /// How many partitions of the first topic hold records.
+    PartitionsUsed { stage: RunSpec, expected: u64 },
     /// The computed answer of a prediction.
     Prediction {
-        /// Its id.
         id: String,
-        /// Laid over the settings of the act.
         #[serde(default)]
         settings: Settings,
-        /// The answer.
         expected: Answer,
     },
-    /// A value of the stage, found by a path of [`crate::query::state`].
-    State {
-        /// The run.
-        stage: RunSpec,
-        /// The path.
-        path: String,
-        /// The value.
-        expected: Reading,
-    },
-    /// Several values of the stage at once, by their paths.
-    States {
-        /// The run.
-        stage: RunSpec,
-        /// The value at each path.
-        expected: BTreeMap<String, Reading>,
-    },
-    /// The latest value of a key for a reader that takes partitions one after the other; `none` after a tombstone or
-    /// without a record.
-    Rebuilt {
-        /// The run.
-        stage: RunSpec,
-        /// The key.
-        key: String,
-        /// The topic.
-        topic: String,
-        /// Its partitions in the order of reading.
-        order: Vec<u32>,
-        /// The value.
-        expected: String,
-    },
-    /// When the first event of a kind happens whose sentence contains a text, in milliseconds.
+    /// The value at a [path](crate::query::state).
+    State { stage: RunSpec, path: String, expected: Reading },
+    /// The values at several paths.
+    States { stage: RunSpec, expected: BTreeMap<String, Reading> },
+    /// A key's final value if whole partitions are read in `order`. It is `none` after a tombstone or with no record.
+    Rebuilt { stage: RunSpec, key: String, topic: String, order: Vec<u32>, expected: String },
+    /// The time of the first event of a kind whose `sentence` contains a text.
     EventAt {
-        /// The run.
         stage: RunSpec,
-        /// The kind.
         event: String,
-        /// Part of its sentence.
         #[serde(default)]
         contains: String,
-        /// The time.
         expected_ms: u64,
     },
-    /// How long partitions of a group stood still, summed over them, from an instant to the end of the run.
+    /// A group's downtime since `from`, summed over its partitions. `stopped` counts those that were ever unowned,
+    /// `moved` counts and `partitions` names those that end with another owner, and `given` counts every partition
+    /// passed to `onPartitionsAssigned`.
     Standstill {
-        /// The run.
         stage: RunSpec,
-        /// The group.
         group: String,
-        /// From here on.
         from: Duration,
-        /// Partition-milliseconds, if they are told.
-        #[serde(default)]
         expected_ms: Option<u64>,
-        /// The partitions that moved, by name, if they are listed.
-        #[serde(default)]
         partitions: Option<Vec<String>>,
-        /// Partitions that stood still at least once.
-        #[serde(default)]
         stopped: Option<u32>,
-        /// Partitions whose member is another one in the end.
-        #[serde(default)]
         moved: Option<u32>,
-        /// Partitions that `onPartitionsAssigned` named, each time that it did.
-        #[serde(default)]
         given: Option<u32>,
     },
-    /// How often events of a kind happen whose sentence contains a text.
+    /// How many events of a kind have a `sentence` that contains a text.
     EventCount {
-        /// The run.
         stage: RunSpec,
-        /// The kind.
         event: String,
-        /// Part of its sentence.
         #[serde(default)]
         contains: String,
-        /// How often.
         expected: u64,
     },
-    /// The way from an offset to its bytes: segment, index entry, batches passed over, position.
-    Lookup {
-        /// The run.
-        stage: RunSpec,
-        /// The broker.
-        broker: u32,
-        /// The topic.
-        topic: String,
-        /// The partition.
-        partition: u32,
-        /// The offset.
-        offset: u64,
-        /// Base offset of the segment, entry's relative offset and position, batches scanned, position of the hit.
-        expected: [u64; 5],
-    },
-    /// The first entries of a segment's offset index, as [relative offset, position].
-    IndexEntries {
-        /// The run.
-        stage: RunSpec,
-        /// The broker.
-        broker: u32,
-        /// The topic.
-        topic: String,
-        /// The partition.
-        partition: u32,
-        /// Base offset of the segment.
-        segment: u64,
-        /// The entries that come first.
-        expected: Vec<[u64; 2]>,
-    },
-    /// Names of files in a partition's folder that end so.
-    Files {
-        /// The run.
-        stage: RunSpec,
-        /// The broker.
-        broker: u32,
-        /// The topic.
-        topic: String,
-        /// The partition.
-        partition: u32,
-        /// How the names end.
-        ending: String,
-        /// The names.
-        expected: Vec<String>,
-    },
-    /// The sizing lab's count: base, need, result.
-    Sizing {
-        /// Peak, one producer, one consumer (MB/s) and growth.
-        rates: [String; 4],
-        /// Base and need with two decimals at most, and the count.
-        expected: [String; 3],
-    },
-    /// What each partition of a chosen count costs with the lesson's rates: replicas and leaders on each broker,
-    /// bytes in one linger.
-    Price {
-        /// The count.
-        count: u32,
-        /// Replicas and leaders on each broker with two decimals at most, bytes.
-        expected: [String; 3],
-    },
-    /// How many partitions each member gets, in the order of the link's members, and from which assignor: computed by
-    /// the assignment lab, without a stage.
-    Assignment {
-        /// A story as a link of the lab.
-        link: String,
-        /// The assignor's id there.
-        assignor: String,
-        /// The counts.
-        expected: Vec<usize>,
-    },
-    /// What a command line prints. Run by the tests with the real console.
-    Console {
-        /// The run; the line is typed at its end.
-        stage: RunSpec,
-        /// The line.
-        line: String,
-        /// Standard output and standard error together; topic ids are written `<topic-id>`.
-        expected: String,
-    },
-    /// The records of a partition, as `40 trip-9001 4001/0`: offset, key (or value, or marker), producer id and epoch.
+    /// The [steps](crate::query::logs::Replica::lookup) by which a broker finds an offset.
+    Lookup { stage: RunSpec, broker: u32, topic: String, partition: u32, offset: u64, expected: [u64; 5] },
+    /// The first offset index entries of the segment with this base offset, as `[relative offset, position]`.
+    IndexEntries { stage: RunSpec, broker: u32, topic: String, partition: u32, segment: u64, expected: Vec<[u64; 2]> },
+    /// The file names in a replica's directory that have this ending.
+    Files { stage: RunSpec, broker: u32, topic: String, partition: u32, ending: String, expected: Vec<String> },
+    /// The sizing lab's base, need and recommended count, with at most two decimals. `rates` holds the MB/s of the
+    /// peak, of one producer and of one consumer, and then the growth factor.
+    Sizing { rates: [String; 4], expected: [String; 3] },
+    /// The sizing lab's example at a partition count: replicas and leaders per broker, and bytes per `linger.ms`.
+    Price { count: u32, expected: [String; 3] },
+    /// How many partitions each member gets in a link of the assignment lab, in the order of the link's members.
+    Assignment { link: String, assignor: String, expected: Vec<usize> },
+    /// What a command line prints at the end of the run, on stdout and stderr. Topic ids are written `<topic-id>`.
+    Console { stage: RunSpec, line: String, expected: String },
+    /// A partition's records from an offset on, as [lines](crate::query::logs::lines).
     Log {
-        /// The run.
         stage: RunSpec,
-        /// The partition.
         partition: String,
-        /// From this offset on.
         #[serde(default)]
         from: u64,
-        /// The records.
         expected: Vec<String>,
     },
-    /// What the calls of a producer came to, as `41000 send InvalidProducerEpochException`: from when (and until when)
-    /// in milliseconds, the method, and the error or `ok`.
-    Calls {
-        /// The run.
-        stage: RunSpec,
-        /// The producer.
-        producer: String,
-        /// The calls.
-        expected: Vec<String>,
-    },
-    /// The error of a call that fails.
+    /// A producer's calls, each as a [line](crate::query::clients::Call::line).
+    Calls { stage: RunSpec, producer: String, expected: Vec<String> },
+    /// The exception and message of a method's `nth` failed call, counted from 0.
     CallFails {
-        /// The run.
         stage: RunSpec,
-        /// The producer.
         producer: String,
-        /// The method.
         call: String,
-        /// How many calls of that method fail before it.
         #[serde(default)]
         nth: usize,
-        /// The exception class.
         exception: String,
-        /// The text.
         expected: String,
     },
-    /// Why a stage cannot start with some settings: part of what the client says.
-    Refused {
-        /// The act's id.
-        act: String,
-        /// Laid over the settings of the act.
-        settings: Settings,
-        /// The text.
-        expected: String,
-    },
-    /// A sentence of the event log.
-    Sentence {
-        /// The run.
-        stage: RunSpec,
-        /// The sentence, as one event's text.
-        expected: String,
-    },
+    /// Part of the error with which an act fails to start under these settings.
+    Refused { act: String, settings: Settings, expected: String },
+    /// The whole `sentence` of some event.
+    Sentence { stage: RunSpec, expected: String },
 }
 
 impl Check {
-    /// The run that it looks at, unless it is about keys, a timeline, files or a question.
-    pub(crate) fn stage(&self) -> Option<&RunSpec> {
+    /// The run to record for this check, if it needs one.
+    pub(crate) fn run_spec(&self) -> Option<&RunSpec> {
         match self {
             Check::Lanes { stage, .. }
             | Check::Lies { stage, .. }
@@ -524,6 +243,9 @@ impl Check {
             | Check::EventAt { stage, .. }
             | Check::EventCount { stage, .. }
             | Check::Standstill { stage, .. }
+            | Check::Lookup { stage, .. }
+            | Check::IndexEntries { stage, .. }
+            | Check::Files { stage, .. }
             | Check::Log { stage, .. }
             | Check::Calls { stage, .. }
             | Check::CallFails { stage, .. }

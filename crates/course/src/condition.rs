@@ -1,19 +1,20 @@
-//! When a step is complete.
+//! The conditions that complete a step, and their translation into queries.
 
 mod reworded;
 
 use std::collections::BTreeSet;
 
-use engine::snapshot::ProducerSnapshot;
-use engine::{Duration, Event, EventKind, Snapshot};
+use engine::{Duration, Event, Snapshot};
 use serde::{Deserialize, Serialize};
 
 use crate::panel::Panel;
 use crate::progress::Progress;
-use crate::query::state::{self, Reading};
+use crate::query::Comparison::{self, AtLeast, Equal};
+use crate::query::events::{self, Filter};
+use crate::query::{Reading, Run, clients, state};
 use crate::settings::Settings;
 
-/// Events since a step began that its condition may look at: the newest ones.
+/// A condition sees at most this many of its step's events, the newest ones.
 pub const EVENTS_SEEN_MAX: usize = 5_000;
 
 /// A condition on the simulation. The field `when` names its type.
@@ -143,22 +144,19 @@ pub enum Condition {
     },
 }
 
-/// What a condition may look at.
+/// The run and the page, as a condition sees them.
 #[derive(Clone, Copy, Debug)]
 pub struct Observation<'a> {
-    /// The state now.
     pub snapshot: &'a Snapshot,
     /// Events since the step began.
     pub events: &'a [Event],
-    /// The settings in force.
     pub settings: &'a Settings,
     /// What the terminal printed since the step began.
     pub printed: &'a str,
-    /// Why the last settings made no stage; empty if they did.
+    /// Why the last settings were rejected. It is empty if they were accepted.
     pub refused: &'a str,
     /// Open panels.
     pub panels: &'a BTreeSet<Panel>,
-    /// What the reader has done.
     pub progress: &'a Progress,
     /// The lesson's slug.
     pub lesson: &'a str,
@@ -169,43 +167,40 @@ fn one() -> u64 {
 }
 
 impl Condition {
-    /// Whether it holds.
     pub fn holds(&self, seen: &Observation<'_>) -> bool {
-        let snapshot = seen.snapshot;
+        let run = Run::new(seen.snapshot, seen.events);
+        let has = |path: &[&str], comparison: Comparison, expected: Reading| {
+            state::find(run.snapshot, path).is_some_and(|found| comparison.holds(&found, &expected))
+        };
         match self {
-            Condition::Time { at } => snapshot.moment.time.0 >= at.0,
-            Condition::Lanes { topic, log_end_offsets } => state::topic(snapshot, topic).is_some_and(|topic| {
-                topic.partitions.iter().map(|partition| partition.log_end_offset).eq(log_end_offsets.iter().copied())
-            }),
+            Condition::Time { at } => run.now().0 >= at.0,
+            Condition::State { path, is } => has(&state::parts(path), Equal, is.clone()),
+            Condition::AtLeast { path, number } => has(&state::parts(path), AtLeast, (*number).into()),
+            Condition::Lanes { topic, log_end_offsets } => {
+                has(&["topic", topic.as_str(), "log_end_offsets"], Equal, Reading::Numbers(log_end_offsets.clone()))
+            }
             Condition::Records { partition, at_least } => {
-                state::partition(snapshot, partition).is_some_and(|partition| partition.record_count >= *at_least)
+                has(&["partition", partition.as_str(), "record_count"], AtLeast, (*at_least).into())
             }
             Condition::Partitions { topic, count } => {
-                state::topic(snapshot, topic).is_some_and(|topic| topic.partitions.len() == *count as usize)
+                has(&["topic", topic.as_str(), "partitions"], Equal, (*count).into())
             }
             Condition::Acknowledged { producer, at_least } => {
-                producer_of(snapshot, producer).is_some_and(|producer| producer.acknowledged_count >= *at_least)
+                has(&["producer", producer.as_str(), "acknowledged"], AtLeast, (*at_least).into())
             }
             Condition::Last { producer, key, partition } => {
-                producer_of(snapshot, producer).and_then(|producer| producer.last.as_ref()).is_some_and(|last| {
-                    last.record.key_text.as_deref() == Some(key)
-                        && partition.is_none_or(|partition| last.partition == partition)
-                })
+                clients::partition_of_last(run, producer, key).is_some_and(|found| partition.unwrap_or(found) == found)
             }
-            Condition::Knows { producer, topic, partitions } => producer_of(snapshot, producer)
-                .is_some_and(|producer| producer.metadata.get(topic.as_str()) == Some(partitions)),
+            Condition::Knows { producer, topic, partitions } => {
+                clients::known_partitions(run, producer, topic) == Some(*partitions)
+            }
             Condition::Seen { kind, contains, at_least } => {
-                let fits = |event: &&Event| {
-                    kind_of(event) == *kind && (contains.is_empty() || event.kind.to_string().contains(contains))
-                };
-                seen.events.iter().filter(fits).count() as u64 >= *at_least
+                events::count(run, Filter { kind, contains }, None) as u64 >= *at_least
+            }
+            Condition::Failed { contains } => {
+                events::errors(run).any(|error| reworded::error_contains(error, contains))
             }
             Condition::Refused { contains } => reworded::contains(seen.refused, contains),
-            Condition::Failed { contains } => seen.events.iter().any(|event| fails_with(event, contains)),
-            Condition::State { path, is } => state::read(snapshot, path).is_ok_and(|found| found == *is),
-            Condition::AtLeast { path, number } => {
-                matches!(state::read(snapshot, path), Ok(Reading::Number(found)) if found >= *number)
-            }
             Condition::Printed { contains } => reworded::contains(seen.printed, contains),
             Condition::Set { setting, value } => seen.settings.get(setting).as_ref() == Some(value),
             Condition::Open { panel } => seen.panels.contains(panel),
@@ -216,22 +211,9 @@ impl Condition {
     }
 }
 
-fn producer_of<'a>(snapshot: &'a Snapshot, name: &str) -> Option<&'a ProducerSnapshot> {
-    snapshot.producers.iter().rev().find(|producer| &*producer.name == name)
-}
-
 /// The name of an event's kind, such as `batch_appended`.
 pub fn kind_of(event: &Event) -> &'static str {
     event.kind.name()
-}
-
-fn fails_with(event: &Event, text: &str) -> bool {
-    let error = match &event.kind {
-        EventKind::SendFailed { error, .. } | EventKind::BatchRetried { error, .. } => Some(&**error),
-        EventKind::CommandFinished { outcome } => outcome.error.as_ref(),
-        _ => None,
-    };
-    error.is_some_and(|error| error.to_string().contains(text) || error.error.contains(text))
 }
 
 #[cfg(test)]
@@ -241,7 +223,7 @@ mod tests {
     use super::*;
     use crate::predict::Answer;
 
-    const STAGE: &str = r#"
+    const SCENARIO: &str = r#"
         name = "conditions"
         [[topic]]
         name = "events"
@@ -251,15 +233,15 @@ mod tests {
         workload = { topic = "events", keys = ["user-1", "user-4"], value = "x", every = "1 s" }
     "#;
 
-    fn stage() -> Scenario {
-        crate::scenario_from_text(STAGE).expect("the stage is valid")
+    fn scenario() -> Scenario {
+        crate::scenario_from_text(SCENARIO).expect("the scenario is valid")
     }
 
     #[track_caller]
     fn check(condition: &str, expected: bool) {
         let condition: Condition = toml::from_str(condition).expect("the condition is well formed");
         let mut events = Vec::new();
-        let mut simulation = Simulation::new(&stage()).expect("the stage starts");
+        let mut simulation = Simulation::new(&scenario()).expect("the scenario starts");
         simulation.run_until(Time::from_millis(5_000), &mut events);
         let mut settings = Settings::default();
         settings.set("partitions", "3").expect("a setting");
@@ -279,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn conditions_look_at_the_stage() {
+    fn conditions_look_at_the_state() {
         check("when = 'time'\nat = '5 s'", true);
         check("when = 'time'\nat = '5001 ms'", false);
         check("when = 'lanes'\ntopic = 'events'\nlog_end_offsets = [0, 1, 1]", true);
@@ -321,7 +303,7 @@ mod tests {
     #[test]
     fn kinds_are_called_as_in_the_data_formats() {
         let mut events = Vec::new();
-        let mut simulation = Simulation::new(&stage()).expect("the stage starts");
+        let mut simulation = Simulation::new(&scenario()).expect("the scenario starts");
         simulation.run_until(Time::from_millis(5_000), &mut events);
         assert!(events.len() > 20, "{} events", events.len());
         for event in &events {

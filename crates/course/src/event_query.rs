@@ -1,8 +1,5 @@
-//! Which events a script asked for.
-//!
-//! Names and bounds only; the timeline finds the events.
+//! The event kinds that a script can ask the JavaScript API for.
 
-use crate::condition::kind_of;
 use engine::{Event, InputError};
 
 /// Every kind of event, as the field `kind` of an event names it. A workspace test compares it with the engine.
@@ -125,7 +122,7 @@ impl Query {
 
     /// Whether an event is of a kind that was asked for.
     pub fn accepts(&self, event: &Event) -> bool {
-        self.kinds.as_ref().is_none_or(|kinds| kinds.iter().any(|kind| kind == kind_of(event)))
+        self.kinds.as_ref().is_none_or(|kinds| kinds.iter().any(|kind| kind == event.kind.name()))
     }
 }
 

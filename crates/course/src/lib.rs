@@ -51,7 +51,7 @@ pub use panel::Panel;
 pub use predict::{Answer, Form, Prediction, Question};
 pub use prepared::Prepared;
 pub use progress::Progress;
-pub use query::recording::{Planned, Recording};
+pub use query::{Planned, Recording};
 pub use scenario_file::{read_scenario, scenario_from_text, scenario_to_json, scenario_to_toml};
 pub use settings::{KeyKind, Protocol, Settings, Side};
 pub use template::Template;

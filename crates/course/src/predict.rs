@@ -1,22 +1,18 @@
-//! Predictions: asked before running, answered by computing from the stage.
+//! Predictions: questions that the learner answers before a run, and that the simulation then answers too.
 //!
-//! A changed control changes the answer if the question follows it, unless the author of the question gives the answer.
+//! A computed answer depends on the settings that its question follows.
 
-mod cluster;
+mod answer;
 
 use std::collections::BTreeSet;
 
-use engine::{Duration, InputError, Scenario};
+use engine::{Duration, InputError, Scenario, order};
 use serde::{Deserialize, Serialize};
 
-#[cfg(feature = "check")]
-pub(crate) use cluster::of_kind;
+use crate::query::{Planned, Reading, keys};
+use crate::settings::{Protocol, Settings};
 
-use crate::query::recording::{self, Placement, Planned, Recording};
-use crate::query::state::Reading;
-use crate::settings::{Protocol, Settings, Side};
-
-/// The largest number that is offered when records are guessed.
+/// The largest number of records or batches that the learner can enter.
 const RECORDS_GUESS_MAX: u64 = 1_000_000;
 
 /// A question for the learner, whose answer the simulation computes.
@@ -50,7 +46,7 @@ pub struct Prediction {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "what", rename_all = "snake_case", deny_unknown_fields)]
 pub enum Question {
-    /// The question of a step, whose author gives the answer. One of the choices.
+    /// A step's multiple-choice question, whose author gives the answer.
     #[serde(skip)]
     Given {
         /// The answers to choose from.
@@ -265,15 +261,12 @@ pub enum Question {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(untagged)]
 pub enum Answer {
-    /// Yes or no.
     YesNo(bool),
-    /// A number.
     Number(u64),
-    /// Keys.
     Keys(BTreeSet<String>),
 }
 
-/// How to ask.
+/// The input with which the learner answers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Form {
     /// Tick any of these keys.
@@ -282,7 +275,6 @@ pub enum Form {
     Choice(Vec<String>),
     /// Type a number from 0 to this.
     Number(u64),
-    /// Yes or no.
     YesNo,
 }
 
@@ -295,21 +287,31 @@ impl Answer {
     }
 }
 
+impl From<Answer> for Reading {
+    fn from(answer: Answer) -> Reading {
+        match answer {
+            Answer::YesNo(is_so) => is_so.into(),
+            Answer::Number(number) => number.into(),
+            Answer::Keys(keys) => keys.into_iter().collect(),
+        }
+    }
+}
+
 impl Prediction {
-    /// How to ask it on a stage (the scenario with its settings applied).
-    pub fn form(&self, stage: &Scenario) -> Form {
+    /// The input to offer, for a scenario that has its settings applied.
+    pub fn form(&self, scenario: &Scenario) -> Form {
         match &self.compute {
             Question::Given { choices, .. } => Form::Choice(choices.clone()),
             Question::KeysThatStay { .. } | Question::KeysThatMove { .. } | Question::KeysThatDisagree { .. } => {
-                Form::Keys(recording::keys(stage))
+                Form::Keys(keys::workload_keys(scenario))
             }
-            Question::CountThatMove { .. } => Form::Number(recording::keys(stage).len() as u64),
+            Question::CountThatMove { .. } => Form::Number(keys::workload_keys(scenario).len() as u64),
             Question::PartitionsUsed { .. } | Question::PartitionsOfKey { .. } => {
                 Form::Number(u64::from(engine::limits::PARTITIONS_MAX))
             }
             Question::FirstRun { .. } | Question::Scanned { .. } => Form::Number(RECORDS_GUESS_MAX),
             Question::TopicsWithRecords { .. } => {
-                Form::Keys(stage.topics.iter().map(|topic| topic.name.clone()).collect())
+                Form::Keys(scenario.topics.iter().map(|topic| topic.name.clone()).collect())
             }
             Question::StandsStillLeast { .. } => {
                 Form::Keys(Protocol::ALL.map(|protocol| protocol.text().to_string()).to_vec())
@@ -321,7 +323,7 @@ impl Prediction {
             | Question::LatestValue { most, .. } => Form::Number(*most),
             Question::When { within, .. } => Form::Number(within.millis() / 1_000),
             Question::PercentThatMoves { .. } => Form::Number(100),
-            Question::LeadersThatMove { .. } => Form::Keys(partition_names(stage)),
+            Question::LeadersThatMove { .. } => Form::Keys(partition_names(scenario)),
             Question::SameForEncodings { .. }
             | Question::Holds { .. }
             | Question::Acknowledges { .. }
@@ -331,117 +333,25 @@ impl Prediction {
         }
     }
 
-    /// The answer on a scenario under the settings in force: `grow` and `compare` override the question's own count
-    /// and client.
+    /// Computes the answer. The settings `grow` and `compare` override the question's partition count and client.
     pub fn answer(&self, scenario: &Scenario, settings: &Settings) -> Result<Answer, InputError> {
         crate::slices::at_once(self.answer_in_slices(scenario, settings))
     }
 
-    /// The same, as work with [pauses](crate::slices).
+    /// Like [`Prediction::answer`], with [pauses](crate::slices).
     pub async fn answer_in_slices(&self, scenario: &Scenario, settings: &Settings) -> Result<Answer, InputError> {
-        let stage = &settings.apply(scenario)?;
-        match &self.compute {
-            Question::Given { answer, .. } => Ok(Answer::choice(answer)),
-            Question::KeysThatStay { partitions } => keys_by(stage, other_count(*partitions, settings), false),
-            Question::KeysThatMove { partitions } => keys_by(stage, other_count(*partitions, settings), true),
-            Question::CountThatMove { partitions } => match keys_by(stage, other_count(*partitions, settings), true)? {
-                Answer::Keys(keys) => Ok(Answer::Number(keys.len() as u64)),
-                other => Ok(other),
-            },
-            Question::KeysThatDisagree { client } => disagreeing(stage, client, settings),
-            Question::PartitionsUsed { at } => {
-                let run = Recording::in_slices(stage, &self.commands, *at).await?;
-                let partitions = run.snapshot.topics.iter().flat_map(|topic| &topic.partitions);
-                Ok(Answer::Number(partitions.filter(|partition| partition.log_end_offset > 0).count() as u64))
-            }
-            Question::FirstRun { within } => {
-                let runs = Recording::in_slices(stage, &self.commands, *within).await?.runs(None);
-                Ok(Answer::Number(runs.first().map_or(0, |(_, records)| *records)))
-            }
-            Question::StandsStillLeast { group, from, to } => {
-                stands_still_least(scenario, settings, group, [*from, *to]).await
-            }
-            Question::SameForEncodings { key, first, second } => same_for_encodings(stage, key, first, second),
-            Question::PartitionsOfKey { key, from, to } => {
-                let run = Recording::in_slices(stage, &self.commands, *to).await?;
-                let records = run.placed().filter(|placed| placed.time.0 >= from.0 && placed.key == Some(key));
-                let mut partitions = BTreeSet::new();
-                partitions.extend(records.map(|placed| placed.partition));
-                Ok(Answer::Number(partitions.len() as u64))
-            }
-            other => cluster::answer(other, stage, &self.commands).await,
-        }
+        Ok(match answer::read(self, scenario, settings).await? {
+            Reading::YesNo(is_so) => Answer::YesNo(is_so),
+            Reading::Number(number) => Answer::Number(number),
+            Reading::Text(text) => Answer::choice(&text),
+            Reading::Numbers(numbers) => Answer::Keys(order::set(numbers.iter().map(u64::to_string))),
+            Reading::List(names) => Answer::Keys(order::set(names.iter().map(Reading::to_string))),
+        })
     }
 }
 
-/// The partitions of the first topic by name.
-fn partition_names(stage: &Scenario) -> Vec<String> {
-    let Some(topic) = stage.topics.first() else { return Vec::new() };
-    let listed = topic.assignment.as_ref().map(|assignment| assignment.len() as u32);
-    let count = topic.partitions.or(listed).unwrap_or(1);
-    (0..count).map(|number| format!("{}-{number}", topic.name)).collect()
-}
-
-fn other_count(own: u32, settings: &Settings) -> u32 {
-    match settings.compare {
-        Some(Side::Partitions(partitions)) => partitions,
-        _ => settings.grow.unwrap_or(own),
-    }
-}
-
-/// Keys that move to another partition number (or do not) when the count changes.
-fn keys_by(stage: &Scenario, partitions: u32, moves: bool) -> Result<Answer, InputError> {
-    let placement = Placement::new(stage, None)?;
-    let mut answer = BTreeSet::new();
-    for key in recording::keys(stage) {
-        if (placement.of(&key, placement.count())? != placement.of(&key, partitions)?) == moves {
-            answer.insert(key);
-        }
-    }
-    Ok(Answer::Keys(answer))
-}
-
-fn disagreeing(stage: &Scenario, client: &str, settings: &Settings) -> Result<Answer, InputError> {
-    let other = match &settings.compare {
-        Some(Side::Client(client)) => client,
-        _ => client,
-    };
-    let (here, there) = (Placement::new(stage, None)?, Placement::new(stage, Some(other))?);
-    let mut answer = BTreeSet::new();
-    for key in recording::keys(stage) {
-        if here.of(&key, here.count())? != there.of(&key, here.count())? {
-            answer.insert(key);
-        }
-    }
-    Ok(Answer::Keys(answer))
-}
-
-async fn stands_still_least(
-    scenario: &Scenario,
-    settings: &Settings,
-    group: &str,
-    [from, to]: [Duration; 2],
-) -> Result<Answer, InputError> {
-    let mut found: Vec<(u64, &'static str)> = Vec::new();
-    for protocol in Protocol::ALL {
-        let settings = Settings { compare: Some(Side::Protocols(vec![protocol])), ..settings.clone() };
-        let others = settings.apply_compare(scenario)?;
-        for stage in &others {
-            let stood = Recording::in_slices(stage, &[], to).await?.stood(group, from);
-            found.push((stood.partition_time.0, protocol.text()));
-        }
-    }
-    let least = found.iter().map(|(time, _)| *time).min();
-    let mut answer = BTreeSet::new();
-    answer.extend(found.iter().filter(|(time, _)| Some(*time) == least).map(|(_, name)| name.to_string()));
-    Ok(Answer::Keys(answer))
-}
-
-fn same_for_encodings(stage: &Scenario, key: &str, first: &str, second: &str) -> Result<Answer, InputError> {
-    let placement = Placement::new(stage, None)?;
-    let place = |encoding: &str| {
-        let bytes = recording::encode(recording::find_encoding(encoding)?, key)?;
-        Ok::<_, InputError>(placement.of_bytes(&bytes))
-    };
-    Ok(Answer::YesNo(place(first)? == place(second)?))
+/// The names of the first topic's partitions.
+fn partition_names(scenario: &Scenario) -> Vec<String> {
+    let Some(topic) = scenario.topics.first() else { return Vec::new() };
+    (0..keys::partition_count(scenario)).map(|number| format!("{}-{number}", topic.name)).collect()
 }

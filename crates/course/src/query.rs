@@ -1,5 +1,85 @@
-//! Reads values from a run.
+//! Everything that can be asked about a run, implemented once.
+//!
+//! Checks, predictions, step conditions and practice measures are file formats. Each translates into these queries,
+//! which read a [`Run`], and treats the result as a [`Reading`]. A query returns `None` if the run lacks its subject,
+//! which a user can cause by deleting a topic, for example.
+//!
+//! Queries are functions and not variants of an enum, so a page downloads only those that its formats can reach.
 
+pub mod clients;
+pub mod cluster;
+pub mod events;
 pub mod keys;
-pub(crate) mod recording;
+pub mod logs;
+mod reading;
+mod recording;
+pub mod records;
 pub mod state;
+
+use engine::log_view::{LogView, Lookup};
+use engine::{Duration, Event, Observer, Scenario, Snapshot, Time, Timeline};
+
+pub use reading::{Comparison, Fraction, Reading};
+pub use recording::{Planned, Recording, find_event};
+
+/// A live or finished run at one moment, and the period before it that queries about events cover.
+#[derive(Clone, Copy, Debug)]
+pub struct Run<'a> {
+    /// Queries about stored records see only those that this snapshot was taken with.
+    pub snapshot: &'a Snapshot,
+    /// All known events, oldest first.
+    history: &'a [Event],
+    /// The tail of `history` that lies in the period.
+    events: &'a [Event],
+    start: Time,
+}
+
+impl<'a> Run<'a> {
+    /// A run whose period covers all of `events`. For a live run, take both arguments from its [`Timeline`].
+    pub fn new(snapshot: &'a Snapshot, events: &'a [Event]) -> Run<'a> {
+        Run { snapshot, history: events, events, start: Time::ZERO }
+    }
+
+    /// Starts the period at `start`, including the events of that instant.
+    pub fn since(self, start: Duration) -> Run<'a> {
+        let first = self.history.partition_point(|event| event.moment.time.0 < start.0);
+        Run { events: &self.history[first..], start: Time(start.0), ..self }
+    }
+
+    /// Starts the period at `start`, excluding the events of that instant.
+    pub fn after(self, start: Duration) -> Run<'a> {
+        Run { start: Time(start.0), ..self.since(Duration(start.0.saturating_add(1))) }
+    }
+
+    pub fn now(self) -> Time {
+        self.snapshot.moment.time
+    }
+
+    /// The length of the period in whole seconds. It is at least 1, so that rates can divide by it.
+    pub fn seconds(self) -> u64 {
+        (self.now().since(self.start).millis() / 1_000).max(1)
+    }
+}
+
+/// The simulation behind a [`Run`], for the few queries that need more than its snapshot and events.
+///
+/// Queries take it as a generic argument, because a trait object would put every method into a lesson's download.
+pub trait Source {
+    fn scenario(&self) -> &Scenario;
+    fn log_view(&self, broker: u32, topic: &str, partition: u32) -> Option<LogView>;
+    fn lookup(&self, broker: u32, topic: &str, partition: u32, offset: u64) -> Option<Lookup>;
+}
+
+impl<O: Observer> Source for Timeline<O> {
+    fn scenario(&self) -> &Scenario {
+        Timeline::scenario(self)
+    }
+
+    fn log_view(&self, broker: u32, topic: &str, partition: u32) -> Option<LogView> {
+        Timeline::log_view(self, broker, topic, partition)
+    }
+
+    fn lookup(&self, broker: u32, topic: &str, partition: u32, offset: u64) -> Option<Lookup> {
+        Timeline::lookup(self, broker, topic, partition, offset)
+    }
+}

@@ -6,6 +6,7 @@
 use std::rc::Rc;
 
 use course::Settings;
+use course::query::{Comparison, Reading};
 use engine::scenario::Scripted;
 use engine::{Command, Duration, InputError, Scenario, Simulation};
 use player::Player;
@@ -13,7 +14,7 @@ use player::Player;
 use crate::item::{Challenge, Check, Item, Test};
 use crate::measure;
 use crate::playback::{Excerpt, Playback, Start};
-use crate::run::{self, Run};
+use crate::run::{self, Trial};
 use crate::template::{self, Values};
 
 /// How long the system runs after a command, unless its action says otherwise.
@@ -43,7 +44,7 @@ pub struct Finding {
     pub test: usize,
     /// The outcome that it asks for.
     pub text: String,
-    /// The outcome that there is.
+    /// The actual outcome.
     pub found: String,
     /// Whether that is good enough.
     pub passes: bool,
@@ -157,7 +158,7 @@ impl Attempt {
     /// Carries out moves such as those of the worked solution: `FIELD=VALUE`, or the id of an action.
     ///
     /// # Errors
-    /// That of the first move that fails.
+    /// The error of the first move that fails.
     pub fn apply(&mut self, moves: &[impl AsRef<str>], terminal: &mut Player) -> Result<(), InputError> {
         moves.iter().try_for_each(|text| match text.as_ref().split_once('=') {
             Some((field, value)) => self.set(field, value),
@@ -236,7 +237,7 @@ impl Attempt {
         let mut findings = Vec::new();
         for (index, test) in self.challenge.tests.iter().enumerate() {
             let (from, until) = self.span(test);
-            let run = Ok(Run::new(&self.tested(test)?, from, until)?);
+            let run = Ok(Trial::new(&self.tested(test)?, from, until)?);
             for Check { text, measures, wants, found } in &test.checks {
                 // The learner may have deleted what a check looks at.
                 let (found, passes) = match measure::read_all(measures, Some(&run)) {
@@ -253,15 +254,14 @@ impl Attempt {
     }
 }
 
-/// Whether a condition such as `3 >= 2` is true. A reading that is not a number is neither larger nor smaller.
+/// Whether a condition such as `3 >= 2` is true.
 fn holds(condition: &str) -> bool {
-    let numbers = |sign| {
-        let (left, right) = condition.split_once(sign)?;
-        Some((left.parse::<u64>().ok()?, right.parse::<u64>().ok()?))
-    };
-    numbers(" >= ").is_some_and(|(left, right)| left >= right)
-        || numbers(" <= ").is_some_and(|(left, right)| left <= right)
-        || condition.split_once(" = ").is_some_and(|(left, right)| left == right)
+    let signs = [(" >= ", Comparison::AtLeast), (" <= ", Comparison::AtMost), (" = ", Comparison::Equal)];
+    signs.into_iter().any(|(sign, comparison)| {
+        condition
+            .split_once(sign)
+            .is_some_and(|(left, right)| comparison.holds(&Reading::parse(left), &Reading::parse(right)))
+    })
 }
 
 fn invalid(message: &str) -> InputError {

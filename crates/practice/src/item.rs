@@ -71,17 +71,17 @@ pub struct Question {
     /// Why, for someone who was wrong. `{0}` is the first reading. Other numbers, here and in the correct choice, name
     /// their source for the tests: `{six @0}`.
     pub explanation: String,
-    /// Another stage than the item's.
+    /// Overrides the item's `stage`.
     pub stage: Option<Value>,
-    /// Another view than the item's.
+    /// Overrides the item's `view`.
     pub view: Option<String>,
-    /// The values of the stage's placeholders.
+    /// The values of the scenario's placeholders.
     pub values: BTreeMap<String, String>,
-    /// Laid over the stage.
+    /// Applied to the scenario.
     pub settings: Settings,
-    /// Laid over the picture once the question is answered, such as a comparison that would give the answer away.
+    /// Applied to the picture once the question is answered, such as a comparison that would give the answer away.
     pub reveal: Settings,
-    /// Added to the stage's script.
+    /// Added to the scenario's script.
     pub script: Vec<Value>,
     /// The moment that is shown while the question is open.
     pub from: Duration,
@@ -170,9 +170,9 @@ pub struct Guard {
 pub struct Test {
     /// What happens, in a sentence of plain text.
     pub story: String,
-    /// Another view than the item's.
+    /// Overrides the item's `view`.
     pub view: Option<String>,
-    /// Another focus than the item's.
+    /// Overrides the item's `focus`.
     pub focus: Option<String>,
     /// Faults and calls, like a scenario's script.
     #[serde(default)]

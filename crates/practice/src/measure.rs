@@ -1,21 +1,17 @@
-//! What questions and checks read from a run. Every reading is text: a number, a name or a list.
+//! What practice questions and challenges read from a run, and its translation into queries.
 
 mod calculation;
-mod cluster;
-mod records;
 
-use std::collections::BTreeSet;
-
-use course::query::state::{self, Reading};
-use engine::group::GroupEvent;
-use engine::snapshot::ProducerSnapshot;
-use engine::transaction::TransactionEvent;
-use engine::{Duration, Event, EventKind, InputError, KafkaError, Snapshot};
+use course::query::events::{self, Filter};
+use course::query::{Reading, clients, cluster, logs, records, state};
+use engine::InputError;
 use serde::Deserialize;
 
 pub use calculation::Calculation;
 
-use crate::run::Run;
+use crate::run::Trial;
+
+const HOUR_MS: u64 = 3_600_000;
 
 /// One reading, tagged by `what`. The start is that of the question or the test.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -24,7 +20,7 @@ use crate::run::Run;
 pub enum Measure {
     /// A calculation that needs no run.
     Calculate { of: Calculation },
-    /// `yes` if the stage cannot start because of this config, else `no`.
+    /// `yes` if the scenario cannot start because of this config, else `no`.
     Refused { config: String },
     /// The value at a path of `course::query::state`, at the end.
     State { path: String },
@@ -86,11 +82,11 @@ pub enum Measure {
     LiveValues { topic: String, key: Option<String> },
 }
 
-/// Takes readings. `run` is absent if there is no stage, and an error if the stage does not start.
-pub fn read_all(measures: &[Measure], run: Option<&Result<Run, InputError>>) -> Result<Vec<String>, InputError> {
+/// Takes readings. `run` is absent if there is no scenario, and an error if the scenario does not start.
+pub fn read_all(measures: &[Measure], run: Option<&Result<Trial, InputError>>) -> Result<Vec<Reading>, InputError> {
     let read = |measure: &Measure| match (measure, run) {
         (Measure::Calculate { of }, _) => of.result(),
-        (Measure::Refused { config }, Some(Err(error))) if error.to_string().contains(config) => Ok("yes".to_owned()),
+        (Measure::Refused { config }, Some(Err(error))) if error.to_string().contains(config) => Ok(true.into()),
         (_, Some(Ok(run))) => measure.read(run).ok_or_else(unreadable),
         (_, Some(Err(error))) => Err(error.clone()),
         (_, None) => Err(unreadable()),
@@ -103,117 +99,54 @@ fn unreadable() -> InputError {
 }
 
 impl Measure {
-    fn read(&self, run: &Run) -> Option<String> {
-        let topic = |name: &String| run.last.topics.iter().find(|topic| *topic.name == **name);
-        let number = match self {
-            Measure::Calculate { of } => return of.result().ok(),
-            Measure::Refused { .. } => return Some("no".to_owned()),
-            Measure::State { path } => return state(&run.last, path),
-            Measure::Growth { path } => growth(run, path)?,
-            Measure::Rate { path } => (growth(run, path)? + run.seconds() / 2) / run.seconds(),
-            Measure::When { kind } => match run.recent().iter().find(|event| event.kind.name() == kind) {
-                Some(event) => event.moment.time.since(run.start).millis() / 1_000,
-                None => return Some("never".to_owned()),
-            },
-            Measure::Stopped { group } => run.ownership.of(group, run.last.moment.time).stopped.into(),
-            Measure::CallResult { producer, call } => {
-                return calls(run, producer, call).next_back().map(|(_, error)| result(error));
-            }
-            Measure::CommitResult { consumer } => return commit_result(&run.events, consumer),
-            Measure::LongestBlock { producer } => longest_block(run, producer)?.millis(),
-            Measure::BufferSize { producer } => newest(run, producer)?.buffer.total_bytes.div_ceil(1_024),
-            Measure::MostLeaders => run.last.brokers.iter().map(|broker| broker.leader_count).max()?.into(),
-            Measure::Grown => {
-                run.recent().iter().filter(|event| matches!(event.kind, EventKind::PartitionsCreated { .. })).count()
-                    as u64
-            }
-            Measure::FirstRun => records::first_run(run),
-            Measure::Scanned { topic: name, partition, offset } => {
-                let leader = topic(name)?.partitions.get(*partition as usize)?.leader?;
-                run.simulation.lookup(leader, name, *partition, *offset)?.batches_scanned.into()
-            }
-            Measure::OrderedPairs { topic: name } => records::ordered_pairs(topic(name)?),
-            Measure::Replicas { topic: name } => topic(name).map_or(0, |topic| cluster::replicas(run, topic)),
-            Measure::InSync { topic: name } => {
-                return Some(list(BTreeSet::from_iter(&topic(name)?.partitions.first()?.isr)));
-            }
-            Measure::Unwritable { topic: name } => cluster::unwritable(topic(name)?),
-            Measure::Racks { topic: name } => cluster::racks(run, topic(name)?),
-            Measure::Throttles => cluster::throttles(&run.last),
-            Measure::MoveSeconds => return Some(cluster::move_seconds(run).map_or("none".into(), |s| s.to_string())),
-            Measure::HoursKept { topic: name, longest } => records::hours_kept(run, topic(name)?, *longest)?,
-            Measure::Traffic { consumer, outside } => cluster::traffic(run, consumer, outside.as_deref())?,
-            Measure::Lost { topic: name } => records::lost(run, topic(name)?),
-            Measure::Dropped { topic: name } => records::dropped(run, topic(name)?),
-            Measure::Received { consumer, key } => {
-                records::received(run, consumer).filter(|record| record.key_text.as_deref() == Some(key)).count() as u64
-            }
-            Measure::Garbled { producer, consumer } => records::garbled(run, producer, consumer),
-            Measure::WritesTo { producer } => records::destination(run, producer)?.1.into(),
-            Measure::SplitKeys { producer } => {
-                records::split_keys(topic(&records::destination(run, producer)?.0.to_owned())?)
-            }
-            Measure::LiveValues { topic: name, key } => {
-                return Some(list(records::live_values(topic(name)?, key.as_deref())));
-            }
+    fn read(&self, trial: &Trial) -> Option<Reading> {
+        let (source, run) = (&trial.recording, trial.recording.run());
+        let recent = run.after(trial.start);
+        let growth = |path: &str| {
+            let number = |snapshot| state::read(snapshot, path).ok()?.number();
+            Some(number(run.snapshot)?.saturating_sub(number(&trial.at_start).unwrap_or(0)))
         };
-        Some(number.to_string())
+        let last_sent = |producer: &str| records::last_sent(run, producer, run.now());
+        Some(match self {
+            Measure::Calculate { of } => of.result().ok()?,
+            Measure::Refused { .. } => false.into(),
+            Measure::State { path } => state::read(run.snapshot, path).ok()?,
+            Measure::Growth { path } => growth(path)?.into(),
+            Measure::Rate { path } => ((growth(path)? + recent.seconds() / 2) / recent.seconds()).into(),
+            Measure::When { kind } => {
+                events::first(recent, Filter::kind(kind)).map_or("never".into(), |time| (time.millis() / 1_000).into())
+            }
+            Measure::Stopped { group } => clients::downtime(recent, source, group).stopped.into(),
+            Measure::CallResult { producer, call } => clients::returns(run, producer, call).next_back()?.1.into(),
+            Measure::CommitResult { consumer } => clients::commit_result(run, consumer)?.into(),
+            Measure::LongestBlock { producer } => clients::longest_block(run, producer)?.millis().into(),
+            Measure::BufferSize { producer } => clients::buffer_bytes(run, producer)?.div_ceil(1_024).into(),
+            Measure::MostLeaders => cluster::most_leaders(run)?.into(),
+            Measure::Grown => events::count(recent, Filter::kind("partitions_created"), None).into(),
+            Measure::FirstRun => records::first_streak(run).into(),
+            Measure::Scanned { topic, partition, offset } => {
+                logs::scanned(run, source, topic, *partition, *offset)?.into()
+            }
+            Measure::OrderedPairs { topic } => logs::ordered_pairs(run, topic)?.into(),
+            Measure::Replicas { topic } => cluster::complete_replicas(run, &format!("{topic}-0")).unwrap_or(0).into(),
+            Measure::InSync { topic } => cluster::in_sync(run, &format!("{topic}-0"))?.into(),
+            Measure::Unwritable { topic } => cluster::unwritable(run, topic)?.into(),
+            Measure::Racks { topic } => cluster::fewest_racks(run, topic)?.into(),
+            Measure::Throttles => cluster::throttles(run).into(),
+            Measure::MoveSeconds => cluster::reassignment_time(run).map(|time| time.millis() / 1_000).into(),
+            Measure::HoursKept { topic, longest } => {
+                (logs::retention(recent, topic, *longest)?.millis() / HOUR_MS).into()
+            }
+            Measure::Traffic { consumer, outside } => {
+                ((cluster::read_rate(recent, consumer, outside.as_deref())? + 500_000) / 1_000_000).into()
+            }
+            Measure::Lost { topic } => records::lost(run, topic)?.into(),
+            Measure::Dropped { topic } => records::dropped(run, topic)?.into(),
+            Measure::Received { consumer, key } => records::received_values(run, Some(consumer), key).len().into(),
+            Measure::Garbled { producer, consumer } => records::garbled(run, producer, consumer).into(),
+            Measure::WritesTo { producer } => last_sent(producer)?.partitions.into(),
+            Measure::SplitKeys { producer } => logs::split_keys(run, &last_sent(producer)?.to.topic)?.into(),
+            Measure::LiveValues { topic, key } => logs::live_values(run, topic, key.as_deref())?.into(),
+        })
     }
-}
-
-fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
-    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
-    if items.is_empty() { "none".to_owned() } else { items.join(", ") }
-}
-
-fn state(snapshot: &Snapshot, path: &str) -> Option<String> {
-    Some(match state::read(snapshot, path).ok()? {
-        Reading::YesNo(is_so) => if is_so { "yes" } else { "no" }.to_owned(),
-        Reading::Number(number) => number.to_string(),
-        Reading::Numbers(numbers) => list(numbers),
-        Reading::Text(text) => text,
-    })
-}
-
-fn growth(run: &Run, path: &str) -> Option<u64> {
-    let number = |snapshot| state(snapshot, path)?.parse::<u64>().ok();
-    Some(number(&run.last)?.saturating_sub(number(&run.first).unwrap_or(0)))
-}
-
-fn result(error: Option<&KafkaError>) -> String {
-    error.map_or("ok", |error| &error.exception).to_owned()
-}
-
-/// How long each finished call took, and its error.
-fn calls<'a>(
-    run: &'a Run,
-    name: &'a str,
-    method: &'a str,
-) -> impl DoubleEndedIterator<Item = (Duration, Option<&'a KafkaError>)> {
-    run.events.iter().filter_map(move |event| match &event.kind {
-        EventKind::Transaction(TransactionEvent::CallReturned { producer, call, waited, error })
-            if **producer == *name && call.method() == method =>
-        {
-            Some((*waited, error.as_deref()))
-        }
-        _ => None,
-    })
-}
-
-fn newest<'a>(run: &'a Run, name: &str) -> Option<&'a ProducerSnapshot> {
-    run.last.producers.iter().rfind(|producer| *producer.name == *name)
-}
-
-fn longest_block(run: &Run, name: &str) -> Option<Duration> {
-    let open = newest(run, name)?.calls.first().map(|call| run.last.moment.time.since(call.since));
-    Some(calls(run, name, "send").map(|(waited, _)| waited).chain(open).max().unwrap_or_default())
-}
-
-fn commit_result(events: &[Event], name: &str) -> Option<String> {
-    events.iter().rev().find_map(|event| match &event.kind {
-        EventKind::Group(GroupEvent::CommitReturned { consumer, error, .. }) if **consumer == *name => {
-            Some(result(error.as_deref()))
-        }
-        _ => None,
-    })
 }

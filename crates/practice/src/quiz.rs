@@ -7,7 +7,7 @@ use engine::{InputError, Scenario};
 use crate::item::{Item, Question};
 use crate::measure;
 use crate::playback::{Excerpt, Playback, Start};
-use crate::run::Run;
+use crate::run::Trial;
 use crate::template;
 
 /// The choice for every answer that no other choice stands for.
@@ -77,9 +77,9 @@ impl Quiz {
             let given = given.map(|text| if question.choices.is_empty() { number(text) } else { Ok(text.to_owned()) });
             let given = given.transpose()?;
             let until = question.until.unwrap_or(question.from);
-            let run = self.scenario().map(|scenario| Run::new(&scenario?, question.from, until));
+            let run = self.scenario().map(|scenario| Trial::new(&scenario?, question.from, until));
             let readings = measure::read_all(&question.measures, run.as_ref())?;
-            let computed = readings.join("; ");
+            let computed = readings.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ");
             let words = |answer: &str| question.choices.iter().find(|choice| choice.0 == answer);
             let correct = words(&computed).or(words(OTHERWISE)).map_or(&computed, |choice| &choice.1).clone();
             let explanation = template::bind(&question.explanation, &readings);
@@ -113,7 +113,7 @@ impl Quiz {
     }
 }
 
-/// A whole number as a reading has it. Commas and spaces may group its digits.
+/// Normalizes a typed whole number. Commas and spaces may group its digits.
 fn number(text: &str) -> Result<String, InputError> {
     let number = text.replace([',', ' '], "").parse::<u64>();
     number.map(|number| number.to_string()).map_err(|_| InputError::new("practice.answer", "Type a whole number."))

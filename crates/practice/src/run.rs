@@ -1,65 +1,42 @@
-//! Runs a scenario in one go, off screen, to take readings from it.
+//! Records the run of a question or a challenge's test, within limits that keep the page responsive.
 
+use course::Recording;
+use course::slices::at_once;
 use engine::scenario::Scripted;
-use engine::standstill::DowntimeTracker;
-use engine::{Command, Duration, Event, EventKind, InputError, Scenario, Simulation, Snapshot, Time, limits};
+use engine::{Command, Duration, Event, EventKind, InputError, Scenario, Simulation, Snapshot, limits};
 
-/// Queue entries after which a run is given up, so that the page stays responsive.
+/// A run is abandoned after this many queue entries.
 const ENTRIES_MAX: u64 = 1_000_000;
 /// How often an application looks for failed records. The odd length keeps a retry apart from the engine's own timers,
 /// so it has the same effect whether it is given as a command or scripted.
 const RETRY_EVERY: Duration = Duration(100_003);
 
-/// A finished run, and the part of it that is asked about.
+/// A finished run, and the start of the period that is asked about.
 #[derive(Debug)]
-pub struct Run {
-    pub start: Time,
-    /// The state at `start`, without records.
-    pub first: Snapshot,
-    /// The state at the end, with its records.
-    pub last: Snapshot,
-    /// From time 0 on, without messages.
-    pub events: Vec<Event>,
-    /// Counted from `start`.
-    pub ownership: DowntimeTracker,
-    pub simulation: Simulation,
+pub struct Trial {
+    pub recording: Recording,
+    pub start: Duration,
+    pub at_start: Snapshot,
 }
 
-impl Run {
-    pub fn new(scenario: &Scenario, from: Duration, until: Duration) -> Result<Run, InputError> {
-        let (start, mut simulation, mut events) = (Time(from.0), Simulation::new(scenario)?, Vec::new());
-        let mut ownership = DowntimeTracker::new(scenario);
-        advance(&mut simulation, start, &mut events)?;
-        let (first, earlier) = (simulation.snapshot(0), events.len());
-        advance(&mut simulation, Time(until.0), &mut events)?;
-        events[..earlier].iter().for_each(|event| ownership.take(event));
-        ownership.restart(start);
-        events[earlier..].iter().for_each(|event| ownership.take(event));
-        Ok(Run { start, first, last: simulation.snapshot(limits::SNAPSHOT_RECORDS_MAX), events, ownership, simulation })
-    }
-
-    /// The events after `start`.
-    pub fn recent(&self) -> &[Event] {
-        &self.events[self.events.partition_point(|event| event.moment <= self.first.moment)..]
-    }
-
-    /// Whole seconds from `start` to the end, at least one.
-    pub fn seconds(&self) -> u64 {
-        (self.last.moment.time.since(self.start).millis() / 1_000).max(1)
+impl Trial {
+    pub fn new(scenario: &Scenario, start: Duration, until: Duration) -> Result<Trial, InputError> {
+        let mut recording = Recording::start(scenario)?;
+        advance(&mut recording, start)?;
+        let at_start = recording.run().snapshot.clone();
+        advance(&mut recording, until)?;
+        Ok(Trial { recording, start, at_start })
     }
 }
 
-fn advance(simulation: &mut Simulation, until: Time, events: &mut Vec<Event>) -> Result<(), InputError> {
-    let mut fresh = Vec::new();
-    while until <= limits::TIME_MAX && simulation.moment().sequence <= ENTRIES_MAX {
-        if simulation.next_time().is_none_or(|next| next > until) {
-            simulation.wait_until(until);
-            return Ok(());
-        }
-        simulation.step(&mut fresh);
-        let is_message =
-            |event: &Event| matches!(event.kind, EventKind::MessageSent { .. } | EventKind::MessageArrived { .. });
-        events.extend(fresh.drain(..).filter(|event| !is_message(event)));
+/// Records everything but messages, which are most of the events and which no measure reads.
+fn advance(recording: &mut Recording, until: Duration) -> Result<(), InputError> {
+    let mut monitor = |simulation: &Simulation, events: &mut Vec<Event>| {
+        events.retain(|event| !matches!(event.kind, EventKind::MessageSent { .. } | EventKind::MessageArrived { .. }));
+        simulation.moment().sequence <= ENTRIES_MAX
+    };
+    if until.0 <= limits::TIME_MAX.0 && at_once(recording.advance_while(until, &mut monitor)) {
+        return Ok(());
     }
     Err(InputError::new("practice.too_long", "This run has become too long to check. Start the challenge again."))
 }
@@ -68,12 +45,13 @@ fn advance(simulation: &mut Simulation, until: Time, events: &mut Vec<Event>) ->
 ///
 /// The engine's Java application drops a record whose `send()` has failed, so its error handler is played here.
 pub fn retries(scenario: &Scenario, until: Duration) -> Result<Vec<Scripted>, InputError> {
-    let (mut simulation, mut script) = (Simulation::new(scenario)?, Vec::new());
-    let mut events = Vec::new();
-    while simulation.now().0 < until.0 {
-        let now = simulation.now() + RETRY_EVERY;
-        advance(&mut simulation, now, &mut events)?;
-        for event in std::mem::take(&mut events) {
+    let (mut recording, mut script, mut now) = (Recording::start(scenario)?, Vec::new(), Duration::ZERO);
+    while now < until {
+        now = Duration(now.0 + RETRY_EVERY.0);
+        let handled = recording.events().len();
+        advance(&mut recording, now)?;
+        let fresh = recording.events()[handled..].to_vec();
+        for event in fresh {
             let EventKind::SendFailed { producer, records, .. } = event.kind else { continue };
             let spec = scenario.producers.iter().find(|spec| *spec.name == *producer);
             let Some(workload) = spec.and_then(|spec| spec.workload.as_ref()) else { continue };
@@ -90,8 +68,8 @@ pub fn retries(scenario: &Scenario, until: Duration) -> Result<Vec<Scripted>, In
                     timestamp_ms: None,
                     headers: Vec::new(),
                 };
-                simulation.act(script.len() as u64, &command, &mut events)?;
-                script.push(Scripted { at: Duration(now.0), command, only: Vec::new() });
+                recording.act(&command)?;
+                script.push(Scripted { at: now, command, only: Vec::new() });
             }
         }
     }

@@ -1,8 +1,9 @@
-//! Fills in placeholders, and turns a stage with a script into a scenario.
+//! Fills in placeholders, and builds a scenario from an item's `stage`.
 
 use std::collections::BTreeMap;
 
 use course::Settings;
+use course::query::Reading;
 use engine::scenario::Scripted;
 use engine::{Duration, InputError, Scenario};
 use serde::de::DeserializeOwned;
@@ -25,9 +26,9 @@ pub fn fill(text: &str, values: &Values) -> String {
 }
 
 /// Replaces `{0}`, `{1}` and so on with readings.
-pub fn bind(text: &str, readings: &[String]) -> String {
+pub fn bind(text: &str, readings: &[Reading]) -> String {
     let mut values = Values::new();
-    values.extend(readings.iter().enumerate().map(|(index, reading)| (index.to_string(), reading.clone())));
+    values.extend(readings.iter().enumerate().map(|(index, reading)| (index.to_string(), reading.to_string())));
     fill(text, &values)
 }
 
@@ -58,14 +59,14 @@ pub fn typed<T: DeserializeOwned>(tree: &Value, values: &Values) -> Result<T, In
     course::read::json(&text).map_err(|refused| refused.input_error("practice.invalid"))
 }
 
-/// The scenario of a stage under settings, with `script` added to its own.
+/// Fills in a scenario template, appends `script` to its own, and applies the settings.
 pub fn scenario(
-    stage: &Value,
+    template: &Value,
     values: &Values,
     settings: &Settings,
     script: Vec<Scripted>,
 ) -> Result<Scenario, InputError> {
-    let mut scenario: Scenario = typed(stage, values)?;
+    let mut scenario: Scenario = typed(template, values)?;
     scenario.script.extend(script);
     settings.apply(&scenario)
 }

@@ -1,12 +1,10 @@
 //! Matches error messages and console output by their current or their released wording.
 //!
-//! A lesson file can wait for a text with `refused` or `printed`, so rewording a message must not strand it.
+//! A lesson file can wait for a text with `failed`, `refused` or `printed`, so rewording a message must not strand it.
+//! The released wording is only searched. It never leaves this module, so nobody is shown it.
 
-// Shared as a file, so that the table stays out of the engine's public API.
-#[path = "../../../protocol/src/error/reworded.rs"]
-mod engine_errors;
-
-use engine_errors::restore;
+use engine::KafkaError;
+use engine::error::reworded::{self as engine_errors, restore};
 
 /// A phrase of the console or of a settings error as it is now, and as it was released.
 const REWORDED: &[(&str, &str)] = &[
@@ -121,8 +119,15 @@ const REWORDED: &[(&str, &str)] = &[
 ];
 
 /// Whether `text` contains `part`, or did so in its released wording.
-pub(crate) fn contains(text: &str, part: &str) -> bool {
+pub(super) fn contains(text: &str, part: &str) -> bool {
     text.contains(part) || restore(&restore(text, engine_errors::REWORDED), REWORDED).contains(part)
+}
+
+/// Whether an error's name, exception or message contains `part`. Only the simulator's own messages get reworded.
+pub(super) fn error_contains(error: &KafkaError, part: &str) -> bool {
+    let text = error.to_string();
+    error.error.contains(part)
+        || if error.error == "NOT_APPLICABLE" { contains(&text, part) } else { text.contains(part) }
 }
 
 #[cfg(test)]
@@ -137,6 +142,13 @@ mod tests {
             false => std::fs::read_to_string(path).unwrap().replace("\\\"", "\""),
         };
         std::fs::read_dir(folder).unwrap().map(|entry| read(entry.unwrap().path())).collect()
+    }
+
+    #[test]
+    fn a_skipped_command_matches_in_both_wordings() {
+        let error = KafkaError::new("NOT_APPLICABLE", "", "Broker 2 is paused. Resume it first.");
+        let parts = ["is paused", "stands still", "NOT_APPLICABLE", "crashed"];
+        assert_eq!(parts.map(|part| error_contains(&error, part)), [true, true, true, false]);
     }
 
     #[test]

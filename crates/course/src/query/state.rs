@@ -1,48 +1,27 @@
-//! Looking up one value of a snapshot by a path in words, for conditions, questions and checks.
+//! Reads one value of a snapshot by its path. A path that matches nothing is an error, so a misspelling is caught.
 //!
-//! Deliberately not here: anything that is not in the snapshot. A path that leads nowhere is an error, so a
-//! misspelled one is found by the tests of the lessons.
-//!
-//! Paths: `partition/orders-0/isr`, `replica/orders-0/2/log_end_offset`, `broker/2/state`, `topic/orders/partitions`,
-//! `producer/shop/acknowledged`, `producer/shop/metric/bufferpool-wait-ratio`, `consumer/console/read_count`,
-//! `consumer/A/owned`, `group/analytics/state`, `share/workers/tasks-0/start_offset`, `transaction/fare-writer-7/state`, `record/fares-2/41/marker`,
-//! `controller`.
+//! Examples: `controller`, `broker/2/state`, `topic/orders/partitions`, `partition/orders-0/isr`,
+//! `replica/orders-0/2/log_end_offset`, `record/fares-2/41/marker`, `producer/shop/metric/bufferpool-wait-ratio`,
+//! `consumer/A/owned`, `group/analytics/state`, `share/workers/tasks-0/start_offset`, `transaction/fares-7/state`.
 
 mod groups;
 mod shares;
 mod transactions;
 
-use std::rc::Rc;
-
-#[cfg(feature = "check")]
-pub(crate) use transactions::log_line;
+pub(super) use transactions::marker;
 
 use engine::event::TopicPartition;
 use engine::snapshot::{
     BrokerSnapshot, ConsumerSnapshot, LogRecord, PartitionSnapshot, ProducerSnapshot, ReplicaSnapshot, TopicSnapshot,
 };
 use engine::{InputError, Snapshot};
-use serde::{Deserialize, Serialize};
 
-/// A value in the simulation.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(untagged)]
-pub enum Reading {
-    /// Yes or no.
-    YesNo(bool),
-    /// A number.
-    Number(u64),
-    /// A list of numbers.
-    Numbers(Vec<u64>),
-    /// A name, or `none` if there is no value.
-    Text(String),
-}
+use super::Reading;
 
 /// Reads a value.
 ///
 /// ```
-/// use course::query::state::{Reading, read};
+/// use course::query::{Reading, state::read};
 ///
 /// let simulation = engine::Simulation::new(&engine::Scenario::empty(3))?;
 /// assert_eq!(read(&simulation.snapshot(0), "broker/2/state")?, Reading::Text("running".to_string()));
@@ -50,77 +29,64 @@ pub enum Reading {
 /// # Ok::<(), engine::InputError>(())
 /// ```
 pub fn read(snapshot: &Snapshot, path: &str) -> Result<Reading, InputError> {
-    let parts: Vec<&str> = path.split('/').collect();
-    let found = match parts.as_slice() {
-        ["controller"] => Some(broker_or_none(snapshot.controller)),
-        ["topic", name, field] => topic(snapshot, name).and_then(|topic| of_topic(topic, field)),
-        ["partition", name, field] => partition(snapshot, name).and_then(|partition| of_partition(partition, field)),
+    let missing = || InputError::new("probe.path", format!("\"{path}\" does not match anything in this scenario."));
+    find(snapshot, &parts(path)).ok_or_else(missing)
+}
+
+pub(crate) fn parts(path: &str) -> Vec<&str> {
+    path.split('/').collect()
+}
+
+/// Like [`read`], for a path that is already split. Its names may contain slashes.
+pub fn find(snapshot: &Snapshot, path: &[&str]) -> Option<Reading> {
+    match path {
+        ["controller"] => Some(snapshot.controller.into()),
+        ["topic", name, field] => of_topic(topic(snapshot, name)?, field),
+        ["partition", name, field] => of_partition(partition(snapshot, name)?, field),
         ["replica", name, broker, field] => {
-            let partition = partition(snapshot, name);
-            let replica = partition.and_then(|partition| Some((partition, replica(partition, broker)?)));
-            replica.and_then(|(partition, replica)| of_replica(partition, replica, field))
+            let partition = partition(snapshot, name)?;
+            of_replica(partition, partition.logs.iter().find(|log| log.broker.to_string() == *broker)?, field)
         }
-        ["broker", id, field] => {
-            let broker = snapshot.brokers.iter().find(|broker| broker.id.to_string() == *id);
-            broker.and_then(|broker| of_broker(broker, field))
-        }
-        ["producer", name, field] => producer(snapshot, name).and_then(|producer| of_producer(producer, field)),
+        ["broker", id, field] => of_broker(snapshot.brokers.iter().find(|broker| broker.id.to_string() == *id)?, field),
+        ["producer", name, field] => of_producer(producer(snapshot, name)?, field),
         ["producer", name, "buffers", partition] => {
-            producer(snapshot, name).map(|producer| transactions::buffers_of(producer, partition))
+            Some(transactions::buffers_of(producer(snapshot, name)?, partition))
         }
-        ["producer", name, "metric", metric] => {
-            producer(snapshot, name).and_then(|it| transactions::metric(it, metric))
-        }
+        ["producer", name, "metric", metric] => transactions::metric(producer(snapshot, name)?, metric),
         ["transaction", id, field] => {
-            let transaction = snapshot.transactions.iter().find(|known| &*known.transactional_id == *id);
-            transaction.and_then(|transaction| transactions::of_transaction(transaction, field))
+            let transaction = snapshot.transactions.iter().find(|known| &*known.transactional_id == *id)?;
+            transactions::of_transaction(transaction, field)
         }
-        ["record", name, offset, field] => {
-            partition(snapshot, name).and_then(|partition| transactions::of_record(partition, offset, field))
-        }
+        ["record", name, offset, field] => transactions::of_record(partition(snapshot, name)?, offset, field),
         ["share", name, rest @ ..] => shares::of_share(snapshot, name, rest),
         ["group", name, rest @ ..] => groups::of_group(snapshot, name, rest),
         ["consumer", name, field] => {
-            let consumer = snapshot.consumers.iter().rfind(|consumer| &*consumer.name == *name);
-            let of_reader = consumer.and_then(|consumer| of_consumer(consumer, field));
-            of_reader.or_else(|| shares::of_member(snapshot, name, field))
+            let found = consumer(snapshot, name).and_then(|consumer| of_consumer(consumer, field));
+            found.or_else(|| shares::of_member(snapshot, name, field))
         }
-        ["consumer", name, "position", partition] => {
-            let consumer = snapshot.consumers.iter().rfind(|consumer| &*consumer.name == *name);
-            consumer.and_then(|consumer| position(consumer, partition))
-        }
+        ["consumer", name, "position", partition] => position(consumer(snapshot, name)?, partition),
         _ => None,
-    };
-    found.ok_or_else(|| InputError::new("probe.path", format!("\"{path}\" does not match anything in this scenario.")))
+    }
 }
 
-/// The topic of that name.
-pub(crate) fn topic<'a>(snapshot: &'a Snapshot, name: &str) -> Option<&'a TopicSnapshot> {
+pub(super) fn topic<'a>(snapshot: &'a Snapshot, name: &str) -> Option<&'a TopicSnapshot> {
     snapshot.topics.iter().find(|topic| &*topic.name == name)
 }
 
 /// The partition of a name such as `orders-0`.
-pub(crate) fn partition<'a>(snapshot: &'a Snapshot, name: &str) -> Option<&'a PartitionSnapshot> {
+pub(super) fn partition<'a>(snapshot: &'a Snapshot, name: &str) -> Option<&'a PartitionSnapshot> {
     let (name, number) = TopicPartition::split(name)?;
     topic(snapshot, name)?.partitions.get(number as usize)
 }
 
 /// The newest instance of a producer.
-fn producer<'a>(snapshot: &'a Snapshot, name: &str) -> Option<&'a ProducerSnapshot> {
+pub(super) fn producer<'a>(snapshot: &'a Snapshot, name: &str) -> Option<&'a ProducerSnapshot> {
     snapshot.producers.iter().rev().find(|producer| &*producer.name == name)
 }
 
-/// The latest value of a key for a reader that takes partitions in this order; `None` after a tombstone or without
-/// a record.
-pub(crate) fn rebuilt(topic: &TopicSnapshot, order: &[u32], key: &str) -> Option<Rc<str>> {
-    let partitions = order.iter().filter_map(|number| topic.partitions.get(*number as usize));
-    let records = partitions.flat_map(|partition| &partition.records);
-    let mut of_key = records.filter(|entry| entry.record.key_text.as_deref() == Some(key));
-    of_key.next_back().and_then(|entry| entry.record.value.clone())
-}
-
-fn replica<'a>(partition: &'a PartitionSnapshot, broker: &str) -> Option<&'a ReplicaSnapshot> {
-    partition.logs.iter().find(|log| log.broker.to_string() == broker)
+/// The newest instance of a consumer.
+pub(super) fn consumer<'a>(snapshot: &'a Snapshot, name: &str) -> Option<&'a ConsumerSnapshot> {
+    snapshot.consumers.iter().rfind(|consumer| &*consumer.name == name)
 }
 
 fn of_topic(topic: &TopicSnapshot, field: &str) -> Option<Reading> {
@@ -140,7 +106,7 @@ fn of_topic(topic: &TopicSnapshot, field: &str) -> Option<Reading> {
 
 fn of_partition(partition: &PartitionSnapshot, field: &str) -> Option<Reading> {
     Some(match field {
-        "leader" => broker_or_none(partition.leader),
+        "leader" => partition.leader.into(),
         "leader_epoch" => Reading::Number(u64::from(partition.leader_epoch)),
         "replicas" => brokers(&partition.replicas),
         "isr" => brokers(&partition.isr),
@@ -215,7 +181,7 @@ fn of_producer(producer: &ProducerSnapshot, field: &str) -> Option<Reading> {
 fn of_consumer(consumer: &ConsumerSnapshot, field: &str) -> Option<Reading> {
     let values = consumer.recent.iter().map(|read| read.record.value.as_deref().unwrap_or("null"));
     Some(Reading::Number(match field {
-        "values" => return Some(transactions::listed(values)),
+        "values" => return Some(Reading::joined(values)),
         "read_count" => consumer.read_count,
         "bytes_near" => consumer.read_bytes.0,
         "bytes_far" => consumer.read_bytes.1,
@@ -235,8 +201,4 @@ fn offsets(records: &[LogRecord]) -> Reading {
 
 fn brokers(ids: &[u32]) -> Reading {
     Reading::Numbers(ids.iter().map(|id| u64::from(*id)).collect())
-}
-
-fn broker_or_none(id: Option<u32>) -> Reading {
-    id.map_or_else(|| Reading::Text("none".to_string()), |id| Reading::Number(u64::from(id)))
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use course::query::state::{self, Reading};
+use course::query::{Reading, state};
 use course::template::replace_names;
 use course::{Settings, Step, Template};
 use engine::order;
@@ -58,10 +58,8 @@ impl Sources<'_> {
             return self.settings.get(setting);
         }
         Some(match state::read(self.snapshot, name).ok()? {
-            Reading::YesNo(is_so) => if is_so { "yes" } else { "no" }.to_owned(),
-            Reading::Number(number) => number.to_string(),
             Reading::Numbers(numbers) => units::list(numbers.iter().map(u64::to_string)),
-            Reading::Text(text) => text,
+            other => other.to_string(),
         })
     }
 

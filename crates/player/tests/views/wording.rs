@@ -27,8 +27,8 @@ fn run() -> Recording {
 fn holds(condition: &Condition, text: &str) -> bool {
     let run = run();
     condition.holds(&Observation {
-        snapshot: &run.snapshot,
-        events: &run.events,
+        snapshot: run.run().snapshot,
+        events: run.events(),
         settings: &Settings::default(),
         printed: text,
         refused: text,
@@ -40,7 +40,7 @@ fn holds(condition: &Condition, text: &str) -> bool {
 
 #[test]
 fn an_event_is_shown_in_new_words_and_matched_in_the_released_ones() {
-    let events = run().events;
+    let events = run().events().to_vec();
     let cases = [
         ("As planned: killed broker 2.", "The script killed broker 2."),
         ("Broker 2 died.", "Broker 2 crashed."),
@@ -56,7 +56,7 @@ fn an_event_is_shown_in_new_words_and_matched_in_the_released_ones() {
 
 #[test]
 fn a_skipped_script_command_keeps_its_released_event_data() {
-    let texts: Vec<String> = run().events.iter().map(Event::to_string).collect();
+    let texts: Vec<String> = run().events().iter().map(Event::to_string).collect();
     let released = "Refused: NOT_APPLICABLE: There is no reader \"ghost\". There is none yet. (consumer)";
     assert!(texts.iter().any(|text| text == released), "{texts:?}");
 }

@@ -1,11 +1,11 @@
 //! Answers that follow from hashing or arithmetic alone. Keys are `user-1` up to a count.
 
+use course::query::keys::{Agreement, Placement, find_client};
+use course::query::{Fraction, Reading};
 use engine::InputError;
-use partitioner::{Client, SignRule};
+use partitioner::SignRule;
 use serde::Deserialize;
 use sizelab::{BATCH_SIZE, BUFFER_MEMORY, Sizing};
-
-use super::list;
 
 /// A named calculation, tagged by `name`.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -37,68 +37,47 @@ pub enum Calculation {
 }
 
 impl Calculation {
-    pub(super) fn result(&self) -> Result<String, InputError> {
-        let java = client("java")?;
-        let kept = |count: u32, counts: &[u32]| {
-            let stays =
-                |key: &String| counts.windows(2).all(|pair| place(java, key, pair[0]) == place(java, key, pair[1]));
-            keys(count).filter(stays).count() as u64
+    pub(super) fn result(&self) -> Result<Reading, InputError> {
+        let java = Placement::new("java", 1)?;
+        let compare = |keys: u32, placements: &[Placement]| {
+            Agreement::of((1..=keys).map(|number| format!("user-{number}")).collect(), placements)
         };
-        let agreeing = |other: &Client, count: u32, partitions: u32| {
-            keys(count).filter(|key| place(java, key, partitions) == place(other, key, partitions)).count()
-        };
+        let against_java =
+            |keys: u32, other: Placement| compare(keys, &[Placement { partitions: other.partitions, ..java }, other]);
         Ok(match self {
-            Calculation::KeysMoved { keys, counts } => percent(u64::from(*keys) - kept(*keys, counts), (*keys).into()),
-            Calculation::KeysKept { keys, counts } => percent(kept(*keys, counts), (*keys).into()),
-            Calculation::StableRemainders { counts } => {
-                let stays = |hash: &u32| counts.iter().all(|count| hash.checked_rem(*count) == Some(*hash));
-                list((0..counts.last().copied().unwrap_or(0)).filter(stays))
+            Calculation::KeysMoved { keys, counts } | Calculation::KeysKept { keys, counts } => {
+                let placements: Vec<_> = counts.iter().map(|&partitions| Placement { partitions, ..java }).collect();
+                let (keys, is_kept) = (compare(*keys, &placements)?, matches!(self, Calculation::KeysKept { .. }));
+                keys.share(if is_kept { &keys.same } else { &keys.different }).percent(1)
             }
-            Calculation::Agreeing { client: id, keys, partitions } => {
-                agreeing(client(id)?, *keys, *partitions).to_string()
+            Calculation::StableRemainders { counts } => (0..counts.iter().copied().min().unwrap_or(0)).collect(),
+            Calculation::Agreeing { client, keys, partitions } => {
+                against_java(*keys, Placement::new(client, *partitions)?)?.same.len().into()
             }
             Calculation::MatchingJava { clients, keys, partitions } => {
-                let clients = clients.iter().map(|id| client(id)).collect::<Result<Vec<_>, _>>()?;
-                let matching =
-                    clients.into_iter().filter(|other| agreeing(other, *keys, *partitions) == *keys as usize);
-                list(matching.map(|client| client.id))
+                let mut matching = Vec::new();
+                for id in clients {
+                    let other = Placement::new(id, *partitions)?;
+                    matching.extend(against_java(*keys, other)?.different.is_empty().then_some(other.client.id));
+                }
+                matching.into()
             }
-            Calculation::Misplaced { unsigned, keys: count, partitions } => {
-                let rule = if *unsigned { SignRule::Unsigned } else { SignRule::AbsFirst };
-                let other =
-                    |key: &String| rule.partition(partitioner::hash::murmur2::murmur2(key.as_bytes()), *partitions);
-                list(keys(*count).filter(|key| other(key) != place(java, key, *partitions)))
+            Calculation::Misplaced { unsigned, keys, partitions } => {
+                let sign = Some(if *unsigned { SignRule::Unsigned } else { SignRule::AbsFirst });
+                against_java(*keys, Placement { sign, partitions: *partitions, ..java })?.different.into()
             }
-            Calculation::NullKey { client: id, partitions } => list(client(id)?.partition(None, *partitions)),
+            Calculation::NullKey { client, partitions } => find_client(client)?.partition(None, *partitions).into(),
             // Commit n is made with epoch n - 1, and an epoch is exhausted one below the largest 16-bit number.
-            Calculation::EpochExhaustion => i16::MAX.to_string(),
-            Calculation::PoolShare { batches } => percent(batches * BATCH_SIZE, BUFFER_MEMORY),
+            Calculation::EpochExhaustion => i32::from(i16::MAX).into(),
+            Calculation::PoolShare { batches } => Fraction(batches * BATCH_SIZE, BUFFER_MEMORY).percent(1),
             Calculation::Backlog { records_per_second, seconds, records_per_batch } => {
-                (records_per_second * seconds).div_ceil((*records_per_batch).max(1)).to_string()
+                (records_per_second * seconds).div_ceil((*records_per_batch).max(1)).into()
             }
             Calculation::PartitionsNeeded { consume } => {
                 let mut sizing = Sizing::default();
                 sizing.set("consume", consume)?;
-                sizing.plan()?.need_whole.to_string()
+                sizing.plan()?.need_whole.into()
             }
         })
     }
-}
-
-fn client(id: &str) -> Result<&'static Client, InputError> {
-    partitioner::client(id).ok_or_else(|| InputError::new("practice.invalid", format!("There is no client \"{id}\".")))
-}
-
-fn keys(count: u32) -> impl Iterator<Item = String> {
-    (1..=count).map(|number| format!("user-{number}"))
-}
-
-fn place(client: &Client, key: &str, partitions: u32) -> Option<u32> {
-    client.partition(Some(key.as_bytes()), partitions)
-}
-
-/// With one decimal.
-fn percent(part: u64, whole: u64) -> String {
-    let tenths = (part * 1_000 + whole / 2) / whole.max(1);
-    format!("{}.{}", tenths / 10, tenths % 10)
 }

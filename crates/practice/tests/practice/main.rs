@@ -3,6 +3,7 @@
 mod catalog;
 mod challenges;
 mod numbers;
+mod queries;
 mod questions;
 
 use std::rc::Rc;

@@ -131,7 +131,7 @@ fn printed(
         for topic in &timeline.snapshot(0).topics {
             got = got.replace(&*topic.topic_id, "<topic-id>");
         }
-        Finding { expected: expected.clone(), got }
+        Finding::new(expected, got)
     }))
 }
 

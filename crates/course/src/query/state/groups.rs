@@ -1,15 +1,13 @@
-//! Values of groups and of memberships.
-//!
-//! Paths are taken apart in `probe.rs`; nothing is computed here that the snapshot does not hold.
+//! The paths of groups and their members.
 
 use engine::Snapshot;
 use engine::event::TopicPartition;
 use engine::group::GroupState;
 use engine::order::Order;
-use engine::snapshot::{ClientProcess, ConsumerSnapshot, GroupMemberSnapshot, GroupSnapshot};
+use engine::snapshot::{ConsumerSnapshot, GroupMemberSnapshot, GroupSnapshot};
 
-use super::transactions::{listed, text};
-use super::{Reading, broker_or_none};
+use super::Reading;
+use super::transactions::{process, text};
 
 /// A value of a group: `group/analytics/state`, `group/analytics/committed/orders-0`, `group/analytics/lag`,
 /// `group/analytics/lag/orders-0`, `group/analytics/read_count`,
@@ -43,13 +41,13 @@ fn field_of(group: &GroupSnapshot, field: &str) -> Option<Reading> {
         "type" => text(group.group_type.name()),
         "is_stable" => Reading::YesNo(group.state == GroupState::Stable),
         "partition" => Reading::Number(u64::from(group.partition)),
-        "coordinator" => broker_or_none(group.coordinator),
-        "epoch" => number(group.epoch),
-        "assignment_epoch" => number(group.assignment_epoch),
+        "coordinator" => group.coordinator.into(),
+        "epoch" => group.epoch.into(),
+        "assignment_epoch" => group.assignment_epoch.into(),
         "assignor" => text(if group.assignor.is_empty() { "none" } else { &group.assignor }),
         "members" => Reading::Number(group.members.len() as u64),
-        // How many partitions each member has, the most first.
-        "split" => listed(counts().into_iter()),
+        // How many partitions each member has, in descending order.
+        "split" => Reading::joined(counts().into_iter()),
         "idle" => Reading::Number(counts().iter().filter(|count| **count == 0).count() as u64),
         "busy" => Reading::Number(counts().iter().filter(|count| **count > 0).count() as u64),
         "joining" => Reading::Number(group.members.iter().filter(|member| member.is_joining).count() as u64),
@@ -60,7 +58,7 @@ fn field_of(group: &GroupSnapshot, field: &str) -> Option<Reading> {
 fn of_member(member: &GroupMemberSnapshot, field: &str) -> Option<Reading> {
     Some(match field {
         "id" => text(&member.member),
-        "epoch" => number(member.epoch),
+        "epoch" => member.epoch.into(),
         "state" => text(member.state.name()),
         "assigned" => partitions(&member.assigned),
         "target" => partitions(&member.target),
@@ -83,7 +81,7 @@ fn lag(snapshot: &Snapshot, name: &str, partition: Option<&str>) -> Reading {
     snapshot.lag(name, &is_asked).map_or_else(|| text("none"), Reading::Number)
 }
 
-/// Records that the consumers of a group have read, those included that have left it.
+/// Records that the consumers of a group have read, including consumers that have left.
 fn read_count(snapshot: &Snapshot, name: &str) -> u64 {
     let is_of = |consumer: &&ConsumerSnapshot| consumer.membership.as_ref().is_some_and(|it| &*it.group == name);
     snapshot.consumers.iter().filter(is_of).map(|consumer| consumer.read_count).sum()
@@ -92,17 +90,8 @@ fn read_count(snapshot: &Snapshot, name: &str) -> u64 {
 /// A value of a consumer that is a member of a group.
 pub(super) fn of_membership(consumer: &ConsumerSnapshot, field: &str) -> Option<Reading> {
     match field {
-        "process" => {
-            return Some(text(match consumer.process {
-                ClientProcess::Running => "running",
-                ClientProcess::Frozen => "frozen",
-                ClientProcess::Crashed => "crashed",
-            }));
-        }
-        "error" => {
-            let error = consumer.error.as_ref();
-            return Some(error.map_or_else(|| text("none"), |error| Reading::Text(error.to_string())));
-        }
+        "process" => return Some(process(consumer.process)),
+        "error" => return Some(consumer.error.as_ref().map(ToString::to_string).into()),
         _ => {}
     }
     let membership = consumer.membership.as_ref()?;
@@ -111,12 +100,15 @@ pub(super) fn of_membership(consumer: &ConsumerSnapshot, field: &str) -> Option<
         "owned_count" => Reading::Number(membership.owned.len() as u64),
         "held" => partitions(&membership.held),
         "paused" => partitions(&membership.paused),
-        "generation" => number(membership.generation),
+        "generation" => membership.generation.into(),
         "member_id" => text(&membership.member),
         "callback" => match &membership.callback {
             Some((callback, of)) => {
                 let callback = callback.name_in(membership.is_librdkafka);
-                Reading::Text(format!("{callback}({})", of.iter().map(name).collect::<Vec<_>>().join(", ")))
+                Reading::Text(format!(
+                    "{callback}({})",
+                    of.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
+                ))
             }
             None => text("none"),
         },
@@ -129,13 +121,5 @@ pub(super) fn of_membership(consumer: &ConsumerSnapshot, field: &str) -> Option<
 fn partitions(list: &[TopicPartition]) -> Reading {
     let mut sorted: Vec<&TopicPartition> = list.iter().collect();
     sorted.order();
-    listed(sorted.into_iter().map(name))
-}
-
-fn name(partition: &TopicPartition) -> String {
-    partition.to_string()
-}
-
-fn number(number: i32) -> Reading {
-    u64::try_from(number).map_or_else(|_| Reading::Text(number.to_string()), Reading::Number)
+    Reading::joined(sorted.into_iter())
 }

@@ -1,15 +1,13 @@
-//! Values of share groups: of their partitions and of their members.
-//!
-//! Paths are taken apart in `probe.rs`; a share group's state and members are those of any group, in `groups.rs`.
+//! The paths of share partitions and share consumers. A share group's state and members are under `group/`.
 
 use engine::Snapshot;
 use engine::share::RecordState;
 
 use super::Reading;
-use super::transactions::{listed, text};
+use super::transactions::text;
 
 /// A value of a share partition: `share/workers/tasks-0/start_offset`, or of all partitions of the group together:
-/// `share/workers/archived`. Nothing is known of a group that has not joined.
+/// `share/workers/archived`. A group that nobody has joined has no share partitions.
 pub(super) fn of_share(snapshot: &Snapshot, group: &str, rest: &[&str]) -> Option<Reading> {
     let (partition, field) = match rest {
         [field] => (None, *field),
@@ -35,11 +33,11 @@ pub(super) fn of_share(snapshot: &Snapshot, group: &str, rest: &[&str]) -> Optio
             let most = known().flat_map(|one| &one.in_flight).map(|record| record.delivery_count).max();
             Reading::Number(most.unwrap_or(0).into())
         }
-        // Who reads it, by name.
+        // The names of the consumers that it is assigned to.
         "members" => {
             let members = snapshot.share_consumers.iter().filter(|member| *member.group == *group);
             let reads = members.filter(|member| member.assigned.iter().any(|at| is_asked(at.to_string())));
-            listed(reads.map(|member| member.name.to_string()))
+            Reading::joined(reads.map(|member| member.name.to_string()))
         }
         _ => return None,
     })

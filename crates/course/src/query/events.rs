@@ -1,0 +1,64 @@
+//! Queries about events of any kind, and about the errors that they report.
+
+use engine::{Duration, Event, EventKind, KafkaError, Outcome, Time};
+
+use super::Run;
+
+/// Selects events by their kind and by part of their released `sentence`, which never changes.
+#[derive(Clone, Copy, Debug)]
+pub struct Filter<'a> {
+    pub kind: &'a str,
+    pub contains: &'a str,
+}
+
+impl<'a> Filter<'a> {
+    pub fn kind(kind: &'a str) -> Filter<'a> {
+        Filter { kind, contains: "" }
+    }
+
+    fn matches(self, event: &Event) -> bool {
+        event.kind.name() == self.kind && (self.contains.is_empty() || event.kind.to_string().contains(self.contains))
+    }
+
+    pub(super) fn first_in(self, events: &[Event]) -> Option<Time> {
+        events.iter().find(|event| self.matches(event)).map(|event| event.moment.time)
+    }
+}
+
+/// The time from the start of the period to the first matching event.
+pub fn first(run: Run<'_>, filter: Filter<'_>) -> Option<Duration> {
+    Some(filter.first_in(run.events)?.since(run.start))
+}
+
+/// The time of the last matching event.
+pub fn last(run: Run<'_>, filter: Filter<'_>) -> Option<Time> {
+    run.events.iter().rfind(|event| filter.matches(event)).map(|event| event.moment.time)
+}
+
+/// Counts matching events, up to the first one that matches `end`.
+pub fn count(run: Run<'_>, filter: Filter<'_>, end: Option<Filter<'_>>) -> usize {
+    let counted = run.events.iter().take_while(|event| !end.is_some_and(|end| end.matches(event)));
+    counted.filter(|event| filter.matches(event)).count()
+}
+
+/// The released `sentence` of each event.
+pub fn sentences(run: Run<'_>) -> impl DoubleEndedIterator<Item = String> {
+    run.events.iter().map(Event::to_string)
+}
+
+/// The outcome of the command that finished last.
+pub fn last_outcome(run: Run<'_>) -> Option<&Outcome> {
+    run.events.iter().rev().find_map(|event| match &event.kind {
+        EventKind::CommandFinished { outcome } => Some(&**outcome),
+        _ => None,
+    })
+}
+
+/// The errors of sends, retried batches and commands.
+pub fn errors(run: Run<'_>) -> impl Iterator<Item = &KafkaError> {
+    run.events.iter().filter_map(|event| match &event.kind {
+        EventKind::SendFailed { error, .. } | EventKind::BatchRetried { error, .. } => Some(&**error),
+        EventKind::CommandFinished { outcome } => outcome.error.as_ref(),
+        _ => None,
+    })
+}

@@ -1,0 +1,185 @@
+//! Checks, predictions, conditions and measures agree where they ask the same thing, also after a user's changes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use course::query::{Reading, Run, clients, logs, records};
+use course::{Condition, Lesson, Observation, Planned, Prediction, Progress, Recording, Settings, acceptance};
+use engine::{Duration, Scenario, Time, Timeline};
+use practice::{Item, Quiz};
+use serde::de::DeserializeOwned;
+
+const SCENARIO: &str = r#"
+    name = "shop"
+    cluster = { brokers = 3 }
+    topic = [{ name = "orders", partitions = 3, replication_factor = 3 }]
+    consumer = [{ name = "A", subscribe = ["orders"], configs = { "group.id" = "g", "auto.offset.reset" = "earliest" } }]
+    [[producer]]
+    name = "p"
+    workload = { topic = "orders", keys = ["user-1", "user-1", "user-2", "user-3", "user-4"], value = "7", every = "1 s" }
+"#;
+
+/// What the user does. Every format reads the run at 20 s.
+const COMMANDS: &str = r#"[
+    { at = "8 s", command = { do = "consumer", name = "B", subscribe = ["orders"], configs = { "group.id" = "g" } } },
+    { at = "19 s", command = { do = "create_partitions", topic = "orders", partitions = 6 } },
+]"#;
+
+/// A number, and how each format that can ask for it does so. `#` stands for the number.
+struct Case {
+    number: u64,
+    check: &'static str,
+    question: &'static str,
+    condition: Option<&'static str>,
+    measure: Option<&'static str>,
+}
+
+const CASES: [Case; 8] = [
+    Case {
+        number: 6,
+        check: "kind = 'state', path = 'topic/orders/partitions', expected = #, RUN",
+        question: "what = 'value', path = 'topic/orders/partitions', at = '20 s', most = 9",
+        condition: Some("when = 'partitions', topic = 'orders', count = #"),
+        measure: Some("what = 'state', path = 'topic/orders/partitions'"),
+    },
+    Case {
+        number: 5,
+        check: "kind = 'states', expected = { 'producer/p/acknowledged' = # }, RUN",
+        question: "what = 'value', path = 'producer/p/acknowledged', at = '20 s', most = 9",
+        condition: Some("when = 'acknowledged', producer = 'p', at_least = #"),
+        measure: Some("what = 'state', path = 'producer/p/acknowledged'"),
+    },
+    Case {
+        number: 1,
+        check: "kind = 'event_count', event = 'partitions_created', expected = #, RUN",
+        question: "what = 'count', kind = 'partitions_created', by = '20 s', most = 9",
+        condition: Some("when = 'seen', kind = 'partitions_created', at_least = #"),
+        measure: Some("what = 'grown'"),
+    },
+    Case {
+        number: 19,
+        check: "kind = 'event_at', event = 'partitions_created', expected_ms = #000, RUN",
+        question: "what = 'when', kind = 'partitions_created', within = '20 s'",
+        condition: None,
+        measure: Some("what = 'when', kind = 'partitions_created'"),
+    },
+    Case {
+        number: 4,
+        check: "kind = 'run_lengths', expected = [#], RUN",
+        question: "what = 'first_run', within = '20 s'",
+        condition: Some("when = 'records', partition = 'orders-2', at_least = #"),
+        measure: Some("what = 'first_run'"),
+    },
+    Case {
+        number: 7,
+        check: "kind = 'rebuilt', topic = 'orders', key = 'user-1', order = [0, 1, 2], expected = '#', RUN",
+        question: "what = 'latest_value', topic = 'orders', key = 'user-1', at = '20 s', most = 9",
+        condition: Some("when = 'state', path = 'record/orders-2/1/value', is = '#'"),
+        measure: Some("what = 'live_values', topic = 'orders', key = 'user-1'"),
+    },
+    Case {
+        number: 1,
+        check: "kind = 'standstill', group = 'g', from = '7 s', moved = #, RUN",
+        question: "what = 'partitions_that_move', group = 'g', from = '7 s', to = '20 s', most = 9",
+        condition: None,
+        measure: None,
+    },
+    Case {
+        number: 1,
+        check: "kind = 'moved', keys = 'user-1..4', from = 3, to = 6, expected = #",
+        question: "what = 'count_that_move', partitions = 6",
+        condition: None,
+        measure: None,
+    },
+];
+
+/// Reads one TOML value.
+fn parse<T: DeserializeOwned>(text: &str) -> T {
+    let mut table: BTreeMap<String, T> = course::read::toml(&format!("value = {text}")).expect(text);
+    table.remove("value").expect(text)
+}
+
+fn scenario() -> Scenario {
+    course::scenario_from_text(SCENARIO).expect("the scenario is valid")
+}
+
+/// The run as a page has it, after the user tried something else and went back.
+fn live() -> Timeline {
+    let mut timeline = Timeline::new(scenario(), ()).expect("the scenario starts");
+    timeline.seek(Time::from_millis(12_000));
+    timeline.act(engine::Command::PauseBroker { broker: 1 }).expect("the broker is running");
+    for Planned { at, command } in parse::<Vec<Planned>>(COMMANDS) {
+        timeline.seek(Time::ZERO + at);
+        timeline.act(command).expect("the command applies");
+    }
+    timeline.seek(Time::from_millis(20_000));
+    timeline
+}
+
+fn check_holds(fields: &str) -> bool {
+    let mut lesson = Lesson::around("shop");
+    let run = format!("stage = {{ act = '{}', until = '20 s', commands = {COMMANDS} }}", lesson.acts[0].id);
+    lesson.checks = vec![parse(&format!("{{ {} }}", fields.replace("RUN", &run)))];
+    acceptance::run(&lesson, &[("shop".to_owned(), scenario())].into()).remove(0).expect(fields).holds()
+}
+
+fn condition_holds(fields: &str) -> bool {
+    let mut timeline = live();
+    parse::<Condition>(&format!("{{ {fields} }}")).holds(&Observation {
+        snapshot: &timeline.snapshot(10),
+        events: &timeline.recent(usize::MAX, &|_| true),
+        settings: &Settings::default(),
+        printed: "",
+        refused: "",
+        panels: &BTreeSet::new(),
+        progress: &Progress::default(),
+        lesson: "shop",
+    })
+}
+
+fn answer(fields: &str) -> Reading {
+    let asked: Prediction =
+        parse(&format!("{{ id = 'q', question = '', compute = {{ {fields} }}, commands = {COMMANDS} }}"));
+    asked.answer(&scenario(), &Settings::default()).expect(fields).into()
+}
+
+fn measure(fields: &str) -> Reading {
+    let question = format!("{{ measures = [{{ {fields} }}], until = '20 s', script = {COMMANDS} }}");
+    let mut item: Item = parse(&format!("{{ stage = 'shop', links = [], question = [{question}] }}"));
+    item.attach("shop", SCENARIO).expect("the scenario is TOML");
+    Reading::parse(&Quiz::new(Rc::new(item)).answer(None).expect(fields).computed)
+}
+
+#[test]
+fn the_four_formats_agree() {
+    for case in CASES {
+        assert_eq!(answer(case.question), Reading::Number(case.number), "{}", case.question);
+        if let Some(fields) = case.measure {
+            assert_eq!(measure(fields), Reading::Number(case.number), "{fields}");
+        }
+        for (number, is_right) in [(case.number, true), (case.number + 1, false)] {
+            let filled = |fields: &str| fields.replace('#', &number.to_string());
+            assert_eq!(check_holds(&filled(case.check)), is_right, "{}", filled(case.check));
+            if let Some(fields) = case.condition.map(filled) {
+                assert_eq!(condition_holds(&fields), is_right, "{fields}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_changed_live_run_reads_like_a_recording_of_its_commands() {
+    let recording = Recording::new(&scenario(), &parse::<Vec<Planned>>(COMMANDS), Duration::from_secs(20)).unwrap();
+    let mut timeline = live();
+    let (snapshot, events) = (timeline.snapshot(10), timeline.recent(usize::MAX, &|_| true));
+    let (live, recorded, start) = (Run::new(&snapshot, &events), recording.run(), Duration::from_secs(7));
+    let downtime = clients::downtime(live.since(start), &timeline, "g");
+    assert_eq!(downtime, clients::downtime(recorded.since(start), &recording, "g"));
+    assert_eq!(measure("what = 'stopped', group = 'g'"), Reading::from(downtime.stopped));
+    let scanned = logs::scanned(live, &timeline, "orders", 2, 3).unwrap();
+    assert_eq!(measure("what = 'scanned', topic = 'orders', partition = 2, offset = 3"), Reading::from(scanned));
+    for run in [live, recorded] {
+        assert_eq!(records::received_values(run, None, "user-1"), ["7", "7"]);
+        assert_eq!([records::lost(run, "orders"), records::lost(run, "deleted")], [Some(0), None]);
+    }
+}
