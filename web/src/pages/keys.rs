@@ -138,8 +138,8 @@ fn counted(view: &View) -> String {
             let (keys, skipped) = (outcome.parsed.keys.len(), outcome.parsed.skipped.count());
             format!(
                 "Read {} and skipped {}. The table shows {}.",
-                plural(keys as u64, "key"),
-                plural(skipped.into(), "line"),
+                units::count(keys as u64, "key"),
+                units::count(skipped, "line"),
                 grouped(rows.len())
             )
         }
@@ -208,12 +208,6 @@ fn Charts(props: &ChartsProps) -> Html {
     }
 }
 
-/// A number of things: "1 key", "30 keys".
-fn plural(number: u64, noun: &str) -> String {
-    let ending = units::agree(number, "", "s");
-    format!("{} {noun}{ending}", grouped(number))
-}
-
 /// An error as a sentence: a capital at its beginning, a full stop at its end.
 fn sentence(error: &str) -> String {
     let mut letters = error.chars();
@@ -224,19 +218,11 @@ fn sentence(error: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{plural, sentence};
+    use super::sentence;
 
     #[test]
     fn errors_become_sentences() {
         assert_eq!(sentence("line 1: é"), "Line 1: é.");
         assert_eq!(sentence("did you mean \"java\"?"), "Did you mean \"java\"?");
-    }
-
-    #[test]
-    fn digits_are_grouped_by_three() {
-        assert_eq!(
-            [0, 1, 999, 1_234_567].map(|count| plural(count, "key")),
-            ["0 keys", "1 key", "999 keys", "1,234,567 keys"]
-        );
     }
 }

@@ -132,7 +132,7 @@ fn created(lab: &Lab, plan: &Plan) -> Html {
     let Some(name) = TOPICS.into_iter().find(|name| plan.topic(name).is_none()) else { return Html::default() };
     let partitions = plan.topics.first().map_or(6, |topic| topic.partitions);
     let onclick = lab.doing(move |lab| lab.try_act(Change::Create(Topic::new(name, partitions))));
-    html! { <button class="button" {onclick}>{ format!("Create {name} with {partitions} partitions") }</button> }
+    html! { <button class="button" {onclick}>{ format!("Create {name} with {}", units::count(partitions, "partition")) }</button> }
 }
 
 /// `payments 6`; a name alone has six partitions.

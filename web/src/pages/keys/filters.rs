@@ -11,7 +11,6 @@ use yew::{
 
 use super::lab::{Lab, Outcome, Shared};
 use super::load::{chosen_place, place_choice};
-use super::plural;
 use crate::ui::controls::TextField;
 
 /// The row of filters. `shown` is the number of keys in the table.
@@ -42,8 +41,8 @@ pub fn filters(lab: &Lab, outcome: &Shared<Outcome>, filter: &Filter, shown: usi
             </div>
             <Sharing lab={lab.clone()} outcome={outcome.clone()} />
             <p class="keys-shown" role="status">{
-                if shown == all { format!("Showing {}", plural(all as u64, "key")) }
-                else { format!("Showing {} of {}", super::grouped(shown as u64), plural(all as u64, "key")) }
+                if shown == all { format!("Showing {}", units::count(all as u64, "key")) }
+                else { format!("Showing {} of {}", super::grouped(shown as u64), units::count(all as u64, "key")) }
             }</p>
         </div>
     }

@@ -4,7 +4,7 @@ use keylab::{Comparison, Overlap, Place, Report, Share};
 use yew::{Html, html};
 
 use super::lab::Outcome;
-use super::{Measure, grouped, plural};
+use super::{Measure, grouped};
 
 impl Measure {
     /// The share that is counted.
@@ -32,7 +32,7 @@ pub fn findings(outcome: &Outcome, measure: Measure) -> Html {
         <>
             { for sentences(report, measure).into_iter().map(|sentence| html! { <p class="keys-answer">{ sentence }</p> }) }
             if sampled < all {
-                <p class="lab-note">{ format!("The picture counts only the first {}. These findings and the tables count all {}.", plural(sampled, "key"), grouped(all)) }</p>
+                <p class="lab-note">{ format!("The picture counts only the first {}. These findings and the tables count all {}.", units::count(sampled, "key"), grouped(all)) }</p>
             }
         </>
     }
@@ -51,7 +51,7 @@ fn sentences(report: &Report, measure: Measure) -> Vec<String> {
                 first.name, second.name
             )
         } else {
-            let of = plural(share.whole, measure.noun());
+            let of = units::count(share.whole, measure.noun());
             format!(
                 "{} and {} pick the same partition for {} of {of} ({share}) when there are {} partitions.",
                 first.name,
@@ -64,7 +64,7 @@ fn sentences(report: &Report, measure: Measure) -> Vec<String> {
     if let ([first, ..], [from, .., to]) = (clients, counts) {
         let share = measure.of(report.moves(0, 0, counts.len() - 1));
         if share.whole > 0 {
-            let of = plural(share.whole, measure.noun());
+            let of = units::count(share.whole, measure.noun());
             sentences.push(format!(
                 "With {}, growing from {from} to {to} partitions moves {} of {of} ({share}).",
                 first.name,

@@ -203,7 +203,7 @@ impl Lab {
     /// Replaces the input by a text; a long one is kept outside the text field.
     pub fn put_text(&self, text: &str) {
         if text.len() > TYPED_BYTES_MAX {
-            let name = format!("Pasted text, {}", size_text(text.len() as f64));
+            let name = format!("Pasted text, {}", units::bytes(text.len() as u64));
             self.put(Source::Pasted(text.as_bytes().into()), AttrValue::default(), Some(name.into()));
         } else {
             let text = AttrValue::from(text.to_owned());
@@ -213,7 +213,7 @@ impl Lab {
 
     /// Replaces the input by a file.
     pub fn put_file(&self, file: web_sys::File) {
-        let name = format!("{}, {}", file.name(), size_text(file.size()));
+        let name = format!("{}, {}", file.name(), units::bytes(file.size() as u64));
         self.put(Source::File(file), AttrValue::default(), Some(name.into()));
     }
 
@@ -373,14 +373,5 @@ impl Lab {
         change(&mut self.0.view.borrow_mut());
         let changed = self.0.changed.borrow().clone();
         changed.emit(());
-    }
-}
-
-/// A size in bytes, for reading.
-fn size_text(bytes: f64) -> String {
-    match bytes {
-        bytes if bytes >= 1_048_576.0 => format!("{:.1} MiB", bytes / 1_048_576.0),
-        bytes if bytes >= 1_024.0 => format!("{:.0} KiB", bytes / 1_024.0),
-        bytes => format!("{bytes:.0} bytes"),
     }
 }

@@ -9,7 +9,7 @@ use yew::{AttrValue, Callback, Html, Properties, UseStateHandle, component, html
 
 use super::lab::{Lab, Outcome, Shared};
 use super::moves::bar;
-use super::{Measure, grouped, plural};
+use super::{Measure, grouped};
 use crate::ui::controls::{Choice, Select};
 
 /// Up to so many partitions each get a row of their own.
@@ -42,7 +42,7 @@ pub fn LoadChart(props: &LoadProps) -> Html {
             { place_choice(plan, &wanted) }
             { bars(props, place) }
             if apart.keys > 0 {
-                <p class="lab-note">{ format!("This client has no fixed partition for {} ({}).", plural(apart.keys, "key"), plural(apart.records, "record")) }</p>
+                <p class="lab-note">{ format!("This client has no fixed partition for {} ({}).", units::count(apart.keys, "key"), units::count(apart.records, "record")) }</p>
             }
             { heaviest(props, place) }
             { busiest_table(props, plan) }
@@ -154,7 +154,7 @@ fn heaviest(props: &LoadProps, place: Place) -> Html {
         let share = Share { part: keys.weight(key), whole: keys.weight_total() };
         html! {
             <li key={key}><span class="mono">{ parse.encoding.show(keys.key(key)) }</span>
-            { format!(": {} ({share}), {partition}", plural(keys.weight(key), "record")) }</li>
+            { format!(": {} ({share}), {partition}", units::count(keys.weight(key), "record")) }</li>
         }
     };
     html! {
@@ -177,7 +177,7 @@ fn busiest_table(props: &LoadProps, plan: &Plan) -> Html {
             <div class="table-frame" tabindex="0" role="region" aria-label="Busiest partition of each client and count">
                 <table class="table">
                     <thead><tr><th scope="col">{ "Client" }</th>
-                        { for plan.counts().iter().map(|count| html! { <th key={*count} scope="col" class="number">{ format!("{count} partitions") }</th> }) }
+                        { for plan.counts().iter().map(|count| html! { <th key={*count} scope="col" class="number">{ units::count(*count, "partition") }</th> }) }
                     </tr></thead>
                     <tbody>
                         { for plan.clients().iter().enumerate().map(|(client, entry)| html! {

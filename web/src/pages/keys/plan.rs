@@ -99,7 +99,7 @@ fn count_chip(count: u32, remove: &Callback<u32>) -> Html {
     html! {
         <li key={count} class="chip">
             <span class="mono">{ count }</span>
-            <button {onclick} aria-label={format!("Remove {count} partitions")}>{ "×" }</button>
+            <button {onclick} aria-label={format!("Remove {}", units::count(count, "partition"))}>{ "×" }</button>
         </li>
     }
 }

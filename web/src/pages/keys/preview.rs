@@ -4,8 +4,8 @@ use keylab::{Column, Layout, ParseOptions, Parsed, SkippedLines};
 use web_sys::HtmlElement;
 use yew::{Callback, Html, NodeRef, Properties, classes, component, html};
 
+use super::grouped;
 use super::lab::{Lab, Shared};
-use super::{grouped, plural};
 
 /// The list of skipped lines starts open if it has at most this many.
 const OPEN_LINES_MAX: u32 = 20;
@@ -110,7 +110,7 @@ fn skipped_lines(skipped: &SkippedLines) -> Html {
     let unlisted = skipped.count() as usize - skipped.listed().len();
     html! {
         <details class="keys-skipped" open={skipped.count() <= OPEN_LINES_MAX}>
-            <summary>{ plural(skipped.count().into(), "skipped line") }</summary>
+            <summary>{ units::count(skipped.count().into(), "skipped line") }</summary>
             <div class="table-frame" tabindex="0" role="region" aria-label="Skipped lines">
                 <table class="table">
                     <thead><tr><th scope="col" class="number">{ "Line" }</th><th scope="col">{ "Text" }</th><th scope="col">{ "Reason" }</th></tr></thead>
@@ -141,7 +141,7 @@ pub fn input_summary(parsed: &Parsed, report: &NodeRef) -> Html {
         parts.extend(layout.count_column.map(|column| format!("Count: {}.", layout.columns[column])));
     }
     let warnings = [(notes.len() as u64, "note"), (skipped.count().into(), "skipped line")];
-    let warnings: Vec<String> = warnings.iter().filter(|it| it.0 > 0).map(|it| plural(it.0, it.1)).collect();
+    let warnings: Vec<String> = warnings.iter().filter(|it| it.0 > 0).map(|it| units::count(it.0, it.1)).collect();
     if parts.is_empty() && warnings.is_empty() {
         return Html::default();
     }

@@ -10,7 +10,6 @@ use yew::{
 };
 
 use super::lab::{Lab, View};
-use super::plural;
 use crate::ui::controls::copy;
 
 /// What can leave.
@@ -42,7 +41,7 @@ pub fn SharePanel(props: &ShareProps) -> Html {
         <section class="lab-card keys-share" aria-labelledby="keys-share-title">
             <h2 id="keys-share-title">{ "Export and share" }</h2>
             <div class="lab-row">
-                <button class="button primary" onclick={export} disabled={props.busy}>{ format!("Export {} as CSV", plural(props.rows as u64, "key")) }</button>
+                <button class="button primary" onclick={export} disabled={props.busy}>{ format!("Export {} as CSV", units::count(props.rows as u64, "key")) }</button>
                 <label class="check"><input type="checkbox" checked={*guard} onchange={check(&guard)} />
                     { "Put an apostrophe before keys that a spreadsheet would run as formulas" }</label>
             </div>

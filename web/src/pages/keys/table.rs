@@ -155,7 +155,7 @@ fn head(props: &TableProps) -> Html {
                         <th scope="col" class="number client">{ "Hash" }</th>
                         { for plan.counts().iter().enumerate().map(|(index, count)| {
                             let order = Order::Partition(Place { client, count: index });
-                            html! { <th key={*count} scope="col" class="number" aria-sort={sorted(props.order == order, "ascending")}>{ sort(props, &format!("{count} partitions"), order) }</th> }
+                            html! { <th key={*count} scope="col" class="number" aria-sort={sorted(props.order == order, "ascending")}>{ sort(props, &units::count(*count, "partition"), order) }</th> }
                         }) }
                     </>
                 }) }
@@ -253,7 +253,7 @@ fn details(props: &TableProps, position: usize) -> Html {
             let others = report.loads(place)[partition as usize].keys;
             let label = format!(
                 "Show the {} in {}",
-                super::plural(others, "key"),
+                units::count(others, "key"),
                 filters::place_text(&props.outcome, place, partition)
             );
             html! { <button class="link" {onclick}>{ label }</button> }

@@ -38,7 +38,7 @@ pub fn History(HistoryProps { session, on_branch }: &HistoryProps) -> Html {
     let branch = |&BranchInfo { id, forked, end, command_count }: &BranchInfo| {
         let words =
             format!("Reopen the branch that ran to {} with {}", end.time, units::count(command_count, "more command"));
-        html! { <li><button type="button" onclick={on_branch.reform(move |_| id)}><time>{ forked.time.to_string() }</time>{ words }</button></li> }
+        html! { <li><button type="button" onclick={on_branch.reform(move |_| id)}><time>{ units::clock(forked.time.0, 3) }</time>{ words }</button></li> }
     };
     html! {
         <div class="panel play-history">

@@ -7,6 +7,7 @@ use engine::{InputError, Scenario};
 use gloo_timers::callback::Interval;
 use import::file::{self, FileText};
 use import::{Pasted, Skipped};
+use units::count;
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlDialogElement, HtmlTextAreaElement};
 use yew::{
@@ -177,10 +178,6 @@ fn with_pasted(area: &HtmlTextAreaElement, added: &str) -> String {
     format!("{}{added}{}", value.slice(0, start), value.slice(end, value.length()))
 }
 
-fn count(number: usize, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
-}
-
 fn understood(Pasted { scenario, report }: &Pasted) -> Html {
     html! {
         <>
@@ -214,7 +211,7 @@ fn summary(sources: &[&str], scenario: &Scenario) -> String {
         Brokers::Count(brokers) => count(*brokers as usize, "broker"),
         Brokers::List(brokers) => {
             let ids: Vec<String> = brokers.iter().map(|broker| broker.id.to_string()).collect();
-            format!("broker{} {}", if ids.len() == 1 { "" } else { "s" }, ids.join(", "))
+            format!("{} {}", units::plural(ids.len(), "broker"), ids.join(", "))
         }
     });
     format!("{}: {}.", sources.join(" and ").replace(" and A ", " and a "), parts.join(", "))

@@ -84,7 +84,7 @@ fn NewStep(RecorderProps { playground, onclose }: &RecorderProps) -> Html {
     let error = error.as_ref().filter(|(refused, _)| *refused == draft).map(|(_, reason)| reason.as_str());
     html! {
         <form class="record-form" aria-label="New step" ref={form} {onsubmit}>
-            <h3>{ format!("New step at {now}") }</h3>
+            <h3>{ format!("New step at {}", units::clock(now.0, 3)) }</h3>
             { caption_fields(playground, &draft, error, |recording| Some(&mut recording.draft)) }
             <div class="button-row">
                 { view_picker(view, &onview) }

@@ -124,10 +124,7 @@ fn describe(link: &str) -> Option<(String, String)> {
         LinkScenario::Full(scenario) => &scenario.name,
     };
     let name = Example::find(name).map_or(name.as_str(), |example| example.title);
-    let commands = match shared.commands.len() {
-        1 => "1 command".to_owned(),
-        count => format!("{count} commands"),
-    };
+    let commands = units::count(shared.commands.len(), "command");
     Some((if name.is_empty() { "Your scenario" } else { name }.to_owned(), commands))
 }
 

@@ -14,10 +14,7 @@ pub fn cost(sizing: &Sizing, plan: &Plan) -> Html {
     let groups: Vec<String> = plan.even_groups.iter().map(u32::to_string).collect();
     let even = match groups.is_empty() {
         true => "This count does not split evenly among any group of 2 to 24 consumers.".to_owned(),
-        false => format!(
-            "This count splits evenly among {} consumers.",
-            units::alternatives(&groups)
-        ),
+        false => format!("This count splits evenly among {} consumers.", units::alternatives(&groups)),
     };
     let row = |what: &'static str, value: fn(&Plan) -> String| {
         html! { <tr key={what}><th scope="row">{ what }</th><td>{ value(plan) }</td><td>{ value(&many) }</td></tr> }
@@ -73,5 +70,5 @@ fn rounded(plan: &Plan) -> u64 {
 }
 
 fn share(bytes: u64) -> String {
-    format!("{} KiB, {}% of buffer.memory", grouped(bytes / 1_024), bytes * 100 / BUFFER_MEMORY)
+    format!("{}, {}% of buffer.memory", units::memory(bytes), bytes * 100 / BUFFER_MEMORY)
 }

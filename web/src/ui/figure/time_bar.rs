@@ -147,7 +147,8 @@ fn button(session: &Session, glyph: &'static str, label: impl Into<AttrValue>, j
 }
 
 fn branch_button(props: &TimeBarProps, id: u64, time: Time) -> Html {
-    let (props, label) = (props.clone(), format!("Restore the future that was set aside at {time}"));
+    let (props, label) =
+        (props.clone(), format!("Restore the future that was set aside at {}", units::clock(time.0, 3)));
     let onclick = move |_| match &props.on_branch {
         Some(on_branch) => on_branch.emit(id),
         None => {
@@ -185,8 +186,7 @@ fn pace_toggle(session: &Session, pace: PaceMode) -> Html {
 
 /// `0.25×`, `10×`.
 fn speed_name(thousandths: u32) -> String {
-    let text = format!("{}.{:03}", thousandths / 1_000, thousandths % 1_000);
-    format!("{}×", text.trim_end_matches('0').trim_end_matches('.'))
+    units::decimal(thousandths.into(), 1_000, 3) + "×"
 }
 
 #[cfg(test)]

@@ -40,7 +40,7 @@ fn dots(session: &Session) -> Vec<Dot> {
     moments.dedup_by(|next, kept| next.progress - kept.progress < DOT_PITCH_MIN);
     let dot = |moment: player::KeyMoment| Dot {
         progress: moment.progress,
-        label: format!("{} · {}", seconds(moment.time, false), moment.label),
+        label: format!("{} · {}", clock(moment.time, false), moment.label),
         tone: if moment.is_past { moment.tone } else { Tone::Wire },
     };
     moments.into_iter().map(dot).collect()
@@ -115,7 +115,7 @@ impl Slider {
             session.query(|player| (player.progress(), player.shown_time(), player.horizon()));
         set(&self.fill, "width", &percent(progress));
         set(&self.head, "x", &percent(progress));
-        let text = format!("t = {}", seconds(now, is_playing));
+        let text = format!("t = {}", clock(now, is_playing));
         if is_playing && *self.shown_text.borrow() == text {
             return;
         }
@@ -203,11 +203,8 @@ fn percent(share: f32) -> String {
 }
 
 /// `2.4 s` while playing, `2.407 s` when paused.
-fn seconds(time: Time, is_playing: bool) -> String {
-    match is_playing || time.millis().is_multiple_of(100) {
-        true => format!("{}.{} s", time.millis() / 1_000, time.millis() % 1_000 / 100),
-        false => time.to_string(),
-    }
+fn clock(time: Time, is_playing: bool) -> String {
+    units::clock(time.0, if is_playing || time.millis().is_multiple_of(100) { 1 } else { 3 })
 }
 
 #[cfg(test)]
@@ -217,13 +214,14 @@ mod tests {
     #[test]
     fn the_time_is_rounded_while_playing_and_exact_when_paused() {
         let cases = [
+            (633_600_000_000, false, "7 d 8 h"),
             (0, false, "0.0 s"),
             (2_400_000, false, "2.4 s"),
             (1_634_512, false, "1.634 s"),
             (1_634_512, true, "1.6 s"),
         ];
         for (micros, is_playing, expected) in cases {
-            assert_eq!(seconds(Time(micros), is_playing), expected);
+            assert_eq!(clock(Time(micros), is_playing), expected);
         }
     }
 }

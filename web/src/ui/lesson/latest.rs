@@ -22,7 +22,7 @@ pub struct LatestProps {
 #[component]
 pub fn Latest(props: &LatestProps) -> Html {
     let latest = use_selector(&props.session, Rate::Table, |session| key_moment(session).or_else(|| event(session)));
-    let line = latest.map(|(time, words)| format!("{time} · {words}")).unwrap_or_default();
+    let line = latest.map(|(time, words)| format!("{} · {words}", units::clock(time.0, 3))).unwrap_or_default();
     html! { <p class="drawer-latest" title={line.clone()}>{ line }</p> }
 }
 

@@ -111,10 +111,10 @@ fn record(session: &Session, snapshot: &Snapshot, name: &str) -> Option<Html> {
                 .as_ref()
                 .map_or_else(|| text("none (tombstone)"), |value| html! { <code>{ value.to_string() }</code> }),
         ),
-        ("value size", text(format!("{} B", record.value_size))),
+        ("value size", text(units::bytes(record.value_size.into()))),
         ("producer", text(&record.producer)),
-        ("send() at", text(record.timestamp)),
-        ("appended at", text(held.appended.time)),
+        ("send() at", text(units::clock(record.timestamp.0, 3))),
+        ("appended at", text(units::clock(held.appended.time.0, 3))),
         (
             "readable",
             text(if held.offset < partition.high_watermark { "yes, below the high watermark" } else { "not yet" }),
@@ -134,7 +134,7 @@ fn message(snapshot: &Snapshot, name: &str) -> Option<Html> {
     let message = snapshot.in_flight.iter().find(|known| known.id == id)?;
     let kind = if message.is_response { "response" } else { "request" };
     let batches: Html = message.batches.iter().map(|batch| {
-        html! { <li>{ format!("{}-{}: {} records, {} B", batch.partition.topic, batch.partition.partition, batch.records.len(), batch.size_bytes) }</li> }
+        html! { <li>{ format!("{}-{}: {}, {}", batch.partition.topic, batch.partition.partition, units::count(batch.records.len(), "record"), units::bytes(batch.size_bytes.into())) }</li> }
     }).collect();
     let error =
         message.error.as_ref().map_or_else(|| text("none"), |error| html! { <code>{ error.to_string() }</code> });
@@ -143,8 +143,8 @@ fn message(snapshot: &Snapshot, name: &str) -> Option<Html> {
         vec![
             ("from", text(node_name(&message.from))),
             ("to", text(node_name(&message.to))),
-            ("sent", text(message.sent.time)),
-            ("arrives", text(message.arrives)),
+            ("sent", text(units::clock(message.sent.time.0, 3))),
+            ("arrives", text(units::clock(message.arrives.0, 3))),
             (
                 "batches",
                 if message.batches.is_empty() {

@@ -134,7 +134,7 @@ fn row(session: &Session, side: usize, event: &Event, snapshot: &Snapshot, is_no
     let link = |event: &Event| {
         let (session, moment) = (session.clone(), event.moment);
         let onclick = Callback::from(move |_| session.queue(move |player| player.seek_moment(side, moment)));
-        html! { <button {onclick} title="Go to this moment"><time>{ moment.time.to_string() }</time><span>{ sentence(event, snapshot) }</span></button> }
+        html! { <button {onclick} title="Go to this moment"><time>{ units::clock(moment.time.0, 3) }</time><span>{ sentence(event, snapshot) }</span></button> }
     };
     let causes = asked.as_ref().filter(|(about, _)| about == event).map(|(_, causes)| causes);
     let ask = {

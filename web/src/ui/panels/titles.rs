@@ -39,7 +39,7 @@ fn name(own: &Scenario, other: &Scenario) -> String {
         return format!("{} · written by {client}", topic(own));
     }
     if partitions(own) != partitions(other) {
-        return format!("{} · {} partitions", topic(own), partitions(own).unwrap_or(1));
+        return format!("{} · {}", topic(own), units::count(partitions(own).unwrap_or(1), "partition"));
     }
     topic(own)
 }

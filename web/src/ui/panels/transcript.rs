@@ -65,7 +65,7 @@ fn Entry(EntryProps { entry }: &EntryProps) -> Html {
     html! {
         <div>
             <p class="prompt">
-                <time>{ entry.time.to_string() }</time><u>{ " $ " }</u>{ shown }
+                <time>{ units::clock(entry.time.0, 3) }</time><u>{ " $ " }</u>{ shown }
                 if !rest.is_empty() { { format!("… ({} more characters)", rest.chars().count()) } }
             </p>
             { for entry.output.iter().map(|(is_error, text)| html! { <Printed is_error={*is_error} text={text.clone()} /> }) }

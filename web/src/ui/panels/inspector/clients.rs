@@ -17,7 +17,7 @@ pub(super) fn producer(session: &Session, snapshot: &Snapshot, name: &str) -> Op
     let knows = found
         .metadata
         .iter()
-        .map(|(topic, count)| format!("{topic}: {count} partitions"))
+        .map(|(topic, count)| format!("{topic}: {}", units::count(*count, "partition")))
         .collect::<Vec<_>>()
         .join(", ");
     let refresh = match (found.metadata_refreshed, found.metadata_due) {
@@ -27,13 +27,13 @@ pub(super) fn producer(session: &Session, snapshot: &Snapshot, name: &str) -> Op
     };
     let batches: Html = found.batches.iter().map(|batch| {
         let way = if batch.is_in_flight { "in flight" } else { "open" };
-        html! { <li>{ format!("{}-{}: {} records, {} B, {way}", batch.topic, batch.partition, batch.record_count, batch.size_bytes) }</li> }
+        html! { <li>{ format!("{}-{}: {}, {}, {way}", batch.topic, batch.partition, units::count(batch.record_count, "record"), units::bytes(batch.size_bytes.into())) }</li> }
     }).collect();
     let last = found.last.as_ref().map_or_else(|| text("nothing yet"), |last| {
         let why = match &last.decision {
             Decision::Explicit => "the partition was set explicitly".to_owned(),
             Decision::Hashed { explanation } => explanation.sentence(),
-            Decision::Keyless { partitions, .. } => format!("chosen from {partitions} partitions without hashing a key"),
+            Decision::Keyless { partitions, .. } => format!("chosen from {} without hashing a key", units::count(*partitions, "partition")),
         };
         html! { <>{ key_chip(&session.key_styles(), &last.record) }{ format!(" to {}-{}: {why}", last.topic, last.partition) }</> }
     });
@@ -100,7 +100,10 @@ fn identity(found: &ProducerSnapshot) -> Vec<(&'static str, Html)> {
 fn held(found: &ProducerSnapshot) -> Vec<String> {
     let mut held: Vec<_> = found.buffer.batches.iter().collect();
     held.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
-    held.into_iter().take(8).map(|(partition, count)| format!("{partition}: {count} batches")).collect()
+    held.into_iter()
+        .take(8)
+        .map(|(partition, count)| format!("{partition}: {}", units::count(*count, "batch")))
+        .collect()
 }
 
 /// A reader or a member: where it stands and from where it reads.
@@ -127,7 +130,10 @@ pub(super) fn consumer(snapshot: &Snapshot, name: &str) -> Option<Html> {
         ("aborted records skipped", text(reader.skipped_count)),
         ("client.rack", text(reader.rack.as_deref().unwrap_or("none"))),
         ("records read", text(reader.read_count)),
-        ("bytes read", text(format!("{near} B from its own rack, {far} B from other racks"))),
+        (
+            "bytes read",
+            text(format!("{} from its own rack, {} from other racks", units::bytes(near), units::bytes(far))),
+        ),
         ("positions", items(&positions, "none")),
     ]);
     Some(facts(text(format!("Consumer {name}")), rows))

@@ -30,8 +30,8 @@ pub(super) fn broker(session: &Session, side: usize, name: &str) -> Option<Html>
             ("fenced", is(broker.is_fenced, "yes: it cannot lead a partition or join an ISR", "no")),
             ("controller", is(broker.is_controller, "active controller", "no")),
             ("rack", text(broker.rack.as_deref().unwrap_or("none"))),
-            ("leader of", text(format!("{} partitions", broker.leader_count))),
-            ("stores", text(format!("{count} replicas, {bytes} B"))),
+            ("leader of", text(units::count(broker.leader_count, "partition"))),
+            ("stores", text(format!("{}, {}", units::count(count, "replica"), units::bytes(bytes)))),
             ("queued Produce requests", text(broker.queue_size)),
             ("time per Produce request", text(broker.produce_time)),
             ("replica fetching", is(broker.fetches_held, "paused", "running")),
@@ -51,7 +51,7 @@ pub(super) fn partition(session: &Session, side: usize, name: &str) -> Option<Ht
         ("last stable offset", text(found.last_stable_offset)),
         ("log end offset", text(found.log_end_offset)),
         ("records", text(found.record_count)),
-        ("size", text(format!("{} B", found.size_bytes))),
+        ("size", text(units::bytes(found.size_bytes))),
         (
             "effective configs",
             items(&in_force(session, side, &ConfigsOf::Topic(topic.name.to_string())), "all defaults"),
@@ -91,7 +91,7 @@ pub(super) fn replica(session: &Session, side: usize, name: &str) -> Option<Html
             "segments",
             text(format!("{}, active segment starts at offset {}", log.segment_count, log.active_base_offset)),
         ),
-        ("size", text(format!("{} B", log.size_bytes))),
+        ("size", text(units::bytes(log.size_bytes))),
         ("compacted up to offset", text(log.clean_until)),
         ("leader epochs", items(&epochs, "none yet")),
     ];

@@ -31,8 +31,8 @@ pub(super) fn group(session: &Session, side: usize, snapshot: &Snapshot, name: &
     rows.push((
         "paused",
         text(format!(
-            "{} partitions now, {} summed over partitions",
-            paused.now,
+            "{} now, {} summed over partitions",
+            units::count(paused.now, "partition"),
             units::duration(paused.partition_time.0)
         )),
     ));
@@ -113,7 +113,7 @@ pub(super) fn membership(snapshot: &Snapshot, reader: &ConsumerSnapshot) -> Vec<
             text(format!("{}({})", callback.name_in(known.is_librdkafka), list(partitions))),
         ));
     }
-    rows.extend(known.busy_until.map(|until| ("busy until", text(until))));
+    rows.extend(known.busy_until.map(|until| ("busy until", text(units::clock(until.0, 3)))));
     rows.extend(known.heartbeat_due.map(|due| ("next heartbeat", text(due))));
     rows
 }

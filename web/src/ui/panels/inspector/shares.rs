@@ -41,12 +41,9 @@ pub(super) fn member(snapshot: &Snapshot, found: &ShareConsumerSnapshot) -> Html
         ("assignment", text(groups::list(&found.assigned))),
         ("acquired records", items(&held, "none")),
     ];
-    rows.extend(
-        found
-            .working_on
-            .as_ref()
-            .map(|work| ("processing", text(format!("{}@{} until {}", work.partition, work.offset, work.until)))),
-    );
+    rows.extend(found.working_on.as_ref().map(|work| {
+        ("processing", text(format!("{}@{} until {}", work.partition, work.offset, units::clock(work.until.0, 3))))
+    }));
     rows.extend([
         ("records polled", text(found.read_count)),
         ("acknowledged", text(format!("{accepted} ACCEPT, {released} RELEASE, {rejected} REJECT"))),

@@ -84,7 +84,7 @@ pub(super) fn marker(snapshot: &Snapshot, name: &str) -> Option<Html> {
     let mut rows = vec![
         ("partition", text(partition_name)),
         ("offset", text(offset)),
-        ("appended at", text(held.appended.time)),
+        ("appended at", text(units::clock(held.appended.time.0, 3))),
         ("producer id", text(origin.producer_id)),
         ("epoch", text(origin.epoch)),
     ];
