@@ -6,7 +6,9 @@
 
 mod archive;
 pub mod comparison;
+mod drag;
 pub mod event_filter;
+mod focus_names;
 pub mod hash_strip;
 mod lesson;
 mod look_ahead;
@@ -17,20 +19,27 @@ mod position;
 mod projector;
 mod reel;
 mod run_stats;
+mod runs;
 mod sampling;
 mod share_members;
 mod simulated;
+mod terminal;
+mod transport;
+mod viewport;
 
+pub use archive::causes;
+pub use drag::Drag;
+pub use focus_names::focus_names;
 pub use lesson::{
     FORMATS, Format, LessonReport, LessonRunner, News, Opening, Page, Poster, Preview, Problem, ReviewedStep, Severity,
     Shipped, Verdict, Verdicts, check_lesson, check_opened, review, shown_names,
 };
 pub use pacing::PaceMode;
-pub use player::{
-    Changed, ConsoleEntry, Drag, Interpreter, Player, SPEED_MAX, SPEED_MIN, TerminalScreen, TerminalTab, memory_error,
-    seek_start,
-};
+pub use player::{Changed, Player};
 pub use position::Position;
 pub use projector::KeyMoment;
 pub use run_stats::RunStats;
+pub use runs::{Runs, memory_error, seek_start};
 pub use simulated::Simulated;
+pub use terminal::{AttachedTerminal, ConsoleEntry, Interpreter, Terminal, TerminalScreen, TerminalTab};
+pub use transport::{SPEED_MAX, SPEED_MIN, Transport};

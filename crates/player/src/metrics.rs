@@ -87,7 +87,7 @@ fn read(timeline: &Timeline<RunStats>) -> Vec<Reading> {
 impl Recorder {
     /// The charts of one of the player's runs, without those for which nobody has reported. The player stays where it is.
     pub fn charts(&mut self, player: &mut Player, side: usize, source: Source) -> Vec<Chart> {
-        let timeline = player.timeline_mut(side);
+        let timeline = &mut player.runs.timelines_mut()[side];
         self.catch_up(timeline);
         let (now, present) = (timeline.now(), read(timeline));
         let samples = self.samples.range(..now).chain([(&now, &present)]);

@@ -34,7 +34,7 @@ fn player(is_busy: bool) -> Player {
 fn frame(player: &mut Player) {
     player.tick(1_000_000);
     let steps = Cell::new(0);
-    player.advance_terminal(&|| steps.replace(steps.get() + 1) < STEPS);
+    player.attach_terminal().advance(&|| steps.replace(steps.get() + 1) < STEPS);
 }
 
 /// Runs frames for as long as `goes_on` holds.
@@ -46,19 +46,19 @@ fn frames_while(player: &mut Player, goes_on: impl Fn(&Player) -> bool) {
             return;
         }
     }
-    panic!("it never ends: {:?}", player.terminal_screen());
+    panic!("it never ends: {:?}", player.terminal.screen());
 }
 
 #[track_caller]
 fn enter(player: &mut Player, text: &str) {
-    assert!(player.enter(text));
-    frames_while(player, Player::is_terminal_busy);
+    assert!(player.attach_terminal().enter(text));
+    frames_while(player, |player| player.terminal.is_busy());
 }
 
 #[track_caller]
 fn interrupt(player: &mut Player) {
-    player.interrupt();
-    frames_while(player, Player::is_terminal_busy);
+    player.attach_terminal().interrupt();
+    frames_while(player, |player| player.terminal.is_busy());
 }
 
 #[track_caller]
@@ -69,7 +69,8 @@ fn play_to_rest(player: &mut Player) {
 /// The output of the last command in the active tab.
 fn output(player: &Player) -> String {
     player
-        .terminal_screen()
+        .terminal
+        .screen()
         .entries
         .last()
         .expect("a command has run")
@@ -80,7 +81,7 @@ fn output(player: &Player) -> String {
 }
 
 fn activity(player: &Player) -> Activity {
-    player.terminal_screen().active.activity
+    player.terminal.screen().active.activity
 }
 
 fn member_count(player: &Player) -> usize {
@@ -99,22 +100,22 @@ fn three_tabs_form_a_group_and_ctrl_c_leaves_it() {
         player.set_view(view);
         for _ in 0..3 {
             enter(player, &format!("{CONSUMER} --group g\necho after $?"));
-            assert!(player.is_playing() && !player.enter("ls"));
-            player.add_tab();
+            assert!(player.is_playing() && !player.attach_terminal().enter("ls"));
+            player.terminal.add_tab();
         }
         play_to_rest(player);
         assert_eq!(member_count(player), 3);
         enter(player, "for p in 0 1 2; do echo v | kcat -b b -P -t t -p $p; done");
         play_to_rest(player);
         for number in 1..=3 {
-            player.select_tab(number);
+            player.terminal.select_tab(number);
             assert_eq!(output(player), "v\n", "{view:?}");
         }
 
         interrupt(player);
         assert_eq!(output(player), "v\n^C\nProcessed a total of 1 messages\nafter 130\n");
-        player.select_tab(2);
-        player.close_tab();
+        player.terminal.select_tab(2);
+        player.attach_terminal().close_tab();
         play_to_rest(player);
         let snapshot = player.snapshot(0, 0);
         let committed: Vec<u64> = snapshot.group_offsets[0].committed.iter().map(|(_, offset)| *offset).collect();
@@ -127,23 +128,23 @@ fn a_producer_sends_each_line_as_it_is_typed() {
     let player = &mut player(false);
     enter(player, &format!("docker exec -it kafka {CONSUMER} --max-messages 2"));
     assert_eq!(activity(player), Activity::Waiting);
-    player.add_tab();
+    player.terminal.add_tab();
     enter(player, &format!("{PRODUCER}; echo status $?"));
-    assert_eq!(player.terminal_screen().active.client.as_deref(), Some("console-producer"));
+    assert_eq!(player.terminal.screen().active.client.as_deref(), Some("console-producer"));
     for (line, count) in [("it's", 1), ("ls", 2)] {
         enter(player, line);
         play_to_rest(player);
         assert_eq!((activity(player), record_count(player)), (Activity::Reading, count));
     }
-    player.end_input();
-    frames_while(player, Player::is_terminal_busy);
+    player.attach_terminal().end_input();
+    frames_while(player, |player| player.terminal.is_busy());
     assert_eq!(output(player), ">it's\n>ls\nstatus 0\n");
-    player.select_tab(1);
+    player.terminal.select_tab(1);
     assert_eq!(output(player), "it's\nls\nProcessed a total of 2 messages\n");
 
     enter(player, PRODUCER);
     player.act(None, &Command::Crash { client: "console-producer".into() }).unwrap();
-    frames_while(player, |player| !player.is_terminal_idle());
+    frames_while(player, |player| !player.terminal.is_idle());
     assert_eq!(output(player), "Killed\n");
 }
 
@@ -171,14 +172,17 @@ fn long_work_shows_progress_and_is_cancelled_with_the_rest_of_the_text() {
         ("while true; do :; done".to_string(), "Running"),
     ] {
         let player = &mut player(true);
-        assert!(player.enter(&format!("{command}\necho next")) && player.enter("echo typed ahead"));
+        assert!(
+            player.attach_terminal().enter(&format!("{command}\necho next"))
+                && player.attach_terminal().enter("echo typed ahead")
+        );
         (0..3).for_each(|_| frame(player));
-        let progress = player.terminal_screen().progress.unwrap();
+        let progress = player.terminal.screen().progress.unwrap();
         assert!(progress.label.ends_with(label) && progress.percent < Some(50), "{progress:?}");
         interrupt(player);
         assert!(output(player).contains("^C\n") && !output(player).contains("next"), "{}", output(player));
         enter(player, "echo $?");
-        assert_eq!((output(player).as_str(), player.transcript().len()), ("130\n", 2), "{command}");
+        assert_eq!((output(player).as_str(), player.terminal.transcript().len()), ("130\n", 2), "{command}");
         let mut producers = player.snapshot(0, 0).producers.into_iter().filter(|producer| &*producer.name != "app");
         assert!(producers.all(|producer| producer.state == engine::snapshot::ProducerState::Closed));
         assert_eq!(player.now(), player.timeline(0).now());
@@ -197,15 +201,15 @@ fn ctrl_c_leaves_a_loop_around_a_consumer() {
 fn tabs_share_files_and_start_with_a_copy_of_the_variables() {
     let player = &mut player(false);
     enter(player, &format!("A=1; alias c='{CONSUMER}'; c --partition 0 > out"));
-    player.add_tab();
+    player.terminal.add_tab();
     enter(player, "echo $A | kcat -b b -P -t t -p 0; A=2");
     play_to_rest(player);
     enter(player, "cat out; alias | wc -l");
     assert_eq!(output(player), "1\n1\n");
-    player.close_tab();
+    player.attach_terminal().close_tab();
     interrupt(player);
     enter(player, "echo $A; cat out");
-    assert_eq!((output(player).as_str(), player.terminal_screen().tabs.len()), ("1\n1\n", 1));
+    assert_eq!((output(player).as_str(), player.terminal.screen().tabs.len()), ("1\n1\n", 1));
 }
 
 /// A consumer that has printed some records, each with its partition and offset.
@@ -263,21 +267,21 @@ fn a_command_stops_with_a_note_when_its_run_is_gone() {
     let check = |change: &dyn Fn(&mut Player), note: &str| {
         let player = &mut consuming();
         change(player);
-        frames_while(player, |player| !player.is_terminal_idle());
+        frames_while(player, |player| !player.terminal.is_idle());
         assert!(output(player).ends_with(note), "{}", output(player));
         enter(player, "echo ready");
         assert_eq!(output(player), "ready\n");
     };
     let undone = "Stopped: this run no longer has the command that started the client.\n";
-    check(&|player| assert!(player.undo(None)), undone);
+    check(&|player| assert!(player.runs.undo(None)), undone);
     check(&|current| current.switch_to(player(false)), undone);
     check(&|current| current.replace_runs(player(false)), undone);
 
     let player = &mut player(true);
-    player.enter("sleep 1d; echo next");
+    player.attach_terminal().enter("sleep 1d; echo next");
     frame(player);
     player.seek(Time::ZERO);
-    frames_while(player, Player::is_terminal_busy);
+    frames_while(player, |player| player.terminal.is_busy());
     assert_eq!((output(player).as_str(), player.now()), ("Stopped: the simulation went back in time.\n", Time::ZERO));
 }
 

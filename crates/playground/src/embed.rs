@@ -37,7 +37,7 @@ impl Embed {
         if shown.subject().focus != player.subject().focus {
             attributes.push(("focus", player.subject().focus.clone()?));
         }
-        let state = |player: &Player| (player.position(), player.timeline(0).trace_hash());
+        let state = |player: &Player| (player.runs.position(), player.timeline(0).trace_hash());
         if state(&shown) != state(player) {
             shown.seek(player.now());
             attributes.push(("t", seconds(player.now().0)));

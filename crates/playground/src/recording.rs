@@ -183,8 +183,8 @@ impl Recording {
 
     /// Notes the commands that have ended in the terminal's active tab. Those before the first step are left out.
     pub fn follow_terminal(&mut self, player: &Player) {
-        let tab = player.terminal_screen().active.number;
-        for entry in player.transcript() {
+        let tab = player.terminal.screen().active.number;
+        for entry in player.terminal.transcript() {
             let is_wanted = self.seen.insert((tab, entry.number)) && self.has_begun() && self.lines.len() < LINES_MAX;
             // A line that may hold a secret is exported as the commands that it gave, which hold none.
             if is_wanted && shell::is_storable(&entry.line) {

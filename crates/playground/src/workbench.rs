@@ -162,7 +162,7 @@ impl Workbench {
             Ok(numbers) => {
                 self.status = Some(Status::Given(numbers, headline.filter(|_| commands.len() > 1)));
                 self.history.record(before, Version::of(player, &self.setup));
-                self.history.trim(player.memory_limit());
+                self.history.trim(player.runs.memory_limit());
                 Ok(())
             }
             Err(error) => {
@@ -261,7 +261,7 @@ impl Workbench {
     /// A link's commands do not fit its scenario, or a change needs more than the memory limit. The work is dropped.
     pub fn advance(&mut self, player: &mut Player, has_time: &mut dyn FnMut() -> bool) -> Result<(), InputError> {
         let Some(mut work) = self.work.take() else { return Ok(()) };
-        let Some(version) = work.advance(player.memory_limit(), has_time)? else {
+        let Some(version) = work.advance(player.runs.memory_limit(), has_time)? else {
             self.work = Some(work);
             return Ok(());
         };
@@ -281,7 +281,7 @@ impl Workbench {
                 self.notices = notices;
             }
         }
-        self.history.trim(player.memory_limit());
+        self.history.trim(player.runs.memory_limit());
         Ok(())
     }
 

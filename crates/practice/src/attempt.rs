@@ -139,7 +139,7 @@ impl Attempt {
             let reason = printed.stdout.lines().chain(printed.stderr.lines()).find(|line| !line.trim().is_empty());
             if printed.exit == 0 { Ok(()) } else { Err(invalid(reason.unwrap_or("The tool has failed."))) }
         });
-        terminal.copy_transcript(&system);
+        terminal.terminal.copy_transcript(&system.terminal);
         typed?;
         self.append(&system, self.now, action.wait.unwrap_or(WAIT))
     }

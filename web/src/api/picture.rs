@@ -60,7 +60,7 @@ pub fn draw(mut player: Player, options: &str) -> Result<String, InputError> {
         length(options.height, "options.height")?.unwrap_or(SIZE.height),
     );
     if let Some(focus) = &options.focus {
-        let names = player.focus_names();
+        let names = player::focus_names(player.timeline(0));
         if !names.contains(focus) {
             let what = "topic, partition, group or producer";
             return Err(unknown("options.focus", what, focus, names.iter().map(String::as_str)));

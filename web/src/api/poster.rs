@@ -74,7 +74,7 @@ fn of_page(runner: &LessonRunner, player: &Player, index: &Index) -> Value {
         "views": views,
         "settings": settings,
         "hasOpenDrawer": panel.is_some(),
-        "command": player.transcript().last().map(|entry| json!({ "line": entry.line, "output": entry.output })),
+        "command": player.terminal.transcript().last().map(|entry| json!({ "line": entry.line, "output": entry.output })),
     })
 }
 

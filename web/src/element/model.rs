@@ -181,7 +181,7 @@ impl Model {
         }
         let guide = self.guide();
         if let Some(speed) = now.speed.filter(|_| before.speed != now.speed) {
-            guide.session().apply(|player| player.set_speed(speed));
+            guide.session().apply(|player| player.transport.set_speed(speed));
         }
         let result = now
             .changed_settings(&before)
@@ -220,7 +220,7 @@ impl Model {
         // A loop without `until` ends where the lesson has opened, so this comes before the seek.
         self.0.clip.replace(Clip::new(guide.session(), &options));
         guide.session().apply(|player| {
-            options.speed.into_iter().for_each(|speed| player.set_speed(speed));
+            options.speed.into_iter().for_each(|speed| player.transport.set_speed(speed));
             options.time.filter(|_| !options.is_resumed).into_iter().for_each(|time| player.seek(time));
         });
         match self.clip() {
@@ -243,11 +243,11 @@ impl Model {
             (opening.progress, opening.verdicts) = (runner.progress().clone(), runner.verdicts().clone());
             opening.settings = runner.settings().clone();
             opening.saved = Some((timeline.commands().to_vec(), timeline.moment()));
-            (player.speed(), player.is_playing())
+            (player.transport.speed(), player.is_playing())
         });
         self.replace(Guide::open(checked(self.host(), opening, &options))?);
         // What the new guide reports about its opening step is no news to the page.
-        self.guide().apply(|_, player| player.set_speed(speed));
+        self.guide().apply(|_, player| player.transport.set_speed(speed));
         let end = self.clip().map(|clip| clip.end());
         self.0.clip.replace(Clip::new(self.guide().session(), &Options { until: end, ..Options::clone(&options) }));
         if was_playing {

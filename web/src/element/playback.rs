@@ -71,9 +71,9 @@ impl Clip {
     fn repeat_at_end(self: &Rc<Clip>) {
         let (is_playing, now) = self.session.read(|player| (player.is_playing(), player.now()));
         if self.was_playing.replace(is_playing) && !is_playing && now >= self.end {
-            let (clip, revision) = (Rc::downgrade(self), self.session.read(Player::revision));
+            let (clip, revision) = (Rc::downgrade(self), self.session.read(|player| player.runs.revision()));
             self.repeat.replace(Some(Timeout::new(HOLD_MS, move || {
-                let clip = clip.upgrade().filter(|clip| clip.session.read(Player::revision) == revision);
+                let clip = clip.upgrade().filter(|clip| clip.session.read(|player| player.runs.revision()) == revision);
                 clip.iter().for_each(|clip| clip.restart());
             })));
         }
@@ -89,7 +89,7 @@ impl Clip {
 
 /// A loop without `until` ends with the step that was opened, or else with the run.
 fn default_end(player: &Player) -> Time {
-    if player.now() > Time::ZERO { player.now() } else { player.horizon() }
+    if player.now() > Time::ZERO { player.now() } else { player.runs.horizon() }
 }
 
 /// Plays the run, whatever the lesson's steps are; from the start if nothing is left to happen.
@@ -103,7 +103,7 @@ pub fn play(player: &mut Player) {
 /// What `autoplay` does. A lesson opens at the end of a step, so that step is played again.
 pub fn autoplay(runner: &mut LessonRunner, player: &mut Player, opens_at_step: bool) {
     let is_played = runner.step().and_then(|step| step.action.as_ref()).is_some_and(|offer| !offer.instant);
-    match player.position() {
+    match player.runs.position() {
         _ if opens_at_step && is_played => runner.toggle_play(player),
         end if opens_at_step && end.time > Time::ZERO => {
             player.to_start();

@@ -97,11 +97,11 @@ impl Simulation for Running {
     }
 
     fn step(&self) -> JsValue {
-        self.moved(Player::step)
+        self.moved(|player| player.step_event(true))
     }
 
     fn step_back(&self) -> JsValue {
-        self.moved(Player::step_back)
+        self.moved(|player| player.step_event(false))
     }
 
     fn act(&self, json: &str) -> Result<JsValue, InputError> {

@@ -145,7 +145,7 @@ fn buttons(model: &Model, options: &Options) -> Html {
     let offers = |name| options.shows(name) && !options.locks(name);
     let (reset, undo) = (model.clone(), model.clone());
     let onreset = move |_| reset.reset().unwrap_or_else(|error| reset.host().problem(&error, false));
-    let onundo = move |_| undo.guide().session().queue(|player| player.undo(None));
+    let onundo = move |_| undo.guide().session().queue(|player| player.runs.undo(None));
     html! {
         <>
             if offers("reset") { <button type="button" class="button" onclick={onreset}>{ "Reset" }</button> }

@@ -241,7 +241,7 @@ impl Session {
     /// The same, of the events from number `first` on.
     pub fn recent_from(&self, side: usize, first: u64, limit: usize, accept: &dyn Fn(&Event) -> bool) -> Vec<Event> {
         let side = self.existing(side);
-        self.query(|player| player.timeline_mut(side).recent_from(first, limit, accept))
+        self.query(|player| player.runs.timelines_mut()[side].recent_from(first, limit, accept))
     }
 
     /// How many events a side has had up to now; it is the number of the next one.
@@ -340,7 +340,7 @@ impl Inner {
         let jobs = self.jobs.take();
         let mut has_moved = self.is_dirty.replace(false);
         let mut player = self.player.borrow_mut();
-        let before = player.revision();
+        let before = player.runs.revision();
         let had_jobs = !jobs.is_empty();
         jobs.into_iter().for_each(|job| job(&mut player));
         if player.is_animating() && self.places.is_seen() {
@@ -352,10 +352,10 @@ impl Inner {
                 self.revision.set(self.revision.get() + 1);
             }
         }
-        if player.advance_terminal(&frame_loop::time_slice(TERMINAL_MS)) {
+        if player.attach_terminal().advance(&frame_loop::time_slice(TERMINAL_MS)) {
             self.key_styles.replace(None);
         }
-        if had_jobs || player.revision() != before {
+        if had_jobs || player.runs.revision() != before {
             self.revision.set(self.revision.get() + 1);
             has_moved = true;
         }
@@ -395,7 +395,7 @@ impl Animated for Inner {
         if !is_running {
             self.last_frame_ms.set(None);
         }
-        let is_terminal_busy = self.player.try_borrow().is_ok_and(|player| player.is_terminal_busy());
+        let is_terminal_busy = self.player.try_borrow().is_ok_and(|player| player.terminal.is_busy());
         self.is_dirty.get() || is_running || is_terminal_busy || self.has_work()
     }
 

@@ -134,7 +134,7 @@ fn play(opening: Opening, missing: &mut Vec<InputError>) -> Result<Vec<Vec<Findi
     loop {
         if let Some(step) = runner.step().filter(|_| !runner.is_asking).cloned() {
             player.pause();
-            player.go(runner.taken.stop);
+            player.runs.go(runner.taken.stop);
             let mut findings = action(&step, &runner, &mut player);
             findings.extend(focus(step.focus.as_deref(), &runner.opening));
             findings.extend(runner.take_news().into_iter().filter_map(unanswerable));
@@ -200,7 +200,7 @@ fn action(step: &Step, runner: &LessonRunner, player: &mut Player) -> Vec<Findin
         findings.push(finding(Severity::Error, "action.console", format!("The terminal line fails: {line}"), hint));
     } else if !offer.commands.is_empty() {
         let has_failed = |event: &Event| failure(event).is_some();
-        let events = player.timeline_mut(0).recent_from(taken.first_event, FAILURES_MAX, &has_failed);
+        let events = player.runs.timelines_mut()[0].recent_from(taken.first_event, FAILURES_MAX, &has_failed);
         findings.extend(events.iter().filter_map(failure).map(failed_command));
     }
     if offer.run_to.is_some_and(|until| Time(until.0) < taken.start.time) {

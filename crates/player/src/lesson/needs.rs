@@ -87,7 +87,7 @@ impl LessonRunner {
     pub async fn complete_rehearsal(&mut self, player: &mut Player) {
         let Ok(script) = self.opening.script(self.place.0, &self.own) else { return };
         let rehearsal = script.rehearse(self.place.1, &self.taken, player).await;
-        player.set_rehearsal(rehearsal);
+        player.viewport().set_rehearsal(rehearsal);
         self.is_rehearsal_short = false;
         self.retell(player, player.view()).await;
     }

@@ -10,8 +10,8 @@ use views::View;
 
 use super::script::Script;
 use super::verdicts::Verdicts;
-use crate::player::Interpreter;
 use crate::simulated::Simulated;
+use crate::terminal::Interpreter;
 
 /// What to open.
 #[derive(Clone, Debug)]

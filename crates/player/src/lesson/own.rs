@@ -71,8 +71,8 @@ impl Opening {
             return Err(InputError::new("lesson.step", format!("The step \"{}\" fails: {refusal}", step.id)));
         }
         // A still picture needs no room for what later steps add.
-        player.set_rehearsal(None);
-        if let Some(at) = at.or(runner.step().is_none().then(|| player.horizon())) {
+        player.viewport().set_rehearsal(None);
+        if let Some(at) = at.or(runner.step().is_none().then(|| player.runs.horizon())) {
             player.seek(at);
         }
         Ok(player)

@@ -54,7 +54,7 @@ impl LessonRunner {
     pub fn page(&self, player: &Player) -> Page {
         let places = self.places();
         let steps = places.iter().filter(|place| place.1.is_some());
-        let has_ended = player.has_reached(self.taken.stop) && !player.is_playing_to(self.taken.stop);
+        let has_ended = player.runs.has_reached(self.taken.stop) && !player.transport.is_playing_to(self.taken.stop);
         let next = self.next_place().map(|_| match self.open_question() {
             Some(_) if !self.is_asking => "Make a prediction".to_owned(),
             _ => self.next_label.clone(),
@@ -65,7 +65,7 @@ impl LessonRunner {
             act: self.act().id.clone(),
             step: self.step().map(|step| step.id.clone()),
             is_off_story: !self.objections(player).is_empty(),
-            is_running: player.is_playing_to(self.taken.stop),
+            is_running: player.transport.is_playing_to(self.taken.stop),
             question: self.open_question().filter(|_| self.is_asking),
             has_undone: self.is_asking && self.has_undone,
             verdict: self.step().and_then(|step| step.ask.clone()).filter(|id| has_ended && self.is_settled(id)),
@@ -103,7 +103,7 @@ impl LessonRunner {
         if self.step().is_some_and(|step| step.heading.is_some()) {
             if self.is_forked(player) {
                 objections.push("the run has other commands".to_owned());
-            } else if player.now() > self.taken.stop.time || !player.has_reached(self.taken.start) {
+            } else if player.now() > self.taken.stop.time || !player.runs.has_reached(self.taken.start) {
                 objections.push("the playhead is outside the step".to_owned());
             }
         }

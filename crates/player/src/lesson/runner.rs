@@ -147,7 +147,7 @@ impl LessonRunner {
         if at == Moment::default() {
             player.to_start()
         } else {
-            player.go(Position::at(at))
+            player.runs.go(Position::at(at))
         }
         Ok(())
     }
@@ -169,9 +169,9 @@ impl LessonRunner {
         let Some(next) = self.next_place() else { return };
         let has_story = self.step().is_some_and(|step| step.heading.is_some());
         let is_forked = self.is_forked(player);
-        if !is_forked && (has_story || !player.has_reached(self.taken.stop)) {
+        if !is_forked && (has_story || !player.runs.has_reached(self.taken.stop)) {
             player.pause();
-            player.go_in_slices(self.taken.stop, None).await;
+            player.runs.go_in_slices(self.taken.stop, None).await;
             self.sync(player);
         }
         match self.open_question() {
@@ -210,7 +210,7 @@ impl LessonRunner {
             // The step is simulated once, here. Its copies and the playback then find checkpoints.
             script.finish(&mut taken, player).await;
         }
-        player.go_in_slices(if plays { taken.start } else { taken.stop }, None).await;
+        player.runs.go_in_slices(if plays { taken.start } else { taken.stop }, None).await;
         if plays && taken.start != taken.stop {
             player.play_to(taken.stop);
         }
@@ -247,20 +247,20 @@ impl LessonRunner {
         let Taken { start, stop, .. } = self.taken;
         if player.is_playing() {
             player.pause();
-        } else if self.step().is_none_or(|step| step.heading.is_none()) && player.has_reached(stop)
+        } else if self.step().is_none_or(|step| step.heading.is_none()) && player.runs.has_reached(stop)
             || self.is_forked(player)
         {
             if !player.play() {
                 player.to_start();
                 player.play();
             }
-        } else if !player.has_reached(stop) {
+        } else if !player.runs.has_reached(stop) {
             player.play_to(stop);
         } else if start == stop || self.step().and_then(|step| step.action.as_ref()).is_some_and(|offer| offer.instant)
         {
             self.advance(player);
         } else {
-            player.go(start);
+            player.runs.go(start);
             player.play_to(stop);
         }
     }
@@ -305,7 +305,7 @@ impl LessonRunner {
                 player.play();
             }
         }
-        player.set_baseline(Some(before).filter(|before| before.scenario != *player.timeline(0).scenario()));
+        player.viewport().set_baseline(Some(before).filter(|before| before.scenario != *player.timeline(0).scenario()));
         player.set_subject(subject);
         at_once(self.retell(player, view));
         Ok(())
@@ -351,7 +351,10 @@ impl LessonRunner {
     /// Notices that the step has reached its end. Call it after the player has moved.
     pub fn sync(&mut self, player: &Player) {
         let Some(step) = self.step().map(|step| step.id.clone()) else { return };
-        if self.is_reported || !player.has_reached(self.taken.stop) || player.is_playing_to(self.taken.stop) {
+        if self.is_reported
+            || !player.runs.has_reached(self.taken.stop)
+            || player.transport.is_playing_to(self.taken.stop)
+        {
             return;
         }
         self.is_reported = true;
@@ -389,9 +392,9 @@ impl LessonRunner {
     /// Goes to the end of a step at once.
     pub(super) async fn revisit(&mut self, player: &mut Player, place: Place, own: Settings) -> Result<(), InputError> {
         let (fresh, taken) = self.opening.script(place.0, &own)?.replay(place.1).await?;
-        let baseline = fresh.baseline();
+        let baseline = fresh.viewport().baseline();
         player.replace_with_replay(fresh);
-        player.set_baseline(baseline);
+        player.viewport().set_baseline(baseline);
         (self.place, self.own) = (place, own);
         self.arrive(player, taken, true).await;
         self.sync(player);
@@ -401,9 +404,9 @@ impl LessonRunner {
     /// Sets everything that follows from the place.
     async fn arrive(&mut self, player: &mut Player, taken: Taken, is_new_bar: bool) {
         let Ok(script) = self.opening.script(self.place.0, &self.own) else { return };
-        if is_new_bar || !player.has_rehearsal() || (self.is_rehearsal_short && script.has_console) {
+        if is_new_bar || !player.viewport().has_rehearsal() || (self.is_rehearsal_short && script.has_console) {
             let rehearsal = script.rehearse(self.place.1, &taken, player).await;
-            player.set_rehearsal(rehearsal);
+            player.viewport().set_rehearsal(rehearsal);
             self.is_rehearsal_short = !script.has_console && script.act.steps.iter().any(script::uses_console);
         }
         (self.settings, self.panels) = (script.settings(self.place.1), script.panels(self.place.1));
@@ -435,9 +438,9 @@ impl LessonRunner {
         self.next_label = self.next_offer_label();
         if let Some((step, heading)) = self.step().and_then(|step| Some((step, step.heading.as_ref()?))) {
             let mut copy = player.copy_in_view(view);
-            copy.go_in_slices(self.taken.stop, None).await;
+            copy.runs.go_in_slices(self.taken.stop, None).await;
             // In the rehearsal, the end of that instant would include the commands of the next step.
-            let stop = copy.position();
+            let stop = copy.runs.position();
             let picture = (if shown == view { &*player } else { &copy }).picture_at(stop).await;
             pause().await;
             let sources =

@@ -54,7 +54,7 @@ pub struct Taken {
 impl Taken {
     /// Nothing was done.
     pub fn nothing(player: &Player) -> Taken {
-        let (here, first_event) = (player.position(), player.timeline(0).observer().event_count());
+        let (here, first_event) = (player.runs.position(), player.timeline(0).observer().event_count());
         Taken {
             start: here,
             stop: here,
@@ -118,6 +118,7 @@ impl Script<'_> {
                     let before = baseline(player);
                     player.replace_with_replay(fresh);
                     player
+                        .viewport()
                         .set_baseline(Some(before).filter(|before| before.scenario != *player.timeline(0).scenario()));
                 }
                 // Some steps are about a config that the client refuses. The run stays as it was.
@@ -146,13 +147,13 @@ impl Script<'_> {
     /// commands.
     pub async fn finish(&self, taken: &mut Taken, player: &mut Player) {
         let is_sampled = self.act.view.as_deref().and_then(View::from_id).is_some_and(View::is_sampled);
-        player.go_in_slices(taken.stop, is_sampled.then_some(self.simulated)).await;
-        taken.stop = player.position();
+        player.runs.go_in_slices(taken.stop, is_sampled.then_some(self.simulated)).await;
+        taken.stop = player.runs.position();
     }
 
     async fn find_stop(&self, index: usize, offer: &Offer, taken: &Taken, player: &mut Player) -> Position {
-        let (here, horizon) = (player.position(), player.horizon());
-        let mut events = player.timeline_mut(0).recent_from(taken.first_event, EVENTS_SEEN_MAX, &|_| true);
+        let (here, horizon) = (player.runs.position(), player.runs.horizon());
+        let mut events = player.runs.timelines_mut()[0].recent_from(taken.first_event, EVENTS_SEEN_MAX, &|_| true);
         let known = events.len();
         let settings = self.settings(Some(index));
         let done = self.act.steps[index].done.as_ref().filter(|_| offer.run);
@@ -170,7 +171,7 @@ impl Script<'_> {
         }
         let mut stop = Position::after(horizon);
         for _ in 0..ENTRIES_SEARCHED_MAX {
-            let timeline = player.timeline_mut(0);
+            let timeline = &mut player.runs.timelines_mut()[0];
             let next = timeline.observer().event_count();
             if timeline.peek().is_none_or(|entry| entry.time > horizon) || !timeline.step_entry() {
                 break;
@@ -185,7 +186,7 @@ impl Script<'_> {
             }
             pause_at_entry(player.timeline(0).moment().sequence).await;
         }
-        player.go(here);
+        player.runs.go(here);
         stop
     }
 
@@ -212,7 +213,7 @@ impl Script<'_> {
     /// Whether a step's condition holds where the player stands; `None` if it has none.
     pub fn is_done(&self, index: usize, taken: &Taken, player: &mut Player) -> Option<bool> {
         let done = self.act.steps[index].done.as_ref()?;
-        let events = player.timeline_mut(0).recent_from(taken.first_event, EVENTS_SEEN_MAX, &|_| true);
+        let events = player.runs.timelines_mut()[0].recent_from(taken.first_event, EVENTS_SEEN_MAX, &|_| true);
         Some(self.holds(done, (index, &self.settings(Some(index))), taken, player, &events))
     }
 
@@ -260,8 +261,8 @@ impl Script<'_> {
         }
         let mut stops = self.bar(step, taken);
         let start = stops.remove(0);
-        let mut player = player.headless_copy();
-        player.go_in_slices(taken.stop, None).await;
+        let mut player = player.copy_in_view(player.view());
+        player.runs.go_in_slices(taken.stop, None).await;
         for (index, step) in steps.iter().enumerate().skip(step.map_or(0, |step| step + 1)) {
             if begins_bar(step, player.now()) || (uses_console(step) && !self.has_console) {
                 break;
@@ -270,7 +271,7 @@ impl Script<'_> {
             self.finish(&mut later, &mut player).await;
             stops.push(later.stop);
         }
-        Some(Rehearsal { timelines: player.into_timelines(), start, stops, simulated: self.simulated.clone() })
+        Some(Rehearsal { timelines: player.runs.into_timelines(), start, stops, simulated: self.simulated.clone() })
     }
 }
 

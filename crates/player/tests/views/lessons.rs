@@ -20,7 +20,8 @@ fn command_flaws(opening: &Opening, reviewed: &ReviewedStep) -> Vec<String> {
     let step = act.steps.iter().find(|step| reviewed.page.step.as_ref() == Some(&step.id)).expect("the step exists");
     if let Some(offer) = step.action.as_ref().filter(|offer| offer.console.is_some()) {
         let written = offer.console.iter().flat_map(|line| line.split("{grow}")).next().unwrap_or_default();
-        let is_latest = reviewed.player.transcript().last().is_some_and(|entry| entry.line.starts_with(written));
+        let is_latest =
+            reviewed.player.terminal.transcript().last().is_some_and(|entry| entry.line.starts_with(written));
         let is_covered = offer.open.iter().any(|panel| panel.view().is_none() && *panel != Panel::Terminal);
         if !is_latest || is_covered || !act.shows_command(&step.id) {
             return vec!["its command is not shown".to_owned()];

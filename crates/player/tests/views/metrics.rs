@@ -48,12 +48,12 @@ fn charts_do_not_depend_on_the_way_to_the_playhead() {
         if millis == 10_000 {
             player.act(None, &Command::StartBroker { broker: 4 }).expect("the broker starts");
         }
-        let before = (player.position(), player.timeline(0).trace_hash());
+        let before = (player.runs.position(), player.timeline(0).trace_hash());
         for source in Source::ALL {
             let afresh = Recorder::default().charts(&mut player, 0, source);
             assert_eq!(recorder.charts(&mut player, 0, source), afresh, "{source:?} at {millis} ms");
         }
-        assert_eq!((player.position(), player.timeline(0).trace_hash()), before);
+        assert_eq!((player.runs.position(), player.timeline(0).trace_hash()), before);
     }
 }
 

@@ -18,7 +18,7 @@ fn sent_and_read(lesson: Lesson) -> (Histories, Histories) {
         Opening { lesson: Rc::new(lesson), step: Some("resume".to_owned()), ..opening("change-the-count-safely") };
     let (_, mut player) = LessonRunner::open(opening).expect("the step exists");
     let (mut sent, mut read) = (Histories::new(), Histories::new());
-    for event in player.timeline_mut(0).recent_from(0, 100_000, &|_| true) {
+    for event in player.runs.timelines_mut()[0].recent_from(0, 100_000, &|_| true) {
         let (histories, records) = match &event.kind {
             EventKind::RecordPartitioned { producer, record, .. } if &**producer != "copier-out" => {
                 (&mut sent, std::slice::from_ref(record))

@@ -156,7 +156,7 @@ fn a_still_has_the_commands_up_to_its_time() {
     for (step, at, now, partitions) in cases.into_iter().chain([(None, None, 5_000, 6)]) {
         let opening = Opening { step: step.map(str::to_owned), ..opening(&example()) };
         let mut player = opening.still(at.map(Time::from_millis)).unwrap();
-        assert_eq!((player.now().millis(), player.partition_count(0)), (now, partitions));
+        assert_eq!((player.now().millis(), player.timeline(0).partition_count()), (now, partitions));
         assert_eq!((player.view(), player.is_animating()), (View::Keys, false));
         player.set_view(View::Topic);
         assert_eq!(player.svg(LAPTOP, Theme::Light).contains("orders-5"), partitions == 6);

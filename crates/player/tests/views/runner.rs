@@ -123,7 +123,7 @@ fn the_time_bar_stops_short_of_commands_that_were_not_given() {
     assert_eq!(player.now(), Time::from_millis(3_000));
     player.play();
     frames(&mut player, LAPTOP);
-    assert_eq!((player.now(), player.snapshot(0, 0).topics[0].partitions.len()), (player.horizon(), 3));
+    assert_eq!((player.now(), player.snapshot(0, 0).topics[0].partitions.len()), (player.runs.horizon(), 3));
 }
 
 #[test]

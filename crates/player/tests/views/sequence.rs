@@ -77,9 +77,9 @@ fn a_crash_redraws_the_future_and_dragging_it_flips_the_outcome() {
 
     let line = labelled(&picture, "fare-writer-7, Crash");
     assert_eq!(line.click, Some(Action::Drag(Handle::LastCommand)));
-    let mut drag = player.grab(Handle::LastCommand, LAPTOP).expect("there are rows");
+    let mut drag = player::Drag::grab(&mut player, Handle::LastCommand, LAPTOP).expect("there are rows");
     for (by, outcome) in [(90.0, "commit"), (-10.0, "abort")] {
-        player.drag(&mut drag, line.position().y + by);
+        drag.move_to(&mut player, line.position().y + by);
         let moved = resting(&mut player);
         assert_eq!(moved.facts["outcome"], outcome);
         let distance = moved.item(&line.id).expect("the line stays").position().y - line.position().y - by;
@@ -92,8 +92,8 @@ fn a_crash_redraws_the_future_and_dragging_it_flips_the_outcome() {
 fn dragging_the_playhead_moves_time_and_leaves_the_rows_in_place() {
     let mut player = commit_at(3_010);
     let before = resting(&mut player);
-    let mut drag = player.grab(Handle::Playhead, LAPTOP).expect("there are rows");
-    player.drag(&mut drag, labelled(&before, "COMMIT at 41").position().y + 1.0);
+    let mut drag = player::Drag::grab(&mut player, Handle::Playhead, LAPTOP).expect("there are rows");
+    drag.move_to(&mut player, labelled(&before, "COMMIT at 41").position().y + 1.0);
     let after = resting(&mut player);
     assert!(labelled(&after, "COMMIT at 41").position().y < labelled(&after, "Playhead").position().y);
     assert_eq!(labelled(&after, "driver-512 at 118").position(), labelled(&before, "driver-512 at 118").position());

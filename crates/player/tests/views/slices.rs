@@ -134,7 +134,7 @@ fn a_step_with_a_command_waits_for_the_console_and_then_runs() {
     at_once(late.0.resume(&mut late.1));
     usual.0.advance(&mut usual.1);
     assert_eq!(seen(&mut late), seen(&mut usual));
-    assert_eq!((late.0.awaits_console(), late.1.transcript()), (false, usual.1.transcript()));
+    assert_eq!((late.0.awaits_console(), late.1.terminal.transcript()), (false, usual.1.terminal.transcript()));
 }
 
 #[test]
@@ -150,5 +150,5 @@ fn an_act_that_opens_with_a_command_waits_until_the_user_moves_elsewhere() {
     runner.open_act(&mut player, "names").expect("the act exists");
     HAS_CONSOLE.set(true);
     at_once(runner.resume(&mut player));
-    assert_eq!((runner.act().id.as_str(), player.transcript().len()), ("names", 1));
+    assert_eq!((runner.act().id.as_str(), player.terminal.transcript().len()), ("names", 1));
 }

@@ -43,11 +43,11 @@ impl Place {
 
     /// Moves a player here.
     pub fn go(self, player: &mut Player) {
-        player.go(Position::after(self.time));
+        player.runs.go(Position::after(self.time));
         let commands = player.timeline(0).commands();
         let next = commands.get(self.commands_before(commands)).map(|timed| timed.moment);
         if let Some(next) = next.filter(|next| next.time == self.time) {
-            player.go(Position::at(Moment { sequence: next.sequence.saturating_sub(1), ..next }));
+            player.runs.go(Position::at(Moment { sequence: next.sequence.saturating_sub(1), ..next }));
         }
     }
 }

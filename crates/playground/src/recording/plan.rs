@@ -124,6 +124,6 @@ fn repeat(line: &Line, replay: &Player, expected: &[TimedCommand]) -> Option<(Pl
     let (mut after, before) = (replay.clone(), replay.timeline(0).commands().len());
     let exit = after.run_console(&line.text).exit;
     let made = by_time(after.timeline(0).commands().get(before..)?);
-    let is_same = expected.starts_with(&made) && output_checksum(after.transcript().last()?) == line.output;
+    let is_same = expected.starts_with(&made) && output_checksum(after.terminal.transcript().last()?) == line.output;
     (is_same && exit != NOT_FOUND).then_some((after, made.len()))
 }

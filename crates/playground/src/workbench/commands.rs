@@ -30,7 +30,7 @@ pub fn give(player: &mut Player, commands: &[Command]) -> Result<Range<u64>, Inp
 /// Lets simulated time pass until these commands have returned.
 fn wait_for(player: &mut Player, numbers: &[u64]) {
     let deadline = player.now() + CLOSE_WAIT;
-    player.operate(|timeline| {
+    player.runs.operate(|timeline| {
         for _ in 0..CLOSE_ENTRIES_MAX {
             let has_returned =
                 |number: &u64| timeline.outcome(*number).is_some_and(|outcome| outcome.status != Status::Pending);

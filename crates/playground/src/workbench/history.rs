@@ -75,7 +75,7 @@ impl History {
         let Some(first) = new.get(shared).or(old.get(shared)) else { return false };
         let before = Version { position: Position::after(first.moment.time), ..known.clone() };
         self.record(before, Version::of(player, setup));
-        self.trim(player.memory_limit());
+        self.trim(player.runs.memory_limit());
         true
     }
 }

@@ -32,7 +32,7 @@ pub struct Version {
 impl Version {
     /// The present of a player.
     pub fn of(player: &Player, setup: &Setup) -> Version {
-        Version { timelines: player.timelines(), position: player.position(), setup: setup.clone() }
+        Version { timelines: player.runs.timelines().to_vec(), position: player.runs.position(), setup: setup.clone() }
     }
 
     /// A first run, and the others that the comparison asks for with the same commands.
@@ -48,7 +48,7 @@ impl Version {
     /// Puts its runs into a player. The picture travels to them.
     pub fn show(self, player: &mut Player, plays: bool) {
         let mut next = Player::of_timelines(self.timelines);
-        next.go(self.position);
+        next.runs.go(self.position);
         player.replace_runs(next);
         if plays {
             player.play();

@@ -119,7 +119,7 @@ fn if_one_command_is_refused_none_is_given() {
     let commands = vec![Command::KillBroker { broker: 1 }, Command::KillBroker { broker: 9 }];
     assert!(page.bench.give(&mut page.player, commands, None).is_err());
     assert_eq!(page.state().brokers[0].state, BrokerState::Running);
-    assert_eq!((page.bench.can_undo_and_redo(), page.player.branches(0).len()), ((false, false), 0));
+    assert_eq!((page.bench.can_undo_and_redo(), page.player.timeline(0).branches().len()), ((false, false), 0));
 }
 
 #[test]

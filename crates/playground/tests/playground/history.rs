@@ -62,7 +62,7 @@ fn a_branch_survives_a_new_initial_state() {
     page.click("broker:2", "Kill");
     reseed(&mut page);
     page.finish();
-    let id = page.player.branches(0)[0].id;
+    let id = page.player.timeline(0).branches()[0].id;
     page.bench.open_branch(&mut page.player, id).expect("the branch exists");
     page.finish();
     page.wait(10);
@@ -107,11 +107,11 @@ fn a_link_past_the_memory_limit_opens_at_the_limit_with_its_commands() {
     // With the first limit the command is still placed exactly. The second is less than the logs hold by then.
     for limit in [run.memory_bytes() / 2, 64 << 10] {
         let mut page = Page { bench: Workbench::default(), player: Workbench::blank_player() };
-        page.player.set_memory_limit(limit);
+        page.player.runs.set_memory_limit(limit);
         page.bench.open_link(&mut page.player, shared.clone(), run.scenario()).expect("the link fits");
         page.finish();
         assert_eq!(page.bench.title(), "Online shop");
-        assert!(page.player.now() < run.now() && page.player.memory_problem().is_some(), "{limit}");
+        assert!(page.player.now() < run.now() && page.player.runs.memory_problem().is_some(), "{limit}");
         let times: Vec<Time> = page.player.timeline(0).commands().iter().map(|timed| timed.moment.time).collect();
         assert_eq!(times, [run.commands()[0].moment.time]);
     }
@@ -122,7 +122,7 @@ fn undo_steps_and_long_work_stay_within_the_memory_limit() {
     let mut page = Page::example("online-shop");
     page.wait(20);
     let one_run = page.player.timeline(0).memory_bytes();
-    page.player.set_memory_limit(one_run * 7 / 2);
+    page.player.runs.set_memory_limit(one_run * 7 / 2);
     (0..5).for_each(|_| {
         reseed(&mut page);
         page.finish();
@@ -135,7 +135,7 @@ fn undo_steps_and_long_work_stay_within_the_memory_limit() {
     }
     assert!((1..=3).contains(&steps), "{steps} of 5 steps are kept");
 
-    page.player.set_memory_limit(one_run / 4);
+    page.player.runs.set_memory_limit(one_run / 4);
     let before = mark(&page);
     reseed(&mut page);
     let error = page.bench.advance(&mut page.player, &mut || true).expect_err("the new run is too large");

@@ -22,9 +22,9 @@ impl Page {
     }
 
     fn type_line(&mut self, line: &str) {
-        assert!(self.player.enter(line));
-        while self.player.is_terminal_busy() {
-            self.player.advance_terminal(&|| true);
+        assert!(self.player.attach_terminal().enter(line));
+        while self.player.terminal.is_busy() {
+            self.player.attach_terminal().advance(&|| true);
         }
         self.bench.follow(&self.player);
     }
@@ -113,7 +113,7 @@ fn the_buttons_of_every_example_replay_at_a_steps_start_and_in_its_middle() {
             page.bench.give(&mut page.player, commands, None).expect("it is valid");
             // The playback stops between any two queue entries.
             page.player.seek(page.player.now() + Duration::from_millis(300));
-            page.player.step();
+            page.player.step_event(true);
             if index % 2 == 1 {
                 steps.push(page.caption("Next", ""));
             }
@@ -141,7 +141,7 @@ fn terminal_lines_are_typed_again_at_their_times_unless_they_were_undone() {
     let (text, player) = page.check_export(&[first, second]);
     let typed = "kafka-topics.sh --bootstrap-server b --create --topic refunds --partitions 2\nsleep 3\n\
                  kafka-topics.sh --bootstrap-server b --list";
-    assert_eq!(player.transcript().iter().map(|entry| &*entry.line).collect::<Vec<_>>(), [typed]);
+    assert_eq!(player.terminal.transcript().iter().map(|entry| &*entry.line).collect::<Vec<_>>(), [typed]);
     assert!(!text.contains("undone") && !text.contains("create_topic"), "{text}");
 }
 
@@ -279,7 +279,7 @@ fn a_crash_in_the_middle_of_an_instant_gets_a_warning() {
         in_flight.iter().any(|message| format!("{message:?}").contains("Produce"))
     };
     while !is_producing(&page) {
-        page.player.step();
+        page.player.step_event(true);
     }
     let kills = r#"[{"do":"kill_broker","broker":1},{"do":"kill_broker","broker":2},{"do":"kill_broker","broker":3}]"#;
     page.bench.perform(&mut page.player, &picture::Action::Insert(kills.to_owned())).expect("the brokers exist");

@@ -142,7 +142,7 @@ fn a_fix_typed_in_the_terminal_counts_even_while_a_test_is_shown() {
     attempt.adopt(&player).expect("the run is short");
     assert_eq!((marks(&attempt).as_str(), attempt.watched()), ("++", None));
     attempt.playback().and_then(|playback| playback.replace(&mut runner, &mut player)).expect("it is valid");
-    assert_eq!((player.transcript().len(), player.timeline(0).commands().len()), (1, 0));
+    assert_eq!((player.terminal.transcript().len(), player.timeline(0).commands().len()), (1, 0));
 }
 
 #[test]

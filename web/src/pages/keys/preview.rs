@@ -110,7 +110,7 @@ fn skipped_lines(skipped: &SkippedLines) -> Html {
     let unlisted = skipped.count() as usize - skipped.listed().len();
     html! {
         <details class="keys-skipped" open={skipped.count() <= OPEN_LINES_MAX}>
-            <summary>{ units::count(skipped.count().into(), "skipped line") }</summary>
+            <summary>{ units::count(skipped.count(), "skipped line") }</summary>
             <div class="table-frame" tabindex="0" role="region" aria-label="Skipped lines">
                 <table class="table">
                     <thead><tr><th scope="col" class="number">{ "Line" }</th><th scope="col">{ "Text" }</th><th scope="col">{ "Reason" }</th></tr></thead>

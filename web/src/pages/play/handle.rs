@@ -209,7 +209,7 @@ impl Playground {
 
     /// Keeps the link for the crash card, and for the next visit once the user has changed something.
     fn save(&self) {
-        if !self.read(|bench, player| bench.is_open() && bench.progress().is_none() && !player.is_terminal_busy()) {
+        if !self.read(|bench, player| bench.is_open() && bench.progress().is_none() && !player.terminal.is_busy()) {
             return;
         }
         if self.0.session.read(|player| self.0.bench.borrow_mut().follow(player)) {

@@ -26,7 +26,7 @@ pub fn History(HistoryProps { session, on_branch }: &HistoryProps) -> Html {
     let (commands, branches) = use_selector(session, Rate::Table, |session| {
         session.read(|player| {
             let newest = player.timeline(0).commands().iter().rev().take(COMMANDS_MAX);
-            (newest.cloned().collect::<Vec<_>>(), player.branches(0))
+            (newest.cloned().collect::<Vec<_>>(), player.timeline(0).branches())
         })
     });
     let command = |timed: &TimedCommand| {

@@ -58,7 +58,9 @@ pub fn StatusLine(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
 #[component]
 fn FocusPicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let (names, focus) = use_selector(playground, Rate::Speech, |playground| {
-        playground.read(|_, player| (player.focus_names(), player.subject().focus.clone().unwrap_or_default()))
+        playground.read(|_, player| {
+            (player::focus_names(player.timeline(0)), player.subject().focus.clone().unwrap_or_default())
+        })
     });
     let mut names: Vec<&String> = names.iter().filter(|name| !name.starts_with("__") && **name != focus).collect();
     // On a large cluster, the partitions give way to the rest.

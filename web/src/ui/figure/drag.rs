@@ -62,7 +62,7 @@ impl Pointer for SessionDrag {
         self.state.is_held.set(handle.is_some());
         self.state.was_grabbed.set(handle.is_some());
         if let Some(handle) = handle {
-            self.state.drag.replace(self.session.apply(|player| player.grab(handle, size)));
+            self.state.drag.replace(self.session.apply(|player| Drag::grab(player, handle, size)));
         }
     }
 
@@ -73,7 +73,7 @@ impl Pointer for SessionDrag {
         let state = Rc::clone(&self.state);
         self.session.queue(move |player| {
             if let (Some(y), Some(drag)) = (state.wanted.take(), &mut *state.drag.borrow_mut()) {
-                player.drag(drag, y);
+                drag.move_to(player, y);
             }
         });
     }

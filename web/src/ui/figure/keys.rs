@@ -40,7 +40,7 @@ fn perform(props: &TimeBarProps, key: &str, has_shift: bool) -> bool {
         "ArrowLeft" | "ArrowRight" if has_shift => session.queue(move |player| player.next_mark(is_forward)),
         "ArrowLeft" | "ArrowRight" => session.queue(move |player| player.step_beat(is_forward)),
         "[" | "]" if parts.speed => {
-            session.queue(move |player| player.set_speed(next_speed(player.speed(), is_forward)))
+            session.queue(move |player| player.transport.set_speed(next_speed(player.transport.speed(), is_forward)))
         }
         "Home" => session.queue(Player::to_start),
         _ => return false,

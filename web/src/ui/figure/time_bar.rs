@@ -86,9 +86,9 @@ struct Status {
 fn status_of(player: &Player) -> Status {
     Status {
         is_playing: player.is_playing(),
-        speed: player.speed(),
+        speed: player.transport.speed(),
         pace: (player.view() == View::Cluster || player.mode() == PaceMode::Even).then(|| player.mode()),
-        fork: player.branches(0).last().map(|branch| (branch.id, branch.forked.time)),
+        fork: player.timeline(0).branches().last().map(|branch| (branch.id, branch.forked.time)),
     }
 }
 
@@ -97,7 +97,7 @@ fn status_of(player: &Player) -> Status {
 pub fn TimeBar(props: &TimeBarProps) -> Html {
     let TimeBarProps { session, parts, .. } = props;
     let status = use_selector(session, Rate::Table, |session| session.read(status_of));
-    let problem = use_selector(session, Rate::Table, |session| session.read(Player::memory_problem));
+    let problem = use_selector(session, Rate::Table, |session| session.read(|player| player.runs.memory_problem()));
     let (bar, dialog) = (use_node_ref(), use_node_ref());
     use_effect_with((props.clone(), bar.clone(), dialog.clone()), |(props, bar, dialog)| {
         let dialog = dialog.clone();
@@ -118,8 +118,8 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
                 <div class="time-steps">
                     { button(session, PREVIOUS_MOMENT, "Previous key moment", |player| player.next_mark(false)) }
                     if status.pace.is_some() {
-                        { button(session, PREVIOUS_EVENT, "One event back", |player| !player.step_back().is_empty()) }
-                        { button(session, NEXT_EVENT, "One event forward", |player| !player.step().is_empty()) }
+                        { button(session, PREVIOUS_EVENT, "One event back", |player| !player.step_event(false).is_empty()) }
+                        { button(session, NEXT_EVENT, "One event forward", |player| !player.step_event(true).is_empty()) }
                     }
                     { button(session, NEXT_MOMENT, "Next key moment", |player| player.next_mark(true)) }
                 </div>
@@ -151,9 +151,9 @@ fn branch_button(props: &TimeBarProps, id: u64, time: Time) -> Html {
         (props.clone(), format!("Restore the future that was set aside at {}", units::clock(time.0, 3)));
     let onclick = move |_| match &props.on_branch {
         Some(on_branch) => on_branch.emit(id),
-        None => {
-            props.session.queue(move |player| (0..player.sides()).for_each(|side| _ = player.open_branch(side, id)))
-        }
+        None => props
+            .session
+            .queue(move |player| (0..player.sides()).for_each(|side| _ = player.runs.open_branch(side, id))),
     };
     html! { <button type="button" class="time-button" aria-label={label.clone()} title={label} {onclick}>{ icon(BRANCH) }</button> }
 }
@@ -165,7 +165,7 @@ fn speed_picker(session: &Session, speed: u32) -> Html {
     let session = session.clone();
     let onselect = Callback::from(move |value: AttrValue| {
         if let Ok(speed) = value.parse() {
-            session.apply(|player| player.set_speed(speed));
+            session.apply(|player| player.transport.set_speed(speed));
         }
     });
     html! { <Select legend="Speed" quiet=true {choices} selected={speed.to_string()} {onselect} /> }

@@ -112,7 +112,7 @@ impl Slider {
             return;
         }
         let (progress, now, horizon) =
-            session.query(|player| (player.progress(), player.shown_time(), player.horizon()));
+            session.query(|player| (player.progress(), player.shown_time(), player.runs.horizon()));
         set(&self.fill, "width", &percent(progress));
         set(&self.head, "x", &percent(progress));
         let text = format!("t = {}", clock(now, is_playing));

@@ -20,7 +20,7 @@ pub struct StepCommandProps {
 #[component]
 pub fn StepCommand(StepCommandProps { guide }: &StepCommandProps) -> Html {
     let state = use_guide(guide);
-    let latest = |session: &Session| session.read(|player| player.transcript().last().cloned());
+    let latest = |session: &Session| session.read(|player| player.terminal.transcript().last().cloned());
     let entry = use_selector(guide.session(), Rate::Table, latest);
     let is_shown =
         state.page.step.as_ref().is_some_and(|step| guide.read(|runner, _| runner.act().shows_command(step)));

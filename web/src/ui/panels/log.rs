@@ -133,7 +133,7 @@ type Asked = UseStateHandle<Option<(Event, Vec<Event>)>>;
 fn row(session: &Session, side: usize, event: &Event, snapshot: &Snapshot, is_now: bool, asked: &Asked) -> Html {
     let link = |event: &Event| {
         let (session, moment) = (session.clone(), event.moment);
-        let onclick = Callback::from(move |_| session.queue(move |player| player.seek_moment(side, moment)));
+        let onclick = Callback::from(move |_| session.queue(move |player| player.runs.seek_moment(side, moment)));
         html! { <button {onclick} title="Go to this moment"><time>{ units::clock(moment.time.0, 3) }</time><span>{ sentence(event, snapshot) }</span></button> }
     };
     let causes = asked.as_ref().filter(|(about, _)| about == event).map(|(_, causes)| causes);
@@ -141,7 +141,9 @@ fn row(session: &Session, side: usize, event: &Event, snapshot: &Snapshot, is_no
         let (session, asked, event) = (session.clone(), asked.clone(), event.clone());
         Callback::from(move |_| {
             let is_open = asked.as_ref().is_some_and(|(about, _)| *about == event);
-            asked.set((!is_open).then(|| (event.clone(), session.read(|player| player.causes(side, &event)))));
+            asked.set((!is_open).then(|| {
+                (event.clone(), session.read(|player| player::causes(&mut player.timeline(side).clone(), &event)))
+            }));
         })
     };
     html! {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use console::Activity;
-use player::{Player, TerminalTab};
+use player::TerminalTab;
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlTextAreaElement};
 use yew::{
@@ -51,7 +51,7 @@ struct Prompts {
 
 impl Prompts {
     fn tab(&self) -> TerminalTab {
-        self.session.read(Player::terminal_screen).active
+        self.session.read(|player| player.terminal.screen()).active
     }
 
     fn current(&self) -> Prompt {
@@ -67,14 +67,14 @@ impl Prompts {
     fn settle(&self, before: Prompt, (next, pressed): (Prompt, Pressed)) {
         let is_taken = match &pressed {
             Pressed::Untouched | Pressed::Used => return self.set(next),
-            Pressed::Run(text) => self.session.apply(|player| player.enter(text)),
+            Pressed::Run(text) => self.session.apply(|player| player.attach_terminal().enter(text)),
             Pressed::EndInput(last) => self.session.apply(|player| {
-                let is_taken = last.is_empty() || player.enter(last);
-                player.end_input();
+                let is_taken = last.is_empty() || player.attach_terminal().enter(last);
+                player.attach_terminal().end_input();
                 is_taken
             }),
             Pressed::Interrupt => {
-                self.session.apply(Player::interrupt);
+                self.session.apply(|player| player.attach_terminal().interrupt());
                 true
             }
         };
@@ -91,12 +91,12 @@ impl Prompts {
         let prompt = if line == prompt.line { prompt } else { prompt.typed(line) };
         let around = Surroundings {
             activity: self.tab().activity,
-            recall: &|back| session.read(|player| player.shell().recall(back).map(str::to_owned)),
+            recall: &|back| session.read(|player| player.terminal.shell().recall(back).map(str::to_owned)),
             candidates: &|line| {
                 let snapshot = session.snapshot(0);
-                session.read(|player| player.shell().complete(&snapshot, line))
+                session.read(|player| player.terminal.shell().complete(&snapshot, line))
             },
-            awaits: &|text| session.read(|player| player.shell().awaits(text)),
+            awaits: &|text| session.read(|player| player.terminal.shell().awaits(text)),
         };
         let (next, pressed) = prompt.press(key, &around);
         if pressed != Pressed::Untouched {

@@ -43,7 +43,7 @@ pub fn Terminal(props: &TerminalProps) -> Html {
         let controls = controls.clone();
         Callback::from(move |event: KeyboardEvent| {
             if event.key() == "c" && event.ctrl_key() && !has_selection() {
-                controls.apply(Player::interrupt);
+                controls.apply(|player| player.attach_terminal().interrupt());
             }
         })
     };
@@ -74,8 +74,8 @@ pub fn Terminal(props: &TerminalProps) -> Html {
 
 /// The screen, and whether its consumer waits for a paused simulation.
 fn shown(player: &Player) -> (TerminalScreen, bool) {
-    let screen = player.terminal_screen();
-    let is_paused = screen.active.activity == Activity::Waiting && !player.is_playing() && !player.is_terminal_busy();
+    let screen = player.terminal.screen();
+    let is_paused = screen.active.activity == Activity::Waiting && !player.is_playing() && !player.terminal.is_busy();
     (screen, is_paused)
 }
 
@@ -113,7 +113,7 @@ fn running(screen: &TerminalScreen, controls: &Controls) -> Html {
                     if let Some(percent) = progress.percent { <progress max="100" value={percent.to_string()} /> } else { <progress /> }
                 </label>
             }
-            <button type="button" title="Ctrl+C" onclick={controls.on(Player::interrupt)}>{ icon("M4 4h8v8H4z") }{ "Stop" }</button>
+            <button type="button" title="Ctrl+C" onclick={controls.on(|player| player.attach_terminal().interrupt())}>{ icon("M4 4h8v8H4z") }{ "Stop" }</button>
         </div>
     }
 }
@@ -127,7 +127,7 @@ fn tabs(screen: &TerminalScreen, controls: &Controls) -> Html {
         };
         html! {
             <button key={number} type="button" class={classes!(is_running.then_some("running"))} aria-label={name.clone()} title={name}
-                aria-pressed={(number == screen.active.number).to_string()} onclick={controls.on(move |player| player.select_tab(number))}>
+                aria-pressed={(number == screen.active.number).to_string()} onclick={controls.on(move |player| player.terminal.select_tab(number))}>
                 { number }
             </button>
         }
@@ -137,9 +137,9 @@ fn tabs(screen: &TerminalScreen, controls: &Controls) -> Html {
         <>
             if screen.tabs.len() > 1 {
                 <>{ for screen.tabs.iter().map(button) }</>
-                <button type="button" aria-label={close.clone()} title={close} onclick={controls.on(Player::close_tab)}>{ Icon::Close.html() }</button>
+                <button type="button" aria-label={close.clone()} title={close} onclick={controls.on(|player| player.attach_terminal().close_tab())}>{ Icon::Close.html() }</button>
             }
-            <button type="button" aria-label="New tab" title="New tab" disabled={!screen.can_add} onclick={controls.on(Player::add_tab)}>
+            <button type="button" aria-label="New tab" title="New tab" disabled={!screen.can_add} onclick={controls.on(|player| player.terminal.add_tab())}>
                 { icon("M8 3v10M3 8h10") }
                 if screen.tabs.len() == 1 { { "New tab" } }
             </button>

@@ -21,11 +21,11 @@ pub struct FilesEditorProps {
 }
 
 fn files(session: &Session) -> Files {
-    session.read(|player| player.shell().files().clone())
+    session.read(|player| player.terminal.shell().files().clone())
 }
 
 fn change<R>(session: &Session, change: impl FnOnce(&mut Files) -> R) -> R {
-    session.apply(|player| change(player.shell_mut().files_mut()))
+    session.apply(|player| change(player.terminal.shell_mut().files_mut()))
 }
 
 /// The list of files, and an editor for one of them.
@@ -139,7 +139,8 @@ fn FileEditor(props: &FileEditorProps) -> Html {
 /// The last line of JSON that a tool printed, such as the plan of `--generate`.
 fn last_plan(session: &Session) -> Option<String> {
     session.read(|player| {
-        let texts = player.transcript().iter().flat_map(|entry| &*entry.output).filter(|(is_error, _)| !is_error);
+        let texts =
+            player.terminal.transcript().iter().flat_map(|entry| &*entry.output).filter(|(is_error, _)| !is_error);
         texts.flat_map(|(_, text)| text.lines()).rfind(|line| line.starts_with('{')).map(str::to_owned)
     })
 }

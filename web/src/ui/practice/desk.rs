@@ -255,7 +255,7 @@ impl Desk {
     fn adopt_commands(&self) {
         // Adopting replaces the run, which would stop a command that is still running.
         let has_commands = |guide: Guide| {
-            guide.read(|_, player| player.is_terminal_idle() && !player.timeline(0).commands().is_empty())
+            guide.read(|_, player| player.terminal.is_idle() && !player.timeline(0).commands().is_empty())
         };
         if matches!(*self.task(), Task::Challenge(_)) && self.guide().is_some_and(has_commands) {
             let adopted = self.change(|attempt, player| attempt.adopt(player));

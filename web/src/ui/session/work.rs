@@ -27,7 +27,7 @@ impl Session {
     /// Changes the player in slices. The first one runs now, which is all that a small change needs.
     pub fn apply_in_slices(&self, change: impl FnOnce(Player) -> Slices<'static, Option<Changed>>) {
         let (player, is_copy) = self.apply(|player| {
-            if player.is_terminal_idle() {
+            if player.terminal.is_idle() {
                 return (player.hand_over(), true);
             }
             // A running command cannot be copied, so the player itself is changed, without a break.
@@ -40,7 +40,7 @@ impl Session {
 
     /// Works on a copy of the player while nothing else happens. Does nothing unless the session is at rest.
     pub fn work_while_idle(&self, work: impl FnOnce(Player) -> Slices<'static, Option<Changed>>) {
-        if self.0.work.borrow().is_none() && self.read(|player| !player.is_animating() && player.is_terminal_idle()) {
+        if self.0.work.borrow().is_none() && self.read(|player| !player.is_animating() && player.terminal.is_idle()) {
             self.0.work.replace(Some(Work { slices: work(self.read(Player::clone)), is_idle: true }));
             frame_loop::wake();
         }

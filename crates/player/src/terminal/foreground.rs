@@ -6,8 +6,11 @@ use engine::{Duration, Moment, Time};
 use shell::Job;
 
 use super::Interpreter;
+use super::Terminal;
 use super::tab::Tab;
-use crate::player::Player;
+use crate::run_stats::RunStats;
+use crate::runs::Runs;
+use crate::transport::Transport;
 
 /// Texts that can be typed ahead of a busy command.
 const TYPED_MAX: usize = 100;
@@ -18,7 +21,7 @@ const PLAY_ON: Duration = Duration::from_secs(15);
 /// What the terminal remembers of the playhead between frames.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Follower {
-    /// The player's revision when the clients last caught up.
+    /// The revision of the runs when the clients last caught up.
     revision: u64,
     /// Commands have moved the runs, and the picture has not followed yet.
     has_moved: bool,
@@ -26,7 +29,15 @@ pub(super) struct Follower {
     play_until: Time,
 }
 
-impl Player {
+/// A terminal with the runs that its commands act on, and the transport that its clients start.
+#[derive(Debug)]
+pub struct AttachedTerminal<'a> {
+    pub(crate) terminal: &'a mut Terminal,
+    pub(crate) runs: &'a mut Runs,
+    pub(crate) transport: &'a mut Transport,
+}
+
+impl AttachedTerminal<'_> {
     /// Enter in the active tab: a command, or lines for the running producer. A busy tab reads them when it is done.
     /// False if they are refused, because a consumer runs there or too much was typed ahead.
     pub fn enter(&mut self, text: &str) -> bool {
@@ -43,18 +54,29 @@ impl Player {
         let is_taken = tab.activity() != Activity::Waiting && tab.typed.len() < TYPED_MAX;
         if is_taken {
             tab.typed.push_back(typed);
-            self.advance_terminal(&|| false);
+            self.advance(&|| false);
         }
         is_taken
     }
 
-    /// Ctrl+C in the active tab. A client commits and closes in the next calls of [`Player::advance_terminal`].
+    /// Ctrl+C in the active tab. A client commits and closes in the next calls of [`Self::advance`].
     pub fn interrupt(&mut self) {
         self.signal(self.terminal.active, &|job, timeline| job.interrupt(timeline));
     }
 
+    /// Closes the active tab, unless it is the only one. Its command is stopped as by Ctrl+C.
+    pub fn close_tab(&mut self) {
+        let index = self.terminal.active;
+        if self.terminal.tabs.len() > 1 {
+            self.cancel(index);
+            self.terminal.activate(if index == 0 { 1 } else { index - 1 });
+            self.terminal.tabs.remove(index);
+            self.terminal.active = index.saturating_sub(1);
+        }
+    }
+
     /// Ends the command of a tab at once.
-    pub(super) fn cancel(&mut self, index: usize) {
+    fn cancel(&mut self, index: usize) {
         self.signal(index, &|job, timeline| (Interpreter::get().cancel)(job, timeline));
         let before = self.moments();
         while self.terminal.tabs[index].foreground.is_some() {
@@ -63,31 +85,21 @@ impl Player {
         self.follow_commands(&before, true);
     }
 
-    fn signal(&mut self, index: usize, send: &dyn Fn(&mut Job, &mut engine::Timeline<crate::run_stats::RunStats>)) {
-        self.align();
+    fn signal(&mut self, index: usize, send: &dyn Fn(&mut Job, &mut engine::Timeline<RunStats>)) {
+        self.runs.align();
         let (before, tab) = (self.moments(), &mut self.terminal.tabs[index]);
         tab.typed.clear();
-        tab.signal(&mut self.sides, "^C\n", send);
+        tab.signal(self.runs.timelines_mut(), "^C\n", send);
         self.follow_commands(&before, true);
     }
 
-    /// Whether a command has work left. Until it is done, the playhead belongs to it and the picture stands still.
-    pub fn is_terminal_busy(&self) -> bool {
-        self.terminal.tabs.iter().any(Tab::has_work)
-    }
-
-    /// Whether every tab is at its prompt.
-    pub fn is_terminal_idle(&self) -> bool {
-        self.terminal.tabs.iter().all(|tab| tab.foreground.is_none() && tab.typed.is_empty())
-    }
-
     /// Lets commands work while `has_time` returns true, and running clients print what has happened since the last
-    /// call. Call it in every frame, after [`Player::tick`]. Returns whether a command has moved or changed the runs.
-    pub fn advance_terminal(&mut self, has_time: &dyn Fn() -> bool) -> bool {
-        if self.is_terminal_idle() {
+    /// call. Call it in every frame, after [`crate::Player::tick`]. Returns whether a command has moved or changed the runs.
+    pub fn advance(&mut self, has_time: &dyn Fn() -> bool) -> bool {
+        if self.terminal.is_idle() {
             return false;
         }
-        if self.is_out_of_memory() {
+        if self.runs.is_out_of_memory() {
             // A command that waits, such as `sleep`, would simulate further.
             for index in 0..self.terminal.tabs.len() {
                 if self.terminal.tabs[index].has_work() && self.terminal.follower.has_moved {
@@ -95,20 +107,22 @@ impl Player {
                 }
             }
         }
-        let (was_busy, mut has_acted) = (self.is_terminal_busy(), false);
-        if was_busy || self.revision != self.terminal.follower.revision {
-            self.align();
+        let (was_busy, mut has_acted) = (self.terminal.is_busy(), false);
+        if was_busy || self.runs.revision() != self.terminal.follower.revision {
+            self.runs.align();
             let before = self.moments();
             while self.step_tabs(true) && has_time() {}
             self.step_tabs(false);
             has_acted = self.follow_commands(&before, was_busy);
         }
         let follower = &self.terminal.follower;
-        let has_run_out = follower.was_playing && !self.is_playing && self.now >= self.horizon;
-        if has_run_out && self.now < follower.play_until && self.has_live_client() {
-            self.play();
+        let has_run_out =
+            follower.was_playing && !self.transport.is_playing() && self.runs.now() >= self.runs.horizon();
+        if has_run_out && self.runs.now() < follower.play_until && self.has_live_client() {
+            self.transport.play(self.runs);
         }
-        (self.terminal.follower.revision, self.terminal.follower.was_playing) = (self.revision, self.is_playing);
+        (self.terminal.follower.revision, self.terminal.follower.was_playing) =
+            (self.runs.revision(), self.transport.is_playing());
         has_acted
     }
 
@@ -127,9 +141,11 @@ impl Player {
     fn step_tab(&mut self, index: usize) {
         let entry_count = self.terminal.tabs[index].entry_count;
         self.terminal.swap_files(index);
-        self.terminal.tabs[index].step(&mut self.sides);
+        self.terminal.tabs[index].step(self.runs.timelines_mut());
         self.terminal.swap_files(index);
-        self.revision += u64::from(self.terminal.tabs[index].entry_count != entry_count);
+        if self.terminal.tabs[index].entry_count != entry_count {
+            self.runs.touch();
+        }
     }
 
     fn has_live_client(&self) -> bool {
@@ -137,7 +153,7 @@ impl Player {
     }
 
     fn moments(&self) -> Vec<Moment> {
-        self.sides.iter().map(|side| side.timeline.moment()).collect()
+        self.runs.timelines().iter().map(|run| run.moment()).collect()
     }
 
     /// Updates the screens and the playhead after jobs have used the runs. If the user asked for that, clients that
@@ -145,22 +161,22 @@ impl Player {
     fn follow_commands(&mut self, before: &[Moment], was_asked: bool) -> bool {
         let has_acted = self.moments() != before;
         let has_printed = self.terminal.tabs.iter_mut().map(Tab::refresh).filter(|is_new| *is_new).count() > 0;
-        self.revision += u64::from(was_asked || has_acted || has_printed);
+        if was_asked || has_acted || has_printed {
+            self.runs.touch();
+        }
         self.terminal.follower.has_moved |= has_acted;
-        if self.is_terminal_busy() {
-            // A new picture needs a new look-ahead, which would take longer than the slice itself.
+        if self.terminal.is_busy() {
             if has_acted {
-                self.now = self.sides.iter().map(|side| side.timeline.now()).min().unwrap_or(self.now);
-                self.horizon = self.horizon.max(self.now);
+                self.runs.follow_timelines();
             }
         } else if std::mem::take(&mut self.terminal.follower.has_moved) {
-            self.operate(|_| ());
-            if was_asked && !self.is_playing && self.has_live_client() {
-                self.play();
+            self.runs.operate(|_| ());
+            if was_asked && !self.transport.is_playing() && self.has_live_client() {
+                self.transport.play(self.runs);
             }
         }
         if has_acted || has_printed {
-            self.terminal.follower.play_until = self.now + PLAY_ON;
+            self.terminal.follower.play_until = self.runs.now() + PLAY_ON;
         }
         has_acted
     }

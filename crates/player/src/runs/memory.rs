@@ -2,17 +2,19 @@
 
 use engine::{InputError, Time};
 
-use super::Player;
+use super::Runs;
 use crate::Position;
 
 /// The error of a run that has reached a memory limit.
 pub fn memory_error(time: Time, bytes_max: u64) -> InputError {
-    let message =
-        format!("The simulation stopped at {time} because it reached the memory limit of {} MiB.", bytes_max >> 20);
+    let message = format!(
+        "The simulation stopped at {time} because it reached the memory limit of {}.",
+        units::memory(bytes_max)
+    );
     InputError::new("run.memory_limit", message).hint("Go back to an earlier time, or start again with less traffic.")
 }
 
-impl Player {
+impl Runs {
     /// The bytes that its runs may hold together.
     pub fn memory_limit(&self) -> u64 {
         self.memory_limit
@@ -28,21 +30,20 @@ impl Player {
         self.is_out_of_memory().then(|| memory_error(self.now, self.memory_limit))
     }
 
-    pub(super) fn is_out_of_memory(&self) -> bool {
-        let mut runs = self.sides.iter().map(|side| &side.timeline);
-        runs.any(|run| run.now() >= run.end().time && run.is_full(self.memory_share()))
+    pub(crate) fn is_out_of_memory(&self) -> bool {
+        self.timelines.iter().any(|run| run.now() >= run.end().time && run.is_full(self.memory_share()))
     }
 
     /// Moves every run to `time`, or to the earliest time at which one of them reaches the limit. Returns that time.
     pub(super) fn seek_within_memory(&mut self, mut time: Time) -> Time {
         let share = self.memory_share();
-        for side in &mut self.sides {
-            if !side.timeline.seek_within(time, share) {
-                time = side.timeline.now();
+        for run in &mut self.timelines {
+            if !run.seek_within(time, share) {
+                time = run.now();
             }
         }
-        for side in self.sides.iter_mut().filter(|side| side.timeline.now() > time) {
-            side.timeline.seek(time);
+        for run in self.timelines.iter_mut().filter(|run| run.now() > time) {
+            run.seek(time);
         }
         time
     }
@@ -50,7 +51,7 @@ impl Player {
     /// Runs up to the instant of a position that is new. Returns that position, or the one where the limit is reached.
     pub(super) fn approach_within_memory(&mut self, position: Position) -> Position {
         let before = Time(position.time.0.saturating_sub(1));
-        if self.sides.iter().all(|side| side.timeline.end().time >= before) {
+        if self.timelines.iter().all(|run| run.end().time >= before) {
             return position;
         }
         let reached = self.seek_within_memory(before);
@@ -58,6 +59,6 @@ impl Player {
     }
 
     pub(super) fn memory_share(&self) -> u64 {
-        self.memory_limit / self.sides.len() as u64
+        self.memory_limit / self.timelines.len() as u64
     }
 }

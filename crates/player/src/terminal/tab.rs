@@ -9,7 +9,6 @@ use shell::{Job, Shell};
 
 use super::output::{LINES_MAX, Output, RUNNING_LINES_MAX, shown};
 use super::{ConsoleEntry, Interpreter};
-use crate::player::Side;
 use crate::run_stats::RunStats;
 
 /// Commands that stay on the screen.
@@ -107,7 +106,7 @@ impl Tab {
     }
 
     /// Reads what was typed if it can, and takes one step. Without work, that lets its clients catch up.
-    pub(super) fn step(&mut self, sides: &mut [Side]) {
+    pub(super) fn step(&mut self, sides: &mut [Timeline<RunStats>]) {
         self.read_typed(sides);
         let is_busy = self.activity() == Activity::Busy;
         let Some(foreground) = &mut self.foreground else { return };
@@ -116,10 +115,10 @@ impl Tab {
         if is_busy {
             // The side that is furthest behind goes next.
             runs.retain(|(run, _)| run.job.activity() == Activity::Busy);
-            runs = runs.into_iter().min_by_key(|(_, side)| side.timeline.now()).into_iter().collect();
+            runs = runs.into_iter().min_by_key(|(_, side)| side.now()).into_iter().collect();
         }
         for (run, side) in runs {
-            (Interpreter::get().step)(&mut run.job, run.shell.as_mut().unwrap_or(&mut self.shell), &mut side.timeline);
+            (Interpreter::get().step)(&mut run.job, run.shell.as_mut().unwrap_or(&mut self.shell), side);
         }
         foreground.collect();
         if self.activity() == Activity::Done
@@ -129,7 +128,7 @@ impl Tab {
         }
     }
 
-    fn read_typed(&mut self, sides: &mut [Side]) {
+    fn read_typed(&mut self, sides: &mut [Timeline<RunStats>]) {
         let activity = self.activity();
         let can_read = matches!(activity, Activity::Reading | Activity::Done);
         match self.typed.pop_front_if(|_| can_read) {
@@ -142,8 +141,8 @@ impl Tab {
         }
     }
 
-    fn start(&mut self, text: &str, sides: &[Side]) {
-        let Some(entry) = self.begin_entry(text, sides[0].timeline.now()) else {
+    fn start(&mut self, text: &str, sides: &[Timeline<RunStats>]) {
+        let Some(entry) = self.begin_entry(text, sides[0].now()) else {
             return (Interpreter::get().remember)(&mut self.shell, text);
         };
         let mut runs = Vec::new();
@@ -156,11 +155,16 @@ impl Tab {
     }
 
     /// Shows what a key looks like in a terminal, and passes it to the job of each side.
-    pub(super) fn signal(&mut self, sides: &mut [Side], echo: &str, send: &dyn Fn(&mut Job, &mut Timeline<RunStats>)) {
+    pub(super) fn signal(
+        &mut self,
+        sides: &mut [Timeline<RunStats>],
+        echo: &str,
+        send: &dyn Fn(&mut Job, &mut Timeline<RunStats>),
+    ) {
         let Some(foreground) = &mut self.foreground else { return };
         for (run, side) in foreground.runs.iter_mut().zip(sides) {
             run.output.write(false, echo);
-            send(&mut run.job, &mut side.timeline);
+            send(&mut run.job, side);
         }
         foreground.is_stale = true;
     }

@@ -1,22 +1,20 @@
-//! The start of a run as a reader meets it: everything that exists at time 0 is there, and no client has done anything.
+//! The start of a run as the user sees it: everything that exists at time 0 is there, and no client has done anything.
 //!
 //! Where a run starts for the engine is its very first moment, at which there is not even a cluster.
 
 use engine::event::{Event, EventKind};
 use engine::{Moment, Time, Timeline};
 
-use super::Player;
+use super::Runs;
 use crate::run_stats::RunStats;
 
 /// Events of one entry that are looked at, at most.
 const EVENTS_MAX: usize = 400;
 
-impl Player {
-    /// Goes to the start, paused.
-    pub fn to_start(&mut self) {
-        self.pause();
-        for side in &mut self.sides {
-            seek_start(&mut side.timeline);
+impl Runs {
+    pub(crate) fn go_to_start(&mut self) {
+        for run in &mut self.timelines {
+            seek_start(run);
         }
         self.settle(Time::ZERO);
     }

@@ -11,7 +11,8 @@ use console::{Activity, Printed, Progress};
 use engine::Time;
 use shell::Shell;
 
-use super::Player;
+use crate::runs::Runs;
+pub use foreground::AttachedTerminal;
 use foreground::Follower;
 pub use interpreter::Interpreter;
 use output::{LINES_MAX, Output};
@@ -98,19 +99,17 @@ impl Terminal {
     fn index_of(&self, number: u32) -> Option<usize> {
         self.tabs.iter().position(|tab| tab.number == number)
     }
-}
 
-impl Player {
     /// Runs a shell snippet to its end on every side, and returns what it printed on the first. The variables and files
-    /// of the first side are the ones that are kept. What a user types goes to [`Player::enter`] instead.
-    pub fn run_console(&mut self, text: &str) -> Printed {
-        let (time, before) = (self.now, self.shell().clone());
-        let runs = self.operate(|timeline| {
+    /// of the first side are the ones that are kept. What a user types goes to [`AttachedTerminal::enter`] instead.
+    pub(crate) fn run(&mut self, runs: &mut Runs, text: &str) -> Printed {
+        let (time, before) = (runs.now(), self.shell().clone());
+        let results = runs.operate(|timeline| {
             let mut shell = before.clone();
             ((Interpreter::get().run)(&mut shell, timeline, text), shell)
         });
-        let (mut printed, mut shells): (Vec<Printed>, Vec<Shell>) = runs.into_iter().unzip();
-        let tab = self.terminal.active_mut();
+        let (mut printed, mut shells): (Vec<Printed>, Vec<Shell>) = results.into_iter().unzip();
+        let tab = self.active_mut();
         tab.shell = shells.swap_remove(0);
         if let Some(entry) = tab.begin_entry(text, time) {
             let outputs: Vec<Output> = printed.iter().map(Output::of).collect();
@@ -122,49 +121,52 @@ impl Player {
 
     /// The variables and history of the active tab, and the files.
     pub fn shell(&self) -> &Shell {
-        &self.terminal.active().shell
+        &self.active().shell
     }
 
     /// The same, for editing files.
     pub fn shell_mut(&mut self) -> &mut Shell {
-        &mut self.terminal.active_mut().shell
+        &mut self.active_mut().shell
     }
 
-    /// Adds the commands on another player's screen to this one's, without running them.
-    pub fn copy_transcript(&mut self, other: &Player) {
-        let tab = self.terminal.active_mut();
+    /// Adds the commands on another terminal's screen to this one's, without running them.
+    pub fn copy_transcript(&mut self, other: &Terminal) {
+        let tab = self.active_mut();
         for entry in other.transcript() {
             tab.shell.remember(&entry.line);
             tab.push(entry.clone());
         }
     }
 
-    /// Like [`Player::replace_runs`], for a lesson's replay: the active tab shows what its steps have printed.
-    pub(crate) fn replace_with_replay(&mut self, mut replay: Player) {
-        let Tab { shell, entries, entry_count, .. } = std::mem::take(replay.terminal.active_mut());
-        let tab = self.terminal.active_mut();
+    /// Gives the active tab the shell and the screen that a lesson's replay has ended with.
+    pub(crate) fn adopt_replay(&mut self, replay: &mut Terminal) {
+        let Tab { shell, entries, entry_count, .. } = std::mem::take(replay.active_mut());
+        let tab = self.active_mut();
         (tab.shell, tab.entries, tab.entry_count) = (shell, entries, entry_count);
-        self.replace_runs(replay);
-    }
-
-    /// Becomes another player, but keeps its own speed and terminal.
-    pub fn switch_to(&mut self, other: Player) {
-        let terminal = std::mem::take(&mut self.terminal);
-        *self = Player { speed: self.speed, revision: self.revision + other.revision + 1, terminal, ..other };
     }
 
     /// The commands of the active tab that have ended, oldest first.
     pub fn transcript(&self) -> &[ConsoleEntry] {
-        &self.terminal.active().entries
+        &self.active().entries
+    }
+
+    /// Whether a command has work left. Until it is done, the playhead belongs to it and the picture is frozen.
+    pub fn is_busy(&self) -> bool {
+        self.tabs.iter().any(Tab::has_work)
+    }
+
+    /// Whether every tab is at its prompt.
+    pub fn is_idle(&self) -> bool {
+        self.tabs.iter().all(|tab| tab.foreground.is_none() && tab.typed.is_empty())
     }
 
     /// What the terminal shows.
-    pub fn terminal_screen(&self) -> TerminalScreen {
+    pub fn screen(&self) -> TerminalScreen {
         let button = |tab: &Tab| {
             let client = tab.foreground.as_ref().and_then(|it| it.runs.first()?.job.client()).map(str::to_string);
             TerminalTab { number: tab.number, activity: tab.activity(), client }
         };
-        let (tabs, active) = (&self.terminal.tabs, self.terminal.active());
+        let (tabs, active) = (&self.tabs, self.active());
         let running =
             active.foreground.iter().map(|it| ConsoleEntry { number: active.entry_count, ..it.entry.clone() });
         let mut jobs = active.foreground.iter().flat_map(|foreground| &foreground.runs).map(|run| &run.job);
@@ -179,31 +181,19 @@ impl Player {
 
     /// Opens a tab with a copy of the active tab's variables and history, unless there are too many.
     pub fn add_tab(&mut self) {
-        let terminal = &mut self.terminal;
-        let index = (1..).zip(&terminal.tabs).take_while(|(number, tab)| tab.number == *number).count();
-        if terminal.tabs.len() < TABS_MAX {
-            let shell = terminal.active().shell.inherited();
-            *terminal.active_mut().shell.files_mut() = Default::default();
-            terminal.tabs.insert(index, Tab { number: index as u32 + 1, shell, ..Tab::default() });
-            terminal.active = index;
+        let index = (1..).zip(&self.tabs).take_while(|(number, tab)| tab.number == *number).count();
+        if self.tabs.len() < TABS_MAX {
+            let shell = self.active().shell.inherited();
+            *self.active_mut().shell.files_mut() = Default::default();
+            self.tabs.insert(index, Tab { number: index as u32 + 1, shell, ..Tab::default() });
+            self.active = index;
         }
     }
 
     /// Shows the tab with this number.
     pub fn select_tab(&mut self, number: u32) {
-        if let Some(index) = self.terminal.index_of(number) {
-            self.terminal.activate(index);
-        }
-    }
-
-    /// Closes the active tab, unless it is the only one. Its command is stopped as by Ctrl+C.
-    pub fn close_tab(&mut self) {
-        let index = self.terminal.active;
-        if self.terminal.tabs.len() > 1 {
-            self.cancel(index);
-            self.terminal.activate(if index == 0 { 1 } else { index - 1 });
-            self.terminal.tabs.remove(index);
-            self.terminal.active = index.saturating_sub(1);
+        if let Some(index) = self.index_of(number) {
+            self.activate(index);
         }
     }
 }
@@ -212,10 +202,18 @@ impl Player {
 mod tests {
     use engine::Scenario;
 
-    use super::*;
+    use crate::Player;
 
     fn last_output(player: &Player) -> String {
-        player.transcript().last().expect("a command was run").output.iter().map(|(_, text)| text.as_str()).collect()
+        player
+            .terminal
+            .transcript()
+            .last()
+            .expect("a command was run")
+            .output
+            .iter()
+            .map(|(_, text)| text.as_str())
+            .collect()
     }
 
     #[test]
@@ -229,7 +227,7 @@ mod tests {
         );
         assert_eq!(last_output(&player), "# side 1\n1\n# side 2\n0\n");
         player.run_console("clear");
-        assert_eq!((player.transcript(), player.shell().files().get("file")), (&[][..], Some("a\n")));
+        assert_eq!((player.terminal.transcript(), player.terminal.shell().files().get("file")), (&[][..], Some("a\n")));
     }
 
     #[test]

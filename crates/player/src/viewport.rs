@@ -1,10 +1,14 @@
 //! What a player shows: the view, its subject, and the picture that is on screen.
 
+mod animating;
+
 use std::rc::Rc;
 
 use picture::{Picture, Size, tween};
 use views::{Baseline, Subject, View};
 
+use crate::pacing::PaceMode;
+use crate::position::Position;
 use crate::projector::Projector;
 use crate::reel::{Look, Rehearsal};
 
@@ -15,25 +19,24 @@ const SIZE_DEFAULT: Size = Size::new(1_012.0, 480.0);
 
 /// How the run is drawn.
 #[derive(Clone, Debug, Default)]
-pub struct Framing {
-    pub view: View,
-    pub subject: Subject,
-    pub baseline: Option<Rc<Baseline>>,
-    pub hides_future: bool,
-    pub size: Option<Size>,
+struct Framing {
+    view: View,
+    subject: Subject,
+    baseline: Option<Rc<Baseline>>,
+    hides_future: bool,
+    size: Option<Size>,
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Screen {
-    pub framing: Framing,
+pub struct Viewport {
+    framing: Framing,
+    mode: PaceMode,
     pub is_motion_reduced: bool,
-    pub rehearsal: Option<Rc<Rehearsal>>,
+    rehearsal: Option<Rc<Rehearsal>>,
     /// Made when it is needed, and dropped when the run or the view changes.
-    pub projector: Option<Projector>,
+    projector: Option<Projector>,
     /// No projector is made, because a copy of the player is making it in slices.
     pub is_held: bool,
-    /// The runs have jumped since the projector last looked.
-    pub has_jumped: bool,
     /// The last picture that was handed out, and whether it is still the right one.
     shown: Option<Rc<Picture>>,
     is_current: bool,
@@ -42,7 +45,7 @@ pub struct Screen {
 }
 
 impl Framing {
-    pub fn look(&self) -> Look<'_> {
+    fn look(&self) -> Look<'_> {
         Look {
             view: self.view,
             size: self.size.unwrap_or(SIZE_DEFAULT),
@@ -53,9 +56,80 @@ impl Framing {
     }
 }
 
-impl Screen {
+impl Viewport {
+    /// A copy in another view, which has drawn nothing yet.
+    pub fn in_view(&self, view: View) -> Viewport {
+        let framing = Framing { view, ..self.framing.clone() };
+        Viewport { framing, rehearsal: self.rehearsal.clone(), ..Viewport::default() }
+    }
+
+    pub fn view(&self) -> View {
+        self.framing.view
+    }
+
+    pub fn set_view(&mut self, view: View) {
+        (self.framing.view, self.projector) = (view, None);
+        self.cut();
+    }
+
+    pub fn set_subject(&mut self, subject: Subject) {
+        // Beats depend on the focus and the labels.
+        if (&subject.focus, &subject.labels) == (&self.framing.subject.focus, &self.framing.subject.labels) {
+            self.redraw();
+        } else {
+            self.invalidate();
+        }
+        self.framing.subject = subject;
+    }
+
+    pub fn mode(&self) -> PaceMode {
+        self.mode
+    }
+
+    pub fn set_mode(&mut self, mode: PaceMode) {
+        self.mode = mode;
+        self.invalidate();
+    }
+
+    pub fn baseline(&self) -> Option<Baseline> {
+        self.framing.baseline.as_deref().cloned()
+    }
+
+    pub fn set_baseline(&mut self, baseline: Option<Baseline>) {
+        self.framing.baseline = baseline.map(Rc::new);
+        self.redraw();
+    }
+
+    /// Returns whether that is a change.
+    pub fn set_hides_future(&mut self, hides_future: bool) -> bool {
+        let is_change = std::mem::replace(&mut self.framing.hides_future, hides_future) != hides_future;
+        if is_change {
+            self.redraw();
+        }
+        is_change
+    }
+
+    pub fn has_rehearsal(&self) -> bool {
+        self.rehearsal.is_some()
+    }
+
+    pub fn set_rehearsal(&mut self, rehearsal: Option<Rehearsal>) {
+        self.rehearsal = rehearsal.map(Rc::new);
+        self.invalidate();
+    }
+
+    /// The view's own description of the present.
+    pub fn summary(&mut self) -> Option<String> {
+        Some(self.projector.as_mut()?.last_still(self.framing.look()).summary.clone())
+    }
+
+    /// The resting picture at a position.
+    pub fn still(&mut self, position: Position) -> Option<Rc<Picture>> {
+        Some(self.projector.as_mut()?.still((position, None), self.framing.look()))
+    }
+
     /// The playhead has moved.
-    pub fn touch(&mut self) {
+    fn touch(&mut self) {
         self.is_current = false;
     }
 
@@ -71,7 +145,7 @@ impl Screen {
     }
 
     /// The framing has changed, but not what happens.
-    pub fn redraw(&mut self) {
+    fn redraw(&mut self) {
         self.projector.iter_mut().for_each(Projector::redraw);
         self.blend();
     }

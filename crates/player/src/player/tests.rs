@@ -2,9 +2,13 @@
 //!
 //! Scenarios here are small and made for one question each.
 
-use super::*;
-use picture::{Picture, Size};
 use std::rc::Rc;
+
+use engine::{Duration, Event};
+use picture::{Picture, Size};
+
+use super::*;
+use crate::PaceMode;
 
 fn scenario(client: &str, partitions: u32, duration: &str) -> Scenario {
     toml::from_str(&format!(
@@ -59,12 +63,12 @@ fn a_moment_looks_the_same_however_it_is_reached() {
     let mut stepped = player(&["java"]);
     let mut sought = player(&["java"]);
     let mut moments = 0;
-    while let Some((_, event)) = stepped.step().pop() {
+    while let Some((_, event)) = stepped.step_event(true).pop() {
         if stepped.now() > Time::from_millis(3_000) {
             break;
         }
         sought.seek(Time::from_millis(3_500));
-        sought.seek_moment(0, event.moment);
+        sought.runs.seek_moment(0, event.moment);
         assert_eq!(picture(&mut stepped), picture(&mut sought), "at {:?}", event.moment);
         moments += 1;
     }
@@ -90,7 +94,7 @@ fn the_revision_stays_while_nothing_happens() {
     player.play();
     let mut frames = 0;
     for _ in 0..15 {
-        let (before, changed) = (player.revision(), player.tick(16_667));
+        let (before, changed) = (player.runs.revision(), player.tick(16_667));
         assert!(changed.moved);
         frames += u32::from(changed.revision == before);
     }
@@ -130,11 +134,11 @@ fn stepping_back_undoes_a_step() {
     let sides = [3, 6].map(|partitions| (scenario("java", partitions, "4 s"), Vec::new()));
     let mut player = Player::new(sides.into()).expect("the scenarios are valid");
     for _ in 0..12 {
-        player.step();
+        player.step_event(true);
     }
     let (before, events) = (picture(&mut player), player.timeline(0).observer().event_count());
-    let forward = player.step();
-    let back = player.step_back();
+    let forward = player.step_event(true);
+    let back = player.step_event(false);
     let moments =
         |events: &[(usize, Event)]| events.iter().map(|(side, event)| (*side, event.moment)).collect::<Vec<_>>();
     assert_eq!(moments(&forward), moments(&back));
@@ -150,15 +154,15 @@ fn acting_at_the_end_lets_playing_go_on() {
     let grow = Command::CreatePartitions { topic: "events".into(), partitions: 6, assignment: None };
     let outcomes = player.act(None, &grow).expect("the command is well formed");
     assert_eq!(outcomes.len(), 1);
-    assert!(player.horizon() > player.now());
+    assert!(player.runs.horizon() > player.now());
     assert!(player.play() && player.tick(16_667).moved);
-    assert!(player.undo(None));
+    assert!(player.runs.undo(None));
     assert_eq!(player.snapshot(0, 0).topics[0].partitions.len(), 3);
 }
 
 #[test]
 fn even_time_runs_one_to_one_in_every_view() {
-    for view in views::View::ALL {
+    for view in View::ALL {
         let mut player = player(&["java"]);
         player.set_view(view);
         player.set_mode(PaceMode::Even);
@@ -167,7 +171,7 @@ fn even_time_runs_one_to_one_in_every_view() {
             player.tick(16_667);
         }
         assert!(player.shown_time().0.abs_diff(1_000_000) < 100, "{view:?}: {}", player.shown_time());
-        player.set_speed(10_000);
+        player.transport.set_speed(10_000);
         player.tick(105_000);
         assert!(player.shown_time().0.abs_diff(2_050_000) < 100, "{view:?}: {}", player.shown_time());
         assert!(player.shown_time().since(player.now()) < Duration::from_millis(100), "the runs keep up");
@@ -191,7 +195,7 @@ fn marks_are_visited_in_both_directions() {
     assert_eq!(player.now(), Time::from_millis(1_100));
     assert_eq!(player.timeline(0).now(), player.timeline(1).now());
     while player.next_mark(true) {}
-    assert!(player.now() <= player.horizon());
+    assert!(player.now() <= player.runs.horizon());
 }
 
 #[test]
@@ -213,7 +217,7 @@ fn partitions_of_kafkas_own_topics_do_not_count() {
     let mut player = Player::new(vec![(scenario, Vec::new())]).expect("the scenario is valid");
     play_to_end(&mut player);
     assert!(player.snapshot(0, 0).topics.iter().any(|topic| topic.is_internal));
-    assert_eq!(player.partition_count(0), 3);
+    assert_eq!(player.timeline(0).partition_count(), 3);
 }
 
 #[test]
@@ -222,28 +226,28 @@ fn playing_and_seeking_stop_at_the_memory_limit_and_say_so() {
     let mut busy = scenario("java", 3, "1 h");
     let workload = busy.producers[0].workload.as_mut().expect("it has one");
     (workload.burst, workload.count) = (Some(500), Some(u64::MAX));
-    for view in [views::View::Cluster, views::View::Topic] {
+    for view in [View::Cluster, View::Topic] {
         let mut player = Player::new(vec![(busy.clone(), Vec::new()); 3]).expect("the scenarios are valid");
-        player.set_memory_limit(LIMIT);
+        player.runs.set_memory_limit(LIMIT);
         match view {
-            views::View::Cluster => player.seek(Time::from_millis(3_600_000)),
-            _ => player.go(crate::Position::after(Time::from_millis(3_600_000))),
+            View::Cluster => player.seek(Time::from_millis(3_600_000)),
+            _ => player.runs.go(crate::Position::after(Time::from_millis(3_600_000))),
         }
         let stopped = player.now();
         assert!(Time::ZERO < stopped && stopped < Time::from_millis(60_000), "{stopped}");
-        let message = player.memory_problem().expect("it is at the limit").message;
+        let message = player.runs.memory_problem().expect("it is at the limit").message;
         assert_eq!(
             message,
             format!("The simulation stopped at {stopped} because it reached the memory limit of 6 MiB.")
         );
-        assert!(player.timelines().iter().map(Timeline::memory_bytes).sum::<u64>() < 2 * LIMIT);
+        assert!(player.runs.timelines().iter().map(Timeline::memory_bytes).sum::<u64>() < 2 * LIMIT);
         assert!(!player.play());
 
         player.seek(Time(stopped.0 / 2));
-        player.horizon = stopped + Duration::from_secs(2);
+        player.runs.set_horizon(stopped + Duration::from_secs(2));
         player.set_view(view);
-        assert!(player.memory_problem().is_none() && player.play(), "the past can be played");
+        assert!(player.runs.memory_problem().is_none() && player.play(), "the past can be played");
         assert!((0..10_000).any(|_| player.tick(100_000).finished));
-        assert!(!player.is_playing() && player.memory_problem().is_some() && player.now() < player.horizon());
+        assert!(!player.is_playing() && player.runs.memory_problem().is_some() && player.now() < player.runs.horizon());
     }
 }

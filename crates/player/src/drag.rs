@@ -6,7 +6,7 @@ use engine::{Command, Moment, Time, Timeline};
 use picture::{Action, Handle, Picture, Size};
 use views::Subject;
 
-use super::Player;
+use crate::player::Player;
 use crate::position::Position;
 use crate::run_stats::RunStats;
 
@@ -32,42 +32,41 @@ fn stops(picture: &Picture) -> Vec<(f32, Moment)> {
     picture.items.iter().filter_map(stop).collect()
 }
 
-impl Player {
+impl Drag {
     /// Pauses and takes hold of a handle in the picture of this size. `None` if it has nowhere to go.
-    pub fn grab(&mut self, handle: Handle, size: Size) -> Option<Drag> {
-        self.pause();
-        self.screen.get_mut().cut();
-        let shown = stops(&*self.picture(size)?);
-        self.set_subject(Subject { top: Some(shown.first()?.1.sequence), ..self.subject.clone() });
+    pub fn grab(player: &mut Player, handle: Handle, size: Size) -> Option<Drag> {
+        player.pause();
+        player.viewport().cut();
+        let shown = stops(&*player.picture(size)?);
+        player.set_subject(Subject { top: Some(shown.first()?.1.sequence), ..player.subject().clone() });
         if handle == Handle::Playhead {
             return Some(Drag { stops: shown, reached: None, carried: None });
         }
         // The command moves among the things that would happen without it.
-        let last = self.timeline(0).commands().last()?.clone();
-        let mut without = self.copy_in_view(self.view());
-        without.go(Position::at(last.moment));
-        without.undo(None);
+        let last = player.timeline(0).commands().last()?.clone();
+        let mut without = player.copy_in_view(player.view());
+        without.runs.go(Position::at(last.moment));
+        without.runs.undo(None);
         let stops = stops(&*without.picture(size)?);
-        Some(Drag { stops, reached: None, carried: Some((last.command, without.timelines())) })
+        Some(Drag { stops, reached: None, carried: Some((last.command, without.runs.into_timelines())) })
     }
 
     /// Moves a handle to just after the last row above `y`. A command that would be refused there stays where it is.
-    pub fn drag(&mut self, drag: &mut Drag, y: f32) {
-        let stop = drag.stops.iter().rfind(|(row, _)| *row <= y).or(drag.stops.first());
-        let Some(&(_, moment)) = stop.filter(|(_, moment)| drag.reached != Some(*moment)) else { return };
-        drag.reached = Some(moment);
-        let mut position = Position::at(moment);
-        if let Some((command, without)) = &drag.carried {
+    pub fn move_to(&mut self, player: &mut Player, y: f32) {
+        let stop = self.stops.iter().rfind(|(row, _)| *row <= y).or(self.stops.first());
+        let Some(&(_, moment)) = stop.filter(|(_, moment)| self.reached != Some(*moment)) else { return };
+        self.reached = Some(moment);
+        let position = Position::at(moment);
+        if let Some((command, without)) = &self.carried {
             let mut moved = Player::of_timelines(without.clone());
-            moved.go(position);
+            moved.runs.go(position);
             if moved.act(None, command).is_err() {
                 return;
             }
-            position = moved.position();
-            self.sides = moved.sides;
-            self.screen.get_mut().invalidate();
+            player.runs.adopt(moved.runs);
+        } else {
+            player.runs.go(position);
         }
-        self.go(position);
-        self.screen.get_mut().cut();
+        player.viewport().cut();
     }
 }

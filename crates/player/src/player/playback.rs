@@ -1,0 +1,139 @@
+//! Playing and the time bar: what moves the transport, the viewport and the runs together.
+
+use engine::{Event, Time};
+
+use super::Player;
+use crate::pacing::PaceMode;
+use crate::position::Position;
+use crate::projector::{KeyMoment, Projector};
+use crate::runs::Runs;
+use crate::viewport::Viewport;
+
+/// What a tick changed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Changed {
+    /// The [revision](Runs::revision) after it.
+    pub revision: u64,
+    /// The picture has to be painted again.
+    pub moved: bool,
+    /// Playing ended by itself.
+    pub finished: bool,
+}
+
+impl Player {
+    pub fn is_playing(&self) -> bool {
+        self.transport.is_playing()
+    }
+
+    /// Whether time changes the picture: it plays, or one picture is turning into another.
+    pub fn is_animating(&self) -> bool {
+        self.is_playing() || self.viewport().is_blending()
+    }
+
+    /// Starts playing, also past the end of the time bar. False if nothing is left to happen, or at the memory limit.
+    pub fn play(&mut self) -> bool {
+        self.transport.play(&mut self.runs)
+    }
+
+    /// Plays up to a time and pauses there.
+    pub fn play_until(&mut self, time: Time) {
+        self.play_to(Position::after(time.max(self.now())));
+    }
+
+    /// Plays up to a position and pauses there.
+    pub fn play_to(&mut self, stop: Position) {
+        self.runs.extend_to(stop.time);
+        self.runs.touch();
+        self.transport.play_to(stop);
+        self.viewport().require_stop(stop);
+    }
+
+    pub fn pause(&mut self) {
+        self.transport.pause();
+    }
+
+    /// Goes to the start, paused.
+    pub fn to_start(&mut self) {
+        self.pause();
+        self.runs.go_to_start();
+    }
+
+    pub fn mode(&self) -> PaceMode {
+        self.viewport.borrow().mode()
+    }
+
+    /// Chooses elastic or even pacing. The simulated time stays.
+    pub fn set_mode(&mut self, mode: PaceMode) {
+        self.viewport().set_mode(mode);
+        self.runs.touch();
+    }
+
+    /// The simulated time to show beside the picture. It runs smoothly between keyframes.
+    pub fn shown_time(&self) -> Time {
+        self.prepared().projector().map_or(self.now(), Projector::shown_time)
+    }
+
+    /// The place on the time bar, from 0 to 1.
+    pub fn progress(&mut self) -> f32 {
+        let by_time = (self.now().0 as f64 / self.runs.horizon().0.max(1) as f64).min(1.0) as f32;
+        self.prepared().projector().map_or(by_time, Projector::progress)
+    }
+
+    /// Pauses at a place on the time bar. In a lesson it stops short of steps that were not taken yet.
+    pub fn seek_progress(&mut self, progress: f32) {
+        self.pause();
+        let (viewport, runs) = self.prepared_with_runs();
+        viewport.move_projector(runs, |projector, last| projector.seek(progress, last));
+        viewport.cut();
+    }
+
+    /// The dots of the time bar, in order. Those ahead are left out while a prediction is open.
+    pub fn key_moments(&mut self) -> Vec<KeyMoment> {
+        self.prepared().key_moments()
+    }
+
+    /// Pauses at the next key moment, or at the one before. False if there is none.
+    pub fn next_mark(&mut self, forward: bool) -> bool {
+        self.pause();
+        let (viewport, runs) = self.prepared_with_runs();
+        viewport.go_to_neighbor(runs, forward, true)
+    }
+
+    /// Pauses at the next change that the view shows, or at the one before. False if there is none.
+    pub fn step_beat(&mut self, forward: bool) -> bool {
+        self.pause();
+        let (viewport, runs) = self.prepared_with_runs();
+        viewport.go_to_neighbor(runs, forward, false)
+    }
+
+    /// Pauses after the next event, or before the last one. Returns the events that were passed, with their sides.
+    pub fn step_event(&mut self, forward: bool) -> Vec<(usize, Event)> {
+        self.pause();
+        if forward { self.runs.step() } else { self.runs.step_back() }
+    }
+
+    /// Advances by `elapsed_us` of real time.
+    pub fn tick(&mut self, elapsed_us: u64) -> Changed {
+        let moved = self.viewport().tick(elapsed_us) || self.is_playing();
+        let (stop, micros) = (self.transport.stop(), elapsed_us.saturating_mul(self.transport.speed().into()) / 1_000);
+        let has_arrived = self.is_playing() && !self.terminal.is_busy() && !self.runs.is_out_of_memory() && {
+            let (viewport, runs) = self.prepared_with_runs();
+            viewport.advance(runs, stop, micros)
+        };
+        if let Some(stop) = stop.filter(|_| has_arrived) {
+            // A frame may have gone further, or stopped at a keyframe that looks the same.
+            self.runs.go(stop);
+        }
+        let finished = has_arrived || (self.is_playing() && self.runs.is_out_of_memory());
+        if finished {
+            self.pause();
+            self.runs.touch();
+        }
+        Changed { revision: self.runs.revision(), moved, finished }
+    }
+
+    fn prepared_with_runs(&mut self) -> (&mut Viewport, &mut Runs) {
+        drop(self.prepared());
+        (self.viewport.get_mut(), &mut self.runs)
+    }
+}

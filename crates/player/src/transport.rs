@@ -1,0 +1,71 @@
+//! Whether a player is playing, how fast, and up to where.
+
+use crate::position::Position;
+use crate::runs::Runs;
+
+/// The slowest speed in thousandths.
+pub const SPEED_MIN: u32 = 100;
+/// The fastest speed in thousandths.
+pub const SPEED_MAX: u32 = 100_000;
+
+/// The state of the play button and the speed picker.
+#[derive(Clone, Copy, Debug)]
+pub struct Transport {
+    is_playing: bool,
+    speed: u32,
+    stop: Option<Position>,
+}
+
+impl Default for Transport {
+    fn default() -> Transport {
+        Transport { is_playing: false, speed: 1_000, stop: None }
+    }
+}
+
+impl Transport {
+    pub fn is_playing(&self) -> bool {
+        self.is_playing
+    }
+
+    /// Speed in thousandths: 1,000 is 1x.
+    pub fn speed(&self) -> u32 {
+        self.speed
+    }
+
+    /// Sets the speed in thousandths, between [`SPEED_MIN`] and [`SPEED_MAX`].
+    pub fn set_speed(&mut self, thousandths: u32) {
+        self.speed = thousandths.clamp(SPEED_MIN, SPEED_MAX);
+    }
+
+    pub fn pause(&mut self) {
+        self.is_playing = false;
+        self.stop = None;
+    }
+
+    /// Where playing ends, if not at the end of the time bar.
+    pub(crate) fn stop(&self) -> Option<Position> {
+        self.stop
+    }
+
+    pub(crate) fn is_playing_to(&self, stop: Position) -> bool {
+        self.is_playing && self.stop == Some(stop)
+    }
+
+    /// Plays to the end of the time bar. False, with no change, if the runs cannot go further.
+    pub(crate) fn play(&mut self, runs: &mut Runs) -> bool {
+        let can_play = runs.make_room_to_play();
+        if can_play {
+            (self.is_playing, self.stop) = (true, None);
+        }
+        can_play
+    }
+
+    pub(crate) fn play_to(&mut self, stop: Position) {
+        (self.is_playing, self.stop) = (true, Some(stop));
+    }
+
+    /// Plays or pauses, and keeps the stop.
+    pub(crate) fn set_playing(&mut self, is_playing: bool) {
+        self.is_playing = is_playing;
+    }
+}
