@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use course::{Choice, Control, Settings};
-use player::Opening;
+use player::{LessonRunner, Opening};
 use views::View;
 
 use crate::options::Options;
@@ -12,6 +12,8 @@ use crate::options::Options;
 const COUNTS: [&str; 5] = ["3", "4", "6", "8", "12"];
 /// Settings in the row unless `controls` names more.
 const ROW_MAX: usize = 2;
+/// The views whose pictures have controls for settings.
+const VIEWS_WITH_CONTROLS: [View; 2] = [View::Keys, View::Producer];
 
 /// The settings that the picture may offer controls for; `None` leaves that to the lesson.
 pub fn adjustable(opening: &Opening, options: &Options) -> Option<Vec<String>> {
@@ -35,15 +37,22 @@ pub fn adjustable(opening: &Opening, options: &Options) -> Option<Vec<String>> {
 }
 
 /// The settings in the row above the picture: those that can be changed, and those that are locked.
-pub fn rows(lesson: &[&Control], options: &Options, view: View) -> (Rc<[Control]>, Rc<[Control]>) {
-    let mut shown = shown(lesson, options);
+pub fn rows(runner: &LessonRunner, options: &Options, view: View) -> (Rc<[Control]>, Rc<[Control]>) {
+    let mut shown = shown(&runner.controls(), options);
     if options.controls.is_none() {
-        // The other views have controls of their own.
-        shown.retain(|control| view == View::Cluster || options.locks(&control.setting));
+        let has_row = !VIEWS_WITH_CONTROLS.contains(&view) && !needs_full_height(runner, view);
+        shown.retain(|control| has_row || options.locks(&control.setting));
         shown.truncate(ROW_MAX);
     }
     let (locked, editable): (Vec<_>, Vec<_>) = shown.into_iter().partition(|control| options.locks(&control.setting));
     (editable.into(), locked.into())
+}
+
+/// A shipped lesson's own pictures and its poster are laid out for a widget without the row.
+fn needs_full_height(runner: &LessonRunner, view: View) -> bool {
+    let act = runner.act();
+    let mut named = act.view.iter().chain(act.steps.iter().flat_map(|step| &step.view));
+    !runner.lesson().is_own && named.any(|id| id == view.id())
 }
 
 fn is_offered(control: &Control) -> bool {
@@ -123,6 +132,28 @@ mod tests {
         let found: Vec<(&str, usize)> =
             found.iter().map(|control| (control.setting.as_str(), control.choices.len())).collect();
         assert_eq!(found, expected);
+    }
+
+    #[test]
+    fn a_control_is_in_the_row_unless_the_picture_has_it_or_needs_the_room() {
+        let text = "title = 'T'\nview = 'topic'\ncontrol = [{ setting = 'partitions', label = 'Partitions' }]\n\
+                    step = [{ caption = '', action = { run_to = '2 s', instant = true } }]\n\
+                    [scenario]\ntopic = [{ name = 't', partitions = 3 }]\n\
+                    producer = [{ name = 'p', workload = { topic = 't', keys = ['a'], every = '1 s' } }]";
+        let own = course::OwnLesson::read("t.toml", text.as_bytes()).unwrap();
+        let mut opening = Opening::of_own(&own, &|_| unreachable!()).unwrap();
+        let (options, _) = Options::read(&BTreeMap::new(), |_| None);
+        for is_own in [true, false] {
+            Rc::make_mut(&mut opening.lesson).is_own = is_own;
+            let (runner, mut player) = LessonRunner::open(opening.clone()).unwrap();
+            for view in View::ALL {
+                player.set_view(view);
+                let controls = player.picture(player::FORMATS[0].size).map(|picture| format!("{:?}", picture.controls));
+                let is_in_picture = controls.is_some_and(|controls| controls.contains("Set(\"partitions\""));
+                let is_in_row = !is_in_picture && (is_own || view != View::Topic);
+                assert_eq!(rows(&runner, &options, view).0.len(), usize::from(is_in_row), "{view:?}");
+            }
+        }
     }
 
     #[test]

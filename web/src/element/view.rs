@@ -54,7 +54,7 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
     let on_toggle_play = use_callback(model.clone(), |(), model| model.toggle_play());
     let (session, label) = (guide.session(), label(&guide));
     let has_steps = model.loaded().slug().is_some() && options.steps == Steps::Shown;
-    let (editable, locked) = guide.read(|runner, _| settings::rows(&runner.controls(), &options, state.view));
+    let (editable, locked) = guide.read(|runner, _| settings::rows(runner, &options, state.view));
     // The steps in the cluster view refer to their panels.
     let has_drawer = has_steps && options.panels.is_none() && state.view == View::Cluster && !state.panels.is_empty();
     let tabs: Rc<[Tab]> = state.panels.iter().copied().map(Tab::Panel).collect();
