@@ -310,6 +310,19 @@ impl Act {
     }
 }
 
+impl Step {
+    /// The panel that is open during the step.
+    pub fn panel(&self) -> Option<Panel> {
+        self.action.as_ref()?.open.iter().copied().rfind(|panel| panel.view().is_none())
+    }
+
+    /// The texts that can have bindings.
+    pub(crate) fn texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
+        let label = self.action.as_mut().map(|action| &mut action.label);
+        self.heading.iter_mut().chain([&mut self.caption]).chain(label)
+    }
+}
+
 impl Offer {
     fn changes_run(&self) -> bool {
         let plays = self.run || self.run_to.is_some() || self.step_to.is_some();

@@ -2,9 +2,11 @@
 //!
 //! The file is untrusted. `docs/lessons.md` describes the format, and [`LessonFile`] is its type.
 
+mod braces;
 mod brokers;
 mod error;
 mod file;
+mod first_format;
 mod shorthand;
 mod source;
 mod topics;
@@ -23,7 +25,7 @@ pub use source::check_size;
 pub use topics::MISSPELLED_TOPIC;
 
 use crate::brokers::are_given;
-use crate::lesson::Lesson;
+use crate::lesson::{Lesson, Step};
 use crate::read;
 use crate::scrub::{Unknown, scrub};
 
@@ -39,8 +41,8 @@ pub struct OwnLesson {
     pub scenario: Option<Scenario>,
     /// What the author should know: secrets were dropped, or the encoding was guessed.
     pub notices: Vec<String>,
-    /// Topics that the file uses although its own scenario does not declare them.
-    pub undeclared_topics: Vec<FileError>,
+    /// Likely mistakes that do not stop the file from opening, such as a topic that its scenario does not declare.
+    pub warnings: Vec<FileError>,
     /// How the file is written.
     pub layout: Layout,
     source: Source,
@@ -71,15 +73,23 @@ impl OwnLesson {
         let mut dropped = Dropped::default();
         scrub(&mut tree, Unknown::Keep, &mut dropped);
         let undeclared = topics::undeclared(&tree);
+        let is_first_format = first_format::matches(&tree);
         let (mut lesson, scenario, layout) =
             if has_lesson_fields(&tree) { read_lesson(&source, tree)? } else { read_scenario(&source, tree)? };
         let notices = dropped.notice().into_iter().chain(terminal_secret(&lesson)).chain(guess).collect();
         lesson.is_own = true;
         // The topics of shipped scenarios are not known here.
         let is_inline = |name: &&str| scenario.as_ref().is_some_and(|inline| inline.name == *name);
-        let undeclared = if lesson.scenarios().iter().all(is_inline) { undeclared } else { Vec::new() };
-        let undeclared_topics = undeclared.into_iter().map(|error| source.locate(error)).collect();
-        let own = OwnLesson { lesson: Rc::new(lesson), scenario, notices, undeclared_topics, layout, source };
+        let mut warnings = if lesson.scenarios().iter().all(is_inline) { undeclared } else { Vec::new() };
+        if is_first_format {
+            warnings.extend(braces::literal_names(&lesson));
+            first_format::convert(&mut lesson);
+        } else {
+            let steps = lesson.acts.iter_mut().flat_map(|act| &mut act.steps);
+            steps.flat_map(Step::texts_mut).for_each(|text| *text = braces::escape_json(text));
+        }
+        let warnings = warnings.into_iter().map(|error| source.locate(error)).collect();
+        let own = OwnLesson { lesson: Rc::new(lesson), scenario, notices, warnings, layout, source };
         if let Some(Err(error)) = own.scenario.as_ref().map(Simulation::new) {
             return Err(own.locate_in_scenario(error));
         }

@@ -44,7 +44,6 @@ impl Playback {
         excerpt: &Excerpt<'_>,
         start: Start,
     ) -> Result<Playback, InputError> {
-        let heading = excerpt.repeats.then_some("");
         let act = json!({
             "id": "scene",
             "title": "",
@@ -54,7 +53,7 @@ impl Playback {
             "labels": item.labels,
             "step": [
                 { "id": "from", "caption": "", "action": { "instant": true, "run_to": microseconds(excerpt.from) } },
-                { "id": "until", "caption": "", "heading": heading, "action": { "run_to": microseconds(excerpt.until) } },
+                { "id": "until", "caption": "", "action": { "run_to": microseconds(excerpt.until) } },
             ],
         });
         let mut lesson = Lesson::around(&scenario.name);
@@ -63,7 +62,9 @@ impl Playback {
         scenario.duration = Some(excerpt.until);
         let mut scenarios = BTreeMap::new();
         scenarios.insert(scenario.name.clone(), scenario);
-        let opening = Opening { adjustable: Some(Vec::new()), ..Opening::new(Rc::new(lesson), scenarios) };
+        let plays_past_steps = !excerpt.repeats || start != Start::Playing;
+        let opening =
+            Opening { adjustable: Some(Vec::new()), plays_past_steps, ..Opening::new(Rc::new(lesson), scenarios) };
         Ok(Playback { opening, start })
     }
 

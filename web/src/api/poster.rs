@@ -13,7 +13,7 @@ use wasm_bindgen::JsValue;
 use super::{catalog, error};
 use crate::pages::home::run_tab::{COMMIT, REBALANCE};
 use crate::pages::lesson::{page, sidebar};
-use crate::ui::lesson::{drawer, settings};
+use crate::ui::lesson::settings;
 
 /// The poster of the lesson with this text, and what the lesson loads before it opens, as JSON.
 ///
@@ -66,7 +66,7 @@ fn of_page(runner: &LessonRunner, player: &Player, index: &Index) -> Value {
     };
     let settings: Vec<Value> = sidebar::controls(runner).0.iter().map(setting).collect();
     let views: Vec<&str> = runner.views(player).into_iter().map(View::title).collect();
-    let panel = runner.page(player).step.and_then(|step| Some(drawer::suggested_panel(runner.act(), &step)?.0));
+    let panel = runner.step().and_then(course::Step::panel);
     json!({
         "crumb": page::crumb(index, &runner.lesson().slug),
         "countsActs": runner.lesson().counts_acts,

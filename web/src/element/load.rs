@@ -80,7 +80,7 @@ impl Loaded {
             None => opening::full_scenario(scenario_of(0).unwrap_or(&Scenario::empty(1))),
         };
         (opened.lesson, opened.act) = (own.title().map(|_| Rc::clone(&lesson)), link.map_or(0, |(_, act)| act));
-        let misspelled = own.undeclared_topics.iter().filter(|error| error.cause.code == MISSPELLED_TOPIC);
+        let misspelled = own.warnings.iter().filter(|error| error.cause.code == MISSPELLED_TOPIC);
         opened.notices.extend(own.notices.iter().cloned().chain(misspelled.map(ToString::to_string)));
         let text = Some(own.text().into());
         Ok(Loaded { opened, lesson, scenarios, text, is_link: link.is_some(), is_renamed: false })

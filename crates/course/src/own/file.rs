@@ -91,8 +91,6 @@ impl LessonFile {
     pub(super) fn into_lesson(self, inline: Option<&Scenario>, shipped: Option<String>) -> Result<Lesson, InputError> {
         let scenario = inline.map(|scenario| scenario.name.clone()).or(shipped);
         self.check_layout(scenario.is_some())?;
-        // In the shipped format, a step without a heading has no bindings.
-        let binds_every_step = scenario.is_some();
         let LessonFile { title, steps, view, focus, labels, settings, panels, hands_on, mut acts, .. } = self;
         if acts.is_empty() {
             acts.push(Act { steps, labels, settings, panels, hands_on, ..Act::default() });
@@ -107,7 +105,6 @@ impl LessonFile {
             for step in &mut act.steps {
                 step_number += 1;
                 fill(&mut step.id, format!("step-{step_number}"));
-                step.heading = step.heading.take().or(binds_every_step.then(String::new));
                 step.caption = dedent(&step.caption);
                 if let Some(question) = &mut step.question {
                     (question.text, question.explanation) = (dedent(&question.text), dedent(&question.explanation));

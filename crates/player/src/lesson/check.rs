@@ -78,7 +78,7 @@ pub fn check_opened(own: &OwnLesson, opening: &Opening) -> LessonReport {
     let mut report = LessonReport { title: own.title().map(str::to_owned), ..LessonReport::default() };
     let notice = |text: &String| Problem { severity: Severity::Warning, line: None, message: text.clone(), hint: None };
     report.problems.extend(own.notices.iter().map(notice));
-    for error in own.undeclared_topics.iter().cloned() {
+    for error in own.warnings.iter().cloned() {
         // The playground opens a scenario with such a topic, so that file is valid.
         let is_error = error.cause.code == MISSPELLED_TOPIC && report.title.is_some();
         report.add(if is_error { Severity::Error } else { Severity::Warning }, error);
@@ -130,16 +130,16 @@ impl LessonReport {
 /// coordinators that its runs lack to `missing`.
 fn play(opening: Opening, missing: &mut Vec<InputError>) -> Result<Vec<Vec<Finding>>, InputError> {
     let (mut runner, mut player) = LessonRunner::open(opening)?;
-    let mut steps = Vec::new();
+    let (mut steps, mut findings) = (Vec::new(), text::check_introduction(&runner, &mut player));
     loop {
         if let Some(step) = runner.step().filter(|_| !runner.is_asking).cloned() {
             player.pause();
             player.runs.go(runner.taken.stop);
-            let mut findings = action(&step, &runner, &mut player);
+            findings.extend(action(&step, &runner, &mut player));
             findings.extend(focus(step.focus.as_deref(), &runner.opening));
             findings.extend(runner.take_news().into_iter().filter_map(unanswerable));
             findings.extend(text::check(&step, &runner, &mut player));
-            steps.push(findings);
+            steps.push(std::mem::take(&mut findings));
         }
         add_missing(missing, &runner.act().steps, steps.len(), &player);
         if runner.next_place().is_none() {

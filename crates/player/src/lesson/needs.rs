@@ -22,14 +22,9 @@ impl Opening {
         let place = self.find(self.act.as_deref(), self.step.as_deref());
         let Some(act) = place.ok().and_then(|(act, _)| self.lesson.acts.get(act)) else { return Vec::new() };
         let saved = self.saved.iter().flat_map(|(commands, _)| commands).map(|timed| &*timed.command);
-        let shown = self.view.unwrap_or_else(|| {
-            match (act.view.as_deref().and_then(View::from_id), self.scenarios.get(&act.scenario)) {
-                (Some(view), _) => view,
-                (None, Some(scenario)) if act.steps.is_empty() => View::suiting(scenario, saved)[0],
-                (None, _) => View::Cluster,
-            }
-        });
-        named_views(act).chain([shown]).collect()
+        let scenario = self.scenarios.get(&act.scenario).filter(|_| self.view.is_none() && act.view.is_none());
+        let suiting = scenario.map(|scenario| View::suiting(scenario, saved)[0]);
+        named_views(act).chain(self.view).chain(suiting).collect()
     }
 
     /// The views that any act names. They can load after the lesson has opened.
@@ -93,10 +88,9 @@ impl LessonRunner {
     }
 }
 
-/// Without the cluster view, which binds no text.
 fn named_views(act: &Act) -> impl Iterator<Item = View> {
     let opened = act.steps.iter().filter_map(|step| step.action.as_ref()).flat_map(|offer| &offer.open);
     let of_panels = act.panels.iter().chain(opened).filter_map(|panel| View::from_id(panel.view()?));
     let ids = act.view.iter().chain(act.steps.iter().filter_map(|step| step.view.as_ref()));
-    ids.filter_map(|id| View::from_id(id)).chain(of_panels).filter(|view| *view != View::Cluster)
+    ids.filter_map(|id| View::from_id(id)).chain(of_panels)
 }

@@ -32,6 +32,8 @@ pub struct Opening {
     pub settings: Settings,
     /// The lesson ends with the act that it opens in.
     pub only_act: bool,
+    /// At the end of a step, the play button continues the run instead of replaying the step.
+    pub plays_past_steps: bool,
     /// Settings that views may offer controls for. If absent: those of the lesson, or all for a bare scenario.
     pub adjustable: Option<Vec<String>>,
     /// The commands and the moment of a share link.
@@ -61,6 +63,7 @@ impl Opening {
             focus: None,
             settings: Settings::default(),
             only_act: false,
+            plays_past_steps: false,
             adjustable: None,
             saved: None,
             progress: Progress::default(),

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use course::own::Layout;
 use course::slices::at_once;
 use course::{Act, FileError, Lesson, OwnLesson, suggest};
 use engine::scenario::Workload;
@@ -28,8 +27,6 @@ impl Opening {
     /// The file names a scenario or a view that does not exist, its settings do not fit, or a step runs too long.
     pub fn of_own(own: &OwnLesson, shipped: Shipped<'_>) -> Result<Opening, FileError> {
         let (mut lesson, mut scenarios) = (Lesson::clone(&own.lesson), BTreeMap::new());
-        // A lesson in the shipped format keeps that format's default, the cluster view.
-        let picks_view = own.layout == Layout::Steps || (own.layout == Layout::Acts && own.scenario.is_some());
         for (number, act) in lesson.acts.iter_mut().enumerate().filter(|(_, act)| act.later.is_none()) {
             let locate = |error: InputError| {
                 let path = format!("act[{number}].{}", error.path);
@@ -40,7 +37,7 @@ impl Opening {
                 None => shipped(&act.scenario).map_err(|error| locate(error.at("scenario")))?,
             };
             check_act(act, &scenario).map_err(locate)?;
-            if picks_view && act.view.is_none() {
+            if act.view.is_none() && !act.steps.is_empty() {
                 let commands = act.steps.iter().flat_map(|step| &step.action).flat_map(|offer| &offer.commands);
                 act.view = Some(View::suiting(&scenario, commands)[0].id().to_owned());
             }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use course::template::escape_braces;
 use course::{Step, Template};
 use picture::Tone;
 
@@ -76,7 +77,7 @@ impl LessonRunner {
             ..Page::default()
         };
         if page.is_off_story {
-            let summary = player.summary().unwrap_or_else(|| self.summary.clone());
+            let summary = player.summary().unwrap_or_default();
             let summary = if summary.is_empty() { "This run differs from the lesson's.".to_owned() } else { summary };
             page.heading = "What you see now".to_owned();
             (page.text, page.template) = (escape(&summary), Template::plain(&summary));
@@ -93,6 +94,7 @@ impl LessonRunner {
 
     /// A binding that has no value although the user has changed nothing is the author's mistake.
     fn unbound_name(&self) -> Option<String> {
+        self.step()?;
         let name = self.story.unbound.first().filter(|_| self.lesson().is_own && self.own == self.opening.settings)?;
         Some(format!("The lesson's text uses {{{name}}}, which has no value in this step."))
     }
@@ -100,7 +102,7 @@ impl LessonRunner {
     /// Why the step's text is not true of what is on screen. Empty if it is.
     pub fn objections(&self, player: &Player) -> Vec<String> {
         let mut objections = self.story.objections.clone();
-        if self.step().is_some_and(|step| step.heading.is_some()) {
+        if self.step().is_some() {
             if self.is_forked(player) {
                 objections.push("the run has other commands".to_owned());
             } else if player.now() > self.taken.stop.time || !player.runs.has_reached(self.taken.start) {
@@ -141,10 +143,11 @@ impl LessonRunner {
         self.lesson().acts[act].steps.get(step?)
     }
 
+    /// The label of the step's button, before its bindings are replaced.
     pub(super) fn next_offer_label(&self) -> String {
         let label = self.next_step().and_then(|step| step.action.as_ref()).map(|offer| offer.label.clone());
         label.filter(|label| !label.is_empty()).unwrap_or_else(|| match self.next_place() {
-            Some((act, _)) if act != self.place.0 => format!("Next: {}", self.lesson().acts[act].title),
+            Some((act, _)) if act != self.place.0 => format!("Next: {}", escape_braces(&self.lesson().acts[act].title)),
             _ => "Continue".to_owned(),
         })
     }

@@ -6,7 +6,6 @@ use engine::InputError;
 use picture::markup::{self, number};
 use picture::{Picture, Shape, Size};
 use serde::{Deserialize, Serialize};
-use views::View;
 
 use super::opening::Opening;
 use super::review::review;
@@ -40,13 +39,7 @@ impl Preview {
             + played.clone().map(|step| SECONDS_PER_STEP + step.micros / 1_000_000).sum::<u64>()
             + main.iter().filter(|step| step.ask.is_some()).count() as u64 * SECONDS_PER_PREDICTION;
         let shown = steps.iter().find(|step| step.page.step.as_deref() == frame).or(played.last());
-        let picture = shown.and_then(|step| {
-            let mut player = step.player.clone();
-            if player.view() == View::Cluster {
-                player.set_view(View::Topic);
-            }
-            player.picture(SIZE)
-        });
+        let picture = shown.and_then(|step| step.player.clone().picture(SIZE));
         Ok(Preview { minutes: seconds.div_ceil(60), thumbnail: picture.as_deref().map(thumbnail).unwrap_or_default() })
     }
 }

@@ -24,7 +24,7 @@ const WORDS_MAX: usize = 60;
 pub struct ReviewedStep {
     /// Its text and buttons, at its end.
     pub page: Page,
-    /// Three frames on the way, if it plays, and the last. None in the cluster view.
+    /// Three frames on the way, if it plays, and the last.
     pub frames: Vec<Rc<Picture>>,
     /// The player at its end.
     pub player: Player,
@@ -73,29 +73,27 @@ fn watch(
         frames.push((picture, others.collect::<Vec<_>>()));
     };
     let has_played = player.is_playing();
-    // A copy finds out how long the step takes, so that frames can be spread over it.
-    let mut copy = player.picture(size).map(|_| player.clone());
-    let count = play(copy.as_mut().unwrap_or(player), |_, _| {});
-    if copy.is_some() {
-        play(player, |player, frame| {
-            if has_played && [1, 2, 3].iter().any(|quarter| count * quarter / 4 == frame) {
-                look(player);
-            }
-            let is_still = |now: Rc<Picture>| before.as_ref().is_some_and(|before| before.items == now.items);
-            if has_played && frame == FRAMES_UNTIL_MOTION && player.picture(size).is_some_and(is_still) {
-                flaws.push("nothing moves within 300 ms of the click".to_owned());
-            }
-        });
-    }
+    // Drawing sets the size that the copy plays at. It finds out how long the step takes, to spread the frames over it.
+    player.picture(size);
+    let count = play(&mut player.clone(), |_, _| {});
+    play(player, |player, frame| {
+        if has_played && [1, 2, 3].iter().any(|quarter| count * quarter / 4 == frame) {
+            look(player);
+        }
+        let is_still = |now: Rc<Picture>| before.as_ref().is_some_and(|before| before.items == now.items);
+        if has_played && frame == FRAMES_UNTIL_MOTION && player.picture(size).is_some_and(is_still) {
+            flaws.push("nothing moves within 300 ms of the click".to_owned());
+        }
+    });
     look(player);
     runner.sync(player);
-    let (page, step) = (runner.page(player), runner.step()?);
+    let page = runner.step().map(|_| runner.page(player))?;
     flaws.extend(runner.objections(player));
     if runner.is_done(player) == Some(false) {
         flaws.push(format!("its condition does not hold at {}: {:?}", player.now(), page.problem));
     }
     let words = page.text.split_whitespace().count();
-    if step.heading.is_some() && (words > WORDS_MAX || page.next.as_ref().is_some_and(|label| label.contains('{'))) {
+    if words > WORDS_MAX || page.next.as_ref().is_some_and(|label| label.contains('{')) {
         flaws.push(format!("it has {words} words, and the button {:?}", page.next));
     }
     for (index, (picture, others)) in frames.iter().enumerate() {

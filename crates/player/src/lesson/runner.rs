@@ -61,8 +61,6 @@ pub struct LessonRunner {
     pub(super) story: Story,
     /// The label of the next step's button, bound like the story.
     pub(super) next_label: String,
-    /// Stands in for the story in the cluster view, which has no summary of its own.
-    pub(super) summary: String,
     /// The story's view, if the story was bound without it.
     pub(super) missing_view: Option<View>,
     /// What the user has asked for while the console was missing.
@@ -108,7 +106,6 @@ impl LessonRunner {
             scripted: None,
             story: Story::default(),
             next_label: String::new(),
-            summary: String::new(),
             missing_view: None,
             deferred: None,
             is_rehearsal_short: false,
@@ -167,9 +164,8 @@ impl LessonRunner {
     /// [`LessonRunner::advance`] with pauses.
     pub async fn advance_in_slices(&mut self, player: &mut Player) {
         let Some(next) = self.next_place() else { return };
-        let has_story = self.step().is_some_and(|step| step.heading.is_some());
         let is_forked = self.is_forked(player);
-        if !is_forked && (has_story || !player.runs.has_reached(self.taken.stop)) {
+        if !is_forked && (self.step().is_some() || !player.runs.has_reached(self.taken.stop)) {
             player.pause();
             player.runs.go_in_slices(self.taken.stop, None).await;
             self.sync(player);
@@ -187,7 +183,7 @@ impl LessonRunner {
         }
         let (true, Some(index)) = (next.0 == self.place.0, next.1) else { return self.enter_act(player, next).await };
         // The next text is about the lesson's run, not about one that the user has changed by commands.
-        if is_forked && self.act().steps[index].heading.is_some() {
+        if is_forked {
             self.revisit(player, self.place, self.own.clone()).await.ok();
         }
         let offer = self.act().steps[index].action.clone().unwrap_or_default();
@@ -203,15 +199,10 @@ impl LessonRunner {
         let before = if begins_bar { Vec::new() } else { script.bar(self.place.1, &self.taken) };
         let mut taken = Taken { before, ..script.take(index, player).await };
         self.place = next;
-        let is_run = offer.run || offer.run_to.is_some();
-        let is_drawn = self.opening.view.unwrap_or(self.written_view(player)) != View::Cluster;
-        let plays = !offer.instant && (is_run || is_drawn);
-        if is_drawn {
-            // The step is simulated once, here. Its copies and the playback then find checkpoints.
-            script.finish(&mut taken, player).await;
-        }
-        player.runs.go_in_slices(if plays { taken.start } else { taken.stop }, None).await;
-        if plays && taken.start != taken.stop {
+        // The step is simulated once, here. Its copies and the playback then find checkpoints.
+        script.finish(&mut taken, player).await;
+        player.runs.go_in_slices(if offer.instant { taken.stop } else { taken.start }, None).await;
+        if !offer.instant && taken.start != taken.stop {
             player.play_to(taken.stop);
         }
         self.arrive(player, taken, begins_bar).await;
@@ -245,11 +236,10 @@ impl LessonRunner {
     /// The play button: pauses, resumes the step, or plays it again. Without steps it plays the run.
     pub fn toggle_play(&mut self, player: &mut Player) {
         let Taken { start, stop, .. } = self.taken;
+        let plays_on = self.step().is_none() || self.opening.plays_past_steps;
         if player.is_playing() {
             player.pause();
-        } else if self.step().is_none_or(|step| step.heading.is_none()) && player.runs.has_reached(stop)
-            || self.is_forked(player)
-        {
+        } else if plays_on && player.runs.has_reached(stop) || self.is_forked(player) {
             if !player.play() {
                 player.to_start();
                 player.play();
@@ -420,6 +410,7 @@ impl LessonRunner {
         player.set_subject(Subject {
             focus: self.opening.focus.clone().or_else(|| step?.focus.clone()).or_else(|| act.focus.clone()),
             selection: step.and_then(|step| step.select.clone()),
+            pointed: step.map(|step| step.point_at.clone()).unwrap_or_default(),
             labels: act.labels.clone(),
             adjustable: self.opening.adjustable.clone().or(written),
             ..Subject::default()
@@ -436,7 +427,8 @@ impl LessonRunner {
         let Ok(script) = self.opening.script(self.place.0, &self.own) else { return };
         let mut story = Story::default();
         self.next_label = self.next_offer_label();
-        if let Some((step, heading)) = self.step().and_then(|step| Some((step, step.heading.as_ref()?))) {
+        // An introduction has only its button to bind.
+        if self.step().is_some() || self.next_label.contains(['{', '}']) {
             let mut copy = player.copy_in_view(view);
             copy.runs.go_in_slices(self.taken.stop, None).await;
             // In the rehearsal, the end of that instant would include the commands of the next step.
@@ -445,26 +437,22 @@ impl LessonRunner {
             pause().await;
             let sources =
                 Sources { picture: picture.as_deref(), snapshot: &copy.snapshot(0, 64), settings: &self.settings };
-            story = sources.tell(step, heading);
-            self.next_label = sources.bind(&self.next_label, false, &mut story.unbound);
-        } else if let Some(step) = self.step() {
-            let (text, template) = (step.caption.clone(), course::Template::fixed(&step.caption));
-            story = Story { heading: self.act().title.clone(), text, template, ..story };
+            story = self.step().map(|step| sources.tell(step)).unwrap_or_default();
+            let label = sources.bind(&self.next_label, false, &mut story.unbound);
+            if self.step().is_some() || story.unbound.is_empty() {
+                self.next_label = label;
+            }
         }
         let changed = story::changed_settings(script.scenario, &script.written_settings(self.place.1), &self.own);
         let unfollowed = changed.iter().filter(|name| self.step().is_some_and(|step| !step.follows.contains(name)));
         story.objections.extend(unfollowed.map(|name| format!("{name} was changed")));
-        let has_summary = shown == View::Cluster && !story.objections.is_empty();
-        self.summary =
-            has_summary.then(|| player.copy_in_view(suiting(player)).summary()).flatten().unwrap_or_default();
         self.story = story;
     }
 
-    /// The view that the lesson names. Without one: the cluster view for a lesson, a suiting one for a scenario.
+    /// The view that the lesson names, or else one that suits the run.
     fn written_view(&self, player: &Player) -> View {
         let id = self.step().and_then(|step| step.view.as_deref()).or(self.act().view.as_deref());
-        id.and_then(View::from_id)
-            .unwrap_or_else(|| if self.act().steps.is_empty() { suiting(player) } else { View::Cluster })
+        id.and_then(View::from_id).unwrap_or_else(|| suiting(player))
     }
 
     /// The views that the lesson uses on its main path and in the open act, and the one that it was opened in.

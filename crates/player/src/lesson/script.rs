@@ -254,9 +254,7 @@ impl Script<'_> {
     /// Without the console, it ends before the first command line.
     pub async fn rehearse(&self, step: Option<usize>, taken: &Taken, player: &Player) -> Option<Rehearsal> {
         let steps = &self.act.steps;
-        let is_drawn =
-            |id: &Option<String>| id.as_deref().and_then(View::from_id).is_some_and(|view| view != View::Cluster);
-        if !is_drawn(&self.act.view) && !steps.iter().any(|step| is_drawn(&step.view)) {
+        if steps.is_empty() {
             return None;
         }
         let mut stops = self.bar(step, taken);

@@ -81,10 +81,10 @@ impl Sources<'_> {
         })
     }
 
-    /// The story of a step that has a heading.
-    pub fn tell(&self, step: &Step, heading: &str) -> Story {
+    /// The story of a step.
+    pub fn tell(&self, step: &Step) -> Story {
         let (mut unbound, mut false_claims) = (Vec::new(), Vec::new());
-        let heading = self.bind(heading, false, &mut unbound);
+        let heading = self.bind(step.heading.as_deref().unwrap_or_default(), false, &mut unbound);
         let text = self.bind(&step.caption, true, &mut unbound);
         let template = Template::of_caption(&step.caption, |name| self.read(name).unwrap_or_default());
         let differs = |name: &str, found: Option<String>, wanted: &str| match found {

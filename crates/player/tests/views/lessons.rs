@@ -70,9 +70,7 @@ fn steps_are_legible(opening: &Opening) {
         let id = step.page.step.clone().unwrap_or_default();
         flaws.extend(command_flaws(opening, &step).iter().map(|flaw| format!("{id}: {flaw}")));
         flaws.extend(step.flaws.iter().map(|flaw| format!("{id}: {flaw}")));
-        if (step.frames.is_empty() && step.player.view() != View::Cluster)
-            || !(step.micros == 0 || (1_000_000..=8_000_000).contains(&step.micros))
-        {
+        if step.frames.is_empty() || !(step.micros == 0 || (1_000_000..=8_000_000).contains(&step.micros)) {
             flaws.push(format!("{id}: {} frames in {} us", step.frames.len(), step.micros));
         }
     }

@@ -3,6 +3,7 @@
 mod brokers;
 mod buffer;
 mod cluster;
+mod formats;
 mod group;
 mod group_aspects;
 mod keys;

@@ -127,6 +127,16 @@ fn the_time_bar_stops_short_of_commands_that_were_not_given() {
 }
 
 #[test]
+fn the_play_button_replays_a_step_unless_it_may_play_past_it() {
+    for (plays_past_steps, millis) in [(false, 3_000), (true, 4_000)] {
+        let opening = Opening { step: Some("grow".to_owned()), plays_past_steps, ..opening() };
+        let (mut runner, mut player) = LessonRunner::open(opening).unwrap();
+        runner.toggle_play(&mut player);
+        assert_eq!((player.is_playing(), player.now()), (true, Time::from_millis(millis)));
+    }
+}
+
+#[test]
 fn what_does_not_exist_is_named() {
     let refusal = |opening: Opening| LessonRunner::open(opening).unwrap_err().to_string();
     assert!(refusal(Opening { act: Some("mian".to_owned()), ..opening() }).contains("no act \"mian\""));
@@ -148,7 +158,7 @@ fn a_saved_run_reopens_on_its_step() {
 #[test]
 fn a_picture_is_the_same_however_its_moment_was_reached() {
     let scenario = scenario("protocol-race");
-    for view in View::ALL.into_iter().filter(|view| *view != View::Cluster) {
+    for view in View::ALL {
         let mut played = player_at(&scenario, view, 15_000);
         played.play_until(Time::from_millis(18_000));
         let last = frames(&mut played, LAPTOP).pop().unwrap();

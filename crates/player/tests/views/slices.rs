@@ -88,7 +88,7 @@ fn steps_are_the_same_at_once_in_slices_and_after_a_preparation() {
 
 #[test]
 fn a_view_is_the_same_when_a_copy_looks_ahead_in_slices() {
-    for view in View::ALL.into_iter().filter(|view| *view != View::Cluster) {
+    for view in View::ALL {
         let other = if view == View::Topic { View::Group } else { View::Topic };
         let mut whole = player_at(&scenario("cooperative-rebalance"), other, 3_000);
         let mut shown = whole.clone();

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use course::{Act, CodeLanguage, Panel, Settings, Step};
+use course::{CodeLanguage, Panel, Settings};
 use snippets::Language;
 use views::View;
 use yew::{Html, Properties, UseReducerHandle, component, hook, html, use_effect_with, use_reducer_eq};
@@ -78,36 +78,14 @@ fn usual_tabs(guide: &Guide, state: &GuideState) -> Rc<[Tab]> {
     tabs.into()
 }
 
-/// The panel to show at a step, and the id of the step or act that asked for it. A step with a heading is about the
-/// picture, so it gets only a panel that it opens itself, and [`StepCommand`] shows its command. Other steps keep the
-/// last panel of their act.
-pub(crate) fn suggested_panel<'a>(act: &'a Act, step: &str) -> Option<(Panel, &'a str)> {
-    let steps = &act.steps[..=act.steps.iter().position(|one| one.id == step)?];
-    let is_panel = |panel: &Panel| panel.view().is_none();
-    let asked = |step: &'a Step| {
-        let offer = step.action.as_ref()?;
-        let terminal = (offer.console.is_some() && step.heading.is_none()).then_some(Panel::Terminal);
-        Some((offer.open.iter().copied().rfind(is_panel).or(terminal)?, step.id.as_str()))
-    };
-    match steps.last()? {
-        step if step.heading.is_some() => asked(step),
-        _ => steps
-            .iter()
-            .rev()
-            .find_map(asked)
-            .or_else(|| Some((act.panels.iter().copied().find(is_panel)?, act.id.as_str()))),
-    }
-}
-
 /// Opens the panel that a step asks for. A step that runs a command closes a panel that would hide it.
 #[hook]
 fn use_suggestions(guide: &Guide, state: &GuideState, drawer: &UseReducerHandle<DrawerState>) {
     let page = &state.page;
     let runs_command = guide.read(|runner, _| runner.step()?.action.as_ref()?.console.as_ref().and(page.step.clone()));
     let (open, drawer) = (drawer.open, drawer.dispatcher());
-    let wanted = guide.read(|runner, _| {
-        suggested_panel(runner.act(), page.step.as_deref()?).map(|(panel, step)| (Tab::Panel(panel), step.to_owned()))
-    });
+    // With the step's id, so that each step opens its panel even if the user has closed it.
+    let wanted = guide.read(|runner, _| runner.step()?.panel().map(Tab::Panel).zip(page.step.clone()));
     use_effect_with((wanted, runs_command), move |(wanted, runs_command)| {
         if let Some(tab) = open.filter(|tab| runs_command.is_some() && *tab != Tab::Panel(Panel::Terminal)) {
             drawer.dispatch(DrawerAction::Toggle(tab));

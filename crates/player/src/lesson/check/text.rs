@@ -33,7 +33,6 @@ pub(super) fn check(step: &Step, runner: &LessonRunner, player: &mut Player) -> 
             let hint = "A link starts with https://, http://, mailto:, glossary: or show:.";
             findings.push(finding(Severity::Warning, "caption", message, hint));
         } else if let (Some(name), Some(picture)) = (target.strip_prefix("show:"), &picture)
-            && step.heading.is_some()
             && !story.tones.contains_key(name)
         {
             let message = format!("Nothing in the picture is named \"{name}\", so these words get no color.");
@@ -42,6 +41,16 @@ pub(super) fn check(step: &Step, runner: &LessonRunner, player: &mut Player) -> 
         }
     }
     findings
+}
+
+/// Checks the first step's button, if the runner is on the introduction that shows it.
+pub(super) fn check_introduction(runner: &LessonRunner, player: &mut Player) -> Vec<Finding> {
+    let warn = |name: &String| {
+        let message = format!("The binding \"{{{name}}}\" has no value before this step, so it is shown as written.");
+        let hint = binding_hint(name, player.picture(FORMATS[0].size).as_deref(), player);
+        finding(Severity::Warning, "action.label", message, hint)
+    };
+    runner.story.unbound.iter().filter(|_| runner.step().is_none()).map(warn).collect()
 }
 
 fn binding_hint(name: &str, picture: Option<&Picture>, player: &Player) -> String {
