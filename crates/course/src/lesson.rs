@@ -159,7 +159,7 @@ pub struct Step {
     pub claims: Vec<Claim>,
     /// The step's button and what it does.
     #[serde(default)]
-    pub action: Option<Offer>,
+    pub action: Option<StepAction>,
     /// Items to highlight, such as `producer:orders-service`, `partition:events-2` or `strip`.
     #[serde(default)]
     pub point_at: Vec<String>,
@@ -198,7 +198,7 @@ pub struct StepQuestion {
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
-pub struct Offer {
+pub struct StepAction {
     /// The text of the button.
     pub label: String,
     /// Settings that override the act's. The simulation restarts at time 0, without the settings and commands of
@@ -305,8 +305,8 @@ impl Act {
         let Some(index) = self.steps.iter().position(|one| one.id == step) else { return false };
         let stays = self.panels.contains(&Panel::Terminal);
         let steps = &self.steps[if stays { 0 } else { index }..=index];
-        let latest = steps.iter().filter_map(|step| step.action.as_ref()).rfind(|offer| offer.changes_run());
-        latest.is_some_and(|offer| offer.console.is_some())
+        let latest = steps.iter().filter_map(|step| step.action.as_ref()).rfind(|action| action.changes_run());
+        latest.is_some_and(|action| action.console.is_some())
     }
 }
 
@@ -323,7 +323,7 @@ impl Step {
     }
 }
 
-impl Offer {
+impl StepAction {
     fn changes_run(&self) -> bool {
         let plays = self.run || self.run_to.is_some() || self.step_to.is_some();
         plays || self.reset || self.settings.is_some() || self.console.is_some() || !self.commands.is_empty()

@@ -43,7 +43,7 @@ mod typography;
 pub use condition::{Condition, Observation};
 pub use glossary::Glossary;
 pub use index::{Index, IndexEntry};
-pub use lesson::{Act, Choice, CodeLanguage, Control, Lesson, Offer, Step, StepQuestion};
+pub use lesson::{Act, Choice, CodeLanguage, Control, Lesson, Step, StepAction, StepQuestion};
 pub use link::{LinkError, LinkScenario, LinkWriter, Shared};
 pub use markdown::html;
 pub use own::{FileError, LessonFile, OwnLesson};

@@ -132,7 +132,7 @@ pub fn is_lesson(text: &str) -> bool {
 fn terminal_secret(lesson: &Lesson) -> Option<String> {
     let has_secret = |line: &String| secrets::is_secret("", line);
     let mut steps = lesson.acts.iter().flat_map(|act| &act.steps);
-    let step = steps.find(|step| step.action.iter().flat_map(|offer| &offer.console).any(has_secret))?;
+    let step = steps.find(|step| step.action.iter().flat_map(|action| &action.console).any(has_secret))?;
     Some(format!(
         "A secret is in the terminal line of the step \"{}\". Remove it before you publish the file.",
         step.id

@@ -5,6 +5,7 @@
 //! replays the act up to the step.
 
 mod asking;
+mod binding;
 mod check;
 mod focus;
 mod formats;
@@ -17,9 +18,9 @@ mod preview;
 mod review;
 mod runner;
 mod script;
-mod story;
 mod verdicts;
 
+pub use binding::shown_names;
 pub use check::{LessonReport, Problem, Severity, check_lesson, check_opened};
 pub use formats::{FORMATS, Format};
 pub use opening::Opening;
@@ -28,6 +29,5 @@ pub use page::Page;
 pub use poster::Poster;
 pub use preview::Preview;
 pub use review::{ReviewedStep, review};
-pub use runner::{LessonRunner, News};
-pub use story::shown_names;
+pub use runner::{LessonEvent, LessonRunner};
 pub use verdicts::{Verdict, Verdicts};

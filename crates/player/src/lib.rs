@@ -31,8 +31,8 @@ pub use archive::causes;
 pub use drag::Drag;
 pub use focus_names::focus_names;
 pub use lesson::{
-    FORMATS, Format, LessonReport, LessonRunner, News, Opening, Page, Poster, Preview, Problem, ReviewedStep, Severity,
-    Shipped, Verdict, Verdicts, check_lesson, check_opened, review, shown_names,
+    FORMATS, Format, LessonEvent, LessonReport, LessonRunner, Opening, Page, Poster, Preview, Problem, ReviewedStep,
+    Severity, Shipped, Verdict, Verdicts, check_lesson, check_opened, review, shown_names,
 };
 pub use pacing::PaceMode;
 pub use player::{Changed, Player};

@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 
 use course::Answer;
 use engine::{Event, EventKind};
-use player::News;
+use player::LessonEvent;
 use serde::Serialize;
 
 use super::host::Host;
@@ -36,7 +36,7 @@ struct CompleteDetail<'a> {
 /// Reports until the subscription is dropped and the guide is closed.
 pub fn follow(host: &Host, guide: &Guide) -> Subscription {
     let listener = host.clone();
-    guide.on_news(move |guide, news| report_news(&listener, guide, news));
+    guide.on_event(move |guide, event| report_lesson_event(&listener, guide, event));
     let (host, watched) = (host.clone(), guide.clone());
     let (reported, open_step) = (Cell::new(guide.session().event_count(0)), RefCell::new(guide.page().step.clone()));
     guide.session().listen(Rate::Frame, move |_| {
@@ -51,16 +51,16 @@ pub fn follow(host: &Host, guide: &Guide) -> Subscription {
     })
 }
 
-fn report_news(host: &Host, guide: &Guide, news: &News) {
-    match news {
-        News::StepCompleted { step, .. } => host.emit("step", &StepDetail { step, done: true }),
-        News::ActCompleted { .. } if guide.page().is_finished => {
+fn report_lesson_event(host: &Host, guide: &Guide, event: &LessonEvent) {
+    match event {
+        LessonEvent::StepCompleted { step, .. } => host.emit("step", &StepDetail { step, done: true }),
+        LessonEvent::ActCompleted { .. } if guide.page().is_finished => {
             host.emit("complete", &CompleteDetail { lesson: &guide.read(|runner, _| runner.lesson().slug.clone()) });
         }
-        News::Predicted { id, answer: Some(answer), verdict } => {
+        LessonEvent::Predicted { id, answer: Some(answer), verdict } => {
             host.emit("predict", &PredictDetail { prediction: id, answer, correct: verdict.as_ref() == Ok(answer) });
         }
-        News::ActCompleted { .. } | News::Predicted { answer: None, .. } => {}
+        LessonEvent::ActCompleted { .. } | LessonEvent::Predicted { answer: None, .. } => {}
     }
 }
 

@@ -19,7 +19,7 @@ pub(super) fn replace_by_views(act: &mut Act) {
         false => show(open, &mut act.view, &mut None),
     }
     for step in &mut act.steps {
-        open = step.action.iter().flat_map(|offer| &offer.open).copied().rfind(is_view).or(open);
+        open = step.action.iter().flat_map(|action| &action.open).copied().rfind(is_view).or(open);
         show(open, &mut step.view, &mut step.focus);
     }
 }

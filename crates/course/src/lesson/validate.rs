@@ -75,7 +75,7 @@ fn step(lesson: &Lesson, step: &Step, path: String) -> Result<(), InputError> {
     if step.later.is_some() && step.action.is_some() {
         return Err(invalid(path, "A step that waits cannot also have an action.", "Remove one of the two."));
     }
-    let mut texts = step.heading.iter().chain([&step.caption]).chain(step.action.iter().map(|offer| &offer.label));
+    let mut texts = step.heading.iter().chain([&step.caption]).chain(step.action.iter().map(|action| &action.label));
     if texts.any(|text| text.len() > TEXT_BYTES_MAX) {
         let message = format!("A text of this step is longer than {TEXT_BYTES_MAX} bytes.");
         return Err(invalid(path, message, "Split it into several steps."));

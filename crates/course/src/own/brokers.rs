@@ -69,15 +69,15 @@ fn add_settings(needs: &mut Needs, settings: &Settings) {
 }
 
 fn add_step(needs: &mut Needs, step: &Step) {
-    let Some(offer) = &step.action else { return };
-    offer.commands.iter().for_each(|command| needs.command(command));
-    let text = offer.console.as_deref().unwrap_or_default().replace("\\\n", " ");
+    let Some(action) = &step.action else { return };
+    action.commands.iter().for_each(|command| needs.command(command));
+    let text = action.console.as_deref().unwrap_or_default().replace("\\\n", " ");
     text.split(['\n', ';', '|', '&']).for_each(|line| add_terminal_line(needs, line));
     // A step that expects an error may ask for too many replicas on purpose.
     if !expected_texts(step).is_empty() {
         return;
     }
-    for command in &offer.commands {
+    for command in &action.commands {
         needs.assigned_by(command);
         if let Command::CreateTopic { replication_factor: Some(factor), .. } = command {
             needs.replicas(u32::try_from(*factor));

@@ -4,7 +4,7 @@
 
 use serde_json::Value;
 
-use crate::lesson::{Act, Lesson, Offer};
+use crate::lesson::{Act, Lesson, StepAction};
 use crate::panel::Panel;
 use crate::stored::{fields, items};
 use crate::template::{escape_braces, names};
@@ -89,7 +89,7 @@ fn keep_panels_open(act: &mut Act) {
         open = step.panel().or(terminal).or(open);
         if open != step.panel() {
             // An instant action needs no button, so an act still opens on a first step that had none.
-            step.action.get_or_insert_with(|| Offer { instant: true, ..Offer::default() }).open.extend(open);
+            step.action.get_or_insert_with(|| StepAction { instant: true, ..StepAction::default() }).open.extend(open);
         }
     }
 }

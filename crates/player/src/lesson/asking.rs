@@ -5,8 +5,8 @@
 
 use course::{Prediction, Settings};
 
+use super::binding;
 use super::runner::LessonRunner;
-use super::story;
 use crate::player::Player;
 
 impl LessonRunner {
@@ -25,8 +25,8 @@ impl LessonRunner {
             kept.set(name, value).ok();
         }
         // The remaining settings may have been valid only together with an undone one.
-        self.revisit(player, self.place, kept).await.is_ok()
-            || self.revisit(player, self.place, Settings::default()).await.is_ok()
+        self.replay_to(player, self.place, kept).await.is_ok()
+            || self.replay_to(player, self.place, Settings::default()).await.is_ok()
     }
 
     /// The predictions of the open act that the settings of the embedding page make untrue.
@@ -42,7 +42,7 @@ impl LessonRunner {
             return Vec::new();
         };
         let Ok(script) = self.opening.script(self.place.0, settings) else { return Vec::new() };
-        let mut changed = story::changed_settings(script.scenario, &script.written_settings(self.place.1), settings);
+        let mut changed = binding::changed_settings(script.scenario, &script.written_settings(self.place.1), settings);
         changed.retain(|name| !follows.contains(name));
         changed
     }

@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use super::opening::Opening;
 use super::own::Shipped;
-use super::runner::{LessonRunner, News};
+use super::runner::{LessonEvent, LessonRunner};
 use super::script::restarts;
 use crate::player::Player;
 
@@ -135,9 +135,9 @@ fn play(opening: Opening, missing: &mut Vec<InputError>) -> Result<Vec<Vec<Findi
         if let Some(step) = runner.step().filter(|_| !runner.is_asking).cloned() {
             player.pause();
             player.runs.go(runner.taken.stop);
-            findings.extend(action(&step, &runner, &mut player));
+            findings.extend(check_action(&step, &runner, &mut player));
             findings.extend(focus(step.focus.as_deref(), &runner.opening));
-            findings.extend(runner.take_news().into_iter().filter_map(unanswerable));
+            findings.extend(runner.take_events().into_iter().filter_map(unanswerable));
             findings.extend(text::check(&step, &runner, &mut player));
             steps.push(std::mem::take(&mut findings));
         }
@@ -165,21 +165,21 @@ fn add_missing(missing: &mut Vec<InputError>, steps: &[Step], played: usize, pla
 
 fn focus(name: Option<&str>, opening: &Opening) -> Option<Finding> {
     let (name, acts) = (name?, &opening.lesson.acts);
-    let offers = acts.iter().flat_map(|act| &act.steps).flat_map(|step| &step.action);
+    let actions = acts.iter().flat_map(|act| &act.steps).flat_map(|step| &step.action);
     // A terminal line may create what the focus names.
-    let mut words = offers.flat_map(|offer| &offer.console).flat_map(|line| line.split([' ', '=']));
+    let mut words = actions.flat_map(|action| &action.console).flat_map(|line| line.split([' ', '=']));
     let is_typed = words.any(|word| word.starts_with(char::is_alphabetic) && word.len() > 1 && name.contains(word));
     opening.check_focus(name).err().filter(|_| !is_typed).map(|error| (Severity::Error, error))
 }
 
-fn unanswerable(news: News) -> Option<Finding> {
-    let News::Predicted { id, verdict: Err(reason), .. } = news else { return None };
+fn unanswerable(event: LessonEvent) -> Option<Finding> {
+    let LessonEvent::Predicted { id, verdict: Err(reason), .. } = event else { return None };
     let message = format!("The prediction \"{id}\" has no answer: {reason}");
     Some(finding(Severity::Error, "ask", message, "Check the names and times in its compute field."))
 }
 
 /// What went wrong when the step's button was pressed. A step with a `done` condition may fail on purpose.
-fn action(step: &Step, runner: &LessonRunner, player: &mut Player) -> Vec<Finding> {
+fn check_action(step: &Step, runner: &LessonRunner, player: &mut Player) -> Vec<Finding> {
     let taken = &runner.taken;
     let refusal = taken.refused.as_ref().map(|refusal| {
         let hint = if refusal.hint.is_empty() { "Check the names and values in the action." } else { &refusal.hint };
@@ -194,16 +194,16 @@ fn action(step: &Step, runner: &LessonRunner, player: &mut Player) -> Vec<Findin
         }
         None => {}
     }
-    let (mut findings, Some(offer)) = (Vec::from_iter(refusal), &step.action) else { return Vec::new() };
+    let (mut findings, Some(action)) = (Vec::from_iter(refusal), &step.action) else { return Vec::new() };
     if let Some(line) = &taken.console_error {
         let hint = "Correct the line. If it should fail, add done = { when = \"printed\", contains = \"...\" }.";
         findings.push(finding(Severity::Error, "action.console", format!("The terminal line fails: {line}"), hint));
-    } else if !offer.commands.is_empty() {
+    } else if !action.commands.is_empty() {
         let has_failed = |event: &Event| failure(event).is_some();
         let events = player.runs.timelines_mut()[0].recent_from(taken.first_event, FAILURES_MAX, &has_failed);
         findings.extend(events.iter().filter_map(failure).map(failed_command));
     }
-    if offer.run_to.is_some_and(|until| Time(until.0) < taken.start.time) {
+    if action.run_to.is_some_and(|until| Time(until.0) < taken.start.time) {
         let message = format!("run_to is in the past: this step starts at {}.", taken.start.time);
         let hint = "run_to counts from the start of the run, not from the previous step.";
         findings.push(finding(Severity::Warning, "action.run_to", message, hint));

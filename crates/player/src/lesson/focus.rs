@@ -13,9 +13,9 @@ const NAME_FIELDS: [&str; 5] = ["name", "topic", "group", "group.id", "transacti
 impl Opening {
     /// An error if nothing in the scenarios, the lesson's steps or the link's commands has the name.
     pub fn check_focus(&self, name: &str) -> Result<(), InputError> {
-        let offers = self.lesson.acts.iter().flat_map(|act| &act.steps).filter_map(|step| step.action.as_ref());
+        let actions = self.lesson.acts.iter().flat_map(|act| &act.steps).filter_map(|step| step.action.as_ref());
         let saved = self.saved.iter().flat_map(|(commands, _)| commands).map(|timed| &*timed.command);
-        let commands = offers.flat_map(|offer| &offer.commands).chain(saved).map(serde_json::to_value);
+        let commands = actions.flat_map(|action| &action.commands).chain(saved).map(serde_json::to_value);
         let mut known = BTreeSet::new();
         for value in self.scenarios.values().map(serde_json::to_value).chain(commands).flatten() {
             collect_names(&value, true, &mut known);

@@ -69,7 +69,7 @@ impl LessonRunner {
         match self.deferred.take_if(|_| (self.opening.has_console)()) {
             Some(Deferred::Advance) => self.advance_in_slices(player).await,
             Some(Deferred::Enter(place)) => self.enter_act(player, place).await,
-            None => self.retell(player, player.view()).await,
+            None => self.bind_text(player, player.view()).await,
         }
     }
 
@@ -84,12 +84,12 @@ impl LessonRunner {
         let rehearsal = script.rehearse(self.place.1, &self.taken, player).await;
         player.viewport().set_rehearsal(rehearsal);
         self.is_rehearsal_short = false;
-        self.retell(player, player.view()).await;
+        self.bind_text(player, player.view()).await;
     }
 }
 
 fn named_views(act: &Act) -> impl Iterator<Item = View> {
-    let opened = act.steps.iter().filter_map(|step| step.action.as_ref()).flat_map(|offer| &offer.open);
+    let opened = act.steps.iter().filter_map(|step| step.action.as_ref()).flat_map(|action| &action.open);
     let of_panels = act.panels.iter().chain(opened).filter_map(|panel| View::from_id(panel.view()?));
     let ids = act.view.iter().chain(act.steps.iter().filter_map(|step| step.view.as_ref()));
     ids.filter_map(|id| View::from_id(id)).chain(of_panels)

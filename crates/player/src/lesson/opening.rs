@@ -82,8 +82,8 @@ impl Opening {
     }
 
     /// Where an act opens: on its first step if that needs neither a button nor a prediction.
-    pub(super) fn entrance(&self, act: usize) -> Place {
-        let is_open = |step: &Step| step.ask.is_none() && step.action.as_ref().is_none_or(|offer| offer.instant);
+    pub(super) fn first_place(&self, act: usize) -> Place {
+        let is_open = |step: &Step| step.ask.is_none() && step.action.as_ref().is_none_or(|action| action.instant);
         (act, self.lesson.acts[act].steps.first().is_some_and(is_open).then_some(0))
     }
 
@@ -102,7 +102,7 @@ impl Opening {
             let hint = || suggest::hint(id, acts.iter().map(|act| act.id.as_str()));
             acts.iter().position(|act| act.id == id).ok_or_else(|| unknown("act", id, hint()))
         })?;
-        let Some(id) = step else { return Ok(self.entrance(act)) };
+        let Some(id) = step else { return Ok(self.first_place(act)) };
         let within =
             |(index, act): (usize, &Act)| Some((index, Some(act.steps.iter().position(|step| step.id == id)?)));
         let hint = || suggest::hint(id, acts.iter().flat_map(|act| &act.steps).map(|step| step.id.as_str()));

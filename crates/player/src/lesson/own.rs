@@ -38,7 +38,7 @@ impl Opening {
             };
             check_act(act, &scenario).map_err(locate)?;
             if act.view.is_none() && !act.steps.is_empty() {
-                let commands = act.steps.iter().flat_map(|step| &step.action).flat_map(|offer| &offer.commands);
+                let commands = act.steps.iter().flat_map(|step| &step.action).flat_map(|action| &action.commands);
                 act.view = Some(View::suiting(&scenario, commands)[0].id().to_owned());
             }
             scenarios.insert(act.scenario.clone(), scenario);
@@ -104,9 +104,9 @@ fn check_act(act: &Act, scenario: &Scenario) -> Result<(), InputError> {
     let mut is_unchanged = act.settings == course::Settings::default();
     for (place, step) in act.steps.iter().enumerate() {
         check_view(step.view.as_deref()).map_err(|error| error.at(format!("step[{place}].view")))?;
-        let Some(offer) = &step.action else { continue };
-        is_unchanged &= offer.commands.is_empty() && offer.console.is_none() && offer.settings.is_none();
-        let Some(until) = offer.run_to.map(|until| Time(until.0)) else { continue };
+        let Some(action) = &step.action else { continue };
+        is_unchanged &= action.commands.is_empty() && action.console.is_none() && action.settings.is_none();
+        let Some(until) = action.run_to.map(|until| Time(until.0)) else { continue };
         let checked = if is_unchanged { check_length(scenario, until) } else { check_time(until) };
         checked.map_err(|error| error.at(format!("step[{place}].action.run_to")))?;
     }

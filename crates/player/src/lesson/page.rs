@@ -6,9 +6,9 @@ use course::template::escape_braces;
 use course::{Step, Template};
 use picture::Tone;
 
+use super::binding::escape;
 use super::opening::Place;
 use super::runner::LessonRunner;
-use super::story::escape;
 use crate::player::Player;
 
 /// The text and the buttons of the present step.
@@ -31,7 +31,7 @@ pub struct Page {
     /// The color of each `show:` name in the text.
     pub tones: BTreeMap<String, Tone>,
     /// The step's text is not true of what is on screen, so `text` is the view's summary. Offer to reset.
-    pub is_off_story: bool,
+    pub has_diverged: bool,
     /// The step is playing.
     pub is_running: bool,
     /// The id of the prediction to ask now, in place of the text.
@@ -65,7 +65,7 @@ impl LessonRunner {
             count: steps.count(),
             act: self.act().id.clone(),
             step: self.step().map(|step| step.id.clone()),
-            is_off_story: !self.objections(player).is_empty(),
+            has_diverged: !self.mismatches(player).is_empty(),
             is_running: player.transport.is_playing_to(self.taken.stop),
             question: self.open_question().filter(|_| self.is_asking),
             has_undone: self.is_asking && self.has_undone,
@@ -76,14 +76,14 @@ impl LessonRunner {
             problem: self.taken.refused.as_ref().map(ToString::to_string).or_else(|| self.unbound_name()),
             ..Page::default()
         };
-        if page.is_off_story {
+        if page.has_diverged {
             let summary = player.summary().unwrap_or_default();
             let summary = if summary.is_empty() { "This run differs from the lesson's.".to_owned() } else { summary };
             page.heading = "What you see now".to_owned();
             (page.text, page.template) = (escape(&summary), Template::plain(&summary));
         } else if page.step.is_some() {
-            (page.heading, page.tones) = (self.story.heading.clone(), self.story.tones.clone());
-            (page.text, page.template) = (self.story.text.clone(), self.story.template.clone());
+            (page.heading, page.tones) = (self.bound.heading.clone(), self.bound.tones.clone());
+            (page.text, page.template) = (self.bound.text.clone(), self.bound.template.clone());
         } else {
             let text = if self.place.0 == 0 { &self.lesson().intro } else { &self.lesson().question };
             page.heading = self.act().title.clone();
@@ -95,21 +95,21 @@ impl LessonRunner {
     /// A binding that has no value although the user has changed nothing is the author's mistake.
     fn unbound_name(&self) -> Option<String> {
         self.step()?;
-        let name = self.story.unbound.first().filter(|_| self.lesson().is_own && self.own == self.opening.settings)?;
+        let name = self.bound.unbound.first().filter(|_| self.lesson().is_own && self.own == self.opening.settings)?;
         Some(format!("The lesson's text uses {{{name}}}, which has no value in this step."))
     }
 
     /// Why the step's text is not true of what is on screen. Empty if it is.
-    pub fn objections(&self, player: &Player) -> Vec<String> {
-        let mut objections = self.story.objections.clone();
+    pub fn mismatches(&self, player: &Player) -> Vec<String> {
+        let mut mismatches = self.bound.mismatches.clone();
         if self.step().is_some() {
             if self.is_forked(player) {
-                objections.push("the run has other commands".to_owned());
+                mismatches.push("the run has other commands".to_owned());
             } else if player.now() > self.taken.stop.time || !player.runs.has_reached(self.taken.start) {
-                objections.push("the playhead is outside the step".to_owned());
+                mismatches.push("the playhead is outside the step".to_owned());
             }
         }
-        objections
+        mismatches
     }
 
     /// Whether the step's `done` condition holds at the playhead; `None` if it has none.
@@ -124,7 +124,7 @@ impl LessonRunner {
         let is_on_path =
             |act: &usize| *act == self.place.0 || (!is_alone && !acts[*act].deeper && acts[*act].later.is_none());
         let places = |act: usize| {
-            let introduction = Some(self.opening.entrance(act)).filter(|place| place.1.is_none());
+            let introduction = Some(self.opening.first_place(act)).filter(|place| place.1.is_none());
             introduction.into_iter().chain((0..acts[act].steps.len()).map(move |step| (act, Some(step))))
         };
         (0..acts.len()).filter(is_on_path).flat_map(places).collect()
@@ -144,8 +144,8 @@ impl LessonRunner {
     }
 
     /// The label of the step's button, before its bindings are replaced.
-    pub(super) fn next_offer_label(&self) -> String {
-        let label = self.next_step().and_then(|step| step.action.as_ref()).map(|offer| offer.label.clone());
+    pub(super) fn next_action_label(&self) -> String {
+        let label = self.next_step().and_then(|step| step.action.as_ref()).map(|action| action.label.clone());
         label.filter(|label| !label.is_empty()).unwrap_or_else(|| match self.next_place() {
             Some((act, _)) if act != self.place.0 => format!("Next: {}", escape_braces(&self.lesson().acts[act].title)),
             _ => "Continue".to_owned(),

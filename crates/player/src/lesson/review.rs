@@ -5,10 +5,10 @@ use std::rc::Rc;
 use engine::InputError;
 use picture::{Picture, Size, check};
 
+use super::binding::shown_names;
 use super::opening::Opening;
 use super::page::Page;
 use super::runner::LessonRunner;
-use super::story::shown_names;
 use crate::player::Player;
 
 /// One frame of a 50 Hz screen, in microseconds.
@@ -88,7 +88,7 @@ fn watch(
     look(player);
     runner.sync(player);
     let page = runner.step().map(|_| runner.page(player))?;
-    flaws.extend(runner.objections(player));
+    flaws.extend(runner.mismatches(player));
     if runner.is_done(player) == Some(false) {
         flaws.push(format!("its condition does not hold at {}: {:?}", player.now(), page.problem));
     }

@@ -10,17 +10,17 @@ use engine::{InputError, Moment, Scenario};
 use picture::Action;
 use views::{Subject, View};
 
+use super::binding::{self, BoundText, Sources};
 use super::needs::Deferred;
 use super::opening::{Opening, Place};
 use super::script::{self, Script, Taken};
-use super::story::{self, Sources, Story};
 use super::verdicts::{Verdict, Verdicts};
 use crate::player::Player;
 use crate::position::Position;
 
 /// Something that a page saves or reports.
 #[derive(Clone, Debug, PartialEq)]
-pub enum News {
+pub enum LessonEvent {
     /// A step was played to its end.
     StepCompleted {
         /// The id of its act.
@@ -56,12 +56,12 @@ pub struct LessonRunner {
     pub(super) settings: Settings,
     pub(super) panels: BTreeSet<Panel>,
     pub(super) taken: Taken,
-    /// What the steps so far have given, as [`given`] describes it; `None` for a run that came from a link.
+    /// What the steps so far have given, as [`command_signature`] describes it; `None` for a run that came from a link.
     pub(super) scripted: Option<(usize, Option<engine::Time>)>,
-    pub(super) story: Story,
-    /// The label of the next step's button, bound like the story.
+    pub(super) bound: BoundText,
+    /// The label of the next step's button, bound like the text.
     pub(super) next_label: String,
-    /// The story's view, if the story was bound without it.
+    /// The text's view, if the text was bound without it.
     pub(super) missing_view: Option<View>,
     /// What the user has asked for while the console was missing.
     pub(super) deferred: Option<Deferred>,
@@ -73,7 +73,7 @@ pub struct LessonRunner {
     /// The predictions that are not asked under the settings that the lesson was opened with.
     pub(super) unfit_questions: Vec<String>,
     is_reported: bool,
-    news: Vec<News>,
+    events: Vec<LessonEvent>,
 }
 
 impl LessonRunner {
@@ -93,7 +93,7 @@ impl LessonRunner {
         }
         let (saved, given) = (opening.saved.take(), opening.settings.clone());
         let script = opening.script(place.0, &given)?;
-        let own = story::without(&given, &script.written_settings(place.1), |own, written| own == written);
+        let own = binding::without(&given, &script.written_settings(place.1), |own, written| own == written);
         let (mut player, taken) = Script { own: &own, ..script }.replay(place.1).await?;
         opening.settings = if saved.is_some() { Settings::default() } else { own.clone() };
         let mut runner = LessonRunner {
@@ -104,7 +104,7 @@ impl LessonRunner {
             panels: BTreeSet::new(),
             taken: taken.clone(),
             scripted: None,
-            story: Story::default(),
+            bound: BoundText::default(),
             next_label: String::new(),
             missing_view: None,
             deferred: None,
@@ -113,12 +113,12 @@ impl LessonRunner {
             has_undone: false,
             unfit_questions: Vec::new(),
             is_reported: false,
-            news: Vec::new(),
+            events: Vec::new(),
         };
         // A link records the view that was on screen. If that is the lesson's own, later steps keep theirs.
         let written = runner.written_view(&player);
         runner.opening.view.take_if(|view| *view == written && saved.is_some());
-        runner.arrive(&mut player, taken, true).await;
+        runner.update_for_place(&mut player, taken, true).await;
         if let Some((commands, moment)) = saved {
             runner.restore(&mut player, &given, &commands, moment)?;
         }
@@ -184,14 +184,14 @@ impl LessonRunner {
         let (true, Some(index)) = (next.0 == self.place.0, next.1) else { return self.enter_act(player, next).await };
         // The next text is about the lesson's run, not about one that the user has changed by commands.
         if is_forked {
-            self.revisit(player, self.place, self.own.clone()).await.ok();
+            self.replay_to(player, self.place, self.own.clone()).await.ok();
         }
-        let offer = self.act().steps[index].action.clone().unwrap_or_default();
-        if let Some(written) = &offer.settings {
+        let action = self.act().steps[index].action.clone().unwrap_or_default();
+        if let Some(written) = &action.settings {
             // The step shows its change against the lesson's run, even if the user has made that change already.
-            let own = story::without(&self.own, written, |_, _| true);
+            let own = binding::without(&self.own, written, |_, _| true);
             if own != self.own {
-                self.revisit(player, self.place, own).await.ok();
+                self.replay_to(player, self.place, own).await.ok();
             }
         }
         let Ok(script) = self.opening.script(next.0, &self.own) else { return };
@@ -201,11 +201,11 @@ impl LessonRunner {
         self.place = next;
         // The step is simulated once, here. Its copies and the playback then find checkpoints.
         script.finish(&mut taken, player).await;
-        player.runs.go_in_slices(if offer.instant { taken.stop } else { taken.start }, None).await;
-        if !offer.instant && taken.start != taken.stop {
+        player.runs.go_in_slices(if action.instant { taken.stop } else { taken.start }, None).await;
+        if !action.instant && taken.start != taken.stop {
             player.play_to(taken.stop);
         }
-        self.arrive(player, taken, begins_bar).await;
+        self.update_for_place(player, taken, begins_bar).await;
         self.sync(player);
     }
 
@@ -220,7 +220,7 @@ impl LessonRunner {
         match self.previous_place() {
             _ if self.is_asking => self.is_asking = false,
             Some(place) if place.0 != self.place.0 => self.enter_act(player, place).await,
-            Some(place) => drop(self.revisit(player, place, self.own.clone()).await),
+            Some(place) => drop(self.replay_to(player, place, self.own.clone()).await),
             None => {}
         }
     }
@@ -230,7 +230,7 @@ impl LessonRunner {
         if !self.act().steps.is_empty() {
             self.opening.settings = Settings::default();
         }
-        at_once(self.revisit(player, self.place, self.opening.settings.clone())).ok();
+        at_once(self.replay_to(player, self.place, self.opening.settings.clone())).ok();
     }
 
     /// The play button: pauses, resumes the step, or plays it again. Without steps it plays the run.
@@ -246,7 +246,8 @@ impl LessonRunner {
             }
         } else if !player.runs.has_reached(stop) {
             player.play_to(stop);
-        } else if start == stop || self.step().and_then(|step| step.action.as_ref()).is_some_and(|offer| offer.instant)
+        } else if start == stop
+            || self.step().and_then(|step| step.action.as_ref()).is_some_and(|action| action.instant)
         {
             self.advance(player);
         } else {
@@ -281,7 +282,7 @@ impl LessonRunner {
         script::new_player(self.scenario(), &self.opening.script(self.place.0, &own)?.settings(self.place.1), &[])?;
         let (before, view, subject) = (script::baseline(player), player.view(), player.subject().clone());
         let (now, is_playing, commands) = (player.now(), player.is_playing(), player.timeline(0).commands().to_vec());
-        at_once(self.revisit(player, self.place, own))?;
+        at_once(self.replay_to(player, self.place, own))?;
         if self.place.1.is_none() {
             // No step says where to be, so the run keeps its commands and its time.
             let by_time =
@@ -297,7 +298,7 @@ impl LessonRunner {
         }
         player.viewport().set_baseline(Some(before).filter(|before| before.scenario != *player.timeline(0).scenario()));
         player.set_subject(subject);
-        at_once(self.retell(player, view));
+        at_once(self.bind_text(player, view));
         Ok(())
     }
 
@@ -309,7 +310,7 @@ impl LessonRunner {
         match action {
             Action::Set(name, value) if name != views::QUERY => self.set(player, name, value),
             Action::Set(..) | Action::Select(_) | Action::Focus(_) => {
-                player.perform(action).map(|()| at_once(self.retell(player, player.view())))
+                player.perform(action).map(|()| at_once(self.bind_text(player, player.view())))
             }
             _ => player.perform(action),
         }
@@ -329,11 +330,11 @@ impl LessonRunner {
         let settings = if act.id == self.act().id { self.settings.clone() } else { act.settings.clone() };
         let Some(scenario) = self.opening.scenarios.get(&act.scenario).cloned() else { return };
         let Opening { verdicts, simulated, .. } = &mut self.opening;
-        let verdict = verdicts.freeze(&lesson.slug, prediction, (&scenario, &settings), simulated).await;
+        let verdict = verdicts.compute_once(&lesson.slug, prediction, (&scenario, &settings), simulated).await;
         if let Some(answer) = &answer {
             self.opening.progress.answer(&lesson.slug, id, answer.clone());
         }
-        self.news.push(News::Predicted { id: id.to_owned(), answer, verdict });
+        self.events.push(LessonEvent::Predicted { id: id.to_owned(), answer, verdict });
         self.is_asking = false;
         player.set_hides_future(self.has_question_ahead());
     }
@@ -350,49 +351,54 @@ impl LessonRunner {
         self.is_reported = true;
         self.opening.progress.complete(&self.opening.lesson.slug, &step);
         let act = self.act().id.clone();
-        self.news.push(News::StepCompleted { act: act.clone(), step });
+        self.events.push(LessonEvent::StepCompleted { act: act.clone(), step });
         if self.place.1 == self.act().steps.len().checked_sub(1) {
-            self.news.push(News::ActCompleted { act });
+            self.events.push(LessonEvent::ActCompleted { act });
         }
     }
 
     /// What has happened since the last call.
-    pub fn take_news(&mut self) -> Vec<News> {
-        std::mem::take(&mut self.news)
+    pub fn take_events(&mut self) -> Vec<LessonEvent> {
+        std::mem::take(&mut self.events)
     }
 
     /// Forgets the progress and the answers of this lesson, and starts it again.
     pub fn forget(&mut self, player: &mut Player) {
         self.opening.progress.lessons.remove(&self.opening.lesson.slug);
         self.opening.verdicts.forget(&self.opening.lesson.slug);
-        at_once(self.enter_act(player, self.opening.entrance(if self.opening.only_act { self.place.0 } else { 0 })));
+        at_once(self.enter_act(player, self.opening.first_place(if self.opening.only_act { self.place.0 } else { 0 })));
     }
 
     /// The settings that the lesson was opened with carry over to another act if they fit it.
     pub(super) async fn enter_act(&mut self, player: &mut Player, place: Place) {
         if self.opening.lacks_console(place) {
             self.deferred = Some(Deferred::Enter(place));
-        } else if self.revisit(player, place, self.opening.settings.clone()).await.is_err()
-            && let Err(error) = self.revisit(player, place, Settings::default()).await
+        } else if self.replay_to(player, place, self.opening.settings.clone()).await.is_err()
+            && let Err(error) = self.replay_to(player, place, Settings::default()).await
         {
             self.taken.refused = Some(error);
         }
     }
 
     /// Goes to the end of a step at once.
-    pub(super) async fn revisit(&mut self, player: &mut Player, place: Place, own: Settings) -> Result<(), InputError> {
+    pub(super) async fn replay_to(
+        &mut self,
+        player: &mut Player,
+        place: Place,
+        own: Settings,
+    ) -> Result<(), InputError> {
         let (fresh, taken) = self.opening.script(place.0, &own)?.replay(place.1).await?;
         let baseline = fresh.viewport().baseline();
         player.replace_with_replay(fresh);
         player.viewport().set_baseline(baseline);
         (self.place, self.own) = (place, own);
-        self.arrive(player, taken, true).await;
+        self.update_for_place(player, taken, true).await;
         self.sync(player);
         Ok(())
     }
 
     /// Sets everything that follows from the place.
-    async fn arrive(&mut self, player: &mut Player, taken: Taken, is_new_bar: bool) {
+    async fn update_for_place(&mut self, player: &mut Player, taken: Taken, is_new_bar: bool) {
         let Ok(script) = self.opening.script(self.place.0, &self.own) else { return };
         if is_new_bar || !player.viewport().has_rehearsal() || (self.is_rehearsal_short && script.has_console) {
             let rehearsal = script.rehearse(self.place.1, &taken, player).await;
@@ -400,7 +406,7 @@ impl LessonRunner {
             self.is_rehearsal_short = !script.has_console && script.act.steps.iter().any(script::uses_console);
         }
         (self.settings, self.panels) = (script.settings(self.place.1), script.panels(self.place.1));
-        (self.taken, self.scripted) = (taken, Some(given(player)));
+        (self.taken, self.scripted) = (taken, Some(command_signature(player)));
         (self.is_asking, self.is_reported, self.deferred) = (false, false, None);
         self.unfit_questions = self.find_unfit_questions();
         let (act, step) = (self.act(), self.step());
@@ -416,17 +422,17 @@ impl LessonRunner {
             ..Subject::default()
         });
         player.set_hides_future(self.has_question_ahead());
-        self.retell(player, self.opening.view.unwrap_or(self.written_view(player))).await;
+        self.bind_text(player, self.opening.view.unwrap_or(self.written_view(player))).await;
     }
 
     /// Binds the step's text to its own view at its end, and then shows `shown`.
-    pub(super) async fn retell(&mut self, player: &mut Player, shown: View) {
+    pub(super) async fn bind_text(&mut self, player: &mut Player, shown: View) {
         player.set_view(shown);
         let view = self.written_view(player);
         self.missing_view = view.definition().is_none().then_some(view);
         let Ok(script) = self.opening.script(self.place.0, &self.own) else { return };
-        let mut story = Story::default();
-        self.next_label = self.next_offer_label();
+        let mut bound = BoundText::default();
+        self.next_label = self.next_action_label();
         // An introduction has only its button to bind.
         if self.step().is_some() || self.next_label.contains(['{', '}']) {
             let mut copy = player.copy_in_view(view);
@@ -437,16 +443,16 @@ impl LessonRunner {
             pause().await;
             let sources =
                 Sources { picture: picture.as_deref(), snapshot: &copy.snapshot(0, 64), settings: &self.settings };
-            story = self.step().map(|step| sources.tell(step)).unwrap_or_default();
-            let label = sources.bind(&self.next_label, false, &mut story.unbound);
-            if self.step().is_some() || story.unbound.is_empty() {
+            bound = self.step().map(|step| sources.bind_step(step)).unwrap_or_default();
+            let label = sources.bind(&self.next_label, false, &mut bound.unbound);
+            if self.step().is_some() || bound.unbound.is_empty() {
                 self.next_label = label;
             }
         }
-        let changed = story::changed_settings(script.scenario, &script.written_settings(self.place.1), &self.own);
+        let changed = binding::changed_settings(script.scenario, &script.written_settings(self.place.1), &self.own);
         let unfollowed = changed.iter().filter(|name| self.step().is_some_and(|step| !step.follows.contains(name)));
-        story.objections.extend(unfollowed.map(|name| format!("{name} was changed")));
-        self.story = story;
+        bound.mismatches.extend(unfollowed.map(|name| format!("{name} was changed")));
+        self.bound = bound;
     }
 
     /// The view that the lesson names, or else one that suits the run.
@@ -470,7 +476,7 @@ impl LessonRunner {
 
     /// Whether the run has commands that are not the lesson's.
     pub(super) fn is_forked(&self, player: &Player) -> bool {
-        self.scripted != Some(given(player))
+        self.scripted != Some(command_signature(player))
     }
 
     /// The open lesson.
@@ -531,7 +537,7 @@ impl LessonRunner {
 }
 
 /// The number of commands and the time of the last, which the user may have dragged.
-fn given(player: &Player) -> (usize, Option<engine::Time>) {
+fn command_signature(player: &Player) -> (usize, Option<engine::Time>) {
     let commands = player.timeline(0).commands();
     (commands.len(), commands.last().map(|last| last.moment.time))
 }

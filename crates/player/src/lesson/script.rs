@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use course::condition::{EVENTS_SEEN_MAX, kind_of};
 use course::slices::{pause, pause_at_entry};
-use course::{Act, Condition, Observation, Offer, Progress, Settings, Step};
+use course::{Act, Condition, Observation, Progress, Settings, Step, StepAction};
 use engine::order;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Event, InputError, Scenario, Time};
@@ -82,17 +82,17 @@ pub fn baseline(player: &Player) -> Baseline {
 
 /// Whether a step starts the run afresh.
 pub fn restarts(step: &Step) -> bool {
-    step.action.as_ref().is_some_and(|offer| offer.settings.is_some() || offer.reset)
+    step.action.as_ref().is_some_and(|action| action.settings.is_some() || action.reset)
 }
 
 /// Whether a step runs a command line.
 pub fn uses_console(step: &Step) -> bool {
-    step.action.as_ref().is_some_and(|offer| offer.console.is_some())
+    step.action.as_ref().is_some_and(|action| action.console.is_some())
 }
 
 /// Whether a step that is taken at `now` begins a new time bar.
 pub fn begins_bar(step: &Step, now: Time) -> bool {
-    let until = step.action.as_ref().and_then(|offer| offer.run_to);
+    let until = step.action.as_ref().and_then(|action| action.run_to);
     restarts(step) || until.is_some_and(|until| until.0.saturating_sub(now.0) > WAIT_MAX.0)
 }
 
@@ -127,11 +127,11 @@ impl Script<'_> {
         }
         pause().await;
         let mut taken = Taken::nothing(player);
-        let Some(offer) = &step.action else { return taken };
+        let Some(action) = &step.action else { return taken };
         let given =
-            offer.commands.iter().try_for_each(|command| player.act(None, &grown(command, &settings)).map(drop));
+            action.commands.iter().try_for_each(|command| player.act(None, &grown(command, &settings)).map(drop));
         taken.refused = given.err();
-        if let Some(line) = offer.console_line(&settings) {
+        if let Some(line) = action.console_line(&settings) {
             pause().await;
             let printed = player.run_console(&line);
             let mut lines = printed.stderr.lines().chain(printed.stdout.lines());
@@ -139,7 +139,7 @@ impl Script<'_> {
             taken.printed = printed.stdout + &printed.stderr;
         }
         pause().await;
-        taken.stop = self.find_stop(index, offer, &taken, player).await;
+        taken.stop = self.find_stop(index, action, &taken, player).await;
         taken
     }
 
@@ -151,21 +151,21 @@ impl Script<'_> {
         taken.stop = player.runs.position();
     }
 
-    async fn find_stop(&self, index: usize, offer: &Offer, taken: &Taken, player: &mut Player) -> Position {
+    async fn find_stop(&self, index: usize, action: &StepAction, taken: &Taken, player: &mut Player) -> Position {
         let (here, horizon) = (player.runs.position(), player.runs.horizon());
         let mut events = player.runs.timelines_mut()[0].recent_from(taken.first_event, EVENTS_SEEN_MAX, &|_| true);
         let known = events.len();
         let settings = self.settings(Some(index));
-        let done = self.act.steps[index].done.as_ref().filter(|_| offer.run);
-        let is_over = |player: &Player, events: &[Event]| match (&offer.step_to, done) {
+        let done = self.act.steps[index].done.as_ref().filter(|_| action.run);
+        let is_over = |player: &Player, events: &[Event]| match (&action.step_to, done) {
             (Some(kind), _) => events[known..].iter().any(|event| kind_of(event) == kind),
             (None, Some(done)) => self.holds(done, (index, &settings), taken, player, events),
             (None, None) => false,
         };
-        match (&offer.step_to, offer.run_to) {
+        match (&action.step_to, action.run_to) {
             (None, Some(until)) if Time(until.0) >= here.time => return Position::after(Time(until.0)),
-            (None, None) if offer.run && done.is_none() => return Position::after(horizon),
-            (None, None) if offer.run && !is_over(player, &events) => {}
+            (None, None) if action.run && done.is_none() => return Position::after(horizon),
+            (None, None) if action.run && !is_over(player, &events) => {}
             (None, _) => return here,
             (Some(_), _) => {}
         }
@@ -219,8 +219,8 @@ impl Script<'_> {
 
     /// The panels that the act and its steps so far have opened.
     pub fn panels(&self, step: Option<usize>) -> BTreeSet<course::Panel> {
-        let offers = self.act.steps[..step.map_or(0, |step| step + 1)].iter().filter_map(|step| step.action.as_ref());
-        order::set(offers.flat_map(|offer| &offer.open).chain(&self.act.panels).copied())
+        let actions = self.act.steps[..step.map_or(0, |step| step + 1)].iter().filter_map(|step| step.action.as_ref());
+        order::set(actions.flat_map(|action| &action.open).chain(&self.act.panels).copied())
     }
 
     /// A player at the end of a step, having taken all steps up to it at once.
@@ -245,7 +245,8 @@ impl Script<'_> {
     /// The start of a step's time bar, and the ends of the steps on it up to this one. What an instant step does to set
     /// the scene lies before the bar.
     pub fn bar(&self, step: Option<usize>, taken: &Taken) -> Vec<Position> {
-        let is_instant = step.and_then(|step| self.act.steps[step].action.as_ref()).is_some_and(|offer| offer.instant);
+        let is_instant =
+            step.and_then(|step| self.act.steps[step].action.as_ref()).is_some_and(|action| action.instant);
         let start = [if is_instant { taken.stop } else { taken.start }];
         [if taken.before.is_empty() { &start[..] } else { &taken.before }, &[taken.stop]].concat()
     }

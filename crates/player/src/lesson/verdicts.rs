@@ -52,7 +52,7 @@ impl Verdicts {
     }
 
     /// Computes the verdict on a scenario under settings. The first one stays.
-    pub(super) async fn freeze(
+    pub(super) async fn compute_once(
         &mut self,
         lesson: &str,
         prediction: &Prediction,
@@ -77,7 +77,7 @@ impl Verdicts {
 mod tests {
     use super::*;
 
-    const STAGE: &str = r#"
+    const SCENARIO: &str = r#"
         name = "six-keys"
         [[topic]]
         name = "events"
@@ -97,21 +97,21 @@ mod tests {
             after: String::new(),
             follows: None,
         };
-        let stage = course::scenario_from_text(STAGE).expect("stage");
+        let scenario = course::scenario_from_text(SCENARIO).expect("scenario");
         let mut settings = Settings::default();
         let mut verdicts = Verdicts::default();
         let simulated = Simulated::default();
-        let freeze = |verdicts: &mut Verdicts, settings: &Settings| {
-            course::slices::at_once(verdicts.freeze("lesson", &prediction, (&stage, settings), &simulated))
+        let compute_once = |verdicts: &mut Verdicts, settings: &Settings| {
+            course::slices::at_once(verdicts.compute_once("lesson", &prediction, (&scenario, settings), &simulated))
         };
-        let first = freeze(&mut verdicts, &settings);
+        let first = compute_once(&mut verdicts, &settings);
         assert!(first.is_ok(), "{first:?}");
         settings.set("partitions", changed).expect("setting");
-        assert_eq!(freeze(&mut verdicts, &settings), first);
+        assert_eq!(compute_once(&mut verdicts, &settings), first);
         let mut again = Verdicts::from_json(&verdicts.add_to_json("{}", &Verdicts::default()));
         assert_eq!(again.of("lesson", "keep"), Some(&first), "as it is stored");
         again.forget("lesson");
-        let afresh = freeze(&mut again, &settings);
+        let afresh = compute_once(&mut again, &settings);
         assert_eq!(afresh == first, is_equal_afresh, "{afresh:?}");
     }
 
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn a_verdict_stays_when_the_stage_changes_until_the_lesson_is_forgotten() {
+    fn a_verdict_stays_when_the_scenario_changes_until_the_lesson_is_forgotten() {
         check("8", false);
         check("3", true);
     }

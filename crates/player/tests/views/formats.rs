@@ -95,7 +95,7 @@ fn a_file_of_the_first_release_keeps_its_view_heading_and_braces() {
     assert_eq!(player.subject().pointed, ["partition:events-2"]);
     assert!(matches!(problems(&text)[..], [(Severity::Warning, Some(14), _)]), "{:?}", problems(&text));
     player.seek(Time::from_millis(2_000));
-    assert!(runner.page(&player).is_off_story, "it plays like any other lesson");
+    assert!(runner.page(&player).has_diverged, "it plays like any other lesson");
 }
 
 #[test]

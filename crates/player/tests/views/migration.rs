@@ -38,7 +38,7 @@ fn lesson() -> Lesson {
     Lesson::clone(&opening("change-the-count-safely").lesson)
 }
 
-fn action<'a>(lesson: &'a mut Lesson, step: &str) -> &'a mut course::Offer {
+fn action<'a>(lesson: &'a mut Lesson, step: &str) -> &'a mut course::StepAction {
     let mut steps = lesson.acts.iter_mut().flat_map(|act| &mut act.steps);
     steps.find(|one| one.id == step).and_then(|step| step.action.as_mut()).expect("the step has an action")
 }

@@ -98,7 +98,7 @@ fn a_question_about_acks_all_is_answered_and_played_with_acks_all() {
     let id = runner.page(&player).question.expect("it is asked");
     assert_eq!(skip(&mut runner, &mut player, &id), Ok(Answer::YesNo(false)));
     runner.advance(&mut player);
-    assert!(!runner.page(&player).is_off_story);
+    assert!(!runner.page(&player).has_diverged);
 }
 
 #[test]

@@ -135,5 +135,5 @@ fn controls_change_the_client_the_count_the_serializer_and_the_key() {
     let expected = partitioner::client("librdkafka").and_then(|client| client.partition(Some(b"\"heidi\""), 7));
     assert_eq!(facts["partition"].parse().ok(), expected);
     assert_eq!([&facts["function"], &facts["partitions"], &facts["bytes"]], ["CRC32", "7", "7"]);
-    assert!(!runner.page(&player).is_off_story);
+    assert!(!runner.page(&player).has_diverged);
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use course::{Answer, Lesson};
 use engine::Time;
-use player::{LessonRunner, News, Opening, Player};
+use player::{LessonEvent, LessonRunner, Opening, Player};
 use views::View;
 
 use crate::support::{LAPTOP, frames, player_at, scenario};
@@ -86,7 +86,7 @@ fn buttons_lead_through_a_prediction_to_the_end_and_back() {
     }
     let page = runner.page(&player);
     assert_eq!((page.text.as_str(), page.is_finished, page.number, page.count), ("Now there are 8.", true, 3, 3));
-    assert_eq!(runner.take_news().last(), Some(&News::ActCompleted { act: "main".to_owned() }));
+    assert_eq!(runner.take_events().last(), Some(&LessonEvent::ActCompleted { act: "main".to_owned() }));
     runner.back(&mut player);
     assert_eq!(player.timeline(0).trace_hash(), open("send").1.timeline(0).trace_hash());
 }
@@ -97,11 +97,11 @@ fn a_text_follows_a_setting_or_gives_way_to_the_summary() {
     runner.set(&mut player, "partitions", "6").unwrap();
     assert_eq!(runner.page(&player).text, "The topic has 6 partitions.");
     runner.set(&mut player, "client", "java").unwrap();
-    assert!(!runner.page(&player).is_off_story, "the scenario's own client is no change");
+    assert!(!runner.page(&player).has_diverged, "the scenario's own client is no change");
     for (name, value) in [("partitions", "1"), ("client", "librdkafka")] {
         runner.set(&mut player, name, value).unwrap();
         let page = runner.page(&player);
-        assert!(page.is_off_story && page.text.replace('\\', "") == player.summary().unwrap(), "{page:?}");
+        assert!(page.has_diverged && page.text.replace('\\', "") == player.summary().unwrap(), "{page:?}");
         runner.reset(&mut player);
         assert_eq!(runner.page(&player).text, "The topic has 3 partitions.");
     }
@@ -111,9 +111,9 @@ fn a_text_follows_a_setting_or_gives_way_to_the_summary() {
 fn a_text_gives_way_when_the_playhead_leaves_its_step() {
     let (runner, mut player) = open("grow");
     player.seek(Time::from_millis(1_000));
-    assert!(runner.page(&player).is_off_story);
+    assert!(runner.page(&player).has_diverged);
     player.seek(Time::from_millis(3_500));
-    assert!(!runner.page(&player).is_off_story);
+    assert!(!runner.page(&player).has_diverged);
 }
 
 #[test]

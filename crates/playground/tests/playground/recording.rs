@@ -48,7 +48,7 @@ impl Page {
                 player.tick(1_000_000);
             }
             assert!(seen(&player) == *expected, "step {} differs in\n{}", index + 1, export.text);
-            assert_eq!(runner.objections(&player), [""; 0]);
+            assert_eq!(runner.mismatches(&player), [""; 0]);
         }
         assert_eq!((runner.page(&player).next, export.warnings), (None, Vec::new()));
         (export.text, player)

@@ -86,7 +86,7 @@ fn use_page_effects(guide: &Guide) {
         if let Some(document) = web_sys::window().and_then(|window| window.document()) {
             document.set_title(&guide.read(|runner, _| format!("{} · Logarium", runner.lesson().title)));
         }
-        guide.on_news(|guide, _| guide.read(|runner, _| progress::save(runner)));
+        guide.on_event(|guide, _| guide.read(|runner, _| progress::save(runner)));
         let (guide, subscription) = (guide.clone(), sharing::keep_for_crash(guide));
         move || {
             drop(subscription);

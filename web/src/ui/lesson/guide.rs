@@ -9,7 +9,7 @@ use course::{Answer, Panel, Settings};
 use engine::InputError;
 use gloo_timers::callback::Timeout;
 use picture::Action;
-use player::{LessonRunner, News, Opening, Page, Player};
+use player::{LessonEvent, LessonRunner, Opening, Page, Player};
 use views::View;
 use yew::{Callback, hook, use_effect_with, use_force_update};
 
@@ -69,14 +69,14 @@ pub struct GuideState {
 #[derive(Clone)]
 pub struct Guide(Rc<Inner>);
 
-type NewsListener = Rc<dyn Fn(&Guide, &News)>;
+type EventListener = Rc<dyn Fn(&Guide, &LessonEvent)>;
 
 struct Inner {
     runner: RefCell<LessonRunner>,
     session: Session,
     state: RefCell<Rc<GuideState>>,
     watchers: RefCell<Vec<Weak<dyn Fn()>>>,
-    news_listeners: RefCell<Vec<NewsListener>>,
+    event_listeners: RefCell<Vec<EventListener>>,
     subscription: RefCell<Option<Subscription>>,
     part_watcher: RefCell<Option<Rc<dyn Fn()>>>,
     is_moving: Cell<bool>,
@@ -131,7 +131,7 @@ impl Guide {
             session: Session::new(player),
             state,
             watchers: RefCell::default(),
-            news_listeners: RefCell::default(),
+            event_listeners: RefCell::default(),
             subscription: RefCell::default(),
             part_watcher: RefCell::default(),
             is_moving: Cell::new(false),
@@ -159,7 +159,7 @@ impl Guide {
     pub fn close(&self) {
         drop(self.0.subscription.take());
         drop(self.0.part_watcher.take());
-        drop(self.0.news_listeners.take());
+        drop(self.0.event_listeners.take());
         drop(self.0.rest.take());
         self.0.session.close();
     }
@@ -291,8 +291,8 @@ impl Guide {
     }
 
     /// Calls `listener` for each completed step, completed act and answered prediction, until the guide is closed.
-    pub fn on_news(&self, listener: impl Fn(&Guide, &News) + 'static) {
-        self.0.news_listeners.borrow_mut().push(Rc::new(listener));
+    pub fn on_event(&self, listener: impl Fn(&Guide, &LessonEvent) + 'static) {
+        self.0.event_listeners.borrow_mut().push(Rc::new(listener));
     }
 
     /// Calls `watcher` whenever [`Guide::state`] changes, for as long as the caller keeps the `Rc`.
@@ -308,14 +308,14 @@ impl Guide {
         if !is_moving && self.0.runner.borrow().can_resume() {
             return self.take(Move::Resume);
         }
-        let (mut state, news) = self.0.session.read(|player| {
+        let (mut state, events) = self.0.session.read(|player| {
             let mut runner = self.0.runner.borrow_mut();
-            // The copy that a move works on reports the news.
+            // The copy that a move works on reports the events.
             if is_moving {
                 return (GuideState::clone(&self.state()), Vec::new());
             }
             runner.sync(player);
-            (state_of(&runner, player), runner.take_news())
+            (state_of(&runner, player), runner.take_events())
         });
         state.wait = self.wait();
         if !self.0.session.read(Player::is_playing) {
@@ -328,9 +328,9 @@ impl Guide {
             let watchers: Vec<_> = self.0.watchers.borrow().iter().filter_map(Weak::upgrade).collect();
             watchers.iter().for_each(|watcher| watcher());
         }
-        for news in &news {
-            let listeners = self.0.news_listeners.borrow().clone();
-            listeners.iter().for_each(|listener| listener(self, news));
+        for event in &events {
+            let listeners = self.0.event_listeners.borrow().clone();
+            listeners.iter().for_each(|listener| listener(self, event));
         }
     }
 }

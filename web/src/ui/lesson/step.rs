@@ -273,7 +273,7 @@ impl StepCard {
                 <Caption text={page.text.clone()} template={page.template.clone()} tones={page.tones.clone()}
                     {onhighlight} />
                 if let Some(problem) = &page.problem { <p class="step-problem" role="status">{ problem }</p> }
-                if page.is_off_story {
+                if page.has_diverged {
                     <button type="button" class="button step-reset" onclick={guide.handler(LessonRunner::reset)}>
                         { "Reset to the lesson's run" }
                     </button>

@@ -14,26 +14,26 @@ const PATH_BYTES_MAX: usize = 120;
 
 /// The player is at the end of the step.
 pub(super) fn check(step: &Step, runner: &LessonRunner, player: &mut Player) -> Vec<Finding> {
-    let (story, picture) = (&runner.story, player.picture(FORMATS[0].size));
+    let (bound, picture) = (&runner.bound, player.picture(FORMATS[0].size));
     let mut findings = Vec::new();
-    for name in &story.unbound {
+    for name in &bound.unbound {
         let is_in = |text: &str| text.contains(&format!("{{{name}}}"));
         let field = if step.heading.as_deref().is_some_and(is_in) { "heading" } else { "caption" };
         let message = format!("The binding \"{{{name}}}\" has no value at the end of this step.");
         findings.push(finding(Severity::Error, field, message, binding_hint(name, picture.as_deref(), player)));
     }
-    for claim in &story.false_claims {
+    for claim in &bound.false_claims {
         let field = if step.requires.is_empty() { "caption" } else { "requires" };
         let message = format!("The text is not true at the end of this step: {claim}.");
         findings.push(finding(Severity::Error, field, message, "Correct the value, or change the step's action."));
     }
-    for target in markdown::link_targets(&story.text) {
+    for target in markdown::link_targets(&bound.text) {
         if !markdown::is_allowed(&target) {
             let message = format!("The link to \"{target}\" is shown as plain text.");
             let hint = "A link starts with https://, http://, mailto:, glossary: or show:.";
             findings.push(finding(Severity::Warning, "caption", message, hint));
         } else if let (Some(name), Some(picture)) = (target.strip_prefix("show:"), &picture)
-            && !story.tones.contains_key(name)
+            && !bound.tones.contains_key(name)
         {
             let message = format!("Nothing in the picture is named \"{name}\", so these words get no color.");
             let names = picture.items.iter().map(|item| &*item.id).filter(|id| picture.tone_of(id).is_some());
@@ -50,7 +50,7 @@ pub(super) fn check_introduction(runner: &LessonRunner, player: &mut Player) -> 
         let hint = binding_hint(name, player.picture(FORMATS[0].size).as_deref(), player);
         finding(Severity::Warning, "action.label", message, hint)
     };
-    runner.story.unbound.iter().filter(|_| runner.step().is_none()).map(warn).collect()
+    runner.bound.unbound.iter().filter(|_| runner.step().is_none()).map(warn).collect()
 }
 
 fn binding_hint(name: &str, picture: Option<&Picture>, player: &Player) -> String {

@@ -18,14 +18,14 @@ pub struct Sources<'a> {
 
 /// The words of a step.
 #[derive(Clone, Debug, Default)]
-pub struct Story {
+pub struct BoundText {
     pub heading: String,
     /// Markdown.
     pub text: String,
     pub template: Template,
     pub tones: BTreeMap<String, Tone>,
     /// Why the text is not true of the run.
-    pub objections: Vec<String>,
+    pub mismatches: Vec<String>,
     /// The names in braces that have no value.
     pub unbound: Vec<String>,
     /// The numbers and `requires` entries that are wrong.
@@ -81,8 +81,8 @@ impl Sources<'_> {
         })
     }
 
-    /// The story of a step.
-    pub fn tell(&self, step: &Step) -> Story {
+    /// Binds the heading and caption of a step, and checks its claims.
+    pub fn bind_step(&self, step: &Step) -> BoundText {
         let (mut unbound, mut false_claims) = (Vec::new(), Vec::new());
         let heading = self.bind(step.heading.as_deref().unwrap_or_default(), false, &mut unbound);
         let text = self.bind(&step.caption, true, &mut unbound);
@@ -106,8 +106,8 @@ impl Sources<'_> {
         }
         let tone = |name: &str| Some((name.to_owned(), self.picture?.tone_of(name)?));
         let tones = order::map(shown_names(&text).into_iter().filter_map(tone));
-        let objections = unbound.iter().map(|name| format!("{{{name}}} has no value")).chain(false_claims.clone());
-        Story { heading, text, template, tones, objections: objections.collect(), unbound, false_claims }
+        let mismatches = unbound.iter().map(|name| format!("{{{name}}} has no value")).chain(false_claims.clone());
+        BoundText { heading, text, template, tones, mismatches: mismatches.collect(), unbound, false_claims }
     }
 }
 
