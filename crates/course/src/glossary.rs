@@ -1,6 +1,4 @@
-//! Kafka's terms in a sentence or two each.
-//!
-//! Deliberately not here: where a term is used; prose links to it with `glossary:<slug>`.
+//! Short definitions of Kafka's terms. Lesson text links to one with `glossary:<slug>`.
 
 use engine::InputError;
 use serde::{Deserialize, Serialize};
@@ -14,15 +12,13 @@ pub struct Glossary {
     pub terms: Vec<Term>,
 }
 
-/// One term.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Term {
     /// Kebab-case name, the target of links.
     pub slug: String,
-    /// As it is written.
+    /// The term as it is displayed.
     pub term: String,
-    /// What it means.
     pub meaning: String,
 }
 
@@ -32,7 +28,6 @@ impl Glossary {
         crate::scenario_file::toml_text(text, "glossary.invalid")
     }
 
-    /// The term with that slug.
     pub fn term(&self, slug: &str) -> Option<&Term> {
         self.terms.iter().find(|term| term.slug == slug)
     }

@@ -1,4 +1,4 @@
-//! What the user has entered for a prediction so far, and the words for its result.
+//! The user's unsubmitted answer to a prediction, and the sentence that reports its result.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +18,6 @@ pub struct Guess {
 /// A change to a [`Guess`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum Edit {
-    /// Choose this answer.
     Choose(Answer),
     /// Add a key to the answer, or remove it.
     Toggle(String),
@@ -27,7 +26,6 @@ pub enum Edit {
 }
 
 impl Guess {
-    /// Applies a change.
     pub fn edit(&mut self, edit: Edit) {
         self.error = None;
         match edit {

@@ -1,6 +1,4 @@
-//! The list of lessons: groups, titles and their order.
-//!
-//! Deliberately not here: the lessons; a page loads one when it is opened.
+//! The course index: groups, lesson titles and their order. A lesson itself is loaded when it is opened.
 
 use engine::InputError;
 use serde::{Deserialize, Serialize};
@@ -9,34 +7,28 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Index {
-    /// The groups, in order.
     pub groups: Vec<Group>,
 }
 
-/// A group of lessons.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Group {
     /// Kebab-case name.
     pub slug: String,
-    /// Its heading.
     pub title: String,
-    /// Its lessons, in order.
     pub lessons: Vec<IndexEntry>,
 }
 
-/// One line of the list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct IndexEntry {
     /// Kebab-case name.
     pub slug: String,
-    /// Its title.
     pub title: String,
-    /// Names of the scenarios that its acts run on, the first act's first; empty if it is not built.
+    /// The scenarios that its acts use, in order. Empty for a lesson that is not available yet.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub scenarios: Vec<String>,
-    /// Whether the lesson is still to come. It has no page then.
+    /// The lesson is not available yet and has no page.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub later: bool,
 }
@@ -47,7 +39,7 @@ impl Index {
         crate::scenario_file::json_text(text, "index.invalid")
     }
 
-    /// The lessons that are built, in order, with their group.
+    /// The available lessons, in order, each with its group.
     pub fn built(&self) -> impl Iterator<Item = (&Group, &IndexEntry)> {
         self.groups
             .iter()
@@ -55,7 +47,7 @@ impl Index {
             .filter(|(_, lesson)| !lesson.later)
     }
 
-    /// The built lessons before and after one.
+    /// The previous and the next available lesson.
     pub fn neighbors(&self, slug: &str) -> (Option<&IndexEntry>, Option<&IndexEntry>) {
         let built: Vec<&IndexEntry> = self.built().map(|(_, lesson)| lesson).collect();
         let Some(place) = built.iter().position(|lesson| lesson.slug == slug) else {

@@ -1,6 +1,6 @@
 //! Accepts the ways in which people write a scenario by hand, and rewrites them to the one form that the engine reads.
 //!
-//! Anything that is not clearly one of these forms stays as it is, so that the reader reports it with its line.
+//! Anything ambiguous is left unchanged, so that deserialization reports it with its line.
 
 use std::io::Read as _;
 
@@ -65,7 +65,7 @@ const SIZE_UNITS: [Unit; 7] = [
 /// is not a JSON object.
 pub(crate) fn plain_json(text: &str) -> Option<String> {
     let mut bytes = Vec::new();
-    // An unfinished string or comment is an error here too, but the JSON reader reports it better.
+    // An unterminated string or comment fails here too, but the JSON parser gives a better message.
     if StripComments::new(text.as_bytes()).read_to_end(&mut bytes).is_err() {
         return text.trim_start().starts_with('{').then(|| text.to_string());
     }

@@ -1,6 +1,6 @@
 //! A lesson as data: acts, steps, controls, predictions and acceptance checks, read from TOML.
 //!
-//! Deliberately not here: what is true. Answers and numbers are computed from the stage, by `predict` and `check`.
+//! Answers and numbers are computed from the simulation, by `predict` and `check`.
 
 mod panel_views;
 mod validate;
@@ -26,13 +26,12 @@ use crate::settings::Settings;
 pub struct Lesson {
     /// Kebab-case name: route, file name and attribute.
     pub slug: String,
-    /// The heading.
     pub title: String,
     /// The group's slug, such as `keys-and-partitioners`.
     pub group: String,
-    /// What the reader can answer afterward.
+    /// The question that the learner can answer afterward.
     pub question: String,
-    /// One or two sentences before the stage.
+    /// One or two sentences shown before the first step.
     pub intro: String,
     /// One or two sentences shown when the main path ends.
     #[serde(default)]
@@ -40,16 +39,16 @@ pub struct Lesson {
     /// The acts, in order. The first opens with the page.
     #[serde(rename = "act")]
     pub acts: Vec<Act>,
-    /// What the reader may change.
+    /// The settings that the learner can change.
     #[serde(default, rename = "control")]
     pub controls: Vec<Control>,
-    /// Asked before running.
+    /// Questions that are asked before a step runs.
     #[serde(default, rename = "prediction")]
     pub predictions: Vec<Prediction>,
     /// Each act is a check that turns green once all its steps are done, and the page counts them.
     #[serde(default)]
     pub counts_acts: bool,
-    /// Where a common explanation is looser than Kafka.
+    /// Caveats, and details that common explanations of Kafka leave out.
     pub fine_print: String,
     /// Languages of the code panel, the first shown first.
     pub code: Vec<CodeLanguage>,
@@ -87,7 +86,7 @@ pub struct Act {
     /// The name of a shipped scenario. In your own file it defaults to the file's `[scenario]`.
     #[serde(default)]
     pub scenario: String,
-    /// The view that the act opens in.
+    /// The view that the act opens in. The default is the lesson's view, or else one that suits the scenario.
     #[serde(default)]
     pub view: Option<String>,
     /// The topic, partition, group or producer that the view is about.
@@ -109,7 +108,7 @@ pub struct Act {
     /// Changes to the scenario that apply when the act opens.
     #[serde(default)]
     pub settings: Settings,
-    /// Panels that are open when the act opens.
+    /// Panels to add to the drawer in this act. A step opens one with `action.open`.
     #[serde(default)]
     pub panels: Vec<Panel>,
     /// The steps, in order.
@@ -160,7 +159,7 @@ pub struct Step {
     /// The step's button and what it does.
     #[serde(default)]
     pub action: Option<StepAction>,
-    /// Items to highlight, such as `producer:orders-service`, `partition:events-2` or `strip`.
+    /// Items to highlight in the cluster view, such as `producer:orders-service`, `partition:events-2` or `strip`.
     #[serde(default)]
     pub point_at: Vec<String>,
     /// The condition that completes the step. By default the step is complete once its action has run.
@@ -284,7 +283,7 @@ pub struct NamedCheck {
     pub check: Check,
 }
 
-/// A number in the text that is no result of the simulation.
+/// A number in the text that is not a result of the simulation.
 #[cfg(feature = "check")]
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -398,12 +397,10 @@ impl Lesson {
         Lesson { acts: vec![act], ..Lesson::default() }
     }
 
-    /// The act with that id.
     pub fn act(&self, id: &str) -> Option<&Act> {
         self.acts.iter().find(|act| act.id == id)
     }
 
-    /// The prediction with that id.
     pub fn prediction(&self, id: &str) -> Option<&Prediction> {
         self.predictions.iter().find(|prediction| prediction.id == id)
     }

@@ -1,8 +1,8 @@
 //! Lessons, settings, scenario files and share links as data: what a page reads, and the code that checks it.
 //!
 //! Reading order: [`lesson`], [`own`], [`settings`], [`condition`], [`predict`], [`link`], [`scenario_file`].
-//! The feature `check` adds the acceptance checks of lessons; without it their tables are read over.
-//! Deliberately not here: anything that loads files, draws or keeps time. Callers pass text in and get values.
+//! The feature `check` adds the acceptance checks of lessons; without it their tables are ignored.
+//! The crate does no I/O or drawing and has no clock.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 #[cfg(feature = "check")]

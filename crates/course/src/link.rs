@@ -33,14 +33,14 @@ pub const VERSION: u32 = 2;
 /// The version of the engine's behavior. Raise it whenever the same scenario and commands give a different run; a
 /// test that pins the traces of stored links says when.
 pub const ENGINE_VERSION: u32 = 2;
-/// Characters of a link: browsers take longer addresses, mail programs and chats break them.
+/// The longest link. Browsers accept longer URLs, but mail and chat programs break them.
 pub const LINK_CHARS_MAX: usize = 1024 * 1024;
-/// Bytes of the content of a link, so that a small link cannot ask for all memory.
+/// The limit on decompressed content, so that a small link cannot exhaust memory.
 pub const CONTENT_BYTES_MAX: usize = 8 * 1024 * 1024;
 
 /// Version and checksum before the content.
 const HEADER_BYTES: usize = 5;
-/// The effort of the compressor, 0 to 10.
+/// The compression level, from 0 to 10.
 const COMPRESSION: u8 = 9;
 
 /// What a link holds.
@@ -90,7 +90,6 @@ pub struct Shared {
 pub struct SavedCommand {
     /// The point in the run at which the command was given.
     pub moment: Position,
-    /// What was done there.
     pub command: Rc<Command>,
 }
 
@@ -105,7 +104,6 @@ fn first_engine() -> u32 {
 pub enum LinkScenario {
     /// The name of a scenario file.
     Name(String),
-    /// The scenario itself.
     Full(Box<Scenario>),
 }
 
@@ -117,30 +115,26 @@ pub enum LinkError {
     Version {
         /// The link's version.
         version: u32,
-        /// The newest that can be read.
+        /// The newest supported version.
         max: u32,
     },
-    /// The content is not what was shared.
+    /// The link was truncated or altered.
     #[error("The link was changed or cut off, so its checksum does not match. Copy the whole link again.")]
     Checksum,
-    /// It cannot be a link.
+    /// The text is not a link.
     #[error("This is not a Logarium link: {reason}")]
-    Broken {
-        /// What is wrong.
-        reason: String,
-    },
-    /// It is whole, but its scenario cannot be used.
+    Broken { reason: String },
+    /// The link is intact, but its scenario is invalid.
     #[error("The link is intact, but its scenario cannot be used: {reason}")]
     Scenario {
-        /// What is wrong.
         reason: String,
-        /// Where, if that is known.
+        /// The invalid field, if it is known.
         path: String,
     },
 }
 
 impl LinkError {
-    /// The stable name of the kind.
+    /// The stable error code.
     pub fn code(&self) -> &'static str {
         match self {
             LinkError::Version { .. } => "link.version",
@@ -272,7 +266,7 @@ fn bytes_of(text: &str) -> Result<Vec<u8>, LinkError> {
         DecodeError::InvalidByte(place, _) => {
             LinkError::broken(format!("character {} is not a letter, a digit, - or _.", place + 1))
         }
-        // A length or a last character that no whole link can have: something is missing at the end.
+        // An impossible length or last character means that the link was truncated.
         _ => LinkError::Checksum,
     })
 }
@@ -300,7 +294,7 @@ fn drop_secrets(content: &mut Value, unknown: Unknown) {
     }
 }
 
-/// Version 2 only adds fields to version 1, so one reader serves both.
+/// Version 2 only adds fields to version 1, so one parser handles both.
 fn read_content(content: &[u8]) -> Result<Shared, LinkError> {
     let json = miniz_oxide::inflate::decompress_to_vec_with_limit(content, CONTENT_BYTES_MAX)
         .map_err(|_| LinkError::broken("its content cannot be unpacked, or is too large."))?;

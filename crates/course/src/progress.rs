@@ -1,4 +1,4 @@
-//! What the reader has completed and answered, and its form in the browser's storage.
+//! The learner's completed steps and answers, and how the browser stores them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 use crate::predict::Answer;
 use crate::stored;
 
-/// What the reader has completed and answered, over all lessons.
+/// Completed steps and answers for all lessons.
 ///
 /// Released builds erase stored progress that has a field which they do not know, so new data needs a storage key of
 /// its own.
@@ -81,12 +81,10 @@ impl Progress {
         self.lessons.entry(lesson.to_string()).or_default().steps.insert(step.to_string())
     }
 
-    /// Whether a step is complete.
     pub fn is_complete(&self, lesson: &str, step: &str) -> bool {
         self.lessons.get(lesson).is_some_and(|progress| progress.steps.contains(step))
     }
 
-    /// Stores an answer.
     pub fn answer(&mut self, lesson: &str, prediction: &str, answer: Answer) {
         self.lessons.entry(lesson.to_string()).or_default().answers.insert(prediction.to_string(), answer);
     }

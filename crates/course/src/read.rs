@@ -1,6 +1,5 @@
-//! Text into types: TOML or JSON, with errors that name the line and the field.
-//!
-//! Deliberately not here: what is read. Scenarios, lessons, links and commands all come through these functions.
+//! Deserializes TOML and JSON, with errors that name the line and the field. Scenarios, lessons, links and commands all
+//! use these functions.
 
 use engine::scenario::Brokers;
 use engine::{InputError, Scenario};
@@ -13,12 +12,12 @@ use crate::scrub::{Unknown, scrub};
 use crate::tree::Path;
 use crate::{brokers, lenient, suggest, traced, tree};
 
-/// Why a text cannot be read as a type.
+/// A syntax or deserialization error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refused {
     /// What was wrong, in the deserializer's words, such as ``missing field `name` ``.
     pub message: String,
-    /// The field, such as `topic[0].partitions`; empty if it is the whole, or if the text is not TOML or JSON.
+    /// The field, such as `topic[0].partitions`. Empty for the root and for syntax errors.
     pub path: String,
     /// The line in the text, from 1.
     pub line: Option<usize>,
@@ -125,8 +124,7 @@ impl Refused {
         Refused { message, path: path.to_string(), line }
     }
 
-    /// The same in our words, where a field or a value is not allowed. An unknown field has a code of its own,
-    /// `scenario.unknown_field`.
+    /// Converts it to a user-facing error. An unknown field gets the code `scenario.unknown_field`.
     pub fn input_error(&self, code: &'static str) -> InputError {
         let names: Vec<&str> = self.message.split('`').skip(1).step_by(2).collect();
         let message = self.message.as_str();

@@ -1,6 +1,4 @@
-//! Scenario files: TOML or JSON text to a scenario and back, with errors that name the line and the field.
-//!
-//! Deliberately not here: the reading itself, in `read.rs`, and what a scenario means. Names and bounds are checked by the engine when it starts one.
+//! Reads and writes scenario files in TOML or JSON. The engine validates names and limits when it starts a scenario.
 
 use engine::{InputError, Scenario};
 use secrets::Dropped;
@@ -8,7 +6,7 @@ use serde::de::DeserializeOwned;
 
 use crate::{lenient, read, typography};
 
-/// Bytes of a file that is read; the largest scenario with a key list of its own is far below it.
+/// The largest accepted file. Even scenarios with long key lists are far smaller.
 pub const FILE_BYTES_MAX: usize = 4 * 1024 * 1024;
 
 /// Reads a scenario from TOML or JSON: JSON if it starts with `{`, after any comments. Secrets are dropped.
@@ -82,7 +80,7 @@ pub(crate) fn clean(text: &str) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// Adds to an error of the engine the line of the TOML text that its path leads to.
+/// Adds to an engine error the line of its path in the TOML text.
 pub fn with_line(text: &str, mut error: InputError) -> InputError {
     let text = typography::with_plain_spaces(text);
     let line = line_of_path(&text, &error.path);
@@ -92,7 +90,7 @@ pub fn with_line(text: &str, mut error: InputError) -> InputError {
     with_typography_hint(&text, line, error)
 }
 
-/// Where a path such as `producer[1].configs."linger.ms"` stands in TOML text: the line of its last name, or of its
+/// The line of a path such as `producer[1].configs."linger.ms"` in TOML text: that of its last key, or else of its
 /// table.
 fn line_of_path(text: &str, path: &str) -> Option<usize> {
     let (table, rest) = path.split_once('.').unwrap_or((path, ""));

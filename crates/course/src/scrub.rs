@@ -13,7 +13,7 @@ const DATA_FIELDS: [&str; 7] = ["headers", "key", "keys", "name", "prefix", "val
 /// What happens to the values of unknown configs. Their names are reported either way.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Unknown {
-    /// A file or a link opens whole.
+    /// Keep them, so that a file or link opens unchanged.
     Keep,
     /// The tree is about to be stored, or is a command that will be.
     Replace,
@@ -70,7 +70,7 @@ impl Scrubber<'_> {
         }
     }
 
-    /// The name under which a config stays, if it does.
+    /// The name under which a config is kept; `None` if it is dropped.
     fn config(&mut self, name: &str, value: &mut Value) -> Option<String> {
         let text = value.as_str().map_or_else(|| value.to_string(), str::to_string);
         let (stored_name, stored_text) = self.dropped.stored(name, &text)?;
@@ -83,7 +83,7 @@ impl Scrubber<'_> {
         Some(stored_name.to_string())
     }
 
-    /// Whether a setting stays. One such as `producer.acks` is a config.
+    /// Whether a setting is kept. Some, such as `producer.acks`, are configs.
     fn setting(&mut self, name: &str, value: &mut Value) -> bool {
         let Some((_, config)) = name.split_once('.').filter(|_| is_config(name)) else {
             self.field(name, value);

@@ -20,33 +20,31 @@ const STEPS_PER_LESSON_MAX: usize = 2;
 pub enum Target {
     /// A lesson, at a step if one is named.
     Lesson {
-        /// The lesson.
         slug: String,
         /// The step's id.
         step: Option<String>,
     },
     /// A glossary term, by its slug.
     Term(String),
-    /// A config. The result itself says what there is to know.
+    /// A config. It has no page, so the result holds its description.
     Config,
 }
 
-/// Something that can be found.
+/// An entry of the search index.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// Where it leads.
     pub target: Target,
     /// Plain text.
     pub title: String,
     /// One line of plain text under the title.
     pub detail: String,
-    /// What it is the best result for, in lower case.
+    /// The queries for which it ranks first, in lower case.
     finds: Vec<String>,
-    /// Text in lower case, and what a match in it is worth.
+    /// Searchable texts in lower case, each with its weight.
     fields: Vec<(String, u32)>,
 }
 
-/// Everything that can be found, in the order of the course.
+/// The search index, in course order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Search {
     entries: Vec<Entry>,
@@ -158,7 +156,7 @@ fn has_word(text: &str, word: &str) -> bool {
     text.match_indices(word).any(|(at, _)| word.len() > 5 || !text[..at].ends_with(char::is_alphanumeric))
 }
 
-/// Markdown without its marks. A binding has no value outside its run, so it becomes an ellipsis.
+/// Markdown as plain text. A binding has no value outside its run, so it becomes an ellipsis.
 fn plain(markdown: &str) -> String {
     cut(&cut(markdown, "](", ')', ""), "{", '}', "…").replace(['[', '`', '*'], "")
 }

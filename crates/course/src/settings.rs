@@ -1,7 +1,4 @@
-//! What controls and attributes change, as values that are laid over a scenario.
-//!
-//! Deliberately not here: which of them a lesson offers; that is a list of its controls. Reading them from text is
-//! in `settings/text.rs`.
+//! Overrides that lesson controls and widget attributes apply to a scenario.
 
 mod protocol;
 #[cfg(feature = "schema")]
@@ -18,7 +15,7 @@ pub use protocol::Protocol;
 pub use text::NAMES;
 pub(crate) use text::is_config;
 
-/// Changes to a scenario. Empty changes nothing. In files they are a table; [`NAMES`] are its fields.
+/// Overrides for a scenario. The default changes nothing. In a file they are a table with the fields [`NAMES`].
 ///
 /// ```
 /// let mut settings = course::Settings::default();
@@ -39,15 +36,15 @@ pub struct Settings {
     pub compare: Option<Side>,
     /// `partitions`: partition count of the first topic.
     pub partitions: Option<u32>,
-    /// `grow`: the count that the lesson grows the first topic to. It changes no scenario: the page gives the command.
+    /// `grow`: the partition count that a lesson's commands grow the first topic to. The scenario is unchanged.
     pub grow: Option<u32>,
     /// `seed`: the scenario's seed.
     pub seed: Option<u64>,
-    /// `keys`: keys of every workload, in turn.
+    /// `keys`: the keys that every workload cycles through.
     pub keys: Option<Vec<String>>,
     /// `key`: no key or an empty key instead of the keys.
     pub key: Option<KeyKind>,
-    /// `key_encoding`: how the text of a key becomes bytes.
+    /// `key_encoding`: how keys are serialized.
     pub key_encoding: Option<String>,
     /// `partition`: an explicit partition for every record.
     pub partition: Option<i32>,
@@ -59,31 +56,31 @@ pub struct Settings {
     pub skew: Option<u32>,
     /// `metadata_age.NAME`: age of a producer's metadata at time 0.
     pub metadata_age: BTreeMap<String, Duration>,
-    /// `behind.NAME`: how many records a reader stays behind.
+    /// `behind.NAME`: how many records a consumer stays behind.
     pub behind: BTreeMap<String, u64>,
     /// `replication_factor`: replicas of each partition of the first topic.
     pub replication_factor: Option<u32>,
-    /// `topic.NAME`: a setting of the first topic under Kafka's name, such as `topic.min.insync.replicas`.
+    /// `topic.NAME`: a config of the first topic, such as `topic.min.insync.replicas`.
     pub topic_configs: BTreeMap<String, String>,
-    /// `cluster.NAME`: a setting of all brokers under Kafka's name.
+    /// `cluster.NAME`: a config of every broker.
     pub cluster_configs: BTreeMap<String, String>,
-    /// `producer.NAME`: a setting of every producer under the library's name, such as `producer.acks`.
+    /// `producer.NAME`: a config of every producer, as its library names it, such as `producer.acks`.
     pub producer_configs: BTreeMap<String, String>,
-    /// `consumer.NAME`: a setting of every reader under Kafka's name.
+    /// `consumer.NAME`: a config of every consumer.
     pub consumer_configs: BTreeMap<String, String>,
     /// `choice.NAME`: the value of one of the scenario's choices.
     pub choices: BTreeMap<String, String>,
     /// `feature.NAME`: a feature level of the cluster, such as `feature.transaction.version`.
     pub features: BTreeMap<String, u16>,
-    /// `delay`: how long a message takes between two nodes.
+    /// `delay`: the one-way network latency.
     pub delay: Option<Duration>,
-    /// `value_size`: bytes of the value of every record.
+    /// `value_size`: the size of every record's value, in bytes.
     pub value_size: Option<u32>,
     /// `records_per_transaction`: how many records a workload writes in each transaction.
     pub records_per_transaction: Option<u32>,
-    /// `rate`: bursts of every workload in a second.
+    /// `rate`: bursts per second of every workload.
     pub rate: Option<u32>,
-    /// `reload`: how long a member of a group needs to get ready for each partition that it is given.
+    /// `reload`: how long a group member takes to load its state for each newly assigned partition.
     pub reload: Option<Duration>,
     /// `processing`: how long a consumer works on each record.
     pub processing: Option<Duration>,
@@ -94,35 +91,20 @@ pub struct Settings {
 /// The other sides of a comparison: one difference, with one or two values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Side {
-    /// The same with another client.
+    /// A different client library.
     Client(String),
-    /// The same with another partition count.
+    /// A different partition count.
     Partitions(u32),
-    /// The same with another client for one producer by name.
-    ClientOf {
-        /// The producer.
-        producer: String,
-        /// Its client id.
-        client: String,
-    },
-    /// The same with another partition count of one topic by name.
-    PartitionsOf {
-        /// The topic.
-        topic: String,
-        /// How many partitions.
-        partitions: u32,
-    },
-    /// The same with another seed.
+    /// A different client library for one producer.
+    ClientOf { producer: String, client: String },
+    /// A different partition count for one topic.
+    PartitionsOf { topic: String, partitions: u32 },
+    /// A different seed.
     Seed(u64),
-    /// The same with other protocols of its groups.
+    /// Different rebalance protocols.
     Protocols(Vec<Protocol>),
-    /// The same with other values of one of the scenario's choices.
-    Choices {
-        /// The choice.
-        choice: String,
-        /// Its values.
-        values: Vec<String>,
-    },
+    /// Different values for one of the scenario's choices.
+    Choices { choice: String, values: Vec<String> },
 }
 
 /// What a record carries as its key.
@@ -137,7 +119,7 @@ pub enum KeyKind {
 }
 
 impl Settings {
-    /// These settings with `over` laid over them.
+    /// Merges two sets of settings. Those in `over` take precedence.
     #[must_use]
     pub fn with(&self, over: &Settings) -> Settings {
         let mut result = self.clone();
@@ -158,8 +140,8 @@ impl Settings {
         result
     }
 
-    /// The scenario with these settings. `compare` and `grow` leave it alone. A setting that meets nothing, such as
-    /// a producer that does not exist, is an error.
+    /// Applies the settings, except `compare` and `grow`, to a copy of the scenario. A setting without a target, such
+    /// as one for an unknown producer, is an error.
     pub fn apply(&self, scenario: &Scenario) -> Result<Scenario, InputError> {
         let mut result = scenario.clone();
         for (name, value) in &self.choices {
@@ -167,7 +149,7 @@ impl Settings {
             let choice = result.choices.get_mut(name).ok_or_else(|| unknown("choice", "choice", name, &names))?;
             choice.clone_from(value);
         }
-        // What the choices leave out is not there for the other settings either.
+        // Resolve the choices first, so that other settings cannot refer to what they exclude.
         result = result.chosen();
         if let Some(seed) = self.seed {
             result.seed = seed;

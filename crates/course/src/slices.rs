@@ -34,7 +34,7 @@ impl Future for Pause {
     }
 }
 
-/// Does work to its end.
+/// Runs work to completion.
 pub fn at_once<T>(work: impl Future<Output = T>) -> T {
     let mut work = pin!(work);
     loop {
@@ -53,8 +53,8 @@ impl<'a, T> Slices<'a, T> {
         Slices(Box::pin(work))
     }
 
-    /// Works up to the next pause, and on from there while `has_time` returns true. Returns the result once it is
-    /// there; it must not be called after that.
+    /// Runs to the next pause, and continues while `has_time` returns true. Must not be called again after it has
+    /// returned the result.
     pub fn work(&mut self, has_time: &dyn Fn() -> bool) -> Option<T> {
         loop {
             match self.0.as_mut().poll(&mut Context::from_waker(Waker::noop())) {

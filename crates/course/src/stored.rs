@@ -1,7 +1,7 @@
 //! JSON that several tabs and several releases share in the browser's storage.
 //!
-//! It is read entry by entry and changed in place, so an entry that this release cannot read costs no other entry and
-//! is still there after a write.
+//! It is read entry by entry and updated in place, so an entry that this release cannot read does not affect the others
+//! and survives a write.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -32,7 +32,7 @@ pub fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-/// The place at a path of field names, to write to. Whatever on the way is not an object becomes one.
+/// The value at a path of field names, for writing. Any non-object along the path is replaced by an object.
 pub fn place<'a>(root: &'a mut Value, path: &[&str]) -> &'a mut Value {
     path.iter().fold(root, |value, name| {
         if !value.is_object() {

@@ -1,10 +1,8 @@
-//! "Did you mean": the nearest of the names that are allowed.
-//!
-//! Deliberately not here: sentences about what was wrong; those belong to the callers.
+//! "Did you mean" hints, from the closest valid name.
 
 use engine::edit_distance::{Costs, LEVENSHTEIN};
 
-/// Swapped neighbors are one mistake.
+/// Swapping two adjacent characters counts as one edit.
 const TYPING: Costs = Costs { swap: Some(1), ..LEVENSHTEIN };
 /// At most this many names are listed in a hint.
 const LISTED_MAX: usize = 12;
@@ -27,9 +25,9 @@ pub fn listed(names: &[&str]) -> String {
     }
 }
 
-/// The nearest name, if it is near enough to be a slip of the finger.
+/// The closest name, if it is close enough for a typo.
 pub(crate) fn nearest<'a>(given: &str, names: &[&'a str]) -> Option<&'a str> {
-    // Anything longer is no slip, and the comparison takes time in the square of the length.
+    // Longer input is not a typo, and the edit distance takes quadratic time.
     if given.is_empty() || given.len() > 64 {
         return None;
     }

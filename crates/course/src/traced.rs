@@ -1,7 +1,5 @@
-//! One deserializer for everything that is read: a tree of values into a type, with the path to what failed.
-//!
-//! Deliberately not here: text, lines and sentences; `tree.rs` makes the trees, `read.rs` the errors. A single
-//! deserializer keeps the module small: each type's code for reading is compiled once.
+//! Deserializes a JSON tree and tracks the path to the value that fails. Every format goes through this one
+//! deserializer, so each type's `Deserialize` code is compiled once, which keeps the wasm module small.
 
 use std::fmt::{self, Display, Formatter};
 
@@ -12,7 +10,7 @@ use serde_json::{Map, Value};
 
 use crate::tree::{Path, Segment};
 
-/// What a type said against a value.
+/// A deserialization error.
 #[derive(Debug)]
 pub(crate) struct Refusal(String);
 
@@ -30,7 +28,7 @@ impl de::Error for Refusal {
     }
 }
 
-/// Reads a tree into a type; the error is the type's sentence and where it arose.
+/// Deserializes a tree. An error has serde's message and the path of the value.
 pub(crate) fn read<T: DeserializeOwned>(value: &Value) -> Result<T, (String, Path<'_>)> {
     let mut path = Path::default();
     T::deserialize(Traced { value, path: &mut path }).map_err(|refusal| (refusal.0, path))
@@ -124,7 +122,7 @@ impl<'v> Deserializer<'v> for Traced<'v, '_> {
         }
     }
 
-    /// Fields by name only: a list of a struct's fields in their order is refused.
+    /// Accepts only a map, not serde's positional form of a struct.
     fn deserialize_struct<V: Visitor<'v>>(
         self,
         _name: &'static str,
@@ -159,7 +157,7 @@ impl<'v> Deserializer<'v> for Traced<'v, '_> {
         visitor.visit_enum(Variant { name, content, path: self.path })
     }
 
-    /// Does not look inside.
+    /// Skips the value without visiting it.
     fn deserialize_ignored_any<V: Visitor<'v>>(self, visitor: V) -> Result<V::Value, Refusal> {
         visitor.visit_unit()
     }

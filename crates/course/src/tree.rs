@@ -1,6 +1,4 @@
-//! TOML and JSON text as one kind of tree, and the line of a place in that tree.
-//!
-//! Deliberately not here: types. `traced.rs` reads a tree into one and says at which path it failed.
+//! Parses TOML and JSON into one kind of tree, and finds the source line of a path in it.
 
 use std::fmt::{self, Display, Formatter};
 
@@ -9,18 +7,18 @@ use serde_json::{Map, Number, Value};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-/// One step from a value to a part of it.
+/// A field name or a list index.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Segment<'v> {
     Key(&'v str),
     Index(usize),
 }
 
-/// A place in a tree.
+/// The location of a value in a tree.
 #[derive(Debug, Default)]
 pub(crate) struct Path<'v> {
     pub segments: Vec<Segment<'v>>,
-    /// The name of the last segment is meant, not its value.
+    /// The path refers to the last segment's key, not to its value.
     pub ends_at_name: bool,
 }
 
@@ -60,8 +58,8 @@ pub(crate) fn line_at(text: &str, byte: usize) -> usize {
     1 + text.bytes().take(byte).filter(|byte| *byte == b'\n').count()
 }
 
-/// The tree of a TOML file. What a tree cannot hold (dates, numbers without a value) is an error: its sentence and
-/// its first byte.
+/// Converts TOML to a tree. A value that JSON cannot represent, such as a date or NaN, gives a message and its byte
+/// offset.
 pub(crate) fn of_toml(table: &DeTable<'_>) -> Result<Map<String, Value>, (String, usize)> {
     let mut map = Map::new();
     for (name, value) in table {
@@ -91,7 +89,7 @@ fn of_toml_value(value: &Spanned<DeValue<'_>>) -> Result<Value, (String, usize)>
     })
 }
 
-/// The first byte of a place in a TOML file; of the part of the path that the file has.
+/// The byte offset of a path in a TOML file, or of its longest prefix that exists.
 pub(crate) fn byte_in_toml(root: &Spanned<DeTable<'_>>, path: &Path<'_>) -> usize {
     let mut byte = root.span().start;
     let (mut table, mut list) = (Some(root.get_ref()), None);
@@ -117,7 +115,7 @@ pub(crate) fn byte_in_toml(root: &Spanned<DeTable<'_>>, path: &Path<'_>) -> usiz
     byte
 }
 
-/// The tree of a JSON text. A name that an object has twice is an error: the first of them would be lost.
+/// Parses JSON. A duplicate key is an error, because its first value would be lost.
 pub(crate) fn of_json(text: &str) -> Result<Value, serde_json::Error> {
     serde_json::from_str(text).map(|Json(value)| value)
 }
@@ -184,8 +182,8 @@ impl<'de> Visitor<'de> for JsonVisitor {
     }
 }
 
-/// The first byte of a place in a text that is JSON; of the part of the path that is found. Names that are written
-/// with escapes are not found.
+/// The byte offset of a path in valid JSON, or of its longest prefix that exists. Keys that contain escapes are not
+/// matched.
 pub(crate) fn byte_in_json(text: &str, path: &Path<'_>) -> usize {
     let mut scan = Scan { bytes: text.as_bytes(), at: 0 };
     scan.skip_space();
@@ -240,7 +238,7 @@ impl Scan<'_> {
         None
     }
 
-    /// Past a value, or past a name.
+    /// Skips a value or a key.
     fn skip_value(&mut self) -> Option<()> {
         let mut depth = 0_usize;
         loop {
@@ -260,7 +258,7 @@ impl Scan<'_> {
         }
     }
 
-    /// From the quote that opens a text to the one that closes it.
+    /// Moves from a string's opening quote to its closing quote.
     fn skip_text(&mut self) -> Option<()> {
         self.at += 1;
         while *self.bytes.get(self.at)? != b'"' {

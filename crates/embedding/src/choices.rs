@@ -1,6 +1,4 @@
-//! What was picked in the embed builder, as the attributes of a widget.
-//!
-//! Nothing is drawn here; names of attributes and their values are those of the element.
+//! The embed builder's form, and the widget attributes that it produces.
 
 use std::collections::BTreeMap;
 
@@ -11,11 +9,11 @@ use crate::options::Options;
 
 /// The lesson that the page opens with.
 const FIRST_LESSON: &str = "one-key-two-libraries";
-/// Attributes that the page's address can bring and that the form has no field for.
+/// Attributes that are passed through from the page's URL, because the form has no field for them.
 const KEPT: [&str; 11] =
     ["link", "scenario", "lesson-act", "step", "view", "focus", "t", "compare", "seed", "topic", "steps"];
 
-/// Controls that every widget can have, with their labels. A lesson may bring more.
+/// Controls that every widget supports, with their labels. A lesson may add more.
 const CONTROLS: [(&str, &str); 9] = [
     ("client", "client library"),
     ("partitions", "partitions"),
@@ -40,7 +38,7 @@ pub const PANELS: [(&str, &str); 5] = [
     ("log", "event log"),
 ];
 
-/// Panels of a widget whose page names none.
+/// The default panels.
 const PANELS_USUAL: [&str; 1] = ["steps"];
 
 /// A control that can be picked.
@@ -48,7 +46,6 @@ const PANELS_USUAL: [&str; 1] = ["steps"];
 pub struct Offered {
     /// Its name in the attribute.
     pub name: String,
-    /// Its label.
     pub label: String,
     /// Whether the widget shows it if the attribute is absent.
     pub is_usual: bool,
@@ -56,7 +53,7 @@ pub struct Offered {
 
 /// The controls that can be picked for a lesson: those of every widget, then those that only the lesson has.
 pub fn offered(lesson: &[Control]) -> Vec<Offered> {
-    // Without attributes the widget itself says what is usual.
+    // Options without attributes give the widget's defaults.
     let (options, _) = Options::read(&BTreeMap::new(), |_| None);
     let of_all = CONTROLS.map(|(name, label)| Offered {
         name: name.to_owned(),
@@ -77,33 +74,31 @@ pub fn offered(lesson: &[Control]) -> Vec<Offered> {
     offered
 }
 
-/// What was picked.
+/// The state of the form.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Choices {
     /// Slug of the lesson; empty if `kept` names something else to show.
     pub lesson: String,
-    /// What was on screen where "Embed" was pressed, as far as the form has no field for it.
+    /// Attributes from the page where "Embed" was pressed that have no field in the form.
     pub kept: Vec<(&'static str, String)>,
-    /// Keys, separated by commas; empty: as the lesson says.
+    /// Comma-separated keys. Empty for the lesson's default.
     pub keys: String,
-    /// Client id; empty: as the lesson says.
+    /// A client id. Empty for the lesson's default.
     pub client: String,
-    /// Partition count; empty: as the lesson says.
+    /// A partition count. Empty for the lesson's default.
     pub partitions: String,
     /// `auto`, `light` or `dark`.
     pub theme: String,
-    /// Whether it plays as soon as it is seen.
+    /// Whether it plays as soon as it is visible.
     pub autoplay: bool,
-    /// Names of controls; none: as the lesson says.
+    /// `None` for the lesson's default controls.
     pub controls: Option<Vec<String>>,
-    /// Names of locks.
     pub lock: Vec<&'static str>,
-    /// Names of panels.
     pub panels: Vec<&'static str>,
 }
 
 impl Choices {
-    /// A lesson as it comes.
+    /// A lesson with its defaults.
     pub fn new(lesson: &str) -> Choices {
         Choices {
             lesson: lesson.to_owned(),
@@ -119,7 +114,7 @@ impl Choices {
         }
     }
 
-    /// What the options of the page's address name. They are attributes of the widget.
+    /// Reads the URL's query parameters, which are widget attributes.
     pub fn of(location: &Location) -> Choices {
         let option = |name| location.option(name).unwrap_or_default().to_owned();
         let kept: Vec<_> =
@@ -154,14 +149,14 @@ impl Choices {
         !self.lesson.is_empty() || self.kept.iter().any(|(name, _)| matches!(*name, "link" | "scenario"))
     }
 
-    /// Takes over a list of keys, or says what is wrong with it.
+    /// Validates and sets the keys.
     pub fn set_keys(&mut self, text: &str) -> Result<(), String> {
         Settings::default().set("keys", text).map_err(|error| error.to_string())?;
         self.keys = text.trim().to_owned();
         Ok(())
     }
 
-    /// Takes over a partition count, or says what is expected.
+    /// Validates and sets the partition count.
     pub fn set_partitions(&mut self, text: &str) -> Result<(), String> {
         Settings::default().set("partitions", text.trim()).map_err(|error| error.to_string())?;
         self.partitions = text.trim().to_owned();
@@ -173,7 +168,7 @@ impl Choices {
         self.controls.as_ref().map_or(control.is_usual, |named| named.contains(&control.name))
     }
 
-    /// Picks a control or takes it back.
+    /// Selects or deselects a control.
     pub fn pick(&mut self, name: &str, is_on: bool, offered: &[Offered]) {
         let is_wanted = |control: &&Offered| if control.name == name { is_on } else { self.has(control) };
         let wanted = offered.iter().filter(is_wanted).map(|control| control.name.clone()).collect();
@@ -181,9 +176,10 @@ impl Choices {
         self.fit(offered);
     }
 
-    /// Forgets controls that are not offered, and a choice that is the usual one: another lesson has others.
+    /// Drops controls that are not offered. A selection that equals the default is cleared, because another lesson has
+    /// other defaults.
     pub fn fit(&mut self, offered: &[Offered]) {
-        // In the order of the offer, so that the same choice gives the same text.
+        // Keep the order of `offered`, so that equal selections give equal text.
         let named: Vec<String> =
             offered.iter().filter(|control| self.has(control)).map(|control| control.name.clone()).collect();
         let is_usual = offered.iter().all(|control| self.has(control) == control.is_usual);
@@ -204,7 +200,7 @@ impl Choices {
         add(&mut attributes, "client", &self.client, "");
         add(&mut attributes, "partitions", &self.partitions, "");
         if let Some(named) = &self.controls {
-            // Without any it is still written: then the widget shows none.
+            // An empty list is still written, because it hides all controls.
             attributes.push(("controls", named.join(" ")));
         }
         add(&mut attributes, "lock", &self.lock.join(" "), "");

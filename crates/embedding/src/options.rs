@@ -13,7 +13,7 @@ use self::reader::Reader;
 
 /// Controls of the time bar and around it. All other names of controls are settings.
 const TRANSPORT: [&str; 9] = ["play", "step", "back", "time", "speed", "reset", "undo", "branch", "link"];
-/// The controls of a widget whose page names none: the time bar.
+/// The default controls, which are those of the time bar.
 const TRANSPORT_DEFAULT: [&str; 6] = ["play", "step", "back", "time", "speed", "branch"];
 /// Attributes that are settings of the same name.
 const SETTINGS: [&str; 5] = ["client", "compare", "partitions", "seed", "keys"];
@@ -61,7 +61,7 @@ pub enum Steps {
 /// The attributes of a widget.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Options {
-    /// What is opened; none if no attribute says so.
+    /// `None` if no attribute names a source.
     pub source: Option<Source>,
     /// The id of a question or challenge, which is opened instead of a source.
     pub practice: Option<String>,
@@ -73,13 +73,13 @@ pub struct Options {
     pub steps: Steps,
     /// The source is the link at which the element was before a crash, or before it left the document.
     pub is_resumed: bool,
-    /// Another view than the lesson's, or than the one that suits the scenario.
+    /// Overrides the lesson's view, or the scenario's default view.
     pub view: Option<View>,
     /// What the view is about.
     pub focus: Option<String>,
     /// Another name for the first topic.
     pub topic: Option<String>,
-    /// Laid over its scenario.
+    /// Overrides for the scenario.
     pub settings: Settings,
     /// The same settings as they were written.
     pub setting_texts: BTreeMap<&'static str, String>,
@@ -87,24 +87,24 @@ pub struct Options {
     pub until: Option<Time>,
     /// Whether playing starts again at its end.
     pub loops: bool,
-    /// Where the playhead starts; a link brings its own.
+    /// Where the playhead starts. A link has its own position.
     pub time: Option<Time>,
     /// Speed in thousandths.
     pub speed: Option<u32>,
-    /// Whether it plays as soon as it is seen.
+    /// Whether it plays as soon as it is visible.
     pub autoplay: bool,
-    /// Controls that are shown; none: what suits the lesson.
+    /// The controls to show; `None` for the lesson's default.
     pub controls: Option<BTreeSet<String>>,
     /// What readers see but cannot change.
     pub lock: BTreeSet<String>,
-    /// Panels that are shown; none: what suits the lesson.
+    /// The panels to show; `None` for the lesson's default.
     pub panels: Option<BTreeSet<String>>,
     /// `light`, `dark`, or the system's choice.
     pub theme: Option<String>,
 }
 
 impl Options {
-    /// Reads attributes. What cannot be used is left out and told.
+    /// Parses attributes. Invalid ones are ignored and returned as errors.
     pub fn read(attributes: &BTreeMap<String, String>, to_number: ToNumber) -> (Options, Vec<InputError>) {
         let mut reader = Reader { attributes, problems: Vec::new(), to_number };
         let (view, topic) = (reader.view(), reader.topic());

@@ -1,4 +1,4 @@
-//! Lessons in motion: the one runner that the app, the widget and the tests share.
+//! The lesson runner, which the app, the widget and the tests share.
 //!
 //! A step's commands reach the real timelines only when its button is pressed. Later steps are rehearsed on copies,
 //! which lets views reserve room for them and binds a caption to the end of its step. Going back or changing a setting

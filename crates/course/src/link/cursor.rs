@@ -38,7 +38,7 @@ impl Cursor {
         self.sequence - self.before_instant
     }
 
-    /// Processes at most so many of the entries before an instant; true if none is left.
+    /// Processes a limited number of the entries before an instant. Returns true if none is left.
     pub fn approach(&mut self, time: Time, entries: usize) -> bool {
         for _ in 0..entries {
             if self.simulation.next_time().is_none_or(|next| next >= time) {

@@ -20,7 +20,7 @@ impl LinkWriter {
     /// The link of a timeline at its current moment. `head` gives the scenario's name, the lesson, the settings and
     /// the view; its other fields are replaced.
     ///
-    /// `entries_before` returns how many entries the run processed before an instant, as `Pace::entries_before` does.
+    /// `entries_before` returns how many entries the run processed before an instant.
     /// Wherever it returns `None`, the entries are counted by running the scenario again.
     pub fn write<O: Observer>(
         &mut self,

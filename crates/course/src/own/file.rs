@@ -49,7 +49,7 @@ pub struct LessonFile {
     /// Markdown that the lesson page shows after the last step.
     #[serde(default)]
     pub takeaway: String,
-    /// What the learner can answer afterward.
+    /// The question that the learner can answer afterward.
     #[serde(default)]
     pub question: String,
     /// Markdown for the "Fine print" tab of the drawer.
@@ -61,16 +61,16 @@ pub struct LessonFile {
     /// The group of a shipped lesson. It has no effect in your own file.
     #[serde(default)]
     pub group: String,
-    /// Languages of the code panel, the first shown first.
+    /// The languages of the code panel, in order of preference.
     #[serde(default)]
     pub code: Vec<CodeLanguage>,
     /// The parts of a longer lesson. Each starts its scenario from time 0.
     #[serde(default, rename = "act")]
     pub acts: Vec<Act>,
-    /// The page counts the finished acts.
+    /// Shows how many acts the learner has finished.
     #[serde(default)]
     pub counts_acts: bool,
-    /// What the learner may change.
+    /// Controls for the settings that the learner can change.
     #[serde(default, rename = "control")]
     pub controls: Vec<Control>,
     /// Questions whose answers the simulation computes.

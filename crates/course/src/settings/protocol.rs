@@ -22,7 +22,6 @@ const CHOOSING: [&str; 3] = ["group.protocol", "group.remote.assignor", "partiti
 const CLASSIC_ONLY: [&str; 2] = ["heartbeat.interval.ms", "session.timeout.ms"];
 
 impl Protocol {
-    /// All of them.
     pub const ALL: [Protocol; 3] = [Protocol::Eager, Protocol::Cooperative, Protocol::Consumer];
 
     /// Its name in settings.
@@ -34,7 +33,7 @@ impl Protocol {
         }
     }
 
-    /// What a side with it is called.
+    /// Its label in a comparison.
     pub fn title(self) -> &'static str {
         match self {
             Protocol::Eager => "Classic, eager",
@@ -43,13 +42,13 @@ impl Protocol {
         }
     }
 
-    /// The protocol that a scenario's first member of a group asks for.
+    /// The protocol of the scenario's first group member.
     pub fn of(scenario: &Scenario) -> Option<Protocol> {
         let member = scenario.consumers.iter().find(|consumer| consumer.configs.contains_key("group.id"))?;
         Some(Protocol::of_member(member))
     }
 
-    /// The protocol that a consumer's configs ask for.
+    /// The protocol that a consumer's configs select.
     pub fn of_member(member: &ConsumerSpec) -> Protocol {
         let config = |name: &str| member.configs.get(name).map_or(String::new(), |value| value.to_lowercase());
         let strategy = config("partition.assignment.strategy");
@@ -60,7 +59,7 @@ impl Protocol {
         }
     }
 
-    /// Lets every member of a group use it. A scenario with a choice `protocol` has its own way.
+    /// Switches every group member to it, through the scenario's choice `protocol` if there is one.
     pub(super) fn apply(self, scenario: &mut Scenario) {
         if let Some(choice) = scenario.choices.get_mut("protocol") {
             *choice = self.text().to_string();

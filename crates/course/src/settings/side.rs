@@ -1,6 +1,4 @@
-//! The other sides of a comparison as text, and the same text back.
-//!
-//! Deliberately not here: whether a producer, a topic or a choice of that name exists; only a scenario knows.
+//! Parses and formats the `compare` setting. The names in it are checked when it is applied to a scenario.
 
 use engine::InputError;
 
@@ -8,7 +6,7 @@ use super::text::{SEED_MAX, client, count, number, wrong};
 use super::{Protocol, Side};
 use crate::suggest;
 
-/// Sides beside the first one.
+/// Compared runs in addition to the first.
 const OTHER_SIDES_MAX: usize = 2;
 
 impl Side {
@@ -28,12 +26,11 @@ impl Side {
     }
 }
 
-/// Reads the other sides.
 pub(super) fn side(value: &str) -> Result<Side, InputError> {
     if value.bytes().all(|byte| byte.is_ascii_digit()) {
         return Ok(Side::Partitions(count("compare", value)?));
     }
-    // The name of a producer may hold any character, a client id never holds one of these.
+    // A producer's name may contain any character, but a client id never contains the separator.
     if let Some((what, value)) = value.rsplit_once('=') {
         return match (what.split_once('.'), what) {
             (Some(("client", producer)), _) => {

@@ -1,6 +1,4 @@
-//! Settings as text: what an attribute, a control or a file gives, and the same text back.
-//!
-//! Deliberately not here: whether a producer or reader of that name exists; only a scenario knows.
+//! Parses and formats settings. Producer and consumer names are checked when they are applied to a scenario.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +15,7 @@ use super::side::side;
 use super::{KeyKind, Settings, Side};
 use crate::suggest;
 
-/// Every name of a setting. `NAME` stands for the name of a producer or reader, or of a setting of Kafka's.
+/// The names of all settings. `NAME` is a placeholder, such as for a producer, a consumer or a Kafka config.
 pub const NAMES: [&str; 29] = [
     "client",
     "client.NAME",
@@ -50,22 +48,21 @@ pub const NAMES: [&str; 29] = [
     "processing",
 ];
 
-/// Bursts a second: one in each microsecond.
+/// Bursts per second: one per microsecond.
 const RATE_MAX: u64 = 1_000_000;
-/// Bytes of a value: those of Kafka's largest array.
+/// The largest value in bytes, which is the size of Kafka's largest array.
 const VALUE_MAX: u64 = i32::MAX as u64;
-/// The largest seed: JavaScript and TOML keep whole numbers up to it.
+/// The largest integer that both JavaScript and TOML represent exactly.
 pub(super) const SEED_MAX: u64 = (1 << 53) - 1;
 
 impl Settings {
-    /// Every name that [`Settings::set`] takes; `NAME` stands for a producer or reader.
+    /// Every name that [`Settings::set`] accepts.
     pub const NAMES: [&'static str; 29] = NAMES;
 
-    /// Sets one by its name from text, as an attribute or a control gives it. An empty text takes the setting back.
+    /// Parses and sets one setting. An empty value clears it.
     ///
-    /// Keys are separated by commas, and `user-1..30` stands for user-1 to user-30. A key in double quotes is taken as
-    /// it is, with `""` for a quote in it: `a,"",c` has an empty key. In text with line ends each line is a key as it
-    /// is.
+    /// Keys are separated by commas, and `user-1..30` expands to user-1 to user-30. A key in double quotes is literal,
+    /// with `""` for a quote: `a,"",c` has an empty key. In multi-line text, each line is one literal key.
     ///
     /// A config that holds a secret is not set; the error names it.
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), InputError> {
@@ -90,8 +87,8 @@ impl Settings {
             Some(("metadata_age", producer)) => {
                 self.metadata_age.insert(producer.to_string(), duration(name, value)?);
             }
-            Some(("behind", reader)) => {
-                self.behind.insert(reader.to_string(), number(name, value, 0, u64::from(u32::MAX))?);
+            Some(("behind", consumer)) => {
+                self.behind.insert(consumer.to_string(), number(name, value, 0, u64::from(u32::MAX))?);
             }
             Some(("feature", feature)) => {
                 self.features.insert(feature.to_string(), number(name, value, 0, u64::from(u16::MAX))? as u16);
@@ -105,7 +102,7 @@ impl Settings {
         Ok(())
     }
 
-    /// Settings under Kafka's names, and choices, by whose they are.
+    /// The map of configs or choices for a prefix such as `topic`.
     fn configs_mut(&mut self, owner: &str) -> Option<&mut BTreeMap<String, String>> {
         match owner {
             "topic" => Some(&mut self.topic_configs),
@@ -196,7 +193,7 @@ impl Settings {
         Ok(())
     }
 
-    /// The value of a setting as text that [`Settings::set`] takes; none if it is not set.
+    /// A setting's value in the form that [`Settings::set`] accepts; `None` if it is not set.
     pub fn get(&self, name: &str) -> Option<String> {
         self.entries().into_iter().find(|(known, _)| known == name).map(|(_, value)| value)
     }
@@ -225,8 +222,8 @@ impl Settings {
         for (producer, age) in &self.metadata_age {
             add(&format!("metadata_age.{producer}"), Some(age.to_string()));
         }
-        for (reader, behind) in &self.behind {
-            add(&format!("behind.{reader}"), Some(behind.to_string()));
+        for (consumer, behind) in &self.behind {
+            add(&format!("behind.{consumer}"), Some(behind.to_string()));
         }
         add("replication_factor", self.replication_factor.map(|factor| factor.to_string()));
         let configs = [
@@ -282,7 +279,7 @@ pub(super) fn wrong(name: &str, value: &str, expected: &str) -> InputError {
     InputError::new("settings.value", format!("\"{}\" is not {expected}.", short(value))).at(name)
 }
 
-/// Text from outside, short enough for a message.
+/// Truncates user input for an error message.
 fn short(text: &str) -> String {
     match text.char_indices().nth(60) {
         Some((end, _)) => format!("{}...", &text[..end]),
@@ -312,11 +309,11 @@ fn explicit(value: &str) -> Result<i32, InputError> {
 }
 
 fn duration(name: &str, value: &str) -> Result<Duration, InputError> {
-    // No duration is longer than the short form, so only messages change.
+    // No valid duration is long enough to be truncated, so this affects only error messages.
     Duration::parse(&short(value)).map_err(|message| InputError::new("settings.value", message).at(name))
 }
 
-/// `linger.ms` knows no parts of a millisecond; rounding would change what was asked for.
+/// `linger.ms` takes whole milliseconds, and rounding would silently change the value.
 fn whole_millis(name: &str, value: &str) -> Result<Duration, InputError> {
     let length = duration(name, value)?;
     if length.0.is_multiple_of(1_000) { Ok(length) } else { Err(wrong(name, value, "a whole number of milliseconds")) }

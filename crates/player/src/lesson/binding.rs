@@ -16,7 +16,7 @@ pub struct Sources<'a> {
     pub settings: &'a Settings,
 }
 
-/// The words of a step.
+/// A step's heading and caption, with their bindings replaced.
 #[derive(Clone, Debug, Default)]
 pub struct BoundText {
     pub heading: String,

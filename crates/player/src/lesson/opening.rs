@@ -24,11 +24,11 @@ pub struct Opening {
     pub act: Option<String>,
     /// The id of a step, to open at its end.
     pub step: Option<String>,
-    /// Another view than the lesson's.
+    /// Overrides the lesson's view.
     pub view: Option<View>,
-    /// Another focus than the lesson's.
+    /// Overrides the lesson's focus.
     pub focus: Option<String>,
-    /// Laid over the lesson's settings. With `saved`, they are all the settings of that run.
+    /// Overrides the lesson's settings. With `saved`, they are all the settings of that run.
     pub settings: Settings,
     /// The lesson ends with the act that it opens in.
     pub only_act: bool,
@@ -40,7 +40,7 @@ pub struct Opening {
     pub saved: Option<(Vec<TimedCommand>, Moment)>,
     /// What the user has completed and answered before.
     pub progress: Progress,
-    /// What the simulation said to those answers.
+    /// The correct answers to those predictions.
     pub verdicts: Verdicts,
     /// Runs that need not be simulated again.
     pub simulated: Simulated,

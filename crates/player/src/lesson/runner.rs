@@ -18,35 +18,26 @@ use super::verdicts::{Verdict, Verdicts};
 use crate::player::Player;
 use crate::position::Position;
 
-/// Something that a page saves or reports.
+/// Progress that a page saves or reports. Acts, steps and predictions are given by id.
 #[derive(Clone, Debug, PartialEq)]
 pub enum LessonEvent {
     /// A step was played to its end.
-    StepCompleted {
-        /// The id of its act.
-        act: String,
-        /// Its id.
-        step: String,
-    },
-    /// The last step of an act was.
-    ActCompleted {
-        /// Its id.
-        act: String,
-    },
+    StepCompleted { act: String, step: String },
+    /// The last step of an act was played to its end.
+    ActCompleted { act: String },
     /// A prediction was answered or skipped.
     Predicted {
-        /// Its id.
         id: String,
         /// `None` if it was skipped.
         answer: Option<Answer>,
-        /// What the simulation says.
+        /// The correct answer.
         verdict: Verdict,
     },
 }
 
 /// An open lesson. It drives a [`Player`] that its caller owns, and may replace that player's runs.
 ///
-/// Its `async` methods are work with [pauses](course::slices). In a pause, runner and player are not fit to be shown.
+/// Its `async` methods have [pauses](course::slices). Do not display the runner or the player during one.
 #[derive(Clone, Debug)]
 pub struct LessonRunner {
     pub(super) opening: Opening,
@@ -56,7 +47,7 @@ pub struct LessonRunner {
     pub(super) settings: Settings,
     pub(super) panels: BTreeSet<Panel>,
     pub(super) taken: Taken,
-    /// What the steps so far have given, as [`command_signature`] describes it; `None` for a run that came from a link.
+    /// The [`command_signature`] after the steps so far; `None` for a run that came from a link.
     pub(super) scripted: Option<(usize, Option<engine::Time>)>,
     pub(super) bound: BoundText,
     /// The label of the next step's button, bound like the text.
@@ -530,7 +521,7 @@ impl LessonRunner {
         &self.opening.progress
     }
 
-    /// What the simulation said to predictions, of all lessons.
+    /// The correct answers to predictions, for all lessons.
     pub fn verdicts(&self) -> &Verdicts {
         &self.opening.verdicts
     }

@@ -108,7 +108,7 @@ impl Script<'_> {
         self.written_settings(step).with(self.own)
     }
 
-    /// Gives a step's commands. The player ends up somewhere between the step's start and its stop.
+    /// Runs a step's commands. The player ends up somewhere between the step's start and its stop.
     pub async fn take(&self, index: usize, player: &mut Player) -> Taken {
         player.pause();
         let (step, settings) = (&self.act.steps[index], self.settings(Some(index)));
@@ -210,7 +210,7 @@ impl Script<'_> {
         })
     }
 
-    /// Whether a step's condition holds where the player stands; `None` if it has none.
+    /// Whether a step's condition holds at the playhead; `None` if it has none.
     pub fn is_done(&self, index: usize, taken: &Taken, player: &mut Player) -> Option<bool> {
         let done = self.act.steps[index].done.as_ref()?;
         let events = player.runs.timelines_mut()[0].recent_from(taken.first_event, EVENTS_SEEN_MAX, &|_| true);

@@ -9,7 +9,7 @@ use engine::Scenario;
 
 use crate::simulated::Simulated;
 
-/// The engine's answer at the moment of the guess; the sentence of the reason if the stage had none.
+/// The correct answer at the time of the guess, or the reason why the run has none.
 pub type Verdict = Result<Answer, String>;
 
 /// The verdicts over all lessons, by lesson slug and prediction id. It is stored as JSON by the page.
@@ -51,7 +51,7 @@ impl Verdicts {
         self.0.get(lesson)?.get(prediction)
     }
 
-    /// Computes the verdict on a scenario under settings. The first one stays.
+    /// Computes the verdict on a scenario under settings. An existing verdict is kept.
     pub(super) async fn compute_once(
         &mut self,
         lesson: &str,
