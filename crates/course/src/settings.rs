@@ -172,7 +172,7 @@ impl Settings {
         for (name, behind) in &self.behind {
             let names: Vec<String> = result.consumers.iter().map(|consumer| consumer.name.clone()).collect();
             let consumer = result.consumers.iter_mut().find(|consumer| consumer.name == *name);
-            consumer.ok_or_else(|| unknown("behind", "reader", name, &names))?.behind = Some(*behind);
+            consumer.ok_or_else(|| unknown("behind", "consumer", name, &names))?.behind = Some(*behind);
         }
         if let Some(linger) = self.linger {
             for producer in &mut result.producers {

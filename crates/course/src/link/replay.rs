@@ -182,8 +182,8 @@ fn check_times(shared: &Shared) -> Result<(), InputError> {
     if positions.map(|position| position.time).all(|time| time <= TIME_MAX) {
         return Ok(());
     }
-    let days = TIME_MAX.millis() / 86_400_000;
-    Err(InputError::new("link.broken", format!("This link goes beyond the {days} days that a simulation can run.")))
+    let limit = units::period(TIME_MAX.0);
+    Err(InputError::new("link.broken", format!("This link goes beyond the {limit} that a simulation can run.")))
 }
 
 /// What has changed since the link was saved.

@@ -27,7 +27,8 @@ pub fn check_size(name: &str, bytes: usize) -> Result<(), FileError> {
     if bytes <= FILE_BYTES_MAX {
         return Ok(());
     }
-    let error = InputError::new("file.too_large", format!("The file is larger than {} MiB.", FILE_BYTES_MAX >> 20));
+    let error =
+        InputError::new("file.too_large", format!("The file is larger than {}.", units::memory(FILE_BYTES_MAX as u64)));
     Err(FileError::new(name, error.hint("Check that it is the right file. A key_pattern can replace a list of keys.")))
 }
 

@@ -123,7 +123,7 @@ fn check_time(until: Time) -> Result<(), InputError> {
     if until <= limits::TIME_MAX {
         return Ok(());
     }
-    let message = format!("A simulation runs for at most {} days.", limits::TIME_MAX.millis() / 86_400_000);
+    let message = format!("A simulation runs for at most {}.", units::period(limits::TIME_MAX.0));
     Err(InputError::new("time.out_of_range", message).hint("Use an earlier time."))
 }
 
