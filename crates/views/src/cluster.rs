@@ -35,6 +35,9 @@ use layout::Layout;
 use model::Model;
 use traffic::Traffic;
 
+/// Less than [`crate::SIZE_MIN`], so that the switch between compared runs always has room.
+pub const HEIGHT_MIN: f32 = 246.0;
+
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
 
 fn draw(input: &Input<'_>) -> Picture {

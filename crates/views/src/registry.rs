@@ -134,8 +134,11 @@ impl View {
             let compares = matches!(self, View::Keys | View::Group | View::Timeline | View::Buffer);
             let is_playground = input.subject.is_playground;
             let one = |input: &Input<'_>| if is_playground { playground::selectable(draw(input)) } else { draw(input) };
-            let is_repeated = self == View::Cluster || (is_playground && !compares);
-            return if is_repeated { side_by_side::draw(input, &one) } else { one(input) };
+            return match self {
+                View::Cluster => side_by_side::draw(input, &one, cluster::HEIGHT_MIN),
+                _ if is_playground && !compares => side_by_side::draw(input, &one, SIZE_MIN.height),
+                _ => one(input),
+            };
         }
         let whole = draw(&Input { size: SIZE_MIN, ..*input });
         Picture { facts: whole.facts, ..marks::notice(input.size, self.title(), &whole.summary, None) }

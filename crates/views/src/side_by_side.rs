@@ -14,7 +14,8 @@ const HEADING: f32 = 24.0;
 /// The height of the switch between runs.
 const SWITCH: f32 = 34.0;
 
-pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture) -> Picture {
+/// `height_min` is the least height that the view can be drawn at.
+pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, height_min: f32) -> Picture {
     let one = |side: usize, size: Size| {
         let runs = &input.runs[side..=side];
         view(&Input { runs, size, cue: input.cue.filter(|_| side == 0), ..*input })
@@ -26,7 +27,7 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture) -> Picture 
     let group = input.run().last.groups.first().map_or("", |group| &group.group);
     let titles: Vec<String> = titles::of(input.runs, group).into_iter().map(|title| title.name).collect();
     let mut picture = Picture::new(input.size);
-    if whole.width / count as f32 >= SIZE_MIN.width && whole.height - HEADING >= SIZE_MIN.height {
+    if whole.width / count as f32 >= SIZE_MIN.width && whole.height - HEADING >= height_min {
         for (side, title) in titles.iter().enumerate() {
             let (heading, body) = whole.column(side, count, 0.0).split_top(HEADING, 0.0);
             let name =
@@ -37,7 +38,7 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture) -> Picture 
         }
         return picture;
     }
-    if whole.height - SWITCH < SIZE_MIN.height {
+    if whole.height - SWITCH < height_min {
         return first_of(count, one(0, input.size));
     }
     let shown = input.subject.shown_run.min(count - 1);

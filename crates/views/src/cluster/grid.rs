@@ -5,7 +5,7 @@ use picture::{Area, Size};
 /// The most cards across the picture, and down one rack.
 const SIDE_MAX: usize = 16;
 /// Enough for a broker's id.
-const CARD_MIN: Size = Size::new(26.0, 20.0);
+const CARD_MIN: Size = Size::new(26.0, 18.0);
 const TILE_MAX: Size = Size::new(150.0, 132.0);
 const TILE_MIN: f32 = 12.0;
 

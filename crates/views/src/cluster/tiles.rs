@@ -109,7 +109,7 @@ fn status(replica: Replica<'_>) -> &'static [&'static str] {
     match replica.role {
         Role::Offline => &["offline", "off"],
         _ if partition.leader.is_none() => &["no leader"],
-        _ if partition.removing.contains(&replica.broker) => &["being removed", "removing", "old"],
+        _ if partition.removing.contains(&replica.broker) => &["being removed", "removing", "leaving", "old"],
         _ if partition.adding.contains(&replica.broker) => &["being added", "adding", "new"],
         Role::OutOfSync => &["out of sync", "behind"],
         Role::Leader if (partition.isr.len() as u32) < partition.min_isr => &["under min ISR", "< min ISR", "low ISR"],

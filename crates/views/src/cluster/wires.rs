@@ -156,7 +156,7 @@ fn label(
         let beside = [left - width - 6.0, right + 6.0, on_wire[0]];
         let places = if crosses_racks == Some(false) { beside } else { on_wire }.map(|x| Area { x, width, ..room });
         let is_free = |area: &Area| room.holds(*area) && taken.iter().all(|other| !other.bounds().overlaps(*area));
-        places.into_iter().find(is_free).filter(|_| width < room.width * 0.55)
+        places.into_iter().find(is_free).filter(|_| crosses_racks == Some(false) || width < room.width / 2.0)
     };
     let (wording, area) = [&title, &rate].into_iter().find_map(|wording| Some((wording, place(wording)?)))?;
     let (body, words) =
