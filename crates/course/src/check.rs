@@ -190,7 +190,8 @@ pub enum Check {
     /// peak, of one producer and of one consumer, and then the growth factor.
     Sizing { rates: [String; 4], expected: [String; 3] },
     /// The sizing lab's example at a partition count: replicas and leaders per broker, and bytes per `linger.ms`.
-    Price { count: u32, expected: [String; 3] },
+    /// `even_groups` lists some group sizes that share the partitions evenly.
+    Price { count: u32, expected: [String; 3], bytes_per_partition: Option<u64>, even_groups: Option<Vec<u32>> },
     /// How many partitions each member gets in a link of the assignment lab, in the order of the link's members.
     Assignment { link: String, assignor: String, expected: Vec<usize> },
     /// What a command line prints at the end of the run, on stdout and stderr. Topic ids are written `<topic-id>`.

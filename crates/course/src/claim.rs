@@ -1,6 +1,7 @@
 //! Numbers in lesson text that name their source: `{10.1 s @check:stall}` reads "10.1 s".
 
-use engine::client::configs::{self, ConfigLibrary};
+#[cfg(feature = "check")]
+mod source;
 
 /// A number as it is written, and where its value comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,7 +12,7 @@ pub struct Claim {
     pub source: String,
 }
 
-/// Number words. "One" may go without a source, because it is often no count.
+/// Number words. "One" may go without a source, because it is often not a count.
 const WORDS: [&str; 21] = [
     "zero",
     "one",
@@ -85,7 +86,7 @@ pub(crate) fn cut(text: &str, open: &str, close: char, left: &str) -> String {
     parts.fold(first, |all, part| all + left + part.split_once(close).map_or(part, |(_, rest)| rest))
 }
 
-/// Numbers outside braces, link targets and code such as `acks=1`. Digits in a name (`user-1`, P3) are no numbers.
+/// Numbers outside braces, link targets and code such as `acks=1`. Digits in a name (`user-1`, P3) do not count.
 pub fn unbound_numbers(text: &str) -> Vec<String> {
     let text = cut(&cut(text, "{", '}', "x"), "](", ')', " x");
     let is_prose = |(index, part): &(usize, &str)| index % 2 == 0 || !part.contains(char::is_alphabetic);
@@ -99,23 +100,11 @@ pub fn unbound_numbers(text: &str) -> Vec<String> {
     words.map(|word| word.trim_matches(['.', ','])).filter(is_number).map(String::from).collect()
 }
 
-/// The default of a config. The prefix `librdkafka:` picks that library's.
-pub fn config_default(name: &str) -> Option<String> {
-    let (name, tables) = match name.strip_prefix("librdkafka:") {
-        Some(name) => (name, vec![configs::definitions(ConfigLibrary::Librdkafka)]),
-        None => {
-            let clients = [configs::definitions(ConfigLibrary::Java), configs::consumer_definitions()];
-            let cluster = [configs::topic_definitions(), configs::broker_definitions(), configs::group_definitions()];
-            (name, clients.into_iter().chain(cluster).collect())
-        }
-    };
-    tables.into_iter().flatten().find(|definition| definition.name == name).map(|definition| definition.default.into())
-}
-
 impl Claim {
     /// Whether its source is read from the running simulation, as opposed to being checked by the tests.
     pub fn is_live(&self) -> bool {
-        !["check:", "constant:", "config:", "scenario:"].iter().any(|prefix| self.source.starts_with(prefix))
+        let kind = self.source.trim_start_matches('(').split_once(':').map_or("", |(kind, _)| kind);
+        !["check", "constant", "config", "scenario", "lesson", "recording"].contains(&kind)
     }
 
     /// Whether the text is `value`, rounded to the digits that the text has.

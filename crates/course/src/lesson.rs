@@ -8,7 +8,6 @@ mod validate;
 use std::collections::BTreeMap;
 
 use engine::{Command, Duration, InputError};
-#[cfg(not(feature = "check"))]
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
@@ -59,15 +58,11 @@ pub struct Lesson {
     #[cfg(feature = "check")]
     #[serde(default, rename = "check")]
     pub checks: Vec<NamedCheck>,
-    /// Numbers in the text that nothing computes, each with its reason.
-    #[cfg(feature = "check")]
-    #[serde(default, rename = "constant")]
-    pub constants: Vec<Constant>,
-    // A page shows neither, so it does not load the code that reads them.
+    // A page runs no checks, so it does not load the code that reads them.
     #[cfg(not(feature = "check"))]
     #[serde(default, rename = "check")]
     checks: IgnoredAny,
-    #[cfg(not(feature = "check"))]
+    // Copies of released lessons have this table.
     #[serde(default, rename = "constant")]
     constants: IgnoredAny,
 }
@@ -281,20 +276,6 @@ pub struct NamedCheck {
     /// What to compute.
     #[serde(flatten)]
     pub check: Check,
-}
-
-/// A number in the text that is not a result of the simulation.
-#[cfg(feature = "check")]
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Constant {
-    /// For `{3 @constant:NAME}`.
-    #[serde(default, rename = "as")]
-    pub name: Option<String>,
-    /// The number as it is written.
-    pub value: String,
-    /// Why it is right.
-    pub reason: String,
 }
 
 impl Act {

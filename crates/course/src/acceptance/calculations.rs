@@ -24,10 +24,13 @@ pub(super) fn finding(check: &Check) -> Result<Finding, InputError> {
             let plan = sizing.plan()?;
             Finding::new(expected, [plan.base.to_string(), plan.need.to_string(), plan.recommended.to_string()])
         }
-        Check::Price { count, expected } => {
+        Check::Price { count, expected, bytes_per_partition, even_groups } => {
             let plan = Sizing { chosen: Some(*count), ..Sizing::default() }.plan()?;
             let [replicas, leaders] = [plan.replicas_per_broker, plan.leaders_per_broker].map(|it| it.to_string());
+            let even = even_groups.iter().flatten().copied().filter(|size| plan.even_groups.contains(size));
             Finding::new(expected, [replicas, leaders, plan.bytes_per_linger.to_string()])
+                .and(bytes_per_partition.as_ref(), plan.bytes_per_partition)
+                .and(even_groups.as_ref(), even.collect::<Reading>())
         }
         Check::Coordinator { groups, hashes, partitions, expected, masked } => {
             Finding::new(expected, each(groups, |group| Ok(partition_for(group, *partitions)))?)

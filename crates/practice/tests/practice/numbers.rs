@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use course::claim::{self, Claim};
+use course::claim;
 use engine::Duration;
 use practice::{Item, Measure, Question, Quiz, Verdict};
 use serde_json::Value;
@@ -30,8 +30,8 @@ impl Asked<'_> {
     }
 
     /// What a claim's source holds. A unit may follow the source.
-    fn value(&self, claim: &Claim) -> Option<String> {
-        let (source, unit) = claim.source.split_once(' ').unwrap_or((&claim.source, ""));
+    fn value(&self, source: &str) -> Option<String> {
+        let (source, unit) = source.split_once(' ').unwrap_or((source, ""));
         let at = |tree: &Value, path: &str| match tree.pointer(&format!("/{path}"))? {
             Value::String(text) => Some(text.clone()),
             Value::Array(list) => Some(list.len().to_string()),
@@ -42,9 +42,7 @@ impl Asked<'_> {
             Some(("event", kind)) => self.measure(Measure::When { kind: kind.into() }, Duration::ZERO),
             Some(("question", path)) => at(self.written, path),
             Some(("stage", path)) => at(self.question.stage.as_ref().or(self.item.stage.as_ref())?, path),
-            Some(("config", name)) => claim::config_default(name),
             Some(_) => None,
-            None if source == "constant" => Some(claim.text.clone()),
             None => {
                 let mut numbers = self.verdict.computed.split([';', ',']);
                 numbers.nth(source.parse().ok()?).map(|number| number.trim().to_owned())
@@ -55,12 +53,8 @@ impl Asked<'_> {
 
     fn flaws(&self, text: &str) -> Vec<String> {
         let unbound = claim::unbound_numbers(text).into_iter().map(|number| format!("{number} has no source"));
-        let wrong = claim::take(&mut text.to_owned()).into_iter().filter_map(|claim| {
-            let value = self.value(&claim);
-            let is_true = value.as_ref().is_some_and(|value| claim.states(value));
-            (!is_true).then(|| format!("{} is {value:?}, not {:?}", claim.source, claim.text))
-        });
-        unbound.chain(wrong).collect()
+        let claims = claim::take(&mut text.to_owned());
+        unbound.chain(claims.iter().filter_map(|claim| claim.verify(&|source| self.value(source)).err())).collect()
     }
 }
 
@@ -89,6 +83,6 @@ fn a_swapped_or_unbound_number_fails() {
     let question = &item.questions[0];
     let verdict = verdict(&item, question.clone()).expect("it is valid");
     let asked = Asked { item: &item, question, written: &Value::Null, verdict };
-    let counts = ["{6 @0} and {three @1}", "{3 @0} and {six @1}", "6 and {3 @state:nothing}"];
-    assert_eq!(counts.map(|text| asked.flaws(text).len()), [0, 2, 2]);
+    let counts = ["{6 @0} and {three @1}", "{3 @0} and {six @1}", "6 and {3 @state:nothing}", "{6 @constant}"];
+    assert_eq!(counts.map(|text| asked.flaws(text).len()), [0, 2, 2, 1]);
 }

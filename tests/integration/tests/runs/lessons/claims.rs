@@ -2,8 +2,8 @@
 //!
 //! Numbers that a step reads from the simulation are checked when the tests of `player` play it.
 
-use course::claim::{self, Claim};
-use toml::Value;
+use course::claim;
+use serde_json::Value;
 
 /// The fields of a lesson file that hold text for the learner.
 const TEXT_FIELDS: [&str; 9] =
@@ -20,15 +20,17 @@ fn every_number_in_the_text_is_bound_to_its_value() {
     assert!(flaws.is_empty(), "{}", flaws.join("\n"));
 }
 
+/// The flaws of a small lesson with this introduction.
+fn lesson(intro: &str) -> Vec<String> {
+    flaws(&format!(
+        r#"intro = "{intro}"
+        act = [{{ id = "a", scenario = "eager-rebalance", settings = {{ reload = "3 s" }} }}]
+        check = [{{ as = "join", expected_ms = 600, stopped = 6, moved = 3 }}]"#
+    ))
+}
+
 #[test]
 fn a_swapped_or_unbound_number_fails() {
-    let lesson = |intro: &str| {
-        flaws(&format!(
-            r#"intro = "{intro}"
-            act = [{{ scenario = "eager-rebalance" }}]
-            check = [{{ as = "join", expected_ms = 600, stopped = 6, moved = 3 }}]"#
-        ))
-    };
     let right = "{Six @check:join.stopped} stop for {0.6 s @check:join} and {3 @check:join.moved} move";
     assert_eq!(lesson(right), [""; 0]);
     assert_eq!(lesson("{45 s @config:session.timeout.ms}, {50 @scenario:topic.1.partitions}, `acks=1`, P3"), [""; 0]);
@@ -36,27 +38,53 @@ fn a_swapped_or_unbound_number_fails() {
     assert_eq!(lesson("Six stop, and `3` move, {3 @moved}").len(), 3);
 }
 
+#[test]
+fn a_number_can_be_calculated_from_sources() {
+    for (right, wrong, source) in [
+        ("0.1 s", "0.2 s", "check:join / check:join.stopped"),
+        ("2.4 s", "3.6 s", "lesson:act.a.settings.reload - check:join"),
+        ("12", "18", "check:join.stopped + check:join.moved * 2"),
+        ("18", "12", "(check:join.stopped + check:join.moved) * 2"),
+        ("2", "4", "check:join.stopped - check:join.moved - 1"),
+        ("2", "0", "constant:sign-bit % check:join.stopped"),
+        ("7 days", "7 h", "config:offsets.retention.minutes * 1 min"),
+    ] {
+        assert_eq!([right, wrong].map(|text| lesson(&format!("{{{text} @{source}}}")).len()), [0, 1], "{source}");
+    }
+}
+
+#[test]
+fn a_result_cannot_pass_as_a_constant() {
+    assert_eq!(lesson("{4.0 and 4.1 @constant:kafka-release}, {249 @constant:topic-name-length}"), [""; 0]);
+    for text in [
+        "{10.1 s @constant:stall}",
+        "{10.1 @constant:kafka-release}",
+        "{4.0 s @constant:kafka-release}",
+        "{10.1 s @check:join + 9500}",
+        "{4 @2 + 2}",
+        "{7 @lesson:intro.number.0}",
+    ] {
+        assert_eq!(lesson(text).len(), 1, "{text}");
+    }
+    let declared = "intro = '{7 @constant:own}'\nconstant = [{ as = 'own', value = '7', reason = 'It is.' }]";
+    assert_eq!(flaws(declared).len(), 2);
+}
+
 fn flaws(text: &str) -> Vec<String> {
     let file: Value = toml::from_str(text).expect("a lesson is TOML");
-    let (mut flaws, mut sources) = (Vec::new(), Vec::new());
+    let mut flaws = Vec::new();
     for (field, mut text, act) in texts(&file, &file["act"][0]) {
         flaws
             .extend(claim::unbound_numbers(&text).iter().map(|number| format!("{number} has no source in \"{text}\"")));
         for claim in claim::take(&mut text) {
-            let is_true = match claim.is_live() {
-                true => ["heading", "caption"].contains(&field),
-                false => value(&claim, &file, act).is_some_and(|value| claim.states(&value)),
-            };
-            if !is_true {
-                flaws.push(format!("{} is {:?}, not {:?}", claim.source, value(&claim, &file, act), claim.text));
+            if !claim.is_live() {
+                flaws.extend(claim.verify(&|source| value(source, &file, act)).err());
+            } else if !["heading", "caption"].contains(&field) {
+                flaws.push(format!("{} cannot be read in the {field}", claim.source));
             }
-            sources.push(claim.source);
         }
     }
-    for constant in list(&file, "constant") {
-        let source = format!("constant:{}", constant.get("as").and_then(Value::as_str).unwrap_or_default());
-        flaws.extend((!sources.contains(&source)).then(|| format!("the text does not use the constant {constant}")));
-    }
+    flaws.extend(file.get("constant").map(|_| "a shipped lesson declares no constants; add a check".to_owned()));
     flaws
 }
 
@@ -77,15 +105,20 @@ fn texts<'a>(table: &'a Value, act: &'a Value) -> Vec<(&'static str, String, &'a
 }
 
 /// What a claim's source holds.
-fn value(claim: &Claim, file: &Value, act: &Value) -> Option<String> {
-    let (kind, path) = claim.source.split_once(':')?;
+fn value(source: &str, file: &Value, act: &Value) -> Option<String> {
+    let (kind, path) = source.split_once(':')?;
     let (name, rest) = path.split_once('.').unwrap_or((path, ""));
     let named = |table| list(file, table).iter().find(|entry| entry.get("as").and_then(Value::as_str) == Some(name));
     match kind {
         "check" if rest.is_empty() => ["expected", "expected_ms"].iter().find_map(|field| at(named("check")?, field)),
         "check" => at(named("check")?, rest),
-        "constant" => at(named("constant")?, "value"),
-        "config" => claim::config_default(path),
+        // Text cannot be its own source.
+        "lesson" if path.split('.').all(|field| !TEXT_FIELDS.contains(&field)) => at(file, path),
+        "recording" => {
+            let (name, path) = path.split_once(':')?;
+            let text = std::fs::read_to_string(format!("../data/recordings/{name}.json")).ok()?;
+            at(&serde_json::from_str(&text).ok()?, path)
+        }
         "scenario" => {
             let (name, path) = path.split_once(':').or_else(|| Some((act.get("scenario")?.as_str()?, path)))?;
             let text = std::fs::read_to_string(super::folder("scenarios").join(format!("{name}.toml"))).ok()?;
@@ -95,15 +128,22 @@ fn value(claim: &Claim, file: &Value, act: &Value) -> Option<String> {
     }
 }
 
-/// Follows keys and indexes separated by dots; a key may have dots of its own. `len` counts a list.
+/// Follows keys, indexes and ids separated by dots; a key may have dots of its own.
+/// `len` is the length of a list or a text, and `number` lists the whole numbers in a text.
 fn at(value: &Value, path: &str) -> Option<String> {
     let (first, rest) = path.split_once('.').unwrap_or((path, ""));
     match value {
         Value::String(text) if path.is_empty() => Some(text.clone()),
         _ if path.is_empty() => Some(value.to_string()),
         Value::Array(list) if path == "len" => Some(list.len().to_string()),
-        Value::Array(list) => at(list.get(first.parse::<usize>().ok()?)?, rest),
-        Value::Table(table) => table.iter().find_map(|(key, value)| {
+        Value::String(text) if path == "len" => Some(text.len().to_string()),
+        Value::String(text) if first == "number" => {
+            at(&text.split(|sign: char| !sign.is_ascii_digit()).filter(|digits| !digits.is_empty()).collect(), rest)
+        }
+        Value::Array(list) => {
+            at(list.iter().find(|item| item["id"] == first).or_else(|| list.get(first.parse::<usize>().ok()?))?, rest)
+        }
+        Value::Object(table) => table.iter().find_map(|(key, value)| {
             let rest = path.strip_prefix(key.as_str())?;
             at(value, if rest.is_empty() { rest } else { rest.strip_prefix('.')? })
         }),
