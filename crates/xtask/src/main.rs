@@ -20,6 +20,7 @@ mod mutants;
 mod node;
 mod node_suite;
 mod npm;
+mod pictures;
 mod progress;
 mod reference;
 mod rustc_wrapper;
@@ -47,6 +48,8 @@ Usage: cargo xtask COMMAND
   build               Build the optimized site into dist/ and print its sizes.
   build --dev         Build the development site into target/dev/.
   shots [LESSON...]   Draw lesson steps on a contact sheet, without building wasm.
+  pictures [--dev] [NAME...]
+                      Regenerate the pictures in docs/ from dist/, or from the development build.
   test                Run every check. This is what CI runs.
   test --quick        Run the checks that untested edits can affect, without the release build.
   test STAGE... [--dev] [FILTER...] [-- ARGUMENT...]
@@ -60,11 +63,13 @@ Usage: cargo xtask COMMAND
                       An option measures only the engine, frame times or the key lab.
   fuzz [--seeds N]    Run random commands, scenarios and faults on all cores (2000 seeds by default).
                       --from SEED starts there, --only KIND runs one kind, --case FILE replays a case.
+                      --jobs N uses N processes.
   conform PATH...     Replay recordings of real brokers and clients and count the matches.
                       --pin rewrites the pinned draws of group recordings. --json prints JSON.
   mutants [--all]     Check that deliberately broken engines fail the group recordings.
   differential [--sequences N] [--seed N] [--no-shrink]
                       Compare the simulator with a real Kafka on random sequences. Needs Maven and a JDK.
+                      It runs 100 by default. Seeds count up from --seed, or from the clock.
   types               Regenerate web/logarium.d.ts and the JSON Schemas from the Rust types.
   setup               Install every tool now, so that later commands need no network.
   clean [--tools]     Delete build output. With --tools, also delete the installed tools.
@@ -75,7 +80,7 @@ Environment:
   LOGARIUM_TOOLS            Where tools are kept. The default is the user's cache folder.
   LOGARIUM_WASM_TOOLCHAIN   Where the wasm target comes from: rustup or debian.
 
-README.md says how long the first run of each command takes. See docs/development.md for details.";
+docs/getting-started.md says how long the first build takes. See docs/development.md for details.";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -93,13 +98,16 @@ fn run(arguments: &[String]) -> Result<ExitCode> {
         Some((name, rest)) => (name.as_str(), rest),
         None => ("help", &[][..]),
     };
-    if ["serve", "build", "shots", "test", "bench", "fuzz", "conform", "mutants", "differential"].contains(&name) {
+    if ["serve", "build", "shots", "pictures", "test", "bench", "fuzz", "conform", "mutants", "differential"]
+        .contains(&name)
+    {
         system::ensure_c_compiler()?;
     }
     match name {
         "serve" => serve::run(rest)?,
         "build" => build::run(rest)?,
         "shots" => return shots::run(rest),
+        "pictures" => pictures::run(rest)?,
         "test" => return test::run(rest),
         "bench" => return bench::run(rest),
         "fuzz" => return fuzz::run(rest),

@@ -9,7 +9,7 @@ use crate::{chromium, command, node, npm};
 
 /// A program that tests the site in the folder `site`.
 pub fn plain(script: &str, site: &Path) -> Result<Command> {
-    ensure!(site.is_dir(), "{} is missing: run `cargo xtask build` first, or test with --dev", site.display());
+    ensure!(site.is_dir(), "{} is missing: run `cargo xtask build` first, or add --dev", site.display());
     node::ensure()?;
     let mut node = command::new("node");
     node.arg(script).env("LOGARIUM_DIST", site);
