@@ -1,5 +1,7 @@
 //! The reference version of Rust, which CI has. Sizes, lints and formatting change from one compiler to the next, so
 //! they fail the test only on this version and are warnings on others.
+//!
+//! There is no `rust-toolchain.toml`, because it would stop machines that cannot download a toolchain.
 
 use anyhow::Result;
 
