@@ -15,6 +15,15 @@ pub struct DocPage {
     pub html: String,
 }
 
+/// How a page shows its pictures.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pictures {
+    /// As images, each with a link to its full size.
+    Shown,
+    /// As their alt text, for a page that cannot request files.
+    Described,
+}
+
 /// Whether `docs/NAME.md` could be a page.
 pub fn is_page_name(name: &str) -> bool {
     !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
@@ -25,16 +34,19 @@ pub fn heading_id(anchor: &str) -> String {
     format!("section-{anchor}")
 }
 
-/// The page `docs/NAME.md`. A link to a file that the site does not have keeps only its words, and so does an image.
+/// The page `docs/NAME.md`. A link to a file that the site does not have keeps only its words.
 ///
 /// ```
-/// let page = course::docs::render("api", "# API\nSee [limits](limits.md#size) and [the code](../web/src).");
+/// use course::docs::{Pictures, render};
+///
+/// let page = render("api", "# API\nSee [limits](limits.md#size) and [the code](../web/src).", Pictures::Shown);
 /// assert_eq!(page.title, "API");
 /// assert!(page.html.ends_with("See <a href=\"#/docs/limits?section=size\">limits</a> and the code.</p>\n"));
 /// ```
-pub fn render(name: &str, markdown: &str) -> DocPage {
+pub fn render(name: &str, markdown: &str, pictures: Pictures) -> DocPage {
     let events: Vec<Event> = Parser::new_ext(markdown, Options::ENABLE_TABLES).collect();
     let (mut page, mut anchors, mut is_linked) = (DocPage::default(), BTreeMap::new(), false);
+    let mut is_image = false;
     let html = |text: &str| Some(Event::InlineHtml(text.to_owned().into()));
     let shown = events.iter().enumerate().flat_map(|(index, event)| match event.clone() {
         Event::Start(Tag::Heading { level, .. }) => {
@@ -51,7 +63,14 @@ pub fn render(name: &str, markdown: &str) -> DocPage {
             [address.map(|url| Event::Start(Tag::Link { link_type, dest_url: url.into(), title, id })), None]
         }
         Event::End(TagEnd::Link) => [is_linked.then(|| event.clone()), None],
-        Event::Start(Tag::Image { .. }) | Event::End(TagEnd::Image) => [None, None],
+        Event::Start(Tag::Image { link_type, dest_url, title, id }) => {
+            is_image = pictures == Pictures::Shown && is_inside_docs(&dest_url);
+            let link = html(&format!("<a class=\"docs-picture\" href=\"docs/{dest_url}\">"));
+            let image = Tag::Image { link_type, dest_url: format!("docs/{dest_url}").into(), title, id };
+            if is_image { [link, Some(Event::Start(image))] } else { [None, None] }
+        }
+        Event::End(TagEnd::Image) if is_image => [Some(event.clone()), html("</a>")],
+        Event::End(TagEnd::Image) => [None, None],
         // What may scroll sideways must be reachable by keyboard.
         Event::Start(Tag::CodeBlock(_)) => [html("<pre tabindex=\"0\"><code>"), None],
         // Alignment would need inline styles, which the site's policy forbids.
@@ -65,6 +84,11 @@ pub fn render(name: &str, markdown: &str) -> DocPage {
     let mut html = String::new();
     pulldown_cmark::html::push_html(&mut html, shown.flatten());
     DocPage { html, ..page }
+}
+
+/// Whether a relative path stays in the folder. Such a path needs no escaping.
+fn is_inside_docs(path: &str) -> bool {
+    path.split(['/', '.']).all(is_page_name)
 }
 
 fn heading_text(events: &[Event]) -> String {
@@ -84,10 +108,13 @@ fn anchor(heading: &str, used: &mut BTreeMap<String, usize>) -> String {
     }
 }
 
-/// Where a link on a page leads on the site.
+/// Where a link on a page leads on the site. A link to a lesson's file opens the lesson.
 fn address(page: &str, target: &str) -> Option<String> {
     if target.starts_with("https://") || target.starts_with("#/") {
         return Some(target.to_owned());
+    }
+    if let Some(slug) = target.strip_prefix("../static/lessons/").and_then(|file| file.strip_suffix(".toml")) {
+        return Some(format!("#/learn/{slug}"));
     }
     let (file, anchor) = target.split_once('#').unwrap_or((target, ""));
     let name = if file.is_empty() { page } else { file.trim_start_matches("./").strip_suffix(".md")? };

@@ -1,5 +1,6 @@
 //! Markdown from an untrusted file becomes HTML without scripts, styles or requests.
 
+use course::docs::{self, Pictures};
 use course::html;
 use course::markdown::caption_html;
 
@@ -51,8 +52,19 @@ fn a_table_has_no_inline_style() {
 #[test]
 fn a_doc_page_has_githubs_anchors_and_no_dead_links() {
     let text = "# A\n## `init()`, twice\n## `init()`, twice\n\n[up](#a) [next](./api.md) [root](../README.md) <b>x</b>";
-    let html = course::docs::render("limits", text).html;
+    let html = docs::render("limits", text, Pictures::Shown).html;
     assert!(html.contains("id=\"section-init-twice\"") && html.contains("id=\"section-init-twice-1\""), "{html}");
     let links = "<a href=\"#/docs/limits?section=a\">up</a> <a href=\"#/docs/api\">next</a> root &lt;b&gt;x&lt;/b&gt;";
     assert!(html.ends_with(&format!("<p>{links}</p>\n")), "{html}");
+}
+
+#[test]
+fn a_doc_page_shows_only_pictures_from_its_own_folder() {
+    let html = |path: &str, pictures| docs::render("views", &format!("![Six keys]({path})"), pictures).html;
+    let shown = html("pictures/keys.webp", Pictures::Shown);
+    assert!(shown.contains("<img src=\"docs/pictures/keys.webp\" alt=\"Six keys\" /></a>"), "{shown}");
+    assert_eq!(html("pictures/keys.webp", Pictures::Described), "<p>Six keys</p>\n");
+    for path in ["../keys.webp", "/keys.webp", "https://example.org/keys.webp", "a\"b.webp"] {
+        assert_eq!(html(path, Pictures::Shown), "<p>Six keys</p>\n", "{path}");
+    }
 }

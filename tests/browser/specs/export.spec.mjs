@@ -1,4 +1,4 @@
-// What leaves the site: a recorded lesson, embed snippets and saved pictures. And the documentation pages.
+// What leaves the site: a recorded lesson, embed snippets and saved pictures.
 import { readFile } from "node:fs/promises";
 
 import { expect, test } from "../fixtures.mjs";
@@ -99,17 +99,4 @@ test("the playground is embedded with its commands, view, focus and time", async
   await paste(page, host);
   await expect(page.locator(".picture-svg")).toHaveAttribute("aria-label", summary);
   await expect(page.locator(".track")).toHaveAttribute("aria-valuenow", time);
-});
-
-test("the documentation follows links between pages and to headings", async ({ page, axe }) => {
-  await page.goto("#/glossary");
-  await page.getByRole("contentinfo").getByRole("link", { name: "Documentation" }).click();
-  await page.getByRole("main").getByRole("link", { name: /^Playground/ }).click();
-  await expect(page.getByRole("table").first()).toBeVisible();
-  await axe();
-  await page.locator(".docs-text").getByRole("link", { name: "terminal", exact: true }).first().click();
-  await page.locator(".docs-text").getByRole("link", { name: "ends by itself" }).click();
-  await expect(page).toHaveURL(/#\/docs\/tools\?section=limits$/);
-  await expect(page.getByRole("heading", { name: "Limits" })).toBeFocused();
-  await expect(page.getByRole("heading", { name: "Limits" })).toBeInViewport();
 });

@@ -1,9 +1,9 @@
-//! The documentation: the repository's pages in `docs/`, with a list of those for users.
+//! The documentation: the repository's pages in `docs/`, listed by reader.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
-use course::docs::{self, DocPage};
+use course::docs::{self, DocPage, Pictures};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
@@ -12,17 +12,49 @@ use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_sta
 use crate::loading::data;
 use crate::ui::router::{Location, Route};
 
-/// Each page's name, title and subject.
-const PAGES: [(&str, &str, &str); 9] = [
+/// A page's name, title and subject.
+type Entry = (&'static str, &'static str, &'static str);
+
+const GROUPS: [(&str, &[Entry]); 4] = [
+    ("Learners and engineers", LEARNERS),
+    ("Teachers", TEACHERS),
+    ("Reference", REFERENCE),
+    ("Contributors", CONTRIBUTORS),
+];
+const LEARNERS: &[Entry] = &[
+    ("getting-started", "Getting started", "A lesson, a broker failure and a command in five minutes."),
+    ("lesson-list", "Lesson list", "Every lesson, with its id."),
+    ("views", "Views", "A picture of each view, and how to read it."),
+    ("playground", "Playground", "Act on a cluster, compare runs and record a lesson."),
+    ("terminal", "Terminal", "The shell around Kafka's tools."),
+    ("tools", "Client tools", "The console clients, kcat and the perf tests."),
+    ("pasting", "Pasting", "Build a cluster from tool output and configs."),
+    ("labs", "Labs", "Try your own keys, groups and throughput."),
+];
+const TEACHERS: &[Entry] = &[
     ("embedding", "Embedding", "The widget's attributes, methods and events."),
     ("hosts", "Course hosts", "MkDocs, mdBook, reveal.js, React, Jupyter, Moodle and Canvas."),
     ("lessons", "Writing lessons", "One file with a scenario, its steps and its questions."),
     ("command-line", "Command line", "Serve, check, render and bundle lessons."),
+];
+const REFERENCE: &[Entry] = &[
     ("api", "JavaScript API", "Partitioners and simulations in a browser or in Node."),
-    ("playground", "Playground", "Act on a cluster, compare runs and record a lesson."),
+    ("clients", "Client behavior", "Configs, invalid offsets and consume-transform-produce."),
+    ("network-faults", "Network faults", "Delay, jitter and packet loss."),
+    ("formats", "Share links", "What a link holds, and how it is encoded."),
+    ("key-files", "Key files", "The formats that the key lab reads."),
+    ("secrets", "Secrets", "What happens to credentials that you paste."),
     ("limits", "Limits", "What is not simulated, and how large a run can be."),
     ("fidelity", "Fidelity", "How the simulation is checked against real Kafka."),
     ("performance", "Performance", "Download sizes and measured speeds."),
+    ("compatibility", "Compatibility", "What stays stable between releases."),
+];
+const CONTRIBUTORS: &[Entry] = &[
+    ("development", "Development", "Commands, test stages and tools."),
+    ("adding-a-view", "Adding a view", "The steps, the interface and the rules."),
+    ("course", "Shipped course", "Extra rules for the lessons that ship with Logarium."),
+    ("practice", "Practice items", "Questions and challenges that the simulation scores."),
+    ("differential", "Differential testing", "Random sequences on a real Kafka and on the simulator."),
 ];
 
 /// Properties of [`DocsPage`].
@@ -40,24 +72,30 @@ pub fn DocsPage(DocsProps { page, section }: &DocsProps) -> Html {
     let address = |name: &str| Location::new(Route::Docs(name.to_owned())).to_string();
     if page.is_empty() {
         return html! {
-            <article class="page">
+            <article class="page docs-index">
                 <h1>{ "Documentation" }</h1>
-                <ul class="home-cards">
-                    for (name, title, text) in PAGES {
-                        <li><a class="home-card" href={address(name)}><strong>{ title }</strong><span>{ text }</span></a></li>
-                    }
-                </ul>
+                for (readers, pages) in GROUPS {
+                    <h2>{ readers }</h2>
+                    <ul class="home-cards">
+                        for &(name, title, text) in pages {
+                            <li><a class="home-card" href={address(name)}><strong>{ title }</strong><span>{ text }</span></a></li>
+                        }
+                    </ul>
+                }
             </article>
         };
     }
     html! {
         <div class="docs">
+            <Article page={page.clone()} section={section.clone()} />
             <nav aria-label="Documentation">
-                for (name, title, _) in PAGES {
-                    <a href={address(name)} aria-current={(page == name).then_some("page")}>{ title }</a>
+                for (readers, pages) in GROUPS {
+                    <h2>{ readers }</h2>
+                    for &(name, title, _) in pages {
+                        <a href={address(name)} aria-current={(page == name).then_some("page")}>{ title }</a>
+                    }
                 }
             </nav>
-            <Article page={page.clone()} section={section.clone()} />
         </div>
     }
 }
@@ -98,7 +136,9 @@ async fn load(name: &str) -> Result<DocPage, String> {
         return Err(format!("There is no page \"{name}\"."));
     }
     let text = data::load(&format!("docs/{name}.md")).await.map_err(|error| error.to_string())?;
-    Ok(docs::render(name, &text))
+    // `logarium.html` holds the site's text files in this element, and can request nothing else.
+    let packed = web_sys::window().and_then(|window| window.document()?.get_element_by_id("logarium-files"));
+    Ok(docs::render(name, &text, if packed.is_some() { Pictures::Described } else { Pictures::Shown }))
 }
 
 /// Sets the window's title, and moves the focus and the scroll position to a heading.

@@ -74,6 +74,8 @@ fn service_worker(site: &Staged, files: impl Iterator<Item = String>) -> Result<
         (_, "frame.html" | "logarium.js" | "icons/logarium.svg") => Some(path),
         (_, "glossary.toml") => Some(format!("{path}?v={version}")),
         _ if path.starts_with("bundler/") || path.starts_with("course-example/") => None,
+        // Most visitors never open the docs, so their pictures are not worth a download in advance.
+        _ if path.starts_with("docs/") && !path.ends_with(".md") => None,
         _ => path.contains('/').then(|| format!("{path}?v={version}")),
     };
     let paths: Vec<String> = files.filter_map(address).collect();

@@ -1,0 +1,63 @@
+// The documentation on the site: its list, its links and its pictures.
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+
+import { DIST, expect, test } from "../fixtures.mjs";
+
+const read = (name) => readFileSync(join(DIST, "docs", name), "utf8");
+const altTexts = (name) => [...read(name).matchAll(/^!\[(.*)\]\(/gm)].map(([, alt]) => alt);
+const illustrated = () => readdirSync(join(DIST, "docs")).filter((name) => name.endsWith(".md") && altTexts(name).length > 0);
+
+test("the documentation follows links between pages and to headings", async ({ page, axe }) => {
+  await page.goto("#/glossary");
+  await page.getByRole("contentinfo").getByRole("link", { name: "Documentation" }).click();
+  await page.getByRole("main").getByRole("link", { name: /^Playground/ }).click();
+  await expect(page.getByRole("table").first()).toBeVisible();
+  await axe();
+  await page.locator(".docs-text").getByRole("link", { name: "terminal", exact: true }).first().click();
+  await page.locator(".docs-text").getByRole("link", { name: "ends by itself" }).click();
+  await expect(page).toHaveURL(/#\/docs\/tools\?section=limits$/);
+  await expect(page.getByRole("heading", { name: "Limits" })).toBeFocused();
+  await expect(page.getByRole("heading", { name: "Limits" })).toBeInViewport();
+});
+
+test("the pages are grouped by reader, and the lesson list opens lessons", async ({ page }) => {
+  await page.goto("#/docs");
+  await expect(page.locator(".docs-index h2")).toHaveText(["Learners and engineers", "Teachers", "Reference", "Contributors"]);
+  await page.getByRole("link", { name: /^Lesson list/ }).click();
+  await expect(page.getByRole("link", { name: "Log compaction" })).toHaveAttribute("href", "#/learn/compaction");
+});
+
+for (const [colorScheme, width] of [["light", 1280], ["dark", 360]]) {
+  test(`every picture loads and fits in the ${colorScheme} theme at ${width} px`, async ({ page, axe }) => {
+    await page.emulateMedia({ colorScheme });
+    await page.setViewportSize({ width, height: 800 });
+    expect(illustrated()).toContain("views.md");
+    for (const name of illustrated()) {
+      await page.goto(`#/docs/${name.replace(".md", "")}`);
+      for (const alt of altTexts(name)) {
+        const picture = page.getByAltText(alt, { exact: true });
+        expect(await picture.evaluate((image) => image.decode().then(() => image.naturalWidth / image.naturalHeight)), alt).toBeCloseTo(2);
+        const box = await picture.boundingBox();
+        expect(box.width).toBeGreaterThan(width / 2);
+        expect(box.x + box.width).toBeLessThanOrEqual(width);
+      }
+      expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBeLessThanOrEqual(width);
+    }
+    await axe();
+  });
+}
+
+test("a linked heading stays in view when the pictures above it load", async ({ page }) => {
+  await page.goto("#/docs/views?section=storage");
+  const heading = page.getByRole("heading", { name: "Storage" });
+  await expect(heading).toBeFocused();
+  await page.evaluate(() => Promise.all([...document.querySelectorAll(".docs-picture img")].map((image) => image.decode())));
+  await expect(heading).toBeInViewport();
+});
+
+test("logarium.html describes the pictures that it cannot request", async ({ page }) => {
+  await page.goto("logarium.html#/docs/views");
+  await expect(page.locator(".docs-text")).toContainText(altTexts("views.md")[0]);
+  await expect(page.locator(".docs-text img")).toHaveCount(0);
+});
