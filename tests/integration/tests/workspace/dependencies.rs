@@ -173,6 +173,7 @@ const RULES: &[Rule] = &[
     Rule {
         package: "tests",
         ours: &[
+            "views",
             "partitioner",
             "assignor",
             "engine",

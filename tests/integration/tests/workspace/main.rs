@@ -3,6 +3,7 @@
 //! Nothing here runs the product.
 
 mod dependencies;
+mod docs;
 mod engine_rules;
 mod ratchet;
 mod simplified;
