@@ -13,7 +13,7 @@ pub const CROSS_RACK: Tone = Tone::Series(1);
 /// The most clients with wires, and the most pairs of such a client and a broker. Marked clients always get wires.
 const LANES_MAX: usize = 6;
 const PAIRS_MAX: usize = 18;
-/// With more clients than this, a producer without a rack gets no wires, since it writes to most leaders.
+/// A producer writes to most leaders, so unless it has a rack, it gets wires only among this many clients.
 const FEW_CLIENTS: usize = 3;
 /// Records in motion in one beat.
 const DOTS_MAX: usize = 32;
@@ -53,7 +53,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
         }
         if let Some((lane, channel)) = lane.zip(layout.channel).filter(|_| model.rack_count() > 1) {
             let room = Area::around(point(channel.center().x, lane.y), channel.width, LABEL_HEIGHT);
-            let mut room = Area { y: room.y.max(channel.y), ..room };
+            let mut room = Area { y: room.y.min(channel.bottom() - LABEL_HEIGHT - 10.0).max(channel.y), ..room };
             if let Some(rack) = place.rack.filter(|_| flows.iter().all(|flow| flow.crosses_racks == Some(false))) {
                 (room.x, room.width) = (layout.grid.frames[rack].x, layout.grid.frames[rack].width);
             }
@@ -67,10 +67,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
 /// The clients that get wires, as indexes into [`Model::clients`].
 pub fn wired_clients(model: &Model<'_>, layout: &Layout) -> Vec<usize> {
     let single = |place: &ClientPlace| (place.is_wired && place.clients.len() == 1).then(|| place.clients[0]);
-    let has_room = model.clients.len() <= FEW_CLIENTS || model.clients.iter().all(Client::is_producer);
+    let lanes = (PAIRS_MAX / model.brokers.len().max(1)).clamp(1, LANES_MAX);
+    let are_few = model.clients.len() <= FEW_CLIENTS.min(lanes) && model.rack_count() < 2;
+    let has_room = are_few || model.clients.iter().all(Client::is_producer);
     let is_wanted = |client: &Client<'_>| has_room || !client.is_producer() || client.rack.is_some();
     let candidates = || layout.clients.iter().filter_map(single);
-    let lanes = (PAIRS_MAX / model.brokers.len().max(1)).clamp(1, LANES_MAX);
     let wanted: Vec<usize> = candidates().filter(|index| is_wanted(&model.clients[*index])).take(lanes).collect();
     candidates().filter(|index| wanted.contains(index) || model.is_marked(&model.clients[*index].id)).collect()
 }
@@ -83,6 +84,10 @@ fn route(model: &Model<'_>, layout: &Layout, flow: &Flow, client: Area, lane: Op
     let source = tile.filter(|tile| tile.height > card.height / 2.0 && tile.height >= 40.0).unwrap_or(card);
     let mut route = vec![source.at(0.5 + shift * 0.5, 1.0).offset(0.0, 1.0)];
     let Some(lane) = lane else { return vec![route[0], client.at(0.5, 0.0)] };
+    let above_client = route[0].x.clamp(client.x + 16.0, client.right() - 16.0);
+    if (above_client - route[0].x).abs() < source.width / 4.0 {
+        route[0].x = above_client;
+    }
     if grid.cards.iter().any(|other| other.x == card.x && other.y > card.y) {
         let (x, y) = (card.right() + grid.spacing.gap / 2.0, card.bottom() + grid.tab * 0.6 + grid.spacing.gap / 2.0);
         let start = card.at(1.0, 1.0).offset(-12.0, 1.0);
