@@ -5,9 +5,9 @@
 //! one. As room runs out, tiles lose their details, then their names, and are finally replaced by counts.
 //!
 //! The focus may name a topic or one of its partitions, which hides the other topics. The selected item and those in
-//! [`crate::Subject::pointed`] get rings with the ids `selected:ID` and `pointed:ID`, and are the last to be aggregated.
+//! [`crate::Subject::pointed`] get rings with the ids `selected:ID` and `pointed:ID`, and are aggregated last.
 //!
-//! Names, which are also ids: `rack:NAME`, `broker:N`, `topic:T`, `partition:T-N` (on the leader), `replica:T-N@BROKER`,
+//! Names and ids: `rack:NAME`, `broker:N`, `topic:T`, `partition:T-N` (on the leader), `replica:T-N@BROKER`,
 //! `producer:NAME`, `consumer:NAME`, `controller`, and the coordinators `group:G`, `transaction:ID` and
 //! `share:G:BROKER`. An item that stands for several things has all their names.
 //!
