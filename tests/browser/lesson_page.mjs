@@ -63,7 +63,7 @@ export function layoutFlaws(page, { textMayScroll = false } = {}) {
     }
     for (const element of document.querySelectorAll("html, body, #app, main, .lesson, .lesson *:not(svg, svg *, select, input)")) {
       // Text for screen readers has a box of one pixel.
-      if (element.clientHeight <= 1 || element.closest(".hidden-visually, [role=tree], .drawer-panel, .drawer-latest, .figure[data-view=cluster]")) continue;
+      if (element.clientHeight <= 1 || element.closest(".hidden-visually, [role=tree], .drawer-panel, .drawer-latest")) continue;
       const { overflowX, overflowY } = getComputedStyle(element);
       const cuts = (overflow, excess) => ["hidden", "clip"].includes(overflow) && excess > 1;
       if (cuts(overflowX, element.scrollWidth - element.clientWidth) || cuts(overflowY, element.scrollHeight - element.clientHeight)) {
@@ -77,8 +77,6 @@ export function layoutFlaws(page, { textMayScroll = false } = {}) {
 /** What is wrong with the rendered picture and with the words that name things in it, as sentences. */
 export function pictureFlaws(page) {
   return page.evaluate(() => {
-    // The cluster view scrolls in its frame and has checks of its own.
-    if (document.querySelector(".lesson .figure[data-view=cluster]")) return [];
     const svg = document.querySelector(".lesson .picture-svg");
     const frame = svg.closest(".figure").getBoundingClientRect();
     const isInside = (box) => box.left >= frame.left - 1 && box.right <= frame.right + 1 && box.top >= frame.top - 1 && box.bottom <= frame.bottom + 1;

@@ -7,7 +7,7 @@ import { LAPTOP, PHONE, advanceTo, layoutFlaws, nextButton, openLesson, painted,
 
 const read = (file) => readFileSync(new URL(`../../../static/lessons/${file}`, import.meta.url), "utf8");
 const GROUPS = JSON.parse(read("index.json")).groups.map((group) => ({ ...group, lessons: group.lessons.filter((lesson) => !lesson.later) }));
-// These are played to their end. The others only take their first step, to keep the suite short.
+// These are played to their end. The others skip the playback of their steps, to keep the suite short.
 const isPlayed = ({ slug }) => process.env.LOGARIUM_LESSONS === "all" || LESSONS.includes(slug);
 const PLAYED = GROUPS.flatMap((group) => group.lessons).filter(isPlayed);
 const PRESSES_MAX = 60;
@@ -57,27 +57,76 @@ for (const { slug, title } of PLAYED) {
   }
 }
 
-for (const group of GROUPS.filter(({ lessons }) => !lessons.every(isPlayed))) {
-  const lessons = group.lessons.filter((lesson) => !isPlayed(lesson));
-  test(`opens and takes its first step: ${lessons.map(({ slug }) => slug).join(", ")}`, async ({ page, axe }) => {
-    for (const { slug, title } of lessons) {
-      await page.setViewportSize(LAPTOP);
-      await page.goto(`#/learn/${slug}`);
-      await expect(page.getByRole("heading", { level: 1 })).toHaveText(title);
-      await speedUp(page);
-      const first = await step(page).getAttribute("data-step");
-      await nextButton(page).click();
-      if ((await settled(page)) === "question") await nextButton(page).click();
-      await settled(page);
-      expect(await step(page).getAttribute("data-step"), slug).not.toBe(first);
-      await expect(page.locator(".figure :is(.scene, .picture-svg g)").first()).toBeAttached();
-      for (const viewport of [PHONE, LAPTOP]) {
-        await page.setViewportSize(viewport);
-        await painted(page);
-        expect.soft(await layoutFlaws(page, { textMayScroll: true }), `${slug} at ${viewport.width} px`).toEqual([]);
-      }
+/** Clicks a button and waits for the text that it leads to, but not for the playback. Returns the step card's data. */
+function skipWith(page, selector) {
+  return page.evaluate(async (selector) => {
+    const card = document.querySelector(".lesson .step");
+    const place = () => `${card.dataset.act} ${card.dataset.step} ${card.querySelector(".question, .closing")?.className}`;
+    const before = place();
+    card.querySelector(selector).click();
+    do await new Promise(requestAnimationFrame);
+    while (place() === before || card.querySelector(".step-next[aria-busy]"));
+    return { ...card.dataset };
+  }, selector);
+}
+
+/** Gives the longest answer to the open question, because the result repeats it. */
+function answerAtLength(page) {
+  return page.locator(".question-choices").evaluate((choices) => {
+    const field = choices.querySelector("input");
+    if (field) {
+      field.value = choices.textContent.match(/\d+$/)[0];
+      field.dispatchEvent(new InputEvent("input", { bubbles: true }));
     }
-    await axe();
+    const buttons = [...choices.querySelectorAll("button")].filter((button) => button.textContent !== "None");
+    for (const button of buttons.sort((one, other) => one.textContent.length - other.textContent.length)) button.click();
+  });
+}
+
+/** Checks the layout of every page from here to the closing one. Returns the ids of the steps on the way. */
+async function expectPathToFit(page, slug) {
+  const ids = [];
+  let card = await step(page).evaluate(({ dataset }) => ({ ...dataset }));
+  for (;;) {
+    ids.push(card.step);
+    expect.soft(await layoutFlaws(page), `${slug}, act ${card.act}, step ${card.step} (${card.state})`).toEqual([]);
+    if (card.state === "end") return ids.filter(Boolean);
+    if (card.state === "question") {
+      await answerAtLength(page);
+      await skipWith(page, ".step-next");
+      // The result appears at the end of the step, which is where going back leads.
+      await skipWith(page, ".step-next");
+      card = await skipWith(page, ".step-back");
+      await expect(step(page).locator(".verdict summary")).toHaveText(/^You /);
+    } else {
+      card = await skipWith(page, ".step-next");
+    }
+  }
+}
+
+for (const { title: chapter, lessons } of GROUPS) {
+  test(`every step, question, answer and closing page fits a laptop: ${chapter}`, async ({ page, axe }) => {
+    for (const { slug, title } of lessons) {
+      await page.goto(`#/learn/${slug}`);
+      await expect(page.locator("#app").getByRole("heading", { level: 1 })).toHaveText(title);
+      await expect(page.locator(".lesson .picture-svg g").first()).toBeAttached();
+      await page.setViewportSize(PHONE);
+      await painted(page);
+      expect.soft(await layoutFlaws(page, { textMayScroll: true }), `${slug} on a phone`).toEqual([]);
+      await page.setViewportSize(LAPTOP);
+      await painted(page);
+      if (slug === lessons.at(-1).slug) await axe();
+
+      // Painting takes time and does not affect the text.
+      await page.locator(".lesson .figure > *").evaluateAll((parts) => parts.forEach((part) => void (part.style.display = "none")));
+      const ids = await expectPathToFit(page, slug);
+      const deeperActs = await page.locator(".closing .acts li").count();
+      for (let act = 1; act <= deeperActs; act += 1) {
+        await skipWith(page, `.acts li:nth-child(${act}) button`);
+        ids.push(...(await expectPathToFit(page, slug)));
+      }
+      expect(new Set(ids).size, `steps of ${slug}`).toBe(read(`${slug}.toml`).match(/^\[\[act\.step\]\]/gm).length);
+    }
   });
 }
 
