@@ -20,6 +20,7 @@ use engine::standstill::DowntimeTracker;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Event, NodeId, Scenario, Simulation, Timeline};
 
+use crate::Recording;
 use setup::Plan;
 use watch::Watch;
 
@@ -148,7 +149,14 @@ pub fn run(seed: u64) {
     }
 }
 
-fn play(seed: u64) -> Result<(), String> {
+/// The scenario and the commands of one seed.
+pub fn record(seed: u64) -> Recording {
+    let (_, run) = inject_faults(seed).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
+    Recording { end: run.simulation.now(), scenario: run.scenario, commands: run.commands }
+}
+
+/// Starts a random scenario and gives it random commands.
+fn inject_faults(seed: u64) -> Result<(Stream, Run), String> {
     let mut dice = Stream::new(seed, "groups", "");
     let plans = setup::plans(&mut dice);
     let scenario = setup::scenario(&mut dice, &plans);
@@ -159,6 +167,11 @@ fn play(seed: u64) -> Result<(), String> {
         acts::act(&mut dice, &mut run);
         run.pass(Duration(dice.below(pause)))?;
     }
+    Ok((dice, run))
+}
+
+fn play(seed: u64) -> Result<(), String> {
+    let (mut dice, mut run) = inject_faults(seed)?;
     settle(&mut run)?;
     rest::check(&run)?;
     calm::check(&mut dice, &mut run)?;

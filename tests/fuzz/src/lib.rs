@@ -11,6 +11,7 @@ mod faults;
 pub mod groups;
 mod logs;
 mod model;
+mod recording;
 mod recovery;
 mod trace;
 pub mod transactions;
@@ -18,16 +19,17 @@ pub mod transactions;
 use std::collections::BTreeMap;
 
 use engine::rng::Stream;
-use engine::{Duration, Scenario, Time, Timeline};
+use engine::{Duration, Time, Timeline};
 
 use model::{Watch, Watched};
+pub use recording::Recording;
 
-/// Runs one seed; panics with the rule that it breaks.
-pub fn run(seed: u64) {
+/// Starts a random scenario and gives it random commands.
+fn inject_faults(seed: u64) -> (Stream, Watched, logs::Marks) {
     let mut dice = Stream::new(seed, "fuzz", "");
     let scenario = clusters::scenario(&mut dice);
     let watch = Watch::new(seed, &scenario);
-    let started = Timeline::new(scenario.clone(), watch.clone());
+    let started = Timeline::new(scenario, watch);
     let mut timeline = started.unwrap_or_else(|error| panic!("seed {seed}: {error}"));
     let mut at = Time::ZERO;
     let mut marks = logs::Marks::new();
@@ -40,6 +42,18 @@ pub fn run(seed: u64) {
         let _ = timeline.act(acts::command(&mut dice));
     }
     timeline.advance_to(at + Duration::from_secs(3));
+    (dice, timeline, marks)
+}
+
+/// The scenario and the commands of one seed.
+pub fn record(seed: u64) -> Recording {
+    let (_, timeline, _) = inject_faults(seed);
+    Recording { scenario: timeline.scenario().clone(), commands: timeline.commands().to_vec(), end: timeline.now() }
+}
+
+/// Runs one seed; panics with the rule that it breaks.
+pub fn run(seed: u64) {
+    let (mut dice, mut timeline, mut marks) = inject_faults(seed);
     logs::check(seed, &timeline, &mut marks);
     recovery::check(seed, &mut timeline);
     // A visit of a time shows everything that happens at it.
@@ -47,14 +61,14 @@ pub fn run(seed: u64) {
     logs::check(seed, &timeline, &mut marks);
     let hash = timeline.trace_hash();
     check_jumps(seed, &mut dice, &mut timeline);
-    check_repeat(seed, scenario, watch, &timeline, hash);
+    check_repeat(seed, &timeline, hash);
     check_past(seed, &mut dice, &mut timeline);
 }
 
 /// Playing a second time, from the commands alone, gives the same trace.
-fn check_repeat(seed: u64, scenario: Scenario, watch: Watch, timeline: &Watched, hash: u64) {
+fn check_repeat(seed: u64, timeline: &Watched, hash: u64) {
     let commands = timeline.commands().to_vec();
-    let again = Timeline::with_commands(scenario, commands, watch);
+    let again = Timeline::with_commands(timeline.scenario().clone(), commands, Watch::new(seed, timeline.scenario()));
     let mut again = again.unwrap_or_else(|error| panic!("seed {seed}: {error}"));
     again.advance_to(timeline.now());
     assert_eq!(again.trace_hash(), hash, "seed {seed}: a second run differs");

@@ -13,8 +13,11 @@ use engine::command::Outcome;
 use engine::event::{RecordId, TopicPartition};
 use engine::rng::Stream;
 use engine::scenario::ProducerSpec;
+use engine::timeline::TimedCommand;
 use engine::transaction::TransactionEvent;
 use engine::{Command, Duration, Event, EventKind, Scenario, Simulation};
+
+use crate::Recording;
 
 /// How long the longest of all timeouts takes once every fault is over: a delivery, a transaction and its scan.
 const SETTLED: Duration = Duration::from_secs(120);
@@ -59,6 +62,7 @@ struct Run {
     scenario: Scenario,
     /// Every command that was taken, by its number.
     commands: BTreeMap<u64, Command>,
+    timed_commands: Vec<TimedCommand>,
     /// What the newest instance of each name was given.
     specs: BTreeMap<String, ProducerSpec>,
     /// The command that started the newest instance of a name, or that ended it.
@@ -79,6 +83,7 @@ impl Run {
             seen: Seen::default(),
             scenario,
             commands: BTreeMap::new(),
+            timed_commands: Vec::new(),
             specs,
             starts: BTreeMap::new(),
             careful: BTreeSet::new(),
@@ -101,6 +106,8 @@ impl Run {
             {
                 self.careful.insert(number);
             }
+            self.timed_commands
+                .push(TimedCommand { moment: self.simulation.moment(), command: command.clone().into() });
             self.commands.insert(number, command);
         }
         taken.then_some(number)
@@ -123,8 +130,8 @@ fn is_careful(spec: &ProducerSpec) -> bool {
     spec.client == "java" || spec.configs.contains_key("transactional.id")
 }
 
-/// Runs one seed; panics with the rule that it breaks.
-pub fn run(seed: u64) {
+/// Starts a random scenario and gives it random commands.
+fn inject_faults(seed: u64) -> Run {
     let mut dice = Stream::new(seed, "transactions", "");
     let scenario = setup::scenario(&mut dice);
     let mut run = Run::new(seed, scenario);
@@ -135,6 +142,18 @@ pub fn run(seed: u64) {
         run.pass(Duration(dice.below(pause)));
         rules::while_it_runs(&run).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
     }
+    run
+}
+
+/// The scenario and the commands of one seed.
+pub fn record(seed: u64) -> Recording {
+    let run = inject_faults(seed);
+    Recording { end: run.simulation.now(), scenario: run.scenario, commands: run.timed_commands }
+}
+
+/// Runs one seed; panics with the rule that it breaks.
+pub fn run(seed: u64) {
+    let mut run = inject_faults(seed);
     settle(&mut run);
     let snapshot = run.simulation.snapshot(rules::RECORDS);
     run.seen.skipped.extend(run.seen.orphans.partitions(&snapshot));

@@ -3,6 +3,7 @@
 mod brokers;
 mod buffer;
 mod cluster;
+mod faults;
 mod formats;
 mod group;
 mod group_aspects;
@@ -17,6 +18,7 @@ mod random;
 mod released;
 mod replication;
 mod runner;
+mod sampling;
 mod sequence;
 mod slices;
 mod storage;

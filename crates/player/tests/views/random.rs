@@ -1,14 +1,11 @@
-//! Every view can be read on random scenarios at random sizes. `SEEDS=N` runs more, `SEED=N` one, `VIEW=id` one view.
+//! Every view can be read on random scenarios at random sizes.
 
 use std::fmt::Write;
 
-use engine::rng::Stream;
 use engine::{Scenario, Time};
-use picture::{Action, Size, check};
 use player::Player;
-use views::{Subject, View};
 
-use crate::support::is_chosen;
+use crate::sampling::{self, Dice};
 
 const SEEDS: u64 = 24;
 const NAMES: [&str; 6] =
@@ -18,18 +15,6 @@ const KEYS: [&str; 8] =
 const CLIENTS: [&str; 5] = ["java", "librdkafka", "sarama", "kafkajs", "librdkafka-random"];
 const PROTOCOLS: [&str; 3] =
     ["", r#", "partition.assignment.strategy" = "CooperativeStickyAssignor""#, r#", "group.protocol" = "consumer""#];
-
-struct Dice(Stream);
-
-impl Dice {
-    fn pick<T: Copy>(&mut self, choices: &[T]) -> T {
-        choices[self.0.below(choices.len() as u64) as usize]
-    }
-
-    fn below(&mut self, bound: u64) -> u64 {
-        self.0.below(bound)
-    }
-}
 
 fn producers(dice: &mut Dice, topics: &[&str], text: &mut String, script: &mut String) {
     for number in 0..dice.pick(&[0, 1, 1, 2, 3, 7]) {
@@ -110,62 +95,17 @@ fn scenario(seed: u64, dice: &mut Dice) -> Scenario {
     course::scenario_from_text(&format!("{text}{script}")).unwrap_or_else(|error| panic!("{error}\n{text}{script}"))
 }
 
-/// Looks at one view at three times, each at rest, after a click, and in motion.
-fn flaws(player: &mut Player, dice: &mut Dice) -> Vec<String> {
-    let mut found = Vec::new();
-    for millis in [0, 4_000 + dice.below(4_000), 9_000 + dice.below(4_000)] {
-        let width = dice.pick(&[(300, 80), (340, 300), (560, 500), (1_000, 900)]);
-        let size = Size::new(
-            (width.0 + dice.below(width.1)) as f32,
-            (280 + dice.pick(&[0, 120, 200, 600]) + dice.below(100)) as f32,
-        );
-        player.pause();
-        player.set_subject(Subject::default());
-        player.seek(Time::from_millis(millis));
-        for stage in ["at rest", "with a selection", "in motion"] {
-            let picture = player.picture(size).expect("the view draws");
-            let place = format!("{millis} ms, {}x{}, {stage}", size.width, size.height);
-            found.extend(check::flaws(&picture, &[]).iter().take(3).map(|flaw| format!("{place}: {flaw}")));
-            if picture.summary.is_empty()
-                || picture.items.iter().all(|item| item.label.is_none())
-                || picture.size != size
-            {
-                found.push(format!("{place}: no summary, no label or another size"));
-            }
-            let selectable = picture.items.iter().filter_map(|item| item.click.as_ref());
-            let selectable: Vec<&Action> = selectable.filter(|action| matches!(action, Action::Select(_))).collect();
-            if stage == "at rest" && !selectable.is_empty() {
-                player.perform(dice.pick(&selectable)).expect("selecting cannot fail");
-            } else if stage != "at rest" {
-                player.play();
-            }
-            player.tick(700_000 + dice.below(900_000));
-        }
-    }
-    found
-}
-
 #[test]
 fn every_view_is_legible_on_random_scenarios_and_sizes() {
-    let number = |name: &str| std::env::var(name).ok().map(|value| value.parse::<u64>().expect("a number"));
-    let seeds = number("SEED").map_or(0..number("SEEDS").unwrap_or(SEEDS), |seed| seed..seed + 1);
-    let is_wanted = |view: &View| is_chosen(view.id());
     let mut found = Vec::new();
-    for seed in seeds {
-        let scenario = scenario(seed, &mut Dice(Stream::new(seed, "scenario", "views")));
+    for seed in sampling::seeds(SEEDS) {
+        let scenario = scenario(seed, &mut Dice::new(seed, "scenario", "views"));
         let others =
             (1..if seed % 5 == 4 { 3 } else { 1 }).map(|side| Scenario { seed: seed + side, ..scenario.clone() });
         let sides = std::iter::once(scenario.clone()).chain(others).map(|scenario| (scenario, Vec::new()));
         let mut player = Player::new(sides.collect()).unwrap_or_else(|error| panic!("seed {seed}: {error}"));
-        let file = format!("{}/random-{seed}.toml", env!("CARGO_TARGET_TMPDIR"));
-        for view in View::ALL.into_iter().filter(is_wanted) {
-            player.set_view(view);
-            let flaws = flaws(&mut player, &mut Dice(Stream::new(seed, "sizes", view.id())));
-            if !flaws.is_empty() {
-                std::fs::write(&file, course::scenario_to_toml(&scenario)).expect("the folder is writable");
-            }
-            found.extend(flaws.iter().map(|flaw| format!("{file}, {}, {flaw}", view.id())));
-        }
+        let times = |dice: &mut Dice| [0, 4_000 + dice.below(4_000), 9_000 + dice.below(4_000)].map(Time::from_millis);
+        found.extend(sampling::flaws("random", seed, &mut player, &times));
     }
-    assert!(found.is_empty(), "`cargo xtask shots --scenario FILE` draws these:\n{}", found.join("\n"));
+    sampling::assert_none(&found);
 }

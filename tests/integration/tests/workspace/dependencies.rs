@@ -235,7 +235,8 @@ fn packages_see_only_what_they_may() {
 impl Rule {
     fn allows(&self, name: &str, is_ours: bool, kind: DependencyKind) -> bool {
         if is_ours {
-            return name == "units" || self.ours.contains(&name);
+            let replays_fuzzer = name == "fuzz" && kind == DependencyKind::Development;
+            return name == "units" || replays_fuzzer || self.ours.contains(&name);
         }
         kind == DependencyKind::Development || self.third_party.is_none_or(|allowed| allowed.contains(&name))
     }
