@@ -18,7 +18,14 @@ const SLOTS_MAX: usize = 6;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     let (segments, is_stacked) = (&model.log.segments, model.input.size.is_narrow());
-    let coming: Vec<u64> = model.run.future.iter().filter_map(|event| model.replica.rolled(event)).collect();
+    // A log that is truncated or recreated rolls at the same offsets again.
+    let mut newest = segments.last().map(|segment| segment.base_offset);
+    let mut coming: Vec<u64> = model.run.future.iter().filter_map(|event| model.replica.rolled(event)).collect();
+    coming.retain(|base| {
+        let is_new = Some(*base) > newest;
+        newest = newest.max(Some(*base));
+        is_new
+    });
     let gauges_height = if is_stacked { Gauge::HEIGHT * 2.0 + 4.0 } else { Gauge::HEIGHT };
     let gap = if is_stacked { 6.0 } else { 14.0 };
     let body = body.inset(0.0, if is_stacked { 0.0 } else { (body.height - HEIGHT_MAX - 64.0).max(0.0) / 2.0 });
@@ -34,7 +41,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     for (place, segment) in (first..).zip(&segments[shown.clone()]) {
         segment::draw(picture, model, segment, slot(place), Role::Plain);
     }
-    for (nth, place) in (first + shown.len()..slots).enumerate() {
+    for (nth, place) in (first + shown.len()..slots).take(coming.len() + 1).enumerate() {
         let id = coming.get(nth).map_or("next-segment".to_owned(), |base| format!("segment:{base}"));
         picture.add(logs::reserved(&id, slot(place), Tone::Ink, true));
     }
