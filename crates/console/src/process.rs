@@ -288,8 +288,8 @@ impl Running {
                 return Some((Ending::TimedOut, false));
             }
             if self.record_count == self.limits.records_max || printed.stdout.len() > OUTPUT_BYTES_MAX {
-                let (records, megabytes) = (self.limits.records_max, OUTPUT_BYTES_MAX >> 20);
-                printed.err(&format!("Note: stopped at the limit of {records} records or {megabytes} MB of output.\n"));
+                let (records, size) = (self.limits.records_max, units::bytes(OUTPUT_BYTES_MAX as u64));
+                printed.err(&format!("Note: stopped at the limit of {records} records or {size} of output.\n"));
                 return Some((Ending::Done, false));
             }
             self.record_count += 1;

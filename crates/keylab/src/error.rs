@@ -25,13 +25,13 @@ pub enum InputError {
         line: u32,
     },
     /// More bytes of keys than the lab holds.
-    #[error("line {line}: the keys take more than {max} MiB; use a sample", max = limits::KEY_BYTES_MAX >> 20)]
+    #[error("line {line}: the keys take more than {max}; use a sample", max = units::bytes(limits::KEY_BYTES_MAX as u64))]
     TooManyKeyBytes {
         /// The line of the first key that does not fit.
         line: u32,
     },
     /// A larger input than the lab reads.
-    #[error("line {line}: the input is larger than {max} MiB; use a sample", max = limits::INPUT_BYTES_MAX >> 20)]
+    #[error("line {line}: the input is larger than {max}; use a sample", max = units::bytes(limits::INPUT_BYTES_MAX))]
     TooManyBytes {
         /// The line at which the limit was reached.
         line: u32,

@@ -49,7 +49,7 @@ struct Rating {
 impl Workbook {
     pub fn check_size(bytes: u64) -> Result<(), InputError> {
         let max = limits::WORKBOOK_BYTES_MAX;
-        if bytes > max { Err(damaged(format!("it is larger than {} MiB", max >> 20))) } else { Ok(()) }
+        if bytes > max { Err(damaged(format!("it is larger than {}", units::bytes(max)))) } else { Ok(()) }
     }
 
     pub fn open(bytes: Vec<u8>) -> Result<Self, InputError> {

@@ -5,6 +5,7 @@
 mod dependencies;
 mod docs;
 mod engine_rules;
+mod formatters;
 mod ratchet;
 mod simplified;
 mod sources;

@@ -108,16 +108,11 @@ pub(crate) fn choices(control: &Control, current: &str) -> Rc<[Choice]> {
 
 /// The words for a value that the lesson did not list: sizes in the units in which people name them.
 fn label(setting: &str, value: &str) -> String {
-    const UNITS: [(u64, &str); 2] = [(1 << 30, "GiB"), (1 << 20, "MiB")];
     if value.is_empty() {
         return "none".to_owned();
     }
     let bytes = value.parse::<u64>().ok().filter(|bytes| setting.ends_with(".bytes") && *bytes > 0);
-    let whole = |bytes: u64| UNITS.into_iter().find(|(unit, _)| bytes.is_multiple_of(*unit));
-    match bytes.and_then(|bytes| Some((bytes, whole(bytes)?))) {
-        Some((bytes, (unit, name))) => format!("{} {name}", bytes / unit),
-        None => value.to_owned(),
-    }
+    bytes.filter(|bytes| bytes.is_multiple_of(1 << 20)).map_or_else(|| value.to_owned(), units::memory)
 }
 
 /// Whether a setting meets anything on a stage: the producer or reader that it names has to be there.
