@@ -1,37 +1,31 @@
-//! What is known about the selected noun: a record, a partition, a replica, a broker, a producer, a reader, a message.
-//!
-//! Reads the snapshot by the id of the item on the stage. Explains nothing that the snapshot does not say.
+//! Details of the selected item, read from the snapshot by its id: a record, partition, broker, client or request.
 
 mod buffer;
 mod clients;
 mod cluster;
 mod files;
 mod groups;
+mod records;
 mod shares;
 mod transactions;
 
 use std::fmt::Display;
-use std::rc::Rc;
 
 use engine::Snapshot;
 use engine::event::{NodeId, TopicPartition};
-use engine::snapshot::{BrokerState, LogRecord, PartitionSnapshot, TopicSnapshot};
+use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
 use yew::{Callback, Html, Properties, component, html};
 
-use super::key_chip;
 use super::strip::HashStrip;
 use crate::ui::session::{Rate, Session, use_session};
 
-/// Of what.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct InspectorProps {
-    /// The session.
     pub session: Session,
     /// Which of the compared runs.
     pub side: usize,
 }
 
-/// The inspector.
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
     let session = &props.session;
@@ -65,14 +59,14 @@ fn describe(session: &Session, side: usize, id: &str) -> Option<Html> {
     let (kind, name) = id.split_once(':')?;
     let snapshot = &session.snapshot(side);
     match kind {
-        "record" => record(session, snapshot, name.split('@').next()?),
+        "record" => records::record(session, snapshot, name.split('#').next()?),
         "partition" => cluster::partition(session, side, name),
         "replica" => cluster::replica(session, side, name),
         "broker" => cluster::broker(session, side, name.split(':').next()?),
         "producer" => clients::producer(session, snapshot, name),
         "consumer" => clients::consumer(snapshot, name),
         "group" => groups::group(session, side, snapshot, name),
-        "message" => message(snapshot, name),
+        "message" => message(snapshot, name.split(':').next()?),
         "marker" => transactions::marker(snapshot, name),
         "transaction" => transactions::transaction(snapshot, name),
         _ => None,
@@ -93,40 +87,6 @@ fn facts(heading: Html, rows: Vec<(&'static str, Html)>) -> Html {
 
 fn text(value: impl Display) -> Html {
     html! { value.to_string() }
-}
-
-fn record(session: &Session, snapshot: &Snapshot, name: &str) -> Option<Html> {
-    let (topic, partition, held) = record_named(snapshot, name)?;
-    let record = &held.record;
-    let bytes = record.key.as_ref().map_or_else(|| "none (null key)".to_owned(), |key| hex(key));
-    let heading = html! { <>{ "Record " }{ key_chip(&session.key_styles(), record) }</> };
-    let mut rows = vec![
-        ("partition", text(format!("{}-{}", topic.name, partition.partition))),
-        ("offset", text(held.offset)),
-        ("key bytes", html! { <code>{ bytes }</code> }),
-        (
-            "value",
-            record
-                .value
-                .as_ref()
-                .map_or_else(|| text("none (tombstone)"), |value| html! { <code>{ value.to_string() }</code> }),
-        ),
-        ("value size", text(units::bytes(record.value_size.into()))),
-        ("producer", text(&record.producer)),
-        ("send() at", text(units::clock(record.timestamp.0, 3))),
-        ("appended at", text(units::clock(held.appended.time.0, 3))),
-        (
-            "readable",
-            text(if held.offset < partition.high_watermark { "yes, below the high watermark" } else { "not yet" }),
-        ),
-    ];
-    let place = TopicPartition { topic: Rc::clone(&topic.name), partition: partition.partition };
-    let shares = shares::of_record(snapshot, &place, held.offset);
-    if !shares.is_empty() {
-        rows.push(("in share groups", items(&shares, "none")));
-    }
-    rows.extend(held.origin.iter().flat_map(|origin| transactions::origin(origin, held.offset, partition)));
-    Some(facts(heading, rows))
 }
 
 fn message(snapshot: &Snapshot, name: &str) -> Option<Html> {
@@ -194,22 +154,6 @@ pub fn partition_named<'a>(
     let (topic, number) = TopicPartition::split(name)?;
     let topic = topics.iter().find(|known| &*known.name == topic)?;
     Some((topic, topic.partitions.get(number as usize)?))
-}
-
-/// The record of a name such as `0-12`: the number of its producer, and its own.
-pub fn record_named<'a>(
-    snapshot: &'a Snapshot,
-    name: &str,
-) -> Option<(&'a TopicSnapshot, &'a PartitionSnapshot, &'a LogRecord)> {
-    let (producer, number) = name.split_once('-')?;
-    let (producer, number) = (producer.parse::<u32>().ok()?, number.parse::<u64>().ok()?);
-    snapshot.topics.iter().find_map(|topic| {
-        topic.partitions.iter().find_map(|partition| {
-            let mut records = partition.records.iter();
-            let record = records.find(|held| held.record.id.producer == producer && held.record.id.number == number)?;
-            Some((topic, partition, record))
-        })
-    })
 }
 
 /// Bytes as the strip shows them.

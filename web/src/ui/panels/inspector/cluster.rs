@@ -62,6 +62,7 @@ pub(super) fn partition(session: &Session, side: usize, name: &str) -> Option<Ht
             { facts(text(format!("Partition {name}")), rows) }
             { super::transactions::of_partition(found) }
             { replicas(found) }
+            { super::records::newest(session, name, found) }
             { super::shares::shared(&snapshot, &TopicPartition { topic: Rc::clone(&topic.name), partition: found.partition }) }
             { files(session, side, name) }
         </>
