@@ -78,7 +78,7 @@ for (const view of ["Topic", "Cluster"]) {
   const still = await play(quiet, view, "0.1×");
   // The start of the cluster is over by then; one request is on its way.
   await still.page.waitForTimeout(3_000);
-  if (view !== "Cluster") await still.page.getByRole("button", { name: /^pause/i }).first().click();
+  await still.page.getByRole("button", { name: /^pause/i }).first().click();
   await still.page.waitForTimeout(1_000);
   const before = await renders(still.page);
   await still.page.waitForTimeout(2_000);

@@ -42,10 +42,9 @@ async function traced(address, use) {
   return longestTasks(traceEvents);
 }
 
-/** Goes to every view that is offered, except the cluster view. */
+/** Goes to every view that is offered. */
 async function changeViews(page, mark) {
   const show = async (title, choose) => {
-    if (title === "Cluster") return;
     await mark(`${title} view`);
     await choose();
     await page.locator(`.figure[data-view=${title.toLowerCase()}] .picture-svg text`).first().waitFor({ state: "attached" });

@@ -63,7 +63,7 @@ export function layoutFlaws(page, { textMayScroll = false } = {}) {
     }
     for (const element of document.querySelectorAll("html, body, #app, main, .lesson, .lesson *:not(svg, svg *, select, input)")) {
       // Text for screen readers has a box of one pixel.
-      if (element.clientHeight <= 1 || element.closest(".hidden-visually, [role=tree], .drawer-panel, .drawer-latest")) continue;
+      if (element.clientHeight <= 1 || element.closest(".hidden-visually, [role=tree], .drawer-panel, .drawer-latest, .strip-rows")) continue;
       const { overflowX, overflowY } = getComputedStyle(element);
       const cuts = (overflow, excess) => ["hidden", "clip"].includes(overflow) && excess > 1;
       if (cuts(overflowX, element.scrollWidth - element.clientWidth) || cuts(overflowY, element.scrollHeight - element.clientHeight)) {

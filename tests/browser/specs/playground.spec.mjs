@@ -51,7 +51,7 @@ test("a link is cut with two clicks, and the cluster view has cards and an inspe
 
   await page.getByRole("button", { name: "Pause" }).click();
   await page.getByRole("button", { name: "Cluster", exact: true }).click();
-  await page.locator("svg.scene [data-id='partition:orders-0'] text").first().click();
+  await page.locator("[data-view=cluster] [data-id='partition:orders-0'] path").first().click();
   await card(page).getByRole("button", { name: "Inspect" }).click();
   const inspector = page.getByRole("region", { name: "Inspector" });
   await expect(inspector.getByRole("region", { name: "The log of each replica" })).toBeAttached();

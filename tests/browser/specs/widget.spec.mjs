@@ -134,19 +134,15 @@ test.describe("widget", () => {
     await expect(widget.locator("button:visible")).toHaveCount(0);
   });
 
-  test("the cluster view takes the wheel only while it has the focus", async ({ page, course }) => {
-    const widget = await course(`${tag('scenario="key-to-partition" view="cluster" height="300"')}<div style="height: 3000px"></div>`);
-    const frame = widget.locator(".cluster-frame");
-    const scrolled = () => frame.evaluate((node) => [node.scrollTop > 0, scrollY > 0]);
-    await widget.locator("svg.scene").waitFor();
-    await frame.hover();
+  test("the cluster view fits, and leaves the wheel to the page", async ({ page, course }) => {
+    const widget = await course(`${tag('scenario="key-to-partition" view="cluster"')}<div style="height: 3000px"></div>`);
+    const figure = widget.locator(".figure");
+    await expect(figure.locator('[data-id="broker:1"]')).toBeVisible();
+    await expect(figure.locator("[part=strip]")).toBeVisible();
+    expect(await figure.evaluate((node) => node.scrollHeight - node.clientHeight)).toBe(0);
+    await figure.click();
     await page.mouse.wheel(0, 20);
-    await expect.poll(scrolled).toEqual([false, true]);
-    await frame.click();
-    await expect(async () => {
-      await page.mouse.wheel(0, 20);
-      expect((await scrolled())[0]).toBe(true);
-    }).toPass();
+    await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
   });
 
   test("a prediction of one-key-two-libraries is answered in a sandboxed frame", async ({ page, host, baseURL }) => {

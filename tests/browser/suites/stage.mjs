@@ -22,13 +22,13 @@ test.describe("stage", () => {
   test("time is moved by keys alone", async () => {
     const { page } = await open(t);
     await page.keyboard.press("ArrowRight");
-    await page.locator(".log li.now", { hasText: "Produce request" }).waitFor();
+    await page.locator(".log li", { hasText: "cust-1" }).first().waitFor();
     await page.keyboard.press("]");
     // The key is applied with the next frame.
     await page.waitForFunction(() => [...document.querySelectorAll("select")].some((select) => select.value === "2000"));
     await page.keyboard.press(" ");
     await page.getByRole("button", { name: "Pause" }).waitFor();
-    await page.locator('[data-id="partition:orders-1"] [data-id^="record:"]').first().waitFor();
+    await page.locator('[data-id^="replica:orders-1@"]', { hasText: "cust-" }).waitFor();
     await page.keyboard.press(" ");
     await page.getByRole("button", { name: "Play" }).waitFor();
     await page.keyboard.press("Home");
@@ -69,22 +69,22 @@ test.describe("stage", () => {
 
   test("the picture is walked as a tree, and Enter opens a card that leads to the inspector", async () => {
     const { page } = await open(t);
-    await page.locator("[role=treeitem][tabindex='0']").focus();
-    const focused = (kind) => page.locator(`[data-node^="${kind}:"]:focus`).waitFor({ state: "attached" });
-    await focused("producer");
-    await page.keyboard.press("ArrowDown");
+    await page.getByRole("tree").focus();
+    const focused = (kind) => page.locator(`[data-node^="${kind}:"][id]`).waitFor({ state: "attached" });
     await focused("broker");
     await page.keyboard.press("ArrowRight");
+    await focused("replica");
+    await page.keyboard.press("ArrowDown");
     await focused("partition");
     await page.keyboard.press("ArrowLeft");
     await focused("broker");
     await page.keyboard.press("Enter");
     await page.getByRole("dialog", { name: /^Broker/ }).getByRole("button", { name: "Inspect" }).click();
     await page.locator(".inspector .noun", { hasText: "Broker" }).waitFor();
-    await page.locator("[role=treeitem][aria-selected=true]").focus();
+    await page.getByRole("tree").press("Home");
     await t.eventually(async () => {
       assert.equal(await page.locator("[role=treeitem][aria-selected=true]").count(), 1);
-      assert.equal(await page.locator(".scene .focus-ring").count(), 1);
+      assert.equal(await page.locator("[data-id=focus-ring]").count(), 1);
     });
   });
 
@@ -103,7 +103,9 @@ test.describe("stage", () => {
   test("a click on a record shows its bytes", async () => {
     const { page } = await open(t);
     await t.goToEnd(page);
-    await page.locator('[data-id="partition:orders-3"] [data-id^="record:"]').first().click();
+    await page.locator('[data-id="partition:orders-3"] path').first().click();
+    await page.getByRole("dialog").getByRole("button", { name: "Inspect" }).click();
+    await page.getByRole("group", { name: "Newest records" }).getByRole("button").first().click();
     await page.locator(".inspector", { hasText: "63 75 73 74 2d 36" }).waitFor();
   });
 
@@ -111,6 +113,7 @@ test.describe("stage", () => {
     const opened = await open(t);
     const { page } = opened;
     await t.goToEnd(page);
+    await page.getByRole("button", { name: "Inspector", exact: true }).click();
     await page.getByRole("button", { name: "Other clients" }).click();
     await page.locator(".clients-table tbody tr").nth(20).waitFor();
     await t.assertAccessible(opened);
@@ -131,7 +134,7 @@ test.describe("stage", () => {
     const opened = await open(t, { reducedMotion: "reduce" });
     const { page } = opened;
     await page.keyboard.press(" ");
-    await page.locator('[data-id="partition:orders-1"] [data-id^="record:"]').first().waitFor();
+    await page.locator('[data-id^="replica:orders-1@"]', { hasText: "cust-" }).waitFor();
     await page.keyboard.press(" ");
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
     await t.screenshot(opened, "reduced-motion");
@@ -147,17 +150,18 @@ test.describe("stage", () => {
 
   test("on a screen with more pixels what moves is where what stands is", async () => {
     const opened = await t.open("#/learn/key-to-partition?view=cluster", { viewport: { width: 375, height: 800 }, deviceScaleFactor: 2 });
-    await opened.page.locator("svg.scene").waitFor();
+    await opened.page.locator("[part=strip]").waitFor();
+    await opened.page.locator('[data-id="broker:1"]').click({ position: { x: 20, y: 12 } });
     await t.eventually(async () => {
       const [still, moving] = await opened.page.evaluate(() =>
-        ["svg.scene", ".scene-motion"].map((name) => {
+        [".picture-svg", ".picture-canvas"].map((name) => {
           const { x, y, width, height } = document.querySelector(name).getBoundingClientRect();
           return { x, y, width, height };
         }),
       );
       assert.deepEqual(moving, still);
     });
-    assert.equal(await opened.page.evaluate(() => document.querySelector(".scene-motion").width / document.querySelector("svg.scene").width.baseVal.value), 2);
+    await opened.page.waitForFunction(() => document.querySelector(".picture-canvas").width / document.querySelector(".picture-svg").width.baseVal.value === 2);
     await t.assertNoSidewaysScroll(opened);
   });
 });
