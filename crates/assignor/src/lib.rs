@@ -26,6 +26,7 @@
 //! members are numbered by their place in the input.
 
 #![no_std]
+#![warn(missing_docs)]
 
 extern crate alloc;
 

@@ -3,6 +3,7 @@
 //! A run is determined by its scenario, its seed and its commands. [`Simulation`] runs one forward, and [`Timeline`]
 //! adds seeking and branches.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
+#![warn(missing_docs)]
 
 mod checks;
 mod plan;

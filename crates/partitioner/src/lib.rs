@@ -24,6 +24,7 @@
 //! passed in by the caller.
 
 #![no_std]
+#![warn(missing_docs)]
 
 extern crate alloc;
 
