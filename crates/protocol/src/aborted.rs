@@ -1,4 +1,4 @@
-//! Drops the batches of aborted transactions from what a fetch returned.
+//! Filters the batches of aborted transactions out of a fetch response.
 
 use std::collections::BTreeSet;
 
@@ -6,12 +6,12 @@ use crate::batch::{Batch, Control};
 use crate::order::Order;
 use crate::transaction::MarkerKind;
 
-/// Which batches of an answer were aborted (`CompletedFetch.consumeAbortedTransactionsUpTo`). Empty for readers
-/// of everything.
+/// Tracks aborted transactions while a fetch response is read (`CompletedFetch.consumeAbortedTransactionsUpTo`). Empty
+/// for `read_uncommitted` consumers.
 pub struct AbortedFilter {
-    /// Producer ids and first offsets, the nearest last.
+    /// Producer id and first offset of each aborted transaction not yet reached, in descending offset order.
     ahead: Vec<(u64, u64)>,
-    /// Producers whose transaction was aborted, as far as the batches have come.
+    /// Producers that are inside an aborted transaction at the current offset.
     ids: BTreeSet<u64>,
 }
 

@@ -1,7 +1,7 @@
 //! Record batches, and their sizes in the v2 format, to the byte.
 //!
-//! Follows `DefaultRecord.sizeInBytes` and `DefaultRecordBatch.RECORD_BATCH_OVERHEAD` of Kafka 4.3.1.
-//! How much smaller compression makes them is the producer's business.
+//! Follows `DefaultRecord.sizeInBytes` and `DefaultRecordBatch.RECORD_BATCH_OVERHEAD` of Kafka 4.3.1. The producer
+//! estimates compressed sizes.
 
 #![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
@@ -21,7 +21,7 @@ pub const BATCH_OVERHEAD: u32 = 61;
 /// Upper bound for a record's own overhead (`DefaultRecord.MAX_RECORD_OVERHEAD`).
 const RECORD_OVERHEAD_MAX: u32 = 21;
 
-/// Who wrote a batch: an idempotent producer's id and epoch, and the first sequence.
+/// The producer id, epoch and base sequence of a batch from an idempotent producer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ProducerStamp {
     pub producer_id: u64,
@@ -29,14 +29,14 @@ pub struct ProducerStamp {
     pub base_sequence: i32,
 }
 
-/// What a control batch says, instead of records.
+/// The transaction marker in a control batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Control {
     pub marker: MarkerKind,
     pub coordinator_epoch: u32,
 }
 
-/// A batch in a log. Never changed: replicas, segments and checkpoints share it.
+/// An immutable record batch, shared by replicas, segments and checkpoints.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Batch {
     pub base_offset: u64,
@@ -44,15 +44,14 @@ pub struct Batch {
     pub last_offset: u64,
     pub leader_epoch: u32,
     pub stamp: Option<ProducerStamp>,
-    /// Whether it belongs to a transaction.
     pub is_transactional: bool,
-    /// A marker; its one record has neither key nor value here.
+    /// Set for a control batch, whose single record is stored without a key or value.
     pub control: Option<Control>,
     pub size_bytes: u32,
     pub codec: Codec,
-    /// Records that are left.
+    /// The number of records, excluding those removed by compaction.
     pub count: u32,
-    /// The records; empty if they have no content (see `Preload`) although `count` tells how many there are.
+    /// Empty for filler records (see `Preload`), which only `count` accounts for.
     pub records: Records,
     /// Behind a pointer, because most batches are never compacted.
     pub compacted: Option<Box<Compacted>>,
@@ -68,7 +67,7 @@ pub struct Batch {
 /// What compaction adds to a batch.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Compacted {
-    /// The offset of each record that is left.
+    /// The offset of each retained record.
     pub offsets: Vec<u64>,
     /// When its tombstones may be removed, in milliseconds.
     pub delete_horizon: Option<i64>,
@@ -95,7 +94,7 @@ impl Batch {
         }
     }
 
-    /// Offsets and records that are left; nothing for records without content.
+    /// The retained records and their offsets. Filler records are not included.
     pub fn entries(&self) -> impl Iterator<Item = (u64, Rc<Record>)> {
         let offset = |index: usize| match &self.compacted {
             Some(compacted) => compacted.offsets[index],
@@ -117,26 +116,25 @@ pub fn record_size(
     framed_size(offset_delta, timestamp_delta_millis, content_size(key, value, headers))
 }
 
-/// Bytes of key, value and headers of a record, which are the same wherever it lies.
+/// The size in bytes of a record's key, value and headers, which does not depend on its position in a batch.
 pub fn content_size(key: Option<u32>, value: Option<u32>, headers: &[(Name, Name)]) -> u32 {
     field_size(key) + field_size(value) + headers_size(headers)
 }
 
-/// Bytes of one record inside a batch; `content` is what [`content_size`] says.
+/// Bytes of one record inside a batch; `content` comes from [`content_size`].
 pub fn framed_size(offset_delta: u32, timestamp_delta_millis: i64, content: u32) -> u32 {
     let body = 1 + varint_size(timestamp_delta_millis) + varint_size(i64::from(offset_delta)) + content;
     varint_size(i64::from(body)) + body
 }
 
-/// Bytes of one record as it lies in a batch; see [`record_size`].
+/// The size in bytes of a record within a batch; see [`record_size`].
 pub fn stored_size(record: &Record, offset_delta: u32, timestamp_delta_millis: i64) -> u32 {
     let key = record.key.as_ref().map(|key| key.len() as u32);
     let value = record.value.as_ref().map(|_| record.value_size);
     record_size(offset_delta, timestamp_delta_millis, key, value, record.headers.as_deref().unwrap_or(&[]))
 }
 
-/// Upper bound of the size of a batch with this one record, as the producer checks it; `content` is what
-/// [`content_size`] says.
+/// The producer's upper bound for the size of a single-record batch. `content` comes from [`content_size`].
 pub fn upper_bound(content: u32) -> u32 {
     BATCH_OVERHEAD + RECORD_OVERHEAD_MAX + content
 }
@@ -153,7 +151,7 @@ fn headers_size(headers: &[(Name, Name)]) -> u32 {
 
 fn field_size(bytes: Option<u32>) -> u32 {
     match bytes {
-        // No Java array is larger, and every client refuses a record of this size.
+        // No Java array is larger, and every client rejects a record of this size.
         Some(bytes) => varint_size(i64::from(bytes)) + bytes.min(i32::MAX as u32),
         None => varint_size(-1),
     }
@@ -167,7 +165,7 @@ fn varint_size(value: i64) -> u32 {
 }
 
 impl ProducerStamp {
-    /// The stamp of what follows that many records. After the largest sequence comes 0.
+    /// Advances the base sequence by `records`, wrapping to 0 after `i32::MAX`.
     pub fn after(self, records: u32) -> ProducerStamp {
         let sequence = (i64::from(self.base_sequence) + i64::from(records)) % (1 << 31);
         ProducerStamp { base_sequence: sequence as i32, ..self }

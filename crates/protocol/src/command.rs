@@ -1,6 +1,6 @@
-//! What a person, a lesson or a script may do to a running cluster, and what comes of it.
+//! Commands that a user, lesson or script can apply to a running cluster, and their outcomes.
 //!
-//! A command says nothing about when: the timeline stores it with its moment.
+//! A command has no timestamp: the timeline records when it was applied.
 
 mod outcome;
 mod request;
@@ -14,7 +14,7 @@ use crate::share::AcknowledgeType;
 use crate::spec::{Acknowledging, ConsumerSpec, ProducerSpec, ShareConsumerSpec, Workload};
 use crate::time::Duration;
 
-/// Commands of a scenario's script are numbered from here on, so that they never meet those that are given.
+/// The first number of scripted commands, high enough not to collide with the numbers of user commands.
 pub const SCRIPT_FROM: u64 = 1 << 32;
 
 pub use outcome::{
@@ -46,7 +46,6 @@ pub enum Command {
     },
     /// Adds partitions to a topic.
     CreatePartitions {
-        /// The topic.
         topic: String,
         /// The new total number of partitions.
         partitions: i32,
@@ -55,17 +54,13 @@ pub enum Command {
         assignment: Option<Vec<Vec<u32>>>,
     },
     /// Deletes a topic.
-    DeleteTopic {
-        /// The topic.
-        topic: String,
-    },
+    DeleteTopic { topic: String },
     /// Starts a producer. An existing producer with the same name is closed first, as in a redeployment.
     Producer(ProducerSpec),
     /// Sends one record with `producer.send(...)`.
     Send {
         /// The producer's name.
         producer: String,
-        /// The topic.
         topic: String,
         /// The key. Omit it for a null key.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -96,7 +91,6 @@ pub enum Command {
     PartitionsFor {
         /// The producer's name.
         producer: String,
-        /// The topic.
         topic: String,
     },
     /// `producer.flush()`.
@@ -148,7 +142,6 @@ pub enum Command {
     SendOffsetsToTransaction {
         /// The producer's name.
         producer: String,
-        /// The group.
         group: String,
         /// Offsets by partition, such as `in-0`.
         offsets: BTreeMap<String, u64>,
@@ -207,7 +200,6 @@ pub enum Command {
     },
     /// Sets one topic config, or resets it to its default.
     AlterTopicConfig {
-        /// The topic.
         topic: String,
         /// The config's name.
         name: String,
@@ -233,9 +225,8 @@ pub enum Command {
     },
     /// Deletes the oldest records of a partition by advancing its log start offset.
     DeleteRecords {
-        /// The topic.
         topic: String,
-        /// The partition.
+        /// The partition number.
         partition: u32,
         /// Records before this offset are deleted. Use -1 for the high watermark.
         before_offset: i64,
@@ -249,10 +240,7 @@ pub enum Command {
         allow_replication_factor_change: Option<bool>,
     },
     /// Cancels reassignments that are in progress.
-    CancelReassignment {
-        /// The partitions.
-        partitions: Vec<PartitionName>,
-    },
+    CancelReassignment { partitions: Vec<PartitionName> },
     /// Triggers a leader election.
     ElectLeaders {
         /// The type of election.
@@ -342,25 +330,22 @@ pub enum Command {
     },
     /// Rolls the active segment on every replica of a partition, unless it is empty.
     RollSegment {
-        /// The topic.
         topic: String,
-        /// The partition.
+        /// The partition number.
         partition: u32,
     },
     /// Compacts every replica of a partition now, regardless of its dirty ratio.
     CleanLog {
-        /// The topic.
         topic: String,
-        /// The partition.
+        /// The partition number.
         partition: u32,
     },
     /// Moves a consumer's position to an offset.
     Seek {
         /// The consumer's name.
         consumer: String,
-        /// The topic.
         topic: String,
-        /// The partition.
+        /// The partition number.
         partition: u32,
         /// The next offset to read.
         offset: u64,
@@ -481,7 +466,6 @@ pub enum Command {
     },
     /// Changes a group's configs, such as `consumer.session.timeout.ms`.
     AlterGroupConfigs {
-        /// The group.
         group: String,
         /// The configs to set.
         #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -492,26 +476,20 @@ pub enum Command {
     },
     /// Resets a consumer group's committed offsets. This fails if the group has members.
     AlterConsumerGroupOffsets {
-        /// The group.
         group: String,
         /// The next offset by partition, such as `orders-0`.
         offsets: BTreeMap<String, u64>,
     },
     /// Deletes a consumer group's committed offsets.
     DeleteConsumerGroupOffsets {
-        /// The group.
         group: String,
         /// Partitions such as `orders-0`.
         partitions: Vec<String>,
     },
     /// Deletes a consumer group.
-    DeleteConsumerGroup {
-        /// The group.
-        group: String,
-    },
+    DeleteConsumerGroup { group: String },
     /// Removes members from a consumer group.
     RemoveMembers {
-        /// The group.
         group: String,
         /// The `group.instance.id` of each static member to remove. The default is all members.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -533,9 +511,8 @@ pub enum Command {
     Acknowledge {
         /// The share consumer's name.
         consumer: String,
-        /// The topic.
         topic: String,
-        /// The partition.
+        /// The partition number.
         partition: u32,
         /// The record's offset.
         offset: u64,
@@ -552,22 +529,16 @@ pub enum Command {
     },
     /// Resets a share group's start offsets. This fails if the group has members.
     AlterShareGroupOffsets {
-        /// The share group.
         group: String,
         /// The start offset by partition, such as `orders-0`.
         offsets: BTreeMap<String, u64>,
     },
     /// Deletes a share group's offsets for some topics.
-    DeleteShareGroupOffsets {
-        /// The share group.
-        group: String,
-        /// The topics.
-        topics: Vec<String>,
-    },
+    DeleteShareGroupOffsets { group: String, topics: Vec<String> },
 }
 
 impl Command {
-    /// The `timeout` argument of a call of librdkafka.
+    /// The `timeout` argument of a librdkafka call.
     pub fn timeout_ms(&self) -> Option<u32> {
         match self {
             Command::Flush { timeout_ms, .. }

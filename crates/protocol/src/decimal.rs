@@ -1,8 +1,8 @@
-//! Decimal numbers as text, compared exactly: a digit string and a scale.
+//! Fixed-point decimals that are parsed from text and compared exactly.
 //!
-//! No floating point, so the same text means the same everywhere. Infinity and NaN are not read.
+//! Avoiding floating point keeps results identical on all platforms. Infinity and NaN are not accepted.
 
-/// A number with up to `PLACES` decimals, in units of its last place; further ones are cut.
+/// A fixed-point number with `PLACES` decimal places. Further digits are truncated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Decimal(i128);
 
@@ -12,7 +12,6 @@ const DOUBLE_DIGITS: u32 = 16;
 const ONE: i128 = 1_000_000_000;
 
 impl Decimal {
-    /// A whole number.
     pub fn whole(number: i64) -> Decimal {
         Decimal(i128::from(number) * ONE)
     }
@@ -22,7 +21,7 @@ impl Decimal {
         self.0 % ONE == 0
     }
 
-    /// The number that `text` begins with, and how many bytes of it were read.
+    /// Parses a number at the start of `text`, and also returns the number of bytes consumed.
     pub fn prefix(text: &str) -> Option<(Decimal, usize)> {
         let start = text.len() - text.trim_start().len();
         let unsigned = text[start..].strip_prefix(['-', '+']);
@@ -55,17 +54,17 @@ impl Decimal {
         Some((number, text.len() - digits.len() + read + exponent_length))
     }
 
-    /// The number that the whole of `text` is.
+    /// Parses all of `text` as a number.
     pub fn parse(text: &str) -> Option<Decimal> {
         Decimal::prefix(text).filter(|(_, read)| *read == text.len()).map(|(number, _)| number)
     }
 
-    /// Microseconds, if the number is one of milliseconds.
+    /// Converts milliseconds to microseconds.
     pub fn micros_of_millis(self) -> i64 {
         i64::try_from(self.0 / (ONE / 1_000)).unwrap_or(i64::MAX)
     }
 
-    /// Billionths, if the number is not negative and not huge.
+    /// The value in billionths, or `None` if that does not fit in a `u64`.
     pub fn billionths(self) -> Option<u64> {
         u64::try_from(self.0).ok()
     }
@@ -86,7 +85,7 @@ impl Decimal {
         format!("{sign}{first}.{:0<1}E{exponent}", rest.trim_end_matches('0'))
     }
 
-    /// Without needless zeros, as C's `%g` prints it for numbers of everyday size: `-1`, `0.5`.
+    /// Without trailing zeros, as C's `%g` prints it for numbers of moderate magnitude: `-1`, `0.5`.
     pub fn shortest(self) -> String {
         let sign = if self.0 < 0 { "-" } else { "" };
         let (whole, fraction) = (self.0.abs() / ONE, self.0.abs() % ONE);
@@ -98,7 +97,7 @@ impl Decimal {
     }
 }
 
-/// The power of ten that `text` begins with, at most 400 either way, and how many bytes of it were read.
+/// Parses an exponent at the start of `text`, clamped to ±400, and also returns the number of bytes consumed.
 fn exponent(text: &str) -> (i32, usize) {
     let Some(signed) = text.strip_prefix(['e', 'E']) else {
         return (0, 0);

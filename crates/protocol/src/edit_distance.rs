@@ -1,4 +1,4 @@
-//! How far a mistyped word is from a known one.
+//! Edit distance, for suggesting corrections of mistyped words.
 
 /// What each kind of edit costs.
 #[derive(Clone, Copy, Debug)]
@@ -9,7 +9,7 @@ pub struct Costs {
     pub delete: u32,
     /// Replacing a character.
     pub replace: u32,
-    /// Swapping two neighbors, if that counts as one edit.
+    /// Swapping two adjacent characters, if that counts as one edit.
     pub swap: Option<u32>,
 }
 
@@ -17,7 +17,8 @@ pub struct Costs {
 pub const LEVENSHTEIN: Costs = Costs { insert: 1, delete: 1, replace: 1, swap: None };
 
 impl Costs {
-    /// The cheapest way to turn `typed` into `word`. It takes time in the product of their lengths.
+    /// The minimum cost of turning `typed` into `word`. The running time is proportional to the product of their
+    /// lengths.
     pub fn distance(self, typed: &str, word: &str) -> usize {
         let (typed, word): (Vec<char>, Vec<char>) = (typed.chars().collect(), word.chars().collect());
         let mut before: Vec<u32> = Vec::new();

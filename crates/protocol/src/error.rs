@@ -1,6 +1,6 @@
-//! The two kinds of failure: input of ours that is wrong, and errors that Kafka itself would report.
+//! The two kinds of error: invalid input to the simulator, and errors that Kafka itself would report.
 //!
-//! A broken invariant of the engine is neither: it panics.
+//! A violated engine invariant is neither, and panics.
 
 mod protocol;
 pub mod rejected_records;
@@ -11,16 +11,16 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-/// Wrong input, raised once at the edge: a scenario, a command or a value typed by somebody.
+/// An invalid scenario, command or user-entered value, detected once at the API boundary.
 #[derive(Clone, Debug, PartialEq, Eq, Error, Serialize)]
 pub struct InputError {
     /// A stable name, such as `scenario.unknown_client`.
     pub code: &'static str,
     /// What was expected, in one sentence.
     pub message: String,
-    /// Where inside the input, such as `producer[0].client`; empty if it is the whole.
+    /// The location in the input, such as `producer[0].client`. Empty if the error concerns the whole input.
     pub path: String,
-    /// What to do; may be empty.
+    /// How to fix the error. May be empty.
     pub hint: String,
 }
 
@@ -30,14 +30,13 @@ impl InputError {
         InputError { code, message: message.into(), path: String::new(), hint: String::new() }
     }
 
-    /// The same error at a place inside the input.
+    /// Sets the location in the input.
     #[must_use]
     pub fn at(mut self, path: impl Into<String>) -> InputError {
         self.path = path.into();
         self
     }
 
-    /// The same error with a piece of advice.
     #[must_use]
     pub fn hint(mut self, hint: impl Into<String>) -> InputError {
         self.hint = hint.into();
@@ -58,7 +57,7 @@ impl fmt::Display for InputError {
     }
 }
 
-/// An error that Kafka reports: data that travels in responses, outcomes and events.
+/// A Kafka error, as carried by responses, outcomes and events.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct KafkaError {
@@ -66,23 +65,23 @@ pub struct KafkaError {
     pub error: String,
     /// The exception class of the Java client, without its package; empty for other libraries.
     pub exception: String,
-    /// The text exactly as Kafka words it.
+    /// The exact message that Kafka reports.
     pub message: String,
-    /// The exception inside it (`getCause`), if there is one.
+    /// The underlying exception (`getCause`), if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cause: Option<Box<KafkaError>>,
-    /// What librdkafka says of it besides; absent for other libraries.
+    /// librdkafka's error flags. Absent for other libraries.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub flags: Option<ErrorFlags>,
 }
 
-/// The three flags of an error of librdkafka.
+/// The flags of a librdkafka error.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ErrorFlags {
-    /// The client cannot go on.
+    /// The client can no longer be used.
     pub is_fatal: bool,
-    /// The call may be made again.
+    /// The call can be retried.
     pub is_retriable: bool,
     /// The transaction must be aborted first.
     pub requires_abort: bool,
@@ -102,14 +101,12 @@ impl KafkaError {
 }
 
 impl KafkaError {
-    /// The same error with the exception inside it.
     #[must_use]
     pub fn caused_by(mut self, cause: KafkaError) -> KafkaError {
         self.cause = Some(Box::new(cause));
         self
     }
 
-    /// The same error with librdkafka's flags.
     #[must_use]
     pub fn flagged(mut self, flags: ErrorFlags) -> KafkaError {
         self.flags = Some(flags);

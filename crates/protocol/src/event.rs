@@ -1,6 +1,6 @@
-//! What happened: facts in the past tense, each with its moment, its node and its cause.
+//! The events of a simulation, each with its moment and its cause.
 //!
-//! Sentences for people are in `event/sentence.rs`; nothing here changes state.
+//! Their `Display` text is in `event/sentence.rs`.
 
 mod kind_name;
 mod message;
@@ -22,453 +22,391 @@ use crate::transaction::TransactionEvent;
 pub use message::{Api, BatchView, Codec, MessageView};
 pub use reason::{DeleteReason, LinkState, RefreshReason, RollReason};
 
-/// One fact.
+/// An event in the trace of a simulation.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Event {
-    /// When.
     #[serde(flatten)]
     pub moment: Moment,
-    /// Its place in the trace, from 0.
+    /// The event's position in the trace, starting at 0.
     pub index: u64,
-    /// The event that led to it, if one did.
+    /// The `index` of the event that caused this one, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cause: Option<u64>,
-    /// What.
     #[serde(flatten)]
     pub kind: EventKind,
 }
 
-/// What happened. The field `kind` says which other fields there are.
+/// The event's data. The field `kind` determines which other fields are present.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum EventKind {
     /// A broker joined the cluster.
     BrokerRegistered {
-        /// Its id.
+        /// The broker id.
         broker: u32,
     },
     /// A topic was created.
     TopicCreated {
-        /// Its name.
         topic: Name,
-        /// Partitions.
+        /// The number of partitions.
         partitions: u32,
-        /// Replicas of each.
         replication_factor: u32,
     },
-    /// A topic grew.
+    /// Partitions were added to a topic.
     PartitionsCreated {
-        /// The topic.
         topic: Name,
-        /// Partitions before.
+        /// The previous partition count.
         before: u32,
-        /// Partitions now.
+        /// The new partition count.
         after: u32,
     },
     /// A topic was deleted.
-    TopicDeleted {
-        /// Its name.
-        topic: Name,
-    },
-    /// A partition got a leader.
+    TopicDeleted { topic: Name },
+    /// A leader was elected for a partition.
     LeaderElected {
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// The broker.
+        /// The leader's broker id.
         leader: u32,
         /// The new epoch.
         leader_epoch: u32,
     },
     /// A producer instance started.
     ProducerStarted {
-        /// Its name.
         producer: Name,
-        /// Its client id in the catalogue.
+        /// The id of the client library, such as `java`.
         client: Name,
     },
     /// A producer instance was closed.
-    ProducerClosed {
-        /// Its name.
-        producer: Name,
-    },
-    /// A client took over a metadata answer.
+    ProducerClosed { producer: Name },
+    /// A client updated its metadata from a Metadata response.
     MetadataRefreshed {
-        /// Who.
         client: NodeId,
-        /// Why it asked.
         reason: RefreshReason,
-        /// Topic and its partition count, in name order.
+        /// Pairs of topic name and partition count, sorted by name.
         topics: Vec<(Name, u32)>,
     },
-    /// A record got its partition and went into a batch.
+    /// A producer chose a partition for a record and added the record to a batch.
     RecordPartitioned {
-        /// The record.
         record: Rc<Record>,
-        /// The producer.
+        /// The producer's name.
         producer: Name,
-        /// Where it will go.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// Why.
         decision: Decision,
-        /// Partition count the client knew.
+        /// The partition count in the producer's metadata.
         partitions: u32,
-        /// Whether it opened a new batch.
+        /// Whether the record started a new batch.
         opened_batch: bool,
-        /// Size of its batch so far, in bytes.
+        /// The size of the record's batch so far.
         batch_size_bytes: u32,
-        /// The partition that the same key went to before, at this producer, if it was another.
+        /// The partition that this producer previously chose for the same key, if it was a different one.
         #[serde(skip_serializing_if = "Option::is_none")]
         moved_from: Option<u32>,
     },
-    /// The keyless rule moved on.
+    /// A producer switched the partition that it uses for records without a key.
     StickyPartitionSwitched {
-        /// The producer.
+        /// The producer's name.
         producer: Name,
-        /// The topic.
         topic: Name,
-        /// The partition before.
+        /// The previous partition.
         before: u32,
-        /// The partition from now on.
+        /// The new partition.
         after: u32,
-        /// Records that went to the one before.
+        /// The number of records sent to the previous partition.
         records: u64,
-        /// Their bytes.
+        /// The number of bytes sent to the previous partition.
         bytes: u64,
     },
-    /// A request or response left.
-    MessageSent {
-        /// The message.
-        message: Rc<MessageView>,
-    },
+    /// A request or response was sent.
+    MessageSent { message: Rc<MessageView> },
     /// A request or response arrived.
-    MessageArrived {
-        /// The message.
-        message: Rc<MessageView>,
-    },
+    MessageArrived { message: Rc<MessageView> },
     /// A message was lost on a broken connection.
-    MessageLost {
-        /// The message.
-        message: Rc<MessageView>,
-    },
+    MessageLost { message: Rc<MessageView> },
     /// A leader appended a batch.
     BatchAppended {
-        /// The leader.
+        /// The leader's broker id.
         broker: u32,
-        /// The batch.
         #[serde(flatten)]
         batch: BatchView,
-        /// Offset of its first record.
+        /// The offset of the batch's first record.
         base_offset: u64,
     },
-    /// A leader already had a batch and answers with its old offset; nothing is appended.
+    /// A leader detected a duplicate batch and returned the original offset without appending it.
     DuplicateIgnored {
-        /// The leader.
+        /// The leader's broker id.
         broker: u32,
-        /// The batch.
         #[serde(flatten)]
         batch: BatchView,
-        /// Offset at which it had been appended.
+        /// The offset at which the batch was originally appended.
         base_offset: u64,
     },
-    /// Everything below became readable.
+    /// A partition's high watermark advanced, making the records below it visible to consumers.
     HighWatermarkAdvanced {
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
         /// The new high watermark.
         high_watermark: u64,
     },
-    /// A producer learned that its batch is written.
+    /// A producer completed a batch successfully.
     BatchAcknowledged {
-        /// The producer.
+        /// The producer's name.
         producer: Name,
-        /// The batch.
         #[serde(flatten)]
         batch: BatchView,
-        /// Offset of its first record; absent with acks=0.
+        /// The offset of the batch's first record. Null with `acks=0`.
         base_offset: Option<u64>,
     },
-    /// A batch goes back into the queue.
+    /// A producer re-enqueued a batch for a retry.
     BatchRetried {
-        /// The producer.
+        /// The producer's name.
         producer: Name,
-        /// The batch.
         #[serde(flatten)]
         batch: BatchView,
-        /// Why.
         error: Box<KafkaError>,
     },
-    /// Records will not be written, as far as the producer knows.
+    /// A producer reported records as failed. They may still have been written.
     SendFailed {
-        /// The producer.
+        /// The producer's name.
         producer: Name,
-        /// The records.
         records: Rc<[Rc<Record>]>,
-        /// What the application gets.
+        /// The error reported to the application.
         error: Box<KafkaError>,
     },
-    /// A reader received records.
+    /// A consumer received records.
     RecordsRead {
-        /// The reader.
+        /// The consumer's name.
         consumer: Name,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// Offset of the first.
+        /// The offset of the first record.
         first_offset: u64,
-        /// The records.
         records: Vec<Rc<Record>>,
     },
-    /// Somebody acted.
+    /// A command was applied.
     CommandApplied {
-        /// Number of the command on this branch, from 0.
+        /// The command's index on its branch, starting at 0.
         number: u64,
-        /// The command.
         command: Rc<Command>,
     },
-    /// A command is finished.
-    CommandFinished {
-        /// What came of it.
-        outcome: Box<Outcome>,
-    },
+    /// A command completed or failed.
+    CommandFinished { outcome: Box<Outcome> },
     /// A broker's process started.
     BrokerStarted {
-        /// Its id.
+        /// The broker id.
         broker: u32,
     },
     /// A broker's process ended.
     BrokerStopped {
-        /// Its id.
+        /// The broker id.
         broker: u32,
-        /// Whether it shut down in order, with a clean-shutdown marker.
+        /// Whether this was a clean shutdown, which leaves a clean-shutdown marker.
         is_clean: bool,
     },
-    /// A broker's process stands still.
+    /// A broker's process was suspended.
     BrokerPaused {
-        /// Its id.
+        /// The broker id.
         broker: u32,
     },
-    /// A broker's process goes on.
+    /// A suspended broker resumed.
     BrokerResumed {
-        /// Its id.
+        /// The broker id.
         broker: u32,
     },
-    /// The controller gave a broker up: it leads nothing and is in no in-sync set.
+    /// The controller fenced a broker, removing it from partition leadership and from ISRs.
     BrokerFenced {
-        /// Its id.
+        /// The broker id.
         broker: u32,
     },
-    /// The controller lets a broker take part (again).
+    /// The controller unfenced a broker.
     BrokerUnfenced {
-        /// Its id.
+        /// The broker id.
         broker: u32,
     },
-    /// Another broker's process is the active controller now.
+    /// The active controller changed.
     ControllerElected {
-        /// Its id; absent while there is none.
+        /// The broker id of the active controller. Null while there is none.
         controller: Option<u32>,
     },
-    /// A partition has no leader any more.
+    /// A partition lost its leader and is offline.
     LeaderLost {
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
     },
-    /// The in-sync set of a partition changed, or the sets that stand in for it.
+    /// A partition's ISR, ELR or last known ELR changed.
     IsrChanged {
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// In-sync replicas before.
+        /// The previous in-sync replicas.
         before: Box<[u32]>,
-        /// In-sync replicas now.
+        /// The new in-sync replicas.
         isr: Box<[u32]>,
-        /// Eligible leader replicas now.
+        /// The new eligible leader replicas (KIP-966).
         elr: Box<[u32]>,
-        /// The last known leader, while nobody else may lead.
+        /// Holds the last known leader while no replica is eligible to lead.
         last_known_elr: Box<[u32]>,
     },
-    /// A follower appended what it fetched.
+    /// A follower appended batches fetched from the leader.
     BatchReplicated {
-        /// The follower.
+        /// The follower's broker id.
         broker: u32,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// Its log end offset now.
+        /// The follower's new log end offset.
         log_end_offset: u64,
     },
     /// A follower learned the leader's high watermark.
     FollowerHighWatermarkAdvanced {
-        /// The follower.
+        /// The follower's broker id.
         broker: u32,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// Its high watermark now.
+        /// The follower's new high watermark.
         high_watermark: u64,
     },
-    /// A replica cut off its end.
+    /// A replica truncated its log.
     LogTruncated {
-        /// The replica's broker.
+        /// The broker id.
         broker: u32,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// Log end offset before.
+        /// The previous log end offset.
         before: u64,
-        /// Log end offset now.
+        /// The new log end offset.
         log_end_offset: u64,
     },
-    /// A replica opened a new segment.
+    /// A replica rolled a new segment.
     SegmentRolled {
-        /// The replica's broker.
+        /// The broker id.
         broker: u32,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
         /// First offset of the new segment.
         base_offset: u64,
-        /// Why.
         reason: RollReason,
     },
     /// A replica deleted a segment.
     SegmentDeleted {
-        /// The replica's broker.
+        /// The broker id.
         broker: u32,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// Its first offset.
+        /// The segment's base offset.
         base_offset: u64,
-        /// Why.
         reason: DeleteReason,
     },
     /// A replica's log start offset moved.
     LogStartMoved {
-        /// The replica's broker.
+        /// The broker id.
         broker: u32,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// The log start offset now.
+        /// The new log start offset.
         log_start_offset: u64,
     },
-    /// The cleaner went over a replica's log.
+    /// The log cleaner compacted a replica's log.
     LogCleaned {
-        /// The replica's broker.
+        /// The broker id.
         broker: u32,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// It is clean up to here.
+        /// The first dirty offset: the log below it has been compacted.
         clean_until: u64,
-        /// Records in the cleaned part before.
+        /// The number of records in the cleaned range before compaction.
         before: u64,
-        /// Records in it now.
+        /// The number of records retained.
         kept: u64,
     },
     /// A segment was copied to remote storage.
     SegmentUploaded {
-        /// The leader.
+        /// The leader's broker id.
         broker: u32,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// Its first offset.
+        /// The segment's base offset.
         base_offset: u64,
     },
-    /// New replicas were asked for.
+    /// A partition reassignment started.
     ReassignmentStarted {
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// All replicas for now.
+        /// All replicas during the reassignment, both old and new.
         replicas: Vec<u32>,
-        /// Those to come.
+        /// The replicas being added.
         adding: Box<[u32]>,
-        /// Those to go.
+        /// The replicas being removed.
         removing: Box<[u32]>,
     },
-    /// A partition has its new replicas.
+    /// A partition reassignment completed.
     ReassignmentCompleted {
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// The replicas.
         replicas: Vec<u32>,
     },
-    /// A move was taken back.
+    /// A partition reassignment was cancelled.
     ReassignmentCancelled {
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// The replicas.
         replicas: Vec<u32>,
     },
-    /// A setting changed; without a value it is back at its default.
+    /// A config was set, or reset to its default.
     ConfigChanged {
-        /// The topic, if it is a topic's.
+        /// Set for a topic config.
         #[serde(skip_serializing_if = "Option::is_none")]
         topic: Option<Name>,
-        /// The broker, if it is one broker's; neither is the default of all brokers.
+        /// Set for a per-broker config. A cluster-wide default has neither `topic` nor `broker`.
         #[serde(skip_serializing_if = "Option::is_none")]
         broker: Option<u32>,
-        /// The setting.
+        /// The config's name.
         name: Name,
-        /// Its value.
+        /// The new value. Null if the config was reset.
         value: Option<Name>,
     },
     /// A link between two nodes changed.
     LinkChanged {
-        /// One end.
+        /// One end of the link.
         from: NodeId,
         /// The other end.
         to: NodeId,
-        /// How it is now.
         link: LinkState,
     },
-    /// A reader's position was set anew.
+    /// A consumer's position changed because of a seek or an offset reset.
     PositionReset {
-        /// The reader.
+        /// The consumer's name.
         consumer: Name,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// The position before.
+        /// The previous position.
         before: u64,
-        /// The position now.
+        /// The new position.
         position: u64,
-        /// The error that asked for it; none if the application did.
+        /// The error that triggered the reset. Absent if the application requested it.
         #[serde(skip_serializing_if = "Option::is_none")]
         error: Option<Box<KafkaError>>,
     },
-    /// A reader failed for good.
+    /// A consumer stopped with a fatal error.
     ConsumerFailed {
-        /// The reader.
+        /// The consumer's name.
         consumer: Name,
-        /// What its application gets.
+        /// The error reported to the application.
         error: Box<KafkaError>,
     },
-    /// A client printed a warning.
+    /// A client logged a warning.
     Warned {
-        /// Who.
         client: NodeId,
         /// The text, as the library prints it.
         text: Name,
     },
-    /// Something happened to a producer's id, a transaction or its markers. In JSON its fields stand here,
-    /// under its own `kind`.
+    /// An event about a producer id, a transaction or its markers. In JSON it is flattened and has its own `kind`.
     #[serde(untagged)]
     Transaction(TransactionEvent),
-    /// Something happened to a group, a member or its offsets. In JSON its fields stand here, under its own `kind`.
+    /// An event about a group, its members or its offsets. In JSON it is flattened and has its own `kind`.
     #[serde(untagged)]
     Group(GroupEvent),
-    /// Something happened to records of a share group. In JSON its fields stand here, under its own `kind`.
+    /// An event about a share group's records. In JSON it is flattened and has its own `kind`.
     #[serde(untagged)]
     Share(ShareEvent),
 }

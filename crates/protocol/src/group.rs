@@ -1,6 +1,6 @@
-//! The words of groups: states, callbacks, and what happened to members and their partitions.
+//! Group and member states, rebalance callbacks, and group events.
 //!
-//! Plain values for events, snapshots and messages. Who decides what is in `coordinator` and `clients`.
+//! These types appear in events, snapshots and messages. The logic is in `coordinator` and `clients`.
 
 use serde::{Deserialize, Serialize};
 
@@ -11,17 +11,17 @@ use crate::ids::{Name, TopicPartition};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum GroupType {
-    /// JoinGroup and SyncGroup; a member assigns.
+    /// JoinGroup and SyncGroup. The group leader computes the assignment.
     #[default]
     Classic,
-    /// ConsumerGroupHeartbeat (KIP-848); the coordinator assigns.
+    /// ConsumerGroupHeartbeat (KIP-848). The coordinator computes the assignment.
     Consumer,
     /// Share group (KIP-932).
     Share,
 }
 
 impl GroupType {
-    /// Its name as Kafka's tools print it.
+    /// The name that Kafka's tools print.
     pub fn name(self) -> &'static str {
         match self {
             GroupType::Classic => "Classic",
@@ -38,22 +38,22 @@ pub enum GroupState {
     /// No members.
     #[default]
     Empty,
-    /// Classic: members are to join again.
+    /// Classic protocol: the coordinator is waiting for members to rejoin.
     PreparingRebalance,
-    /// Classic: a generation has begun, its assignment is not there yet.
+    /// Classic protocol: a new generation is waiting for the leader's assignment.
     CompletingRebalance,
-    /// Consumer: the target assignment is older than the group epoch.
+    /// Consumer protocol: the target assignment is older than the group epoch.
     Assigning,
-    /// Consumer: some member is not where the target wants it.
+    /// Consumer protocol: at least one member has not reached its target assignment.
     Reconciling,
-    /// Everybody has what it shall have.
+    /// Every member has its assignment.
     Stable,
-    /// It is gone.
+    /// The group has been deleted.
     Dead,
 }
 
 impl GroupState {
-    /// Its name as Kafka's tools print it.
+    /// The name that Kafka's tools print.
     pub fn name(self) -> &'static str {
         match self {
             GroupState::Empty => "Empty",
@@ -67,22 +67,21 @@ impl GroupState {
     }
 }
 
-/// A member of the consumer protocol as its coordinator sees it (`MemberState` of the broker).
+/// The coordinator's state for a member that uses the consumer protocol (the broker's `MemberState`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum MemberState {
-    /// It has its target.
+    /// The member has reached its target assignment.
     #[default]
     Stable,
-    /// It has to give partitions up first.
+    /// The member must revoke partitions before it can advance.
     UnrevokedPartitions,
-    /// It waits for partitions that others still have.
+    /// The member is waiting for other members to revoke partitions.
     UnreleasedPartitions,
 }
 
 impl MemberState {
-    /// Its name.
     pub fn name(self) -> &'static str {
         match self {
             MemberState::Stable => "STABLE",
@@ -92,41 +91,41 @@ impl MemberState {
     }
 }
 
-/// A member in its own eyes: `MemberState` of the Java client for the consumer protocol, `MemberState` of
-/// `AbstractCoordinator` for the classic one.
+/// A member's client-side state: the Java client's `MemberState` for the consumer protocol, or
+/// `AbstractCoordinator.MemberState` for the classic protocol.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum ClientMemberState {
-    /// It subscribes to nothing, or has left.
+    /// The consumer has no subscription or has left the group.
     #[default]
     Unsubscribed,
-    /// It has asked to join.
+    /// The member is joining the group.
     Joining,
-    /// Classic: it prepares to join again, in its callbacks.
+    /// Classic protocol: the member is running its callbacks before it rejoins.
     PreparingRebalance,
-    /// Classic: it waits for its assignment.
+    /// Classic protocol: the member is waiting for its assignment.
     CompletingRebalance,
-    /// Consumer: its callbacks run.
+    /// Consumer protocol: the member is running its callbacks for a new assignment.
     Reconciling,
-    /// Consumer: what it owns is to be told.
+    /// Consumer protocol: the member has yet to acknowledge its new assignment.
     Acknowledging,
-    /// It has what it was told to have.
+    /// The member owns its assigned partitions.
     Stable,
-    /// The coordinator does not know it any more.
+    /// The coordinator no longer recognizes the member.
     Fenced,
-    /// Its last callbacks run.
+    /// The member is running its callbacks before it leaves.
     PrepareLeaving,
-    /// Its leave request is on its way.
+    /// The member's leave request is in flight.
     Leaving,
-    /// It has not polled for too long and has left.
+    /// The member left the group because it exceeded `max.poll.interval.ms`.
     Stale,
-    /// An error that it cannot get over.
+    /// The member hit an unrecoverable error.
     Fatal,
 }
 
 impl ClientMemberState {
-    /// Its name as the client writes it.
+    /// The name in the Java client.
     pub fn name(self) -> &'static str {
         match self {
             ClientMemberState::Unsubscribed => "UNSUBSCRIBED",
@@ -179,7 +178,7 @@ impl Callback {
     }
 }
 
-/// Who committed.
+/// What triggered the offset commit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -190,9 +189,9 @@ pub enum CommitKind {
     Async,
     /// `enable.auto.commit`.
     Auto,
-    /// `commitSync()` inside a callback that revokes.
+    /// `commitSync()` in `onPartitionsRevoked`.
     InRevoked,
-    /// `commitSync()` inside a callback that tells of a loss.
+    /// `commitSync()` in `onPartitionsLost`.
     InLost,
 }
 
@@ -213,261 +212,241 @@ impl CommitKind {
     }
 }
 
-/// How `poll` tells an error: Java's throws it, librdkafka's returns it like a message.
+/// How `poll` reports an error: Java's throws it, librdkafka's returns it like a message.
 pub fn poll_failed_in(is_librdkafka: bool) -> &'static str {
     if is_librdkafka { "consumer_poll() returned" } else { "poll() threw" }
 }
 
-/// Why a member is no member any more.
+/// Why a member was removed from its group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum RemovalReason {
-    /// It left.
+    /// The member left the group.
     Left,
-    /// It was silent for the session timeout.
+    /// The member sent no heartbeat within the session timeout.
     SessionExpired,
-    /// It did not join again in time.
+    /// The member did not rejoin within the rebalance timeout.
     RebalanceTimeout,
-    /// It did not give its partitions up in time.
+    /// The member did not revoke its partitions within the rebalance timeout.
     RevocationTimeout,
-    /// It never asked for its assignment.
+    /// The member never sent SyncGroup.
     NeverSynced,
-    /// Another process has its `group.instance.id`.
+    /// Another consumer joined with the same `group.instance.id`.
     Replaced,
-    /// An Admin client removed it.
+    /// An Admin client removed the member.
     ByAdmin,
 }
 
-/// What happened to groups, at coordinators and at members.
+/// A group event, emitted by a coordinator or a member.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum GroupEvent {
-    /// A coordinator read its part of `__consumer_offsets`.
+    /// A coordinator loaded a partition of `__consumer_offsets`.
     GroupsLoaded {
-        /// The coordinator.
+        /// The coordinator's broker id.
         broker: u32,
-        /// The partition.
         partition: u32,
-        /// How many groups are in it.
+        /// The number of groups loaded.
         groups: u32,
     },
-    /// A group is in another state.
+    /// A group's state changed.
     GroupStateChanged {
-        /// The coordinator.
+        /// The coordinator's broker id.
         broker: u32,
-        /// The group.
         group: Name,
-        /// Its protocol.
         group_type: GroupType,
-        /// The state before; absent for a new group.
+        /// The previous state. Absent for a new group.
         #[serde(skip_serializing_if = "Option::is_none")]
         before: Option<GroupState>,
-        /// The state now.
+        /// The new state.
         state: GroupState,
         /// Generation or group epoch.
         epoch: i32,
     },
-    /// The coordinator has a new member.
+    /// The coordinator added a member to a group.
     MemberJoined {
-        /// The coordinator.
+        /// The coordinator's broker id.
         broker: u32,
-        /// The group.
         group: Name,
         /// The member's id.
         member: Name,
-        /// Its `client.id`.
+        /// The member's `client.id`.
         client: Name,
-        /// Its `group.instance.id`.
+        /// The `group.instance.id` of a static member.
         #[serde(skip_serializing_if = "Option::is_none")]
         instance: Option<Name>,
     },
-    /// The coordinator has removed a member.
+    /// The coordinator removed a member from a group.
     MemberRemoved {
-        /// The coordinator.
+        /// The coordinator's broker id.
         broker: u32,
-        /// The group.
         group: Name,
         /// The member's id.
         member: Name,
-        /// Why.
         reason: RemovalReason,
     },
-    /// Classic: everybody has joined, a generation begins.
+    /// Classic protocol: the join phase completed and a new generation started.
     GenerationStarted {
-        /// The coordinator.
+        /// The coordinator's broker id.
         broker: u32,
-        /// The group.
         group: Name,
-        /// The generation.
         generation: i32,
         /// The assignor that the members agreed on.
         protocol: Name,
-        /// Id of the member that assigns.
+        /// The group leader's member id.
         leader: Name,
         /// Ids of all members.
         members: Vec<Name>,
     },
-    /// Who shall have what: the leader's assignment, or the coordinator's target.
+    /// A new assignment was computed: by the leader of a classic group, or by the coordinator as its target assignment.
     AssignmentMade {
-        /// The coordinator.
+        /// The coordinator's broker id.
         broker: u32,
-        /// The group.
         group: Name,
         /// Generation or assignment epoch.
         epoch: i32,
-        /// The assignor.
         assignor: Name,
         /// Partitions by member id.
         assignment: Vec<(Name, Vec<TopicPartition>)>,
-        /// What members subscribe to: topics of which each partition shall have an owner.
+        /// The subscribed topics, all of whose partitions should be assigned.
         topics: Vec<Name>,
     },
-    /// Consumer: a member is at another epoch, state or assignment.
+    /// Consumer protocol: a member's epoch, state or assignment changed.
     MemberReconciled {
-        /// The coordinator.
+        /// The coordinator's broker id.
         broker: u32,
-        /// The group.
         group: Name,
         /// The member's id.
         member: Name,
-        /// Its epoch.
+        /// The member epoch.
         epoch: i32,
-        /// Its state.
         state: MemberState,
-        /// What it may own now.
+        /// The partitions assigned to the member.
         assigned: Vec<TopicPartition>,
     },
-    /// A coordinator took offsets.
+    /// A coordinator accepted an offset commit.
     OffsetsCommitted {
-        /// The coordinator.
+        /// The coordinator's broker id.
         broker: u32,
-        /// The group.
         group: Name,
-        /// The next offset to read of each partition.
+        /// The next offset to read, by partition.
         offsets: Vec<(TopicPartition, u64)>,
     },
-    /// Offsets of a group are gone: expired, or deleted.
+    /// A group's committed offsets expired or were deleted.
     OffsetsRemoved {
-        /// The coordinator.
+        /// The coordinator's broker id.
         broker: u32,
-        /// The group.
         group: Name,
-        /// The partitions.
         partitions: Vec<TopicPartition>,
     },
-    /// A member is in another state, in its own eyes.
+    /// A member's client-side state changed.
     ClientMemberStateChanged {
-        /// The consumer.
+        /// The consumer's name.
         consumer: Name,
-        /// The state before.
+        /// The previous state.
         before: ClientMemberState,
-        /// The state now.
+        /// The new state.
         state: ClientMemberState,
     },
-    /// A member learned its id.
+    /// A consumer obtained its member id.
     MemberIdAssigned {
-        /// The consumer.
+        /// The consumer's name.
         consumer: Name,
-        /// The id.
+        /// The member id.
         member: Name,
     },
-    /// librdkafka's main thread had an answer to its JoinGroup; the application is not told.
+    /// librdkafka's main thread received a JoinGroup response. The application is not notified.
     JoinAnswered {
-        /// The consumer.
+        /// The consumer's name.
         consumer: Name,
         /// The generation; -1 with an error.
         generation: i32,
         /// The assignor that the members agreed on; empty with an error.
         protocol: Name,
-        /// Whether it is the one that assigns.
+        /// Whether the member is the group leader.
         is_leader: bool,
-        /// Members in the answer: a leader gets the list.
+        /// The number of members in the response. Only the leader receives the member list.
         members: u32,
-        /// Why it is not in.
+        /// The error, if the join failed.
         #[serde(skip_serializing_if = "Option::is_none")]
         error: Option<Box<KafkaError>>,
     },
-    /// A callback began.
+    /// A rebalance callback started.
     CallbackStarted {
-        /// The consumer.
+        /// The consumer's name.
         consumer: Name,
-        /// Which.
         callback: Callback,
-        /// Its argument, in the order of the client.
+        /// The callback's argument, in the order that the client passes it.
         partitions: Vec<TopicPartition>,
-        /// `groupMetadata().generationId()` inside it.
+        /// `groupMetadata().generationId()` during the callback.
         generation: i32,
-        /// `assignment()` inside it.
+        /// `assignment()` during the callback.
         owned: Vec<TopicPartition>,
-        /// It is one of librdkafka.
+        /// True for librdkafka, false for the Java client.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         is_librdkafka: bool,
     },
-    /// A callback returned.
+    /// A rebalance callback returned.
     CallbackReturned {
-        /// The consumer.
+        /// The consumer's name.
         consumer: Name,
-        /// Which.
         callback: Callback,
-        /// It is one of librdkafka.
+        /// True for librdkafka, false for the Java client.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         is_librdkafka: bool,
     },
-    /// What a consumer may read has changed, after its callbacks.
+    /// A consumer's assignment changed, after its rebalance callbacks ran.
     AssignmentChanged {
-        /// The consumer.
+        /// The consumer's name.
         consumer: Name,
-        /// What it owns now.
+        /// The partitions that the consumer now owns.
         owned: Vec<TopicPartition>,
     },
-    /// `poll` threw, or that of librdkafka returned an error.
+    /// `poll` threw an exception or, with librdkafka, returned an error.
     PollFailed {
-        /// The consumer.
+        /// The consumer's name.
         consumer: Name,
-        /// What.
         error: Box<KafkaError>,
-        /// It is one of librdkafka.
+        /// True for librdkafka, false for the Java client.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         is_librdkafka: bool,
     },
-    /// A commit ended at the consumer.
+    /// A consumer's offset commit completed or failed.
     CommitReturned {
-        /// The consumer.
+        /// The consumer's name.
         consumer: Name,
-        /// Who committed.
+        /// What triggered the offset commit.
         how: CommitKind,
-        /// The offsets.
         offsets: Vec<(TopicPartition, u64)>,
-        /// What it threw, or what its callback was given.
+        /// The error that the call threw or passed to its callback, if any.
         #[serde(skip_serializing_if = "Option::is_none")]
         error: Option<Box<KafkaError>>,
-        /// It is one of librdkafka.
+        /// True for librdkafka, false for the Java client.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         is_librdkafka: bool,
     },
-    /// Records that this group has processed before were read again.
+    /// A consumer read records that its group had already processed.
     RecordsReadAgain {
-        /// The consumer.
+        /// The consumer's name.
         consumer: Name,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// The first of them.
+        /// The offset of the first record.
         first_offset: u64,
-        /// How many.
+        /// The number of records.
         count: u64,
     },
     /// A consumer was closed.
     ConsumerClosed {
-        /// The consumer.
+        /// The consumer's name.
         consumer: Name,
     },
 }
 
 impl GroupEvent {
-    /// Its name, such as `member_joined`: what `kind` is in JSON.
+    /// The value of `kind` in JSON, such as `member_joined`.
     pub fn name(&self) -> &'static str {
         match self {
             GroupEvent::GroupsLoaded { .. } => "groups_loaded",

@@ -5,7 +5,7 @@ pub const fn block(bytes: usize) -> u64 {
     if bytes == 0 { 0 } else { (bytes + size_of::<usize>()).next_multiple_of(16) as u64 }
 }
 
-/// The bytes of a `Vec<T>` with room for `count` items.
+/// The bytes of a `Vec<T>` with capacity for `count` items.
 pub const fn list<T>(count: usize) -> u64 {
     block(count * size_of::<T>())
 }
@@ -15,7 +15,7 @@ pub const fn shared<T>(count: usize) -> u64 {
     block(count * size_of::<T>() + 2 * size_of::<usize>())
 }
 
-/// The bytes of a `BTreeMap` with `count` entries of type `T`. A node has room for 11, and is at least half full.
+/// The bytes of a `BTreeMap` with `count` entries of type `T`. A node has capacity for 11, and is at least half full.
 pub const fn tree<T>(count: usize) -> u64 {
     let nodes = if count <= 11 { count.div_ceil(11) } else { count.div_ceil(6) + 1 };
     nodes as u64 * block(11 * size_of::<T>() + 16)

@@ -1,4 +1,4 @@
-//! The names of things in a run: moments, nodes and partitions.
+//! Identifiers of moments, nodes and partitions.
 
 use std::cmp::Ordering;
 use std::rc::Rc;
@@ -7,21 +7,20 @@ use serde::Serialize;
 
 use crate::time::Time;
 
-/// A name shared by everything that mentions it.
+/// A reference-counted string that is cheap to clone.
 pub type Name = Rc<str>;
 
-/// A point of a run. Many things can happen at one time; `sequence` counts the queue entries that
-/// have been processed, so it tells them apart.
+/// A point in a run. `sequence` orders things that happen at the same simulated time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, serde::Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Moment {
-    /// Simulated time.
+    /// The simulated time since the start of the run, serialized as milliseconds.
     pub time: Time,
-    /// Entries processed up to and including this one.
+    /// The number of event queue entries processed, including this one.
     pub sequence: u64,
 }
 
-/// Who handles an entry.
+/// The node that handles an event queue entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Target {
     /// The controller.
@@ -30,7 +29,7 @@ pub enum Target {
     Broker(u32),
     /// A producer, by its number.
     Producer(u32),
-    /// A reader, by its number.
+    /// A consumer, by its number.
     Consumer(u32),
     /// A share consumer, by its number.
     Share(u32),
@@ -38,7 +37,7 @@ pub enum Target {
     Admin,
 }
 
-/// Something that takes part.
+/// A node of the simulation: the controller, a broker or a client.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Node"))]
 #[serde(tag = "node", rename_all = "snake_case")]
@@ -47,25 +46,19 @@ pub enum NodeId {
     Controller,
     /// A broker.
     Broker {
-        /// Its `broker.id`.
+        /// The `broker.id`.
         id: u32,
     },
     /// A producer instance.
-    Producer {
-        /// Its name.
-        name: Name,
-    },
-    /// A reader.
-    Consumer {
-        /// Its name.
-        name: Name,
-    },
+    Producer { name: Name },
+    /// A consumer.
+    Consumer { name: Name },
     /// The Admin client behind commands and command-line tools.
     Admin,
 }
 
 impl NodeId {
-    /// Its name in commands, such as `broker-1`.
+    /// The node's name in commands, such as `broker-1`.
     pub fn in_commands(&self) -> String {
         match self {
             NodeId::Controller => "controller".to_string(),
@@ -80,14 +73,13 @@ impl NodeId {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TopicPartition {
-    /// The topic.
     pub topic: Name,
-    /// The partition.
+    /// The partition number.
     pub partition: u32,
 }
 
-/// By topic and number. Whoever looks a partition up nearly always shares the name with the map that has it, and
-/// then its text is not read.
+/// Orders by topic, then partition. A lookup key nearly always shares its `Rc` with the map's key, so comparing
+/// pointers first avoids most string comparisons.
 impl Ord for TopicPartition {
     fn cmp(&self, other: &TopicPartition) -> Ordering {
         let is_same = Rc::ptr_eq(&self.topic, &other.topic);
@@ -103,7 +95,7 @@ impl PartialOrd for TopicPartition {
 }
 
 impl TopicPartition {
-    /// Topic and number out of a name such as `orders-0`, as it is displayed; topics may have dashes themselves.
+    /// Splits a name such as `orders-0` into topic and partition. The topic may itself contain hyphens.
     ///
     /// ```
     /// use protocol::ids::TopicPartition;

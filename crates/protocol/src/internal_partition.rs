@@ -1,6 +1,6 @@
-//! Which partition of an internal topic belongs to a transactional id or to a group.
+//! Maps a transactional id or group id to a partition of an internal topic.
 //!
-//! Who coordinates is the leader of that partition; this file knows no leaders.
+//! The leader of that partition is the coordinator.
 
 use crate::message::ClusterImage;
 
@@ -18,8 +18,7 @@ pub fn partition_for(id: &str, partitions: u32) -> u32 {
     absolute % partitions.max(1)
 }
 
-/// The partition of an internal topic that an id belongs to and its leader, as an image tells them; nothing
-/// if there is no such topic.
+/// The internal topic's partition for `id`, and its leader. Returns `None` if the topic is not in the image.
 pub fn coordinator_of(image: &ClusterImage, topic: &str, id: &str) -> Option<(u32, Option<u32>)> {
     let topic = image.topics.get(topic)?;
     let partition = partition_for(id, topic.partitions.len() as u32);

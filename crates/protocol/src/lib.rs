@@ -1,6 +1,6 @@
 //! The data that the parts of the simulator exchange: ids, errors, records, messages, commands, events and snapshots.
 //!
-//! Nothing here runs a cluster. `engine` re-exports the public part.
+//! `engine` re-exports the public part.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod aborted;

@@ -1,12 +1,12 @@
-//! Every bound of the engine, with its reason.
+//! The engine's limits, each with its reason.
 //!
-//! Kafka's own limits are settings of the nodes and are not here.
+//! Kafka's own limits are configs and are not listed here.
 
-/// Brokers of a scenario: more than fit on a stage.
+/// Brokers in a scenario. This is already more than a view can show.
 pub const BROKERS_MAX: u32 = 64;
 /// Topics at one time.
 pub const TOPICS_MAX: u32 = 256;
-/// Partitions of one topic; Kafka has no bound, the picture has.
+/// Partitions per topic. Kafka has no such limit, but the views need one.
 pub const PARTITIONS_MAX: u32 = 4_096;
 /// Replicas of all partitions of all topics. Every broker's metadata and every checkpoint grows with them.
 pub const REPLICAS_MAX: u64 = 32_768;
@@ -14,13 +14,13 @@ pub const REPLICAS_MAX: u64 = 32_768;
 pub const PRODUCERS_MAX: u32 = 256;
 /// Consumer instances of a run, closed ones included.
 pub const CONSUMERS_MAX: u32 = 256;
-/// Keys of one workload; more belong into the key lab.
+/// Keys per workload. The key lab handles larger sets.
 pub const KEYS_MAX: u64 = 1_000_000;
 /// Records in one burst.
 pub const BURST_MAX: u32 = 100_000;
-/// Bursts in a second: simulated time counts microseconds.
+/// Bursts per second, limited by the microsecond resolution of simulated time.
 pub const RATE_MAX: u32 = 1_000_000;
-/// Records that all workloads together send in one second: simulating that second takes several.
+/// Records per second across all workloads. At this rate, one simulated second takes several real seconds.
 pub const RECORDS_PER_SECOND_MAX: u64 = 2_000_000;
 /// Records that a partition may hold at time 0.
 pub const PRELOAD_RECORDS_MAX: u64 = 1_000_000_000_000;
@@ -36,23 +36,23 @@ pub const COMMANDS_MAX: usize = 10_000;
 pub const BRANCHES_MAX: usize = 32;
 /// Bytes of a key.
 pub const KEY_BYTES_MAX: usize = 1_048_576;
-/// Bytes of a value that are kept as text for showing.
+/// Bytes of a value that are kept as text for display.
 pub const VALUE_TEXT_BYTES_MAX: usize = 1_024;
 /// Entries of the event queue that the tests tolerate: in their runs, more can only be a leak of timers.
 pub const QUEUE_MAX: usize = 4_000_000;
-/// Entries at one instant. Whatever further entries cause takes time.
+/// Queue entries at one instant. Anything that further entries cause is delayed, so that time advances.
 pub const ENTRIES_AT_ONCE_MAX: u64 = 4_000_000;
-/// Entries that cause one another at one instant. Each further link of such a chain takes time.
+/// The length of a causal chain of entries at one instant. Each further entry in the chain is delayed.
 pub const CHAIN_MAX: u32 = 20_000;
-/// Entries without an event that one step of a timeline looks through.
+/// Entries that emit no event that one timeline step may process.
 pub const SILENT_ENTRIES_MAX: u32 = 50_000;
-/// Joins of a consumer that fail at one time before it pauses: more is a loop where the network has no delay.
+/// Failed joins at one instant before a consumer backs off. This breaks retry loops when network latency is zero.
 pub const JOINS_AT_ONCE_MAX: u32 = 8;
 /// Entries between two checkpoints, at least. A seek replays the entries since the last checkpoint.
 pub const CHECKPOINT_ENTRIES: u64 = 2_048;
 /// Bytes of all checkpoints of one timeline; beyond it, those that are closest together are dropped.
 pub const CHECKPOINT_BYTES_MAX: u64 = 128 << 20;
-/// Events of the trace that are kept in memory; older ones are derived again when they are asked for.
+/// Events of the trace that are kept in memory; older ones are recomputed on demand.
 pub const TRACE_EVENTS_MAX: usize = 200_000;
 /// Bytes of those events.
 pub const TRACE_BYTES_MAX: u64 = 32 << 20;
@@ -66,12 +66,12 @@ pub const MARKS_MAX: usize = 2_000;
 pub const FOLLOWER_RECORDS_MAX: usize = 64;
 /// Records of a partition in a snapshot, at most.
 pub const SNAPSHOT_RECORDS_MAX: usize = 10_000;
-/// Records of a partition of `__transaction_state` in a snapshot, at least: a coordinator's lane shows states
-/// whatever is shown of other logs.
+/// The minimum number of records per `__transaction_state` partition in a snapshot, so that a coordinator's lane shows
+/// its states regardless of the limit for other logs.
 pub const STATE_RECORDS_MIN: usize = 512;
 /// The furthest that a simulation may run: 30 days.
 pub const TIME_MAX: crate::time::Time = crate::time::Time(30 * 86_400_000_000);
-/// Keys whose last partition a producer remembers, for telling that a key has moved.
+/// Keys whose last partition a producer remembers, to report that a key has moved.
 pub const KEYS_REMEMBERED_MAX: usize = 1_024;
 /// Configs of one client that its library does not know: each is compared with every known name.
 pub const IGNORED_CONFIGS_MAX: usize = 200;

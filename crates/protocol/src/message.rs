@@ -1,4 +1,4 @@
-//! Requests and responses: what nodes say to each other.
+//! The requests and responses that nodes exchange.
 //!
 //! Simplified: requests are not encoded, and have no headers or API versions. Kafka sends each one as a versioned
 //! binary message.
@@ -43,102 +43,151 @@ pub use transaction::{
 /// The content of a message.
 #[derive(Clone, Debug)]
 pub enum Payload {
-    /// Asks for topics, partitions and leaders. Of `creates` the broker may create what does not exist.
-    Metadata { creates: Vec<Name>, sender: Target },
-    /// The part of the cluster image that was asked for.
-    MetadataResponse { request: u64, image: Rc<ClusterImage> },
-    /// Batches to append, at most one for a partition.
+    /// The broker may auto-create missing topics that are listed in `creates`.
+    Metadata {
+        creates: Vec<Name>,
+        sender: Target,
+    },
+    /// The requested part of the cluster image.
+    MetadataResponse {
+        request: u64,
+        image: Rc<ClusterImage>,
+    },
+    /// Batches to append, at most one per partition.
     Produce(Produce),
-    /// What became of each batch, in the same order.
-    ProduceResponse { request: u64, results: Vec<ProduceResult> },
-    /// Asks for a producer id, or for a newer epoch of one.
+    /// One result per batch, in request order.
+    ProduceResponse {
+        request: u64,
+        results: Vec<ProduceResult>,
+    },
+    /// Requests a producer id or an epoch bump.
     InitProducerId(InitProducerId),
     /// The producer id and its epoch.
-    InitProducerIdResponse { request: u64, result: Result<ProducerIdentity, KafkaError> },
-    /// Asks any broker who coordinates a transactional id or a group.
+    InitProducerIdResponse {
+        request: u64,
+        result: Result<ProducerIdentity, KafkaError>,
+    },
+    /// Can be sent to any broker.
     FindCoordinator(FindCoordinator),
     /// The coordinator's broker id.
-    FindCoordinatorResponse { request: u64, result: Result<u32, KafkaError> },
-    /// Adds partitions to a transaction, or asks whether they are in it.
+    FindCoordinatorResponse {
+        request: u64,
+        result: Result<u32, KafkaError>,
+    },
+    /// Adds partitions to a transaction, or verifies that they are in it.
     AddPartitionsToTxn(AddPartitionsToTxn),
-    /// What came of each.
-    AddPartitionsToTxnResponse { request: u64, results: PartitionResults },
+    AddPartitionsToTxnResponse {
+        request: u64,
+        results: PartitionResults,
+    },
     /// Adds a group's offsets to a transaction.
     AddOffsetsToTxn(AddOffsetsToTxn),
-    /// Whether they were added.
-    AddOffsetsToTxnResponse { request: u64, result: Result<(), KafkaError> },
+    AddOffsetsToTxnResponse {
+        request: u64,
+        result: Result<(), KafkaError>,
+    },
     /// Commits or aborts a transaction.
     EndTxn(EndTxn),
     /// The identity for the next transaction.
-    EndTxnResponse { request: u64, result: Result<ProducerIdentity, KafkaError> },
+    EndTxnResponse {
+        request: u64,
+        result: Result<ProducerIdentity, KafkaError>,
+    },
     /// A coordinator's markers for partitions of one leader. `sender` is a broker or the Admin client.
-    WriteTxnMarkers { markers: Vec<TxnMarkers>, sender: Target },
-    /// For each transaction of the request, what came of each partition.
-    WriteTxnMarkersResponse { request: u64, results: Vec<PartitionResults> },
-    /// Offsets of a group inside a transaction.
+    WriteTxnMarkers {
+        markers: Vec<TxnMarkers>,
+        sender: Target,
+    },
+    /// Per-partition results for each transaction in the request.
+    WriteTxnMarkersResponse {
+        request: u64,
+        results: Vec<PartitionResults>,
+    },
+    /// Commits offsets as part of a transaction.
     TxnOffsetCommit(TxnOffsetCommit),
-    /// What came of each.
-    TxnOffsetCommitResponse { request: u64, results: PartitionResults },
-    /// A member joins a classic group.
+    TxnOffsetCommitResponse {
+        request: u64,
+        results: PartitionResults,
+    },
     JoinGroup(JoinGroup),
-    /// The generation that it belongs to.
     JoinGroupResponse(JoinGroupResponse),
-    /// A member brings the assignment, or asks for its own.
     SyncGroup(SyncGroup),
-    /// Its own assignment.
-    SyncGroupResponse { request: u64, result: Result<Vec<TopicPartition>, KafkaError> },
-    /// A member of a classic group is alive.
+    /// The member's assignment.
+    SyncGroupResponse {
+        request: u64,
+        result: Result<Vec<TopicPartition>, KafkaError>,
+    },
     Heartbeat(Heartbeat),
-    /// Whether it is still one.
-    HeartbeatResponse { request: u64, result: Result<(), KafkaError> },
-    /// Members leave a classic group.
+    HeartbeatResponse {
+        request: u64,
+        result: Result<(), KafkaError>,
+    },
     LeaveGroup(LeaveGroup),
-    /// Whether they were members, by place.
-    LeaveGroupResponse { request: u64, result: Result<Vec<Result<(), KafkaError>>, KafkaError> },
-    /// Offsets of a group.
+    /// One result per member, in request order.
+    LeaveGroupResponse {
+        request: u64,
+        result: Result<Vec<Result<(), KafkaError>>, KafkaError>,
+    },
     OffsetCommit(OffsetCommit),
-    /// What came of each.
-    OffsetCommitResponse { request: u64, results: PartitionResults },
-    /// Asks for the offsets of a group.
+    OffsetCommitResponse {
+        request: u64,
+        results: PartitionResults,
+    },
     OffsetFetch(OffsetFetch),
-    /// The offsets.
-    OffsetFetchResponse { request: u64, result: Result<FetchedOffsets, KafkaError>, leader_epochs: LeaderEpochs },
-    /// A member of the consumer protocol tells what changed.
+    OffsetFetchResponse {
+        request: u64,
+        result: Result<FetchedOffsets, KafkaError>,
+        leader_epochs: LeaderEpochs,
+    },
     ConsumerGroupHeartbeat(ConsumerGroupHeartbeat),
-    /// Its epoch, and what it shall own.
-    ConsumerGroupHeartbeatResponse { request: u64, result: Result<MemberHeartbeat, KafkaError> },
-    /// A member of a share group is alive.
+    ConsumerGroupHeartbeatResponse {
+        request: u64,
+        result: Result<MemberHeartbeat, KafkaError>,
+    },
     ShareGroupHeartbeat(ShareGroupHeartbeat),
-    /// Its epoch, and what it may fetch from.
-    ShareGroupHeartbeatResponse { request: u64, result: Result<MemberHeartbeat, KafkaError> },
-    /// A member of a share group fetches.
+    ShareGroupHeartbeatResponse {
+        request: u64,
+        result: Result<MemberHeartbeat, KafkaError>,
+    },
     ShareFetch(ShareFetch),
-    /// Records that are locked for it.
-    ShareFetchResponse { request: u64, result: Result<ShareFetched, KafkaError> },
-    /// A member of a share group acknowledges.
+    ShareFetchResponse {
+        request: u64,
+        result: Result<ShareFetched, KafkaError>,
+    },
     ShareAcknowledge(ShareAcknowledge),
-    /// What came of it.
-    ShareAcknowledgeResponse { request: u64, result: Result<PartitionResults, KafkaError> },
-    /// The state of a share partition is asked for, or given.
+    ShareAcknowledgeResponse {
+        request: u64,
+        result: Result<PartitionResults, KafkaError>,
+    },
+    /// Initializes, reads, writes or deletes a share partition's state.
     ShareState(ShareStateRequest),
-    /// The state, where it was asked for.
-    ShareStateResponse { request: u64, result: Result<Option<Rc<ShareState>>, KafkaError> },
+    /// Contains the state if the request was a read.
+    ShareStateResponse {
+        request: u64,
+        result: Result<Option<Rc<ShareState>>, KafkaError>,
+    },
     /// The Admin client sets start offsets of a share group.
     AlterShareOffsets(AlterShareOffsets),
-    /// The Admin client deletes the states of a share group in topics.
+    /// The Admin client deletes a share group's state for some topics.
     DeleteShareOffsets(DeleteShareOffsets),
-    /// What came of either.
-    ShareOffsetsResponse { request: u64, result: Result<PartitionResults, KafkaError> },
+    /// The response to `AlterShareOffsets` or `DeleteShareOffsets`.
+    ShareOffsetsResponse {
+        request: u64,
+        result: Result<PartitionResults, KafkaError>,
+    },
     /// The Admin client deletes a group.
     DeleteGroup(DeleteGroup),
-    /// Whether it is deleted.
-    DeleteGroupResponse { request: u64, result: Result<(), KafkaError> },
+    DeleteGroupResponse {
+        request: u64,
+        result: Result<(), KafkaError>,
+    },
     /// The Admin client deletes offsets of a group.
     OffsetDelete(OffsetDelete),
-    /// What came of each.
-    OffsetDeleteResponse { request: u64, result: Result<PartitionResults, KafkaError> },
-    /// A reader asks for records from these offsets on. A new request of a reader replaces the one that
-    /// may still wait at the broker.
+    OffsetDeleteResponse {
+        request: u64,
+        result: Result<PartitionResults, KafkaError>,
+    },
+    /// A consumer's Fetch request. It replaces any fetch from the same consumer that is still waiting at the broker.
     Fetch {
         /// Sorted by partition.
         from: Vec<(TopicPartition, u64)>,
@@ -151,31 +200,55 @@ pub enum Payload {
         is_committed_only: bool,
     },
     /// Batches and high watermarks, or errors.
-    FetchResponse { request: u64, partitions: Vec<FetchedPartition> },
-    /// A reader asks where a log begins or ends.
-    ListOffsets { partitions: Vec<TopicPartition>, at: OffsetSpec, sender: u32 },
-    /// The offsets.
-    ListOffsetsResponse { request: u64, offsets: Vec<(TopicPartition, Result<u64, KafkaError>)> },
-    /// A follower asks its leader for what comes next.
+    FetchResponse {
+        request: u64,
+        partitions: Vec<FetchedPartition>,
+    },
+    ListOffsets {
+        partitions: Vec<TopicPartition>,
+        at: OffsetSpec,
+        sender: u32,
+    },
+    ListOffsetsResponse {
+        request: u64,
+        offsets: Vec<(TopicPartition, Result<u64, KafkaError>)>,
+    },
+    /// A follower's Fetch request.
     ReplicaFetch(ReplicaFetch),
-    /// What comes next, for the partitions that have something to tell.
-    ReplicaFetchResponse { request: u64, partitions: Vec<ReplicaFetched> },
-    /// A leader proposes a new in-sync set.
+    /// Contains only the partitions that have new data, changed offsets or an error.
+    ReplicaFetchResponse {
+        request: u64,
+        partitions: Vec<ReplicaFetched>,
+    },
+    /// A leader proposes an ISR change.
     AlterPartition(AlterPartition),
-    /// The controller took it, or did not.
-    AlterPartitionResponse { request: u64, partition: TopicPartition, result: Result<PartitionImage, KafkaError> },
-    /// A broker's process has started and joins. `is_clean`: it found its clean-shutdown marker.
-    BrokerRegistration { broker: u32, is_clean: bool },
-    /// The controller's answer: the broker's epoch.
-    BrokerRegistrationResponse { broker_epoch: u64 },
-    /// A broker wants to shut down in order.
-    ControlledShutdown { broker: u32 },
-    /// It leads nothing any more and may stop.
+    AlterPartitionResponse {
+        request: u64,
+        partition: TopicPartition,
+        result: Result<PartitionImage, KafkaError>,
+    },
+    /// Sent when a broker starts. `is_clean` is true if it found its clean-shutdown marker.
+    BrokerRegistration {
+        broker: u32,
+        is_clean: bool,
+    },
+    BrokerRegistrationResponse {
+        broker_epoch: u64,
+    },
+    /// A broker requests a controlled shutdown.
+    ControlledShutdown {
+        broker: u32,
+    },
+    /// The broker no longer leads any partition and may stop.
     ControlledShutdownResponse,
     /// A change of the cluster by the Admin client.
     Admin(AdminRequest),
-    /// Whether it was accepted, as a whole and for each partition.
-    AdminResponse { request: u64, result: Result<(), KafkaError>, partitions: Vec<PartitionOutcome> },
+    /// The top-level result and the per-partition results.
+    AdminResponse {
+        request: u64,
+        result: Result<(), KafkaError>,
+        partitions: Vec<PartitionOutcome>,
+    },
     /// The controller's latest image for the brokers.
     Image(Rc<ClusterImage>),
 }
@@ -194,7 +267,7 @@ impl Payload {
         crate::heap::shared::<Payload>(1) + crate::heap::shared::<crate::event::MessageView>(1) + items as u64 * 64
     }
 
-    /// Who waits for the answer, where the request says it.
+    /// The node that expects the response, if the request identifies it.
     pub fn sender(&self) -> Option<Target> {
         match self {
             Payload::Metadata { sender, .. } | Payload::WriteTxnMarkers { sender, .. } => Some(*sender),
@@ -226,7 +299,7 @@ impl Payload {
         }
     }
 
-    /// The API version of a request whose answer depends on it.
+    /// The API version, for requests whose handling depends on it.
     pub fn version(&self) -> Option<u16> {
         match self {
             Payload::Produce(produce) => Some(produce.version),
@@ -237,7 +310,7 @@ impl Payload {
         }
     }
 
-    /// Which end of a transaction is asked for.
+    /// Whether an EndTxn or WriteTxnMarkers request commits or aborts.
     pub fn end(&self) -> Option<MarkerKind> {
         match self {
             Payload::EndTxn(asked) => Some(asked.end),
@@ -246,7 +319,7 @@ impl Payload {
         }
     }
 
-    /// Partitions that get a marker.
+    /// The partitions to which a WriteTxnMarkers request writes markers.
     pub fn markers(&self) -> Vec<TopicPartition> {
         match self {
             Payload::WriteTxnMarkers { markers, .. } => {
@@ -257,12 +330,11 @@ impl Payload {
     }
 }
 
-/// Produce.
 #[derive(Clone, Debug)]
 pub struct Produce {
     pub acks: Acks,
     pub batches: Vec<ProduceBatch>,
-    /// A producer, or the Admin client for a request of a chosen version.
+    /// A producer, or the Admin client for a raw request.
     pub sender: Target,
     pub timeout: Duration,
     /// The transactional id, if the batches belong to a transaction.
@@ -274,30 +346,28 @@ pub struct Produce {
 /// The base offset of an appended batch, if the leader knows it, or why the batch was rejected.
 pub type ProduceResult = Result<Option<u64>, AppendError>;
 
-/// A batch on its way to the leader.
+/// A batch in a Produce request.
 #[derive(Clone, Debug)]
 pub struct ProduceBatch {
     pub view: BatchView,
-    /// Of an idempotent producer: who sends it, and its first sequence.
+    /// Set by idempotent producers.
     pub stamp: Option<ProducerStamp>,
 }
 
-/// A follower's Fetch. Incremental fetch sessions (KIP-227): only what changed since the last request
-/// of the session is in it.
+/// A follower's Fetch request. It is incremental (KIP-227): it lists only changes since the session's last request.
 #[derive(Clone, Debug)]
 pub struct ReplicaFetch {
-    /// The follower.
     pub replica: u32,
     pub broker_epoch: u64,
-    /// The first request of a session names everything; the leader forgets what it knew.
+    /// A full fetch lists every partition and replaces the leader's session state.
     pub is_full: bool,
-    /// It is answered at once, even if there is nothing to tell.
+    /// The leader responds immediately, even if it has no new data.
     pub is_once: bool,
     pub partitions: Vec<ReplicaFetchPartition>,
     pub forgotten: Vec<TopicPartition>,
 }
 
-/// Where a follower stands in a partition.
+/// A follower's fetch position in one partition.
 #[derive(Clone, Debug)]
 pub struct ReplicaFetchPartition {
     pub partition: TopicPartition,
@@ -309,7 +379,7 @@ pub struct ReplicaFetchPartition {
     pub log_start_offset: u64,
 }
 
-/// What a leader tells a follower about a partition.
+/// One partition of the response to a follower's fetch.
 #[derive(Clone, Debug)]
 pub struct ReplicaFetched {
     pub partition: TopicPartition,
@@ -318,9 +388,9 @@ pub struct ReplicaFetched {
 
 #[derive(Clone, Debug)]
 pub enum ReplicaResponse {
-    /// Batches (perhaps none), the leader's offsets, and what it has copied to remote storage.
+    /// Zero or more batches, the leader's offsets, and the metadata of its remote segments.
     Records { batches: Vec<Rc<Batch>>, high_watermark: u64, log_start_offset: u64, remote: RemoteMetadata },
-    /// The follower's log parts from the leader's after the end of this epoch.
+    /// The follower's log diverges from the leader's after the end of this epoch.
     Diverging { epoch: u32, end_offset: u64 },
     /// The fetch offset is outside the leader's log.
     OutOfRange { log_start_offset: u64, log_end_offset: u64 },
@@ -336,51 +406,51 @@ pub struct AlterPartition {
     pub partition: TopicPartition,
     pub leader_epoch: u32,
     pub partition_epoch: u32,
-    /// The members with the broker epochs that the leader saw them with.
+    /// The proposed ISR, as pairs of broker id and the broker epoch that the leader last saw.
     pub isr: Vec<(u32, u64)>,
-    /// The unclean election is settled.
+    /// Whether the leader has recovered from an unclean election.
     pub is_recovered: bool,
 }
 
 /// How many replicas must have a batch before it is acknowledged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Acks {
-    /// Nobody answers.
+    /// `acks=0`: the broker sends no response.
     None,
-    /// The leader.
+    /// `acks=1`: only the leader.
     Leader,
-    /// All in-sync replicas.
+    /// `acks=all`: all in-sync replicas.
     All,
 }
 
-/// How much a reader wants in one answer.
+/// The size and time limits of a consumer's fetch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FetchLimits {
-    /// `fetch.min.bytes`: the broker waits until there is this much ...
+    /// `fetch.min.bytes`.
     pub bytes_min: u32,
-    /// ... but not longer than `fetch.max.wait.ms`, if there is something.
+    /// `fetch.max.wait.ms`: how long the broker waits for `bytes_min` if some data is available.
     pub wait_max: Duration,
-    /// `max.partition.fetch.bytes`: at most this much of one partition, and at least one batch.
+    /// `max.partition.fetch.bytes`. The first batch may exceed it.
     pub partition_bytes_max: u32,
-    /// `fetch.max.bytes`: at most this much in all, and at least one batch.
+    /// `fetch.max.bytes`. The first batch may exceed it.
     pub bytes_max: u32,
 }
 
-/// Which offset a reader asks for.
+/// The offset that a ListOffsets request looks up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum OffsetSpec {
-    /// The log start.
+    /// The log start offset.
     Earliest,
     /// The high watermark.
     Latest,
-    /// The same for readers of committed data: the last stable offset.
+    /// The last stable offset, which is the latest offset for `read_committed` consumers.
     LastStable,
     /// The first record that is not older than a timestamp, in milliseconds after the start of the run; the high
     /// watermark if there is none.
     Since(i64),
 }
 
-/// What the Admin client can ask for.
+/// A request from the Admin client.
 #[derive(Clone, Debug)]
 pub enum AdminRequest {
     /// CreateTopics with one topic.
@@ -389,26 +459,24 @@ pub enum AdminRequest {
     CreatePartitions { topic: Name, partitions: i32, assignment: Option<Vec<Vec<u32>>> },
     /// DeleteTopics with one topic.
     DeleteTopic { topic: Name },
-    /// IncrementalAlterConfigs of one resource; no value takes the setting away.
+    /// IncrementalAlterConfigs for one resource. A value of `None` deletes the config.
     AlterConfigs { resource: ConfigResource, changes: Vec<(Name, Option<Name>)> },
     /// DeleteRecords of one partition, handled by its leader. -1 stands for the high watermark.
     DeleteRecords { partition: TopicPartition, before_offset: i64 },
-    /// AlterPartitionReassignments; no replicas cancels.
+    /// AlterPartitionReassignments. `None` instead of replicas cancels a reassignment.
     AlterReassignments { changes: Vec<(TopicPartition, Option<Vec<u32>>)>, allow_factor_change: bool },
-    /// ElectLeaders; no partitions means all.
+    /// ElectLeaders. `None` means all partitions.
     ElectLeaders { election: ElectionKind, partitions: Option<Vec<TopicPartition>> },
 }
 
-/// Whose settings.
+/// The resource whose configs are changed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ConfigResource {
-    /// A topic's own.
     Topic(Name),
-    /// Dynamic settings of one broker.
+    /// Dynamic configs of one broker.
     Broker(u32),
     /// Dynamic defaults of all brokers.
     Brokers,
-    /// A group's own.
     Group(Name),
     /// Client quotas; each key names its entity.
     Quotas,
@@ -421,25 +489,25 @@ pub struct NewTopic {
     pub partitions: i32,
     pub replication_factor: i32,
     pub assignment: Option<Vec<Vec<u32>>>,
-    /// A random one by default.
+    /// Random by default.
     pub topic_id: Option<Name>,
     pub configs: BTreeMap<Name, Name>,
 }
 
-/// Records of one partition in a reader's fetch answer.
+/// One partition of the response to a consumer's fetch.
 #[derive(Clone, Debug)]
 pub struct FetchedPartition {
     pub partition: TopicPartition,
     pub high_watermark: u64,
     pub last_stable_offset: u64,
-    /// Aborted transactions among the batches, for readers of committed data: producer id and first offset.
+    /// Aborted transactions among the batches, for `read_committed` consumers: producer id and first offset.
     pub aborted: Vec<(u64, u64)>,
     pub batches: Vec<Rc<Batch>>,
     /// OFFSET_OUT_OF_RANGE, NOT_LEADER_OR_FOLLOWER ...
     pub error: Option<KafkaError>,
     /// Read from this follower from now on (KIP-392).
     pub preferred_read_replica: Option<u32>,
-    /// The log does not continue what the consumer has read: their last common epoch, and where it ends.
+    /// Set if the log diverges from what the consumer has read: the last common epoch and its end offset.
     pub diverging: Option<EpochOffset>,
 }
 
@@ -450,26 +518,24 @@ pub struct EpochOffset {
     pub offset: u64,
 }
 
-/// What the controller knows, as brokers and clients see it. Never changed, only replaced; a topic that
-/// did not change is the same `Rc` in the next image.
+/// An immutable snapshot of the cluster metadata, published by the controller to brokers and clients. An unchanged
+/// topic keeps the same `Rc` in the next image.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ClusterImage {
-    /// Counts what the controller has published. Brokers read the metadata log in its order, so none goes back.
+    /// Incremented for each published image. Brokers read the metadata log in order, so they never apply an older one.
     pub version: u64,
     pub topics: BTreeMap<Name, Rc<TopicImage>>,
     /// All registered brokers, by id.
     pub brokers: BTreeMap<u32, BrokerImage>,
     /// Dynamic defaults of all brokers.
     pub broker_defaults: Rc<BTreeMap<Name, Name>>,
-    /// Dynamic settings of single brokers.
+    /// Dynamic per-broker configs.
     pub broker_configs: Rc<BTreeMap<u32, BTreeMap<Name, Name>>>,
-    /// Settings of groups.
     pub group_configs: Rc<BTreeMap<Name, BTreeMap<Name, Name>>>,
     /// Client quotas by key.
     pub quotas: Rc<BTreeMap<Name, Name>>,
 }
 
-/// A broker of the image.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BrokerImage {
     pub rack: Option<Name>,
@@ -478,7 +544,6 @@ pub struct BrokerImage {
     pub is_shutting_down: bool,
 }
 
-/// A topic of the image.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TopicImage {
     /// Order of creation.
@@ -489,20 +554,19 @@ pub struct TopicImage {
     pub partitions: SharedList<PartitionImage>,
 }
 
-/// A partition of the image.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct PartitionImage {
     pub leader: Option<u32>,
     pub leader_epoch: u32,
     pub partition_epoch: u32,
-    /// The preferred leader first; during a reassignment the target's, then those to be removed.
+    /// The preferred leader comes first. During a reassignment, the target replicas precede those being removed.
     pub replicas: Vec<u32>,
     pub isr: Vec<u32>,
     pub elr: Vec<u32>,
     pub last_known_elr: Vec<u32>,
     pub adding: Vec<u32>,
     pub removing: Vec<u32>,
-    /// An unclean election that the leader has not settled yet.
+    /// Whether the leader is still recovering from an unclean election.
     pub is_recovering: bool,
 }
 

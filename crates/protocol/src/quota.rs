@@ -157,7 +157,6 @@ pub fn is_address(name: &str) -> bool {
 /// The quotas of one entity.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quotas {
-    /// Whose they are.
     pub entity: Entity,
     /// Names and values in name order. A value is written as Java prints a double, such as `1024.0`.
     pub values: Vec<(String, String)>,

@@ -1,7 +1,7 @@
 //! Parses the RE2/J patterns that the broker evaluates, and translates them for `regex_lite`.
 //!
-//! Follows the syntax of RE2/J 1.8, which Kafka 4.3.1 uses, and its words for what is wrong. A pattern has to match
-//! a whole name. Deliberately not here: groups and what they capture, greedy or not; nobody asks for that.
+//! Follows the syntax and error messages of RE2/J 1.8, which Kafka 4.3.1 uses. A pattern must match a whole name, so
+//! captures and greediness are irrelevant and are not represented.
 
 mod parse;
 
@@ -9,32 +9,32 @@ pub use parse::check;
 
 use crate::topic_names::NAME_LENGTH_MAX;
 
-/// One step of a pattern.
+/// A node of a pattern's syntax tree.
 #[derive(Clone, Debug, PartialEq)]
 enum Node {
-    /// A character out of a set.
+    /// Any one character from a set.
     One(Set),
     /// The start of the text.
     Start,
-    /// Its end.
+    /// The end of the text.
     End,
-    /// A word begins or ends here, or does not.
+    /// A word boundary (`\b`) or its negation (`\B`).
     Boundary { is_one: bool },
-    /// One after the other; nothing matches the empty text.
+    /// Concatenation. An empty list matches the empty string.
     All(Vec<Node>),
-    /// One of them.
+    /// Alternation.
     Any(Vec<Node>),
-    /// As often as `min`, and at most as often as `max`.
+    /// Between `min` and `max` repetitions.
     Repeat { node: Box<Node>, min: u32, max: Option<u32> },
 }
 
 /// A set of characters.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Set {
-    /// First and last, both in it.
+    /// Inclusive ranges.
     ranges: Vec<(char, char)>,
     is_negated: bool,
-    /// Upper and lower case of ASCII letters are one.
+    /// Whether ASCII letters match case-insensitively.
     is_folded: bool,
 }
 
@@ -46,7 +46,7 @@ impl Set {
     }
 }
 
-/// The same pattern in the syntax of `regex_lite`, as far as topic names can tell them apart.
+/// Translates a pattern into `regex_lite` syntax. The result is equivalent for valid topic names.
 pub(crate) fn translate(text: &str) -> Result<String, &'static str> {
     parse::parse(text).map(|node| node.translate())
 }

@@ -1,6 +1,4 @@
-//! Records as events tell them, and why each goes to its partition.
-//!
-//! Sizes in bytes and offsets are the log's business.
+//! Records, and the decisions that assign them to partitions.
 
 pub mod internal;
 
@@ -13,70 +11,70 @@ use crate::ids::Name;
 use crate::record::internal::InternalRecord;
 use crate::time::Time;
 
-/// One record on its way or in a log, as the picture shows it. Shared, never copied.
+/// A record, in flight or in a log. It is shared rather than copied.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "KafkaRecord"))]
 pub struct Record {
-    /// Unique in a run: the producer's number and the record's number there.
+    /// Unique within a run.
     pub id: RecordId,
-    /// The producer instance that sent it.
+    /// The name of the producer that sent the record.
     pub producer: Name,
-    /// The key's bytes, serialized in hex. A record without a key has none.
+    /// The key's bytes, serialized as hex. Null if the record has no key.
     #[serde(serialize_with = "hex_option")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub key: Option<Rc<[u8]>>,
-    /// The key as text to show: UTF-8 if it is, else hex with `0x`.
+    /// The key for display: as text if it is valid UTF-8, otherwise as hex prefixed with `0x`.
     pub key_text: Option<Name>,
-    /// The value as text, at most [`crate::limits::VALUE_TEXT_BYTES_MAX`] bytes of it; absent for a null value.
+    /// The value as text, truncated to 1,024 bytes. Null for a tombstone.
     pub value: Option<Name>,
-    /// The value's real size in bytes.
+    /// The size of the untruncated value, in bytes.
     pub value_size: u32,
-    /// When the application called `send`.
+    /// When the application called `send`, in milliseconds of simulated time.
     pub timestamp: Time,
-    /// Its timestamp in Kafka's sense (CreateTime): milliseconds after the start of the run, negative before it.
+    /// The Kafka timestamp (`CreateTime`), in milliseconds after the start of the run. It may be negative.
     pub create_time: i64,
-    /// Its headers, in order.
+    /// The headers in order, as pairs of name and value.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub headers: Option<Rc<[(Name, Name)]>>,
-    /// Number of a `send` command that asked for it, if one did.
+    /// The number of the `send` command that created the record, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub command: Option<u64>,
-    /// What it holds if it is one of Kafka's own.
+    /// The decoded content of a record in an internal topic.
     #[serde(skip)]
     pub internal: Option<Rc<InternalRecord>>,
 }
 
-/// The name of a record in a run.
+/// Identifies a record within a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct RecordId {
-    /// Number of the producer instance, in order of creation.
+    /// The index of the producer instance, in order of creation.
     pub producer: u32,
-    /// Number of the record at that instance, from 0.
+    /// The record's index among that producer's records, starting at 0.
     pub number: u64,
 }
 
-/// Why a record goes to its partition.
+/// How the record's partition was chosen.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "rule", rename_all = "snake_case")]
 pub enum Decision {
-    /// The application named the partition.
+    /// The application specified the partition.
     Explicit,
-    /// The key's bytes decide.
+    /// The partition was computed from the key.
     Hashed {
-        /// The whole arithmetic. Serialized in short: function, raw hash, sign rule, partition, sentence.
+        /// The calculation. It is serialized as a summary: hash function, raw hash, sign rule, partition and sentence.
         #[serde(serialize_with = "in_short")]
         #[cfg_attr(feature = "schema", schemars(schema_with = "crate::schema::anything"))]
         explanation: Rc<Explanation>,
     },
-    /// The client's rule for records without a (usable) key.
+    /// The client used its strategy for records whose key is missing or ignored.
     Keyless {
-        /// The partition count it chose from.
+        /// The number of partitions to choose from.
         partitions: u32,
-        /// Bytes sent to this partition since the last switch, where the rule counts bytes.
+        /// The bytes sent to this partition since the last switch, if the strategy counts bytes.
         produced_bytes: u32,
-        /// Bytes at which it may move on, where the rule counts bytes; else 0.
+        /// The byte count at which the producer may switch partitions, or 0 if the strategy does not count bytes.
         threshold_bytes: u32,
     },
 }

@@ -1,6 +1,6 @@
-//! What exists at time 0, as data: cluster, topics, producers, consumers and network.
+//! Scenarios: the cluster, topics, clients and network at time 0.
 //!
-//! This file holds the shape only. The engine's `Plan` validates it, once; nothing here runs.
+//! The engine's `Plan` validates them.
 
 mod script;
 
@@ -200,7 +200,7 @@ pub struct Network {
     pub delay: Duration,
 }
 
-// By hand, because an untagged enum forgets which field of which broker was wrong.
+// Implemented manually, because an untagged enum's error would not identify the broker or field that is invalid.
 impl<'de> Deserialize<'de> for Brokers {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Brokers, D::Error> {
         deserializer.deserialize_any(BrokersVisitor)
@@ -238,7 +238,7 @@ impl Default for Brokers {
 }
 
 impl Scenario {
-    /// A cluster of that many brokers with nothing on it.
+    /// A cluster with no topics or clients.
     pub fn empty(brokers: u32) -> Scenario {
         Scenario {
             name: "empty".to_string(),

@@ -1,4 +1,4 @@
-//! JSON Schemas of the types that serialize themselves by hand. All other schemas are derived.
+//! JSON Schemas of the types with custom serialization. All other schemas are derived.
 
 use std::borrow::Cow;
 
@@ -7,7 +7,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use crate::size::Bytes;
 use crate::time::{Duration, Time};
 
-/// A number and a unit. Which units exist is left to the reader of the file, which accepts many spellings.
+/// A number and a unit. The unit is validated by the parser, which accepts many spellings.
 const WITH_UNIT: &str = "^ *[0-9.,]+ *[^0-9., ]+ *$";
 
 macro_rules! inline_schema {

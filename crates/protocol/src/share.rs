@@ -1,7 +1,7 @@
-//! The words of share groups (KIP-932): states of records, acknowledgements, and what happened to records and members.
+//! Record states, acknowledgements and events of share groups (KIP-932).
 //!
-//! Plain values for events, snapshots and messages. Who decides what is in `broker`, `coordinator::shares` and
-//! `clients::share_consumer`. Joining, leaving and assignments are told as [`crate::group::GroupEvent`].
+//! The logic is in `broker`, `coordinator::shares` and `clients::share_consumer`. Membership and assignment changes are
+//! emitted as [`crate::group::GroupEvent`].
 
 use std::rc::Rc;
 
@@ -29,7 +29,7 @@ pub enum AcknowledgeType {
 }
 
 impl AcknowledgeType {
-    /// Its name as the client writes it.
+    /// The name in the Java client.
     pub fn name(self) -> &'static str {
         match self {
             AcknowledgeType::Accept => "ACCEPT",
@@ -40,221 +40,197 @@ impl AcknowledgeType {
     }
 }
 
-/// Why nobody gets a record any more.
+/// Why a record was archived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ArchiveReason {
-    /// A member rejected it.
+    /// A member rejected the record.
     Rejected,
-    /// It was delivered as often as `share.delivery.count.limit` allows.
+    /// The record reached `share.delivery.count.limit`.
     DeliveryLimit,
-    /// The log does not have it any more.
+    /// The log start offset moved past the record.
     LogStartMoved,
-    /// There is nothing to deliver at its offset: a marker, or a record of an aborted transaction.
+    /// The offset holds a transaction marker or a record of an aborted transaction.
     NotForReaders,
 }
 
-/// A record as a member got it.
+/// A record delivered to a share consumer.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct DeliveredRecord {
-    /// The partition.
     #[serde(flatten)]
     pub partition: TopicPartition,
-    /// Its offset.
     pub offset: u64,
-    /// How often it was delivered, this time included (`ConsumerRecord.deliveryCount`).
+    /// The number of deliveries, including this one (`ConsumerRecord.deliveryCount`).
     pub delivery_count: u16,
-    /// The record; absent for one without content, as scenarios may have at time 0.
+    /// Absent for a preloaded filler record.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub record: Option<Rc<Record>>,
 }
 
-/// What became of the acknowledgements for one partition.
+/// The result of the acknowledgements for one partition.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct AcknowledgementResult {
-    /// The partition.
     #[serde(flatten)]
     pub partition: TopicPartition,
     /// Offsets that were acknowledged, in order.
     pub offsets: Vec<u64>,
-    /// Why they do not count, if they do not.
+    /// The error, if the acknowledgements failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<KafkaError>,
 }
 
-/// Records of one share partition that are next to each other and were treated alike.
+/// An inclusive range of offsets in one share partition.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct RecordRange {
-    /// The leader of the partition.
+    /// The leader's broker id.
     pub broker: u32,
-    /// The share group.
     pub group: Name,
-    /// The partition.
     #[serde(flatten)]
     pub partition: TopicPartition,
-    /// The first offset.
     pub first_offset: u64,
-    /// The last offset.
     pub last_offset: u64,
 }
 
-/// What happened to share groups: at leaders, at share coordinators, and at members.
+/// A share group event, emitted by a partition leader, a coordinator or a member.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum ShareEvent {
-    /// A share coordinator read its part of `__share_group_state`.
+    /// A share coordinator loaded a partition of `__share_group_state`.
     ShareCoordinatorLoaded {
-        /// The broker.
+        /// The broker id.
         broker: u32,
         /// The partition of `__share_group_state`.
         partition: u32,
-        /// How many share partitions it knows.
+        /// The number of share partitions loaded.
         share_partitions: u32,
     },
-    /// The group coordinator has had share partitions initialized: they can be assigned from now on.
+    /// The group coordinator initialized share partitions, which can now be assigned.
     SharePartitionsInitialized {
-        /// The group coordinator.
+        /// The group coordinator's broker id.
         broker: u32,
-        /// The share group.
         group: Name,
-        /// The partitions.
         partitions: Vec<TopicPartition>,
     },
-    /// A leader has read the state of a share partition, and delivers from now on.
+    /// A leader loaded a share partition's state and can now deliver its records.
     SharePartitionOpened {
-        /// The leader.
+        /// The leader's broker id.
         broker: u32,
-        /// The share group.
         group: Name,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// The first offset that matters.
+        /// The share-partition start offset (SPSO).
         start_offset: u64,
-        /// Records above it that have a state already.
+        /// The number of records from the start offset onward that already have a state.
         in_flight: u32,
     },
-    /// Records are locked for a member and on their way to it. AVAILABLE to ACQUIRED.
+    /// A member acquired records, which moved from AVAILABLE to ACQUIRED.
     RecordsAcquired {
-        /// Which.
         #[serde(flatten)]
         range: RecordRange,
         /// The member's id.
         member: Name,
-        /// How often they were delivered, this time included.
+        /// The number of deliveries, including this one (`ConsumerRecord.deliveryCount`).
         delivery_count: u16,
         /// When the locks expire.
         locked_until: Time,
     },
-    /// An acknowledgement counts: it is written in `__share_group_state`; RENEW counts without being written.
+    /// An acknowledgement took effect after being written to `__share_group_state`. RENEW takes effect without a write.
     RecordsAcknowledged {
-        /// Which.
         #[serde(flatten)]
         range: RecordRange,
         /// The member's id.
         member: Name,
-        /// What it said.
         acknowledgement: AcknowledgeType,
     },
-    /// A member did not acknowledge in time: the records are AVAILABLE again, or ARCHIVED at the limit.
+    /// A member did not acknowledge in time: the records are AVAILABLE again, or ARCHIVED if they reached the delivery
+    /// limit.
     LocksExpired {
-        /// Which.
         #[serde(flatten)]
         range: RecordRange,
         /// The member's id.
         member: Name,
     },
-    /// A member's share session ended while it held records: they are AVAILABLE again, or ARCHIVED at the limit.
+    /// A member's share session ended while it held records: they are AVAILABLE again, or ARCHIVED if they reached the
+    /// delivery limit.
     LocksReleased {
-        /// Which.
         #[serde(flatten)]
         range: RecordRange,
         /// The member's id.
         member: Name,
     },
-    /// Nobody gets these records any more.
+    /// Records were archived and will not be delivered again.
     RecordsArchived {
-        /// Which.
         #[serde(flatten)]
         range: RecordRange,
-        /// Why.
         reason: ArchiveReason,
     },
-    /// A share coordinator has written the state of a share partition.
+    /// A share coordinator persisted a share partition's state.
     ShareStateWritten {
-        /// The share coordinator.
+        /// The share coordinator's broker id.
         broker: u32,
-        /// The share group.
         group: Name,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// The start offset as it was when the leader wrote; it moves on afterward.
+        /// The start offset at the time of the write. The leader advances it afterward.
         start_offset: u64,
-        /// Records above it that are done or archived.
+        /// The number of acknowledged or archived records at or above the start offset.
         delivery_complete_count: u64,
     },
-    /// Everything below is done or archived.
+    /// A share partition's start offset advanced. All records below it are acknowledged or archived.
     ShareStartOffsetMoved {
-        /// The leader.
+        /// The leader's broker id.
         broker: u32,
-        /// The share group.
         group: Name,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// The start offset before.
+        /// The previous start offset.
         before: u64,
-        /// The start offset now.
+        /// The new start offset.
         start_offset: u64,
     },
     /// `poll` returned records.
     RecordsPolled {
-        /// The member.
+        /// The share consumer's name.
         consumer: Name,
-        /// The records, in order; never none.
+        /// The records in order. Never empty.
         records: Vec<DeliveredRecord>,
     },
-    /// The application works on a record from now on.
+    /// The application started processing a record.
     RecordWorkStarted {
-        /// The member.
+        /// The share consumer's name.
         consumer: Name,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// The record.
         offset: u64,
-        /// When it will be done.
+        /// When processing will finish.
         until: Time,
     },
-    /// `acknowledge` was called, or the implicit mode accepts. It counts when [`ShareEvent::RecordsAcknowledged`] tells.
+    /// The application called `acknowledge`, or a record was accepted implicitly. A `records_acknowledged` event
+    /// follows when the acknowledgement takes effect.
     AcknowledgementChosen {
-        /// The member.
+        /// The share consumer's name.
         consumer: Name,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
-        /// The record.
         offset: u64,
-        /// What the application says.
         acknowledgement: AcknowledgeType,
     },
-    /// The member learned what became of its acknowledgements.
+    /// A share consumer received the results of its acknowledgements.
     AcknowledgementsReturned {
-        /// The member.
+        /// The share consumer's name.
         consumer: Name,
-        /// By partition.
+        /// One result per partition.
         results: Vec<AcknowledgementResult>,
     },
 }
 
 impl ShareEvent {
-    /// Its name, such as `records_acquired`: what `kind` is in JSON.
+    /// The value of `kind` in JSON, such as `records_acquired`.
     pub fn name(&self) -> &'static str {
         match self {
             ShareEvent::ShareCoordinatorLoaded { .. } => "share_coordinator_loaded",

@@ -6,7 +6,7 @@ use std::rc::Rc;
 /// Items that are copied together when one of them changes.
 const CHUNK: usize = 32;
 
-/// The list. Every chunk but the last is full.
+/// Every chunk but the last is full.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SharedList<T> {
     chunks: Vec<Rc<Vec<T>>>,
@@ -20,22 +20,18 @@ pub struct Iter<'a, T> {
 }
 
 impl<T> SharedList<T> {
-    /// The number of items.
     pub fn len(&self) -> usize {
         self.chunks.last().map_or(0, |last| (self.chunks.len() - 1) * CHUNK + last.len())
     }
 
-    /// Whether there are no items.
     pub fn is_empty(&self) -> bool {
         self.chunks.is_empty()
     }
 
-    /// The item at an index.
     pub fn get(&self, index: usize) -> Option<&T> {
         self.chunks.get(index / CHUNK)?.get(index % CHUNK)
     }
 
-    /// The first item.
     pub fn first(&self) -> Option<&T> {
         self.get(0)
     }

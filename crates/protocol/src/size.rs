@@ -1,6 +1,4 @@
 //! Sizes in bytes, written with a unit in scenarios.
-//!
-//! Only whole bytes are counted; nothing here measures anything.
 
 use std::fmt;
 
@@ -24,7 +22,7 @@ const UNITS: [(u64, &str); 9] = [
 ];
 
 impl Bytes {
-    /// Reads "16 KiB", "100 MB" or "500 B".
+    /// Parses "16 KiB", "100 MB" or "500 B".
     ///
     /// ```
     /// use protocol::size::Bytes;
@@ -48,7 +46,7 @@ impl Bytes {
 }
 
 impl fmt::Display for Bytes {
-    /// The largest unit that keeps a whole number, binary ones first.
+    /// Uses the unit that gives the smallest whole number, preferring binary units.
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let whole = UNITS.iter().filter(|(scale, _)| self.0 >= *scale && self.0.is_multiple_of(*scale));
         match whole.min_by_key(|(scale, _)| self.0 / scale) {

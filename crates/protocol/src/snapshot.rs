@@ -1,6 +1,6 @@
-//! The state at one instant, for reading: plain values with public fields.
+//! Read-only snapshots of the simulation's state.
 //!
-//! A snapshot never leads back into the simulation; changing it changes nothing.
+//! A snapshot is detached from the simulation, so modifying it has no effect on the run.
 
 mod group;
 mod share;
@@ -25,66 +25,62 @@ pub use share::{
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Snapshot {
-    /// When.
     #[serde(flatten)]
     pub moment: Moment,
     /// The Kafka version.
     pub kafka: Name,
-    /// The brokers, by id.
+    /// The brokers, in the scenario's order.
     pub brokers: Vec<BrokerSnapshot>,
     /// The topics, in the order of their creation.
     pub topics: Vec<TopicSnapshot>,
-    /// The producers, in the order of their creation; closed ones too.
+    /// The producers in order of creation, including closed ones.
     pub producers: Vec<ProducerSnapshot>,
-    /// The readers.
     pub consumers: Vec<ConsumerSnapshot>,
-    /// The broker whose process is the active controller; absent while there is none.
+    /// The broker id of the active controller. Null while there is none.
     pub controller: Option<u32>,
     /// Links that are cut or slow.
     pub links: Vec<LinkSnapshot>,
-    /// Dynamic defaults of all brokers.
+    /// Cluster-wide dynamic broker configs.
     pub broker_defaults: BTreeMap<Name, Name>,
-    /// Messages on their way.
+    /// The requests and responses in flight.
     pub in_flight: Vec<Rc<MessageView>>,
-    /// What coordinators know of transactional ids, by id.
+    /// The coordinators' transaction metadata, sorted by transactional id.
     pub transactions: Vec<TransactionSnapshot>,
     /// Committed offsets of groups, by group.
     pub group_offsets: Vec<GroupOffsetsSnapshot>,
-    /// Groups, by name, as their coordinators see them.
+    /// The coordinators' group metadata, sorted by group id.
     pub groups: Vec<GroupSnapshot>,
-    /// Members of share groups, in the order of their creation; the newest of each name.
+    /// The share consumers in order of creation. Only the latest instance of each name is listed.
     pub share_consumers: Vec<ShareConsumerSnapshot>,
-    /// What share groups know of the partitions that they may use, by group and partition.
+    /// The share partitions, sorted by group and partition.
     pub share_partitions: Vec<SharePartitionSnapshot>,
 }
 
-/// A transactional id as its coordinator knows it.
+/// The coordinator's metadata for a transactional id.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TransactionSnapshot {
-    /// The id.
     pub transactional_id: Name,
-    /// Its partition of `__transaction_state`.
+    /// The partition of `__transaction_state` that stores this id.
     pub partition: u32,
-    /// The broker that coordinates it, while one does.
+    /// The coordinator's broker id. Null while there is no coordinator.
     pub coordinator: Option<u32>,
-    /// The state that counts.
+    /// The current state, which has been replicated.
     pub state: TransactionState,
-    /// The state that is on its way into the log.
+    /// The state that is being written to the log, if any.
     pub pending_state: Option<TransactionState>,
-    /// The producer id.
     pub producer_id: u64,
-    /// Its epoch; absent before the first.
+    /// The producer epoch. Null until one has been assigned.
     pub epoch: Option<u16>,
-    /// The epoch before the last raise, if it is remembered.
+    /// The epoch before the last bump, if the coordinator retains it.
     pub last_epoch: Option<u16>,
-    /// `transaction.timeout.ms` of its producer.
+    /// The producer's `transaction.timeout.ms`.
     pub timeout: Duration,
-    /// When its first partition was added.
+    /// When the transaction's first partition was added.
     pub started: Option<Time>,
-    /// Partitions of the transaction; while markers leave, those that have none yet.
+    /// The partitions in the transaction. While markers are being written, only those that have no marker yet.
     pub partitions: Vec<TopicPartition>,
-    /// Its records in `__transaction_state`, oldest first.
+    /// This id's records in `__transaction_state`, oldest first.
     pub log: Vec<TransactionLogSnapshot>,
 }
 
@@ -92,21 +88,19 @@ pub struct TransactionSnapshot {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TransactionLogSnapshot {
-    /// Its offset.
     pub offset: u64,
-    /// The state; absent for a tombstone.
+    /// Null for a tombstone.
     pub state: Option<TransactionState>,
-    /// The producer id.
     pub producer_id: u64,
     /// The producer id before the last rotation, in format 1.
     pub previous_producer_id: Option<u64>,
-    /// The producer id to come, in format 1.
+    /// The next producer id. Stored only in record format 1.
     pub next_producer_id: Option<u64>,
-    /// The epoch; absent for none.
+    /// The producer epoch. Null until one has been assigned.
     pub epoch: Option<u16>,
     /// Partitions of the transaction.
     pub partitions: Rc<[TopicPartition]>,
-    /// The timeout.
+    /// The producer's `transaction.timeout.ms`.
     pub timeout: Duration,
     /// When the transaction began, if a time is stored.
     pub started: Option<Time>,
@@ -120,11 +114,10 @@ pub struct TransactionLogSnapshot {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct GroupOffsetsSnapshot {
-    /// The group.
     pub group: Name,
-    /// The broker that coordinates it, while one does.
+    /// The coordinator's broker id. Null while there is no coordinator.
     pub coordinator: Option<u32>,
-    /// Its partition of `__consumer_offsets`.
+    /// The partition of `__consumer_offsets` that stores this group.
     pub partition: u32,
     /// Offsets that are committed, by partition.
     pub committed: Vec<(TopicPartition, u64)>,
@@ -136,57 +129,55 @@ pub struct GroupOffsetsSnapshot {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct BrokerSnapshot {
-    /// Its id.
+    /// The `broker.id`.
     pub id: u32,
-    /// Its rack.
+    /// The `broker.rack`, if set.
     pub rack: Option<Name>,
-    /// Whether it is the active controller as well.
+    /// Whether this node is also the active controller.
     pub is_controller: bool,
-    /// Partitions that it leads.
+    /// The number of partitions that the broker leads.
     pub leader_count: u32,
-    /// Produce requests waiting to be worked on, the current one included.
+    /// The number of queued Produce requests, including the one being handled.
     pub queue_size: u32,
-    /// How its process is.
     pub state: BrokerState,
-    /// Whether the controller has given it up.
+    /// Whether the controller has fenced the broker.
     pub is_fenced: bool,
-    /// Whether its followers fetch only when they are told to.
+    /// Whether `hold_fetches` has stopped the broker's follower replicas from fetching.
     pub fetches_held: bool,
-    /// Its own static settings.
+    /// The broker's static configs.
     pub static_configs: BTreeMap<Name, Name>,
-    /// Its own dynamic settings.
+    /// The broker's dynamic per-broker configs.
     pub configs: BTreeMap<Name, Name>,
-    /// Time that it needs for a Produce request.
+    /// How long the broker takes to handle one Produce request.
     pub produce_time: crate::time::Duration,
-    /// Raised with every start of the process.
+    /// Increases each time the broker starts.
     pub broker_epoch: u64,
 }
 
-/// How a broker's process is.
+/// The state of a broker's process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum BrokerState {
-    /// It runs.
+    /// The process is running.
     #[default]
     Running,
-    /// It hands over its leaderships before it stops.
+    /// The broker is in controlled shutdown, handing over partition leadership.
     ShuttingDown,
-    /// It stands still.
+    /// The process is suspended (SIGSTOP).
     Paused,
-    /// It is down.
+    /// The process is not running.
     Stopped,
 }
 
-/// A link that is not as it should be.
+/// A network link that is cut or slow.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct LinkSnapshot {
-    /// One end.
+    /// One end of the link.
     pub from: crate::ids::NodeId,
     /// The other end.
     pub to: crate::ids::NodeId,
-    /// How it is.
     pub link: crate::event::LinkState,
 }
 
@@ -194,17 +185,15 @@ pub struct LinkSnapshot {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TopicSnapshot {
-    /// Its name.
     pub name: Name,
-    /// Its id, 22 characters of URL-safe base64.
+    /// The topic id: 22 characters of URL-safe base64.
     pub topic_id: Name,
-    /// Replicas of each partition.
     pub replication_factor: u32,
-    /// Settings that were given.
+    /// The configs that were set explicitly.
     pub configs: BTreeMap<Name, Name>,
-    /// The partitions, from 0.
+    /// The partitions, indexed by partition number.
     pub partitions: Vec<PartitionSnapshot>,
-    /// Whether it is one of Kafka's own: `__transaction_state`, `__consumer_offsets`.
+    /// Whether this is an internal topic, such as `__consumer_offsets` or `__transaction_state`.
     pub is_internal: bool,
 }
 
@@ -212,67 +201,66 @@ pub struct TopicSnapshot {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "PartitionState"))]
 pub struct PartitionSnapshot {
-    /// Its number.
+    /// The partition number.
     pub partition: u32,
-    /// The leader's broker id.
+    /// The leader's broker id. Null while the partition is offline.
     pub leader: Option<u32>,
-    /// Raised with every election.
+    /// Incremented by every leader election.
     pub leader_epoch: u32,
-    /// Replicas, the preferred leader first.
+    /// The broker ids of the replicas, preferred leader first.
     pub replicas: Vec<u32>,
-    /// In-sync replicas.
+    /// The broker ids of the in-sync replicas.
     pub isr: Vec<u32>,
     /// First offset of the log.
     pub log_start_offset: u64,
-    /// Readers see everything below.
+    /// Consumers can read the records below this offset.
     pub high_watermark: u64,
-    /// Below it no transaction is open.
+    /// No transaction is open below this offset, so `read_committed` consumers read up to it.
     pub last_stable_offset: u64,
-    /// The next offset.
+    /// The offset of the next record to be appended.
     pub log_end_offset: u64,
     /// Bytes in the log.
     pub size_bytes: u64,
     /// Records in the log.
     pub record_count: u64,
-    /// The last records, oldest first, at most as many as were asked for.
+    /// The most recent records, oldest first, up to the requested limit.
     pub records: Vec<LogRecord>,
-    /// Raised with every change of leader, replicas or in-sync set.
+    /// Incremented by every change to the leader, replicas or ISR.
     pub partition_epoch: u32,
     /// Eligible leader replicas (KIP-966).
     pub elr: Vec<u32>,
-    /// The last known leader, while nobody else may lead.
+    /// Holds the last known leader while no replica is eligible to lead.
     pub last_known_elr: Vec<u32>,
     /// Replicas that a reassignment adds.
     pub adding: Vec<u32>,
     /// Replicas that a reassignment removes.
     pub removing: Vec<u32>,
-    /// Whether an unclean election has not been settled yet.
+    /// Whether the leader is still recovering from an unclean election.
     pub is_recovering: bool,
-    /// `min.insync.replicas` as it applies: never more than there are replicas.
+    /// The effective `min.insync.replicas`, which is capped at the number of replicas.
     pub min_isr: u32,
-    /// Each replica's own log, in the order of `replicas`; without those whose broker is gone for good.
+    /// The log of each replica, in the order of `replicas`. Replicas whose broker no longer exists are omitted.
     pub logs: Vec<ReplicaSnapshot>,
-    /// What the leader knows of the producers that wrote to it, by producer id.
+    /// The leader's producer state, sorted by producer id.
     pub producers: Vec<ProducerStateSnapshot>,
     /// Aborted transactions, oldest first: the leader's `.txnindex` files.
     pub aborted: Vec<AbortedTransaction>,
 }
 
-/// What a partition's leader knows of one producer.
+/// A partition leader's state for one producer id.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ProducerStateSnapshot {
-    /// Its id.
     pub producer_id: u64,
-    /// The epoch that it wrote with last.
+    /// The epoch of the producer's last write.
     pub epoch: u16,
-    /// Its last sequence; absent when no batch is remembered.
+    /// The last sequence number. Null if no batch metadata is cached.
     pub last_sequence: Option<i32>,
-    /// Timestamp of its last batch or marker, in milliseconds.
+    /// Timestamp of the producer's last batch or marker, in milliseconds.
     pub last_timestamp: i64,
-    /// The coordinator's epoch in its last marker.
+    /// The coordinator's epoch in the producer's last marker.
     pub coordinator_epoch: Option<u32>,
-    /// First offset of its open transaction.
+    /// First offset of the producer's open transaction.
     pub transaction_start: Option<u64>,
 }
 
@@ -280,11 +268,10 @@ pub struct ProducerStateSnapshot {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct AbortedTransaction {
-    /// Whose.
     pub producer_id: u64,
-    /// Its first record.
+    /// The offset of the transaction's first record.
     pub first_offset: u64,
-    /// Its marker.
+    /// The offset of the abort marker.
     pub last_offset: u64,
     /// The last stable offset when the marker was written.
     pub last_stable_offset: u64,
@@ -294,21 +281,21 @@ pub struct AbortedTransaction {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ReplicaSnapshot {
-    /// The broker.
+    /// The broker id.
     pub broker: u32,
-    /// Whether it leads, as its broker sees it.
+    /// Whether the broker considers itself the leader.
     pub is_leader: bool,
-    /// Whether it is in the in-sync set.
+    /// Whether the replica is in the ISR.
     pub is_in_sync: bool,
     /// First offset, remote storage included.
     pub log_start_offset: u64,
     /// First offset on the local disk.
     pub local_log_start_offset: u64,
-    /// What this replica takes for the high watermark.
+    /// This replica's own high watermark, which may trail the leader's.
     pub high_watermark: u64,
     /// The high watermark in its checkpoint file.
     pub checkpointed_high_watermark: u64,
-    /// The next offset.
+    /// The offset of the next record to be appended.
     pub log_end_offset: u64,
     /// Bytes on the local disk.
     pub size_bytes: u64,
@@ -316,10 +303,10 @@ pub struct ReplicaSnapshot {
     pub segment_count: u32,
     /// First offset of the active segment.
     pub active_base_offset: u64,
-    /// Everything below was compacted.
+    /// The first dirty offset: the log below it has been compacted.
     pub clean_until: u64,
-    /// The last records of a follower, oldest first, at most [`crate::limits::FOLLOWER_RECORDS_MAX`];
-    /// empty at the leader, whose records are the partition's.
+    /// A follower's most recent records (at most 64), oldest first. Empty for the leader: see the partition's
+    /// `records`.
     pub records: Vec<LogRecord>,
     /// Leader epochs and the offsets at which they began, as in `leader-epoch-checkpoint`.
     pub epochs: Vec<(u32, u64)>,
@@ -329,29 +316,26 @@ pub struct ReplicaSnapshot {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct LogRecord {
-    /// Its offset.
     pub offset: u64,
-    /// When the leader appended it.
+    /// When the leader appended the record.
     pub appended: Moment,
     /// The leader epoch of its batch.
     pub leader_epoch: u32,
-    /// What kind of record it is, and whose; absent without a producer id.
+    /// Producer and transaction metadata. Null if the batch has no producer id.
     #[serde(flatten)]
     pub origin: Option<RecordOrigin>,
-    /// The record.
     #[serde(flatten)]
     pub record: Rc<Record>,
 }
 
-/// Who wrote a record of an idempotent or transactional producer, and what became of its transaction.
+/// The producer and transaction metadata of a record from an idempotent or transactional producer.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct RecordOrigin {
-    /// The producer id.
     pub producer_id: u64,
     /// The producer epoch.
     pub epoch: u16,
-    /// The record's sequence; absent for markers.
+    /// The record's sequence number. Null for markers.
     pub sequence: Option<i32>,
     /// First and last offset of its batch.
     pub batch: (u64, u64),
@@ -361,21 +345,20 @@ pub struct RecordOrigin {
     pub marker: Option<MarkerKind>,
     /// The coordinator's epoch, in markers.
     pub coordinator_epoch: Option<u32>,
-    /// What became of the transaction, as the log tells it; none for records outside of transactions and
-    /// for markers.
+    /// The transaction's outcome according to this log. Null for markers and non-transactional records.
     pub fate: Option<Fate>,
 }
 
-/// What became of a record in a transaction.
+/// The outcome of a record's transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Fate {
     /// No marker yet.
     Open,
-    /// A COMMIT came.
+    /// A COMMIT marker was written.
     Committed,
-    /// An ABORT came.
+    /// An ABORT marker was written.
     Aborted,
 }
 
@@ -383,81 +366,75 @@ pub enum Fate {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "ProducerState"))]
 pub struct ProducerSnapshot {
-    /// Its name.
     pub name: Name,
-    /// Its client id in the catalogue.
+    /// The id of the client library, such as `java`.
     pub client: Name,
-    /// What it is doing.
     pub state: ProducerState,
-    /// Its producer id, once the idempotent producer has one.
+    /// The producer id. Null until an idempotent producer has obtained one.
     pub producer_id: Option<u64>,
-    /// Its producer epoch.
+    /// The producer epoch. Null until one has been assigned.
     pub producer_epoch: Option<u16>,
-    /// Settings that were given.
+    /// The configs that were set explicitly.
     pub configs: BTreeMap<Name, Name>,
-    /// What it knows: topic and partition count.
+    /// The partition count of each topic in the producer's cached metadata.
     pub metadata: BTreeMap<Name, u32>,
-    /// When its metadata was last refreshed.
+    /// When the metadata was last refreshed.
     pub metadata_refreshed: Option<Time>,
-    /// When the next refresh is due by age.
+    /// When the next periodic metadata refresh is due.
     pub metadata_due: Option<Time>,
-    /// The record that it handed over last, with its partition.
+    /// The record that the producer partitioned most recently.
     pub last: Option<LastRecord>,
     /// Open and waiting batches.
     pub batches: Vec<BatchSnapshot>,
-    /// The keyless rule's state per topic.
+    /// The per-topic state of the partitioning strategy for records without a key.
     pub sticky: Vec<StickySnapshot>,
-    /// Records given to `send`.
+    /// The number of records passed to `send`.
     pub sent_count: u64,
-    /// Records acknowledged.
+    /// The number of records acknowledged.
     pub acknowledged_count: u64,
-    /// Records failed.
+    /// The number of records that failed.
     pub failed_count: u64,
-    /// Records waiting for metadata.
+    /// The number of records waiting for metadata.
     pub waiting_count: u64,
-    /// Its `transactional.id`.
+    /// The `transactional.id`, if set.
     pub transactional_id: Option<Name>,
-    /// Its transaction manager's state; absent without a `transactional.id`.
+    /// The transaction manager's state. Null without a `transactional.id`.
     pub client_state: Option<ClientState>,
-    /// The error behind an error state.
+    /// The error that caused an error state, if any.
     pub client_error: Option<crate::error::KafkaError>,
     /// Partitions of the open transaction, as far as the client knows.
     pub transaction_partitions: Vec<TopicPartition>,
-    /// How its process is.
     pub process: ClientProcess,
-    /// The application's call that waits, oldest first; later ones queue behind it.
+    /// The application's blocked calls, oldest first. Later calls queue behind the first.
     pub calls: Vec<CallSnapshot>,
-    /// Its memory.
     pub buffer: BufferSnapshot,
     /// The client's metrics under their real names, in thousandths of their unit.
     pub metrics: BTreeMap<&'static str, i64>,
 }
 
-/// How a client's process is.
+/// The state of a client's process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ClientProcess {
-    /// It runs.
+    /// The process is running.
     #[default]
     Running,
-    /// It stands still.
+    /// The process is suspended (SIGSTOP).
     Frozen,
-    /// It died.
+    /// The process has crashed.
     Crashed,
 }
 
-/// A call that waits.
+/// A blocked producer call.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct CallSnapshot {
-    /// The call.
     pub call: Call,
-    /// What it waits for.
     pub reason: WaitReason,
-    /// Since when.
+    /// When the call started blocking.
     pub since: Time,
-    /// When it gives up.
+    /// When the call times out. Null if it has no timeout.
     pub deadline: Option<Time>,
 }
 
@@ -467,7 +444,7 @@ pub struct CallSnapshot {
 pub struct BufferSnapshot {
     /// `buffer.memory`, or `queue.buffering.max.kbytes` in bytes.
     pub total_bytes: u64,
-    /// What is not handed out.
+    /// The memory that is not allocated.
     pub available_bytes: u64,
     /// Size of a pooled buffer: `batch.size`; 0 for librdkafka.
     pub buffer_bytes: u32,
@@ -477,121 +454,109 @@ pub struct BufferSnapshot {
     pub batches: Vec<(TopicPartition, u32)>,
 }
 
-/// The record that a producer handed over last.
+/// The record that the producer partitioned most recently.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct LastRecord {
-    /// The record.
     pub record: Rc<Record>,
-    /// Its topic.
     pub topic: Name,
-    /// Its partition.
+    /// The partition number.
     pub partition: u32,
-    /// Why it goes there.
+    /// How the record's partition was chosen.
     pub decision: crate::record::Decision,
 }
 
-/// Whether a producer runs.
+/// The lifecycle state of a producer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "ProducerStatus"))]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum ProducerState {
-    /// It sends.
+    /// The producer accepts records.
     #[default]
     Ready,
-    /// `close()` was called; batches are still on their way.
+    /// `close()` was called, and batches are still pending.
     Closing,
-    /// It is gone.
+    /// The producer is closed.
     Closed,
 }
 
-/// A batch inside a producer.
+/// A batch in a producer's buffer.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct BatchSnapshot {
-    /// Its topic.
     pub topic: Name,
-    /// Its partition.
+    /// The partition number.
     pub partition: u32,
-    /// Records inside.
     pub record_count: u32,
-    /// Bytes inside.
     pub size_bytes: u32,
-    /// Whether it is on its way to the broker.
+    /// Whether the batch has been sent and is awaiting a response.
     pub is_in_flight: bool,
 }
 
-/// The keyless rule at one topic.
+/// The state of the partitioning strategy for records without a key, for one topic.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct StickySnapshot {
-    /// The topic.
     pub topic: Name,
-    /// The current partition, once one was chosen.
+    /// The current sticky partition. Null until one is chosen.
     pub partition: Option<u32>,
-    /// Bytes since the last switch, where the rule counts them.
+    /// The bytes sent to this partition since the last switch, if the strategy counts bytes.
     pub produced_bytes: u32,
-    /// Bytes at which it may move on; 0 where the rule does not count.
+    /// The byte count at which the producer may switch partitions, or 0 if the strategy does not count bytes.
     pub threshold_bytes: u32,
 }
 
-/// A reader.
+/// A consumer.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ConsumerSnapshot {
-    /// Its name.
     pub name: Name,
-    /// Its `client.rack`.
+    /// The consumer's `client.rack`.
     pub rack: Option<Name>,
-    /// Whether it stopped polling.
+    /// Whether the application has stopped polling.
     pub is_paused: bool,
-    /// How its process is.
     pub process: ClientProcess,
-    /// What ended it, if something did.
+    /// The fatal error that stopped the consumer, if any.
     pub error: Option<crate::error::KafkaError>,
-    /// Bytes that it read from brokers of its own rack, and from others.
+    /// The bytes fetched from brokers in the consumer's own rack, and from other racks.
     pub read_bytes: (u64, u64),
     /// Position per partition.
     pub positions: Vec<PositionSnapshot>,
     /// Records read so far.
     pub read_count: u64,
-    /// Whether it reads with `isolation.level=read_committed`.
+    /// Whether the consumer uses `isolation.level=read_committed`.
     pub is_read_committed: bool,
-    /// Records of aborted transactions that it fetched and dropped.
+    /// The number of records from aborted transactions that were fetched and discarded.
     pub skipped_count: u64,
-    /// The last records that it read, oldest first: at most 64.
+    /// The most recently consumed records (at most 64), oldest first.
     pub recent: Vec<ReadRecord>,
-    /// Its membership of a group, if it has a `group.id`.
+    /// Null without a `group.id`.
     pub membership: Option<MembershipSnapshot>,
 }
 
-/// Where a reader stands in a partition.
+/// A consumer's position in a partition.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PositionSnapshot {
-    /// The topic.
     pub topic: Name,
-    /// The partition.
+    /// The partition number.
     pub partition: u32,
     /// The next offset to read.
     pub position: u64,
-    /// The broker that it reads from.
+    /// The id of the broker that the consumer fetches from.
     pub read_from: Option<u32>,
 }
 
-/// A record as a reader got it.
+/// A record that a consumer received.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ReadRecord {
-    /// The topic.
     pub topic: Name,
-    /// The partition.
+    /// The partition number.
     pub partition: u32,
-    /// Its offset.
     pub offset: u64,
-    /// When it was read.
+    /// When the consumer received the record.
     pub read: Moment,
-    /// The record.
     #[serde(flatten)]
     pub record: Rc<Record>,
 }

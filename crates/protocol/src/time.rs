@@ -9,10 +9,11 @@ use std::ops::{Add, Sub};
 use serde::de::{Deserializer, Error as _};
 use serde::{Deserialize, Serialize, Serializer};
 
-/// When runs begin, as Kafka's clocks tell it: 2026-01-01 00:00 UTC in milliseconds after 1970.
+/// The wall-clock time at which every run starts, 2026-01-01 00:00 UTC, in milliseconds since the Unix epoch.
 pub const RUN_START_MS: i64 = 1_767_225_600_000;
 
-/// About 570 years. Configs can be as large as `Long.MAX_VALUE` milliseconds; cut to this, they can still be added up.
+/// About 570 years. Configs can be as large as `Long.MAX_VALUE` milliseconds; clamping them to this keeps sums from
+/// overflowing.
 const MICROS_MAX: u64 = 1 << 54;
 
 const fn micros(count: u64, unit: u64) -> u64 {
@@ -33,12 +34,11 @@ impl Time {
     /// Later than anything that happens.
     pub const MAX: Time = Time(u64::MAX);
 
-    /// The instant that many whole milliseconds after the start.
     pub const fn from_millis(millis: u64) -> Time {
         Time(millis.saturating_mul(1_000))
     }
 
-    /// Whole milliseconds since the start, rounded down, as Kafka's clocks tell them.
+    /// Whole milliseconds since the start, rounded down, like Kafka's clock.
     pub const fn millis(self) -> u64 {
         self.0 / 1_000
     }
@@ -50,15 +50,12 @@ impl Time {
 }
 
 impl Duration {
-    /// No time at all.
     pub const ZERO: Duration = Duration(0);
 
-    /// That many whole milliseconds.
     pub const fn from_millis(millis: u64) -> Duration {
         Duration(micros(millis, 1_000))
     }
 
-    /// That many whole seconds.
     pub const fn from_secs(seconds: u64) -> Duration {
         Duration(micros(seconds, 1_000_000))
     }
@@ -68,7 +65,7 @@ impl Duration {
         self.0 / 1_000
     }
 
-    /// Reads "500 ms", "5 s", "3 min", "1 h" or "250 us".
+    /// Parses "500 ms", "5 s", "3 min", "1 h" or "250 us".
     pub fn parse(text: &str) -> Result<Duration, String> {
         let text = text.trim();
         let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
@@ -115,7 +112,7 @@ impl fmt::Display for Time {
 }
 
 impl fmt::Display for Duration {
-    /// The largest unit that keeps a whole number: `500 ms`, `5 min`.
+    /// Uses the largest unit that gives a whole number: `500 ms`, `5 min`.
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let units = [(3_600_000_000, "h"), (60_000_000, "min"), (1_000_000, "s"), (1_000, "ms")];
         match units.iter().find(|(scale, _)| self.0 > 0 && self.0.is_multiple_of(*scale)) {

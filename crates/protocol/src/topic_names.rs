@@ -1,11 +1,10 @@
-//! Which topic names are legal, and which collide.
+//! Topic name validation and collision checks.
 //!
-//! Follows `Topic.validate` and `ReplicationControlManager` of Kafka 4.3.1; says nothing about
-//! partitions or configurations.
+//! Follows `Topic.validate` and `ReplicationControlManager` of Kafka 4.3.1.
 
 use crate::error::KafkaError;
 
-/// Kafka's own topics.
+/// Kafka's internal topics.
 pub const INTERNAL_TOPICS: [&str; 3] = [CONSUMER_OFFSETS, SHARE_GROUP_STATE, TRANSACTION_STATE];
 /// Committed offsets of groups.
 pub const CONSUMER_OFFSETS: &str = "__consumer_offsets";
@@ -14,10 +13,10 @@ pub const SHARE_GROUP_STATE: &str = "__share_group_state";
 /// States of transactional ids.
 pub const TRANSACTION_STATE: &str = "__transaction_state";
 
-/// Characters in a topic name.
+/// The maximum length of a topic name, in characters.
 pub const NAME_LENGTH_MAX: usize = 249;
 
-/// Kafka's refusal of an illegal name.
+/// Returns Kafka's error for an illegal topic name.
 pub fn check_name(name: &str) -> Result<(), KafkaError> {
     match illegal(name) {
         Some(reason) => Err(invalid(format!("Topic name is invalid: {reason}"))),
@@ -25,7 +24,7 @@ pub fn check_name(name: &str) -> Result<(), KafkaError> {
     }
 }
 
-/// What is wrong with a name of a topic, or with another name under the same rule (`Topic.validate`).
+/// Why a topic name, or another name with the same rules, is illegal (`Topic.validate`).
 pub fn illegal(name: &str) -> Option<String> {
     let legal = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
     Some(match name {
@@ -42,7 +41,7 @@ pub fn illegal(name: &str) -> Option<String> {
     })
 }
 
-/// Kafka's refusal of a name that differs from an existing one only in `.` and `_`.
+/// Returns Kafka's error for a name that differs from an existing one only in `.` and `_`.
 pub fn check_collision<'a>(name: &str, mut existing: impl Iterator<Item = &'a str>) -> Result<(), KafkaError> {
     if !name.contains(['.', '_']) {
         return Ok(());

@@ -1,7 +1,6 @@
-//! The words of transactions: states, markers, calls, and what happened to them.
+//! Transaction states, markers, blocking producer calls, and transaction events.
 //!
-//! Plain values for events, snapshots and messages. Who decides what is in `coordinator` and in
-//! `clients`.
+//! These types appear in events, snapshots and messages. The logic is in `coordinator` and `clients`.
 
 use serde::{Deserialize, Serialize};
 
@@ -20,31 +19,31 @@ pub enum MarkerKind {
     Abort,
 }
 
-/// A transaction in the eyes of its coordinator (`TransactionState` of Kafka).
+/// The coordinator's state for a transaction (Kafka's `TransactionState`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum TransactionState {
-    /// The id is known, nothing is open.
+    /// The transactional id exists, but no transaction is open.
     #[default]
     Empty,
-    /// Partitions take part.
+    /// A transaction is open and partitions have been added to it.
     Ongoing,
-    /// The decision to commit is written; markers are on their way.
+    /// The decision to commit is logged, and markers are being written.
     PrepareCommit,
-    /// The decision to abort is written; markers are on their way.
+    /// The decision to abort is logged, and markers are being written.
     PrepareAbort,
-    /// Every partition has its COMMIT.
+    /// COMMIT markers have been written to all partitions.
     CompleteCommit,
-    /// Every partition has its ABORT.
+    /// ABORT markers have been written to all partitions.
     CompleteAbort,
     /// The id has expired. Never written to the log.
     Dead,
-    /// A new instance has asked to end an open transaction. Never written to the log.
+    /// A new producer instance is fencing the old one and aborting its transaction. Never written to the log.
     PrepareEpochFence,
 }
 
 impl TransactionState {
-    /// Its name as Kafka's tools print it.
+    /// The name that Kafka's tools print.
     pub fn name(self) -> &'static str {
         match self {
             TransactionState::Empty => "Empty",
@@ -58,13 +57,13 @@ impl TransactionState {
         }
     }
 
-    /// Whether nothing is open and nothing on its way.
+    /// Whether no transaction is open or being completed.
     pub fn is_over(self) -> bool {
         matches!(self, TransactionState::Empty | TransactionState::CompleteCommit | TransactionState::CompleteAbort)
     }
 }
 
-/// A transaction in the eyes of its producer (`TransactionManager.State` of the Java client).
+/// The producer's state for a transaction (`TransactionManager.State` in the Java client).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
@@ -72,26 +71,26 @@ pub enum ClientState {
     /// `initTransactions` has not been called.
     #[default]
     Uninitialized,
-    /// `initTransactions` waits for its answer.
+    /// `initTransactions` is in progress.
     Initializing,
     /// A transaction can begin.
     Ready,
     /// A transaction has begun.
     InTransaction,
-    /// The first phase of a two-phase commit is over (KIP-939).
+    /// The first phase of a two-phase commit is complete (KIP-939).
     PreparedTransaction,
-    /// `commitTransaction` waits.
+    /// `commitTransaction` is in progress.
     CommittingTransaction,
-    /// `abortTransaction` waits.
+    /// `abortTransaction` is in progress.
     AbortingTransaction,
-    /// Something failed; only an abort helps.
+    /// An error occurred, and the transaction must be aborted.
     AbortableError,
-    /// Something failed for good; only `close` helps.
+    /// An unrecoverable error occurred, and the producer must be closed.
     FatalError,
 }
 
 impl ClientState {
-    /// Its name in the Java client, as its exceptions print it.
+    /// The name in the Java client, as its exceptions print it.
     pub fn name(self) -> &'static str {
         match self {
             ClientState::Uninitialized => "UNINITIALIZED",
@@ -107,7 +106,7 @@ impl ClientState {
     }
 }
 
-/// A call of an application that can wait.
+/// A producer method that can block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -122,7 +121,7 @@ pub enum Call {
     Close,
     /// `initTransactions`.
     InitTransactions,
-    /// `beginTransaction`: it never waits, but other calls may wait for it in the picture.
+    /// `beginTransaction`. It does not block by itself, but can appear in the queue of calls.
     BeginTransaction,
     /// `commitTransaction`.
     CommitTransaction,
@@ -149,208 +148,181 @@ impl Call {
     }
 }
 
-/// What a call waits for.
+/// What a blocked call is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum WaitReason {
     /// The topic's metadata.
     Metadata,
-    /// Room in the buffer pool.
+    /// Free memory in the buffer pool.
     Buffer,
-    /// An answer of the transaction coordinator.
+    /// A response from the transaction coordinator.
     Coordinator,
     /// Batches that are not acknowledged yet.
     Batches,
 }
 
-/// What happened to producers' ids, transactions and their markers.
+/// An event about a producer id, a transaction or its markers.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum TransactionEvent {
     /// A producer got its producer id and epoch from a broker.
     ProducerIdAssigned {
-        /// The producer.
+        /// The producer's name.
         producer: Name,
-        /// The id.
         producer_id: u64,
-        /// Its epoch.
+        /// The producer epoch.
         epoch: u16,
     },
-    /// A producer holds a newer epoch: raised by itself, or by the end of a transaction.
+    /// A producer's epoch was bumped, either locally or at the end of a transaction.
     ProducerEpochRaised {
-        /// The producer.
+        /// The producer's name.
         producer: Name,
-        /// Its id.
         producer_id: u64,
-        /// The epoch now.
+        /// The new producer epoch.
         epoch: u16,
     },
-    /// A producer's transaction manager is in another state.
+    /// A producer's transaction manager changed state.
     ClientStateChanged {
-        /// The producer.
+        /// The producer's name.
         producer: Name,
-        /// The state before.
+        /// The previous state.
         before: ClientState,
-        /// The state now.
+        /// The new state.
         state: ClientState,
-        /// The error behind it, if one is.
+        /// The error that caused an error state, if any.
         #[serde(skip_serializing_if = "Option::is_none")]
         error: Option<Box<KafkaError>>,
     },
-    /// A call of the application began to wait.
+    /// A producer call blocked.
     CallBlocked {
-        /// The producer.
+        /// The producer's name.
         producer: Name,
-        /// The call.
         call: Call,
-        /// What for.
         reason: WaitReason,
-        /// When it gives up.
+        /// When the call times out. Absent if it has no timeout.
         #[serde(skip_serializing_if = "Option::is_none")]
         deadline: Option<Time>,
     },
-    /// A call that waited returned, or threw.
+    /// A blocked call returned or threw an exception.
     CallReturned {
-        /// The producer.
+        /// The producer's name.
         producer: Name,
-        /// The call.
         call: Call,
-        /// How long it waited.
+        /// How long the call blocked.
         waited: Duration,
-        /// What it threw, or what its future holds.
+        /// The error that the call threw or that its future failed with, if any.
         #[serde(skip_serializing_if = "Option::is_none")]
         error: Option<Box<KafkaError>>,
     },
-    /// A client's process died.
-    ClientCrashed {
-        /// The client.
-        client: NodeId,
-    },
-    /// A client's process stands still; its connections stay open.
-    ClientFrozen {
-        /// The client.
-        client: NodeId,
-    },
-    /// A client's process goes on.
-    ClientThawed {
-        /// The client.
-        client: NodeId,
-    },
-    /// A broker has read its part of `__transaction_state` and coordinates its ids from now on.
+    /// A client's process crashed.
+    ClientCrashed { client: NodeId },
+    /// A client's process was suspended. Its connections stay open.
+    ClientFrozen { client: NodeId },
+    /// A suspended client resumed.
+    ClientThawed { client: NodeId },
+    /// A broker loaded a partition of `__transaction_state` and became the coordinator of its transactional ids.
     CoordinatorLoaded {
-        /// The broker.
+        /// The broker id.
         broker: u32,
         /// The partition of `__transaction_state`.
         partition: u32,
-        /// Transactional ids in it.
+        /// The number of transactional ids loaded.
         transactional_ids: u32,
     },
-    /// A coordinator appended a state to its log. It does not count before it is replicated.
+    /// A coordinator appended a state transition to its log. The transition takes effect once it is replicated.
     TransactionStateLogged {
-        /// The coordinator.
+        /// The coordinator's broker id.
         broker: u32,
-        /// Whose.
         transactional_id: Name,
-        /// The state.
         state: TransactionState,
-        /// The producer id.
         producer_id: u64,
-        /// The epoch in the record.
+        /// The producer epoch.
         epoch: u16,
         /// Partitions of the transaction.
         partitions: Vec<TopicPartition>,
-        /// Its offset in the coordinator's partition.
+        /// The record's offset in `__transaction_state`.
         offset: u64,
     },
-    /// A state is replicated: from now on it counts, whatever crashes.
+    /// A state transition was replicated and took effect. It now survives a coordinator failure.
     TransactionStateChanged {
-        /// The coordinator.
+        /// The coordinator's broker id.
         broker: u32,
-        /// Whose.
         transactional_id: Name,
-        /// The state before.
+        /// The previous state.
         before: TransactionState,
-        /// The state now.
+        /// The new state.
         state: TransactionState,
-        /// The producer id.
         producer_id: u64,
-        /// The epoch now.
+        /// The new producer epoch.
         epoch: u16,
         /// Partitions of the transaction.
         partitions: Vec<TopicPartition>,
     },
-    /// A coordinator gives up on a transaction that was open for too long.
+    /// A transaction exceeded its timeout, so the coordinator is aborting it.
     TransactionTimedOut {
-        /// The coordinator.
+        /// The coordinator's broker id.
         broker: u32,
-        /// Whose.
         transactional_id: Name,
-        /// How long it has been open.
+        /// How long the transaction has been open.
         open_for: Duration,
         /// `transaction.timeout.ms`.
         limit: Duration,
     },
-    /// A request of an older instance was refused.
+    /// A request with a stale producer epoch was rejected.
     ProducerFenced {
-        /// Who refused it: the coordinator or a partition's leader.
+        /// The broker id of the coordinator or partition leader that rejected the request.
         broker: u32,
-        /// Whose, where it is known.
+        /// Absent if the broker does not know the transactional id.
         #[serde(skip_serializing_if = "Option::is_none")]
         transactional_id: Option<Name>,
-        /// The producer id.
         producer_id: u64,
         /// The epoch of the request.
         epoch: u16,
-        /// The epoch in force.
+        /// The current producer epoch.
         current: u16,
     },
     /// A leader appended a marker.
     MarkerAppended {
-        /// The leader.
+        /// The leader's broker id.
         broker: u32,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
         /// Commit or abort.
         marker: MarkerKind,
-        /// The producer id.
         producer_id: u64,
-        /// The epoch that it carries.
+        /// The producer epoch.
         epoch: u16,
         /// The coordinator's epoch.
         coordinator_epoch: u32,
-        /// Its offset.
         offset: u64,
     },
-    /// A coordinator sends no marker to a partition that has no leader.
+    /// A coordinator skipped the marker for a partition that has no leader.
     MarkerSkipped {
-        /// The coordinator.
+        /// The coordinator's broker id.
         broker: u32,
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
     },
-    /// Readers of committed data see everything below.
+    /// A partition's last stable offset advanced, making the records below it visible to `read_committed` consumers.
     LastStableOffsetAdvanced {
-        /// The partition.
         #[serde(flatten)]
         partition: TopicPartition,
         /// The new last stable offset.
         last_stable_offset: u64,
     },
-    /// A transactional id was not used for `transactional.id.expiration.ms` and is forgotten.
+    /// A transactional id was removed after being unused for `transactional.id.expiration.ms`.
     TransactionalIdExpired {
-        /// The coordinator.
+        /// The coordinator's broker id.
         broker: u32,
-        /// The id.
         transactional_id: Name,
     },
 }
 
 impl TransactionEvent {
-    /// Its name, such as `marker_appended`: what `kind` is in JSON.
+    /// The value of `kind` in JSON, such as `marker_appended`.
     pub fn name(&self) -> &'static str {
         match self {
             TransactionEvent::ProducerIdAssigned { .. } => "producer_id_assigned",

@@ -1,6 +1,6 @@
-//! The Kafka version that a scenario may name, and every difference between versions as a predicate.
+//! The Kafka version that a scenario may specify.
 //!
-//! There is one version for now, so there is no predicate yet.
+//! Only one version is supported. Differences between versions belong here, as predicates.
 
 /// The simulated version of Apache Kafka.
 pub const KAFKA: &str = "4.3.1";

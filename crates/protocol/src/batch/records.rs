@@ -1,4 +1,4 @@
-//! The records of a batch in a log: whole while they are new, and packed later.
+//! Storage for the records of a batch, which are packed to save memory once they are no longer recent.
 //!
 //! Most records differ from an earlier one only in their number and time. A packed record stores those two and a
 //! pointer to that earlier record, which is an eighth of a whole one. Reading rebuilds equal records.
@@ -11,10 +11,10 @@ use std::rc::Rc;
 use crate::record::{Record, RecordId};
 use crate::time::Time;
 
-/// Templates that one log remembers. With more different records than this, few would be found again.
+/// The maximum number of templates per log. With more distinct records than this, the hit rate is low anyway.
 const TEMPLATES_MAX: usize = 1_024;
 
-/// The records. Packing changes how they are stored, for every replica and checkpoint, but never what they are.
+/// The records of a batch. Packing changes their representation in every replica and checkpoint, but not their values.
 #[derive(Default)]
 pub struct Records(Cell<Form>);
 
@@ -64,7 +64,7 @@ impl Records {
         is_empty
     }
 
-    /// Packs them, unless that was done.
+    /// Does nothing if the records are already packed.
     fn pack(&self, templates: &Templates) {
         self.0.set(match self.0.take() {
             Form::Whole(records) => Form::Packed(records.iter().map(|record| templates.pack(record)).collect()),
@@ -91,8 +91,8 @@ impl Templates {
         batches.for_each(|records| records.pack(self));
     }
 
-    /// Reads the templates that the records probably have. Most are not in the processor's cache, and in a loop that
-    /// does nothing else it waits for many of them at once.
+    /// Prefetches the templates that the records are likely to use. Most are not in the CPU cache, and a tight loop
+    /// lets the cache misses overlap.
     fn prefetch(&self, records: &Records) {
         let (known, form) = (self.0.borrow(), records.0.take());
         if let Form::Whole(whole) = &form {

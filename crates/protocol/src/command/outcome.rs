@@ -1,6 +1,4 @@
-//! What came of a command, and the small values that commands and outcomes share.
-//!
-//! Nothing here is decided; nodes fill it in.
+//! Command outcomes, and the value types that commands and outcomes share.
 
 use serde::{Deserialize, Serialize};
 
@@ -12,9 +10,8 @@ use crate::share::DeliveredRecord;
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Reassignment {
-    /// The topic.
     pub topic: String,
-    /// The partition.
+    /// The partition number.
     pub partition: u32,
     /// The broker ids of the new replicas, preferred leader first.
     pub replicas: Vec<u32>,
@@ -25,9 +22,8 @@ pub struct Reassignment {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct PartitionName {
-    /// The topic.
     pub topic: String,
-    /// The partition.
+    /// The partition number.
     pub partition: u32,
 }
 
@@ -42,14 +38,13 @@ pub enum ElectionKind {
     Unclean,
 }
 
-/// What an Admin request came to for one partition.
+/// The result of an Admin request for one partition.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PartitionOutcome {
-    /// The partition.
     #[serde(flatten)]
     pub partition: PartitionName,
-    /// Kafka's error, if it was refused.
+    /// The Kafka error, if the request failed for this partition.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<KafkaError>,
     /// The new log start offset, for `delete_records`.
@@ -57,13 +52,12 @@ pub struct PartitionOutcome {
     pub low_watermark: Option<u64>,
 }
 
-/// What came of a command.
+/// The result of a command.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Outcome {
-    /// Which command of the branch this is, from 0.
+    /// The command's index on its branch, starting at 0.
     pub command: u64,
-    /// Whether it is finished.
     pub status: Status,
     /// Partition and offset of a record that was sent.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -71,22 +65,22 @@ pub struct Outcome {
     /// Kafka's error, if it failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<KafkaError>,
-    /// How the error reached the application; set with `error` for calls of a producer.
+    /// How the error reached the application. Set together with `error` for producer calls.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub surfaced: Option<Surface>,
-    /// Producer id and epoch in the answer of a request.
+    /// The producer id and epoch returned by a `request` command.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub identity: Option<(u64, u16)>,
-    /// What it came to for each partition, for requests that name several.
+    /// Per-partition results, for requests that cover several partitions.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub partitions: Vec<PartitionOutcome>,
-    /// What `share_poll` returned, in order.
+    /// The records that `share_poll` returned, in order.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub delivered: Vec<DeliveredRecord>,
 }
 
 impl Outcome {
-    /// A command whose answer is not there yet.
+    /// The outcome of a command that has not completed yet.
     pub fn pending(command: u64) -> Outcome {
         Outcome {
             command,
@@ -101,38 +95,37 @@ impl Outcome {
     }
 }
 
-/// Where an application meets an error of a client.
+/// How a client reports an error to the application.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Surface {
     /// The call itself throws, or returns an error.
     Thrown,
-    /// The Future fails; with librdkafka the delivery report.
+    /// The returned `Future` fails. With librdkafka, the delivery report carries the error.
     Future,
 }
 
-/// How far a command has come.
+/// The completion status of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Status {
-    /// The answer needs simulated time; an event will tell.
+    /// The command takes simulated time. A `command_finished` event reports its result.
     Pending,
-    /// Done.
+    /// The command succeeded.
     Done,
-    /// Refused by Kafka; see the error.
+    /// The command failed with the Kafka error in `error`.
     Failed,
 }
 
-/// Where a record was written, as `RecordMetadata` of the clients.
+/// Where a record was written (`RecordMetadata` in the Java client).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct RecordMetadata {
-    /// The topic.
     pub topic: crate::ids::Name,
-    /// The partition.
+    /// The partition number.
     pub partition: u32,
-    /// Its offset; absent when the broker did not tell (acks=0).
+    /// Null if the broker returned no offset, as with `acks=0`.
     pub offset: Option<u64>,
 }

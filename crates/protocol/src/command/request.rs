@@ -1,6 +1,6 @@
-//! Single requests of a chosen version, for those who want to see one answer without a client in between.
+//! Raw protocol requests with an explicit API version, for inspecting a response without client logic in between.
 //!
-//! Who gets them is found out by the Admin client.
+//! The Admin client routes them to the coordinator or leader.
 
 use serde::{Deserialize, Serialize};
 
@@ -38,11 +38,9 @@ pub enum RawRequest {
     AddPartitionsToTxn {
         /// The transactional id.
         transactional_id: String,
-        /// The producer id.
         producer_id: u64,
         /// The producer epoch.
         epoch: u16,
-        /// The partition.
         partition: PartitionName,
         /// The API version.
         api_version: u16,
@@ -51,7 +49,6 @@ pub enum RawRequest {
     EndTxn {
         /// The transactional id.
         transactional_id: String,
-        /// The producer id.
         producer_id: u64,
         /// The producer epoch.
         epoch: u16,
@@ -65,9 +62,7 @@ pub enum RawRequest {
         /// The transactional id, if the batch is part of a transaction.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         transactional_id: Option<String>,
-        /// The partition.
         partition: PartitionName,
-        /// The producer id.
         producer_id: u64,
         /// The producer epoch.
         epoch: u16,
@@ -87,9 +82,7 @@ pub enum RawRequest {
     },
     /// WriteTxnMarkers, sent directly to a partition's leader as `kafka-transactions.sh abort` does.
     AbortPartition {
-        /// The partition.
         partition: PartitionName,
-        /// The producer id.
         producer_id: u64,
         /// The producer epoch.
         epoch: u16,

@@ -1,4 +1,4 @@
-//! Commands as they are written down.
+//! Tests of the JSON form of commands.
 
 use super::*;
 

@@ -1,11 +1,11 @@
-//! Errors of the protocol with the texts that clients show when the broker sent none.
+//! Protocol errors, with the default messages that clients show when the broker sends none.
 //!
-//! Follows `Errors` of Kafka 4.3.1, as far as clients, transactions, groups and leaders need it. Texts that name a
-//! record or a partition are made where they are known.
+//! Follows `Errors` of Kafka 4.3.1, limited to the errors that the simulation uses. Messages that mention a record or
+//! partition are built by the caller.
 
 use super::KafkaError;
 
-/// Name, exception, text.
+/// Error name, exception class and default message.
 const ERRORS: &[[&str; 3]] = &[
     [
         "INVALID_RECORD_STATE",
@@ -200,13 +200,13 @@ const ERRORS: &[[&str; 3]] = &[
 ];
 
 impl KafkaError {
-    /// An error of the protocol, by its name, with the exception and text that a client gives it.
+    /// The protocol error with this name, with its exception class and default message.
     pub fn protocol(name: &str) -> KafkaError {
         let [name, exception, text] = ERRORS.iter().find(|[known, ..]| *known == name).expect("the table has it");
         KafkaError::new(name, exception, *text)
     }
 
-    /// The text that a broker sent along with the error; nothing if a client put its own there.
+    /// The message that the broker sent, or `None` if the message is the client's default.
     pub fn sent_text(&self) -> Option<&str> {
         let own = ERRORS.iter().find(|[known, ..]| *known == self.error).map(|[.., text]| *text);
         Some(&*self.message).filter(|text| own != Some(text))

@@ -1,6 +1,6 @@
 //! The message of a Produce response that rejects some records of a batch. Follows `LogValidator` of Kafka 4.3.1.
 
-/// How every such message starts.
+/// The common prefix of these messages.
 pub const START: &str = "One or more records have been rejected due to";
 
 /// The message, from the index and the message of each bad record.

@@ -1,11 +1,9 @@
-//! The names of event kinds, as they stand in JSON, in lessons and in filters.
-//!
-//! Sentences about events are in `sentence.rs`.
+//! The names of event kinds, as used in JSON, lessons and filters.
 
 use super::EventKind;
 
 impl EventKind {
-    /// Its name, such as `batch_appended`: what `kind` is in JSON.
+    /// The value of `kind` in JSON, such as `batch_appended`.
     pub fn name(&self) -> &'static str {
         match self {
             EventKind::BrokerRegistered { .. } => "broker_registered",

@@ -1,6 +1,6 @@
-//! Requests and batches as the picture shows them.
+//! Summaries of messages and batches, for events and views.
 //!
-//! What nodes really say to each other is in the engine's own `message.rs`.
+//! The full requests and responses are in [`crate::message`].
 
 use std::rc::Rc;
 
@@ -16,108 +16,104 @@ use crate::transaction::MarkerKind;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum Api {
-    /// Topics, partitions and leaders.
+    /// Fetches topics, partitions and leaders.
     Metadata,
-    /// Record batches.
+    /// Appends record batches.
     Produce,
-    /// Records back.
+    /// Reads record batches.
     Fetch,
-    /// New topics.
+    /// Creates topics.
     CreateTopics,
-    /// More partitions.
+    /// Adds partitions to a topic.
     CreatePartitions,
-    /// Topic deletion.
+    /// Deletes topics.
     DeleteTopics,
-    /// Settings.
+    /// Changes configs.
     IncrementalAlterConfigs,
-    /// A new log start offset.
+    /// Advances a log start offset.
     DeleteRecords,
-    /// New replicas.
+    /// Starts or cancels partition reassignments.
     AlterPartitionReassignments,
-    /// A new leader.
+    /// Triggers leader elections.
     ElectLeaders,
-    /// A leader's new in-sync set.
+    /// Proposes an ISR change to the controller.
     AlterPartition,
-    /// A broker joins the cluster.
+    /// Registers a broker with the controller.
     BrokerRegistration,
-    /// A broker asks to leave the cluster.
+    /// Requests a controlled shutdown.
     BrokerHeartbeat,
-    /// A producer id.
+    /// Obtains a producer id and epoch.
     InitProducerId,
-    /// Offsets by timestamp.
+    /// Looks up offsets by timestamp.
     ListOffsets,
-    /// The coordinator of a transactional id or a group.
+    /// Finds the coordinator of a transactional id or group.
     FindCoordinator,
-    /// Partitions that take part in a transaction.
+    /// Adds partitions to a transaction.
     AddPartitionsToTxn,
-    /// A group whose offsets take part in a transaction.
+    /// Adds a group's offsets to a transaction.
     AddOffsetsToTxn,
-    /// The end of a transaction.
+    /// Commits or aborts a transaction.
     EndTxn,
-    /// Markers for the partitions of a transaction.
+    /// Writes a transaction's markers to its partitions.
     WriteTxnMarkers,
-    /// Offsets inside a transaction.
+    /// Commits offsets as part of a transaction.
     TxnOffsetCommit,
-    /// A member joins a classic group.
+    /// Joins a classic group.
     JoinGroup,
-    /// The assignment of a classic group.
+    /// Distributes a classic group's assignment.
     SyncGroup,
-    /// A member of a classic group is alive.
+    /// Keeps a classic group member's session alive.
     Heartbeat,
-    /// A member leaves a classic group.
+    /// Leaves a classic group.
     LeaveGroup,
-    /// Offsets of a group.
+    /// Commits a group's offsets.
     OffsetCommit,
-    /// Offsets of a group back.
+    /// Fetches a group's committed offsets.
     OffsetFetch,
-    /// A member of the consumer protocol.
+    /// Maintains membership and assignment in a consumer group (KIP-848).
     ConsumerGroupHeartbeat,
-    /// A group is deleted.
+    /// Deletes groups.
     DeleteGroups,
-    /// Offsets of a group are deleted.
+    /// Deletes a group's committed offsets.
     OffsetDelete,
-    /// A member of a share group.
+    /// Maintains membership and assignment in a share group.
     ShareGroupHeartbeat,
-    /// Records that are locked for a member of a share group.
+    /// Acquires records for a share group member.
     ShareFetch,
-    /// What a member of a share group says of records.
+    /// Acknowledges acquired records.
     ShareAcknowledge,
-    /// A new state of a share partition.
+    /// Initializes a share partition's state.
     InitializeShareGroupState,
-    /// The state of a share partition.
+    /// Reads a share partition's state.
     ReadShareGroupState,
-    /// What has changed in a share partition.
+    /// Persists changes to a share partition's state.
     WriteShareGroupState,
-    /// A share partition is forgotten.
+    /// Deletes a share partition's state.
     DeleteShareGroupState,
-    /// Start offsets of a share group.
+    /// Sets a share group's start offsets.
     AlterShareGroupOffsets,
-    /// A share group forgets topics.
+    /// Deletes a share group's offsets for some topics.
     DeleteShareGroupOffsets,
 }
 
-/// A batch as it travels or lies in a log.
+/// A record batch, in flight or in a log.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Batch"))]
 pub struct BatchView {
-    /// Where it belongs.
     #[serde(flatten)]
     pub partition: TopicPartition,
-    /// Its records.
     pub records: Rc<[Rc<Record>]>,
-    /// Its size in bytes.
     pub size_bytes: u32,
-    /// How its records are compressed.
     #[serde(skip_serializing_if = "Codec::is_none")]
     pub codec: Codec,
 }
 
-/// How the records of a batch are compressed.
+/// The compression codec of a batch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Codec {
-    /// They are not.
+    /// No compression.
     #[default]
     None,
     /// GZIP.
@@ -131,7 +127,7 @@ pub enum Codec {
 }
 
 impl Codec {
-    /// The value of `compression.type` that stands for it.
+    /// The corresponding value of `compression.type`.
     pub fn name(self) -> &'static str {
         match self {
             Codec::None => "none",
@@ -142,7 +138,7 @@ impl Codec {
         }
     }
 
-    /// The codec that a value of `compression.type` stands for.
+    /// The codec for a value of `compression.type`. Any other value means no compression.
     pub fn of(name: &str) -> Codec {
         let all = [Codec::Gzip, Codec::Snappy, Codec::Lz4, Codec::Zstd];
         all.into_iter().find(|codec| codec.name() == name).unwrap_or_default()
@@ -153,39 +149,36 @@ impl Codec {
     }
 }
 
-/// A message between two nodes. It knows its arrival from birth.
+/// A request or response between two nodes. Its arrival time is determined when it is sent.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Message"))]
 pub struct MessageView {
     /// Unique in a run.
     pub id: u64,
-    /// What it is for.
     pub api: Api,
-    /// The request's API version, where Kafka's answer depends on it.
+    /// The request's API version. Set only for APIs whose behavior depends on it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub version: Option<u16>,
-    /// The answer to a request, or the request itself.
+    /// True for a response, false for a request.
     pub is_response: bool,
-    /// Who sends.
     pub from: NodeId,
-    /// Who receives.
     pub to: NodeId,
-    /// When it was sent.
+    /// When the message was sent.
     pub sent: Moment,
-    /// When it arrives.
+    /// When the message arrives, in milliseconds of simulated time.
     pub arrives: Time,
     /// Batches inside a Produce request.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub batches: Vec<BatchView>,
-    /// Whether it carries something worth watching; empty fetches do not.
+    /// False for routine traffic, such as empty fetches.
     pub is_notable: bool,
-    /// The error that an answer carries.
+    /// The error in a response, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<KafkaError>,
-    /// Which end of a transaction an EndTxn or WriteTxnMarkers request asks for.
+    /// Whether an EndTxn or WriteTxnMarkers request commits or aborts.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub end: Option<MarkerKind>,
-    /// Partitions that get a marker by this request.
+    /// The partitions to which a WriteTxnMarkers request writes markers.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub markers: Vec<TopicPartition>,
 }

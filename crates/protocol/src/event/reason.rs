@@ -1,10 +1,8 @@
-//! Why things happened: rolls, deletions, refreshes, and how a link is.
-//!
-//! The words for people are in `sentence/`.
+//! Reasons for segment rolls, segment deletions and metadata refreshes, and the states of network links.
 
 use serde::Serialize;
 
-/// Why a segment was closed.
+/// Why a segment was rolled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -17,11 +15,11 @@ pub enum RollReason {
     OffsetIndex,
     /// The time index is full.
     TimeIndex,
-    /// Offsets inside it would not fit into 32 bits.
+    /// A relative offset would not fit in 32 bits.
     Offsets,
-    /// Retention empties the active segment.
+    /// Retention is about to delete the active segment.
     Retention,
-    /// A command asked for it, or the scenario began it there.
+    /// A command or the scenario requested the roll.
     Command,
 }
 
@@ -30,43 +28,43 @@ pub enum RollReason {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum DeleteReason {
-    /// It lies below the log start offset.
+    /// The segment is entirely below the log start offset.
     LogStart,
-    /// The log is larger than `retention.bytes` without it.
+    /// The log would still reach `retention.bytes` without the segment.
     Size,
-    /// Its newest record is older than `retention.ms`.
+    /// The segment's newest record is older than `retention.ms`.
     Time,
-    /// It is in remote storage, and older or further back than what stays on the local disk.
+    /// The segment is in remote storage and is past `local.retention.ms` or `local.retention.bytes`.
     Local,
-    /// The replica began anew at the leader's log start offset.
+    /// The replica truncated its whole log and restarted at the leader's log start offset.
     Truncated,
 }
 
-/// How a link between two nodes is.
+/// The state of the network link between two nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "state", rename_all = "snake_case")]
 pub enum LinkState {
-    /// As fast as the network.
+    /// The link is healthy and has the normal network latency.
     Whole,
-    /// Nothing arrives.
+    /// No messages are delivered.
     Cut,
-    /// Everything takes longer.
+    /// Messages are delayed.
     Slow {
-        /// By this much.
+        /// The additional latency.
         delay: crate::time::Duration,
     },
 }
 
-/// Why a client asked for metadata.
+/// Why a client refreshed its metadata.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum RefreshReason {
     /// A topic was used for the first time.
     FirstUse,
-    /// `metadata.max.age.ms` is over.
+    /// `metadata.max.age.ms` elapsed.
     Age,
-    /// An error said that the metadata is stale.
+    /// An error indicated that the metadata is stale.
     Error,
 }

@@ -87,7 +87,7 @@ impl fmt::Display for EventKind {
     }
 }
 
-/// Events of records and messages on their way.
+/// Formats events about records and messages in flight.
 fn moved(out: &mut fmt::Formatter<'_>, kind: &EventKind) -> fmt::Result {
     match kind {
         EventKind::MetadataRefreshed { client, reason, topics } => metadata(out, client, *reason, topics),

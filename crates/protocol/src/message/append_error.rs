@@ -18,7 +18,6 @@ pub struct AppendError {
 pub struct RecordError {
     /// Its position in the batch.
     pub index: u32,
-    /// What is wrong with it.
     pub message: String,
 }
 

@@ -1,4 +1,4 @@
-//! What a message says, under the field names of Kafka's request and response schemas.
+//! The contents of a message, under the field names of Kafka's request and response schemas.
 //!
 //! Simplified: the details of a request show only the fields that the simulation uses, and long lists are truncated.
 
@@ -307,7 +307,7 @@ impl MessageDetails {
         };
     }
 
-    /// Responses of which only the error code is worth showing.
+    /// Adds responses for which only the error code is shown.
     fn other_response(&mut self, payload: &Payload) {
         match payload {
             Payload::HeartbeatResponse { request, result }

@@ -1,7 +1,7 @@
-//! Requests of groups: joining, assignments, heartbeats, offsets.
+//! Group requests: membership, assignments, heartbeats and offsets.
 //!
-//! Generations, member epochs and sizes are Kafka's own. Follows the request schemas of Kafka 4.3.1; where
-//! Kafka sends opaque bytes between members, their content is here as it is.
+//! Follows the request schemas of Kafka 4.3.1, including generations, member epochs and sizes. Data that Kafka passes
+//! between members as opaque bytes is kept in decoded form.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -14,38 +14,38 @@ use crate::time::Duration;
 #[derive(Clone, Debug)]
 pub struct JoinGroup {
     pub group: Name,
-    /// Empty for a member that has none yet.
+    /// Empty until the coordinator has assigned a member id.
     pub member: Name,
     /// `group.instance.id`.
     pub instance: Option<Name>,
     pub client_id: Name,
     /// `consumer`, or another protocol type.
     pub protocol_type: Name,
-    /// Assignors by name, the first is preferred, each with what the member tells by it.
+    /// Assignor names in order of preference, each with its subscription metadata.
     pub protocols: Vec<(Name, Rc<Subscription>)>,
     pub session_timeout: Duration,
     pub rebalance_timeout: Duration,
-    /// It need not assign when it comes back as a static leader (JoinGroup 9).
+    /// Whether a rejoining static leader can skip the assignment (JoinGroup version 9).
     pub can_skip_assignment: bool,
-    /// Why it joins, in the client's words.
+    /// The client's reason for joining.
     pub reason: Name,
     pub sender: Target,
 }
 
-/// What a member of a classic group tells the others (`ConsumerProtocolSubscription` 3, and the user data of the
-/// sticky assignors).
+/// A classic member's subscription metadata (`ConsumerProtocolSubscription` version 3, and the user data of the sticky
+/// assignors).
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Subscription {
     pub topics: Vec<Name>,
     pub owned: Vec<TopicPartition>,
-    /// The generation in which it got what it owns; -1 for none.
+    /// The generation in which `owned` was assigned, or -1.
     pub generation: i32,
     pub rack: Option<Name>,
     /// User data of `sticky`: the previous assignment and its generation. Of `cooperative-sticky`: its generation.
     pub user_data: Option<(Vec<TopicPartition>, Option<i32>)>,
 }
 
-/// JoinGroup's answer. MEMBER_ID_REQUIRED comes with the id to join with.
+/// With `MEMBER_ID_REQUIRED`, `member` is the id to rejoin with.
 #[derive(Clone, Debug)]
 pub struct JoinGroupResponse {
     pub request: u64,
@@ -53,7 +53,7 @@ pub struct JoinGroupResponse {
     pub result: Result<Joined, KafkaError>,
 }
 
-/// A generation has begun.
+/// The body of a successful JoinGroup response.
 #[derive(Clone, Debug)]
 pub struct Joined {
     pub generation: i32,
@@ -62,11 +62,11 @@ pub struct Joined {
     pub leader: Name,
     /// For the leader only, in the coordinator's order.
     pub members: Vec<JoinedMember>,
-    /// A static leader that came back need not assign.
+    /// Set for a rejoining static leader, which must not compute a new assignment.
     pub skip_assignment: bool,
 }
 
-/// A member, as the leader is told.
+/// An entry of the member list that the group leader receives.
 #[derive(Clone, Debug)]
 pub struct JoinedMember {
     pub member: Name,
@@ -74,7 +74,7 @@ pub struct JoinedMember {
     pub subscription: Rc<Subscription>,
 }
 
-/// SyncGroup: the leader brings the assignment, the others ask for theirs.
+/// The leader sends the group's assignment, and each member receives its own part.
 #[derive(Clone, Debug)]
 pub struct SyncGroup {
     pub group: Name,
@@ -83,7 +83,7 @@ pub struct SyncGroup {
     pub instance: Option<Name>,
     pub protocol_type: Name,
     pub protocol: Name,
-    /// By member; empty if the sender does not lead.
+    /// By member id. Empty unless the sender is the group leader.
     pub assignments: Vec<(Name, Vec<TopicPartition>)>,
     pub sender: Target,
 }
@@ -107,7 +107,6 @@ pub struct LeaveGroup {
     pub sender: Target,
 }
 
-/// OffsetCommit.
 #[derive(Clone, Debug)]
 pub struct OffsetCommit {
     pub group: Name,
@@ -125,50 +124,48 @@ pub struct OffsetCommit {
 /// An offset that the application or an operator chose has none.
 pub type LeaderEpochs = BTreeMap<TopicPartition, u32>;
 
-/// OffsetFetch.
 #[derive(Clone, Debug)]
 pub struct OffsetFetch {
     pub group: Name,
     /// Member id and epoch of a member of the consumer protocol.
     pub member: Option<(Name, i32)>,
-    /// Absent for all.
+    /// `None` means all partitions.
     pub partitions: Option<Vec<TopicPartition>>,
-    /// Offsets in open transactions are waited for (UNSTABLE_OFFSET_COMMIT).
+    /// Whether pending transactional offsets cause `UNSTABLE_OFFSET_COMMIT`, so that the consumer retries.
     pub require_stable: bool,
     pub sender: Target,
 }
 
-/// OffsetFetch's answer: an offset, none, or an error for each partition.
+/// The body of an OffsetFetch response: each partition's committed offset, if any, or its error.
 pub type FetchedOffsets = Vec<(TopicPartition, Result<Option<u64>, KafkaError>)>;
 
-/// ConsumerGroupHeartbeat (KIP-848). What did not change since the last request is absent.
+/// ConsumerGroupHeartbeat (KIP-848). Fields that are unchanged since the last request are `None`.
 #[derive(Clone, Debug)]
 pub struct ConsumerGroupHeartbeat {
     pub group: Name,
     pub member: Name,
-    /// 0 joins, -1 leaves, -2 leaves for a while (static members).
+    /// 0 joins, -1 leaves, -2 leaves temporarily (static members).
     pub epoch: i32,
     pub instance: Option<Name>,
     pub client_id: Name,
     pub rack: Option<Name>,
     pub rebalance_timeout: Option<Duration>,
     pub topics: Option<Vec<Name>>,
-    /// A pattern of RE2/J that the broker evaluates; empty takes it back.
+    /// An RE2/J pattern that the broker evaluates. An empty string clears it.
     pub pattern: Option<Name>,
     /// `group.remote.assignor`.
     pub assignor: Option<Name>,
-    /// What it owns.
     pub owned: Option<Vec<TopicPartition>>,
     pub sender: Target,
 }
 
-/// ConsumerGroupHeartbeat's answer.
+/// The body of a ConsumerGroupHeartbeat or ShareGroupHeartbeat response.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MemberHeartbeat {
     pub member: Name,
     pub epoch: i32,
     pub interval: Duration,
-    /// What it shall own; absent if that is told already.
+    /// `None` if the member has already been sent its current assignment.
     pub assignment: Option<Vec<TopicPartition>>,
 }
 
@@ -179,7 +176,6 @@ pub struct DeleteGroup {
     pub sender: Target,
 }
 
-/// OffsetDelete.
 #[derive(Clone, Debug)]
 pub struct OffsetDelete {
     pub group: Name,

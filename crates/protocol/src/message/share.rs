@@ -1,4 +1,4 @@
-//! Requests of share groups: heartbeats, fetches with locks, acknowledgements, and the state of share partitions.
+//! Share group requests: heartbeats, fetches, acknowledgements and share partition state.
 //!
 //! Follows the request schemas of Kafka 4.3.1.
 //! Simplified: a share request lists all of its partitions, whereas Kafka's share sessions send only changes. State is
@@ -13,7 +13,7 @@ use crate::record::internal::{ShareKey, ShareState};
 use crate::share::{AcknowledgeType, DeliveredRecord};
 use crate::time::Duration;
 
-/// ShareGroupHeartbeat. What did not change since the last request is absent.
+/// ShareGroupHeartbeat. Fields that are unchanged since the last request are `None`.
 #[derive(Clone, Debug)]
 pub struct ShareGroupHeartbeat {
     pub group: Name,
@@ -26,41 +26,38 @@ pub struct ShareGroupHeartbeat {
     pub sender: Target,
 }
 
-/// What is said of the records of a partition, by offset, in order.
+/// The acknowledgements for one partition, sorted by offset.
 pub type Acknowledgements = Vec<(u64, AcknowledgeType)>;
 
-/// ShareFetch.
 #[derive(Clone, Debug)]
 pub struct ShareFetch {
     pub group: Name,
     pub member: Name,
-    /// Of the share session: 0 opens it.
+    /// The share session epoch. 0 opens a session.
     pub epoch: i32,
-    /// Where records are wanted from.
     pub partitions: Vec<TopicPartition>,
     pub acknowledgements: Vec<(TopicPartition, Acknowledgements)>,
-    /// `max.poll.records`: with whole batches it may be somewhat more.
+    /// `max.poll.records`. The broker may exceed it to return whole batches.
     pub records_max: u32,
-    /// `share.acquire.mode=RECORD_LIMIT`: not one record more.
+    /// `share.acquire.mode=RECORD_LIMIT`: `records_max` is a strict limit.
     pub is_limited: bool,
     /// `fetch.max.wait.ms`.
     pub wait_max: Duration,
     pub sender: Target,
 }
 
-/// ShareFetch's answer: records that are locked for the member, and what came of its acknowledgements.
+/// The body of a ShareFetch response: the acquired records and the results of the acknowledgements.
 #[derive(Clone, Debug, Default)]
 pub struct ShareFetched {
     pub acknowledged: PartitionResults,
     pub records: Vec<(TopicPartition, Result<Vec<DeliveredRecord>, KafkaError>)>,
 }
 
-/// ShareAcknowledge.
 #[derive(Clone, Debug)]
 pub struct ShareAcknowledge {
     pub group: Name,
     pub member: Name,
-    /// Of the share session: -1 ends it, and what is still locked is released.
+    /// The share session epoch. -1 closes the session and releases the records that are still acquired.
     pub epoch: i32,
     pub acknowledgements: Vec<(TopicPartition, Acknowledgements)>,
     pub sender: Target,
@@ -76,21 +73,21 @@ pub struct ShareStateRequest {
 
 #[derive(Clone, Debug)]
 pub enum ShareStateAsked {
-    /// By the group coordinator: a new state.
+    /// Sent by the group coordinator.
     Initialize {
         state_epoch: i32,
         start_offset: Option<u64>,
     },
-    /// By the partition's leader, which leads in that epoch.
+    /// Sent by the partition leader.
     Read {
         leader_epoch: u32,
     },
-    /// By the partition's leader: only the batches that are others now.
+    /// Sent by the partition leader, with only the state batches that changed.
     Write(Rc<ShareState>),
     Delete,
 }
 
-/// AlterShareGroupOffsets, by the Admin client.
+/// AlterShareGroupOffsets, sent by the Admin client.
 #[derive(Clone, Debug)]
 pub struct AlterShareOffsets {
     pub group: Name,
@@ -98,7 +95,7 @@ pub struct AlterShareOffsets {
     pub sender: Target,
 }
 
-/// DeleteShareGroupOffsets, by the Admin client.
+/// DeleteShareGroupOffsets, sent by the Admin client.
 #[derive(Clone, Debug)]
 pub struct DeleteShareOffsets {
     pub group: Name,

@@ -1,6 +1,6 @@
-//! Requests of transactions: producer ids, partitions that take part, ends, markers, offsets.
+//! Transaction requests: producer ids, added partitions, commits and aborts, markers and offsets.
 //!
-//! `version` is the request's API version where Kafka's answer depends on it.
+//! A request has a `version` field if Kafka's response depends on its API version.
 
 use crate::error::KafkaError;
 use crate::ids::{Name, Target, TopicPartition};
@@ -14,14 +14,13 @@ pub struct ProducerIdentity {
     pub epoch: u16,
 }
 
-/// What a coordinator is asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CoordinatorKind {
     Group,
     Transaction,
 }
 
-/// FindCoordinator, to any broker.
+/// Can be sent to any broker.
 #[derive(Clone, Debug)]
 pub struct FindCoordinator {
     pub kind: CoordinatorKind,
@@ -29,31 +28,31 @@ pub struct FindCoordinator {
     pub sender: Target,
 }
 
-/// InitProducerId: to any broker without a transactional id, else to its coordinator.
+/// Sent to the transaction coordinator, or to any broker if there is no transactional id.
 #[derive(Clone, Debug)]
 pub struct InitProducerId {
     pub transactional_id: Option<Name>,
     pub timeout: Duration,
-    /// The identity that the producer has already and wants raised (KIP-360).
+    /// The producer's current id and epoch, when it requests an epoch bump (KIP-360).
     pub expected: Option<ProducerIdentity>,
     pub keep_prepared: bool,
     pub enable_two_phase_commit: bool,
     pub sender: Target,
 }
 
-/// AddPartitionsToTxn: by a client (up to version 3), or by a partition's leader (from version 4 on).
+/// Sent by a client (up to version 3) or by a partition leader (version 4 and later).
 #[derive(Clone, Debug)]
 pub struct AddPartitionsToTxn {
     pub transactional_id: Name,
     pub identity: ProducerIdentity,
     pub partitions: Vec<TopicPartition>,
-    /// Only ask whether they take part.
+    /// Verifies that the partitions are in the transaction without adding them.
     pub is_verify_only: bool,
     pub version: u16,
     pub sender: Target,
 }
 
-/// AddOffsetsToTxn, by clients of transaction version 0 and 1.
+/// Sent by clients that use transaction version 0 or 1.
 #[derive(Clone, Debug)]
 pub struct AddOffsetsToTxn {
     pub transactional_id: Name,
@@ -62,7 +61,7 @@ pub struct AddOffsetsToTxn {
     pub sender: Target,
 }
 
-/// EndTxn. From version 5 on it is transaction version 2, and the answer carries the next identity.
+/// API version 5 and later use transaction version 2, where the response carries the next producer id and epoch.
 #[derive(Clone, Debug)]
 pub struct EndTxn {
     pub transactional_id: Name,
@@ -79,17 +78,17 @@ pub struct TxnMarkers {
     pub end: MarkerKind,
     pub coordinator_epoch: u32,
     pub partitions: Vec<TopicPartition>,
-    /// 2 where the epoch of the marker must be larger than the producer's (KIP-1228).
+    /// With version 2, the marker's epoch must be greater than the producer's (KIP-1228).
     pub transaction_version: u16,
 }
 
-/// TxnOffsetCommit, to the group's coordinator.
+/// Sent to the group coordinator.
 #[derive(Clone, Debug)]
 pub struct TxnOffsetCommit {
     pub transactional_id: Name,
     pub identity: ProducerIdentity,
     pub group: Name,
-    /// Generation and member, if the application gave group metadata of a member.
+    /// The generation and member id, if the application passed a member's group metadata.
     pub member: Option<(i32, Name)>,
     pub offsets: Vec<(TopicPartition, u64)>,
     /// From version 5 on the coordinator adds its partition to the transaction itself.
@@ -97,5 +96,5 @@ pub struct TxnOffsetCommit {
     pub sender: Target,
 }
 
-/// What came of each partition.
+/// One result per partition.
 pub type PartitionResults = Vec<(TopicPartition, Result<(), KafkaError>)>;

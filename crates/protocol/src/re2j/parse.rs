@@ -1,4 +1,4 @@
-//! Reads patterns of RE2/J, and says what is wrong with the others.
+//! A parser for RE2/J patterns that reports RE2/J's error messages.
 //!
 //! Simplified: Unicode classes in RE2/J patterns match only ASCII, which is all that a topic name can contain.
 
@@ -18,20 +18,20 @@ const SAME_NAME: &str = "duplicate capture group name";
 const TRAILING: &str = "trailing backslash at end of expression";
 const TOO_DEEP: &str = "expression nests too deeply";
 
-/// How many groups can be inside one another.
+/// The maximum nesting depth of groups.
 const DEPTH_MAX: u32 = 250;
-/// How often a pattern can ask for something.
+/// The maximum repetition count.
 const COUNT_MAX: u32 = 1000;
 
-/// Why a pattern is none, in the words of RE2/J.
+/// The error is RE2/J's description of the syntax error.
 type Described<T> = Result<T, &'static str>;
-/// First and last characters of ranges, and whether everything else is meant.
+/// Inclusive character ranges, and whether the class is negated.
 type Class = (Vec<(char, char)>, bool);
 
-/// Refuses what is no pattern.
+/// Checks a pattern's syntax.
 ///
 /// # Errors
-/// What is wrong, in the words of RE2/J.
+/// Returns RE2/J's description of the syntax error.
 pub fn check(text: &str) -> Described<()> {
     parse(text).map(|_| ())
 }
@@ -45,7 +45,7 @@ pub fn parse(text: &str) -> Described<Node> {
 struct Parser {
     text: Vec<char>,
     place: u32,
-    /// `(?i)` holds.
+    /// Whether `(?i)` is in effect.
     is_folded: bool,
     names: Vec<String>,
 }
@@ -71,7 +71,7 @@ impl Parser {
         is_here
     }
 
-    /// Up to the end, or to the parenthesis that closes.
+    /// Parses up to the closing parenthesis or the end of the pattern.
     fn alternatives(&mut self, depth: u32) -> Described<Node> {
         let mut branches = Vec::new();
         let mut nodes: Vec<Node> = Vec::new();
@@ -108,7 +108,7 @@ impl Parser {
         Ok(if branches.len() == 1 { branches.remove(0) } else { Node::Any(branches) })
     }
 
-    /// A group, or flags for what follows; at `(`.
+    /// Parses a group or inline flags, starting at `(`.
     fn group(&mut self, depth: u32) -> Described<Option<Node>> {
         let is_folded = self.is_folded;
         if depth == DEPTH_MAX {
@@ -136,7 +136,7 @@ impl Parser {
         }
         let is_good = |character: char| character.is_ascii_alphanumeric() || character == '_';
         if name.is_empty() || !name.chars().all(is_good) {
-            // Lookbehind looks like a name that is none.
+            // A lookbehind parses as a group with an invalid name.
             return Err(if name.starts_with(['=', '!']) { BAD_FLAGS } else { BAD_NAME });
         }
         if self.names.contains(&name) {
@@ -160,7 +160,7 @@ impl Parser {
         }
     }
 
-    /// `*`, `+`, `?` or `{min,max}`; none if a brace means itself.
+    /// Parses `*`, `+`, `?` or `{min,max}`. Returns `None` for a literal brace.
     fn count(&mut self) -> Described<Option<(u32, Option<u32>)>> {
         let start = self.place;
         let counts = match self.next() {
@@ -191,7 +191,7 @@ impl Parser {
         self.takes("}").then_some((min, max))
     }
 
-    /// A number without leading zeros; one that is too long is too large.
+    /// Parses a number without leading zeros. One with too many digits is treated as exceeding the limit.
     fn number(&mut self) -> Option<u32> {
         let start = self.place as usize;
         while self.peek().is_some_and(|digit| digit.is_ascii_digit()) {
@@ -210,7 +210,7 @@ impl Parser {
         Set { ranges, is_negated: false, is_folded: self.is_folded }
     }
 
-    /// Whatever stands for itself, a class, an anchor, or an escape.
+    /// Parses a literal, class, anchor or escape.
     fn single(&mut self, nodes: &mut Vec<Node>) -> Described<()> {
         let node = match self.peek() {
             Some('[') => Node::One(self.class()?),
@@ -261,7 +261,7 @@ impl Parser {
         Ok(())
     }
 
-    /// A class such as `\d` or `\p{Lu}`, and whether everything else is meant.
+    /// Parses a class escape such as `\d` or `\p{Lu}`.
     fn class_escape(&mut self) -> Described<Option<Class>> {
         if self.peek() != Some('\\') {
             return Ok(None);
@@ -314,7 +314,7 @@ impl Parser {
         Ok((ranges.to_vec(), is_negated))
     }
 
-    /// A single character behind a backslash; at the backslash.
+    /// Parses a single-character escape, starting at the backslash.
     fn escape(&mut self) -> Described<char> {
         self.place += 1;
         let code = match self.next().ok_or(TRAILING)? {

@@ -1,6 +1,6 @@
-//! What a scenario's programs and faults do by themselves, and which of its variants is in force.
+//! A scenario's scripted commands, and the choices that select among its variants.
 //!
-//! Whether a command makes sense is found out when it is due, by the simulation.
+//! The simulation validates each command when it is due.
 
 use std::collections::BTreeMap;
 
@@ -27,7 +27,7 @@ pub struct Scripted {
 }
 
 impl Scenario {
-    /// The scenario as its choices make it: without what belongs to other values.
+    /// The scenario without the entries that its current choices exclude.
     #[must_use]
     pub fn chosen(&self) -> Scenario {
         let mut chosen = self.clone();
@@ -39,7 +39,7 @@ impl Scenario {
         chosen
     }
 
-    /// Refuses a script that is too long, and names of choices that there are not.
+    /// Rejects a script that is too long, and references to unknown choices.
     pub fn check_choices(&self) -> Result<(), InputError> {
         if self.script.len() > COMMANDS_MAX {
             let text = format!("A script is limited to {COMMANDS_MAX} commands in total.");
@@ -67,7 +67,7 @@ impl Scenario {
     }
 }
 
-/// Values of one choice are alternatives; different choices must all fit.
+/// Whether every choice that `only` mentions has one of the listed values.
 fn is_in_force(only: &[String], choices: &BTreeMap<String, String>) -> bool {
     let named = only.iter().filter_map(|entry| split(entry));
     named.clone().all(|(name, _)| {

@@ -1,6 +1,6 @@
-//! Groups and members as plain values.
+//! Snapshots of groups and their members.
 //!
-//! A group is told as its coordinator sees it, a membership as the member sees it.
+//! A group snapshot is the coordinator's state, and a membership snapshot is the client's.
 
 use serde::Serialize;
 
@@ -11,8 +11,8 @@ use crate::order::Order;
 use crate::time::Time;
 
 impl Snapshot {
-    /// What the tool prints under LAG, summed over partitions of a group: how far the committed offset is behind the
-    /// high watermark. Nothing while no offset of these partitions is committed.
+    /// The group's lag (high watermark minus committed offset), summed over the selected partitions. This is the LAG
+    /// column of `kafka-consumer-groups.sh`. Returns `None` if none of them has a committed offset.
     pub fn lag(&self, group: &str, is_asked: &dyn Fn(&TopicPartition) -> bool) -> Option<u64> {
         let committed = &self.group_offsets.iter().find(|known| &*known.group == group)?.committed;
         let of = |(partition, offset): &(TopicPartition, u64)| {
@@ -25,75 +25,73 @@ impl Snapshot {
     }
 }
 
-/// A group.
+/// The coordinator's state for a group.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct GroupSnapshot {
-    /// Its id.
+    /// The group id.
     pub group: Name,
-    /// Its partition of `__consumer_offsets`.
+    /// The partition of `__consumer_offsets` that stores this group.
     pub partition: u32,
-    /// The broker that coordinates it.
+    /// The coordinator's broker id. Null while there is no coordinator.
     pub coordinator: Option<u32>,
-    /// Its protocol.
     pub group_type: GroupType,
-    /// Its state.
     pub state: GroupState,
-    /// Classic: the generation. Else the group epoch.
+    /// The group epoch, or the generation of a classic group.
     pub epoch: i32,
     /// Epoch of the target assignment; the generation of a classic group.
     pub assignment_epoch: i32,
     /// The assignor in use; empty while there is none.
     pub assignor: Name,
-    /// Classic: the protocol type, such as `consumer`; empty for a group that has only offsets.
+    /// Classic protocol: the protocol type, such as `consumer`; empty for a group that has only offsets.
     pub protocol_type: Name,
-    /// Classic: id of the member that assigns.
+    /// Classic protocol: the group leader's member id.
     pub leader: Option<Name>,
     /// Members, in the coordinator's order.
     pub members: Vec<GroupMemberSnapshot>,
-    /// When a timer of the group ends its present state: the initial delay, or the time for joining.
+    /// When the initial rebalance delay or the rebalance timeout expires, if either is running.
     pub due: Option<Time>,
 }
 
-/// A member.
+/// The coordinator's state for a group member.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct GroupMemberSnapshot {
-    /// Its id.
+    /// The member id.
     pub member: Name,
-    /// Its `group.instance.id`.
+    /// The `group.instance.id` of a static member.
     pub instance: Option<Name>,
-    /// Its `client.id`.
+    /// The member's `client.id`.
     pub client: Name,
-    /// Its host, such as `/127.0.0.1`.
+    /// The client's host, such as `/127.0.0.1`.
     pub host: Name,
-    /// Its `client.rack`.
+    /// The consumer's `client.rack`.
     pub rack: Option<Name>,
-    /// Consumer: whether it uses the classic protocol in a group of the consumer protocol.
+    /// Whether the member uses the classic protocol in a group that uses the consumer protocol.
     pub is_classic: bool,
-    /// Consumer: its epoch; -2 for a static member that left for a while. Classic: the generation.
+    /// The member epoch, or -2 for a static member that has left temporarily. In a classic group, the generation.
     pub epoch: i32,
-    /// Consumer: its state.
+    /// Consumer protocol: the member's reconciliation state.
     pub state: MemberState,
-    /// Topics that it subscribes to.
+    /// The subscribed topics.
     pub topics: Vec<Name>,
-    /// The pattern that it subscribes by, on the broker.
+    /// The subscription's RE2/J pattern, which the broker evaluates.
     pub pattern: Option<Name>,
-    /// What it was told to own.
+    /// The partitions assigned to the member.
     pub assigned: Vec<TopicPartition>,
-    /// Consumer: what it shall own in the end.
+    /// Consumer protocol: the member's target assignment.
     pub target: Vec<TopicPartition>,
-    /// Consumer: what it has to give up first.
+    /// Consumer protocol: the partitions pending revocation.
     pub revoking: Vec<TopicPartition>,
-    /// Classic: whether its JoinGroup waits at the coordinator.
+    /// Classic protocol: whether the member is waiting for its JoinGroup response.
     pub is_joining: bool,
-    /// When it is removed if it stays silent.
+    /// When the member's session expires unless it sends a heartbeat.
     pub session_ends: Option<Time>,
 }
 
 impl GroupMemberSnapshot {
-    /// What a description of the group says that it has: what it has to give up is its own until it has done so
-    /// (verified on a running broker).
+    /// The assignment reported when the group is described. It includes partitions pending revocation (verified on a
+    /// running broker).
     pub fn described(&self) -> Vec<TopicPartition> {
         let mut described = [&self.assigned[..], &self.revoking].concat();
         described.order();
@@ -101,45 +99,43 @@ impl GroupMemberSnapshot {
     }
 }
 
-/// A membership as the member sees it.
+/// A consumer's client-side group membership.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct MembershipSnapshot {
     /// `group.id`.
     pub group: Name,
-    /// It is a client of librdkafka, and not of Java.
+    /// True for librdkafka, false for the Java client.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_librdkafka: bool,
     /// `group.protocol`.
     pub protocol: GroupType,
-    /// Its member id; empty while it has none.
+    /// The member id. Empty until one is assigned.
     pub member: Name,
-    /// Its `group.instance.id`.
+    /// The `group.instance.id` of a static member.
     pub instance: Option<Name>,
-    /// Its state.
     pub state: ClientMemberState,
-    /// Generation or member epoch; -1 or 0 while it has none.
+    /// Generation or member epoch; -1 or 0 before the consumer has joined.
     pub generation: i32,
-    /// What it owns: `assignment()`.
+    /// The owned partitions, as returned by `assignment()`.
     pub owned: Vec<TopicPartition>,
-    /// What it paused: `paused()`.
+    /// The paused partitions, as returned by `paused()`.
     pub paused: Vec<TopicPartition>,
-    /// What it owns but may not read at present: it is being revoked, or its callback still runs.
+    /// Owned partitions that cannot be fetched, because they are being revoked or their callback is still running.
     pub held: Vec<TopicPartition>,
-    /// Topics that it subscribes to.
+    /// The subscribed topics.
     pub topics: Vec<Name>,
-    /// The callback that runs, with its partitions.
+    /// The running rebalance callback and its partitions, if any.
     pub callback: Option<(Callback, Vec<TopicPartition>)>,
-    /// Records that were fetched and not polled yet.
+    /// The number of records fetched but not yet returned by `poll`.
     pub buffered_count: u64,
-    /// Until when its application works on what it polled, if it does.
+    /// When the application will finish processing the last poll's records. Null while it is idle.
     pub busy_until: Option<Time>,
-    /// When its next heartbeat is due.
+    /// When the next heartbeat is due.
     pub heartbeat_due: Option<Time>,
-    /// What it committed last, by partition.
+    /// The consumer's last committed offsets, by partition.
     pub committed: Vec<(TopicPartition, u64)>,
-    /// Records that its group had processed before.
+    /// The number of consumed records that the group had already processed.
     pub repeated_count: u64,
-    /// Whether it is closed.
     pub is_closed: bool,
 }

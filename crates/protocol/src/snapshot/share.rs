@@ -1,4 +1,4 @@
-//! Share groups as plain values: share partitions at their leaders, and members as they see themselves.
+//! Snapshots of share partitions and share consumers.
 //!
 //! The group itself (state, epochs, members and their partitions) is a [`super::GroupSnapshot`] of type Share.
 
@@ -12,28 +12,26 @@ use crate::record::internal::RecordState;
 use crate::share::AcknowledgeType;
 use crate::time::Time;
 
-/// A share partition: a partition as one share group uses it.
+/// A share partition: one share group's state for one partition.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct SharePartitionSnapshot {
-    /// The share group.
     pub group: Name,
-    /// The partition.
     #[serde(flatten)]
     pub partition: TopicPartition,
-    /// The broker that leads the partition and delivers its records.
+    /// The leader's broker id. Null while the partition is offline.
     pub leader: Option<u32>,
-    /// The partition of `__share_group_state` that has its state.
+    /// The partition of `__share_group_state` that stores the state.
     pub state_partition: u32,
-    /// The share coordinator: the broker that leads that partition.
+    /// The broker id of the share coordinator, which is the leader of `state_partition`.
     pub coordinator: Option<u32>,
-    /// The leader's first offset that matters (SPSO); absent while the leader has not opened it.
+    /// The share-partition start offset (SPSO). Null until the leader has loaded the share partition.
     pub start_offset: Option<u64>,
-    /// The offset after the last one that was ever acquired (SPEO); absent while it is not open.
+    /// The offset after the last one ever acquired (SPEO). Null until the leader has loaded the share partition.
     pub end_offset: Option<u64>,
-    /// Records from the start offset up to the end offset, in order; done ones below are gone.
+    /// The records from the start offset up to the end offset, in order.
     pub in_flight: Vec<InFlightRecord>,
-    /// The state that is written; absent while nothing was.
+    /// The state in `__share_group_state`. Null until the first write.
     pub persisted: Option<ShareStateSnapshot>,
 }
 
@@ -41,106 +39,95 @@ pub struct SharePartitionSnapshot {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct InFlightRecord {
-    /// Its offset.
     pub offset: u64,
-    /// Its state.
     pub state: RecordState,
-    /// How often it was delivered.
+    /// The number of times the record has been delivered.
     pub delivery_count: u16,
-    /// Id of the member that holds it.
+    /// The id of the member that has acquired the record, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub member: Option<Name>,
-    /// When its lock expires.
+    /// When the lock expires.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub locked_until: Option<Time>,
 }
 
-/// What `__share_group_state` says of a share partition: what `SharePartitionOffsetInfo` and
-/// `kafka-share-groups.sh --describe` show.
+/// A share partition's persisted state, as shown by `SharePartitionOffsetInfo` and `kafka-share-groups.sh --describe`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ShareStateSnapshot {
-    /// The start offset as it was written: one write behind the leader's.
+    /// The persisted start offset, which trails the leader's by one write.
     pub start_offset: u64,
-    /// The leader epoch that wrote it.
+    /// The leader epoch of the last write.
     pub leader_epoch: u32,
-    /// Records from there on that are done or archived.
+    /// The number of acknowledged or archived records at or above the start offset.
     pub delivery_complete_count: u64,
-    /// End of the log, less the start offset, less that count; absent without a leader.
+    /// The partition's end offset minus `start_offset` and `delivery_complete_count`. Null without a leader.
     pub lag: Option<u64>,
 }
 
-/// A share consumer as it sees itself.
+/// The client-side state of a share consumer.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ShareConsumerSnapshot {
-    /// Its name.
     pub name: Name,
     /// `group.id`.
     pub group: Name,
-    /// Its member id.
+    /// The member id.
     pub member: Name,
-    /// Its state as a member.
     pub state: ClientMemberState,
-    /// Its member epoch.
+    /// The member epoch.
     pub epoch: i32,
-    /// How its process is.
     pub process: ClientProcess,
-    /// Whether its application acknowledges by itself (`share.acknowledgement.mode=explicit`).
+    /// Whether `share.acknowledgement.mode` is `explicit`.
     pub is_explicit: bool,
-    /// Whether it only does what commands say.
+    /// Whether the consumer polls and acknowledges only on command.
     pub is_manual: bool,
-    /// Whether its application stopped polling.
+    /// Whether the application has stopped polling.
     pub is_paused: bool,
-    /// Whether it is closed.
     pub is_closed: bool,
-    /// What ended it, if something did.
+    /// The fatal error that stopped the consumer, if any.
     pub error: Option<KafkaError>,
-    /// Topics that it subscribes to.
+    /// The subscribed topics.
     pub topics: Vec<Name>,
-    /// Partitions that it fetches from.
+    /// The assigned partitions.
     pub assigned: Vec<TopicPartition>,
-    /// Records that `poll` returned and that are not known to be settled, in order.
+    /// Records returned by `poll` whose acknowledgement is not yet confirmed, in order.
     pub held: Vec<HeldRecord>,
-    /// The record that its application works on, and until when.
+    /// The record being processed, if any.
     pub working_on: Option<WorkSnapshot>,
     /// Records polled so far.
     pub read_count: u64,
-    /// Acknowledgements that count, by ACCEPT, RELEASE and REJECT.
+    /// The numbers of successful ACCEPT, RELEASE and REJECT acknowledgements, in that order.
     pub acknowledged_counts: [u64; 3],
-    /// The last records that it polled, oldest first: at most 64.
+    /// The most recently consumed records (at most 64), oldest first.
     pub recent: Vec<ReadRecord>,
-    /// When its next heartbeat is due.
+    /// When the next heartbeat is due.
     pub heartbeat_due: Option<Time>,
 }
 
-/// A record in the hands of an application.
+/// A record that `poll` has returned to the application.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct HeldRecord {
-    /// The partition.
     #[serde(flatten)]
     pub partition: TopicPartition,
-    /// Its offset.
     pub offset: u64,
-    /// How often it was delivered, this time included.
+    /// The number of deliveries, including this one (`ConsumerRecord.deliveryCount`).
     pub delivery_count: u16,
-    /// What the application says of it, once it has.
+    /// Absent until the application acknowledges the record.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub acknowledgement: Option<AcknowledgeType>,
 }
 
-/// What an application works on.
+/// A record that an application is processing.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct WorkSnapshot {
-    /// The partition.
     #[serde(flatten)]
     pub partition: TopicPartition,
-    /// The record.
     pub offset: u64,
-    /// Since when.
+    /// When processing started.
     pub since: Time,
-    /// Until when.
+    /// When processing will finish.
     pub until: Time,
 }

@@ -1,6 +1,6 @@
-//! A consumer of a scenario: by hand without a group, or a member of one.
+//! A scenario's consumer, with either a manual assignment or a group subscription.
 //!
-//! What its settings mean is decided in `clients`.
+//! `clients` interprets its configs.
 
 use std::collections::BTreeMap;
 

@@ -1,6 +1,6 @@
 //! A share consumer of a scenario: a member of a share group (KIP-932) and what its application does with records.
 //!
-//! What its settings mean is decided in `clients`.
+//! `clients` interprets its configs.
 
 use std::collections::BTreeMap;
 

@@ -1,6 +1,4 @@
-//! Sentences of what happens between brokers, controller and disks.
-//!
-//! Records and messages on their way have theirs in `sentence.rs`.
+//! The stable text of broker, controller and storage events.
 
 use std::fmt;
 
@@ -8,7 +6,7 @@ use super::count;
 use crate::event::{DeleteReason, EventKind, LinkState, RollReason};
 use crate::ids::Name;
 
-/// The sentence of an event of the cluster; `None` if it is not one.
+/// Formats a cluster event. Returns `None` for any other event.
 pub(super) fn sentence(out: &mut fmt::Formatter<'_>, kind: &EventKind) -> Option<fmt::Result> {
     processes(out, kind).or_else(|| replicas(out, kind)).or_else(|| disks(out, kind)).or_else(|| changes(out, kind))
 }

@@ -1,6 +1,4 @@
-//! What somebody did, in a sentence.
-//!
-//! What came of it is told by other events.
+//! The stable text of applied commands.
 
 use std::fmt;
 
@@ -8,7 +6,7 @@ use super::count;
 use crate::command::{Command, ElectionKind, RawRequest, SCRIPT_FROM};
 use crate::group::Callback;
 
-/// The sentence of a command: what you did, or what the scenario's script did.
+/// Formats a command, attributing it to the user or to the scenario's script.
 pub(super) fn sentence(out: &mut fmt::Formatter<'_>, command: &Command, number: u64) -> fmt::Result {
     if number < SCRIPT_FROM {
         return given(out, command);
@@ -80,7 +78,7 @@ fn given(out: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
     }
 }
 
-/// Transactions, and what is done to the processes of clients.
+/// Formats transaction commands and client faults.
 fn transaction(out: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
     match command {
         Command::InitTransactions { producer, .. } => write!(out, "You called initTransactions() of {producer}."),
@@ -109,7 +107,7 @@ fn transaction(out: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
     }
 }
 
-/// Consumers and their groups.
+/// Formats consumer commands.
 fn consumer(out: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
     match command {
         Command::Consumer(spec) => write!(out, "You started {}.", spec.name),
@@ -146,7 +144,7 @@ fn consumer(out: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
     }
 }
 
-/// What an Admin client does to groups.
+/// Formats Admin commands for groups.
 fn group(out: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
     match command {
         Command::AlterGroupConfigs { group, .. } => write!(out, "You changed settings of group {group}."),
@@ -162,7 +160,7 @@ fn group(out: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
     }
 }
 
-/// Share consumers and their groups.
+/// Formats share consumer and share group commands.
 fn share(out: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
     match command {
         Command::ShareConsumer(spec) => write!(out, "You started {}.", spec.name),
@@ -184,7 +182,7 @@ fn share(out: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
     }
 }
 
-/// Faults, their ends, and what is done to logs and readers by hand.
+/// Formats faults, recoveries, and manual operations on logs and consumers.
 fn fault(out: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
     match command {
         Command::StartBroker { broker } => write!(out, "You started broker {broker}."),

@@ -1,6 +1,4 @@
-//! What happened to groups, in sentences.
-//!
-//! Commands that asked for it are in `command.rs`.
+//! The stable text of group events.
 
 use std::fmt;
 
@@ -8,7 +6,6 @@ use super::count;
 use crate::group::{GroupEvent, RemovalReason, poll_failed_in};
 use crate::ids::TopicPartition;
 
-/// The sentence of an event.
 pub(super) fn sentence(out: &mut fmt::Formatter<'_>, event: &GroupEvent) -> fmt::Result {
     match event {
         GroupEvent::GroupsLoaded { broker, partition, groups } => {
@@ -45,7 +42,7 @@ pub(super) fn sentence(out: &mut fmt::Formatter<'_>, event: &GroupEvent) -> fmt:
     }
 }
 
-/// What a member did or met.
+/// Formats client-side events.
 fn of_member(out: &mut fmt::Formatter<'_>, event: &GroupEvent) -> fmt::Result {
     match event {
         GroupEvent::ClientMemberStateChanged { consumer, state, .. } => write!(out, "{consumer} is {state:?}."),

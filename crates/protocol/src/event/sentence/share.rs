@@ -1,6 +1,4 @@
-//! What happened to share groups, in sentences.
-//!
-//! Commands that asked for it are in `command.rs`.
+//! The stable text of share group events.
 
 use std::fmt;
 
@@ -8,10 +6,9 @@ use super::count;
 use crate::ids::TopicPartition;
 use crate::share::{AcknowledgementResult, ArchiveReason, DeliveredRecord, RecordRange, ShareEvent};
 
-/// Records of a poll that are named; more are counted.
+/// The maximum number of polled records to list. Further ones are only counted.
 const LISTED_MAX: usize = 8;
 
-/// The sentence of an event.
 pub(super) fn sentence(out: &mut fmt::Formatter<'_>, event: &ShareEvent) -> fmt::Result {
     match event {
         ShareEvent::ShareCoordinatorLoaded { broker, partition, share_partitions } => {
@@ -51,7 +48,7 @@ pub(super) fn sentence(out: &mut fmt::Formatter<'_>, event: &ShareEvent) -> fmt:
     }
 }
 
-/// "tasks-0@3", and how often it was delivered if that is more than once.
+/// "tasks-0@3", followed by the delivery count for a redelivery.
 fn polled(record: &DeliveredRecord) -> String {
     let DeliveredRecord { partition, offset, delivery_count, .. } = record;
     match delivery_count {
@@ -65,14 +62,14 @@ fn returned(result: &AcknowledgementResult) -> String {
     let records = count(result.offsets.len() as u64, "acknowledgement");
     match &result.error {
         None => format!("{records} for {} taken", result.partition),
-        // Texts of errors end with a full stop, and so does the sentence.
+        // The error message ends with a period, which the sentence would repeat.
         Some(error) => {
             format!("{records} for {} failed with {}", result.partition, error.to_string().trim_end_matches('.'))
         }
     }
 }
 
-/// What happened to records at the leader.
+/// Formats record state changes at the partition leader.
 fn records(out: &mut fmt::Formatter<'_>, event: &ShareEvent) -> fmt::Result {
     match event {
         ShareEvent::RecordsAcquired { range, member, delivery_count, locked_until } => {

@@ -1,6 +1,4 @@
-//! What happened to transactions, in sentences.
-//!
-//! Commands that asked for it are in `command.rs`.
+//! The stable text of transaction events.
 
 use std::fmt;
 
@@ -8,7 +6,6 @@ use super::count;
 use crate::time::Duration;
 use crate::transaction::{MarkerKind, TransactionEvent, TransactionState, WaitReason};
 
-/// The sentence of an event.
 pub(super) fn sentence(out: &mut fmt::Formatter<'_>, event: &TransactionEvent) -> fmt::Result {
     match event {
         TransactionEvent::ProducerIdAssigned { producer, producer_id, epoch } => {
@@ -96,7 +93,7 @@ fn coordinated(out: &mut fmt::Formatter<'_>, event: &TransactionEvent) -> fmt::R
     }
 }
 
-/// A length in seconds, as limits of transactions are thought of.
+/// Formats a duration in seconds, the usual unit of transaction timeouts.
 fn seconds(length: Duration) -> String {
     let millis = length.millis();
     if millis.is_multiple_of(1_000) {

@@ -1,6 +1,6 @@
-//! Records of groups in `__consumer_offsets`, one variant for each key.
+//! Group records in `__consumer_offsets`, with one variant per key type.
 //!
-//! A record without a value is a tombstone. Who writes and reads them is in `coordinator::groups`.
+//! A record without a value is a tombstone. `coordinator::groups` writes and reads them.
 
 use std::rc::Rc;
 
@@ -8,80 +8,47 @@ use crate::group::MemberState;
 use crate::ids::{Name, TopicPartition};
 use crate::time::{Duration, Time};
 
-/// A record of a group.
 #[derive(Clone, Debug, PartialEq)]
 pub enum GroupRecord {
     /// `GroupMetadataKey`: a classic group.
-    Classic {
-        /// The group.
-        group: Name,
-        /// Everything that a new coordinator has to know.
-        value: Option<Rc<ClassicGroupValue>>,
-    },
+    Classic { group: Name, value: Option<Rc<ClassicGroupValue>> },
     /// `ConsumerGroupMetadataKey`: the group epoch.
-    Consumer {
-        /// The group.
-        group: Name,
-        /// The epoch, and what it was made for.
-        value: Option<EpochValue>,
-    },
+    Consumer { group: Name, value: Option<EpochValue> },
     /// `ConsumerGroupMemberMetadataKey`.
     Member {
-        /// The group.
         group: Name,
         /// The member's id.
         member: Name,
-        /// What it told of itself.
         value: Option<Rc<MemberValue>>,
     },
     /// `ConsumerGroupTargetAssignmentMetadataKey`: the assignment epoch.
-    Target {
-        /// The group.
-        group: Name,
-        /// The epoch, and when it was computed.
-        value: Option<TargetValue>,
-    },
+    Target { group: Name, value: Option<TargetValue> },
     /// `ConsumerGroupTargetAssignmentMemberKey`.
     TargetMember {
-        /// The group.
         group: Name,
         /// The member's id.
         member: Name,
-        /// What it shall own.
+        /// The member's target assignment.
         value: Option<Rc<[TopicPartition]>>,
     },
     /// `ConsumerGroupCurrentMemberAssignmentKey`.
     Current {
-        /// The group.
         group: Name,
         /// The member's id.
         member: Name,
-        /// Where it stands.
         value: Option<Rc<CurrentValue>>,
     },
     /// `ConsumerGroupRegularExpressionKey`.
     Regex {
-        /// The group.
         group: Name,
-        /// The pattern.
         pattern: Name,
         /// Topics that match.
         value: Option<Rc<RegexValue>>,
     },
     /// A record of a share group.
-    Share {
-        /// The group.
-        group: Name,
-        /// Which, and its value.
-        record: ShareGroupRecord,
-    },
-    /// `OffsetCommitKey` without a value: an offset that is gone.
-    OffsetRemoved {
-        /// The group.
-        group: Name,
-        /// The partition.
-        partition: TopicPartition,
-    },
+    Share { group: Name, record: ShareGroupRecord },
+    /// A tombstone for an `OffsetCommitKey`.
+    OffsetRemoved { group: Name, partition: TopicPartition },
 }
 
 /// A record of a share group; without a value it is a tombstone. The values are those of the consumer protocol.
@@ -93,7 +60,6 @@ pub enum ShareGroupRecord {
     Member {
         /// The member's id.
         member: Name,
-        /// What it told of itself.
         value: Option<Rc<MemberValue>>,
     },
     /// `ShareGroupTargetAssignmentMetadataKey`: the assignment epoch.
@@ -102,17 +68,16 @@ pub enum ShareGroupRecord {
     TargetMember {
         /// The member's id.
         member: Name,
-        /// What it shall fetch from.
+        /// The member's target assignment.
         value: Option<Rc<[TopicPartition]>>,
     },
     /// `ShareGroupCurrentMemberAssignmentKey`.
     Current {
         /// The member's id.
         member: Name,
-        /// Where it stands.
         value: Option<Rc<CurrentValue>>,
     },
-    /// `ShareGroupStatePartitionMetadataKey`: partitions that a share coordinator knows of.
+    /// `ShareGroupStatePartitionMetadataKey`: the partitions whose share state is initialized.
     Initialized(Option<Rc<[TopicPartition]>>),
 }
 
@@ -121,53 +86,49 @@ pub enum ShareGroupRecord {
 pub struct ClassicGroupValue {
     /// Such as `consumer`; empty for a group that has only offsets.
     pub protocol_type: Name,
-    /// The generation.
     pub generation: i32,
     /// The assignor, if one was chosen.
     pub protocol: Option<Name>,
-    /// The member that assigns.
+    /// The group leader's member id.
     pub leader: Option<Name>,
-    /// The members.
     pub members: Vec<ClassicMemberValue>,
 }
 
 /// A member of a classic group.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClassicMemberValue {
-    /// Its id.
+    /// The member id.
     pub member: Name,
-    /// Its `group.instance.id`.
+    /// The `group.instance.id` of a static member.
     pub instance: Option<Name>,
-    /// Its `client.id`.
+    /// The member's `client.id`.
     pub client: Name,
-    /// Its host.
     pub host: Name,
     /// `session.timeout.ms`.
     pub session_timeout: Duration,
     /// `max.poll.interval.ms`.
     pub rebalance_timeout: Duration,
-    /// Topics, owned partitions and generation that it told with the chosen assignor.
+    /// The subscribed topics in the member's metadata for the chosen assignor.
     pub topics: Vec<Name>,
-    /// What it owned when it joined.
+    /// The partitions that the member owned when it joined.
     pub owned: Vec<TopicPartition>,
-    /// What it was given.
+    /// The partitions assigned to the member.
     pub assigned: Vec<TopicPartition>,
 }
 
 /// `ConsumerGroupMemberMetadataValue`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MemberValue {
-    /// Its `group.instance.id`.
+    /// The `group.instance.id` of a static member.
     pub instance: Option<Name>,
-    /// Its `client.rack`.
+    /// The consumer's `client.rack`.
     pub rack: Option<Name>,
-    /// Its `client.id`.
+    /// The member's `client.id`.
     pub client: Name,
-    /// Its host.
     pub host: Name,
-    /// Topics that it names.
+    /// The topics subscribed to by name.
     pub topics: Vec<Name>,
-    /// Its pattern.
+    /// The subscription's RE2/J pattern, which the broker evaluates.
     pub pattern: Option<Name>,
     /// `max.poll.interval.ms`.
     pub rebalance_timeout: Duration,
@@ -182,13 +143,11 @@ pub struct MemberValue {
 pub struct CurrentValue {
     /// The member's epoch.
     pub epoch: i32,
-    /// Its epoch before.
     pub previous_epoch: i32,
-    /// Its state.
     pub state: MemberState,
-    /// What it may own, each with the epoch in which it got it.
+    /// The assigned partitions, each with the epoch in which it was assigned.
     pub assigned: Vec<(TopicPartition, i32)>,
-    /// What it has to give up.
+    /// The partitions pending revocation.
     pub revoking: Vec<(TopicPartition, i32)>,
 }
 
@@ -197,7 +156,7 @@ pub struct CurrentValue {
 pub struct EpochValue {
     /// The group epoch.
     pub epoch: i32,
-    /// A hash of the subscribed topics as they were then: another one asks for a new epoch.
+    /// A hash of the subscribed topics' metadata. The group epoch is bumped when it changes.
     pub metadata_hash: u64,
 }
 
@@ -206,7 +165,7 @@ pub struct EpochValue {
 pub struct TargetValue {
     /// The assignment epoch.
     pub epoch: i32,
-    /// When it was computed; absent if it never was.
+    /// When the assignment was computed, if it has been.
     pub computed: Option<Time>,
 }
 
@@ -215,14 +174,14 @@ pub struct TargetValue {
 pub struct RegexValue {
     /// Topics that match, by name.
     pub topics: Vec<Name>,
-    /// How many topics had been created when it was resolved.
+    /// The number of topics that had been created when the pattern was resolved.
     pub version: u64,
-    /// When it was resolved.
+    /// When the pattern was resolved.
     pub resolved: Time,
 }
 
 impl ShareGroupRecord {
-    /// Everything that is written of a member, without values.
+    /// The tombstones for all of a member's records.
     pub fn tombstones_of(member: &Name) -> [ShareGroupRecord; 3] {
         [
             ShareGroupRecord::Current { member: Name::clone(member), value: None },

@@ -1,6 +1,6 @@
 //! Records of share partitions in `__share_group_state`.
 //!
-//! Plain values; who writes and reads them is in `coordinator::shares`.
+//! `coordinator::shares` writes and reads them.
 
 use serde::Serialize;
 
@@ -8,30 +8,22 @@ use std::rc::Rc;
 
 use crate::ids::{Name, TopicPartition};
 
-/// A share partition: what a share coordinator keeps states by.
+/// Identifies a share partition.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ShareKey {
-    /// The share group.
     pub group: Name,
-    /// The partition.
     pub partition: TopicPartition,
 }
 
 /// A record of a share partition.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ShareStateRecord {
-    /// `ShareSnapshotKey`: everything, or a tombstone.
-    Snapshot {
-        /// Whose.
-        key: ShareKey,
-        /// The state.
-        value: Option<Rc<ShareState>>,
-    },
+    /// `ShareSnapshotKey`: the full state, or a tombstone.
+    Snapshot { key: ShareKey, value: Option<Rc<ShareState>> },
     /// `ShareUpdateKey`: what has changed since the last record.
     Update {
-        /// Whose.
         key: ShareKey,
-        /// The change: only the batches that are others now.
+        /// Contains only the state batches that changed.
         value: Rc<ShareState>,
     },
 }
@@ -39,32 +31,30 @@ pub enum ShareStateRecord {
 /// The state of a share partition.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ShareState {
-    /// Counts the snapshots.
+    /// Incremented for each snapshot.
     pub snapshot_epoch: u32,
     /// Updates since the last snapshot.
     pub update_count: u64,
-    /// Raised whenever the group coordinator initializes it.
+    /// Bumped whenever the group coordinator initializes the share partition.
     pub state_epoch: i32,
-    /// The leader epoch of the partition that wrote last.
+    /// The leader epoch of the last write.
     pub leader_epoch: u32,
-    /// The start offset; absent before the leader has written one.
+    /// `None` until the leader has written a start offset.
     pub start_offset: Option<u64>,
-    /// Records from there on that are done or archived.
+    /// The number of acknowledged or archived records at or above the start offset.
     pub delivery_complete_count: u64,
     /// States of records from the start offset on, in order.
     pub batches: Vec<StateBatch>,
 }
 
-/// Neighbors in the same state.
+/// A range of consecutive records in the same state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StateBatch {
-    /// The first offset.
     pub first_offset: u64,
-    /// The last offset.
     pub last_offset: u64,
-    /// AVAILABLE, ACKNOWLEDGED or ARCHIVED: who holds a record is not written.
+    /// AVAILABLE, ACKNOWLEDGED or ARCHIVED: acquisitions are not persisted.
     pub state: RecordState,
-    /// How often they were delivered.
+    /// The number of delivery attempts.
     pub delivery_count: u16,
 }
 
@@ -74,19 +64,18 @@ pub struct StateBatch {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum RecordState {
-    /// Somebody may get it.
+    /// The record can be delivered to a member.
     #[default]
     Available,
-    /// A member holds it, until it acknowledges it or its lock expires.
+    /// The record is locked for a member until it is acknowledged or the lock expires.
     Acquired,
-    /// It is done.
+    /// The record was processed successfully.
     Acknowledged,
-    /// Nobody gets it any more.
+    /// The record will not be delivered again.
     Archived,
 }
 
 impl RecordState {
-    /// Its name.
     pub fn name(self) -> &'static str {
         match self {
             RecordState::Available => "AVAILABLE",
