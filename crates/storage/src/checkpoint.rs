@@ -1,49 +1,48 @@
 //! The high watermark as it was last written to `replication-offset-checkpoint`.
 //!
-//! The file is written on a fixed grid, so what it holds is computed when somebody asks; nothing is queued.
+//! Kafka writes the file periodically. Its contents are computed lazily here, so no timer is needed.
 
 use protocol::time::{Duration, Time};
 
-/// `replica.high.watermark.checkpoint.interval.ms`, unless the broker says otherwise.
+/// The default of `replica.high.watermark.checkpoint.interval.ms`.
 const INTERVAL: Duration = Duration::from_millis(5_000);
 
 /// One partition's line in the checkpoint file.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Checkpoint {
-    /// When the broker's process started: the grid counts from here.
+    /// When the broker started. Checkpoint intervals are measured from this time.
     started: Time,
     interval: Duration,
-    /// What the file held when the high watermark last changed.
+    /// The checkpointed value when the high watermark last changed.
     written: u64,
-    /// When it last changed.
+    /// When the high watermark last changed.
     changed: Time,
 }
 
 impl Checkpoint {
-    /// The line of a new log.
     pub fn new(started: Time) -> Checkpoint {
         Checkpoint { started, interval: INTERVAL, written: 0, changed: started }
     }
 
-    /// The high watermark is about to change from `before`.
+    /// Must be called just before the high watermark changes from `before`.
     pub fn change(&mut self, before: u64, now: Time) {
         self.written = self.value(before, now);
         self.changed = now;
     }
 
-    /// What the file holds, given the present high watermark.
+    /// The checkpointed value, given the current high watermark.
     pub fn value(&self, high_watermark: u64, now: Time) -> u64 {
         // Written at every whole interval after the start, before anything else that happens then.
         let is_written_since = self.interval.0 > 0 && self.tick(now) > self.tick(self.changed);
         if is_written_since { high_watermark } else { self.written }
     }
 
-    /// The process ends in order and writes the file once more.
+    /// Sets the value that the file holds after a shutdown.
     pub fn write(&mut self, high_watermark: u64) {
         self.written = high_watermark;
     }
 
-    /// A process starts, with its own grid; the file is what the last one left.
+    /// Restarts the checkpoint schedule, keeping the last written value.
     pub fn restart(&mut self, now: Time, interval: Duration) {
         *self = Checkpoint { started: now, interval, written: self.written, changed: now };
     }

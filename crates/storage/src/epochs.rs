@@ -1,8 +1,8 @@
-//! The leader epochs of a log: which leader's records begin where.
+//! A log's leader epoch cache: the start offset of each leader epoch.
 //!
-//! Follows `LeaderEpochFileCache` of Kafka 4.3.1. Who leads is decided by the controller, not here.
+//! Follows `LeaderEpochFileCache` of Kafka 4.3.1.
 
-/// Leader epochs and the offsets at which they began, oldest first; both grow strictly.
+/// Leader epochs and their start offsets. Both are strictly increasing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LeaderEpochs {
     entries: Vec<(u32, u64)>,
@@ -14,12 +14,11 @@ impl LeaderEpochs {
         &self.entries
     }
 
-    /// The latest epoch.
     pub fn latest(&self) -> Option<u32> {
         self.entries.last().map(|(epoch, _)| *epoch)
     }
 
-    /// Remembers that an epoch begins at an offset. Entries that contradict it are dropped.
+    /// Records an epoch's start offset, removing conflicting entries.
     pub fn assign(&mut self, epoch: u32, start: u64) {
         let is_known = self.entries.last().is_some_and(|last| last.0 == epoch && last.1 <= start);
         if !is_known {
@@ -30,8 +29,8 @@ impl LeaderEpochs {
         }
     }
 
-    /// Where the records of an epoch end: the largest known epoch up to it, and its end. Nothing if the
-    /// epoch is newer than all that are known.
+    /// The largest known epoch that is at most `epoch`, and its end offset. Returns `None` if `epoch` is newer than
+    /// every known epoch.
     pub fn end_offset(&self, epoch: u32, log_end_offset: u64) -> Option<(u32, u64)> {
         if self.latest() == Some(epoch) {
             return Some((epoch, log_end_offset));
@@ -44,12 +43,12 @@ impl LeaderEpochs {
         }
     }
 
-    /// The log was cut: entries that begin at or after its end go.
+    /// Removes the entries that start at or after `end`.
     pub fn truncate_from_end(&mut self, end: u64) {
         self.entries.retain(|entry| entry.1 < end);
     }
 
-    /// The log begins later: the last entry before its start begins there, older ones go.
+    /// Removes the entries that end at or before `start`, and moves the entry that contains it to `start`.
     pub fn truncate_from_start(&mut self, start: u64) {
         let later = self.entries.partition_point(|entry| entry.1 <= start);
         if let Some(floor) = later.checked_sub(1) {
@@ -58,7 +57,6 @@ impl LeaderEpochs {
         }
     }
 
-    /// Forgets everything.
     pub fn clear(&mut self) {
         self.entries.clear();
     }
@@ -81,7 +79,7 @@ mod tests {
     #[test]
     fn a_new_epoch_drops_entries_that_contradict_it() {
         check(&[(0, 0), (0, 5), (1, 5)], &[(0, 0), (1, 5)]);
-        // An epoch without records leaves no trace once the next one begins at the same offset.
+        // An epoch without records is dropped when the next one starts at the same offset.
         check(&[(0, 0), (1, 1), (2, 2), (3, 2)], &[(0, 0), (1, 1), (3, 2)]);
         check(&[(0, 0), (3, 7), (2, 5)], &[(0, 0), (2, 5)]);
     }

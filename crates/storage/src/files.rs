@@ -1,6 +1,6 @@
-//! The files of a log's directory: their names and sizes, and those that wait for deletion.
+//! The names and sizes of the files in a log directory, including those pending deletion.
 //!
-//! What is in them is told by the log; nothing is written anywhere.
+//! Their contents are derived from the log. No real files are written.
 
 use protocol::time::Time;
 
@@ -14,19 +14,19 @@ const SNAPSHOT_OVERHEAD: u64 = 10;
 const SNAPSHOT_ENTRY_BYTES: u64 = 46;
 /// Bytes of an aborted transaction in a `.txnindex` file.
 const TXN_ENTRY_BYTES: u64 = 34;
-/// `version: 0`, a line end, `topic_id: ` and 22 characters.
+/// `version: 0`, a newline, `topic_id: ` and 22 characters.
 const PARTITION_METADATA_BYTES: u64 = 43;
 
-/// Files that were renamed to `.deleted` and go after `file.delete.delay.ms`.
+/// Files that were renamed to `.deleted` and are removed after `file.delete.delay.ms`.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Files {
-    /// Name without the suffix, size in bytes, and when it goes.
+    /// Name without the suffix, size in bytes, and removal time.
     deleted: Vec<(String, u64, Time)>,
 }
 
 impl Files {
-    /// The files of a segment that are there, with their sizes. Indexes of the active segment are made in
-    /// full size and cut when it is closed.
+    /// The names and sizes of a segment's files. Pass `settings` for the active segment, whose indexes are preallocated
+    /// until it is rolled.
     pub fn of_segment(segment: &Segment, settings: Option<&LogConfig>) -> Vec<(String, u64)> {
         let base = segment.base_offset;
         let whole = |entry: u64| settings.map(|settings| settings.index_bytes / entry * entry);
@@ -65,25 +65,25 @@ impl Files {
         ]
     }
 
-    /// A file is renamed, and goes later. It takes the place of an earlier one of the same name.
+    /// Schedules a file for removal at `gone`, replacing any pending file with the same name.
     pub fn delete(&mut self, name: String, size_bytes: u64, gone: Time) {
         self.deleted.retain(|(other, _, _)| *other != name);
         self.deleted.push((name, size_bytes, gone));
     }
 
-    /// All files of a segment are renamed.
+    /// Schedules all of a segment's files for removal.
     pub fn delete_segment(&mut self, segment: &Segment, gone: Time) {
         for (name, size_bytes) in Files::of_segment(segment, None) {
             self.delete(name, size_bytes, gone);
         }
     }
 
-    /// Drops the files whose time has come.
+    /// Removes the files whose deletion delay has elapsed.
     pub fn forget(&mut self, now: Time) {
         self.deleted.retain(|(_, _, gone)| *gone > now);
     }
 
-    /// Names and sizes of the files that still wait.
+    /// Names and sizes of the files pending deletion.
     pub fn waiting(&self, now: Time) -> impl Iterator<Item = (String, u64)> {
         let waiting = self.deleted.iter().filter(move |(_, _, gone)| *gone > now);
         waiting.map(|(name, size_bytes, _)| (format!("{name}.deleted"), *size_bytes))

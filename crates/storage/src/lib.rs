@@ -1,7 +1,7 @@
-//! What a broker keeps on disk: logs made of segments, segments made of batches.
+//! A broker's storage layer: logs, segments and their batches.
 //!
-//! Follows the `storage` module of Kafka 4.3.1. Who may append or read is decided by the broker, and when
-//! retention and the cleaner run, too.
+//! Follows the `storage` module of Kafka 4.3.1. The broker decides which appends and reads are allowed, and schedules
+//! retention and compaction.
 //!
 //! Batches have their real sizes. Lookups, rolling, retention, compaction and `kafka-dump-log.sh` read one structure.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]

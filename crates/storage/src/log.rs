@@ -1,7 +1,7 @@
 //! The log of one replica: segments in offset order, with log start, end and high watermark.
 //!
-//! Follows `UnifiedLog` and `LocalLog` of Kafka 4.3.1. Segments are shared between checkpoints, so a clone
-//! of a log costs a pointer for each. When its passes run is the broker's business.
+//! Follows `UnifiedLog` and `LocalLog` of Kafka 4.3.1. Segments are shared between checkpoints, so a clone of a log
+//! costs one pointer per segment. The broker schedules retention and compaction.
 
 pub(crate) mod append;
 mod cleaner;
@@ -34,10 +34,9 @@ use super::settings::LogConfig;
 use remote::RemoteSegments;
 use transactions::Transactions;
 
-/// A new segment was opened.
+/// The result of rolling a new segment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Roll {
-    /// Its first offset.
     pub base_offset: u64,
     pub reason: RollReason,
 }
@@ -52,9 +51,8 @@ pub struct Log {
     pub(super) segments: Vec<Rc<Segment>>,
     /// First offset, remote storage included. Moved by [`Log::advance_log_start`] and retention.
     pub log_start_offset: u64,
-    /// The next offset.
     pub log_end_offset: u64,
-    /// What this replica takes for the high watermark. Moved by [`Log::set_high_watermark`].
+    /// This replica's own high watermark. Updated by [`Log::set_high_watermark`].
     pub high_watermark: u64,
     /// Bytes of all local segments.
     pub size_bytes: u64,
@@ -69,7 +67,7 @@ pub struct Log {
     pub(super) clean_until: Option<u64>,
     pub(super) files: Files,
     pub(super) remote: RemoteSegments,
-    /// Absent until a batch is packed.
+    /// `None` until a batch is packed.
     pub(super) templates: Option<Templates>,
 }
 
@@ -100,12 +98,10 @@ impl Log {
         }
     }
 
-    /// Obeys other settings from now on.
     pub fn set_settings(&mut self, settings: Rc<LogConfig>) {
         self.settings = settings;
     }
 
-    /// The settings that it obeys.
     pub fn settings(&self) -> &LogConfig {
         &self.settings
     }
@@ -124,24 +120,23 @@ impl Log {
         self.active().base_offset
     }
 
-    /// Local segments.
     pub fn segment_count(&self) -> u32 {
         self.segments.len() as u32
     }
 
-    /// Appends a batch that a leader has numbered, in a new segment if it must be.
-    /// Simplified: a follower decides whether to roll a segment for each batch. Kafka decides once per fetch, so a real
-    /// follower's segments can start at different offsets than the leader's.
+    /// Appends a batch whose offsets the leader has assigned, rolling first if necessary. Simplified: a follower
+    /// decides whether to roll a segment for each batch. Kafka decides once per fetch, so a real follower's segments
+    /// can start at different offsets than the leader's.
     pub fn append_as_follower(&mut self, batch: &Rc<Batch>, now: Time) -> Option<Roll> {
         let roll = self.roll_for(batch, now);
         self.push(Rc::clone(batch), now);
         roll
     }
 
-    /// Opens a new segment if this batch demands it.
+    /// Rolls a new segment if the batch requires one.
     pub(super) fn roll_for(&mut self, batch: &Batch, now: Time) -> Option<Roll> {
         let reason = self.active().roll_reason(&self.settings, batch, now)?;
-        // A follower of a compacted log may leave a gap before it.
+        // In a compacted log, a follower may see an offset gap before the batch.
         self.roll_at(self.log_end_offset.max(batch.base_offset), now, reason)
     }
 
@@ -156,7 +151,7 @@ impl Log {
         active.aborted.extend(aborted);
     }
 
-    /// Closes the active segment, unless it is empty.
+    /// Rolls the active segment, unless it is empty.
     pub fn roll(&mut self, now: Time, reason: RollReason) -> Option<Roll> {
         self.roll_at(self.log_end_offset, now, reason)
     }
@@ -175,12 +170,12 @@ impl Log {
         Some(Roll { base_offset, reason })
     }
 
-    /// When producers that write no more are forgotten, from now on.
+    /// Sets `producer.id.expiration.ms` and its check interval.
     pub fn set_producer_expiry(&mut self, after: Duration, every: Duration) {
         self.producer_expiry = ProducerExpiry { after, every, ..self.producer_expiry };
     }
 
-    /// Drops the producers that the last check would have dropped.
+    /// Removes the producers that had expired at the last periodic check.
     pub(super) fn forget_producers(&mut self, now: Time) {
         let (expiry, now_ms) = (self.producer_expiry, now.millis() as i64);
         if self.producers.iter().any(|(_, state)| expiry.is_over(state, now_ms)) {
@@ -188,19 +183,19 @@ impl Log {
         }
     }
 
-    /// What is known of a producer, unless the last check would have dropped it.
+    /// A producer's state, unless it had expired at the last periodic check.
     pub fn producer(&self, producer_id: u64, now: Time) -> Option<&ProducerState> {
         let state = self.producers.get(producer_id)?;
         (!self.producer_expiry.is_over(state, now.millis() as i64)).then_some(state)
     }
 
-    /// All producers that are known.
+    /// All producers that have not expired.
     pub fn known_producers(&self, now: Time) -> impl Iterator<Item = (u64, &ProducerState)> {
         let (expiry, now_ms) = (self.producer_expiry, now.millis() as i64);
         self.producers.iter().filter(move |(_, state)| !expiry.is_over(state, now_ms))
     }
 
-    /// The snapshot of a segment that goes is renamed like its other files.
+    /// Schedules a deleted segment's producer snapshot for removal.
     pub(super) fn delete_snapshot(&mut self, offset: u64, gone: Time) {
         if let Ok(place) = self.snapshots.binary_search_by_key(&offset, |(offset, _)| *offset) {
             let (_, states) = self.snapshots.remove(place);
@@ -208,7 +203,7 @@ impl Log {
         }
     }
 
-    /// Remembers that a leader's records begin here.
+    /// Records the start offset of a leader epoch.
     pub fn assign_epoch_start(&mut self, epoch: u32, offset: u64) {
         self.epochs.assign(epoch, offset);
     }
@@ -218,17 +213,18 @@ impl Log {
         self.epochs.latest()
     }
 
-    /// Leader epochs and where they began, oldest first.
+    /// Leader epochs and their start offsets, oldest first.
     pub fn leader_epochs(&self) -> &[(u32, u64)] {
         self.epochs.entries()
     }
 
-    /// The largest known epoch up to `epoch`, and where its records end; nothing if `epoch` is newer than all.
+    /// The largest known epoch that is at most `epoch`, and its end offset. Returns `None` if `epoch` is newer than
+    /// every known epoch.
     pub fn end_offset_for_epoch(&self, epoch: u32) -> Option<(u32, u64)> {
         self.epochs.end_offset(epoch, self.log_end_offset)
     }
 
-    /// Takes an offset for the high watermark, but nothing outside the log. It may go back.
+    /// Sets the high watermark, clamped to the log's offset range. It may decrease.
     pub fn set_high_watermark(&mut self, offset: u64, now: Time) {
         let offset = offset.clamp(self.log_start_offset, self.log_end_offset);
         self.checkpoint.change(self.high_watermark, now);
@@ -242,8 +238,8 @@ impl Log {
         self.checkpoint.value(self.high_watermark, now)
     }
 
-    /// Moves the log start offset forward, as DeleteRecords does and as followers learn it, at most to the
-    /// log end. Whole segments below it stay until the next retention pass.
+    /// Advances the log start offset, at most to the log end offset. Used by DeleteRecords and by followers. Segments
+    /// below it remain until the next retention pass.
     pub fn advance_log_start(&mut self, offset: u64) {
         let offset = offset.min(self.log_end_offset);
         if offset > self.log_start_offset {
@@ -253,7 +249,7 @@ impl Log {
         }
     }
 
-    /// Heap bytes that it does not share with an earlier clone, without its batches and index entries.
+    /// Heap bytes not shared with an earlier clone, excluding batches and index entries.
     pub fn bytes_beyond(&self, earlier: Option<&Log>) -> u64 {
         let lists = heap::list::<Rc<Segment>>(self.segments.len())
             + heap::list::<(u64, Rc<ProducerStates>)>(self.snapshots.len())
@@ -273,7 +269,7 @@ impl Log {
     }
 }
 
-/// How much earlier than `segment.ms` a new segment may be closed, in milliseconds.
+/// How much earlier than `segment.ms` a new segment may be rolled, in milliseconds.
 pub(super) fn draw_jitter(settings: &LogConfig, source: &mut Stream) -> i64 {
     match settings.segment_jitter_ms.min(settings.segment_ms) {
         0 => 0,

@@ -1,8 +1,7 @@
-//! What a log knows about the producers that wrote to it: their last batches, so that repeated ones are
-//! recognized and gaps are refused, their epochs, and where their open transactions began.
+//! A log's producer state: epochs, open transactions, and recent batches for detecting duplicates and sequence gaps.
 //!
-//! Follows `ProducerStateEntry` and `ProducerAppendInfo` of Kafka 4.3.1. Which transactions hold readers back
-//! is in `transactions.rs`.
+//! Follows `ProducerStateEntry` and `ProducerAppendInfo` of Kafka 4.3.1. `transactions.rs` tracks the last stable
+//! offset.
 
 use std::collections::VecDeque;
 
@@ -11,9 +10,9 @@ use protocol::error::KafkaError;
 use protocol::heap;
 use protocol::time::{Duration, Time};
 
-/// `NUM_BATCHES_TO_RETAIN`: batches of a producer that are known again.
+/// `NUM_BATCHES_TO_RETAIN`: the number of batches per producer that are cached for duplicate detection.
 const BATCHES_REMEMBERED: usize = 5;
-/// `Short.MAX_VALUE`: the epoch after which a producer id is used up.
+/// `Short.MAX_VALUE`: the epoch after which a producer id is exhausted.
 const EPOCH_MAX: u16 = 32_767;
 
 /// The state of all producers of a log, sorted by producer id. A log has few, and every checkpoint copies them.
@@ -29,7 +28,7 @@ impl ProducerStates {
         self.place(producer_id).ok().map(|place| &self.0[place].1)
     }
 
-    /// The state of the producer of a batch, in the epoch of that batch.
+    /// Gets or creates the state of a batch's producer, and updates its epoch and timestamp.
     fn of_batch(&mut self, stamp: ProducerStamp, timestamp: i64) -> &mut ProducerState {
         let place = self.place(stamp.producer_id).unwrap_or_else(|place| {
             self.0.reserve_exact(1);
@@ -57,7 +56,7 @@ impl ProducerStates {
     }
 }
 
-/// What is known about one producer.
+/// Kafka's `ProducerStateEntry`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ProducerState {
     pub epoch: u16,
@@ -65,13 +64,13 @@ pub struct ProducerState {
     pub batches: VecDeque<KnownBatch>,
     /// Timestamp of the last batch or marker, in milliseconds.
     pub last_timestamp: i64,
-    /// Of the coordinator that wrote the last marker.
+    /// The coordinator epoch of the last marker.
     pub coordinator_epoch: Option<u32>,
     /// First offset of the open transaction.
     pub transaction_start: Option<u64>,
 }
 
-/// A batch that would be recognized.
+/// Batch metadata cached for duplicate detection.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct KnownBatch {
     pub base_sequence: i32,
@@ -81,9 +80,8 @@ pub struct KnownBatch {
     pub timestamp: i64,
 }
 
-/// When producers are forgotten: `producer.id.expiration.ms` after their last batch, at the next check of
-/// `producer.id.expiration.check.interval.ms`. Checks take no events: what they would have dropped is not
-/// seen any more.
+/// A producer expires at the first check (`producer.id.expiration.check.interval.ms`) that is at least
+/// `producer.id.expiration.ms` after its last batch. Checks are evaluated lazily and need no timers.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct ProducerExpiry {
     /// When the log was opened; checks are counted from here.
@@ -99,7 +97,7 @@ impl Default for ProducerExpiry {
 }
 
 impl ProducerExpiry {
-    /// Whether the last check before `now` would have dropped a producer. Open transactions keep theirs.
+    /// Whether the producer had expired at the last check. A producer with an open transaction never expires.
     pub fn is_over(&self, state: &ProducerState, now_ms: i64) -> bool {
         if state.transaction_start.is_some() {
             return false;
@@ -117,7 +115,7 @@ impl ProducerState {
         ProducerState { epoch, batches, last_timestamp, coordinator_epoch: None, transaction_start: None }
     }
 
-    /// Batches of older epochs are forgotten (`maybeUpdateProducerEpoch`).
+    /// Updates the epoch, clearing the cached batches if it changed (`maybeUpdateProducerEpoch`).
     fn take_epoch(&mut self, epoch: u16) {
         if self.epoch != epoch {
             self.epoch = epoch;
@@ -125,7 +123,7 @@ impl ProducerState {
         }
     }
 
-    /// The batch that this one repeats (`findDuplicateBatch`).
+    /// The cached batch that this one duplicates (`findDuplicateBatch`).
     fn repeated(&self, stamp: ProducerStamp, count: u32) -> Option<&KnownBatch> {
         if stamp.base_sequence < 0 {
             return None;
@@ -136,18 +134,18 @@ impl ProducerState {
         self.batches.iter().find(is_same).filter(|_| stamp.epoch == self.epoch)
     }
 
-    /// Offset of the last record, if a batch is remembered.
+    /// Offset of the last record, if a batch is cached.
     pub fn last_data_offset(&self) -> Option<u64> {
         self.batches.back().map(|last| last.last_offset)
     }
 }
 
-/// The sequence `count` records after another; after 2147483647 comes 0.
+/// Advances a sequence number by `count`, wrapping to 0 after `i32::MAX`.
 pub(crate) fn sequence_after(sequence: i32, count: u32) -> i32 {
     ((i64::from(sequence) + i64::from(count)) % (i64::from(i32::MAX) + 1)) as i32
 }
 
-/// Takes a batch of records in that was appended. True if a transaction begins with it.
+/// Updates the producer state for an appended data batch. Returns true if the batch starts a transaction.
 pub(crate) fn remember(states: &mut ProducerStates, batch: &Batch) -> bool {
     let Some(stamp) = batch.stamp else { return false };
     let known = KnownBatch {
@@ -173,8 +171,8 @@ pub(crate) fn remember(states: &mut ProducerStates, batch: &Batch) -> bool {
     begins
 }
 
-/// Takes a marker in that was appended (`appendEndTxnMarker`). Gives the first offset of the transaction that
-/// it ends, if one was open.
+/// Updates the producer state for an appended marker (`appendEndTxnMarker`). Returns the first offset of the
+/// transaction that it completes, if one was open.
 pub(crate) fn complete(states: &mut ProducerStates, batch: &Batch, control: Control) -> Option<u64> {
     let stamp = batch.stamp?;
     let state = states.of_batch(stamp, batch.max_timestamp);
@@ -188,20 +186,20 @@ pub(super) struct Incoming {
     pub stamp: ProducerStamp,
     pub count: u32,
     pub is_transactional: bool,
-    /// It has to be verified first, and was not.
+    /// The batch requires verification but has no valid guard.
     pub lacks_verification: bool,
-    /// The lowest sequence that its verification has seen, and whether it is of transaction version 2.
+    /// The lowest sequence seen during verification, and whether the producer uses transaction version 2.
     pub verification: Option<(i32, bool)>,
 }
 
-/// Checks a new batch of records against what is known of its producer; gives the first offset of the batch
-/// that it repeats, if it does.
+/// Validates a batch's sequence, epoch and transaction against the producer's state. For a duplicate, returns the base
+/// offset of the original batch.
 pub(super) fn check(state: Option<&ProducerState>, incoming: &Incoming) -> Result<Option<u64>, KafkaError> {
     let stamp = incoming.stamp;
     if let Some(same) = state.and_then(|state| state.repeated(stamp, incoming.count)) {
         return Ok(Some(same.base_offset));
     }
-    // The epoch comes first since Kafka 4.2 (KAFKA-19999), then the verification.
+    // Since Kafka 4.2 (KAFKA-19999), the epoch is checked before the verification.
     if state.is_some_and(|state| stamp.epoch < state.epoch) {
         return Err(KafkaError::protocol("INVALID_PRODUCER_EPOCH"));
     }
@@ -218,7 +216,7 @@ pub(super) fn check(state: Option<&ProducerState>, incoming: &Incoming) -> Resul
 /// `ProducerAppendInfo.checkSequence`.
 fn check_sequence(state: Option<&ProducerState>, incoming: &Incoming) -> Result<(), KafkaError> {
     let sequence = incoming.stamp.base_sequence;
-    // What a coordinator writes has no sequences.
+    // Coordinator writes have no sequence numbers.
     if sequence < 0 {
         return Ok(());
     }
@@ -234,7 +232,7 @@ fn check_sequence(state: Option<&ProducerState>, incoming: &Incoming) -> Result<
     Ok(())
 }
 
-/// Checks a marker against what is known of its producer (`checkProducerEpoch`, `checkCoordinatorEpoch`).
+/// Checks a marker against the producer's state (`checkProducerEpoch`, `checkCoordinatorEpoch`).
 pub(super) fn check_marker(
     state: Option<&ProducerState>,
     epoch: u16,
@@ -242,8 +240,8 @@ pub(super) fn check_marker(
     transaction_version: u16,
 ) -> Result<(), KafkaError> {
     let Some(state) = state else { return Ok(()) };
-    // With transaction version 2 the epoch grows with each end (KIP-1228). The same one again is a repeated
-    // marker of a transaction that is over.
+    // Transaction version 2 bumps the epoch on every commit or abort (KIP-1228), so a marker with the current epoch is
+    // valid only as a retry for a completed transaction.
     let is_repeated = epoch == state.epoch && (state.transaction_start.is_none() || epoch == EPOCH_MAX);
     let is_old = if transaction_version >= 2 { epoch <= state.epoch && !is_repeated } else { epoch < state.epoch };
     if is_old {

@@ -1,7 +1,6 @@
 //! A segment: a file of batches with its sparse offset and time indexes.
 //!
-//! Follows `LogSegment`, `OffsetIndex` and `TimeIndex` of Kafka 4.3.1. When a segment is deleted or
-//! compacted is decided elsewhere.
+//! Follows `LogSegment`, `OffsetIndex` and `TimeIndex` of Kafka 4.3.1.
 
 use std::rc::Rc;
 
@@ -21,7 +20,6 @@ pub(crate) struct Stored {
     pub position: u32,
 }
 
-/// One segment.
 #[derive(Clone, Debug)]
 pub(crate) struct Segment {
     pub base_offset: u64,
@@ -39,16 +37,15 @@ pub(crate) struct Segment {
     pub bytes_since_index: u64,
     pub created: Time,
     pub last_modified: Time,
-    /// How much earlier than `segment.ms` it may be closed.
+    /// How much earlier than `segment.ms` the segment may be rolled.
     pub jitter_ms: i64,
-    /// Whether the file of its offset index is there: it is made by the first append.
+    /// Whether the offset index file exists. The first append creates it.
     pub has_index_file: bool,
-    /// Transactions whose ABORT is in it: its `.txnindex`, which is there if it is not empty.
+    /// The transactions whose ABORT marker is in this segment. The `.txnindex` file exists only if there are any.
     pub aborted: Vec<AbortedTransaction>,
 }
 
 impl Segment {
-    /// An empty segment.
     pub fn new(base_offset: u64, created: Time, jitter_ms: i64) -> Segment {
         Segment {
             base_offset,
@@ -73,14 +70,14 @@ impl Segment {
         self.batches.last().map_or(self.base_offset, |last| last.batch.end())
     }
 
-    /// Why it must be closed before this batch, if it must.
+    /// The reason to roll before appending this batch, if any.
     pub fn roll_reason(&self, settings: &LogConfig, batch: &Batch, now: Time) -> Option<RollReason> {
         let has_content = self.size_bytes > 0;
         let waited = match self.batches.is_empty() {
             false => batch.max_timestamp.saturating_sub(self.first_timestamp),
             true => now.since(self.created).millis() as i64,
         };
-        // An empty segment takes a batch of any size; leaders refuse those above segment.bytes before.
+        // An empty segment accepts a batch of any size. The leader has already rejected those above `segment.bytes`.
         if has_content && self.size_bytes + u64::from(batch.size_bytes) > settings.segment_bytes {
             Some(RollReason::Size)
         } else if has_content && waited > settings.segment_ms - self.jitter_ms {
@@ -98,7 +95,7 @@ impl Segment {
 
     /// Appends a batch at the end of the file.
     pub fn append(&mut self, batch: Rc<Batch>, index_interval_bytes: u64, now: Time) {
-        // A position above 4 GiB is impossible: segment.bytes is an int, and a larger batch stands alone.
+        // A position above 4 GiB is impossible: segment.bytes is an int, and a larger batch gets its own segment.
         let position = u32::try_from(self.size_bytes).expect("positions fit into 32 bits");
         if self.batches.is_empty() {
             self.first_timestamp = batch.max_timestamp;
@@ -119,12 +116,12 @@ impl Segment {
         self.batches.push(Stored { batch, position });
     }
 
-    /// The last entry of the time index, when the segment is closed.
+    /// Appends the final time index entry.
     pub fn close(&mut self) {
         self.index_time();
     }
 
-    /// An entry of the time index with the largest timestamp so far, unless the last entry has it.
+    /// Appends a time index entry for the largest timestamp so far, unless the last entry has it.
     fn index_time(&mut self) {
         if let Some((timestamp, offset)) = self.largest
             && self.time_index.last().is_none_or(|last| last.0 < timestamp)
@@ -137,12 +134,12 @@ impl Segment {
         u32::try_from(offset - self.base_offset).expect("relative offsets fit into 32 bits")
     }
 
-    /// The place of the first batch that ends after an offset.
+    /// The index of the first batch that ends after an offset.
     pub fn place_of(&self, offset: u64) -> usize {
         self.batches.partition_point(|stored| stored.batch.end() <= offset)
     }
 
-    /// Cuts off everything at and above an offset; batches go as a whole.
+    /// Removes everything at or above `offset`, including the whole batch that contains it.
     pub fn truncate(&mut self, offset: u64, now: Time) {
         let kept = self.batches.partition_point(|stored| stored.batch.end() <= offset);
         if kept == self.batches.len() {
@@ -163,7 +160,7 @@ impl Segment {
                 self.largest = Some((stored.batch.max_timestamp, stored.batch.last_offset));
             }
         }
-        // As LogSegment.truncateTo: the distance to the next entry is counted anew.
+        // `LogSegment.truncateTo` resets this too.
         self.bytes_since_index = 0;
         self.last_modified = now;
         if self.batches.is_empty() {
@@ -171,7 +168,7 @@ impl Segment {
         }
     }
 
-    /// Bytes that it does not share with an earlier clone, without its batches and index entries.
+    /// Heap bytes not shared with an earlier clone, excluding batches and index entries.
     pub fn bytes_beyond(&self, earlier: &Segment) -> u64 {
         let indexes = self.offset_index.bytes_beyond(&earlier.offset_index) * 2;
         let aborted = heap::list::<AbortedTransaction>(self.aborted.len());

@@ -1,6 +1,6 @@
-//! The topic settings that a log obeys, as numbers.
+//! The parsed topic configs that apply to a log.
 //!
-//! Values were validated when they were set; this neither checks them nor decides which one is in force.
+//! Values were validated when they were set, and the caller resolves which value is effective.
 
 use config::definitions::{Value, topic_definitions, validate_topic};
 use protocol::time::Duration;
@@ -10,7 +10,7 @@ pub(crate) const OFFSET_ENTRY_BYTES: u64 = 8;
 /// Bytes of an entry of the time index: timestamp and relative offset.
 pub(crate) const TIME_ENTRY_BYTES: u64 = 12;
 
-/// Settings of one topic's logs. Times in milliseconds; sizes in bytes; absent limits are unlimited.
+/// A topic's log configs. Times are in milliseconds and sizes in bytes. A limit of `None` means unlimited.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogConfig {
     /// `cleanup.policy` contains `compact`.
@@ -25,7 +25,7 @@ pub struct LogConfig {
     pub index_interval_bytes: u64,
     pub retention_ms: Option<i64>,
     pub retention_bytes: Option<u64>,
-    /// What stays on the local disk of a tiered topic.
+    /// Local retention applies only to tiered topics.
     pub local_retention_ms: Option<i64>,
     pub local_retention_bytes: Option<u64>,
     pub file_delete_delay: Duration,
@@ -45,7 +45,7 @@ pub struct LogConfig {
 }
 
 impl LogConfig {
-    /// Reads the settings; `value` gives the value in force of a topic setting, by its name.
+    /// Parses the configs. `value` returns the effective value of a topic config.
     pub fn new(value: impl Fn(&str) -> String) -> LogConfig {
         let parsed = |name: &str| validate_topic(name, &value(name)).expect("values are validated when they are set");
         let int = |name: &str| parsed(name).as_int().expect("a whole number");
@@ -59,7 +59,7 @@ impl LogConfig {
         let retention_bytes = limit("retention.bytes");
         let max_compaction_lag_ms = int("max.compaction.lag.ms");
         let segment_ms = int("segment.ms");
-        // The internal name is for segments below the public minimum, as in Kafka's own tests.
+        // The internal config allows segments below the public minimum, as in Kafka's own tests.
         let is_internal_size_set = !value("internal.segment.bytes").is_empty();
         LogConfig {
             is_compacted,
@@ -116,7 +116,7 @@ impl Default for LogConfig {
     }
 }
 
-/// Kafka's default of a topic setting.
+/// Kafka's default of a topic config.
 fn default_value(name: &str) -> String {
     let found = topic_definitions().iter().find(|definition| definition.name == name);
     found.expect("settings of logs are topic settings").default.to_string()
@@ -126,7 +126,7 @@ fn default_value(name: &str) -> String {
 pub(crate) mod tests {
     use super::*;
 
-    /// Defaults, but for some settings.
+    /// The default configs, with some overrides.
     pub(crate) fn settings(changes: &[(&str, &str)]) -> LogConfig {
         LogConfig::new(|name| match changes.iter().find(|(changed, _)| *changed == name) {
             Some((_, value)) => value.to_string(),

@@ -1,4 +1,4 @@
-//! A list that grows at its end and is shared between checkpoints.
+//! An append-only list whose storage is shared between checkpoints.
 //!
 //! A clone costs three pointers. Clones share even the last chunk, whose cells are written once: the first list that
 //! appends fills the next cell, and any other one then copies the chunk.
@@ -8,15 +8,15 @@ use std::rc::Rc;
 
 /// Items in a full chunk.
 const CHUNK: usize = 32;
-/// Chunks in a full shelf.
+/// Chunks in a full block.
 const SHELF_CHUNKS: usize = 16;
-/// Items on a full shelf.
+/// Items in a full block.
 const SHELF: usize = CHUNK * SHELF_CHUNKS;
 
 type Chunk<T> = Rc<[OnceCell<T>]>;
 type Shelf<T> = Rc<Vec<Chunk<T>>>;
 
-/// The list: full shelves, then full chunks, then the tail. Each part is absent until it is needed.
+/// Stored as full blocks, then full chunks, then the tail. Each part is allocated on first use.
 #[derive(Clone, Debug)]
 pub(crate) struct Shelves<T> {
     shelves: Option<Rc<Vec<Shelf<T>>>>,
@@ -33,17 +33,14 @@ impl<T> Default for Shelves<T> {
 }
 
 impl<T: Clone> Shelves<T> {
-    /// How many items there are.
     pub fn len(&self) -> usize {
         self.len as usize
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// Adds an item at the end.
     pub fn push(&mut self, item: T) {
         let used = self.len() % CHUNK;
         match self.tail.as_ref().and_then(|tail| tail.get(used)).filter(|cell| cell.get().is_none()) {
@@ -65,7 +62,6 @@ impl<T: Clone> Shelves<T> {
         }
     }
 
-    /// The item at a place.
     pub fn get(&self, index: usize) -> Option<&T> {
         if index < self.len() { self.chunk(index)?[index % CHUNK].get() } else { None }
     }
@@ -86,28 +82,24 @@ impl<T: Clone> Shelves<T> {
         }
     }
 
-    /// The first item.
     pub fn first(&self) -> Option<&T> {
         self.get(0)
     }
 
-    /// The last item.
     pub fn last(&self) -> Option<&T> {
         self.len().checked_sub(1).and_then(|index| self.get(index))
     }
 
-    /// The items from a place on.
+    /// Iterates from index `start`.
     pub fn from(&self, start: usize) -> impl Iterator<Item = &T> + Clone {
         (start..self.len()).map_while(|index| self.get(index))
     }
 
-    /// All items.
     pub fn iter(&self) -> impl Iterator<Item = &T> {
         self.from(0)
     }
 
-    /// The place of the first item for which `is_before` does not hold, as of slices. It searches from the end, where
-    /// followers and most consumers read.
+    /// Like `slice::partition_point`, but searches from the end, where followers and most consumers read.
     pub fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
         let (mut low, mut high, mut step) = (0, self.len(), 1);
         while low < high {
@@ -122,7 +114,6 @@ impl<T: Clone> Shelves<T> {
         low
     }
 
-    /// Drops all items from a place on.
     pub fn truncate(&mut self, len: usize) {
         if len >= self.len() {
             return;
@@ -133,7 +124,7 @@ impl<T: Clone> Shelves<T> {
         *self = Shelves { shelves, chunks, tail, len: len as u32 };
     }
 
-    /// Bytes of the lists of chunks and shelves that it does not share with an earlier clone.
+    /// Bytes of the chunk and block lists that are not shared with an earlier clone.
     pub fn bytes_beyond(&self, earlier: &Shelves<T>) -> u64 {
         let copied = |size: usize, count: usize| if self.len() / size == earlier.len() / size { 0 } else { 4 + count };
         let pointers = copied(CHUNK, 2 * (self.len() % SHELF / CHUNK)) + copied(SHELF, self.len() / SHELF);

@@ -1,7 +1,6 @@
-//! Logs beside recordings of a running broker, and beside Kafka's own arithmetic.
+//! Tests that compare logs with recordings of a real broker and with Kafka's own calculations.
 //!
-//! Recordings count their time from one hour before the first append; so do these. Nothing here has a
-//! cluster around it.
+//! As in the recordings, time starts one hour before the first append. The logs are tested without a cluster.
 
 mod appending;
 mod cleaning;
@@ -29,7 +28,7 @@ use super::{Log, RetentionOutcome};
 /// When the first record of a recording is appended.
 const HOUR: Time = Time::from_millis(3_600_000);
 
-/// An empty log of a topic with these settings.
+/// An empty log of a topic with these configs.
 fn log(configs: &[(&str, &str)]) -> Log {
     Log::new(Rc::new(settings(configs)), Time::ZERO, Stream::new(1, "segment jitter", "t-0"))
 }
@@ -68,7 +67,7 @@ fn at(time: Time) -> Moment {
     Moment { time, sequence: 0 }
 }
 
-/// Appends one record in a batch of its own, and everybody has it at once.
+/// Appends a single-record batch and advances the high watermark past it.
 fn append(log: &mut Log, record: Rc<Record>, now: Time) -> Appended {
     let appended = log.append_as_leader(&batch(vec![record]), None, 0, at(now)).unwrap();
     log.set_high_watermark(log.log_end_offset, now);
@@ -82,7 +81,7 @@ fn produce(log: &mut Log, epoch: u16, base_sequence: i32, count: usize) -> Resul
     log.append_as_leader(&batch(records), Some(stamp), 0, at(HOUR))
 }
 
-/// Base offset, bytes, last offset and batches of each segment, as recordings tell them; -1 for none.
+/// Base offset, bytes, last offset and batches of each segment, in the recordings' format; -1 for none.
 fn shape(log: &Log) -> Vec<(u64, u64, i64, u64)> {
     let view = log.view(&"t".into(), 0, 1, HOUR);
     let segments = view.segments.iter();

@@ -1,7 +1,6 @@
-//! What a leader does with a batch before it is in the log: check it, number it, stamp it.
+//! Leader appends: validation, offset assignment and timestamps.
 //!
-//! Follows `UnifiedLog.append` and `LogValidator` of Kafka 4.3.1. Whether enough replicas are in sync is
-//! the partition's business.
+//! Follows `UnifiedLog.append` and `LogValidator` of Kafka 4.3.1. The replica manager checks `min.insync.replicas`.
 //!
 //! Simplified: a leader stores a batch with its producer's codec. Kafka recompresses it if the topic's
 //! `compression.type` differs, and then checks its size again.
@@ -19,35 +18,35 @@ use protocol::time::RUN_START_MS;
 use super::{Log, Roll};
 use crate::producers::{self, Incoming};
 
-/// At least so many of the newest batches of a segment stay whole, because followers and consumers read them next.
+/// The minimum number of recent batches that stay unpacked, because followers and consumers are about to read them.
 const WHOLE_BATCHES: usize = 4;
 /// Batches that are packed together, so that their templates are read from memory together.
 const PACKED_AT_ONCE: usize = 8;
 /// Kafka's timestamp -1, counted from the start of the run.
 const NO_TIMESTAMP: i64 = -1 - RUN_START_MS;
 
-/// That a batch belongs to a transaction, and how it was verified.
+/// The verification state of a transactional batch.
 #[derive(Clone, Copy, Debug)]
 pub struct Verified {
-    /// The guard from before its verification.
+    /// The guard obtained when verification started.
     pub guard: Option<u64>,
-    /// `transaction.partition.verification.enable`: a batch without the right guard is refused.
+    /// `transaction.partition.verification.enable`: a batch without the right guard is rejected.
     pub is_demanded: bool,
 }
 
-/// What became of a batch.
+/// The result of an append.
 #[derive(Clone, Debug)]
 pub struct Appended {
     pub base_offset: u64,
     pub last_offset: u64,
-    /// A segment was opened for it; this can happen even for a duplicate.
+    /// Set if the append rolled a segment, which can happen even for a duplicate.
     pub roll: Option<Roll>,
-    /// The batch was in the log already, here; nothing was appended.
+    /// For a duplicate, the base offset of the original batch. Nothing was appended.
     pub duplicate_of: Option<u64>,
 }
 
 impl Log {
-    /// Appends a batch of records outside of transactions.
+    /// Appends a non-transactional batch.
     #[cfg(test)]
     pub fn append_as_leader(
         &mut self,
@@ -59,7 +58,7 @@ impl Log {
         self.append_produced(view, stamp, None, leader_epoch, moment).map_err(|failed| failed.summary())
     }
 
-    /// Appends a batch of records, inside a transaction or not, or refuses it as the leader's broker does.
+    /// Validates and appends a producer's batch, which may be transactional.
     pub fn append_produced(
         &mut self,
         view: &BatchView,
@@ -95,8 +94,7 @@ impl Log {
         }
     }
 
-    /// Packs the batches that are no longer the newest. The cleaner reads a compacted log again and again, so that
-    /// stays whole.
+    /// Packs the batches that are no longer recent. Compacted logs stay unpacked, because the cleaner rereads them.
     fn pack_old_batches(&mut self) {
         let batches = &self.segments[self.segments.len() - 1].batches;
         let is_due = batches.len().is_multiple_of(PACKED_AT_ONCE) && !self.settings.is_compacted;
@@ -106,8 +104,8 @@ impl Log {
         }
     }
 
-    /// Checks sequences, epochs and transaction of a batch; gives the first offset of the batch that it repeats,
-    /// if it does.
+    /// Validates a batch's sequence, epoch and transaction against the producer's state. For a duplicate, returns the
+    /// base offset of the original batch.
     fn check_producer(
         &mut self,
         stamp: ProducerStamp,
@@ -132,7 +130,7 @@ impl Log {
         Ok(duplicate_of)
     }
 
-    /// The batch with its offsets, its epoch and, with LogAppendTime, the broker's time.
+    /// Assigns offsets, the leader epoch and, with `LogAppendTime`, the broker's timestamp.
     fn number(&self, view: &BatchView, stamp: Option<ProducerStamp>, leader_epoch: u32, moment: Moment) -> Batch {
         let times = || view.records.iter().map(|record| record.create_time);
         let count = view.records.len() as u32;
@@ -170,7 +168,7 @@ impl Log {
         if fits { Ok(()) } else { Err(KafkaError::protocol("RECORD_LIST_TOO_LARGE")) }
     }
 
-    /// Rejects the batch if it has invalid records, and names them all.
+    /// Rejects the batch if it has invalid records, listing all of them.
     fn check_records(&self, view: &BatchView, now_ms: i64) -> Result<(), AppendError> {
         let (mut invalid, mut has_bad_timestamp) = (Vec::new(), false);
         for (index, record) in (0..).zip(view.records.iter()) {
@@ -182,7 +180,7 @@ impl Log {
         if invalid.is_empty() { Ok(()) } else { Err(AppendError::of_records(invalid, has_bad_timestamp)) }
     }
 
-    /// What is wrong with a record: whether it is its timestamp, and the text.
+    /// For an invalid record, returns whether the timestamp is at fault, and the error message.
     fn fault(&self, view: &BatchView, index: u32, record: &Record, now_ms: i64) -> Option<(bool, String)> {
         if self.settings.is_compacted && record.key.is_none() {
             let (topic, partition) = (&view.partition.topic, view.partition.partition);

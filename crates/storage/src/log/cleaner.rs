@@ -1,7 +1,6 @@
 //! The log cleaner: which part of a compacted log is cleaned, when, and into which segments.
 //!
-//! Follows `LogCleanerManager`, `LogToClean` and `Cleaner` of Kafka 4.3.1. What becomes of a single batch is
-//! in `filter.rs`.
+//! Follows `LogCleanerManager`, `LogToClean` and `Cleaner` of Kafka 4.3.1. `filter.rs` handles individual batches.
 //! Simplified: one cleaner pass covers the whole dirty section of a log. Kafka stops when its offset map is full.
 
 use std::collections::BTreeMap;
@@ -15,36 +14,36 @@ use super::filter::{Filter, PassedTransactions};
 use super::retention::time_of;
 use crate::segment::Segment;
 
-/// One, in the units of `min.cleanable.dirty.ratio`.
+/// A dirty ratio of 1.0, in billionths.
 const WHOLE: u128 = 1_000_000_000;
 
-/// What a cleaning did.
+/// The result of a cleaner pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cleaned {
     /// The log is clean up to here: the cleaner's checkpoint.
     pub clean_until: u64,
-    /// Records in the cleaned part before.
+    /// The number of records in the cleaned range before the pass.
     pub before: u64,
-    /// Records in it now.
+    /// The number of records retained.
     pub kept: u64,
 }
 
 /// The dirty part of a log.
 struct Dirty {
-    /// Its first offset.
+    /// The first dirty offset.
     first: u64,
     /// The first offset that may not be cleaned yet.
     upper: u64,
 }
 
 impl Log {
-    /// Everything below was compacted.
+    /// The first dirty offset: the log below it has been compacted.
     pub fn clean_until(&self) -> u64 {
         let is_in_log = |checkpoint: &u64| (self.log_start_offset..=self.log_end_offset).contains(checkpoint);
         self.clean_until.filter(is_in_log).unwrap_or(self.log_start_offset)
     }
 
-    /// Bytes that a cleaning would go over, and all bytes that count for the dirty ratio.
+    /// The numerator and denominator of the dirty ratio: cleanable bytes and total bytes.
     pub fn dirty_bytes(&self, now: Time) -> (u64, u64) {
         let dirty = self.dirty(now.millis() as i64);
         let clean: u64 = self
@@ -57,13 +56,13 @@ impl Log {
         (cleanable, clean + cleanable)
     }
 
-    /// The earliest time, `now` or later, at which the cleaner would take this log if nothing else happened.
+    /// The earliest time, `now` or later, at which the cleaner would select this log if nothing else happened.
     pub fn cleanable_at(&self, now: Time) -> Option<Time> {
         if !self.settings.is_compacted {
             return None;
         }
         let settings = &self.settings;
-        // Only time passing a dirty segment's minimum or maximum lag can change the answer.
+        // The result can change only when a dirty segment reaches its minimum or maximum compaction lag.
         let has_min = settings.min_compaction_lag_ms > 0;
         let has_max = settings.max_compaction_lag_ms < i64::MAX;
         let lags = self.closed_from(self.clean_until()).iter().flat_map(|segment| {
@@ -96,7 +95,7 @@ impl Log {
 
     fn dirty(&self, now_ms: i64) -> Dirty {
         let first = self.clean_until();
-        // Never beyond what is decided, the active segment, or the first segment that is too young.
+        // Stop at the last stable offset, the active segment, or the first segment within `min.compaction.lag.ms`.
         let mut upper = self.last_stable_offset().min(self.active().base_offset);
         let lag = self.settings.min_compaction_lag_ms;
         if lag > 0 {
@@ -106,14 +105,14 @@ impl Log {
         Dirty { first, upper: upper.max(first) }
     }
 
-    /// The segments that a cleaning goes over for keys: those that end at or before the upper end.
+    /// The dirty segments that end at or before `dirty.upper`. The offset map is built from them.
     fn cleanable(&self, dirty: &Dirty) -> &[Rc<Segment>] {
         let end = self.closed_below(dirty.upper);
         let from = self.closed_below(dirty.first);
         &self.segments[from.min(end)..end]
     }
 
-    /// Closed segments from the one that holds an offset on.
+    /// The closed segments, starting with the one that contains `offset`.
     fn closed_from(&self, offset: u64) -> &[Rc<Segment>] {
         let active = self.segments.len() - 1;
         &self.segments[self.closed_below(offset).min(active)..active]
@@ -124,7 +123,7 @@ impl Log {
         self.segments.partition_point(|segment| segment.base_offset <= offset).saturating_sub(1)
     }
 
-    /// Cleans the dirty part: now and however little it is if `forced`, else only if the cleaner would.
+    /// Compacts the log if it is due for cleaning or, if `forced`, regardless of its dirty ratio.
     pub fn clean(&mut self, now: Time, forced: bool) -> Option<Cleaned> {
         let is_due = forced || self.is_cleanable(now);
         if !self.settings.is_compacted || !is_due {
@@ -164,7 +163,7 @@ impl Log {
         let mut transactions = PassedTransactions::default();
         transactions.announce(self.aborted_between(dirty.first, dirty.upper));
         let stored = self.cleanable(dirty).iter().flat_map(|segment| segment.batches.iter());
-        // What was aborted supersedes nothing; markers have no keys.
+        // Aborted records supersede nothing, and markers have no keys.
         let counts = stored.filter(|stored| stored.batch.end() > dirty.first && !transactions.discards(&stored.batch));
         for (offset, record) in counts.flat_map(|stored| stored.batch.entries()) {
             if let Some(key) = record.key.as_ref().filter(|_| offset >= dirty.first) {
@@ -174,7 +173,7 @@ impl Log {
         keys
     }
 
-    /// Neighbours that are small enough to become one segment (`groupSegmentsBySize`).
+    /// Groups adjacent segments that are small enough to merge (`groupSegmentsBySize`).
     fn groups(&self, end: usize, clean_until: u64) -> Vec<&[Rc<Segment>]> {
         let mut groups = Vec::new();
         let mut first = 0;
@@ -189,7 +188,7 @@ impl Log {
         groups
     }
 
-    /// Whether the segment at a place can join the group before it.
+    /// Whether the segment at this index can join the group before it.
     fn fits(&self, group: &[Rc<Segment>], place: usize, clean_until: u64) -> bool {
         let next = &self.segments[place];
         let with = |size: fn(&Segment) -> u64| group.iter().map(|segment| size(segment)).sum::<u64>() + size(next);
@@ -202,7 +201,7 @@ impl Log {
             && is_in_reach
     }
 
-    /// One new segment from a group of old ones.
+    /// Merges a group of segments into one cleaned segment.
     fn rewrite(
         &self,
         group: &[Rc<Segment>],
@@ -224,7 +223,7 @@ impl Log {
         cleaned
     }
 
-    /// Puts the new segments in the place of the first `end` old ones.
+    /// Replaces the first `end` segments with the cleaned ones.
     fn replace(&mut self, end: usize, cleaned: Vec<Rc<Segment>>, now: Time) {
         let gone = now + self.settings.file_delete_delay;
         self.files.forget(now);

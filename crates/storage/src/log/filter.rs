@@ -1,7 +1,7 @@
-//! What a cleaning leaves of a batch.
+//! Decides which records of a batch survive compaction.
 //!
-//! Follows `MemoryRecords.filterTo`, `Cleaner.shouldRetainRecord` and `CleanedTransactionMetadata` of Kafka
-//! 4.3.1. Which segments are cleaned is in `cleaner.rs`.
+//! Follows `MemoryRecords.filterTo`, `Cleaner.shouldRetainRecord` and `CleanedTransactionMetadata` of Kafka 4.3.1.
+//! `cleaner.rs` selects the segments.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -14,38 +14,37 @@ use protocol::transaction::MarkerKind;
 use super::markers::marker_size;
 use crate::producers::ProducerStates;
 
-/// One cleaning's rules.
+/// The retention rules of one cleaner pass.
 pub(crate) struct Filter<'a> {
-    /// The last offset of each key in the dirty part; a key that is not in it imposes no limit.
+    /// The offset map: the last offset of each key in the dirty section. Records with other keys are not superseded.
     pub keys: BTreeMap<Rc<[u8]>, u64>,
-    /// The end of the cleaned part: its last batch stays, even empty, so that the offset is not lost.
+    /// The end of the cleaned range. Its last batch is retained even if empty, to preserve the offset.
     pub clean_until: u64,
     pub now_ms: i64,
     pub delete_retention_ms: i64,
     pub producers: &'a ProducerStates,
 }
 
-/// The transactions that a pass over a log has met, in the order of their offsets.
+/// Tracks transactions while the cleaner scans a log in offset order.
 #[derive(Debug, Default)]
 pub(crate) struct PassedTransactions {
-    /// Aborted ones that are still ahead, the nearest first.
+    /// Aborted transactions that the scan has not reached, by first offset.
     ahead: BTreeMap<u64, AbortedTransaction>,
-    /// Aborted ones that have begun, by producer, and whether one of their batches was met.
+    /// Ongoing aborted transactions by producer id, and whether any of their batches has been seen.
     aborted: BTreeMap<u64, (AbortedTransaction, bool)>,
-    /// Producers of batches that were met and are not aborted.
+    /// Producers with batches seen in a transaction that was not aborted.
     committed: BTreeSet<u64>,
-    /// Aborted ones of which something was met: the index of the cleaned segment.
+    /// The cleaned segment's transaction index: the aborted transactions whose batches were seen.
     pub index: Vec<AbortedTransaction>,
 }
 
 impl PassedTransactions {
-    /// Aborted transactions of the part that comes next.
+    /// Adds the aborted transactions of the next range to be scanned.
     pub fn announce(&mut self, aborted: impl IntoIterator<Item = AbortedTransaction>) {
         self.ahead.extend(aborted.into_iter().map(|entry| (entry.first_offset, entry)));
     }
 
-    /// Whether a batch is not needed any more as far as transactions tell: it was aborted, or it is a marker of
-    /// a transaction of which nothing is left.
+    /// Whether the batch was aborted, or is the marker of a transaction that has no records left.
     pub fn discards(&mut self, batch: &Batch) -> bool {
         let Some(stamp) = batch.stamp.filter(|_| batch.is_transactional) else { return false };
         while let Some(next) = self.ahead.first_entry().filter(|next| *next.key() <= batch.last_offset) {
@@ -77,13 +76,13 @@ impl PassedTransactions {
 }
 
 impl Filter<'_> {
-    /// The batch as it is afterwards: the same one if nothing changed, and nothing if it goes. `is_discarded`:
-    /// see [`PassedTransactions::discards`].
+    /// Returns the filtered batch (the same `Rc` if unchanged), or `None` if it is removed. `is_discarded` comes from
+    /// [`PassedTransactions::discards`].
     pub fn apply(&self, batch: &Rc<Batch>, is_discarded: bool) -> Option<Rc<Batch>> {
         if batch.control.is_some() {
             return self.apply_to_marker(batch, is_discarded);
         }
-        // Records without content have no keys to compare; such batches stay as they are.
+        // Filler records have no keys to compare, so their batches are retained unchanged.
         if batch.records.is_empty() && batch.count > 0 {
             return Some(Rc::clone(batch));
         }
@@ -111,7 +110,7 @@ impl Filter<'_> {
         is_latest && (record.value.is_some() || is_tombstone_kept)
     }
 
-    /// A marker whose transaction is gone gets a delete horizon, and goes when that is over.
+    /// A marker whose transaction has no records left gets a delete horizon, and is removed once that has passed.
     fn apply_to_marker(&self, batch: &Rc<Batch>, is_discarded: bool) -> Option<Rc<Batch>> {
         if !is_discarded || batch.count == 0 {
             let stays = !is_discarded || self.stays_empty(batch);
@@ -130,14 +129,13 @@ impl Filter<'_> {
         }
     }
 
-    /// Whether a batch without records is kept: at the end of the cleaned part, and as the last one of a
-    /// producer.
+    /// Whether an empty batch is retained, because it ends the cleaned range or is a producer's last batch.
     fn stays_empty(&self, batch: &Batch) -> bool {
         batch.end() == self.clean_until || self.is_last_of_producer(batch)
     }
 
-    /// The last batch of a known producer stays for its sequence; where no batch is known, its marker for its
-    /// epoch.
+    /// An active producer's last batch is retained to preserve its sequence. If it has no data batch, its marker is
+    /// retained to preserve its epoch.
     fn is_last_of_producer(&self, batch: &Batch) -> bool {
         let Some(stamp) = batch.stamp else { return false };
         let Some(state) = self.producers.get(stamp.producer_id) else { return false };
@@ -148,12 +146,12 @@ impl Filter<'_> {
     }
 }
 
-/// The header alone.
+/// A copy of the batch with only its header.
 fn shell(batch: &Batch) -> Batch {
     Batch { size_bytes: BATCH_OVERHEAD, count: 0, records: Records::default(), compacted: None, ..batch.clone() }
 }
 
-/// The batch with fewer records or with a delete horizon, which takes the place of its base timestamp.
+/// Rebuilds a batch from its retained records. A delete horizon replaces the base timestamp.
 fn rebuilt(batch: &Batch, retained: &[(u64, Rc<Record>)], delete_horizon: Option<i64>) -> Batch {
     let timestamp = |record: &Record| if batch.is_log_append_time { batch.max_timestamp } else { record.create_time };
     let base = delete_horizon.or_else(|| retained.first().map(|(_, record)| timestamp(record)));

@@ -1,7 +1,7 @@
-//! The way from an offset or a timestamp to a batch: index entry, then a scan.
+//! Offset and timestamp lookups: an index search followed by a linear scan.
 //!
-//! Follows `LogSegment.translateOffset` and `findOffsetByTimestamp` of Kafka 4.3.1. Reads take a shorter
-//! way (see `log.rs`); this one tells what Kafka's takes.
+//! Follows `LogSegment.translateOffset` and `findOffsetByTimestamp` of Kafka 4.3.1. These functions report the steps
+//! that Kafka takes. Ordinary reads bypass the indexes (see `reading.rs`).
 
 use std::rc::Rc;
 
@@ -11,13 +11,13 @@ use super::Log;
 use crate::segment::{Segment, Stored};
 
 impl Log {
-    /// The way to an offset on the local disk; nothing if the log does not hold it there.
+    /// The steps of an offset lookup, or `None` if the offset is not in the local log.
     pub fn lookup(&self, offset: u64) -> Option<Lookup> {
         if offset < self.local_log_start_offset() || offset >= self.log_end_offset {
             return None;
         }
         let place = self.segments.partition_point(|segment| segment.base_offset <= offset).checked_sub(1)?;
-        // After a cleaning the offset may lie in a gap at a segment's end; the next segment answers then.
+        // After compaction the offset may be in a gap at the end of a segment. The next segment is used then.
         let segment = self.segments[place..].iter().find(|segment| segment.end() > offset)?;
         let entry = segment.floor_entry(offset);
         let (scanned, found) = segment.scan(entry.1, |stored| stored.batch.end() > offset)?;
@@ -31,13 +31,13 @@ impl Log {
         })
     }
 
-    /// Timestamp and offset of the first record that is not older than a timestamp in milliseconds.
+    /// The timestamp and offset of the first record whose timestamp is at least `millis`.
     #[cfg(test)]
     pub fn lookup_timestamp(&self, millis: i64) -> Option<(i64, u64)> {
         self.timestamp_path(millis).map(|path| path.found)
     }
 
-    /// The way to that record.
+    /// The steps of [`Log::lookup_timestamp`].
     pub fn timestamp_path(&self, millis: i64) -> Option<TimestampLookup> {
         let is_new_enough = |segment: &&Rc<Segment>| segment.largest.is_some_and(|(newest, _)| newest >= millis);
         let segment = self.segments.iter().find(is_new_enough)?;
@@ -76,7 +76,7 @@ impl Segment {
         place.checked_sub(1).and_then(|place| self.offset_index.get(place)).copied().unwrap_or((0, 0))
     }
 
-    /// How many batches are passed over from a position on, and the first one that is looked for.
+    /// Scans from a file position. Returns the number of batches skipped and the first match.
     fn scan(&self, position: u32, is_found: impl Fn(&Stored) -> bool) -> Option<(u32, &Stored)> {
         let first = self.batches.partition_point(|stored| stored.position < position);
         (0..).zip(self.batches.from(first)).find(|(_, stored)| is_found(stored))

@@ -1,7 +1,7 @@
 //! Control batches: the markers that end transactions.
 //!
-//! Follows `MemoryRecords.withEndTransactionMarker` and `EndTransactionMarker` of Kafka 4.3.1. Whether a
-//! marker may be written at all is decided in `producers.rs`; who sends it, by the coordinator.
+//! Follows `MemoryRecords.withEndTransactionMarker` and `EndTransactionMarker` of Kafka 4.3.1. The transaction
+//! coordinator sends markers, and `producers.rs` validates them.
 
 use std::rc::Rc;
 
@@ -17,7 +17,7 @@ use super::Log;
 use super::append::Appended;
 use crate::producers;
 
-/// The producer's number of records that coordinators wrote.
+/// The `RecordId::producer` of marker records.
 const COORDINATOR: u32 = u32::MAX - 1;
 /// Version and type of the marker.
 const KEY_BYTES: u32 = 4;
@@ -29,14 +29,14 @@ const VALUE_BYTES: u32 = 6;
 pub struct Marker {
     pub identity: ProducerIdentity,
     pub control: Control,
-    /// 2 where the epoch must be larger than the producer's.
+    /// With version 2, the marker's epoch must be greater than the producer's.
     pub transaction_version: u16,
-    /// Tells its record from all others of the run.
+    /// The `RecordId::number` of the marker's record, unique within the run.
     pub number: u64,
 }
 
 impl Log {
-    /// Appends a marker, or refuses it as the leader's broker does. It takes one offset.
+    /// Validates and appends a marker, which occupies one offset.
     pub fn append_marker(
         &mut self,
         marker: &Marker,
@@ -78,7 +78,7 @@ impl Log {
     }
 }
 
-/// Bytes of a marker's batch. Its timestamp is counted from the batch's base, which a delete horizon moves.
+/// The size of a control batch in bytes. It depends on the timestamp delta, which a delete horizon changes.
 pub(crate) fn marker_size(timestamp_delta_millis: i64) -> u32 {
     BATCH_OVERHEAD + record_size(0, timestamp_delta_millis, Some(KEY_BYTES), Some(VALUE_BYTES), &[])
 }

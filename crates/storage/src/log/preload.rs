@@ -1,6 +1,6 @@
-//! Batches that a partition holds at time 0, before anybody has written anything.
+//! The batches that a partition already contains at time 0.
 //!
-//! They are made once for all replicas, which share them. Numbers were validated with the scenario.
+//! They are built once and shared by all replicas. The inputs were validated with the scenario.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use protocol::time::Time;
 
 use super::Log;
 
-/// The producer's number of records that nobody sent.
+/// The `RecordId::producer` of preloaded records.
 const NOBODY: u32 = u32::MAX;
 
 /// How many batches a partition holds at time 0.
@@ -22,8 +22,8 @@ pub fn batch_count(preload: &Preload) -> u64 {
     preload.records.map_or(preload.keys.len() as u64, |records| records.div_ceil(per_batch(preload)))
 }
 
-/// The batches of a partition, from offset 0 on; the last one is written at time 0. `record_number` tells
-/// records of a run apart and is counted up.
+/// Builds a partition's batches, starting at offset 0. The last one has timestamp 0. `record_number` is the counter
+/// that keeps record ids unique within a run.
 pub fn batches(preload: &Preload, record_number: &mut u64) -> Vec<Rc<Batch>> {
     let count = batch_count(preload);
     let every = preload.every.map_or(0, |every| every.millis() as i64);
@@ -43,7 +43,7 @@ fn per_batch(preload: &Preload) -> u64 {
     u64::from(preload.batch_records.unwrap_or(1).max(1))
 }
 
-/// A batch without content, by its number.
+/// Builds the filler batch with index `number`.
 fn bare(preload: &Preload, records: u64, number: u64, timestamp: i64) -> Batch {
     let base_offset = number * per_batch(preload);
     let count = per_batch(preload).min(records - base_offset);
@@ -53,7 +53,7 @@ fn bare(preload: &Preload, records: u64, number: u64, timestamp: i64) -> Batch {
     Batch { size_bytes, ..empty(base_offset, count as u32, timestamp) }
 }
 
-/// The batch of one record, by its number.
+/// Builds the single-record batch with index `number`.
 fn filled(preload: &Preload, number: u64, timestamp: i64, record_number: u64) -> Batch {
     let (keys, values) = (&preload.keys, &preload.values);
     let place = number as usize;
@@ -102,8 +102,8 @@ fn empty(base_offset: u64, count: u32, timestamp: i64) -> Batch {
 }
 
 impl Log {
-    /// Takes the batches in as if they had come one by one, and everything below the end is readable. A
-    /// segment begins at each of the offsets `segments`, besides those that the settings make.
+    /// Appends the batches one by one and moves the high watermark to the log end offset. A segment is rolled at each
+    /// offset in `segments`, in addition to the rolls that the configs cause.
     pub fn preload(&mut self, batches: &[Rc<Batch>], segments: &[u64], now: Time) {
         for batch in batches {
             if segments.contains(&batch.base_offset) {

@@ -1,7 +1,7 @@
-//! Reading a log: batches from an offset on, and its last records.
+//! Reads batches starting at an offset, and the most recent records.
 //!
-//! What a reader may see is decided by the broker, which gives the bound. The indexes are not used here:
-//! places of batches are known; the way that Kafka takes is in `lookup.rs`.
+//! The broker supplies the upper bound of a read. Batches are located directly, without the indexes; `lookup.rs` models
+//! Kafka's index lookup.
 
 use std::rc::Rc;
 
@@ -14,8 +14,8 @@ use crate::producers::sequence_after;
 use crate::segment::Segment;
 
 impl Log {
-    /// Batches from the one that holds `offset` on: whole ones that end at or before the offset `below`, at
-    /// most `bytes_max` of them but at least one if there is any.
+    /// Reads whole batches, starting with the one that contains `offset` and ending at or before `below`. Their total
+    /// size is limited to `bytes_max`, except that the first batch may exceed it.
     pub fn read(&self, offset: u64, bytes_max: u32, below: u64) -> Vec<Rc<Batch>> {
         let mut bytes = 0;
         let fits = |batch: &&Rc<Batch>| {
@@ -37,7 +37,7 @@ impl Log {
         self.batches_from(offset).next()
     }
 
-    /// Batches from the one that holds `offset` on; those that are no longer on the local disk, too.
+    /// The batches starting with the one that contains `offset`, including those that are only in remote storage.
     pub(crate) fn batches_from(&self, offset: u64) -> impl Iterator<Item = &Rc<Batch>> {
         let local_base = self.segments[0].base_offset;
         let remote = self.remote.partition_point(|segment| segment.end() <= offset);
@@ -55,7 +55,7 @@ impl Log {
         self.remote[..remote_only].iter().chain(&self.segments)
     }
 
-    /// Records that are left at and above the log start offset.
+    /// The number of records at or above the log start offset.
     pub fn record_count(&self) -> u64 {
         let all: u64 = self.all_segments().map(|segment| segment.record_count).sum();
         let start = self.log_start_offset;
@@ -64,7 +64,7 @@ impl Log {
         all - batches.map(|stored| u64::from(stored.batch.count)).sum::<u64>()
     }
 
-    /// What became of the transaction of a batch, as far as this log tells.
+    /// The outcome of a batch's transaction, according to this log.
     fn fate(&self, batch: &Batch) -> Option<Fate> {
         let stamp = batch.stamp.filter(|_| batch.is_transactional && batch.control.is_none())?;
         let state = self.producers.get(stamp.producer_id);
@@ -121,7 +121,7 @@ impl Log {
             let surplus = (entries.len() - first).saturating_sub(missing as usize);
             entries.drain(first..first + surplus);
             entries[first..].reverse();
-            // Records without content are passed over like others, so that the walk ends.
+            // Filler records count toward the limit too, which bounds the scan.
             missing = missing.saturating_sub(u64::from(batch.count));
         }
         entries.reverse();
@@ -129,7 +129,7 @@ impl Log {
     }
 }
 
-/// Who wrote a record, by its place in its batch.
+/// The producer metadata of the record with offset delta `delta`.
 fn origin(batch: &Batch, stamp: ProducerStamp, delta: u32, fate: Option<Fate>) -> RecordOrigin {
     RecordOrigin {
         producer_id: stamp.producer_id,

@@ -19,7 +19,7 @@ pub(crate) type RemoteSegments = Rc<Vec<Rc<Segment>>>;
 
 impl Log {
     /// Copies closed segments below the high watermark to remote storage, as the leader does every
-    /// `remote.log.manager.task.interval.ms`. Gives their first offsets.
+    /// `remote.log.manager.task.interval.ms`. Returns their base offsets.
     pub fn upload_pass(&mut self) -> Vec<u64> {
         if !self.settings.copies_to_remote() {
             return Vec::new();
@@ -35,8 +35,8 @@ impl Log {
         offsets
     }
 
-    /// Deletes remote segments by `retention.ms` and `retention.bytes`, or below the log start offset. The
-    /// log then begins after them.
+    /// Deletes remote segments by `retention.ms` and `retention.bytes`, or below the log start offset. The log start
+    /// offset advances past them.
     pub fn remote_retention_pass(&mut self, now: Time) -> RetentionOutcome {
         let start = self.log_start_offset;
         let mut outcome = RetentionOutcome::default();
@@ -70,7 +70,7 @@ impl Log {
         outcome
     }
 
-    /// The earliest time, `now` or later, at which the leader's tasks for remote storage have something to do.
+    /// The earliest time, `now` or later, at which the leader's remote storage tasks have work.
     pub fn remote_due(&self, now: Time) -> Option<Time> {
         if !self.settings.copies_to_remote() {
             return None;
@@ -90,17 +90,17 @@ impl Log {
         Some(time_of(oldest.newest_ms().saturating_add(limit)).max(now))
     }
 
-    /// What is in remote storage, for followers.
+    /// The remote segment metadata to send to followers.
     pub fn remote(&self) -> RemoteMetadata {
         self.remote.clone()
     }
 
-    /// Whether this log already knows what its leader has copied.
+    /// Whether this log already has the leader's remote segment metadata.
     pub fn knows_remote(&self, remote: &RemoteMetadata) -> bool {
         std::ptr::addr_eq(Rc::as_ptr(&self.remote), Rc::as_ptr(remote))
     }
 
-    /// A follower learns what the leader has copied.
+    /// Stores the remote segment metadata received from the leader.
     pub fn set_remote(&mut self, remote: RemoteMetadata) {
         self.remote = remote.downcast().expect("the metadata comes from `Log::remote`");
     }

@@ -1,4 +1,4 @@
-//! What the end and the start of a broker's process do to a log.
+//! Closes a log at broker shutdown and loads it at startup.
 //!
 //! Follows `LogManager.shutdown` and `LogLoader` of Kafka 4.3.1.
 //! Simplified: fsync is not modelled, so a killed broker loses no records. A real machine can lose whatever was only in
@@ -12,8 +12,8 @@ use super::Log;
 use crate::segment::Segment;
 
 impl Log {
-    /// The process ends. In order: the high watermark goes to its checkpoint and the indexes are closed;
-    /// otherwise the checkpoint is as old as it is. Only what is on disk is left.
+    /// Closes the log, keeping only its on-disk state. A clean shutdown checkpoints the high watermark and closes the
+    /// indexes. After a crash, the high watermark reverts to the last periodic checkpoint.
     pub fn close(&mut self, now: Time, is_clean: bool) {
         if is_clean {
             self.active_mut().close();
@@ -23,8 +23,8 @@ impl Log {
         self.high_watermark = written.clamp(self.log_start_offset, self.log_end_offset);
     }
 
-    /// A process starts and loads the log. `checkpoint_interval` is
-    /// `replica.high.watermark.checkpoint.interval.ms`; `is_clean` tells how the last process ended.
+    /// Loads the log at startup. `checkpoint_interval` is `replica.high.watermark.checkpoint.interval.ms`; `is_clean`
+    /// is true after a clean shutdown.
     pub fn open(&mut self, now: Time, checkpoint_interval: Duration, is_clean: bool) {
         self.checkpoint.restart(now, checkpoint_interval);
         if !is_clean {
@@ -35,10 +35,10 @@ impl Log {
         let active = self.active_mut();
         active.created = now;
         active.has_index_file = true;
-        // The distance to the last index entry is not stored: it is counted anew.
+        // The number of bytes since the last index entry is not persisted.
         active.bytes_since_index = 0;
         self.forget_producers(now);
-        // What is read from a snapshot is taken for replicated; what follows it is not.
+        // Transactions loaded from a snapshot count as replicated. Those replayed from the log after it do not.
         let high_watermark = if is_clean { u64::MAX } else { self.high_watermark };
         self.transactions.replicated(high_watermark);
         self.transactions.forget_verifications();
@@ -46,12 +46,12 @@ impl Log {
         self.take_snapshot();
     }
 
-    /// When the high watermark is written to its checkpoint: at this interval after the start of the process.
+    /// Schedules high watermark checkpoints at every `interval` after `started`.
     pub fn set_checkpoint_interval(&mut self, started: Time, interval: Duration) {
         self.checkpoint.restart(started, interval);
     }
 
-    /// The producers' state at the log end. Earlier snapshots that no segment begins at are dropped.
+    /// Snapshots the producer state at the log end offset, and drops snapshots that are not at a segment boundary.
     fn take_snapshot(&mut self) {
         let bases: Vec<u64> = self.segments.iter().map(|segment| segment.base_offset).collect();
         self.snapshots.retain(|(offset, _)| bases.binary_search(offset).is_ok());
@@ -63,7 +63,7 @@ impl Log {
 }
 
 impl Segment {
-    /// The segment with its indexes built again from its batches, as after an unclean end.
+    /// Rebuilds the segment's indexes from its batches, as recovery after an unclean shutdown does.
     fn recovered(&self, index_interval_bytes: u64) -> Segment {
         let mut anew = Segment::new(self.base_offset, self.created, self.jitter_ms);
         for stored in self.batches.iter() {

@@ -1,7 +1,7 @@
-//! Retention: which segments go, and when.
+//! Retention: which segments are deleted, and when.
 //!
-//! Follows `UnifiedLog.deleteOldSegments` of Kafka 4.3.1. What the cleaner does with compacted topics is in
-//! `cleaner.rs`; copies in remote storage are in `remote.rs`.
+//! Follows `UnifiedLog.deleteOldSegments` of Kafka 4.3.1. Compaction is in `cleaner.rs`, and remote retention is in
+//! `remote.rs`.
 
 use protocol::event::{DeleteReason, RollReason};
 use protocol::time::Time;
@@ -9,19 +9,19 @@ use protocol::time::Time;
 use super::{Log, Roll};
 use crate::segment::Segment;
 
-/// What a pass did.
+/// The result of a retention pass.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RetentionOutcome {
-    /// The active segment was closed for it.
+    /// Set if the pass rolled the active segment.
     pub roll: Option<Roll>,
-    /// First offsets of the segments that went, oldest first.
+    /// The base offsets of the deleted segments, oldest first.
     pub deleted: Vec<(u64, DeleteReason)>,
     /// The new log start offset, if it moved.
     pub log_start_offset: Option<u64>,
 }
 
 impl Log {
-    /// Deletes what may go: below the log start offset, then by size, then by time.
+    /// Deletes segments below the log start offset, then by size, then by time.
     pub fn retention_pass(&mut self, now: Time) -> RetentionOutcome {
         let start = self.log_start_offset;
         let mut outcome = RetentionOutcome::default();
@@ -59,7 +59,7 @@ impl Log {
         if self.high_watermark < upper || is_last_and_empty {
             return None;
         }
-        // An active segment of a tiered topic is closed first, which is worth a pass too.
+        // A tiered topic's active segment is rolled before deletion, which also needs a pass.
         let is_closed_first = self.settings.is_tiered && next.is_none();
         if !is_closed_first && !self.may_go(next.map(|next| next.base_offset), upper) {
             return None;
@@ -78,7 +78,7 @@ impl Log {
         Some(time_of(due).max(now))
     }
 
-    /// Deletes segments from the oldest on, as long as `may_go` and the high watermark allow it.
+    /// Deletes the oldest segments while they are due, deletable and below the high watermark.
     fn delete_while(
         &mut self,
         reason: DeleteReason,
@@ -101,7 +101,7 @@ impl Log {
             }
             count += 1;
         }
-        // There is always a segment: a new one takes the place of the last one that goes.
+        // A log always has a segment, so roll before deleting the last one.
         if closes_active || (count > 0 && count == self.segments.len()) {
             outcome.roll = self.roll(now, RollReason::Retention).or(outcome.roll);
         }
@@ -124,7 +124,7 @@ impl Log {
         }
     }
 
-    /// With remote storage, a segment goes from the local disk once a copy is there or nobody can read it.
+    /// With remote storage, a local segment can be deleted only once it is uploaded or below the log start offset.
     fn may_go(&self, next_base: Option<u64>, upper: u64) -> bool {
         let is_unreadable = next_base.is_some_and(|base| self.log_start_offset >= base);
         !self.settings.copies_to_remote() || is_unreadable || upper <= self.remote_end()
@@ -134,7 +134,7 @@ impl Log {
         if self.settings.copies_to_remote() { self.local_log_start_offset() } else { self.log_start_offset }
     }
 
-    /// Compacted topics and those without a policy keep everything above the log start.
+    /// Whether size and time retention apply: with the `delete` policy, or on a tiered topic that is not compacted.
     fn limits_apply(&self) -> bool {
         let settings = &self.settings;
         settings.is_deleted || (!settings.is_compacted && settings.copies_to_remote())
@@ -156,13 +156,13 @@ impl Log {
 }
 
 impl Segment {
-    /// Its largest record timestamp in milliseconds, or the age of its file if it holds no record.
+    /// The largest record timestamp in milliseconds, or the file's modification time if the segment is empty.
     pub fn newest_ms(&self) -> i64 {
         self.largest.map_or(self.last_modified.millis() as i64, |(timestamp, _)| timestamp)
     }
 }
 
-/// The first instant that a clock shows as that many milliseconds; before the start of the run, its start.
+/// Converts a timestamp in milliseconds to a `Time`, clamped to the start of the run.
 pub(crate) fn time_of(millis: i64) -> Time {
     Time(u64::try_from(millis).unwrap_or(0).saturating_mul(1_000))
 }

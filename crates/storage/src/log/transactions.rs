@@ -1,8 +1,7 @@
-//! Open and finished transactions of a log: how far its records are decided, what was aborted, and which
-//! producers are being verified.
+//! A log's transaction state: the last stable offset, aborted transactions and pending verifications.
 //!
-//! Follows `ProducerStateManager`, `UnifiedLog.fetchLastStableOffsetMetadata` and `TransactionIndex` of Kafka
-//! 4.3.1. What a producer may write is in `producers.rs`.
+//! Follows `ProducerStateManager`, `UnifiedLog.fetchLastStableOffsetMetadata` and `TransactionIndex` of Kafka 4.3.1.
+//! `producers.rs` validates appends.
 
 use std::collections::BTreeMap;
 
@@ -15,18 +14,18 @@ use protocol::transaction::MarkerKind;
 use super::Log;
 use crate::producers::{self, ProducerStates};
 
-/// What the log of a replica knows besides the state of its producers.
+/// The transaction state that a log keeps in addition to its producer state.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Transactions {
     /// Whether anything in this log was ever part of a transaction.
     pub(crate) are_used: bool,
-    /// First offsets of open transactions, and whose they are (`ongoingTxns`).
+    /// The producer id of each open transaction, by first offset (`ongoingTxns`).
     ongoing: BTreeMap<u64, u64>,
-    /// Finished ones whose marker may still be lost: first offset, and offset of the marker (`unreplicatedTxns`).
+    /// The marker offset of each completed but unreplicated transaction, by first offset (`unreplicatedTxns`).
     unreplicated: BTreeMap<u64, u64>,
     /// Producers whose first batch of a transaction is being verified (`verificationStates`).
     verifications: BTreeMap<u64, Verification>,
-    /// Guards that were given out.
+    /// The number of verification guards issued.
     guards: u64,
 }
 
@@ -41,21 +40,21 @@ struct Verification {
 }
 
 impl Transactions {
-    /// First offset of the oldest transaction that is open, or whose marker may still be lost.
+    /// First offset of the oldest transaction that is open, or whose marker is not yet replicated.
     fn first_unstable(&self) -> Option<u64> {
         let ongoing = self.ongoing.first_key_value().map(|(first, _)| *first);
         let unreplicated = self.unreplicated.first_key_value().map(|(first, _)| *first);
         ongoing.into_iter().chain(unreplicated).min()
     }
 
-    /// The high watermark has passed these markers.
+    /// Removes the completed transactions whose markers are below the high watermark.
     pub(crate) fn replicated(&mut self, high_watermark: u64) {
         if !self.unreplicated.is_empty() {
             self.unreplicated.retain(|_, marker| *marker >= high_watermark);
         }
     }
 
-    /// What the producers' states tell, after they were read from a snapshot.
+    /// Rebuilds the open transactions from a producer snapshot.
     pub(crate) fn load(&mut self, states: &ProducerStates) {
         let open = states.iter().filter_map(|(id, state)| Some((state.transaction_start?, id)));
         self.ongoing = order::map(open);
@@ -69,18 +68,17 @@ impl Transactions {
         offsets + heap::tree::<(u64, Verification)>(self.verifications.len())
     }
 
-    /// The process ends: nobody is being verified any more.
+    /// Clears pending verifications, which do not survive a restart.
     pub(crate) fn forget_verifications(&mut self) {
         self.verifications.clear();
     }
 
-    /// What the verification of a producer has seen: the lowest sequence, and whether it is of transaction
-    /// version 2.
+    /// The lowest sequence seen during verification, and whether the producer uses transaction version 2.
     pub(crate) fn verification(&self, producer_id: u64) -> Option<(i32, bool)> {
         self.verifications.get(&producer_id).map(|entry| (entry.lowest_sequence, entry.supports_epoch_bump))
     }
 
-    /// Whether a guard is still the producer's.
+    /// Whether `guard` is the producer's current verification guard.
     pub(crate) fn is_verified(&self, producer_id: u64, guard: Option<u64>) -> bool {
         let own = self.verifications.get(&producer_id).map(|entry| entry.guard);
         own.is_some() && own == guard
@@ -88,12 +86,12 @@ impl Transactions {
 }
 
 impl Log {
-    /// First offset that is not decided yet (`firstUnstableOffset`).
+    /// The first offset of an open or unreplicated transaction (`firstUnstableOffset`).
     pub fn first_unstable_offset(&self) -> Option<u64> {
         self.transactions.first_unstable().map(|first| first.max(self.log_start_offset))
     }
 
-    /// Readers of committed data see everything below.
+    /// The offset up to which `read_committed` consumers can read.
     pub fn last_stable_offset(&self) -> u64 {
         self.first_unstable_offset().map_or(self.high_watermark, |first| first.min(self.high_watermark))
     }
@@ -109,8 +107,8 @@ impl Log {
         state.is_some_and(|state| state.transaction_start.is_some() && state.epoch == epoch)
     }
 
-    /// A batch has to be verified before it may open a transaction here: the guard that it needs
-    /// (`maybeStartTransactionVerification`); nothing if its transaction is open already.
+    /// Returns the guard that a batch needs to open a transaction in this log (`maybeStartTransactionVerification`), or
+    /// `None` if the transaction is already open.
     pub fn start_verification(&mut self, stamp: ProducerStamp, supports_epoch_bump: bool) -> Option<u64> {
         if self.has_ongoing_transaction(stamp.producer_id, stamp.epoch) {
             return None;
@@ -132,8 +130,7 @@ impl Log {
         Some(entry.guard)
     }
 
-    /// Takes the producer of an appended batch in. Gives the entry of the index of aborted transactions, if
-    /// the batch is the end of one.
+    /// Updates the producer state after an append. Returns a transaction index entry if the batch aborts a transaction.
     pub(crate) fn note_producer(&mut self, batch: &Batch) -> Option<AbortedTransaction> {
         let stamp = batch.stamp?;
         let states = std::rc::Rc::make_mut(&mut self.producers);
@@ -147,7 +144,7 @@ impl Log {
             }
             return None;
         };
-        // A marker that the cleaner has emptied stands for a transaction that is gone.
+        // The cleaner empties a control batch only after the transaction's records are gone.
         if batch.count == 0 {
             return None;
         }
@@ -162,7 +159,7 @@ impl Log {
         (control.marker == MarkerKind::Abort).then_some(entry)
     }
 
-    /// Aborted transactions that a reader of `[from, below)` has to know (`collectAbortedTransactions`).
+    /// The aborted transactions that overlap `[from, below)` (`collectAbortedTransactions`).
     pub fn aborted_between(&self, from: u64, below: u64) -> Vec<AbortedTransaction> {
         let mut found = Vec::new();
         if !self.transactions.are_used {

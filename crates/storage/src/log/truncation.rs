@@ -1,7 +1,6 @@
-//! Cutting a log: what goes with its end.
+//! Log truncation.
 //!
-//! Where to cut is found out by the follower, from the leader's epochs. Segments that go at the other end
-//! are in `retention.rs`.
+//! The follower derives the truncation offset from leader epochs. `retention.rs` deletes from the start of the log.
 
 use std::rc::Rc;
 
@@ -13,10 +12,10 @@ use super::{Log, draw_jitter};
 use crate::segment::Segment;
 
 impl Log {
-    /// Cuts off everything from an offset on.
+    /// Removes everything at or above `offset`.
     pub fn truncate_to(&mut self, offset: u64, now: Time) {
         if offset >= self.log_end_offset {
-            // Nothing to cut, but an epoch without records may contradict the leader's.
+            // There is nothing to truncate, but an epoch without records may conflict with the leader's.
             self.epochs.truncate_from_end(offset);
             return;
         }
@@ -35,7 +34,7 @@ impl Log {
         self.rebuild_producers();
     }
 
-    /// Drops everything; the next offset is `offset`.
+    /// Deletes the whole log and restarts it at `offset`.
     pub fn truncate_fully_and_start_at(&mut self, offset: u64, now: Time) {
         let jitter_ms = draw_jitter(&self.settings, &mut self.jitter);
         self.drop_segments(0, now);
@@ -51,14 +50,14 @@ impl Log {
         self.clean_until = self.clean_until.map(|until| until.min(offset));
     }
 
-    /// Takes segments out of the log, from a place on; their files go later.
+    /// Removes the segments from this index onward and schedules their files for deletion.
     fn drop_segments(&mut self, place: usize, now: Time) {
         let gone = now + self.settings.file_delete_delay;
         let dropped: Vec<_> = self.segments.drain(place..).collect();
         dropped.iter().for_each(|segment| self.files.delete_segment(segment, gone));
     }
 
-    /// The producers' state anew, from the last snapshot and the batches after it.
+    /// Rebuilds the producer state from the last snapshot and the batches after it.
     fn rebuild_producers(&mut self) {
         let end = self.log_end_offset;
         self.snapshots.retain(|(offset, _)| *offset <= end);
@@ -70,7 +69,7 @@ impl Log {
         self.producers = states;
         let batches: Vec<Rc<Batch>> = self.batches_from(from).map(Rc::clone).collect();
         for batch in batches {
-            // The indexes of aborted transactions were cut already.
+            // The transaction indexes have already been truncated.
             self.note_producer(&batch);
         }
         self.transactions.replicated(self.high_watermark);

@@ -1,6 +1,4 @@
-//! A log opened for reading: segments, indexes, batches, producers and files.
-//!
-//! Made when somebody opens a partition; nothing here changes the log.
+//! Builds read-only views of a log on demand: segments, indexes, batches, producers and files.
 
 use std::rc::Rc;
 
@@ -16,7 +14,7 @@ use crate::producers::{ProducerState, sequence_after};
 use crate::segment::{Segment, Stored};
 
 impl Log {
-    /// What is known of the producers, as a snapshot tells it.
+    /// The producer state for a simulation snapshot.
     pub fn producer_snapshots(&self, now: Time) -> Vec<ProducerStateSnapshot> {
         let snapshot = |(producer_id, state): (u64, &ProducerState)| ProducerStateSnapshot {
             producer_id,
@@ -55,7 +53,7 @@ impl Log {
         }
     }
 
-    /// The batches of a segment, by its first offset; of one in remote storage, too. Empty if there is none.
+    /// The batches of the local or remote segment with this base offset. Empty if there is no such segment.
     pub fn batches(&self, segment_base: u64) -> Vec<BatchInSegment> {
         let found = self.segments.iter().chain(self.remote.iter()).find(|segment| segment.base_offset == segment_base);
         found.map_or_else(Vec::new, |segment| segment.batches.iter().map(batch_view).collect())

@@ -1,6 +1,6 @@
-//! What a leader takes and refuses, and what a cut leaves.
+//! Tests of append validation and truncation.
 //!
-//! Texts are those that a running broker gave.
+//! The error messages were recorded from a real broker.
 
 use protocol::event::RollReason;
 
@@ -49,7 +49,7 @@ fn timestamps_too_far_from_the_clock_are_refused() {
     check(&[("message.timestamp.before.max.ms", "1000")], stamped(no_timestamp), None);
 }
 
-/// Epoch, base sequence and records of each batch, with the offset of the answer or the error.
+/// Epoch, base sequence and records of each batch, with the expected offset or error.
 fn check_sequences(cases: &[(u16, i32, usize, Result<u64, &str>)]) {
     let mut log = log(&[]);
     for (epoch, base_sequence, count, expected) in cases {
@@ -63,17 +63,17 @@ fn check_sequences(cases: &[(u16, i32, usize, Result<u64, &str>)]) {
 fn sequences_are_checked_against_the_last_five_batches() {
     const GAP: &str = "OUT_OF_ORDER_SEQUENCE_NUMBER";
     check_sequences(&[(0, 0, 2, Ok(0)), (0, 2, 1, Ok(2)), (0, 0, 2, Ok(0)), (0, 4, 1, Err(GAP)), (0, 3, 1, Ok(3))]);
-    // The first batch is forgotten after five more.
+    // The first batch is evicted after five more.
     let six: Vec<_> = (0..6).map(|number| (0, number, 1, Ok(number as u64))).collect();
     check_sequences(&[&six[..], &[(0, 0, 1, Err(GAP)), (0, 1, 1, Ok(1))]].concat());
-    // Without any state every sequence is taken; a new epoch starts at 0, an old one is refused.
+    // Without producer state any sequence is accepted. A new epoch must start at 0, and an old epoch is rejected.
     check_sequences(&[
         (3, 9, 1, Ok(0)),
         (4, 1, 1, Err(GAP)),
         (4, 0, 1, Ok(1)),
         (3, 10, 1, Err("INVALID_PRODUCER_EPOCH")),
     ]);
-    // After 2147483647 comes 0, also inside a batch.
+    // Sequences wrap to 0 after `i32::MAX`, even within a batch.
     check_sequences(&[(0, i32::MAX - 1, 3, Ok(0)), (0, 1, 1, Ok(3))]);
 }
 

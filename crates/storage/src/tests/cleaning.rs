@@ -1,6 +1,6 @@
-//! What a cleaning leaves, to the byte.
+//! Byte-exact tests of compaction.
 //!
-//! The numbers are those of the recordings that each case names, and of the lesson on compaction.
+//! Expected values come from the recording that each case names, and from the compaction lesson.
 
 use protocol::event::RollReason;
 use protocol::time::Duration;
@@ -26,8 +26,8 @@ fn offsets(log: &Log) -> Vec<u64> {
     batches.flat_map(|batch| batch.entries().map(|(offset, _)| offset).collect::<Vec<_>>()).collect()
 }
 
-/// A recording in short: keys by number, `-` for a tombstone, else the value `v` with the record's number.
-/// All but the last `young` records are at its number in milliseconds, those 5 s later.
+/// Replays a recording. Keys are numbers, and `-` marks a tombstone. Other values are `v` plus the record's index. A
+/// record's timestamp is its index in milliseconds, plus 5 s for the last `young` records.
 fn check(keys: &str, young: usize, segments: &[(u64, u64, i64, u64)], kept: &[u64]) {
     let mut log = log(&COMPACT);
     let count = keys.split(' ').count();
@@ -114,7 +114,7 @@ fn tombstones_take_two_cleanings() {
 
 #[test]
 fn the_clock_of_a_tombstone_starts_at_its_first_cleaning() {
-    // The lesson's log: no producer id, segments by command.
+    // The lesson's log: no producer id, and segments rolled manually.
     let mut log = log(&[("cleanup.policy", "compact")]);
     let plain = |log: &mut Log, key: &str, value: Option<u32>, now| {
         append(log, record(Some(key), value, 0), now);

@@ -1,6 +1,6 @@
-//! What a cleaning leaves of transactions: open ones stop it, aborted records go at once, markers later.
+//! Tests of compaction with transactions: open ones block it, and aborted records are removed before their markers.
 //!
-//! The numbers are those of the recording that a case names. Plain records are in `cleaning.rs`.
+//! Expected values come from the recording that each case names. `cleaning.rs` covers non-transactional records.
 
 use protocol::batch::Control;
 use protocol::event::RollReason;
@@ -31,7 +31,7 @@ fn end(log: &mut Log, producer_id: u64, epoch: u16, marker: MarkerKind, now: Tim
     log.set_high_watermark(log.log_end_offset, now);
 }
 
-/// Offsets of batches with what is left in each.
+/// The base offset and record count of each batch.
 fn left(log: &Log) -> Vec<(u64, u32)> {
     log.batches_from(0).map(|batch| (batch.base_offset, batch.count)).collect()
 }
@@ -66,7 +66,7 @@ fn aborted_records_go_and_their_marker_follows_after_its_horizon() {
     send(&mut log, (9, 0, 0), false, "k", 1, 0);
     send(&mut log, (1, 0, 0), true, "k", 1, 1);
     end(&mut log, 1, 1, Abort, HOUR);
-    // Its producer writes on, so that the marker is not the last that is known of it.
+    // The producer writes again, so the marker is not retained as its last batch.
     send(&mut log, (1, 1, 0), false, "other", 1, 2);
     log.roll(HOUR, RollReason::Command);
     send(&mut log, (9, 0, 1), false, "x", 1, 3);

@@ -1,6 +1,6 @@
-//! The way to an offset or a timestamp, on the log of the lesson about segments.
+//! Tests of offset and timestamp lookups, using the log from the lesson on segments.
 //!
-//! The log is a preload without content: batches of 10 records and 1,040 bytes.
+//! The log is preloaded with filler batches of 10 records and 1,040 bytes.
 
 use protocol::scenario::Preload;
 use protocol::size::Bytes;

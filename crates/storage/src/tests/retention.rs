@@ -1,6 +1,6 @@
-//! What goes, and when.
+//! Tests of retention.
 //!
-//! The numbers are those of recordings, of the worked examples in Kafka's terms, and of lessons.
+//! Expected values come from recordings, worked examples and lessons.
 
 use protocol::event::{DeleteReason, RollReason};
 

@@ -1,6 +1,6 @@
-//! Rolls, index entries and files, to the byte.
+//! Byte-exact tests of segment rolls, index entries and files.
 //!
-//! The numbers are those of the recordings that each case names. What reads the indexes is in `lookups.rs`.
+//! Expected values come from the recording that each case names. `lookups.rs` covers index reads.
 
 use protocol::event::RollReason;
 use protocol::time::Duration;
@@ -9,7 +9,7 @@ use super::*;
 
 type Shape<'a> = &'a [(u64, u64, i64, u64)];
 
-/// Appends records of these keys, value sizes and timestamps, one a batch.
+/// Appends records of these keys, value sizes and timestamps, one per batch.
 fn check(configs: &[(&str, &str)], records: &[(&str, u32, i64)], segments: Shape) -> Log {
     let mut log = log(configs);
     for (key, value_bytes, timestamp) in records {
@@ -93,7 +93,7 @@ fn index_entries_belong_to_the_batch_after_the_interval() {
     check_index("200", 12, 100, &[(2, 342), (4, 684), (6, 1026), (8, 1368), (10, 1710)]);
     check_index("4096", 100, 100, &[(24, 4104), (48, 8208), (72, 12_312), (96, 16_416)]);
     check_index("4096", 20, 1000, &[(4, 4284), (8, 8568), (12, 12_852), (16, 17_136)]);
-    // Batches of 1,500 bytes: 61 of the header, 9 of the record besides its value of 1,430.
+    // Each batch has 1,500 bytes, including the 61-byte header and the record's overhead.
     check_index("4096", 8, 1429, &[(3, 4500), (6, 9000)]);
 }
 

@@ -1,6 +1,6 @@
-//! What logs cost in memory.
+//! Tests of the memory use of logs.
 //!
-//! Computed from sizes, so that it is the same on every machine of 64 bits.
+//! Usage is computed from type sizes, so it is the same on every 64-bit machine.
 
 use protocol::batch::Batch;
 use protocol::scenario::Preload;
@@ -39,7 +39,7 @@ fn three_replicas_of_small_batches_cost_less_than_200_bytes_a_record() {
     let entries = view.segments.iter().map(|segment| segment.offset_index.len() * 8 + segment.time_index.len() * 16);
     let replica = RECORDS as usize / 10 * size_of::<Stored>() + entries.sum::<usize>();
     let batches = RECORDS as usize / 10 * (size_of::<Batch>() + COUNTS);
-    // Key and value are shared with the workload; what a record of its own takes is counted.
+    // Keys and values are shared with the workload, so only the record itself is counted.
     let own = RECORDS as usize * (size_of::<Record>() + COUNTS + size_of::<Rc<Record>>());
     let bytes = (own + batches) as u64 + replica as u64 * REPLICAS;
     assert!(bytes < 200 * RECORDS, "{} bytes a record", bytes / RECORDS);

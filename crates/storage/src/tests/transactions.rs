@@ -1,6 +1,6 @@
-//! Transactions in a log: markers, how far it is decided, the index of aborted ones, and what is refused.
+//! Tests of transactions in a log: markers, the last stable offset, the transaction index and rejected appends.
 //!
-//! Offsets are those of recordings where one exists. Coordinators are not here; markers are appended by hand.
+//! Offsets come from recordings where available. Markers are appended directly, without a coordinator.
 
 use protocol::batch::{Control, ProducerStamp};
 use protocol::message::ProducerIdentity;
@@ -25,7 +25,7 @@ enum Step {
     Replicated(u64),
 }
 
-/// Takes a step: the first offset, or the name of the error.
+/// Applies a step and returns the base offset or the error name.
 fn take(log: &mut Log, step: &Step) -> Result<u64, String> {
     let appended = match *step {
         Data(producer_id, epoch, base_sequence, count) => {
@@ -53,7 +53,7 @@ fn take(log: &mut Log, step: &Step) -> Result<u64, String> {
     appended.map(|appended| appended.base_offset).map_err(|error| error.error)
 }
 
-/// Takes all steps; everything is replicated at once unless the steps say where the high watermark is.
+/// Applies all steps. Every append is replicated immediately unless the steps set the high watermark.
 fn log_after(steps: &[Step]) -> Log {
     let mut log = log(&[]);
     for step in steps {
@@ -76,10 +76,10 @@ fn a_log_is_decided_up_to_the_oldest_open_transaction() {
     check(&[Plain(9, 0, 0, 1), Replicated(1)], 1);
     check(&[Plain(9, 0, 0, 1), Data(1, 0, 0, 1), Plain(9, 0, 1, 1), Replicated(3)], 1);
     check(&[Data(1, 0, 0, 1), Data(2, 0, 0, 1), End(2, 1, Abort, 0, 2), Replicated(3)], 0);
-    // A marker that is not replicated does not count yet.
+    // An unreplicated marker does not advance the last stable offset.
     check(&[Data(1, 0, 0, 1), End(1, 1, Commit, 0, 2), Replicated(1)], 0);
     check(&[Data(1, 0, 0, 1), End(1, 1, Commit, 0, 2), Replicated(2)], 2);
-    // Nothing beyond the high watermark is decided.
+    // The last stable offset never exceeds the high watermark.
     check(&[Plain(9, 0, 0, 4), Data(1, 0, 0, 1), Replicated(2)], 2);
 }
 
@@ -128,10 +128,10 @@ fn what_a_producer_may_not_write_is_refused() {
     check(&[Plain(1, 0, 0, 1)], Plain(1, 1, 1, 1), Err(disorder));
     check(&[Plain(1, 0, 0, 1)], Plain(1, 1, 0, 1), Ok(1));
     check(&[Data(1, 0, 0, 1)], Plain(1, 0, 1, 1), Err(state));
-    // The marker of version 2 raises the epoch, and sequences begin at 0 again.
+    // A version 2 marker bumps the epoch, and sequences restart at 0.
     check(&[Data(1, 0, 0, 1), End(1, 1, Commit, 0, 2)], Data(1, 1, 0, 1), Ok(2));
     check(&[Data(1, 0, 0, 1), End(1, 1, Commit, 0, 2)], Data(1, 0, 1, 1), Err(old_epoch));
-    // That of older versions does not, and sequences go on.
+    // Older versions keep the epoch, and sequences continue.
     check(&[Data(1, 0, 0, 1), End(1, 0, Commit, 0, 0)], Data(1, 0, 1, 1), Ok(2));
     // Markers.
     check(&[Data(1, 3, 0, 1)], End(1, 2, Commit, 0, 0), Err(old_epoch));
@@ -157,7 +157,7 @@ fn a_batch_of_a_transaction_needs_the_guard_of_its_verification() {
     check(&mut log.clone(), None, false, None);
     let guard = log.start_verification(stamp, false);
     assert_eq!(log.start_verification(stamp, false), guard, "a producer is verified once at a time");
-    // A marker that comes meanwhile ends the transaction that was verified.
+    // A marker that arrives during verification invalidates the guard.
     let mut ended = log.clone();
     take(&mut ended, &End(1, 0, Abort, 0, 0)).unwrap();
     check(&mut ended, guard, true, Some("INVALID_TXN_STATE"));
@@ -208,7 +208,7 @@ fn producers_are_forgotten_unless_a_transaction_is_open() {
         let now = Time::from_millis(millis);
         log.known_producers(now).map(|(id, _)| id).collect::<Vec<u64>>()
     };
-    // Records are stamped 0; checks come every second after the log was made.
+    // Records have timestamp 0, and checks run every second from the log's creation.
     assert_eq!(known(&log, 4_999), [1, 2]);
     assert_eq!(known(&log, 5_000), [1]);
     take(&mut log, &Plain(2, 0, 7, 1)).unwrap();
