@@ -1,6 +1,6 @@
 //! The configs of a broker and its topics, parsed.
 //!
-//! Values were validated when they were set. `config::view` decides which value is in force.
+//! Values were validated when they were set. `config::view` decides which value is effective.
 
 use std::rc::Rc;
 
@@ -31,9 +31,9 @@ pub struct BrokerConfig {
     pub disk_delay: Duration,
     /// `log.retention.check.interval.ms`.
     pub retention_interval: Duration,
-    /// `log.cleaner.backoff.ms`; without it the cleaner is off.
+    /// `log.cleaner.backoff.ms`; `None` if the cleaner is off.
     pub cleaner_interval: Option<Duration>,
-    /// `remote.log.manager.task.interval.ms`; without it there is no remote storage.
+    /// `remote.log.manager.task.interval.ms`; `None` if remote storage is disabled.
     pub remote_interval: Option<Duration>,
     pub leader_throttle: Option<u64>,
     pub follower_throttle: Option<u64>,
@@ -43,7 +43,7 @@ pub struct BrokerConfig {
     pub request_timeout: Duration,
     /// `transaction.partition.verification.enable`.
     pub verifies_partitions: bool,
-    /// `add.partitions.to.txn.retry.backoff.ms` and its longest sum.
+    /// `add.partitions.to.txn.retry.backoff.ms` and the limit on the total backoff.
     pub add_partitions_backoff: Duration,
     pub add_partitions_backoff_max: Duration,
     /// `producer.id.expiration.ms` and its check interval.
@@ -78,17 +78,16 @@ pub struct TopicConfig {
     pub follower_throttled: Throttled,
 }
 
-/// Replicas that a throttle is for.
+/// The replicas that a throttle applies to.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Throttled {
     /// `*`.
     All,
-    /// Partitions and brokers.
+    /// Pairs of partition number and broker id.
     Listed(Vec<(u32, u32)>),
 }
 
 impl BrokerConfig {
-    /// Reads the configs.
     pub fn new(view: &ConfigView) -> BrokerConfig {
         let millis = |name| view.broker_millis(name);
         let count = |name| view.broker_number(name).clamp(0, i64::from(u32::MAX)) as u32;
@@ -134,7 +133,6 @@ impl BrokerConfig {
 }
 
 impl TopicConfig {
-    /// Reads the configs.
     pub fn new(view: &ConfigView, topic: &TopicImage) -> TopicConfig {
         let value = |name: &str| view.topic(topic, name).into_owned();
         TopicConfig {
@@ -158,7 +156,7 @@ impl Throttled {
         Throttled::Listed(text.split(',').filter_map(pair).collect())
     }
 
-    /// Whether a replica is among them.
+    /// Whether the replica is throttled.
     pub fn names(&self, partition: u32, broker: u32) -> bool {
         match self {
             Throttled::All => true,

@@ -17,7 +17,7 @@ use crate::replica::{Replica, Replicas};
 use crate::responses::not_leader;
 use crate::throttle::Throttle;
 
-/// The fetches of consumers that wait at a broker.
+/// The delayed consumer fetches at a broker.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ConsumerFetches {
     /// By request id.
@@ -29,7 +29,7 @@ pub(crate) struct ConsumerFetches {
 struct WaitingFetch {
     message: Rc<MessageView>,
     payload: Rc<Payload>,
-    /// Nothing at all was found.
+    /// The last attempt found nothing to return.
     is_bare: bool,
 }
 
@@ -40,7 +40,7 @@ impl ConsumerFetches {
         protocol::heap::tree::<(u64, WaitingFetch)>(self.fetches.len()) + payloads
     }
 
-    /// A consumer fetches: a newer fetch takes the place of one that still waits.
+    /// Handles a consumer's fetch, replacing any delayed fetch from the same consumer.
     pub fn fetch(
         &mut self,
         message: &Rc<MessageView>,
@@ -57,8 +57,8 @@ impl ConsumerFetches {
         self.try_complete(id, replicas, uplink, cx, outbox);
     }
 
-    /// Responds to a fetch if there is enough for it. While there is nothing at all it waits without a timer:
-    /// an empty answer and the next request would change nothing.
+    /// Completes a fetch if enough data is available. A fetch with no data waits without a timer, because an empty
+    /// response followed by the same request would change nothing.
     fn try_complete(&mut self, id: u64, replicas: &Replicas, uplink: &mut Throttle, cx: &Context, outbox: &mut Outbox) {
         let Some(WaitingFetch { message, payload, .. }) = self.fetches.get(&id).cloned() else { return };
         let Payload::Fetch { limits, .. } = &*payload else { panic!("only Fetch requests wait here") };
@@ -83,7 +83,7 @@ impl ConsumerFetches {
         }
     }
 
-    /// `fetch.max.wait.ms` is over: what there is has to do.
+    /// Responds with whatever is available once `fetch.max.wait.ms` has elapsed.
     pub fn fetch_expired(
         &mut self,
         request: u64,
@@ -98,7 +98,7 @@ impl ConsumerFetches {
         }
     }
 
-    /// Responds to fetches that wait for one of these partitions, if they find something now.
+    /// Tries to complete the delayed fetches for these partitions.
     pub fn complete_waiting(
         &mut self,
         partitions: &[TopicPartition],
@@ -116,7 +116,7 @@ impl ConsumerFetches {
             };
             let place = |partition| from.binary_search_by(|(other, _)| other.cmp(partition)).ok();
             let mut changed = partitions.iter().filter_map(place).map(|place| (&from[place], &last_read[place]));
-            // Where nothing was found before, only what has changed can have something.
+            // If the last attempt found nothing, only the changed partitions need checking.
             changed.any(|((partition, offset), last_read)| {
                 let rack = rack.as_ref();
                 !waiting.is_bare
@@ -162,7 +162,7 @@ fn diverging(
     Some(FetchedPartition { diverging: Some(EpochOffset { epoch, offset }), ..empty })
 }
 
-/// What a consumer gets of one partition; nothing if it has to wait.
+/// Reads one partition for a consumer. Returns `None` if there is nothing to return yet.
 fn read_partition(
     partition: &TopicPartition,
     offset: u64,

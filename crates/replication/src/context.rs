@@ -25,33 +25,33 @@ pub struct Context {
     pub config: Rc<BrokerConfig>,
     /// The newest metadata image that has reached this broker.
     pub image: Rc<ClusterImage>,
-    /// The controller raises it with every registration.
+    /// The controller bumps it with every registration.
     pub broker_epoch: u64,
     /// A restarted broker has no epoch, and fetches nothing, until the controller has registered it.
     pub awaits_epoch: bool,
-    /// When the process started. Periodic tasks count from there.
+    /// When the process started. Periodic tasks are scheduled relative to this time.
     pub started: Time,
     /// The cluster's `transaction.version`.
     pub transaction_version: u16,
 }
 
 impl Context {
-    /// Its name in events and messages.
+    /// The broker's name in events and messages.
     pub fn node(&self) -> NodeId {
         NodeId::Broker { id: self.id }
     }
 
-    /// Its address in the event queue.
+    /// The broker's address in the event queue.
     pub fn target(&self) -> Target {
         Target::Broker(self.number)
     }
 
-    /// The configs in force according to its image.
+    /// The effective configs according to the broker's metadata image.
     pub fn view(&self) -> ConfigView<'_> {
         ConfigView { fixed: &self.fixed, image: &self.image, broker: self.id }
     }
 
-    /// The first point after `now` of a grid that began `delay` after the process.
+    /// The next run after `now` of a periodic task that first runs `delay` after startup.
     pub fn next_on_grid(&self, delay: Duration, interval: Duration, now: Time) -> Time {
         let origin = self.started + delay;
         if now < origin {
@@ -78,7 +78,7 @@ impl Context {
     }
 }
 
-/// How many partitions an internal topic has; none before it exists.
+/// How many partitions an internal topic has; `None` before it exists.
 pub fn partition_count(image: &ClusterImage, topic: &str) -> Option<u32> {
     image.topics.get(topic).map(|topic| topic.partitions.len() as u32)
 }

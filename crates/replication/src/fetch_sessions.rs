@@ -31,13 +31,13 @@ pub(crate) struct FetchSessions {
     leader_throttle: Throttle,
 }
 
-/// Why a session is looked at.
+/// What triggered an attempt to complete a follower's fetch.
 pub(crate) enum Occasion {
-    /// A request came; some of its partitions have errors. `is_once`: it does not wait.
+    /// A request arrived. `failed` lists its partitions with errors. With `is_once`, the fetch is never parked.
     Request { message: Rc<MessageView>, failed: Vec<ReplicaFetched>, is_once: bool },
-    /// Something may be there to fetch.
+    /// New data may be available.
     Data,
-    /// `replica.fetch.wait.max.ms` is over.
+    /// `replica.fetch.wait.max.ms` has elapsed.
     Expired,
 }
 
@@ -45,16 +45,16 @@ pub(crate) enum Occasion {
 #[derive(Clone, Debug)]
 struct Session {
     partitions: PartitionMap<Followed>,
-    /// Partitions that may have something to tell, each once.
+    /// Partitions that may have changes to return, without duplicates.
     changed: VecDeque<TopicPartition>,
     parked: Option<Parked>,
-    /// When the last request came.
+    /// When the last request arrived.
     last_request: Time,
     /// A timer that ends the parked fetch is set for this time.
     expiry: Option<Time>,
-    /// Throttled bytes that may leave, and when.
+    /// When the throttle releases bytes, and how many.
     granted: Option<(Time, u64)>,
-    /// Partitions whose in-sync set was last looked at while the follower's fetch was on its way.
+    /// Partitions whose ISR expansion check was deferred because the follower's fetch was in flight.
     deferred_isr_checks: BTreeSet<TopicPartition>,
 }
 
@@ -72,7 +72,7 @@ struct Followed {
     sent_log_start: u64,
     sent_remote_end: u64,
     is_listed: bool,
-    /// The request at hand names it: it is told what it does not know.
+    /// The current request lists this partition, so new offsets are returned even without records.
     is_named: bool,
 }
 
@@ -89,7 +89,7 @@ impl Session {
         }
     }
 
-    /// When the follower fetched last, counting the fetches that are not sent because nothing is new.
+    /// The time of the follower's last fetch, including the empty fetches that the simulation skips.
     fn last_fetch(&self, now: Time, wait: Duration) -> Time {
         match &self.parked {
             Some(parked) => parked.since + Duration(whole_waits(parked.since, now, wait) * wait.0),
@@ -97,7 +97,7 @@ impl Session {
         }
     }
 
-    /// The partition may have something to tell.
+    /// Marks a partition as possibly having changes to return.
     fn list(&mut self, partition: &TopicPartition) {
         if let Some(followed) = self.partitions.get_mut(partition)
             && !followed.is_listed
@@ -107,7 +107,7 @@ impl Session {
         }
     }
 
-    /// A request names the partition.
+    /// Adds or updates a partition that a request lists.
     fn name(&mut self, fetch: &ReplicaFetchPartition) {
         let Some(followed) = self.partitions.get_mut(&fetch.partition) else {
             self.partitions.insert(&fetch.partition, Followed::default());
@@ -120,7 +120,7 @@ impl Session {
         }
     }
 
-    /// When the parked fetch would end, as a time to set a timer for; nothing if one is set already.
+    /// Returns the time at which the parked fetch expires, or `None` if no new timer is needed.
     fn arm(&mut self, now: Time, wait: Duration) -> Option<Time> {
         let parked = self.parked.as_ref().filter(|_| self.expiry.is_none())?;
         let expiry = parked.since + Duration((whole_waits(parked.since, now, wait) + 1) * wait.0);
@@ -149,7 +149,7 @@ impl FetchSessions {
         self.leader_throttle.set_rate(config.leader_throttle, now);
     }
 
-    /// The process ends.
+    /// Discards in-memory state when the broker stops.
     pub fn stop(&mut self) {
         self.sessions.clear();
     }
@@ -203,7 +203,7 @@ impl FetchSessions {
             .unwrap_or_default()
     }
 
-    /// Tells the sessions of a partition's followers that there may be something.
+    /// Marks a partition as changed in its followers' sessions.
     pub fn mark_changed(
         &mut self,
         partition: &TopicPartition,
@@ -224,12 +224,13 @@ impl FetchSessions {
         }
     }
 
-    /// Responds to parked fetches of followers that data has come for.
+    /// Completes the parked fetches for which new data is available.
     pub fn serve_followers(&mut self, replicas: &Replicas, uplink: &mut Throttle, cx: &Context, outbox: &mut Outbox) {
         self.serve_changed(|| Occasion::Data, replicas, uplink, cx, outbox);
     }
 
-    /// The same for any change, such as a new log start offset, as if the fetches had expired.
+    /// Completes the parked fetches that have any change, such as a new log start offset, as if the fetches had
+    /// expired.
     pub fn flush_followers(&mut self, replicas: &Replicas, uplink: &mut Throttle, cx: &Context, outbox: &mut Outbox) {
         self.serve_changed(|| Occasion::Expired, replicas, uplink, cx, outbox);
     }
@@ -244,7 +245,7 @@ impl FetchSessions {
     ) {
         let has_changes = |(_, session): &(&u32, &Session)| session.parked.is_some() && !session.changed.is_empty();
         let mut after = None;
-        // One after the other, because answering changes the sessions.
+        // Look up one session at a time, because responding modifies the sessions.
         while let Some(follower) = self
             .sessions
             .range(after.map_or(0, |last: u32| last + 1)..)
@@ -256,7 +257,7 @@ impl FetchSessions {
         }
     }
 
-    /// A parked fetch has waited for `replica.fetch.wait.max.ms`.
+    /// Handles the `replica.fetch.wait.max.ms` timer of a parked fetch.
     pub fn replica_fetch_expired(
         &mut self,
         follower: u32,
@@ -276,7 +277,7 @@ impl FetchSessions {
         }
     }
 
-    /// The follower's connection broke or it does not ask any more: its parked fetch will not be answered.
+    /// Drops a follower's parked fetch, because it has disconnected or stopped fetching.
     pub fn withdraw_fetch(&mut self, follower: u32, now: Time, cx: &Context) {
         let wait = cx.config.fetch_wait;
         if let Some(session) = self.sessions.get_mut(&follower) {
@@ -290,7 +291,7 @@ impl FetchSessions {
         self.sessions.get(&follower).is_some_and(|session| session.parked.is_some())
     }
 
-    /// The leader is about to append to a partition.
+    /// Updates the followers' last caught-up times before the leader appends to a partition.
     pub fn before_append(&mut self, partition: &TopicPartition, now: Time, replicas: &mut Replicas, cx: &Context) {
         let wait = cx.config.fetch_wait;
         let Some(replica) = replicas.get_mut(partition) else { return };

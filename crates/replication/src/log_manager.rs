@@ -55,12 +55,12 @@ impl LogManager {
         LogManager { seed: plan.seed, preloads, preloads_until: Time::ZERO + plan.delay, alarms: Alarms::default() }
     }
 
-    /// The process ends, and its timers with it.
+    /// Clears the timers when the broker stops.
     pub fn stop(&mut self) {
         self.alarms = Alarms::default();
     }
 
-    /// A log, its configs or its role changed: the passes may have something to do.
+    /// Reschedules the tasks after a change to a log, its configs or its role.
     pub fn log_changed(
         &mut self,
         partition: &TopicPartition,
@@ -73,7 +73,7 @@ impl LogManager {
         self.watch_remote(partition, replicas, cx, outbox);
     }
 
-    /// The high watermark of a replica moved: what it held back may be done now.
+    /// Reschedules the tasks that were blocked by the high watermark.
     pub fn high_watermark_moved(
         &mut self,
         partition: &TopicPartition,
@@ -86,8 +86,8 @@ impl LogManager {
         let (log, settings) = (&replica.log, replica.log.settings());
         let is_watched = replica.watched == Some(log.local_log_start_offset());
         let active = log.active_base_offset();
-        // A record that opens a segment makes the one before it complete: the high watermark then stood at its end.
-        // The end of a transaction frees segments that were closed long ago.
+        // A segment becomes cleanable when the high watermark crosses the active segment's base offset. Completing a
+        // transaction can also unblock much older segments.
         let may_clean = log.has_transactions() || (before <= active && active <= log.high_watermark);
         if !is_watched || settings.retention_bytes.is_some() {
             self.watch_retention(partition, replicas, cx, outbox);
@@ -134,8 +134,7 @@ impl LogManager {
         }
     }
 
-    /// Sets the timer of a pass for the first grid point at which it is due, unless it is set for an earlier
-    /// one.
+    /// Sets a task's timer for its first periodic run at or after `due`, unless an earlier timer is set.
     fn arm(&mut self, pass: Pass, delay: Duration, interval: Duration, due: Time, cx: &Context, outbox: &mut Outbox) {
         let at = cx.next_on_grid(delay, interval, due.max(outbox.now()) - Duration(1));
         let at = if at > outbox.now() { at } else { cx.next_on_grid(delay, interval, outbox.now()) };
@@ -172,9 +171,8 @@ impl LogManager {
         }
     }
 
-    /// The log cleaner, the dirtiest log first.
-    /// Simplified: one cleaner pass compacts every log that needs it. In Kafka, each of the `log.cleaner.threads`
-    /// cleans one log at a time.
+    /// Runs the log cleaner, dirtiest log first. Simplified: one cleaner pass compacts every log that needs it. In
+    /// Kafka, each of the `log.cleaner.threads` cleans one log at a time.
     pub fn run_cleaner(&mut self, replicas: &mut Replicas, cx: &Context, outbox: &mut Outbox) {
         let now = outbox.now();
         self.alarms.cleaner = None;
@@ -196,8 +194,7 @@ impl LogManager {
         }
     }
 
-    /// The leader's tasks for tiered topics: copies closed segments to remote storage, and deletes there what
-    /// is too old or too much.
+    /// Runs the leader's tasks for tiered topics: uploads closed segments and applies remote retention.
     pub(crate) fn run_remote_tasks(
         &mut self,
         replicas: &mut Replicas,
@@ -226,7 +223,7 @@ impl LogManager {
         }
     }
 
-    /// The log of a new replica; those that the cluster starts with may hold something.
+    /// Creates a new replica's log, with the scenario's preloaded records if the cluster is starting.
     pub fn new_log(&self, partition: &TopicPartition, config: Rc<LogConfig>, now: Time, cx: &Context) -> Log {
         let owner = format!("{} {}-{}", cx.id, partition.topic, partition.partition);
         let jitter = Stream::new(self.seed, "segment jitter", &owner);
@@ -273,7 +270,7 @@ pub fn clean(partition: &TopicPartition, is_forced: bool, replicas: &mut Replica
     }
 }
 
-/// A segment was opened.
+/// Emits `SegmentRolled` if a segment was rolled.
 pub fn emit_roll(partition: &TopicPartition, roll: Option<Roll>, cx: &Context, outbox: &mut Outbox) {
     if let Some(Roll { base_offset, reason }) = roll {
         let (broker, partition) = (cx.id, partition.clone());
@@ -281,7 +278,7 @@ pub fn emit_roll(partition: &TopicPartition, roll: Option<Roll>, cx: &Context, o
     }
 }
 
-/// The log start offset of a leader moved: its followers have to learn it.
+/// Emits `LogStartMoved` and marks the partition as changed in the followers' sessions.
 pub(crate) fn log_start_moved(
     partition: &TopicPartition,
     log_start_offset: u64,

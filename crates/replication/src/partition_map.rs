@@ -1,4 +1,4 @@
-//! A map by partition, as sorted lists: its size follows from what it holds, not from the partitions' numbers.
+//! A map keyed by partition and stored as sorted lists, so its size does not depend on the partition numbers.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -6,7 +6,7 @@ use std::rc::Rc;
 use protocol::heap;
 use protocol::ids::{Name, TopicPartition};
 
-/// Up to this many topics are compared one by one.
+/// Up to this many topics are searched linearly.
 const TOPICS_FEW: usize = 8;
 /// Handling a record takes dozens of lookups, so the map remembers where it found this many partitions.
 const HINTS: usize = 64;
@@ -15,9 +15,9 @@ const HINTS: usize = 64;
 #[derive(Clone, Debug)]
 pub struct PartitionMap<T> {
     topics: Vec<(Name, Vec<(u32, T)>)>,
-    /// The place of the topic that was found last.
+    /// The index of the topic that was found last.
     topic_hint: Cell<u16>,
-    /// The places at which partitions were found last, by their number modulo [`HINTS`]. Each is checked before use.
+    /// The index at which each partition was last found, by its number modulo [`HINTS`]. Each is checked before use.
     hints: [Cell<u16>; HINTS],
 }
 
@@ -28,7 +28,7 @@ impl<T> Default for PartitionMap<T> {
 }
 
 impl<T> PartitionMap<T> {
-    /// The place of a partition's topic, and its own place in that topic's list.
+    /// The index of a partition's topic, and its own index in that topic's list.
     fn find(&self, partition: &TopicPartition) -> Option<(usize, usize)> {
         self.hinted(partition).or_else(|| self.search(partition))
     }
@@ -58,13 +58,12 @@ impl<T> PartitionMap<T> {
         Some((topic, place))
     }
 
-    /// The value of a partition.
     pub fn get(&self, partition: &TopicPartition) -> Option<&T> {
         let Some((topic, place)) = self.hinted(partition) else { return self.get_searched(partition) };
         Some(&self.topics[topic].1[place].1)
     }
 
-    /// Apart from [`PartitionMap::get`], so that a lookup with a good hint needs no stack frame.
+    /// Kept separate from [`PartitionMap::get`], so that a lookup with a good hint needs no stack frame.
     #[cold]
     #[inline(never)]
     fn get_searched(&self, partition: &TopicPartition) -> Option<&T> {
@@ -72,7 +71,6 @@ impl<T> PartitionMap<T> {
         Some(&self.topics[topic].1[place].1)
     }
 
-    /// The value of a partition, to be changed.
     pub fn get_mut(&mut self, partition: &TopicPartition) -> Option<&mut T> {
         let Some((topic, place)) = self.hinted(partition) else { return self.get_mut_searched(partition) };
         Some(&mut self.topics[topic].1[place].1)
@@ -91,7 +89,6 @@ impl<T> PartitionMap<T> {
         TopicPartition { topic: Rc::clone(topic), partition: partition.partition }
     }
 
-    /// Sets the value of a partition.
     pub fn insert(&mut self, partition: &TopicPartition, value: T) {
         let topic = self.topics.binary_search_by(|(name, _)| name.cmp(&partition.topic)).unwrap_or_else(|topic| {
             self.topics.insert(topic, (Rc::clone(&partition.topic), Vec::new()));
@@ -104,7 +101,6 @@ impl<T> PartitionMap<T> {
         }
     }
 
-    /// Takes the value of a partition away.
     pub fn remove(&mut self, partition: &TopicPartition) -> Option<T> {
         let (topic, place) = self.find(partition)?;
         let (_, value) = self.topics[topic].1.remove(place);
@@ -114,28 +110,23 @@ impl<T> PartitionMap<T> {
         Some(value)
     }
 
-    /// All partitions with their values.
     pub fn iter(&self) -> impl Iterator<Item = (&Name, u32, &T)> {
         self.topics.iter().flat_map(|(topic, list)| list.iter().map(move |(number, value)| (topic, *number, value)))
     }
 
-    /// All partitions.
     pub fn keys(&self) -> Vec<TopicPartition> {
         let key = |(topic, partition, _): (&Name, u32, &T)| TopicPartition { topic: Rc::clone(topic), partition };
         self.iter().map(key).collect()
     }
 
-    /// All values.
     pub fn values(&self) -> impl Iterator<Item = &T> {
         self.iter().map(|(.., value)| value)
     }
 
-    /// All values, to be changed.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut T> {
         self.topics.iter_mut().flat_map(|(_, list)| list).map(|(_, value)| value)
     }
 
-    /// Whether there is none.
     pub fn is_empty(&self) -> bool {
         self.topics.is_empty()
     }

@@ -1,4 +1,4 @@
-//! A replica on a broker: its log, its role, and what a leader knows about its followers.
+//! A replica on a broker: its log, its role, and the leader's follower state.
 //!
 //! Follows `Partition` and `Replica` of Kafka 4.3.1. It decides how far the high watermark may advance and whether a
 //! follower is caught up.
@@ -16,57 +16,57 @@ use crate::partition_map::PartitionMap;
 /// The replicas of a broker. Each is shared with checkpoints until it changes.
 pub type Replicas = PartitionMap<Rc<Replica>>;
 
-/// A replica.
 #[derive(Clone, Debug)]
 pub struct Replica {
     pub log: Log,
-    /// Number of its topic: a topic that was deleted and created again is another one.
+    /// The topic's creation number, which distinguishes a recreated topic from the deleted one.
     pub topic_number: u64,
     pub leader_epoch: u32,
     pub partition_epoch: u32,
     pub role: Role,
-    /// `leader.replication.throttled.replicas` names it.
+    /// `leader.replication.throttled.replicas` lists this replica.
     pub leader_throttled: bool,
-    /// `follower.replication.throttled.replicas` names it.
+    /// `follower.replication.throttled.replicas` lists this replica.
     pub follower_throttled: bool,
-    /// First offset of the oldest segment, once the time at which retention could take it is known.
+    /// The local log start offset for which retention has been scheduled, if any.
     pub watched: Option<u64>,
 }
 
-/// What a replica is at the moment.
 #[derive(Clone, Debug)]
 pub enum Role {
-    /// Its broker knows no leader.
+    /// The broker knows of no leader.
     Idle,
-    /// It follows a leader.
-    Follower { leader: u32, is_in_sync: bool },
-    /// It leads. Behind a pointer, because the others have nothing like it.
+    Follower {
+        leader: u32,
+        is_in_sync: bool,
+    },
+    /// Boxed, because it is much larger than the other variants.
     Leader(Box<Leadership>),
 }
 
-/// What a leader knows.
+/// The state that only a leader has.
 #[derive(Clone, Debug, Default)]
 pub struct Leadership {
-    /// The in-sync replicas that the controller knows of.
+    /// The ISR as committed by the controller.
     pub isr: Vec<u32>,
     /// A change that was proposed to the controller.
     pub pending: Option<PendingIsr>,
-    /// Log end offset when it became leader.
+    /// The log end offset at the start of this leader epoch.
     pub epoch_start: u64,
     /// min(`min.insync.replicas`, replicas).
     pub min_isr: u32,
     /// The other replicas.
     pub remotes: Vec<Remote>,
-    /// Produce requests that wait for the high watermark: the offset, the request, and which of its batches.
+    /// Appends waiting for the high watermark: required offset, request id and batch index.
     pub waiting: VecDeque<(u64, u64, u32)>,
 }
 
-/// A proposed in-sync set.
+/// A proposed ISR.
 #[derive(Clone, Debug)]
 pub struct PendingIsr {
     pub isr: Vec<u32>,
     pub is_expansion: bool,
-    /// The request that proposed it last.
+    /// The id of the latest AlterPartition request for this proposal.
     pub request: u64,
 }
 
@@ -77,7 +77,7 @@ pub struct Remote {
     /// Unknown until its first fetch.
     pub log_end_offset: Option<u64>,
     pub log_start_offset: u64,
-    /// When it last had all that the leader had.
+    /// When the follower was last caught up to the leader's log end offset.
     pub last_caught_up: Time,
     last_fetch: Time,
     /// The leader's log end offset at that fetch.
@@ -86,7 +86,7 @@ pub struct Remote {
 }
 
 impl Remote {
-    /// A replica that a new leader knows nothing about. Members of the in-sync set count as caught up.
+    /// The initial state of a follower at a new leader. ISR members count as caught up.
     fn new(id: u32, is_in_sync: bool, now: Time, leader_end: u64) -> Remote {
         let caught_up = if is_in_sync { now } else { Time::ZERO };
         let end_at_last_fetch = leader_end;
@@ -101,7 +101,7 @@ impl Remote {
         }
     }
 
-    /// It fetches from `offset` on (`Replica.updateFetchStateOrThrow`).
+    /// Records a fetch at `offset` (`Replica.updateFetchStateOrThrow`).
     pub fn fetched(&mut self, offset: u64, broker_epoch: u64, now: Time, leader_end: u64) {
         if offset >= leader_end {
             self.last_caught_up = self.last_caught_up.max(now);
@@ -114,8 +114,7 @@ impl Remote {
         self.end_at_last_fetch = leader_end;
     }
 
-    /// The leader is about to append: until now, fetches of this session that told nothing new were fetches
-    /// of a follower that has everything.
+    /// Credits a caught-up follower with its session's empty fetches before the leader appends.
     pub fn before_append(&mut self, last_fetch: Time, leader_end: u64) {
         if self.log_end_offset == Some(leader_end) {
             self.last_caught_up = self.last_caught_up.max(last_fetch);
@@ -130,7 +129,8 @@ impl Remote {
 }
 
 impl Leadership {
-    /// Takes over an image. `was_leading`: in the epoch before it led, too, and remembers its followers.
+    /// The state for a new leader epoch. If this broker was already the leader, `before` supplies the followers'
+    /// offsets.
     pub fn renewed(
         before: Option<Leadership>,
         image: &PartitionImage,
@@ -157,7 +157,7 @@ impl Leadership {
         }
     }
 
-    /// The same epoch with another in-sync set or other replicas.
+    /// Applies a change to the ISR or replicas within the same leader epoch.
     pub fn update(&mut self, image: &PartitionImage, own: u32, now: Time, log_end: u64) {
         self.isr.clone_from(&image.isr);
         self.pending = None;
@@ -169,7 +169,7 @@ impl Leadership {
         }
     }
 
-    /// The larger one of the in-sync sets that may be in force (`maximalIsr`).
+    /// The ISR including any pending expansion (`maximalIsr`).
     pub fn maximal_isr(&self) -> &[u32] {
         match &self.pending {
             Some(pending) if pending.is_expansion => &pending.isr,
@@ -177,13 +177,13 @@ impl Leadership {
         }
     }
 
-    /// Whether acks=all is refused.
+    /// Whether `acks=all` writes are rejected.
     pub fn is_under_min_isr(&self) -> bool {
         (self.isr.len() as u32) < self.min_isr
     }
 
-    /// The offset that the high watermark may move to (`maybeIncrementLeaderHW`); nothing while the in-sync
-    /// set is too small. `may_join`: whether a replica outside the in-sync set could join it.
+    /// The offset that the high watermark can advance to (`maybeIncrementLeaderHW`), or `None` while the ISR is below
+    /// its minimum. `may_join` returns whether a replica is eligible to join the ISR.
     pub fn high_watermark(
         &self,
         log_end: u64,
@@ -205,29 +205,26 @@ impl Leadership {
         Some(lowest)
     }
 
-    /// A follower.
     pub fn remote_mut(&mut self, id: u32) -> Option<&mut Remote> {
         self.remotes.iter_mut().find(|remote| remote.id == id)
     }
 
-    /// Whether a follower may be about to leave the in-sync set.
+    /// Whether any ISR member is behind the leader, and so may have to be removed.
     pub fn has_laggard(&self, log_end: u64) -> bool {
         self.remotes.iter().any(|remote| remote.log_end_offset != Some(log_end) && self.isr.contains(&remote.id))
     }
 }
 
 impl Replica {
-    /// Whether its broker knows no leader.
     pub fn is_idle(&self) -> bool {
         matches!(self.role, Role::Idle)
     }
 
-    /// Whether what it fetches counts against the follower's throttle: only while it is not in sync.
+    /// Whether the follower throttle applies. In-sync followers are never throttled.
     pub fn is_throttled_follower(&self) -> bool {
         self.follower_throttled && !matches!(self.role, Role::Follower { is_in_sync: true, .. })
     }
 
-    /// What it knows as leader, if it leads.
     pub fn leadership(&self) -> Option<&Leadership> {
         match &self.role {
             Role::Leader(leadership) => Some(leadership),
@@ -235,7 +232,6 @@ impl Replica {
         }
     }
 
-    /// The same, to be changed.
     pub fn leadership_mut(&mut self) -> Option<&mut Leadership> {
         match &mut self.role {
             Role::Leader(leadership) => Some(leadership),
@@ -243,7 +239,7 @@ impl Replica {
         }
     }
 
-    /// Log and leadership at once, if it leads.
+    /// Borrows the log and the leader state together, if this replica is the leader.
     pub fn leading(&mut self) -> Option<(&mut Log, &mut Leadership)> {
         match &mut self.role {
             Role::Leader(leadership) => Some((&mut self.log, leadership)),
@@ -251,7 +247,7 @@ impl Replica {
         }
     }
 
-    /// The heap bytes that it does not share with its state at an earlier checkpoint.
+    /// The heap bytes not shared with its state at an earlier checkpoint.
     pub fn bytes_beyond(self: &Rc<Replica>, earlier: Option<&Rc<Replica>>) -> u64 {
         if earlier.is_some_and(|earlier| Rc::ptr_eq(earlier, self)) {
             return 0;

@@ -36,14 +36,14 @@ pub struct ReplicaFetcherManager {
 #[derive(Clone, Debug, Default)]
 struct Fetcher {
     partitions: PartitionMap<Following>,
-    /// Partitions that the next request names, each once.
+    /// The partitions to list in the next request, without duplicates.
     changed: Vec<TopicPartition>,
     forgotten: Vec<TopicPartition>,
-    /// The session has begun: a request names only what changed.
+    /// Whether a fetch session is established, so that requests are incremental.
     has_session: bool,
     in_flight: Option<u64>,
     sent: Time,
-    /// The connection broke, when; it is tried again as soon as that can help.
+    /// When the connection failed. It is retried once the leader is reachable.
     broken_since: Option<Time>,
     retry: Option<Time>,
 }
@@ -52,9 +52,9 @@ struct Fetcher {
 #[derive(Clone, Debug)]
 struct Following {
     is_changed: bool,
-    /// After an error, or because of the throttle.
+    /// Delays fetching after an error or while throttled.
     not_before: Time,
-    /// Fenced: nothing is asked until the controller tells something new.
+    /// The fetch was fenced. The partition is not fetched until new metadata arrives.
     is_failed: bool,
     /// Responses to requests before this one are about an earlier epoch.
     first_request: u64,
@@ -66,7 +66,7 @@ impl Fetcher {
         let following = Following { is_changed: false, not_before: Time::ZERO, is_failed: false, first_request };
         self.leave(partition);
         self.forgotten.retain(|other| other != partition);
-        // A new epoch means that the leader is up: there is no reason to wait for the next try.
+        // A new epoch means that the leader is up, so skip the reconnect backoff.
         self.broken_since = None;
         self.partitions.insert(partition, following);
         self.change(partition);
@@ -91,7 +91,7 @@ impl Fetcher {
         }
     }
 
-    /// The connection is new: the next request names everything.
+    /// Makes the next request a full fetch, as on a new connection.
     fn reset_session(&mut self) {
         self.has_session = false;
         self.in_flight = None;
@@ -118,7 +118,7 @@ impl ReplicaFetcherManager {
         self.follower_throttle.set_rate(config.follower_throttle, now);
     }
 
-    /// The process ends.
+    /// Discards in-memory state when the broker stops.
     pub fn stop(&mut self) {
         self.fetchers.clear();
         self.fetches_held = false;
@@ -134,17 +134,17 @@ impl ReplicaFetcherManager {
         heap::tree::<(u32, Fetcher)>(self.fetchers.len()) + self.fetchers.values().map(Fetcher::own_bytes).sum::<u64>()
     }
 
-    /// Follows a leader in a partition from now on.
+    /// Starts fetching a partition from a leader.
     pub fn follow(&mut self, partition: &TopicPartition, leader: u32, outbox: &Outbox) {
         self.fetchers.entry(leader).or_default().follow(partition, outbox.next_message_id());
     }
 
-    /// Follows nobody in a partition any more.
+    /// Stops fetching a partition.
     pub fn leave(&mut self, partition: &TopicPartition) {
         self.fetchers.values_mut().for_each(|fetcher| fetcher.leave(partition));
     }
 
-    /// Sends every fetch that has something new to ask.
+    /// Sends a request from each fetcher that is idle or has changed partitions.
     pub fn send_fetches(&mut self, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         self.fetchers.retain(|_, fetcher| !fetcher.partitions.is_empty());
         let is_new = |fetcher: &Fetcher| {
@@ -155,7 +155,7 @@ impl ReplicaFetcherManager {
         leaders.into_iter().for_each(|leader| self.send_fetch(leader, false, replicas, cx, outbox));
     }
 
-    /// Sends a fetch to a leader. `is_once`: although fetches are held, and without waiting there.
+    /// Sends a fetch to a leader. With `is_once`, it is sent even while fetches are held, and returns immediately.
     fn send_fetch(&mut self, leader: u32, is_once: bool, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         let now = outbox.now();
         let Some(fetcher) = self.fetchers.get_mut(&leader) else { return };
@@ -249,7 +249,7 @@ impl ReplicaFetcherManager {
         }
     }
 
-    /// Partitions that had to wait are asked for again.
+    /// Fetches the partitions whose backoff has elapsed.
     pub fn retry_fetch(&mut self, leader: u32, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         if let Some(fetcher) = self.fetchers.get_mut(&leader) {
             fetcher.retry = None;
@@ -259,7 +259,7 @@ impl ReplicaFetcherManager {
         }
     }
 
-    /// The connection to a leader broke.
+    /// Handles the loss of the connection to a leader.
     pub fn leader_disconnected(&mut self, leader: u32, now: Time) {
         if let Some(fetcher) = self.fetchers.get_mut(&leader) {
             fetcher.reset_session();
@@ -267,7 +267,7 @@ impl ReplicaFetcherManager {
         }
     }
 
-    /// A leader can be reached again: its fetcher's next try after `replica.fetch.backoff.ms` gets through.
+    /// Schedules a reconnect to a leader that is reachable again, at the next `replica.fetch.backoff.ms` interval.
     pub fn leader_reachable(&mut self, leader: u32, cx: &Context, outbox: &mut Outbox) {
         let now = outbox.now();
         let backoff = cx.config.fetch_backoff;
@@ -280,7 +280,7 @@ impl ReplicaFetcherManager {
         }
     }
 
-    /// A broken connection is tried again, and works.
+    /// Resumes fetching after a successful reconnect.
     pub fn reconnect(&mut self, leader: u32, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         if let Some(fetcher) = self.fetchers.get_mut(&leader)
             && fetcher.broken_since.take().is_some()
@@ -289,7 +289,7 @@ impl ReplicaFetcherManager {
         }
     }
 
-    /// The process goes on after a pause: what was on its way is not waited for.
+    /// Restarts all fetchers after the broker resumes, abandoning requests in flight.
     pub fn restart_fetchers(&mut self, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         for fetcher in self.fetchers.values_mut() {
             fetcher.reset_session();
@@ -298,7 +298,7 @@ impl ReplicaFetcherManager {
         self.send_fetches(replicas, cx, outbox);
     }
 
-    /// The link to a leader works again: what was on its way is not waited for.
+    /// Restarts a fetcher after its link is restored, abandoning any request in flight.
     pub fn restart_fetcher(&mut self, leader: u32, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         if let Some(fetcher) = self.fetchers.get_mut(&leader) {
             fetcher.reset_session();
@@ -307,26 +307,26 @@ impl ReplicaFetcherManager {
         self.send_fetch(leader, false, replicas, cx, outbox);
     }
 
-    /// The fetchers stop fetching automatically.
+    /// Stops automatic fetching.
     pub fn hold_fetches(&mut self) {
         self.fetches_held = true;
         self.fetchers.values_mut().for_each(|fetcher| fetcher.in_flight = None);
     }
 
-    /// The fetchers fetch automatically again.
+    /// Resumes automatic fetching.
     pub fn release_fetches(&mut self, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         self.fetches_held = false;
         self.send_fetches(replicas, cx, outbox);
     }
 
-    /// One fetch from each leader although fetches are held.
+    /// Fetches once from each leader while fetches are held.
     pub fn fetch_once(&mut self, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         let leaders: Vec<u32> = self.fetchers.keys().copied().collect();
         leaders.into_iter().for_each(|leader| self.send_fetch(leader, true, replicas, cx, outbox));
     }
 }
 
-/// Where a follower stands.
+/// The follower's fetch position.
 fn position(partition: TopicPartition, replica: &Replica) -> ReplicaFetchPartition {
     ReplicaFetchPartition {
         partition,

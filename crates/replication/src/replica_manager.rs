@@ -48,7 +48,7 @@ pub trait PartitionListener {
     fn on_readable(&mut self, _: &[TopicPartition], _: &mut LogReader, _: &Context, _: &mut Outbox) {}
 }
 
-/// For appends to a topic whose high watermark no part follows.
+/// A listener that ignores all changes.
 pub struct NoListener;
 
 impl PartitionListener for NoListener {}
@@ -144,7 +144,7 @@ impl ReplicaManager {
         self.alarms = Alarms::default();
     }
 
-    /// The heap bytes that it does not share with an earlier clone.
+    /// The heap bytes not shared with an earlier clone.
     pub fn bytes_beyond(&self, earlier: Option<&ReplicaManager>) -> u64 {
         let bytes = |(topic, partition, replica): (&Name, u32, &Rc<Replica>)| {
             let partition = TopicPartition { topic: Rc::clone(topic), partition };

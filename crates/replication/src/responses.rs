@@ -32,7 +32,7 @@ pub fn client_error(error: &KafkaError) -> KafkaError {
         | "REQUEST_TIMED_OUT" => KafkaError::protocol("COORDINATOR_NOT_AVAILABLE"),
         "NOT_LEADER_OR_FOLLOWER" | "KAFKA_STORAGE_ERROR" => KafkaError::protocol("NOT_COORDINATOR"),
         "MESSAGE_TOO_LARGE" | "RECORD_LIST_TOO_LARGE" => KafkaError::protocol("UNKNOWN_SERVER_ERROR"),
-        // Older clients would not try again as they should.
+        // Older clients would not retry this error.
         "NETWORK_EXCEPTION" => KafkaError::protocol("COORDINATOR_LOAD_IN_PROGRESS"),
         _ => error.clone(),
     }

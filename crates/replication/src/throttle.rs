@@ -1,24 +1,22 @@
 //! Byte rates: replication throttles and the bandwidth of a broker.
 //!
-//! Kafka's quota managers measure rates over sampled windows and delay what is above.
-//! Simplified: throttled traffic flows at exactly the configured rate, so a reassignment takes its size divided by that
-//! rate.
+//! Kafka's quota managers measure rates over sampled windows and delay the excess. Simplified: throttled traffic flows
+//! at exactly the configured rate, so a reassignment takes its size divided by that rate.
 
 use protocol::time::{Duration, Time};
 
-/// Something that lets so many bytes a second through.
+/// A byte rate limiter.
 #[derive(Clone, Debug, Default)]
 pub struct Throttle {
-    /// Bytes a second; without it bytes take no time.
+    /// Bytes per second. `None` means unlimited.
     rate: Option<u64>,
-    /// When the present run of bytes without a pause began.
+    /// When the current uninterrupted transfer started.
     start: Time,
-    /// Bytes of that run.
+    /// The bytes in that transfer.
     bytes: u64,
 }
 
 impl Throttle {
-    /// A throttle of that rate.
     pub fn new(rate: Option<u64>) -> Throttle {
         Throttle { rate, ..Throttle::default() }
     }
@@ -30,12 +28,12 @@ impl Throttle {
         }
     }
 
-    /// Whether it holds anything back.
+    /// Whether a rate limit is set.
     pub fn is_on(&self) -> bool {
         self.rate.is_some()
     }
 
-    /// When all that was taken has passed.
+    /// When all queued bytes will have been transferred.
     pub fn free_at(&self) -> Time {
         match self.rate {
             Some(rate) => {
@@ -46,7 +44,7 @@ impl Throttle {
         }
     }
 
-    /// Lets bytes pass after those before them, from `since` on at the earliest; when they have passed.
+    /// Queues a transfer that starts no earlier than `since`, and returns its completion time.
     pub fn take(&mut self, now: Time, since: Time, bytes: u64) -> Time {
         if self.rate.is_none() {
             return now;

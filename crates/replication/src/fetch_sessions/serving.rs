@@ -16,10 +16,10 @@ use crate::context::Context;
 use crate::replica::{Replica, Replicas};
 use crate::throttle::Throttle;
 
-/// How many bytes a response may still take.
+/// The remaining size limit of a response.
 struct Budget {
     bytes: u64,
-    /// Bytes of throttled partitions that were granted; without a grant they are only counted.
+    /// The bytes that the throttle has granted. Without a grant, throttled bytes are only added to `held_back`.
     granted: Option<u64>,
     held_back: u64,
 }
@@ -150,14 +150,13 @@ fn respond(
     outbox.send(outgoing);
 }
 
-/// Whether what a follower gets of this replica counts against the leader's throttle: only while it is not
-/// in sync.
+/// Whether the leader throttle applies to this follower. In-sync followers are never throttled.
 fn is_throttled(replica: &Replica, follower: u32) -> bool {
     let is_in_sync = replica.leadership().is_some_and(|leadership| leadership.isr.contains(&follower));
     replica.leader_throttled && !is_in_sync
 }
 
-/// Batches for a follower, within what the response may hold.
+/// Reads batches for a follower, within the response's size limit.
 fn read(
     replica: &Replica,
     followed: &Followed,

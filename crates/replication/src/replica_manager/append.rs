@@ -22,10 +22,10 @@ use crate::context::Context;
 use crate::log_manager::emit_roll;
 use crate::responses::not_leader;
 
-/// What came of the verification of a Produce request.
+/// The result of transaction verification for a Produce request.
 #[derive(Clone, Debug, Default)]
 pub struct Verdict {
-    /// Partitions that are refused, and why.
+    /// The partitions that failed verification.
     pub errors: BTreeMap<TopicPartition, KafkaError>,
     /// Partitions that were verified, with their guards.
     pub guards: BTreeMap<TopicPartition, u64>,
@@ -85,7 +85,7 @@ impl ReplicaManager {
         is_accepted
     }
 
-    /// Appends a batch; its first offset and the offset after it.
+    /// Appends a batch. Returns its base offset and the offset after it.
     pub(super) fn append(
         &mut self,
         produced: &ProduceBatch,
@@ -124,7 +124,7 @@ impl ReplicaManager {
         Ok((base_offset, appended.last_offset + 1))
     }
 
-    /// A batch or a marker of an older epoch was refused.
+    /// Emits `ProducerFenced` if a batch or marker was rejected for a stale epoch.
     pub fn emit_producer_fenced(
         &self,
         partition: &TopicPartition,

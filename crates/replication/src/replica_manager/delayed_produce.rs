@@ -25,7 +25,7 @@ pub(super) struct DelayedProduce {
     sender: Target,
     response: WaitingResponse,
     results: Vec<ProduceResult>,
-    /// Batches that still wait: their place in the request, and where they belong.
+    /// The index in the request and the partition of each batch that is not yet replicated.
     waiting: Vec<(u32, TopicPartition)>,
     deadline: Time,
 }
@@ -33,9 +33,8 @@ pub(super) struct DelayedProduce {
 /// Which response a request waits for.
 #[derive(Clone, Debug)]
 pub(super) enum WaitingResponse {
-    /// Of Produce.
     Produce,
-    /// Of WriteTxnMarkers, with the partitions of each transaction.
+    /// WriteTxnMarkers, with the partitions of each transaction.
     Markers(Vec<Vec<TopicPartition>>),
 }
 
@@ -47,7 +46,7 @@ impl DelayedProduce {
 }
 
 impl ReplicaManager {
-    /// Responds to a request once nothing of it waits for the high watermark any more.
+    /// Responds to a request once the high watermark has passed all of its batches.
     #[expect(clippy::too_many_arguments, reason = "it is all that a delayed response consists of")]
     pub(super) fn respond_when_replicated(
         &mut self,
@@ -70,20 +69,20 @@ impl ReplicaManager {
         self.arm_produce_expiry(cx, outbox);
     }
 
-    /// Waits until the high watermark has reached `end`; false if it has already.
+    /// Registers a wait for the high watermark to reach `end`. Returns false if it already has.
     pub(super) fn wait_for(&mut self, partition: &TopicPartition, end: u64, request: u64, index: u32) -> bool {
         let replica = Rc::make_mut(self.replicas.get_mut(partition).expect("it was appended to"));
         let (log, leadership) = replica.leading().expect("it was appended to");
         if log.high_watermark >= end {
             return false;
         }
-        // A repeated batch may wait for less than the requests before it.
+        // A duplicate batch may need a lower offset than earlier requests.
         let at = leadership.waiting.partition_point(|(other, _, _)| *other <= end);
         leadership.waiting.insert(at, (end, request, index));
         true
     }
 
-    /// The high watermark has reached these batches.
+    /// Completes the batches that the high watermark has passed.
     pub(super) fn complete_produces(&mut self, reached: &[(u64, u64, u32)], is_enough: bool, outbox: &mut Outbox) {
         for (_, request, index) in reached {
             let error = (!is_enough).then(|| KafkaError::protocol("NOT_ENOUGH_REPLICAS_AFTER_APPEND"));
@@ -91,7 +90,7 @@ impl ReplicaManager {
         }
     }
 
-    /// One batch of a request does not wait any more.
+    /// Completes one batch, and responds if it was the last pending batch of its request.
     fn settle(&mut self, request: u64, index: u32, error: Option<KafkaError>, outbox: &mut Outbox) {
         if is_ticket(request) {
             self.internal.complete(request, error);
@@ -110,14 +109,14 @@ impl ReplicaManager {
         }
     }
 
-    /// The broker does not lead a partition any more: what waited there fails.
+    /// Fails the delayed appends of a partition that this broker no longer leads.
     pub fn fail_produces(&mut self, before: Leadership, outbox: &mut Outbox) {
         for (_, request, index) in before.waiting {
             self.settle(request, index, Some(not_leader()), outbox);
         }
     }
 
-    /// Requests whose time is over are answered.
+    /// Responds to the requests that have timed out.
     pub(super) fn expire_produces(&mut self, cx: &Context, outbox: &mut Outbox) {
         self.alarms.produce = None;
         let now = outbox.now();

@@ -17,7 +17,7 @@ use crate::fetch_sessions::Occasion;
 use crate::responses::not_leader;
 
 impl ReplicaManager {
-    /// A follower fetches.
+    /// Handles a follower's fetch.
     pub fn replica_fetch(
         &mut self,
         message: &Rc<MessageView>,
@@ -90,7 +90,7 @@ impl ReplicaManager {
         Ok(())
     }
 
-    /// The leader learns where a follower stands; true if the high watermark moved.
+    /// Records a follower's fetch position. Returns true if the high watermark advanced.
     fn follower_fetched(
         &mut self,
         fetch: &ReplicaFetch,
@@ -110,7 +110,7 @@ impl ReplicaManager {
         has_moved && self.advance_high_watermark(&position.partition, listener, cx, outbox)
     }
 
-    /// A consumer asks where logs begin or end.
+    /// Handles a consumer's ListOffsets request.
     pub fn list_offsets(
         &self,
         message: &MessageView,
@@ -140,7 +140,7 @@ impl ReplicaManager {
         outbox.send(OutgoingMessage { error, ..outgoing });
     }
 
-    /// Forgets a follower's parked fetch, because its connection broke or it has stopped fetching.
+    /// Drops a follower's parked fetch, because it has disconnected or stopped fetching.
     pub fn drop_follower_fetch(&mut self, follower: u32, now: Time, cx: &Context) {
         self.sessions.withdraw_fetch(follower, now, cx);
     }
@@ -156,7 +156,7 @@ impl ReplicaManager {
         self.consumer_fetches.fetch(message, payload, &self.replicas, &mut self.uplink, cx, outbox);
     }
 
-    /// Completes the share fetches and consumer fetches that wait for these partitions, if they find something now.
+    /// Tries to complete the delayed share fetches and consumer fetches for these partitions.
     pub fn complete_fetches(
         &mut self,
         partitions: &[TopicPartition],

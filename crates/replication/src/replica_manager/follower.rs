@@ -14,22 +14,22 @@ use super::ReplicaManager;
 use crate::context::Context;
 use crate::log_manager::emit_roll;
 
-/// What a response means for a partition of the fetcher.
+/// What the fetcher does with a partition after a response.
 pub enum Next {
     /// Nothing changed.
     Quiet,
-    /// The next request names it.
+    /// Include the partition in the next request.
     Fetch,
     /// As `Fetch`, but these bytes count against the follower's throttle.
     Throttled(u64),
-    /// The next request names it after a pause.
+    /// Retry the partition after a backoff.
     Later,
-    /// It is not fetched any more.
+    /// Stop fetching the partition.
     Never,
 }
 
 impl ReplicaManager {
-    /// Applies what a leader says about one partition. Also returns whether its high watermark has advanced.
+    /// Applies one partition of a fetch response. Also returns whether its high watermark has advanced.
     pub fn apply_fetch_response(
         &mut self,
         partition: &TopicPartition,
@@ -133,7 +133,7 @@ impl ReplicaManager {
         (next, is_advanced)
     }
 
-    /// What the leader has copied to remote storage need not stay on the disk here.
+    /// Stores the leader's remote segment metadata, which allows uploaded segments to be deleted locally.
     fn learn_remote(&mut self, partition: &TopicPartition, remote: &RemoteMetadata, cx: &Context, outbox: &mut Outbox) {
         let replica = self.replicas.get_mut(partition).expect("what is followed is a replica");
         if !replica.log.knows_remote(remote) {
@@ -158,7 +158,7 @@ impl ReplicaManager {
         Next::Fetch
     }
 
-    /// The leader's log begins after this one ends: begin anew there.
+    /// Restarts the log at the leader's log start offset, which is beyond the local log end offset.
     fn start_at(&mut self, partition: &TopicPartition, offset: u64, cx: &Context, outbox: &mut Outbox) {
         let replica = Rc::make_mut(self.replicas.get_mut(partition).expect("what is followed is a replica"));
         let before = replica.log.log_end_offset;

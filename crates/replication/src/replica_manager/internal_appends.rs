@@ -44,7 +44,7 @@ impl InternalAppends {
         self.completed.push_back((ticket, error));
     }
 
-    /// The process ends. Tickets keep counting, so that none is used twice.
+    /// Discards pending appends when the broker stops. The ticket counter is kept, so that none is reused.
     pub fn stop(&mut self) {
         *self = InternalAppends { last_ticket: self.last_ticket, ..InternalAppends::default() };
     }
@@ -144,7 +144,7 @@ impl ReplicaManager {
         Ok(base_offset)
     }
 
-    /// Nobody waits for a record of the coordinator any more.
+    /// Stops waiting for a coordinator's append to be replicated.
     fn forget_waiting(&mut self, partition: &TopicPartition, ticket: u64) {
         let replica = self.replicas.get_mut(partition).map(Rc::make_mut);
         if let Some((_, leadership)) = replica.and_then(|replica| replica.leading()) {
@@ -152,14 +152,15 @@ impl ReplicaManager {
         }
     }
 
-    /// Waits until everything that was appended so far is replicated; false if it is, or if this broker does not lead.
+    /// Registers a wait for the whole log to be replicated. Returns false if it already is, or if this broker is not
+    /// the leader.
     pub fn wait_for_appended(&mut self, partition: &TopicPartition, ticket: u64) -> bool {
         let replica = self.replicas.get(partition).filter(|replica| replica.leadership().is_some());
         let end = replica.map(|replica| replica.log.log_end_offset);
         end.is_some_and(|end| self.wait_for(partition, end, ticket, 0))
     }
 
-    /// Records that are not replicated in time fail.
+    /// Fails the appends that were not replicated by their deadline.
     pub(super) fn expire_appends(&mut self, cx: &Context, outbox: &mut Outbox) {
         self.internal.alarm = None;
         let now = outbox.now();

@@ -19,7 +19,8 @@ use crate::context::Context;
 use crate::replica::{PendingIsr, Remote};
 
 impl ReplicaManager {
-    /// Moves the high watermark of a partition if it may move; true if it did. Consumers are not answered yet.
+    /// Advances a partition's high watermark if possible, and returns true if it moved. The caller must complete
+    /// delayed fetches.
     pub(super) fn advance_high_watermark(
         &mut self,
         partition: &TopicPartition,
@@ -55,7 +56,7 @@ impl ReplicaManager {
         true
     }
 
-    /// A follower that has caught up joins the in-sync set.
+    /// Proposes adding a follower to the ISR if it has caught up.
     pub(super) fn expand_isr(&mut self, partition: &TopicPartition, follower: u32, cx: &Context, outbox: &mut Outbox) {
         let replica = self.replicas.get(partition).expect("the caller has it");
         let leadership = replica.leadership().expect("the caller has it");
@@ -72,7 +73,7 @@ impl ReplicaManager {
         }
     }
 
-    /// Sets the timer of the next check, unless every in-sync follower has everything.
+    /// Schedules the next ISR check, unless every in-sync follower is at the log end offset.
     pub(super) fn arm_isr_check(&mut self, partition: &TopicPartition, cx: &Context, outbox: &mut Outbox) {
         if self.alarms.isr.is_some() {
             return;
@@ -87,7 +88,7 @@ impl ReplicaManager {
         }
     }
 
-    /// `isr-expiration`: followers that have lagged for too long leave.
+    /// Kafka's `isr-expiration` task: proposes removing followers that have lagged for too long.
     pub(super) fn check_isr(&mut self, cx: &Context, outbox: &mut Outbox) {
         self.alarms.isr = None;
         let (now, lag_max) = (outbox.now(), cx.config.lag_max);
@@ -109,8 +110,8 @@ impl ReplicaManager {
         }
     }
 
-    /// Something changed that may have kept followers out of the in-sync set. Those that wait for records
-    /// would be seen again with their next fetch; those whose fetch is on its way are looked at when it comes.
+    /// Rechecks whether followers can join the ISR after a change that may have unblocked them. Followers with a parked
+    /// fetch are checked now, and the others when their next fetch arrives.
     pub fn reconsider_followers(&mut self, partition: &TopicPartition, cx: &Context, outbox: &mut Outbox) {
         let Some(leadership) = self.replicas.get(partition).and_then(|replica| replica.leadership()) else { return };
         let is_outside = |remote: &&Remote| !leadership.isr.contains(&remote.id);
@@ -124,8 +125,8 @@ impl ReplicaManager {
         }
     }
 
-    /// A follower fetches: partitions that it was passed over for. An incremental fetch does not name those in
-    /// which nothing is new, and yet it stands for all of them.
+    /// Runs the ISR checks that were deferred until this follower's next fetch. An incremental fetch omits unchanged
+    /// partitions but still counts as a fetch for them.
     pub(super) fn run_deferred_isr_checks(&mut self, follower: u32, cx: &Context, outbox: &mut Outbox) {
         for partition in self.sessions.take_deferred(follower) {
             let leads = self.replicas.get(&partition).is_some_and(|replica| replica.leadership().is_some());
@@ -149,7 +150,7 @@ impl ReplicaManager {
         self.send_proposal(partition, cx, outbox);
     }
 
-    /// Sends what was proposed, again if need be.
+    /// Sends or resends the pending ISR proposal.
     fn send_proposal(&mut self, partition: &TopicPartition, cx: &Context, outbox: &mut Outbox) {
         let Some(replica) = self.replicas.get(partition) else { return };
         let Some(leadership) = replica.leadership() else { return };
@@ -178,15 +179,14 @@ impl ReplicaManager {
         }
     }
 
-    /// The controller can be reached again: proposals that may have been lost are repeated.
+    /// Resends pending proposals once the controller is reachable again, since they may have been lost.
     pub fn resend_proposals(&mut self, cx: &Context, outbox: &mut Outbox) {
         for partition in self.replicas.keys() {
             self.send_proposal(&partition, cx, outbox);
         }
     }
 
-    /// The controller rejected a proposal. After most refusals the leader waits for the controller's next
-    /// image, which tells why.
+    /// Handles a rejected proposal. After most errors it stays pending until the next metadata image resolves it.
     pub fn proposal_rejected(&mut self, request: u64, partition: &TopicPartition, error: &KafkaError) {
         let is_reset = matches!(error.error.as_str(), "INELIGIBLE_REPLICA" | "OPERATION_NOT_ATTEMPTED");
         let replica = self.replicas.get_mut(partition).map(Rc::make_mut);
@@ -196,7 +196,7 @@ impl ReplicaManager {
     }
 }
 
-/// Whether a replica may join the in-sync set, as far as this broker's image tells.
+/// Whether a replica may join the ISR, according to this broker's metadata image.
 fn is_eligible(image: &ClusterImage, remote: &Remote) -> bool {
     let Some(broker) = image.brokers.get(&remote.id) else { return false };
     !broker.is_fenced && !broker.is_shutting_down && broker.epoch == remote.broker_epoch

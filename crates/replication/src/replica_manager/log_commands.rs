@@ -17,7 +17,7 @@ use crate::log_manager::{clean, emit_roll, log_start_moved};
 use crate::responses::not_leader;
 
 impl ReplicaManager {
-    /// Closes the active segment of a replica.
+    /// Rolls the active segment of a replica.
     pub fn roll_segment(&mut self, partition: &TopicPartition, cx: &Context, outbox: &mut Outbox) {
         let Some(replica) = self.replicas.get_mut(partition) else { return };
         let roll = Rc::make_mut(replica).log.roll(outbox.now(), RollReason::Command);

@@ -21,7 +21,7 @@ use crate::context::Context;
 use crate::log_manager::emit_roll;
 use crate::responses::not_leader;
 
-/// Markers of one run in one request that are told apart.
+/// The range of record numbers reserved for each request's markers, which keeps them unique within a run.
 const MARKERS_PER_REQUEST: u64 = 1 << 16;
 
 impl ReplicaManager {
@@ -73,7 +73,7 @@ impl ReplicaManager {
         );
     }
 
-    /// Appends one marker; its offset.
+    /// Appends one marker and returns its offset.
     ///
     /// Simplified: a marker for `__consumer_offsets` is appended even while its group coordinator is loading, and waits
     /// for `request.timeout.ms`. In Kafka it is retried until the load is over, and waits for

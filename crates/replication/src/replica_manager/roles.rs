@@ -16,14 +16,15 @@ use crate::replica::{Leadership, Replica, Role};
 
 /// How a new partition state has changed the local replica.
 pub enum RoleChange {
-    /// It leads.
-    Leader { is_new_epoch: bool },
-    /// It follows `leader`, or is idle without one.
+    Leader {
+        is_new_epoch: bool,
+    },
+    /// The replica follows `leader`, or is idle without one.
     Follower {
         leader: Option<u32>,
-        /// It already followed this leader in this epoch.
+        /// The replica already followed this leader in this epoch.
         is_same: bool,
-        /// Its state as leader, if it led until now.
+        /// The previous leader state, if the replica was the leader.
         resigned: Option<Box<Leadership>>,
     },
 }
@@ -97,7 +98,7 @@ impl ReplicaManager {
         }
     }
 
-    /// The replica leads, perhaps with another in-sync set than before.
+    /// Updates the high watermark, ISR checks and log tasks after a change to a partition that this broker leads.
     pub fn on_leading(
         &mut self,
         partition: &TopicPartition,
