@@ -1,23 +1,23 @@
-//! What becomes of one partition: its in-sync set, its eligible replicas, its leader and its epochs.
+//! Computes a partition's next state: its ISR, ELR, leader and epochs.
 //!
-//! Follows `PartitionChangeBuilder` and `PartitionReassignmentReplicas` of Kafka 4.3.1. Arithmetic only:
-//! nothing here looks at topics or brokers, or tells anybody.
+//! Follows `PartitionChangeBuilder` and `PartitionReassignmentReplicas` of Kafka 4.3.1. The computation is pure: it
+//! reads no cluster state and emits no events.
 
 use protocol::message::PartitionImage;
 use protocol::order::Order;
 
-/// How a leader is looked for.
+/// The leader election strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Election {
-    /// The present leader if it may stay, else the first replica that may lead.
+    /// Keeps the current leader if it is still eligible, or else elects the first eligible replica.
     Online,
-    /// The first replica, if it may lead.
+    /// Elects the preferred replica if it is eligible.
     Preferred,
-    /// As `Online`, and in the end anybody who is alive.
+    /// Like `Online`, but falls back to any live replica.
     Unclean,
 }
 
-/// The rules of a topic at this moment.
+/// The election rules that currently apply to a topic.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Rules {
     /// Whether eligible leader replicas (KIP-966) are on.
@@ -27,7 +27,7 @@ pub(super) struct Rules {
     pub election: Election,
 }
 
-/// A change that is being put together: targets beside the present state.
+/// A builder for a partition change. The public fields are the target state.
 pub(super) struct Change<'a> {
     partition: &'a PartitionImage,
     rules: Rules,
@@ -38,19 +38,18 @@ pub(super) struct Change<'a> {
     pub adding: Vec<u32>,
     pub removing: Vec<u32>,
     pub is_recovering: bool,
-    /// Came back without its clean-shutdown marker, so it is not eligible any more.
+    /// A broker that restarted without its clean-shutdown marker and must be removed from the ELR.
     pub unclean_shutdown: Option<u32>,
     elr: Vec<u32>,
 }
 
-/// Who leads, and whether records may be lost by it.
+/// The result of an election. An unclean election may lose records.
 struct Elected {
     leader: Option<u32>,
     is_unclean: bool,
 }
 
 impl<'a> Change<'a> {
-    /// No change yet.
     pub fn new(partition: &'a PartitionImage, rules: Rules, is_acceptable: &'a dyn Fn(u32) -> bool) -> Change<'a> {
         Change {
             partition,
@@ -71,7 +70,7 @@ impl<'a> Change<'a> {
         self.rules.election = Election::Online;
     }
 
-    /// The partition after the change, with its epochs raised; none if nothing changes.
+    /// Returns the new partition state with bumped epochs, or `None` if nothing changes.
     pub fn build(mut self) -> Option<PartitionImage> {
         self.complete_reassignment();
         self.find_eligible();
@@ -92,7 +91,7 @@ impl<'a> Change<'a> {
             self.elr.clear();
             after.is_recovering = true;
         }
-        // Without eligible leader replicas the last in-sync replica stays in the set even when it is lost.
+        // Without ELR, the last replica stays in the ISR even when it is offline.
         if !self.isr.is_empty() || self.rules.elr {
             after.isr = self.isr;
         }
@@ -110,7 +109,7 @@ impl<'a> Change<'a> {
         Some(after)
     }
 
-    /// Takes the old replicas away as soon as the new ones are in sync.
+    /// Removes the old replicas once the new ones are in sync.
     fn complete_reassignment(&mut self) {
         if self.adding.is_empty() && self.removing.is_empty() {
             return;
@@ -129,7 +128,8 @@ impl<'a> Change<'a> {
         }
     }
 
-    /// Who left the in-sync set below its minimum stays eligible: it has everything that was acknowledged.
+    /// Updates the ELR. A replica that leaves an ISR below the minimum stays eligible, because it has all committed
+    /// records.
     fn find_eligible(&mut self) {
         if !self.rules.elr {
             return;
@@ -177,7 +177,7 @@ impl<'a> Change<'a> {
         is_candidate && (self.is_acceptable)(replica)
     }
 
-    /// Balanced recovery: when nobody is eligible, the last leader is taken even if it may lack records.
+    /// Balanced recovery: if no replica is eligible, elects the last known leader even though it may have lost records.
     fn last_known_leader(&self) -> Option<u32> {
         let is_allowed = self.rules.elr && self.isr.is_empty() && self.elr.is_empty();
         let [last] = self.partition.last_known_elr[..] else { return None };
@@ -185,7 +185,7 @@ impl<'a> Change<'a> {
     }
 }
 
-/// The last known leader is noted when the in-sync set becomes empty and forgotten when somebody leads.
+/// The last known leader is recorded when the ISR becomes empty, and cleared when a leader is elected.
 fn last_known(before: &PartitionImage, after: &PartitionImage, is_leader_told: bool, elr: bool) -> Vec<u32> {
     let noted = before.last_known_elr.clone();
     if !elr {

@@ -4,8 +4,8 @@
 
 use super::*;
 
-/// Replicas 1,2,3 in which brokers come and go. A step is a broker with `-` (fenced), `+` (unfenced) or
-/// `!` (back without its clean-shutdown marker). Expected: ISR, ELR, leader and the last known leader.
+/// Applies steps to a partition with replicas 1,2,3. A step is a broker with `-` (fenced), `+` (unfenced) or `!`
+/// (restarted after an unclean shutdown), and the expected ISR, ELR, leader and last known leader.
 fn check(rules: Rules, steps: &[(&str, &str)]) {
     let mut partition =
         PartitionImage { leader: Some(1), replicas: vec![1, 2, 3], isr: vec![1, 2, 3], ..PartitionImage::default() };
@@ -86,7 +86,8 @@ fn an_unclean_return_takes_a_broker_out_of_the_eligible_ones() {
             ("!2", "isr  elr 3 last 3 leader none epoch 3"),
             ("+2", "isr  elr 3 last 3 leader none epoch 3"),
             ("!3", "isr  elr  last 3 leader none epoch 3"),
-            // Balanced recovery: nobody is eligible, so the last leader leads, with losses if need be.
+            // Balanced recovery: no replica is eligible, so the last known leader is elected despite possible data
+            // loss.
             ("+3", "isr 3 elr  last  leader 3 epoch 4 recovering"),
         ],
     );
@@ -107,7 +108,7 @@ fn an_unclean_election_takes_the_first_replica_that_is_alive() {
     }
 }
 
-/// Moves replicas 1,2,3 with this in-sync set and leader to `target`.
+/// Reassigns replicas 1,2,3 with this ISR and leader to `target`.
 fn check_move(leader: u32, isr: &[u32], target: &[u32], expected: &str) {
     let partition = PartitionImage {
         leader: Some(leader),
@@ -134,9 +135,9 @@ fn a_move_waits_for_the_new_replicas_and_then_drops_the_old_ones() {
     check_move(1, &[1, 2, 3], &target, "[2, 3, 4, 1] isr [1, 2, 3] +[4] -[1] leader Some(1) epoch 0");
     check_move(1, &[1, 2, 3, 4], &target, "[2, 3, 4] isr [2, 3, 4] +[] -[] leader Some(2) epoch 1");
     check_move(2, &[1, 2, 3, 4], &target, "[2, 3, 4] isr [2, 3, 4] +[] -[] leader Some(2) epoch 1");
-    // Another order of the same replicas is done at once, and nobody loses a leadership.
+    // Reordering the same replicas completes immediately and keeps the leader.
     check_move(1, &[1, 2, 3], &[3, 2, 1], "[3, 2, 1] isr [1, 2, 3] +[] -[] leader Some(1) epoch 0");
-    // Fewer come than go: all that stay must be in sync.
+    // When the replication factor shrinks, all remaining replicas must be in sync.
     check_move(1, &[1, 2], &[2, 3], "[2, 3, 1] isr [1, 2] +[] -[1] leader Some(1) epoch 0");
     check_move(1, &[1, 2, 3], &[2, 3], "[2, 3] isr [2, 3] +[] -[] leader Some(2) epoch 1");
     check_move(1, &[1], &[2, 3], "[2, 3, 1] isr [1] +[] -[1] leader Some(1) epoch 0");

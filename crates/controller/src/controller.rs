@@ -30,11 +30,10 @@ use runtime::rng::{JavaRandom, Stream};
 
 use brokers::Session;
 
-/// The controller's state.
 #[derive(Clone, Debug)]
 pub struct Controller {
     image: Rc<ClusterImage>,
-    /// The image that the brokers were sent last.
+    /// The last image sent to the brokers.
     published: Rc<ClusterImage>,
     fixed: Rc<StaticConfigs>,
     /// Whether eligible leader replicas (KIP-966) are on.
@@ -48,22 +47,22 @@ pub struct Controller {
     placement: JavaRandom,
     topic_ids: Stream,
     next_topic: u64,
-    /// Who shall coordinate which transactional id or group.
+    /// The coordinator that the scenario chooses for each transactional id or group.
     coordinators: Rc<BTreeMap<Name, u32>>,
     partitions_default: u32,
     replication_default: u32,
     /// Partitions without a leader.
     leaderless: Rc<BTreeSet<TopicPartition>>,
-    /// Partitions that another than their preferred replica leads.
+    /// Partitions whose leader is not the preferred replica.
     off_preferred: Rc<BTreeSet<TopicPartition>>,
-    /// When the host became active: the grid of the periodic checks starts here.
+    /// When this controller became active. Periodic checks are scheduled relative to this time.
     activated: Time,
     /// When the next periodic checks are due, if they are armed.
     preferred_due: Option<Time>,
     unclean_due: Option<Time>,
 }
 
-/// An answer to the Admin client: as a whole, and for each partition that was named.
+/// The result of an Admin request: a top-level error, or one outcome per requested partition.
 type Response = Result<Vec<PartitionOutcome>, KafkaError>;
 
 impl Controller {
@@ -96,12 +95,11 @@ impl Controller {
         controller
     }
 
-    /// The present image.
     pub fn image(&self) -> &Rc<ClusterImage> {
         &self.image
     }
 
-    /// The heap bytes that it does not share with an earlier clone.
+    /// The heap bytes not shared with an earlier clone.
     pub fn bytes_beyond(&self, earlier: Option<&Controller>) -> u64 {
         let sessions = heap::tree::<(u32, Session)>(self.sessions.len());
         if earlier.is_some_and(|earlier| Rc::ptr_eq(&earlier.image, &self.image)) {
@@ -121,13 +119,13 @@ impl Controller {
         self.host
     }
 
-    /// Settings in force at a broker; by default at the first one.
+    /// The effective configs of a broker. The default is the active controller's node, or else the first broker.
     pub fn configs(&self, broker: Option<u32>) -> ConfigView<'_> {
         let broker = broker.or(self.host).unwrap_or(self.brokers[0].0);
         ConfigView { fixed: &self.fixed, image: &self.image, broker }
     }
 
-    /// The cluster is formatted, its brokers are up: creates the scenario's topics and tells the brokers.
+    /// Bootstraps a formatted cluster: creates the scenario's topics and publishes the first image.
     pub fn start(&mut self, topics: &[NewTopic], outbox: &mut Outbox) {
         for (broker, _) in &*self.brokers {
             outbox.emit(EventKind::BrokerRegistered { broker: *broker });
@@ -140,7 +138,6 @@ impl Controller {
         self.arm_checks(outbox);
     }
 
-    /// Handles a message.
     pub fn handle(&mut self, message: &MessageView, payload: &Payload, outbox: &mut Outbox) {
         match payload {
             Payload::Admin(request) => self.administer(message, request, outbox),
@@ -154,7 +151,7 @@ impl Controller {
         self.publish(outbox);
     }
 
-    /// A timer fired.
+    /// Handles a timer.
     pub fn wake(&mut self, timer: Timer, outbox: &mut Outbox) {
         match timer {
             Timer::Session { broker, generation } => self.session_expired(broker, generation, outbox),
@@ -173,8 +170,7 @@ impl Controller {
         self.publish(outbox);
     }
 
-    /// Another broker's process is the active controller from now on, or none. It knows what the one
-    /// before knew; sessions start anew.
+    /// Fails over to the controller on `host`, or to none. Metadata is preserved, and broker sessions restart.
     pub fn activate(&mut self, host: Option<u32>, outbox: &mut Outbox) {
         self.host = host;
         self.activated = outbox.now();
@@ -203,7 +199,7 @@ impl Controller {
             }
             AdminRequest::DeleteRecords { .. } => panic!("a partition's leader deletes records, not the controller"),
         };
-        // Brokers know the outcome before the client does.
+        // Publish first, so that brokers see the change before the client does.
         self.publish(outbox);
         if message.from == NodeId::Admin {
             let (result, partitions) = match answer {
@@ -240,7 +236,7 @@ impl Controller {
         outbox.send(OutgoingMessage::request(Api::Metadata, NodeId::Controller, to, target, payload, false));
     }
 
-    /// The next point of a periodic check's grid.
+    /// The next run of a periodic check.
     fn next_check(&self, every: Duration, now: Time) -> Time {
         let passed = now.since(self.activated).0 / every.0.max(1);
         self.activated + Duration((passed + 1).saturating_mul(every.0.max(1)))

@@ -1,4 +1,4 @@
-//! The active controller: topics, partitions, leaders, in-sync sets and dynamic settings.
+//! The active controller: topics, partitions, leaders, ISRs and dynamic configs.
 //!
 //! Follows `QuorumController` of Kafka 4.3.1.
 //! Simplified: there is no metadata log or quorum. The controller decides immediately and sends each broker the

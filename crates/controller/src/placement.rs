@@ -1,6 +1,6 @@
-//! Where the replicas of new partitions go: striped over racks and brokers.
+//! Replica placement for new partitions, striped across racks and brokers.
 //!
-//! Follows `StripedReplicaPlacer` of Kafka 4.3.1. Who leads the new partitions is not decided here.
+//! Follows `StripedReplicaPlacer` of Kafka 4.3.1. The caller elects the leaders.
 //!
 //! It draws from the random source of Kafka's own tests, so published placements can be reproduced.
 
@@ -12,15 +12,15 @@ use runtime::rng::JavaRandom;
 /// A broker that may hold replicas. Fenced ones get replicas only when no other is left in their rack.
 #[derive(Clone, Debug)]
 pub struct UsableBroker {
-    /// Its `node.id`.
+    /// The `node.id`.
     pub id: u32,
-    /// Its `broker.rack`.
+    /// The `broker.rack`.
     pub rack: Option<String>,
     /// A fenced broker is never the preferred leader.
     pub is_fenced: bool,
 }
 
-/// Brokers of one rack that are alike, with the state of the stripe.
+/// The fenced or the unfenced brokers of one rack, with their iteration state.
 #[derive(Debug, Default)]
 struct RackBrokers {
     brokers: Vec<u32>,
@@ -140,7 +140,7 @@ impl<'a> Placer<'a> {
         let mut skipped = Some(first);
         let mut rack = self.rack_offset;
         while (replicas.len() as u32) < replication_factor {
-            // The leader's rack is passed over once, then never again.
+            // Skip the leader's rack on the first round only.
             if skipped == Some(rack) {
                 skipped = None;
             } else {
@@ -190,7 +190,7 @@ fn java_map_order(names: &[Option<String>]) -> Vec<Option<String>> {
 mod tests {
     use super::*;
 
-    /// Brokers as in `3 1f 0`, with their racks behind a slash, and the lists of as many partitions.
+    /// Checks the replica lists for brokers written as `3 1f 0`, where `f` means fenced and a rack follows a slash.
     fn check(brokers: &str, replication_factor: u32, expected: &[&[u32]]) {
         let mut random = JavaRandom::new(17);
         let placed = place(&usable(brokers), expected.len() as u32, replication_factor, &mut random);

@@ -1,11 +1,9 @@
-//! The errors with which the controller refuses, in the words of Kafka 4.3.1's `Errors`.
-//!
-//! When they apply is said where they are used.
+//! The errors that the controller returns, with the messages from `Errors` in Kafka 4.3.1.
 
 use protocol::error::KafkaError;
 use protocol::ids::TopicPartition;
 
-/// A bound of ours, told as a cluster with a policy would tell it.
+/// Reports a limit of the simulator as a policy violation.
 pub(super) fn policy(text: String) -> KafkaError {
     KafkaError::new("POLICY_VIOLATION", "PolicyViolationException", text)
 }
@@ -34,12 +32,12 @@ pub(super) fn unknown_partition(text: impl Into<String>) -> KafkaError {
     KafkaError::new("UNKNOWN_TOPIC_OR_PARTITION", "UnknownTopicOrPartitionException", text)
 }
 
-/// With the text that clients fill in for the bare code.
+/// Uses the default message that clients show for this error code.
 pub(super) fn unknown_topic() -> KafkaError {
     unknown_partition("This server does not host this topic-partition.")
 }
 
-/// The partition is none of the topic's.
+/// The error for an unknown topic or partition.
 pub(super) fn no_such_partition(partition: &TopicPartition, topic_exists: bool) -> KafkaError {
     unknown_partition(match topic_exists {
         true => format!("No such partition as {partition}"),
@@ -47,7 +45,7 @@ pub(super) fn no_such_partition(partition: &TopicPartition, topic_exists: bool) 
     })
 }
 
-/// Errors that travel as a bare code; the client fills in their text.
+/// Errors that are sent as a code only. The client supplies the message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Code {
     UnknownTopicId,

@@ -1,4 +1,4 @@
-//! Which brokers take part: registration, sessions, fencing, shutdown.
+//! Broker lifecycle: registration, sessions, fencing and controlled shutdown.
 //!
 //! Follows `ClusterControlManager` and `BrokerHeartbeatManager` of Kafka 4.3.1.
 //! Simplified: broker heartbeats are not sent as messages; the controller is only notified when they stop or resume. A
@@ -18,19 +18,19 @@ use super::Controller;
 use super::partitions::Loss;
 use crate::change::Election;
 
-/// Between the first heartbeat of a fenced broker that goes on and the record that unfences it: the active
-/// controller writes it down and the others copy it. What is in the broker's sockets is done by then.
-/// Simplified: a fenced broker that resumes is unfenced after 20 ms, however busy the controllers are.
+/// The time from a resumed broker's first heartbeat until the quorum commits the record that unfences it. By then, the
+/// broker has handled the requests buffered in its sockets. Simplified: a fenced broker that resumes is unfenced after
+/// 20 ms, however busy the controllers are.
 pub(super) const UNFENCING: Duration = Duration::from_millis(20);
 
-/// What the controller hears of a broker.
+/// A broker's heartbeat session.
 #[derive(Clone, Debug)]
 pub(super) struct Session {
     /// Whether heartbeats arrive.
     is_heard: bool,
-    /// Timers of older generations mean nothing.
+    /// Timers of older generations are ignored.
     generation: u32,
-    /// A new process of this broker that waits until the session of the old one is over.
+    /// The registration of a restarted broker, waiting for the previous session to expire.
     waiting: Option<(Rc<MessageView>, bool)>,
 }
 
@@ -64,8 +64,8 @@ impl Controller {
         self.image.brokers.get(&broker).is_some_and(|broker| !broker.is_fenced && !broker.is_shutting_down)
     }
 
-    /// A broker's heartbeats stop; the last one was sent at `last_heartbeat`. If they have stopped before,
-    /// the session ends when it would have, and a new process that waited for that is gone.
+    /// Starts the session timeout, measured from `last_heartbeat`. If heartbeats had already stopped, the existing
+    /// deadline is kept. Any pending registration is dropped.
     pub fn contact_lost(&mut self, broker: u32, last_heartbeat: Time, outbox: &mut Outbox) {
         let session = self.session(broker);
         session.waiting = None;
@@ -77,7 +77,7 @@ impl Controller {
         self.arm_session(broker, last_heartbeat, outbox);
     }
 
-    /// A broker's heartbeats arrive again. What it missed is sent to it.
+    /// Handles resumed heartbeats, and sends the broker the current image.
     pub fn contact_restored(&mut self, broker: u32, outbox: &mut Outbox) {
         let session = self.session(broker);
         session.is_heard = true;
@@ -96,7 +96,7 @@ impl Controller {
         }
     }
 
-    /// The heartbeat of a fenced broker has been worked off.
+    /// Unfences a broker once its heartbeat has been processed.
     pub(super) fn heard_again(&mut self, broker: u32, generation: u32, outbox: &mut Outbox) {
         let session = self.session(broker);
         if session.generation != generation || !session.is_heard || self.host.is_none() {
@@ -105,7 +105,7 @@ impl Controller {
         self.unfence(broker, outbox);
     }
 
-    /// A new controller has heard of nobody yet: it gives everybody a whole session.
+    /// Gives every broker a full session timeout, because a new controller has no heartbeat history.
     pub(super) fn restart_sessions(&mut self, outbox: &mut Outbox) {
         let ids: Vec<u32> = self.sessions.keys().copied().collect();
         for broker in ids {
@@ -131,7 +131,7 @@ impl Controller {
         outbox.wake(Target::Controller, ends, Timer::Session { broker, generation });
     }
 
-    /// The broker was silent for too long.
+    /// Fences a broker whose session has expired.
     pub(super) fn session_expired(&mut self, broker: u32, generation: u32, outbox: &mut Outbox) {
         let session = self.session(broker);
         if session.generation != generation || session.is_heard {
@@ -144,7 +144,7 @@ impl Controller {
         }
     }
 
-    /// A broker's process has started. While the session of the process before it lasts, it has to wait.
+    /// Handles a broker registration, which is deferred while the broker's previous session is still active.
     ///
     /// Simplified: a restarted broker registers as soon as its previous session expires. Kafka rejects it with
     /// DUPLICATE_BROKER_REGISTRATION until then, so it can return up to one retry backoff later.
@@ -180,7 +180,7 @@ impl Controller {
         self.unfence(broker, outbox);
     }
 
-    /// A broker shuts down in order: it hands over what it leads, leaves the in-sync sets and is fenced.
+    /// Handles a controlled shutdown: moves the broker's leaderships, removes it from ISRs and fences it.
     ///
     /// Simplified: a broker in controlled shutdown stops once the controller has moved its leaderships. Kafka also
     /// waits until the other brokers have seen that change.
@@ -207,7 +207,7 @@ impl Controller {
         self.after_loss(Loss::Removed(broker), outbox);
     }
 
-    /// The broker may lead again: partitions without a leader look at it.
+    /// Unfences a broker and retries elections for leaderless partitions.
     fn unfence(&mut self, broker: u32, outbox: &mut Outbox) {
         if self.image.brokers.get(&broker).is_none_or(|broker| !broker.is_fenced || broker.is_shutting_down) {
             return;

@@ -1,7 +1,7 @@
-//! IncrementalAlterConfigs: dynamic settings of topics and brokers, all or nothing.
+//! IncrementalAlterConfigs: atomic changes to dynamic configs.
 //!
-//! Follows `ConfigurationControlManager` and `ConfigAdminManager` of Kafka 4.3.1. Which value is in force
-//! is said in `config_view.rs`.
+//! Follows `ConfigurationControlManager` and `ConfigAdminManager` of Kafka 4.3.1. `config::view` resolves effective
+//! values.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -67,7 +67,7 @@ impl Controller {
             }
         }
         tell(resource, &before, changes, outbox);
-        // Brokers' settings are written again even if they stay the same, so they count as altered.
+        // Broker configs are rewritten even if unchanged, so they always count as altered.
         let is_written = |name: &Name, value: &Option<Name>| {
             !matches!(resource, ConfigResource::Topic(_)) || before.get(name) != value.as_ref()
         };
@@ -97,7 +97,7 @@ impl Controller {
         Err(unknown_partition(format!("The topic '{topic}' does not exist.")))
     }
 
-    /// Whether a topic may have these settings.
+    /// Validates a change to a topic's configs.
     pub(super) fn check_topic_settings(&self, before: &Settings, after: &Settings) -> Result<(), KafkaError> {
         let plain = |settings: &Settings| {
             order::map(settings.iter().map(|(name, value)| (name.to_string(), value.to_string())))
@@ -142,7 +142,7 @@ impl Controller {
         check_group(after, |name| view.broker_number(name)).map_err(invalid_config)
     }
 
-    /// ClearElrRecord: eligible replicas were chosen by another minimum, so they are forgotten.
+    /// `ClearElrRecord`: clears ELRs, which were computed with the previous `min.insync.replicas`.
     fn clear_eligible(&mut self, resource: &ConfigResource, outbox: &mut Outbox) {
         let is_concerned = |name: &Name| match resource {
             ConfigResource::Topic(topic) => topic == name,

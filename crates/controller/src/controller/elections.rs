@@ -1,6 +1,6 @@
-//! Elections that somebody asks for, and those of the periodic checks.
+//! Leader elections triggered by ElectLeaders requests and by periodic checks.
 //!
-//! Who wins is decided in `change.rs`. The checks are armed only while one could change something.
+//! `change.rs` chooses the leader. A periodic check is scheduled only when it could have an effect.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ use crate::change::Election;
 use crate::refusals::{Code, no_such_partition};
 
 impl Controller {
-    /// ElectLeaders. When all partitions are meant, those that need no election are not answered.
+    /// Handles ElectLeaders. A request for all partitions omits those that need no election from its response.
     pub(super) fn elect_leaders(
         &mut self,
         kind: ElectionKind,
@@ -66,7 +66,7 @@ impl Controller {
         if self.elect(partition, election, outbox) { Ok(()) } else { Err(missing.into()) }
     }
 
-    /// Sets the timers of the periodic checks, if they could change something at the next point of their grid.
+    /// Schedules the next run of each periodic check that could have an effect.
     pub(super) fn arm_checks(&mut self, outbox: &mut Outbox) {
         let view = self.configs(None);
         let balances = view.broker_flag("auto.leader.rebalance.enable");
@@ -99,7 +99,7 @@ impl Controller {
         })
     }
 
-    /// `maybeBalancePartitionLeaders`: every partition goes to its preferred replica if it can.
+    /// `maybeBalancePartitionLeaders`: elects the preferred replica wherever possible.
     pub(super) fn balance_leaders(&mut self, outbox: &mut Outbox) {
         let off = Rc::clone(&self.off_preferred);
         let due: Vec<_> = off.iter().filter(|one| self.could_balance(one)).take(ELECTIONS_MAX).collect();
@@ -112,7 +112,7 @@ impl Controller {
         }
     }
 
-    /// `maybeElectUncleanLeaders`: leaderless partitions of topics that allow it take whoever is there.
+    /// `maybeElectUncleanLeaders`: runs unclean elections for leaderless partitions of topics that allow them.
     pub(super) fn elect_unclean_leaders(&mut self, outbox: &mut Outbox) {
         let leaderless = Rc::clone(&self.leaderless);
         let due: Vec<_> = leaderless.iter().filter(|one| self.could_elect_unclean(one)).take(ELECTIONS_MAX).collect();
@@ -126,7 +126,7 @@ impl Controller {
     }
 }
 
-/// What an Admin request came to for one partition.
+/// The result of an Admin request for one partition.
 pub(super) fn outcome(partition: &TopicPartition, error: Option<KafkaError>) -> PartitionOutcome {
     let partition = PartitionName { topic: partition.topic.to_string(), partition: partition.partition };
     PartitionOutcome { partition, error, low_watermark: None }

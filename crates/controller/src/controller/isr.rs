@@ -1,7 +1,6 @@
-//! AlterPartition: a leader proposes a new in-sync set.
+//! AlterPartition: a leader proposes a new ISR.
 //!
-//! Follows `ReplicationControlManager.alterPartition` of Kafka 4.3.1. When a leader proposes one is the
-//! broker's business.
+//! Follows `ReplicationControlManager.alterPartition` of Kafka 4.3.1. The leader's side is in the `replication` crate.
 
 use protocol::error::KafkaError;
 use protocol::event::{EventKind, MessageView};
@@ -15,7 +14,7 @@ use crate::refusals::{Code, unknown_topic};
 impl Controller {
     pub(super) fn alter_partition(&mut self, message: &MessageView, request: &AlterPartition, outbox: &mut Outbox) {
         let result = self.change_isr(request, outbox);
-        // The leader reads of other changes in the image, and of this one in the answer.
+        // The leader learns of this change from the response, and of other changes from the image.
         let target = outbox.broker_target(request.broker);
         let error = result.as_ref().err().cloned();
         let payload =
@@ -46,7 +45,7 @@ impl Controller {
         if after.leader == Some(request.broker) { Ok(after) } else { Err(Code::NewLeaderElected.into()) }
     }
 
-    /// The checks, in Kafka's order.
+    /// Validates the request, in the same order as Kafka.
     fn check_isr(&self, request: &AlterPartition) -> Result<(), KafkaError> {
         let epoch = self.image.brokers.get(&request.broker).map(|broker| broker.epoch);
         if epoch != Some(request.broker_epoch) {

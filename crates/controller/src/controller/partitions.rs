@@ -1,6 +1,6 @@
-//! Partitions of the image: looked up, changed, and every change told.
+//! Looks up and changes partitions in the image, and emits an event for each change.
 //!
-//! What becomes of one is decided in `change.rs`; which ones are asked is decided by the callers.
+//! Callers select the partitions, and `change.rs` computes their new state.
 
 use std::rc::Rc;
 
@@ -12,23 +12,22 @@ use runtime::outbox::Outbox;
 use super::Controller;
 use crate::change::{Change, Election, Rules};
 
-/// A broker that no longer counts.
+/// Why a broker is removed from partitions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Loss {
-    /// Fenced or shutting down: it leaves the in-sync sets.
+    /// The broker is fenced or shutting down, and is removed from ISRs.
     Removed(u32),
-    /// Back without its clean-shutdown marker: it is not even eligible any more.
+    /// The broker restarted after an unclean shutdown, and is removed from ELRs too.
     Unclean(u32),
 }
 
 impl Controller {
-    /// A partition of the image.
     pub(super) fn partition(&self, partition: &TopicPartition) -> Option<&PartitionImage> {
         let topic = self.image.topics.get(&partition.topic)?;
         topic.partitions.get(partition.partition as usize)
     }
 
-    /// The rules of a topic for an election of this kind; topics may allow unclean ones.
+    /// A topic's election rules. `unclean.leader.election.enable` turns an online election into an unclean one.
     pub(super) fn rules(&self, topic: &TopicImage, election: Election) -> Rules {
         let view = self.configs(None);
         let is_unclean = election == Election::Online && view.topic_flag(topic, "unclean.leader.election.enable");
@@ -41,7 +40,7 @@ impl Controller {
         self.alter(partition, election, |_| {}, outbox).is_some()
     }
 
-    /// Changes a partition and tells what came of it; none if nothing changes or there is no such partition.
+    /// Changes a partition and returns its new state, or `None` if nothing changes or the partition does not exist.
     pub(super) fn alter(
         &mut self,
         partition: &TopicPartition,
@@ -59,7 +58,7 @@ impl Controller {
         self.partition(partition)
     }
 
-    /// Takes a broker out of the in-sync sets and leaderships of all partitions, in the order of their names.
+    /// Removes a broker from the ISR and leadership of every partition, in name order.
     pub(super) fn after_loss(&mut self, loss: Loss, outbox: &mut Outbox) {
         let is_concerned = |partition: &PartitionImage| match loss {
             Loss::Removed(broker) => partition.isr.contains(&broker),
@@ -77,7 +76,7 @@ impl Controller {
         }
     }
 
-    /// All partitions of which something is true. Looks at the whole image.
+    /// Scans the whole image for partitions that match a predicate.
     pub(super) fn partitions_that(&self, is_wanted: impl Fn(&PartitionImage) -> bool) -> Vec<TopicPartition> {
         let mut found = Vec::new();
         for (name, topic) in &self.image.topics {
@@ -87,7 +86,7 @@ impl Controller {
         found
     }
 
-    /// Puts a changed partition into the image and tells the differences.
+    /// Stores a changed partition in the image and emits events for the differences.
     pub(super) fn replace(&mut self, partition: &TopicPartition, after: PartitionImage, outbox: &mut Outbox) {
         let image = Rc::make_mut(&mut self.image);
         let topic = Rc::make_mut(image.topics.get_mut(&partition.topic).expect("the partition was looked up"));
@@ -101,7 +100,7 @@ impl Controller {
         tell(partition, &before, &after, outbox);
     }
 
-    /// Keeps the sets of partitions that the periodic checks look at.
+    /// Updates the sets of partitions that the periodic checks examine.
     pub(super) fn keep_track(&mut self, partition: &TopicPartition, image: Option<&PartitionImage>) {
         let is_leaderless = image.is_some_and(|image| image.leader.is_none());
         let is_off = image.is_some_and(|image| image.leader != image.replicas.first().copied());
@@ -143,7 +142,6 @@ fn tell(partition: &TopicPartition, before: &PartitionImage, after: &PartitionIm
     }
 }
 
-/// A partition by topic and number.
 pub(super) fn at(topic: &Name, partition: u32) -> TopicPartition {
     TopicPartition { topic: Rc::clone(topic), partition }
 }

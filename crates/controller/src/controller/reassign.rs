@@ -1,7 +1,7 @@
-//! AlterPartitionReassignments: partitions get other replicas, or keep the old ones after all.
+//! AlterPartitionReassignments: starts and cancels reassignments.
 //!
-//! Follows `ReplicationControlManager`, `PartitionReassignmentReplicas` and `PartitionReassignmentRevert` of
-//! Kafka 4.3.1. A move ends in `change.rs`, when its new replicas are in sync.
+//! Follows `ReplicationControlManager`, `PartitionReassignmentReplicas` and `PartitionReassignmentRevert` of Kafka
+//! 4.3.1. `change.rs` completes a reassignment once its new replicas are in sync.
 
 use protocol::command::PartitionOutcome;
 use protocol::error::KafkaError;
@@ -20,7 +20,7 @@ use crate::change::{Change, Election};
 use crate::refusals::{Code, invalid_assignment, invalid_factor, unknown_partition};
 
 impl Controller {
-    /// Each partition by itself: some may be refused and the others move.
+    /// Handles each partition independently, so some may fail while others are reassigned.
     pub(super) fn alter_reassignments(
         &mut self,
         changes: &[(TopicPartition, Option<Vec<u32>>)],
@@ -82,7 +82,7 @@ impl Controller {
             self.alter(partition, Election::Online, |change| change.forbid_unclean_election(), outbox);
             return Ok(());
         }
-        // A move that keeps the replication factor is allowed in a full cluster too.
+        // A reassignment that keeps the replication factor is allowed in a full cluster too.
         if target.len() > factor {
             check_replica_total(*replica_total + adding.len() as u64)?;
         }
@@ -98,7 +98,7 @@ impl Controller {
             change.forbid_unclean_election();
         };
         let after = self.alter(partition, Election::Online, set, outbox);
-        // Nothing to wait for: another order, or fewer replicas that are in sync already.
+        // The reassignment completes immediately if it only reorders replicas or shrinks to in-sync ones.
         if let Some(after) = after.filter(|after| !is_moving(after)) {
             let replicas = after.replicas.clone();
             outbox.emit(EventKind::ReassignmentCompleted { partition: partition.clone(), replicas });

@@ -1,6 +1,6 @@
-//! Sequences through the controller: what it answers, what it tells, and when. Several are recorded.
+//! Tests of the controller's responses, events and timing. Several follow recordings of a real cluster.
 //!
-//! Brokers are not simulated here; the tests say what they would.
+//! Brokers are not simulated: the tests send their requests.
 
 use protocol::command::ElectionKind;
 use protocol::event::Event;
@@ -21,14 +21,14 @@ struct World {
     now: Time,
 }
 
-/// Runs the steps on a cluster given as TOML and compares what each comes to. Steps, with brokers as
-/// numbers and partitions as `topic-0`:
+/// Runs the steps on a cluster given as TOML and checks each result. Steps, with brokers as numbers and partitions as
+/// `topic-0`:
 ///
-/// - `lose`, `hear`, `start`, `crash` (back without marker), `stop`: a broker's heartbeats and process
+/// - `lose`, `hear`, `start`, `crash` (restart after an unclean shutdown), `stop`: a broker's heartbeats and process
 /// - `active`: the process that hosts the controller, or `none`
 /// - `wait` seconds; `show` a partition; `told`: the events since the last time
 /// - `isr` partition members; `preferred`, `unclean` partition; `move` partition replicas; `cancel` partition
-/// - `create` name replicas; `set` and `unset` settings of `all`, a broker or a topic
+/// - `create` name replicas; `set` and `unset` configs of `all`, a broker or a topic
 fn check(cluster: &str, steps: &[(&str, &str)]) {
     let scenario: Scenario = toml::from_str(&format!("name = \"test\"\n{cluster}")).unwrap();
     let plan = ClusterPlan::new(&scenario).unwrap();
@@ -93,7 +93,7 @@ impl World {
         self.now = until;
     }
 
-    /// Sends a message and says what the answer is; empty for a good one or none.
+    /// Sends a request and returns the response's error. Empty on success or if there is no response.
     fn send(&mut self, from: NodeId, payload: Payload) -> String {
         let view = MessageView {
             id: self.runtime.messages,
@@ -125,7 +125,7 @@ impl World {
         answer
     }
 
-    /// The leader proposes an in-sync set, as of an older partition epoch if asked to.
+    /// Proposes an ISR as the leader, with a partition epoch that is stale by `behind`.
     fn propose(&mut self, partition: &TopicPartition, isr: &[u32], behind: u32) -> String {
         let image = self.controller.image().clone();
         let known = &image.topics[&partition.topic].partitions[partition.partition as usize];
@@ -314,7 +314,7 @@ fn heartbeats_that_come_back_in_time_change_nothing() {
             ("active 2", ""),
             ("wait 8", ""),
             ("show t-0", "leader 1 replicas 1,2 isr 1,2"),
-            // The new controller has given the broker a whole session.
+            // The new controller has given the broker a full session timeout.
             ("wait 1", ""),
             ("show t-0", "leader 2 replicas 1,2 isr 2"),
             ("active none", ""),
@@ -364,7 +364,8 @@ fn a_process_that_comes_back_waits_for_the_session_of_the_one_before() {
             ("wait 3", ""),
             ("show t-0", "leader 1 replicas 1,2 isr 1,2"),
             ("wait 1", ""),
-            // It died, so it is not eligible; what it led alone it leads again, with losses.
+            // After a crash the broker is not eligible, but it regains its single-replica partitions despite possible
+            // data loss.
             ("show t-0", "leader 2 replicas 1,2 isr 2"),
             ("show alone-0", "leader 1 replicas 1 isr 1"),
             (
@@ -515,7 +516,7 @@ fn a_reassignment_ends_when_the_new_replicas_are_in_sync() {
             ("move p-1 4", "UnknownTopicOrPartitionException: Unable to find partition p:1."),
         ],
     );
-    // Those in sync are all new: to go back would need an unclean election.
+    // The ISR contains only new replicas, so cancelling would require an unclean election.
     check(
         FOUR,
         &[

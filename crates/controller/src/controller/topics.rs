@@ -1,7 +1,7 @@
-//! Topics: created, grown and deleted.
+//! Creates and deletes topics, and adds partitions.
 //!
-//! Follows `ReplicationControlManager` of Kafka 4.3.1. Where replicas go without an assignment is
-//! `placement.rs`; which names are legal is `topic_names.rs`.
+//! Follows `ReplicationControlManager` of Kafka 4.3.1. `placement.rs` places replicas, and `protocol::topic_names`
+//! validates names.
 
 use std::rc::Rc;
 
@@ -26,7 +26,7 @@ const METADATA_TOPIC: &str = "__cluster_metadata";
 const RECORDS_PER_REQUEST_MAX: u32 = 10_000;
 
 impl Controller {
-    /// Creates a topic, or says why not.
+    /// Validates and creates a topic.
     pub fn create_topic(&mut self, topic: &NewTopic, outbox: &mut Outbox) -> Result<(), KafkaError> {
         if *topic.name == *METADATA_TOPIC {
             return Err(invalid_request(format!("Creation of internal topic {METADATA_TOPIC} is prohibited.")));
@@ -106,20 +106,20 @@ impl Controller {
         self.placed(lists, factor)
     }
 
-    /// Replica lists of the placer's choice. The error is Kafka's text.
+    /// Places replicas automatically. The error is Kafka's message.
     fn place(&mut self, count: u32, factor: u32) -> Result<Vec<Vec<u32>>, String> {
         let usable = |(id, broker): (&u32, &protocol::message::BrokerImage)| UsableBroker {
             id: *id,
             rack: broker.rack.as_deref().map(str::to_string),
             is_fenced: broker.is_fenced,
         };
-        // Brokers that are about to stop get nothing more.
+        // Brokers in controlled shutdown get no new replicas.
         let brokers = self.image.brokers.iter().filter(|(_, broker)| broker.is_fenced || !broker.is_shutting_down);
         let brokers: Vec<_> = brokers.map(usable).collect();
         placement::place(&brokers, count, factor, &mut self.placement)
     }
 
-    /// Partitions of Kafka's own topics get the leaders that the scenario wishes for.
+    /// Makes the scenario's chosen coordinators the preferred leaders of their internal topic partitions.
     fn wish_for_leaders(&self, topic: &Name, lists: &mut [Vec<u32>]) {
         if !topic_names::INTERNAL_TOPICS.contains(&&**topic) {
             return;
@@ -163,7 +163,7 @@ impl Controller {
         Ok(partitions)
     }
 
-    /// The first active replica leads, and the active ones are in sync; none if there is none.
+    /// The active replicas form the ISR, and the first is the leader. Returns `None` if no replica is active.
     fn new_partition(&self, replicas: Vec<u32>) -> Option<PartitionImage> {
         let isr: Vec<u32> = replicas.iter().copied().filter(|replica| self.is_active(*replica)).collect();
         let leader = *isr.first()?;
@@ -257,7 +257,7 @@ impl Controller {
         }
     }
 
-    /// The replicas of all partitions.
+    /// The total number of replicas in the cluster.
     pub(super) fn replica_total(&self) -> u64 {
         self.image.topics.values().map(|topic| replica_count(&topic.partitions)).sum()
     }
