@@ -1,6 +1,6 @@
-//! Client, topic and broker settings under Kafka's own names, and who refuses which value with which words.
+//! Definitions and validation of client, topic and broker configs, with Kafka's own names and error messages.
 //!
-//! Nothing here acts on a setting: the nodes read the values that were found good.
+//! This module only validates configs. The nodes apply them.
 
 // The tables are written as rows; this turns them into constants. It comes first, so that the
 // modules below can use it.
@@ -78,7 +78,7 @@ pub use remote::check_topic_change;
 pub(crate) use synonyms::SYNONYMS;
 pub use together::{Warning, check_together, check_topic_together};
 
-/// Whose settings and whose words.
+/// The library whose config names and error messages apply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ConfigLibrary {
     /// The Java client of Apache Kafka 4.3.1.
@@ -92,122 +92,105 @@ pub enum ConfigLibrary {
 }
 
 impl ConfigLibrary {
-    /// Whose names and words apply to a client of the catalogue.
+    /// The config library of a client in the catalogue.
     pub fn of(client: &partitioner::Client) -> ConfigLibrary {
         Dialect::of(client).configs()
     }
 }
 
-/// One setting.
+/// The definition of a config.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Definition {
-    /// Its name, as in a properties file.
+    /// The name, as in a properties file.
     pub name: &'static str,
-    /// What its text stands for.
     pub kind: Kind,
     /// The default as text; empty if there is none.
     pub default: &'static str,
-    /// Which values are taken.
     pub valid: Valid,
-    /// What it is for, in one sentence; empty for broker settings that few people meet.
+    /// A one-sentence description. Empty for rarely used broker configs.
     pub summary: &'static str,
-    /// Whether it changes anything in the simulation. The others are checked, kept and shown.
+    /// Whether the config affects the simulation. Other configs are only validated, stored and displayed.
     pub is_modelled: bool,
-    /// The canonical name, if this name is an alias of librdkafka.
+    /// The canonical name, if this name is a librdkafka alias.
     pub alias_of: Option<&'static str>,
 }
 
-/// Types of settings, as Kafka's ConfigDef names them.
+/// The config types of Kafka's `ConfigDef`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// A whole number of 32 bits.
+    /// A 32-bit integer.
     Int,
-    /// A whole number of 64 bits.
+    /// A 64-bit integer.
     Long,
-    /// A whole number of 16 bits.
+    /// A 16-bit integer.
     Short,
-    /// true or false.
     Boolean,
-    /// Text.
     String,
-    /// Texts, separated by commas.
+    /// A comma-separated list of strings.
     List,
     /// The name of a Java class.
     Class,
-    /// A number with decimals, kept as text.
+    /// A decimal number, stored as text.
     Double,
-    /// Text that is not shown.
+    /// A string that is never displayed.
     Password,
 }
 
-/// Which values a setting takes, besides being of its kind.
+/// A constraint on a config's values, in addition to its type.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Valid {
     /// Every value of the kind.
     Any,
     /// Text or a list that is not empty.
     NonEmpty,
-    /// Numbers from `min` up, and up to `max` if there is one; both included.
-    Range {
-        /// The smallest.
-        min: i64,
-        /// The largest.
-        max: Option<i64>,
-    },
+    /// An inclusive range of integers, with an optional upper bound.
+    Range { min: i64, max: Option<i64> },
     /// Decimal numbers from `min` to `max`, written as Kafka writes them.
-    Decimal {
-        /// The smallest.
-        min: &'static str,
-        /// The largest.
-        max: &'static str,
-    },
-    /// Exactly these texts; of a list, each entry.
+    Decimal { min: &'static str, max: &'static str },
+    /// One of these strings. For a list, this applies to each entry.
     OneOf(&'static [&'static str]),
-    /// These texts in any mix of upper and lower case.
+    /// One of these strings, compared case-insensitively.
     OneOfIgnoringCase(&'static [&'static str]),
     /// 1 to 9, or -1.
     GzipLevel,
     /// `*`, or pairs of a partition and a broker.
     ThrottledReplicas,
-    /// `earliest`, `latest`, `none`, or `by_duration:` and a duration of ISO 8601.
+    /// `earliest`, `latest`, `none`, or `by_duration:` and an ISO 8601 duration.
     OffsetReset,
-    /// A partitioner that the client brings along.
+    /// A partitioner class that ships with the client.
     PartitionerClass,
 }
 
-/// A value that was found good.
+/// A parsed and validated value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Value {
     /// Int, Long and Short.
     Int(i64),
-    /// Boolean.
     Boolean(bool),
     /// String, Class and Password; Double as it was written.
     Text(String),
-    /// List.
     List(Vec<String>),
 }
 
-/// A value or a set of values that the client (or the broker) does not take.
+/// The error for a config value, or a combination of values, that a client or broker rejects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConfigRefusal {
-    /// The setting that is to blame.
+    /// The name of the offending config.
     pub name: String,
-    /// The protocol's or the library's name of the error: `INVALID_CONFIG`, `_INVALID_ARG`, or
-    /// `UNKNOWN_CONFIG` where only this simulator objects.
+    /// The protocol's or library's error name, such as `INVALID_CONFIG` or `_INVALID_ARG`. It is `UNKNOWN_CONFIG` if
+    /// only the simulator rejects the config.
     pub error: &'static str,
     /// The Java exception class without its package; empty for other libraries.
     pub exception: &'static str,
-    /// The exact text, where it is known; see the comments of each rule.
+    /// The library's exact message, where known. Each rule's comment gives the source.
     pub message: String,
-    /// The exception inside it: its Java class without the package, and its text.
+    /// The underlying exception: its Java class without the package, and its message.
     pub cause: Option<Box<(&'static str, String)>>,
-    /// What to do, in our words; may be empty.
+    /// The simulator's advice on how to fix the error. May be empty.
     pub hint: String,
 }
 
 impl Value {
-    /// The number, if it is one.
     pub fn as_int(&self) -> Option<i64> {
         match self {
             Value::Int(number) => Some(*number),
@@ -215,7 +198,6 @@ impl Value {
         }
     }
 
-    /// The truth value, if it is one.
     pub fn as_boolean(&self) -> Option<bool> {
         match self {
             Value::Boolean(truth) => Some(*truth),
@@ -223,7 +205,6 @@ impl Value {
         }
     }
 
-    /// The text, if it is one.
     pub fn as_text(&self) -> Option<&str> {
         match self {
             Value::Text(text) => Some(text),
@@ -231,8 +212,8 @@ impl Value {
         }
     }
 
-    /// The value of a `.ms` setting as a length of time: whole milliseconds, or (librdkafka's
-    /// `linger.ms`) decimals of them, cut to the microsecond. Negative values give none.
+    /// The value of a `.ms` config as a duration, or `None` if it is negative. Fractional milliseconds (librdkafka's
+    /// `linger.ms`) are truncated to microseconds.
     pub fn as_millis(&self) -> Option<Duration> {
         let micros = match self {
             Value::Int(millis) => millis.checked_mul(1_000)?,
@@ -249,7 +230,6 @@ impl Value {
 }
 
 impl ConfigRefusal {
-    /// The same as an error that Kafka reports.
     pub fn kafka_error(&self) -> KafkaError {
         let error = KafkaError::new(self.error, self.exception, self.message.clone());
         match &self.cause {
@@ -258,22 +238,20 @@ impl ConfigRefusal {
         }
     }
 
-    /// A refusal of one setting without a cause.
     fn new(name: &str, error: &'static str, exception: &'static str, message: String) -> ConfigRefusal {
         ConfigRefusal { name: name.to_string(), error, exception, message, cause: None, hint: String::new() }
     }
 
-    /// The same with the exception inside it.
     fn caused_by(self, cause_exception: &'static str, cause: impl Into<String>) -> ConfigRefusal {
         ConfigRefusal { cause: Some(Box::new((cause_exception, cause.into()))), ..self }
     }
 
-    /// Whether Kafka itself refuses, and not the simulator alone.
+    /// Whether real Kafka rejects the config too, rather than only the simulator.
     pub fn is_by_kafka(&self) -> bool {
         self.error != "UNKNOWN_CONFIG"
     }
 
-    /// A refusal in our words, where Kafka would have taken the setting.
+    /// An error for a config that Kafka accepts but the simulator does not.
     pub fn of_ours(name: &str, message: impl Into<String>) -> ConfigRefusal {
         ConfigRefusal::new(name, "UNKNOWN_CONFIG", "", message.into())
     }
@@ -291,7 +269,7 @@ impl ConfigRefusal {
 }
 
 impl fmt::Display for ConfigRefusal {
-    /// Exception, text, cause and advice in one line.
+    /// Formats the exception, message, cause and hint on one line.
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         if !self.exception.is_empty() {
             write!(out, "{}: ", self.exception)?;
@@ -309,7 +287,7 @@ impl fmt::Display for ConfigRefusal {
 
 impl std::error::Error for ConfigRefusal {}
 
-/// Every producer setting of a library, in name order.
+/// Every producer config of a library, in name order.
 pub fn definitions(library: ConfigLibrary) -> &'static [Definition] {
     match library {
         ConfigLibrary::Java => java::JAVA_PRODUCER,
@@ -318,7 +296,7 @@ pub fn definitions(library: ConfigLibrary) -> &'static [Definition] {
     }
 }
 
-/// Two tables in name order as one in name order, when it is compiled.
+/// Merges two tables that are sorted by name, at compile time.
 const fn merged<const N: usize>(one: &[Definition], other: &[Definition]) -> [Definition; N] {
     assert!(one.len() + other.len() == N, "every row has its place");
     let mut rows = [one[0]; N];
@@ -348,17 +326,17 @@ const fn is_before(name: &[u8], other: &[u8]) -> bool {
     name.len() < other.len()
 }
 
-/// Every topic setting, in name order.
+/// Every topic config, in name order.
 pub fn topic_definitions() -> &'static [Definition] {
     topic::TOPIC
 }
 
-/// Every broker setting, in name order.
+/// Every broker config, in name order.
 pub fn broker_definitions() -> &'static [Definition] {
     broker::BROKER
 }
 
-/// Every setting of the Java consumer, in name order.
+/// Every config of the Java consumer, in name order.
 pub fn consumer_definitions() -> &'static [Definition] {
     consumer::JAVA_CONSUMER
 }
@@ -375,12 +353,12 @@ pub fn unknown_consumer_configs(library: ConfigLibrary, given: &BTreeMap<String,
     Effective::consumer(library, given).map(|effective| effective.ignored).unwrap_or_default()
 }
 
-/// The definition of a consumer setting.
+/// The definition of a consumer config.
 pub fn consumer_definition(name: &str) -> Option<&'static Definition> {
     consumer::JAVA_CONSUMER.iter().find(|definition| definition.name == name)
 }
 
-/// Reads a consumer setting as the Java client does, or refuses it in its words.
+/// Parses a consumer config like the Java client, with the same error messages.
 pub fn validate_consumer(name: &str, value: &str) -> Result<Value, ConfigRefusal> {
     match consumer_definition(name) {
         Some(found) => parse::java(found, value),
@@ -388,7 +366,7 @@ pub fn validate_consumer(name: &str, value: &str) -> Result<Value, ConfigRefusal
     }
 }
 
-/// The definition of a consumer setting of librdkafka: its own, and those that it shares with producers.
+/// Looks up a librdkafka consumer config, including those shared with producers.
 fn librdkafka_consumer(name: &str) -> Option<&'static Definition> {
     let of_both = librdkafka::LIBRDKAFKA_PRODUCER.iter().chain(librdkafka_more::LIBRDKAFKA_MORE);
     librdkafka::LIBRDKAFKA_CONSUMER.iter().chain(of_both).find(|found| found.name == name)
@@ -399,7 +377,7 @@ pub fn is_librdkafka_config(name: &str) -> bool {
     librdkafka_consumer(librdkafka_more::without_topic_prefix(name)).is_some()
 }
 
-/// Reads a consumer setting as its library does. A setting of producers is taken by librdkafka, which warns.
+/// Parses a consumer config like its library. librdkafka accepts producer configs with a warning.
 pub(crate) fn validate_library_consumer(
     library: ConfigLibrary,
     name: &str,
@@ -414,7 +392,7 @@ pub(crate) fn validate_library_consumer(
     }
 }
 
-/// The default of a consumer setting.
+/// The default of a consumer config.
 fn parse_consumer(library: ConfigLibrary, name: &str) -> Option<Value> {
     match library {
         ConfigLibrary::Librdkafka => {
@@ -428,25 +406,25 @@ fn parse_consumer(library: ConfigLibrary, name: &str) -> Option<Value> {
     }
 }
 
-/// The name under which a consumer setting is known to its library.
+/// Resolves a consumer config's alias to its canonical name.
 fn canonical_consumer_name(library: ConfigLibrary, name: &str) -> &str {
     let found = librdkafka_consumer(name).filter(|_| library == ConfigLibrary::Librdkafka);
     found.and_then(|found| found.alias_of).unwrap_or(name)
 }
 
-/// The definition of a producer setting.
+/// The definition of a producer config.
 pub fn definition(library: ConfigLibrary, name: &str) -> Option<&'static Definition> {
     definitions(library).iter().find(|definition| definition.name == name)
 }
 
-/// The name under which a setting is known to the library: aliases give what they stand for.
+/// Resolves a producer config's alias to its canonical name.
 pub fn canonical_name(library: ConfigLibrary, name: &str) -> &str {
     definition(library, name).and_then(|definition| definition.alias_of).unwrap_or(name)
 }
 
-/// Reads a producer setting as the library does, or refuses it in the library's words.
+/// Parses a producer config like the library, with the same error messages.
 ///
-/// This function rejects an unknown name for every library. A Java producer starts all the same, with a warning; see
+/// This function rejects an unknown name for every library. A Java producer still starts, with a warning; see
 /// [`check_together`].
 ///
 /// ```
@@ -468,7 +446,7 @@ pub fn validate(library: ConfigLibrary, name: &str, value: &str) -> Result<Value
     }
 }
 
-/// Reads a topic setting as LogConfig does, or refuses it as CreateTopics would (INVALID_CONFIG).
+/// Parses a topic config like `LogConfig`. An invalid value gives the `INVALID_CONFIG` error of CreateTopics.
 pub fn validate_topic(name: &str, value: &str) -> Result<Value, ConfigRefusal> {
     match topic::TOPIC.iter().find(|definition| definition.name == name) {
         Some(found) => parse::java(found, value),
@@ -476,7 +454,7 @@ pub fn validate_topic(name: &str, value: &str) -> Result<Value, ConfigRefusal> {
     }
 }
 
-/// A value that was found good, as Kafka prints it once it has read it: `true`, `0.5`, `compact,delete`.
+/// Formats a valid value as Kafka prints it after parsing: `true`, `0.5`, `compact,delete`.
 pub fn printed(definition: &Definition, value: &str) -> String {
     match parse::java(definition, value) {
         Ok(Value::Int(number)) => number.to_string(),
@@ -490,7 +468,7 @@ pub fn printed(definition: &Definition, value: &str) -> String {
     }
 }
 
-/// Reads a broker setting, or refuses it in the words of the broker's start-up.
+/// Parses a broker config, with the error messages that a broker prints at startup.
 pub fn validate_broker(name: &str, value: &str) -> Result<Value, ConfigRefusal> {
     match broker::BROKER.iter().find(|definition| definition.name == name) {
         Some(found) => parse::java(found, value),

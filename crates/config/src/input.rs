@@ -4,7 +4,7 @@ use protocol::error::InputError;
 
 use crate::definitions::ConfigRefusal;
 
-/// Characters in the name of a client.
+/// The maximum length of a client's name, in characters.
 pub const NAME_CHARS_MAX: usize = 64;
 
 pub fn check_label(name: &str, path: &str) -> Result<(), InputError> {

@@ -38,11 +38,11 @@ pub fn brokers_needed(topic: &str, cluster: &Cluster) -> u32 {
         Brokers::Count(_) => factor(None),
         Brokers::List(brokers) => brokers.iter().filter_map(|broker| factor(broker.configs.get(name))).min(),
     };
-    // A value that is not a number is refused when the scenario is validated.
+    // A value that is not a number is rejected when the scenario is validated.
     lowest.unwrap_or(1)
 }
 
-/// An internal topic as a broker asks for it (`AutoTopicCreationManager.creatableTopic`).
+/// The request with which a broker creates an internal topic (`AutoTopicCreationManager.creatableTopic`).
 pub fn internal_topic(topic: &str, view: &ConfigView) -> NewTopic {
     let (partitions, factor) = size_configs(topic);
     let number = |name| i32::try_from(view.broker_number(name)).unwrap_or(i32::MAX);
@@ -56,7 +56,7 @@ pub fn internal_topic(topic: &str, view: &ConfigView) -> NewTopic {
     }
 }
 
-/// The settings of an internal topic.
+/// The configs of an internal topic.
 fn internal_configs(topic: &str, view: &ConfigView) -> Vec<(&'static str, Name)> {
     if topic == SHARE_GROUP_STATE {
         vec![

@@ -8,9 +8,9 @@ use protocol::error::InputError;
 use protocol::scenario::Cluster;
 use protocol::time::Duration;
 
-/// The most that is added at random to a message's latency, in milliseconds.
+/// The maximum random delay added to a message's latency, in milliseconds.
 pub const JITTER_MS: &str = "simulator.network.jitter.ms";
-/// The percentage of transmissions that are lost, so that TCP has to repeat them.
+/// The percentage of transmissions that are lost, so that TCP has to retransmit them.
 pub const LOSS_PERCENT: &str = "simulator.network.loss.percent";
 
 const JITTER_MS_MAX: u64 = 60_000;

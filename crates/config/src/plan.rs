@@ -28,18 +28,18 @@ pub struct ClusterPlan {
     pub placement: u64,
     pub partitions_default: u32,
     pub replication_default: u32,
-    /// What the `server.properties` files hold.
+    /// The contents of the brokers' `server.properties` files.
     pub fixed: Rc<StaticConfigs>,
     pub features: Features,
     /// How long the cluster is without a controller when the active one is lost.
     pub controller_failover: Duration,
-    /// Time that the brokers together need for a batch.
+    /// The cluster accepts one producer batch per this interval.
     pub batch_time: Duration,
-    /// Who shall coordinate which transactional id or group.
+    /// The coordinator that the scenario chooses for each transactional id or group.
     pub coordinators: Rc<BTreeMap<Name, u32>>,
     pub first_producer_id: u64,
     pub topics: Vec<NewTopic>,
-    /// What partitions hold at time 0, with their topics.
+    /// The preloaded records, each with the name of its topic.
     pub preloads: Vec<(Name, Preload)>,
     pub delay: Duration,
     pub network_faults: NetworkFaults,

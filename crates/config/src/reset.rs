@@ -10,14 +10,14 @@ use crate::definitions::iso_duration;
 pub enum Reset {
     Earliest,
     Latest,
-    /// `by_duration`: the first record that is not older.
+    /// `by_duration`: the first record that is at most this old.
     ByDuration(Duration),
     /// The application decides.
     None,
 }
 
 impl Reset {
-    /// The policy of that name; the name was found good.
+    /// Parses a value that has already been validated.
     pub fn named(name: &str) -> Reset {
         match name {
             "earliest" => Reset::Earliest,
@@ -30,7 +30,7 @@ impl Reset {
         }
     }
 
-    /// The offset to ask for at a moment.
+    /// The offset to request with ListOffsets at `now`.
     pub fn spec(self, now: Time) -> Option<OffsetSpec> {
         match self {
             Reset::Earliest => Some(OffsetSpec::Earliest),

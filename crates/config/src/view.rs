@@ -1,7 +1,7 @@
-//! Which value of a setting is in force at a broker, and where it comes from.
+//! Resolves the effective value of a config at a broker, and its source.
 //!
-//! Follows `DynamicBrokerConfig`, `ServerTopicConfigSynonyms` and `ConfigHelper` of Kafka 4.3.1. Nothing
-//! here changes a setting; the controller does.
+//! Follows `DynamicBrokerConfig`, `ServerTopicConfigSynonyms` and `ConfigHelper` of Kafka 4.3.1. Only the controller
+//! changes configs.
 
 mod entries;
 
@@ -17,21 +17,21 @@ use serde::Serialize;
 use crate::definitions;
 use crate::definitions::{Definition, SYNONYMS};
 
-/// Where a value comes from, the strongest first. Printed as the tools print it.
+/// Where a value comes from, in order of precedence. Printed as the tools print it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum ConfigSource {
-    /// The topic's own.
+    /// A topic override.
     DynamicTopicConfig,
-    /// The group's own.
+    /// A group override.
     DynamicGroupConfig,
-    /// Dynamic, of one broker.
+    /// A dynamic per-broker config.
     DynamicBrokerConfig,
-    /// Dynamic, for all brokers.
+    /// A dynamic cluster-wide default.
     DynamicDefaultBrokerConfig,
     /// From `server.properties`.
     StaticBrokerConfig,
-    /// Nobody set it.
+    /// Kafka's built-in default.
     DefaultConfig,
 }
 
@@ -48,53 +48,49 @@ impl fmt::Display for ConfigSource {
     }
 }
 
-/// Whose settings are asked for, as DescribeConfigs names them.
+/// The resource in a DescribeConfigs request.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ConfigsOf {
     /// A topic, as the first broker sees it.
     Topic(String),
-    /// A broker.
     Broker(u32),
     /// The dynamic defaults of all brokers; only those that are set are listed.
     Brokers,
-    /// A group, whether there is one of that name or not.
+    /// A group, which need not exist.
     Group(String),
 }
 
-/// One setting with its value in force.
+/// A config and its effective value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ConfigEntry {
-    /// Its name.
     pub name: String,
-    /// Its value; none if nobody set it and it has no default, or if it is a secret.
+    /// `None` if the config is sensitive, or is unset and has no default.
     pub value: Option<String>,
-    /// Where the value comes from.
     pub source: ConfigSource,
-    /// Whether it is a secret.
+    /// Whether the value is a secret.
     pub is_sensitive: bool,
     /// Whether it can only be set in `server.properties`.
     pub is_read_only: bool,
-    /// Everything that was set for it, the strongest first.
+    /// Every source that sets this config, in order of precedence.
     pub synonyms: Vec<ConfigSynonym>,
 }
 
-/// A place where a setting has a value.
+/// A config's value in one source.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ConfigSynonym {
-    /// Where.
     pub source: ConfigSource,
-    /// The name there.
+    /// The config's name in that source.
     pub name: String,
-    /// The value there; none for secrets.
+    /// `None` if the config is sensitive.
     pub value: Option<String>,
 }
 
-/// What the `server.properties` files of a cluster hold.
+/// The contents of the brokers' `server.properties` files.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StaticConfigs {
-    /// In every file.
+    /// The configs common to all brokers.
     pub cluster: BTreeMap<Name, Name>,
-    /// In the file of one broker, over those of the cluster.
+    /// Per-broker configs, which override the common ones.
     pub brokers: BTreeMap<u32, BTreeMap<Name, Name>>,
 }
 
@@ -104,7 +100,7 @@ impl StaticConfigs {
     }
 }
 
-/// The settings in force as one broker sees them.
+/// The effective configs as seen by one broker.
 #[derive(Clone, Copy, Debug)]
 pub struct ConfigView<'a> {
     pub fixed: &'a StaticConfigs,
@@ -113,7 +109,7 @@ pub struct ConfigView<'a> {
 }
 
 impl<'a> ConfigView<'a> {
-    /// What was set for a broker setting under exactly this name, the strongest first.
+    /// The values set for a broker config under exactly this name, in order of precedence.
     fn given(&self, name: &str) -> impl Iterator<Item = (ConfigSource, &'a Name)> {
         let own = self.image.broker_configs.get(&self.broker).and_then(|own| own.get(name));
         let all = self.image.broker_defaults.get(name);
@@ -127,27 +123,27 @@ impl<'a> ConfigView<'a> {
         .filter_map(|(source, value)| Some((source, value?)))
     }
 
-    /// The value of a broker setting; empty if it has none.
+    /// The value of a broker config; empty if it has none.
     pub fn broker(&self, name: &str) -> &'a str {
         self.given(name).next().map_or_else(|| default_of(broker_definition(name)), |(_, value)| value)
     }
 
-    /// A broker setting that is a number.
+    /// A numeric broker config.
     pub fn broker_number(&self, name: &str) -> i64 {
         number(self.broker(name), name)
     }
 
-    /// A broker setting that is true or false.
+    /// A boolean broker config.
     pub fn broker_flag(&self, name: &str) -> bool {
         is_true(self.broker(name))
     }
 
-    /// A broker setting that is a time in milliseconds; negative ones are zero.
+    /// A broker config in milliseconds. Negative values become zero.
     pub fn broker_millis(&self, name: &str) -> Duration {
         millis(self.broker_number(name))
     }
 
-    /// The value of a setting of a group: the group's own, the broker's under its name behind `group.`, or the default.
+    /// The effective group config: the group's override, the broker config with the prefix `group.`, or the default.
     pub fn group(&self, group: &str, name: &str) -> Cow<'a, str> {
         if let Some(own) = self.image.group_configs.get(group).and_then(|own| own.get(name)) {
             return Cow::Borrowed(own);
@@ -162,7 +158,7 @@ impl<'a> ConfigView<'a> {
         }
     }
 
-    /// The value of a topic setting: the topic's own, the broker's under its own name, or the default.
+    /// The effective topic config: the topic's override, its broker synonym, or the default.
     pub fn topic(&self, topic: &'a TopicImage, name: &str) -> Cow<'a, str> {
         if let Some(own) = topic.configs.get(name) {
             return Cow::Borrowed(own);
@@ -170,7 +166,7 @@ impl<'a> ConfigView<'a> {
         let names = SYNONYMS.iter().find(|(known, _)| *known == name).map_or(&[][..], |(_, names)| *names);
         let set = names.iter().find_map(|(synonym, unit)| Some((self.given(synonym).next()?.1, *unit)));
         match set {
-            // Any negative age limit of a broker means that there is none.
+            // Any negative retention time on the broker means unlimited.
             Some((value, _)) if name == "retention.ms" && value.trim().starts_with('-') => Cow::Borrowed("-1"),
             Some((value, 1)) => Cow::Borrowed(value),
             Some((value, unit)) => Cow::Owned(scaled(value, unit)),
@@ -178,17 +174,17 @@ impl<'a> ConfigView<'a> {
         }
     }
 
-    /// A topic setting that is a number.
+    /// A numeric topic config.
     pub fn topic_number(&self, topic: &'a TopicImage, name: &str) -> i64 {
         number(&self.topic(topic, name), name)
     }
 
-    /// A topic setting that is true or false.
+    /// A boolean topic config.
     pub fn topic_flag(&self, topic: &'a TopicImage, name: &str) -> bool {
         is_true(&self.topic(topic, name))
     }
 
-    /// `min.insync.replicas` as it applies: never more than there are replicas.
+    /// The effective `min.insync.replicas`, which is capped at the number of replicas.
     pub fn min_isr(&self, topic: &'a TopicImage) -> u32 {
         let set = self.topic_number(topic, "min.insync.replicas");
         let replicas = topic.partitions.first().map_or(1, |partition| partition.replicas.len() as u32);
@@ -236,7 +232,7 @@ fn default_of(definition: Option<&'static Definition>) -> &'static str {
 #[cfg(test)]
 mod tests;
 
-/// Settings by name, as the image keeps them.
+/// Converts configs to the shared strings that the metadata image uses.
 pub fn shared_configs(configs: &BTreeMap<String, String>) -> BTreeMap<Name, Name> {
     let mut shared = BTreeMap::new();
     shared.extend(configs.iter().map(|(name, value)| (Name::from(name.as_str()), Name::from(value.as_str()))));

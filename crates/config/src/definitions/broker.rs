@@ -1,12 +1,11 @@
-//! Every broker setting of Kafka 4.3.1: type, default, allowed values.
+//! Every broker config of Kafka 4.3.1: type, default, allowed values.
 //!
-//! A table for checking names and values. Only settings that people meet have a sentence; which of
-//! them may be changed while a broker runs is not here.
+//! Only commonly used configs have a summary. `dynamic.rs` lists those that can be changed at runtime.
 
 use super::Definition;
 
 definitions! {
-    /// Settings of a broker, in name order.
+    /// Configs of a broker, in name order.
     BROKER
     "add.partitions.to.txn.retry.backoff.max.ms" Int "100" min(0) "";
     "add.partitions.to.txn.retry.backoff.ms" Int "20" min(1) "";

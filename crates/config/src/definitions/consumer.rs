@@ -1,16 +1,16 @@
-//! Every setting of the Java consumer of Kafka 4.3.1: type, default, allowed values.
+//! Every config of the Java consumer of Kafka 4.3.1: type, default, allowed values.
 //!
-//! A table and nothing else; `parse.rs` applies it, and `members.rs` looks at several at once. The defaults are
-//! ConsumerConfig's. Settings that are not modelled belong to connections.
+//! `parse.rs` validates single values, and `members.rs` validates combinations. The defaults are from `ConsumerConfig`.
+//! The configs that are not modelled concern connections.
 
 use super::Definition;
 use super::java_connection::JAVA_CONNECTION;
 
-/// Settings of the Java consumer, in name order.
+/// Configs of the Java consumer, in name order.
 pub const JAVA_CONSUMER: &[Definition] = &super::merged::<{ OWN.len() + JAVA_CONNECTION.len() }>(OWN, JAVA_CONNECTION);
 
 definitions! {
-    /// Those that the producer lacks or has with another default, range or purpose.
+    /// The configs that the producer lacks or defines differently.
     OWN
     "allow.auto.create.topics" Boolean "true" any modelled "Subscribing may create a missing topic if brokers allow.";
     "auto.commit.interval.ms" Int "5000" min(0) modelled "Time between two automatic commits.";

@@ -1,7 +1,6 @@
-//! Which broker settings may change while a broker runs, and how a change is checked.
+//! Which broker configs can be updated dynamically, and how an update is validated.
 //!
-//! Follows `DynamicBrokerConfig` of Kafka 4.3.1. Whose settings they are and where they are kept is the
-//! controller's business.
+//! Follows `DynamicBrokerConfig` of Kafka 4.3.1. The controller stores the values.
 
 use std::collections::BTreeMap;
 
@@ -12,14 +11,14 @@ use super::{Definition, Kind, broker_definitions, parse};
 use crate::definitions::SYNONYMS;
 
 definitions! {
-    /// Broker settings that exist only as dynamic ones, in name order.
+    /// Broker configs that can only be set dynamically, in name order.
     DYNAMIC_ONLY
     "follower.replication.throttled.rate" Long "9223372036854775807" min(0) modelled "Bytes a second that a broker takes for throttled replicas.";
     "leader.replication.throttled.rate" Long "9223372036854775807" min(0) modelled "Bytes a second that a broker sends for throttled replicas.";
     "replica.alter.log.dirs.io.max.bytes.per.second" Long "9223372036854775807" min(0) "Bytes a second between log directories.";
 }
 
-/// Settings that may change at run time, besides the defaults of topic settings; in name order.
+/// Configs that may change at run time, besides the defaults of topic configs; in name order.
 const DYNAMIC: [&str; 56] = [
     "background.threads",
     "cordoned.log.dirs",
@@ -79,7 +78,7 @@ const DYNAMIC: [&str; 56] = [
     "transaction.partition.verification.enable",
 ];
 
-/// Sizes of pools of threads, which may at most halve or double in one change.
+/// Thread pool sizes, which may at most halve or double in one change.
 const POOLS: [&str; 5] = [
     "background.threads",
     "num.io.threads",
@@ -88,18 +87,18 @@ const POOLS: [&str; 5] = [
     "num.replica.fetchers",
 ];
 
-/// Broker settings that exist only as dynamic ones.
+/// Broker configs that can only be set dynamically.
 pub fn dynamic_only_definitions() -> &'static [Definition] {
     DYNAMIC_ONLY
 }
 
-/// Whether a broker setting may change while the broker runs.
+/// Whether a broker config may change while the broker runs.
 pub fn is_dynamic(name: &str) -> bool {
     let is_topic_default = || SYNONYMS.iter().any(|(_, names)| names[0].0 == name);
     DYNAMIC.contains(&name) || DYNAMIC_ONLY.iter().any(|definition| definition.name == name) || is_topic_default()
 }
 
-/// Settings of a single broker, which have no default for all of them.
+/// Whether a config can only be set per broker, not as a cluster-wide default.
 fn is_per_broker(name: &str) -> bool {
     let is_of_listeners = ["ssl.", "sasl."].iter().any(|start| name.starts_with(start));
     is_of_listeners
@@ -107,8 +106,8 @@ fn is_per_broker(name: &str) -> bool {
             .contains(&name)
 }
 
-/// Checks all dynamic settings of a broker, or of all brokers, as they would be after a change. `before`
-/// gives the value in force now.
+/// Checks all dynamic configs of a broker, or of all brokers, as they would be after a change. `before` returns the
+/// current effective value.
 pub fn check_dynamic(
     after: &BTreeMap<Name, Name>,
     is_one_broker: bool,
@@ -116,7 +115,7 @@ pub fn check_dynamic(
 ) -> Result<(), KafkaError> {
     let definition =
         |name: &str| broker_definitions().iter().chain(DYNAMIC_ONLY).find(|definition| definition.name == name);
-    // A name that nobody knows is taken: it may be meant for a plug-in.
+    // Unknown names are accepted, because they may belong to a plugin.
     refuse_names(after, "Cannot update these configs dynamically", |name| {
         definition(name).is_some() && !is_dynamic(name)
     })?;
@@ -179,7 +178,7 @@ fn check_threads(name: &str, before: i64, after: i64) -> Result<(), KafkaError> 
     } else {
         return Ok(());
     };
-    // The broker wraps what its parts object to in a second exception of the same class.
+    // The broker wraps a component's validation error in a second exception of the same class.
     Err(invalid_request(format!(
         "Invalid value org.apache.kafka.common.config.ConfigException: {text} for configuration Invalid dynamic \
          configuration"

@@ -1,7 +1,7 @@
 //! Separates the configs that a client uses from those that it ignores.
 //!
 //! The Java clients accept any name, because serializers, interceptors and frameworks read their own configs from the
-//! same map. librdkafka rejects an unknown name, except those that its bindings take out first.
+//! same map. librdkafka rejects an unknown name, except those that its bindings remove first.
 
 use std::collections::BTreeMap;
 
@@ -14,11 +14,11 @@ const BINDING_PREFIXES: [&str; 2] = ["go.", "dotnet."];
 /// Characters of an ignored name that its warning shows.
 const SHOWN_CHARS_MAX: usize = 100;
 
-/// What a client makes of the configs that it was given.
+/// A client's configs, split into those that it uses and those that it ignores.
 pub struct Effective {
     /// The configs that its library validates and uses.
     pub configs: BTreeMap<String, String>,
-    /// One for each of the others.
+    /// One warning per ignored config.
     pub ignored: Vec<Warning>,
 }
 

@@ -1,6 +1,6 @@
-//! Every group setting of Kafka 4.3.1: type, default, allowed values, and how a change is checked.
+//! Every group config of Kafka 4.3.1: type, default, allowed values, and how a change is checked.
 //!
-//! The limits of several values are settings of the brokers. Follows `GroupConfig.validate`.
+//! Several values are bounded by broker configs. Follows `GroupConfig.validate`.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use protocol::ids::Name;
 use super::{Definition, parse};
 
 definitions! {
-    /// Settings of a group, in name order.
+    /// Configs of a group, in name order.
     GROUP
     "consumer.assignment.interval.ms" Int "1000" min(0) modelled "Shortest time between two target assignments.";
     "consumer.heartbeat.interval.ms" Int "5000" min(1) modelled "Consumer protocol: heartbeat interval given to members.";
@@ -30,7 +30,7 @@ definitions! {
     "streams.session.timeout.ms" Int "45000" min(1) "";
 }
 
-/// Settings with limits at the broker: the setting, its default there, its smallest and its largest value.
+/// Each bounded group config, with the broker configs for its default, minimum and maximum.
 const LIMITED: [(&str, &str, Option<&str>, Option<&str>); 13] = [
     (
         "consumer.heartbeat.interval.ms",
@@ -112,13 +112,12 @@ const LIMITED: [(&str, &str, Option<&str>, Option<&str>); 13] = [
     ),
 ];
 
-/// Group settings of Kafka 4.3.1, in name order.
+/// Group configs of Kafka 4.3.1, in name order.
 pub fn group_definitions() -> &'static [Definition] {
     GROUP
 }
 
-/// Checks all settings of a group as they would be after a change; the text of the refusal. `broker` gives a number
-/// that is a setting of the brokers.
+/// Validates a group's configs as they would be after a change. `broker` returns the value of a numeric broker config.
 pub fn check_group(after: &BTreeMap<Name, Name>, broker: impl Fn(&str) -> i64) -> Result<(), String> {
     let find = |name: &str| GROUP.iter().find(|definition| definition.name == name);
     if let Some(unknown) = after.keys().find(|name| find(name).is_none()) {

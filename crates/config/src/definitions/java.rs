@@ -1,15 +1,15 @@
-//! Every setting of the Java producer of Kafka 4.3.1: type, default, allowed values.
+//! Every config of the Java producer of Kafka 4.3.1: type, default, allowed values.
 //!
-//! A table and nothing else; `parse.rs` applies it. The defaults are ProducerConfig's.
+//! `parse.rs` validates the values. The defaults are from `ProducerConfig`.
 
 use super::Definition;
 use super::java_connection::JAVA_CONNECTION;
 
-/// Settings of the Java producer, in name order.
+/// Configs of the Java producer, in name order.
 pub const JAVA_PRODUCER: &[Definition] = &super::merged::<{ OWN.len() + JAVA_CONNECTION.len() }>(OWN, JAVA_CONNECTION);
 
 definitions! {
-    /// Those that the consumer lacks or has with another default, range or purpose.
+    /// The configs that the consumer lacks or defines differently.
     OWN
     "acks" String "all" one_of("all", "-1", "0", "1") modelled "Acknowledgements needed before a send counts as successful.";
     "batch.size" Int "16384" min(0) modelled "Upper size in bytes of one batch per partition.";

@@ -1,12 +1,11 @@
-//! The settings that Java's producer and consumer of Kafka 4.3.1 have with the same default and range: type, default,
-//! allowed values.
+//! The configs that the Java producer and consumer of Kafka 4.3.1 define identically.
 //!
-//! A table and nothing else: each client adds its own. They are about connections, their security and metrics.
+//! They cover connections, security and metrics. Each client's table adds its own configs.
 
 use super::Definition;
 
 definitions! {
-    /// Settings of both, in name order.
+    /// The shared configs, in name order.
     JAVA_CONNECTION
     "bootstrap.servers" List "" any "Initial broker addresses used to discover the cluster.";
     "client.dns.lookup" String "use_all_dns_ips" one_of("use_all_dns_ips", "resolve_canonical_bootstrap_servers_only") "How the addresses of a broker name are tried.";

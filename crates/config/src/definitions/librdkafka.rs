@@ -1,13 +1,13 @@
-//! Every producer setting of librdkafka 2.16.0 that people set, aliases included, and how the library reads a value.
+//! The commonly used producer configs of librdkafka 2.16.0, including aliases, and how the library parses values.
 //!
-//! The consumer's are in a second table; those of TLS and SASL are in `librdkafka_more.rs`.
+//! Consumer configs are in a second table. TLS and SASL configs are in `librdkafka_more.rs`.
 
 use protocol::decimal::Decimal;
 
 use super::{ConfigRefusal, Definition, Kind, Valid, Value};
 
 definitions! {
-    /// Settings of a librdkafka producer, in name order. A row that ends in `for` is an alias.
+    /// Configs of a librdkafka producer, in name order. A row that ends in `for` is an alias.
     LIBRDKAFKA_PRODUCER
     "acks" Int "-1" range(-1, 1000) modelled "Acknowledgements needed before a send counts as successful." for "request.required.acks";
     "allow.auto.create.topics" Boolean "false" any "Of consumers only; a producer always asks for creation.";
@@ -71,7 +71,7 @@ definitions! {
 }
 
 definitions! {
-    /// Settings of a librdkafka consumer, in name order. A producer takes them, warns, and does not look at them.
+    /// Configs of a librdkafka consumer, in name order. A producer ignores them with a warning.
     LIBRDKAFKA_CONSUMER
     "auto.commit.interval.ms" Int "5000" range(0, 86400000) "";
     "auto.offset.reset" String "largest" one_of_ignoring_case("smallest", "earliest", "beginning", "largest", "latest", "end", "error") "";
@@ -103,7 +103,7 @@ definitions! {
     "share.acknowledgement.mode" String "implicit" one_of_ignoring_case("implicit", "explicit") "";
 }
 
-/// What the library logs of a setting that is the other role's.
+/// The warning that a producer logs for a consumer config.
 pub(super) fn ignored(name: &str) -> Option<String> {
     let is_of_consumers = name == "allow.auto.create.topics" || LIBRDKAFKA_CONSUMER.iter().any(|it| it.name == name);
     is_of_consumers.then(|| {
@@ -111,7 +111,7 @@ pub(super) fn ignored(name: &str) -> Option<String> {
     })
 }
 
-/// Settings of producers alone, by their canonical names.
+/// The canonical names of producer-only configs.
 const OF_PRODUCERS: [&str; 21] = [
     "batch.num.messages",
     "batch.size",
@@ -136,7 +136,7 @@ const OF_PRODUCERS: [&str; 21] = [
     "transactional.id",
 ];
 
-/// The same of a consumer, which shows the canonical name.
+/// The warning that a consumer logs for a producer config. It uses the canonical name.
 pub(super) fn ignored_by_consumer(name: &str) -> Option<String> {
     let found = LIBRDKAFKA_PRODUCER.iter().find(|known| known.name == name)?;
     let name = found.alias_of.unwrap_or(found.name);
@@ -145,9 +145,8 @@ pub(super) fn ignored_by_consumer(name: &str) -> Option<String> {
     })
 }
 
-/// Reads a value as `rd_kafka_conf_set` does. The texts of ranges, truth values and enumerations are
-/// verified with the library; the others are those of rdkafka_conf.c. (The library ends the text of
-/// a range with a line feed; it is left out here.)
+/// Parses a value like `rd_kafka_conf_set`. The messages for ranges, booleans and enums were verified against the
+/// library, and the others are from `rdkafka_conf.c`. The trailing newline of range errors is omitted.
 pub(super) fn parse(definition: &Definition, given: &str) -> Result<Value, ConfigRefusal> {
     let name = definition.alias_of.unwrap_or(definition.name);
     let refuse = |message| Err(ConfigRefusal::new(definition.name, "_INVALID_ARG", "", message));
@@ -170,7 +169,7 @@ pub(super) fn parse(definition: &Definition, given: &str) -> Result<Value, Confi
                 }
             };
             match definition.valid {
-                // Verified with the library: this one is looked at later, and without its value.
+                // Verified against the library: this config is checked later, and the message omits its value.
                 Valid::Range { min, max } if name == "fetch.min.bytes" && number < min => {
                     let max = max.unwrap_or(i64::from(i32::MAX));
                     refuse(format!(
@@ -213,7 +212,7 @@ fn text(definition: &Definition, name: &str, given: &str) -> Result<Value, Confi
             Some(one) => Ok(Value::Text(one.to_string())),
             None => refuse(format!("Invalid value \"{}\" for configuration property \"{name}\"", given.trim())),
         },
-        // An empty partitioner is refused by the library with "(null)" in its text.
+        // The library's error message shows an empty partitioner as "(null)".
         Valid::OneOf(allowed) if !allowed.contains(&given.trim_start()) => {
             let shown = if given.is_empty() { "(null)" } else { given.trim_start() };
             refuse(format!("Invalid value for configuration property \"{name}\": {shown}"))

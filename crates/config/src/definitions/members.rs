@@ -1,4 +1,4 @@
-//! Rules of consumers that look at several settings at once: group protocols, static members, commits.
+//! Validates combinations of consumer configs: group protocols, static membership and commits.
 //!
 //! Follows `ConsumerConfig.postProcessParsedConfig` and the constructors of the two consumers of Kafka 4.3.1, and
 //! `rd_kafka_conf_finalize` of librdkafka 2.16.0. Each single value is checked first.
@@ -10,7 +10,7 @@ use protocol::topic_names;
 
 use super::{ConfigLibrary, ConfigRefusal, Value, canonical_consumer_name, parse_consumer, validate_library_consumer};
 
-/// Settings that a consumer of `group.protocol=consumer` may not have, in the order of Kafka's text.
+/// Configs that are invalid with `group.protocol=consumer`, in the order of Kafka's error message.
 const NOT_WITH_CONSUMER: [&str; 4] =
     ["partition.assignment.strategy", "heartbeat.interval.ms", "session.timeout.ms", "share.acknowledgement.mode"];
 /// The same for `group.protocol=classic`.
@@ -42,8 +42,8 @@ const NOT_WITH_SHARE: [&str; 10] = [
     "group.remote.assignor",
 ];
 
-/// Looks at what only a share consumer may and may not have; the rest is that of a member of the consumer protocol. The
-/// text is not recorded.
+/// Applies the rules specific to share consumers. Other configs are validated as for the consumer protocol. The error
+/// message has not been checked against a recording.
 pub fn check_share_consumer(configs: &BTreeMap<String, String>) -> Result<(), ConfigRefusal> {
     let refused: Vec<&str> = NOT_WITH_SHARE.iter().copied().filter(|name| configs.contains_key(*name)).collect();
     if let Some(first) = refused.first() {
@@ -57,14 +57,14 @@ pub fn check_share_consumer(configs: &BTreeMap<String, String>) -> Result<(), Co
     Ok(())
 }
 
-/// The values of a consumer, with the defaults of its library behind them.
+/// A consumer's config values, which fall back to its library's defaults.
 pub struct ConsumerValues {
     library: ConfigLibrary,
     given: BTreeMap<String, Value>,
 }
 
 impl ConsumerValues {
-    /// Reads all settings, then looks at them together.
+    /// Parses each config, then validates them in combination.
     pub fn read(library: ConfigLibrary, configs: &BTreeMap<String, String>) -> Result<ConsumerValues, ConfigRefusal> {
         let mut given = BTreeMap::new();
         for (name, value) in configs {
@@ -89,7 +89,7 @@ impl ConsumerValues {
         configs.keys().filter_map(warning).collect()
     }
 
-    /// Whether the application gave it.
+    /// Whether the config was set explicitly.
     pub fn is_given(&self, name: &str) -> bool {
         self.given.contains_key(name)
     }
@@ -105,27 +105,25 @@ impl ConsumerValues {
         u64::try_from(number).unwrap_or(0)
     }
 
-    /// A number as far as it fits.
+    /// A number, capped at `u32::MAX`.
     pub fn capped(&self, name: &str) -> u32 {
         u32::try_from(self.number(name)).unwrap_or(u32::MAX)
     }
 
-    /// A `.ms` setting.
+    /// A `.ms` config.
     pub fn millis(&self, name: &str) -> Duration {
         Duration::from_millis(self.number(name).min(u64::from(u32::MAX)))
     }
 
-    /// A truth value.
     pub fn boolean(&self, name: &str) -> bool {
         self.value(name).as_boolean().expect("rules ask for truth of boolean settings")
     }
 
-    /// A text that was given.
+    /// A string value, if it was set explicitly.
     pub fn text(&self, name: &str) -> Option<String> {
         self.given.get(name).and_then(|value| value.as_text()).map(str::to_string)
     }
 
-    /// The entries of a list.
     pub fn list(&self, name: &str) -> Vec<String> {
         match self.value(name) {
             Value::List(entries) => entries,
@@ -138,7 +136,7 @@ impl ConsumerValues {
         self.text("group.protocol").is_some_and(|protocol| protocol.eq_ignore_ascii_case("consumer"))
     }
 
-    /// `rd_kafka_conf_finalize`. The texts are verified with the library, their order is not established.
+    /// `rd_kafka_conf_finalize`. The messages were verified against the library, but the order of the checks was not.
     fn check_librdkafka(&self) -> Result<(), ConfigRefusal> {
         let Some(group) = self.text("group.id") else {
             let text = "Failed to create consumer: group.id must be set".to_string();
@@ -192,13 +190,13 @@ impl ConsumerValues {
         Ok(())
     }
 
-    /// A text, or its default.
+    /// A string value, or its default.
     pub fn shown(&self, name: &str) -> String {
         self.value(name).as_text().unwrap_or_default().to_string()
     }
 
-    /// What the constructor looks at, in its order. The texts about protocols and heartbeats are verified on a
-    /// running broker, the others are those of the source.
+    /// Runs the Java constructor's checks in the same order. The messages about protocols and heartbeats were verified
+    /// against a running broker, and the others are from Kafka's source.
     fn check(&self, configs: &BTreeMap<String, String>) -> Result<(), ConfigRefusal> {
         let group = self.text("group.id");
         if group.is_none() && self.is_given("enable.auto.commit") && self.boolean("enable.auto.commit") {
@@ -240,7 +238,7 @@ fn invalid(name: &str, exception: &'static str, text: &str) -> ConfigRefusal {
     ConfigRefusal::new(name, "INVALID_CONFIG", exception, text.to_string())
 }
 
-/// What the constructors make of an exception inside them.
+/// Wraps an exception as the Java consumer's constructors do.
 pub(super) fn not_constructed(name: &str, cause: &'static str, text: impl Into<String>) -> ConfigRefusal {
     invalid(name, "KafkaException", "Failed to construct kafka consumer").caused_by(cause, text)
 }

@@ -1,4 +1,4 @@
-//! The settings offered for libraries that are neither the Java client nor librdkafka.
+//! The configs offered for libraries that are neither the Java client nor librdkafka.
 //!
 //! Simplified: libraries other than the Java client and librdkafka share a short list of configs with the Java client's
 //! names and defaults. The real ones have their own, such as `metadataMaxAge` in kafkajs and
@@ -7,7 +7,7 @@
 use super::{ConfigRefusal, Definition, Kind, Valid};
 
 definitions! {
-    /// Settings of any other producer, in name order.
+    /// Configs of any other producer, in name order.
     OTHER_PRODUCER
     "acks" String "all" one_of("all", "-1", "0", "1") modelled "Acknowledgements needed before a send counts as successful.";
     "batch.size" Int "16384" min(0) modelled "Upper size in bytes of one batch per partition.";
@@ -25,7 +25,7 @@ definitions! {
     "retry.backoff.ms" Long "100" min(0) modelled "First wait before a retry; grows exponentially.";
 }
 
-/// A refusal for a library whose words are not known: what the setting takes.
+/// Builds an error that describes the valid values, for a library whose own messages are unknown.
 pub(super) fn in_our_words(definition: &Definition, given: &str, refusal: ConfigRefusal) -> ConfigRefusal {
     let wanted = match (definition.kind, definition.valid) {
         (Kind::Boolean, _) => "true or false".to_string(),

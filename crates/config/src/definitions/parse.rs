@@ -1,6 +1,6 @@
-//! ConfigDef: how the Java client and the broker read a value, and the words in which they refuse it.
+//! Parses values like `ConfigDef` in the Java client and the broker, with the same error messages.
 //!
-//! Rules that look at several settings are in `together.rs`.
+//! `together.rs` validates combinations of configs.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use protocol::time::Duration;
 
 use super::{ConfigRefusal, Definition, Kind, Valid, Value};
 
-/// The one partitioner class that the Java client of 4.3.1 brings along besides its built-in rule.
+/// The only partitioner class that ships with the 4.3.1 Java client, apart from its built-in partitioning.
 const ROUND_ROBIN: &str = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
 
 /// Classes that older clients had, removed in 4.0.
@@ -18,8 +18,8 @@ const REMOVED: [&str; 2] = [
     "org.apache.kafka.clients.producer.UniformStickyPartitioner",
 ];
 
-/// Reads a value as `ConfigDef.parseType` does and checks it with the setting's validator.
-/// The texts are verified on a running broker unless a comment says otherwise.
+/// Parses a value as `ConfigDef.parseType` does and checks it with the config's validator. The messages were verified
+/// against a running broker unless a comment says otherwise.
 pub fn java(definition: &Definition, given: &str) -> Result<Value, ConfigRefusal> {
     let text = given.trim();
     let value = match definition.kind {
@@ -42,7 +42,7 @@ pub fn java(definition: &Definition, given: &str) -> Result<Value, ConfigRefusal
     Ok(value)
 }
 
-/// `Integer.parseInt` and its kin take an optional sign and ASCII digits, nothing else.
+/// `Integer.parseInt` and related methods accept an optional sign and ASCII digits, nothing else.
 fn whole(definition: &Definition, given: &str, min: i64, max: i64, kind: &str) -> Result<Value, ConfigRefusal> {
     let number = given.trim().parse::<i64>().ok().filter(|number| (min..=max).contains(number));
     number.map(Value::Int).ok_or_else(|| refuse(definition, given, &format!("Not a number of type {kind}")))
@@ -68,20 +68,20 @@ fn check(definition: &Definition, value: &Value) -> Result<(), ConfigRefusal> {
             if allowed.iter().any(|one| one.eq_ignore_ascii_case(text)) {
                 return Ok(());
             }
-            // The order inside the text is that of a hash set, so it is not established.
+            // Kafka lists the values in hash set order, which has not been verified.
             let all = allowed.join(", ");
             Err(refuse(definition, text, &format!("String must be one of (case insensitive): {all}")))
         }
-        // Text of ConfigDef.NonEmptyString; not recorded.
+        // The message is from the source of `ConfigDef.NonEmptyString`, not from a recording.
         (Valid::NonEmpty, Value::Text(text)) if text.is_empty() => {
             Err(refuse(definition, text, "String must be non-empty"))
         }
-        // Text of ConfigDef.ValidList; not recorded.
+        // The message is from the source of `ConfigDef.ValidList`, not from a recording.
         (Valid::NonEmpty, Value::List(entries)) if entries.is_empty() => Err(plain(
             definition,
             format!("Configuration '{}' must not be empty. Valid values include: any non-empty value", definition.name),
         )),
-        // Text of GzipCompression.LevelValidator; not recorded.
+        // The message is from the source of `GzipCompression.LevelValidator`, not from a recording.
         (Valid::GzipLevel, Value::Int(level)) if *level != -1 && !(1..=9).contains(level) => {
             Err(refuse(definition, level, "Value must be between 1 and 9 or equal to -1"))
         }
@@ -113,8 +113,8 @@ fn is_offset_reset(text: &str) -> bool {
     matches!(text, "earliest" | "latest" | "none") || by_duration.is_some_and(|length| iso_duration(length).is_some())
 }
 
-/// `java.time.Duration.parse` of a length that is not negative: `PnDTnHnMn.nS`.
-/// Simplified: ISO 8601 durations in configs cannot have a sign.
+/// `java.time.Duration.parse` for a non-negative duration: `PnDTnHnMn.nS`. Simplified: ISO 8601 durations in configs
+/// cannot have a sign.
 pub fn iso_duration(text: &str) -> Option<Duration> {
     let upper = text.to_ascii_uppercase();
     let rest = upper.strip_prefix('P')?;

@@ -1,6 +1,6 @@
-//! Checks of a topic's settings that depend on what they were, and on tiered storage.
+//! Validates topic config changes that depend on the previous values or on tiered storage.
 //!
-//! Follows `LogConfig.validate` of Kafka 4.3.1; the texts are its source's and not recorded.
+//! Follows `LogConfig.validate` of Kafka 4.3.1. The messages are from its source, not from recordings.
 
 use std::collections::BTreeMap;
 
@@ -8,8 +8,8 @@ use super::{ConfigRefusal, check_topic_together};
 
 const REMOTE: &str = "remote.storage.enable";
 
-/// Checks all settings of a topic as they would be after a change. `in_force` gives the value of a setting
-/// that the topic does not have itself.
+/// Checks all configs of a topic as they would be after a change. `in_force` returns the inherited value of a config
+/// that the topic does not override.
 pub fn check_topic_change(
     before: &BTreeMap<String, String>,
     after: &BTreeMap<String, String>,
@@ -43,7 +43,7 @@ pub fn check_topic_change(
     Ok(())
 }
 
-/// -2 stands for "as much as the whole", -1 for no limit.
+/// Checks a local retention limit against the total one. -2 means the same as the total, and -1 means unlimited.
 fn local_fits(local: &str, kept: i64, whole: &str, limit: i64) -> Result<(), ConfigRefusal> {
     if limit <= -1 || kept == -2 {
         return Ok(());

@@ -1,13 +1,11 @@
-//! Names that do not exist: the refusal, and the name that was probably meant.
-//!
-//! Says nothing about values.
+//! Errors for unknown config names, with spelling suggestions.
 
 use super::{
     ConfigLibrary, ConfigRefusal, Definition, broker_definitions, consumer_definitions, definitions, topic_definitions,
 };
 use protocol::edit_distance::LEVENSHTEIN;
 
-/// The refusal of a producer setting that the library does not have.
+/// The error for a producer config that the library does not have.
 pub(super) fn unknown_producer_config(library: ConfigLibrary, name: &str) -> ConfigRefusal {
     let near = did_you_mean(name, definitions(library));
     let hint = match elsewhere(library, name) {
@@ -32,7 +30,7 @@ pub(super) fn unknown_producer_config(library: ConfigLibrary, name: &str) -> Con
     }
 }
 
-/// A running consumer only warns about such a name.
+/// A real consumer only warns about an unknown name.
 pub(super) fn unknown_consumer_config(name: &str) -> ConfigRefusal {
     let message = format!("The Java consumer has no setting named \"{name}\".");
     let hint = did_you_mean(name, consumer_definitions()).unwrap_or_default();
@@ -46,7 +44,7 @@ pub(super) fn unknown_topic_config(name: &str) -> ConfigRefusal {
     ConfigRefusal::new(name, "INVALID_CONFIG", "InvalidConfigurationException", message).hint(hint)
 }
 
-/// A broker ignores such a name; the simulator does not.
+/// A real broker ignores an unknown name, but the simulator rejects it.
 pub(super) fn unknown_broker_config(name: &str) -> ConfigRefusal {
     let message = format!("There is no broker setting named \"{name}\".");
     let hint = did_you_mean(name, broker_definitions()).unwrap_or_default();
@@ -73,7 +71,7 @@ pub(super) fn likely_typo(name: &str, table: &[Definition]) -> Option<String> {
     if is_of_java { None } else { did_you_mean(name, table) }
 }
 
-/// The nearest name, if it is near enough for a typing error.
+/// The closest known name, if it is close enough to suggest a typo.
 fn did_you_mean(name: &str, table: &[Definition]) -> Option<String> {
     if name.len() > 100 {
         return None;

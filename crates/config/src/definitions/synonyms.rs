@@ -1,7 +1,7 @@
 //! The broker configs that give topic configs their defaults.
 
-/// Names under which the brokers hold the default of a topic setting, the strongest first, and what
-/// one unit of it is in the topic's unit. The pairs are those of ServerTopicConfigSynonyms.
+/// Each topic config's broker synonyms in order of precedence, with the factor that converts to the topic config's
+/// unit. Follows `ServerTopicConfigSynonyms`.
 pub(crate) const SYNONYMS: [(&str, &[(&str, i64)]); 28] = [
     ("cleanup.policy", &[("log.cleanup.policy", 1)]),
     ("compression.gzip.level", &[("compression.gzip.level", 1)]),

@@ -1,6 +1,6 @@
-//! Refusals in the words of the clients, as recorded from Kafka 4.3.1 and librdkafka 2.16.0.
+//! Tests of config error messages, as recorded from Kafka 4.3.1 and librdkafka 2.16.0.
 //!
-//! Every rule by itself; what a whole client does with its settings is tested with the client.
+//! Each rule is tested in isolation. The clients' own tests cover the effects of configs.
 
 use std::collections::BTreeMap;
 

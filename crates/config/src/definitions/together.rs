@@ -1,4 +1,4 @@
-//! Rules that look at several settings at once: timeouts, idempotence, requests in flight.
+//! Validates combinations of configs: timeouts, idempotence and in-flight requests.
 //!
 //! Each single value is checked first, by `validate`.
 
@@ -13,21 +13,21 @@ const GAPLESS_IS_EXPERIMENTAL: &str = "Configuration property enable.gapless.gua
     raise a fatal error (ERR__GAPLESS_GUARANTEE) and stop the producer. Messages failing due to `message.timeout.ms` \
     are not covered by this guarantee. Requires `enable.idempotence=true`.";
 
-/// What the library logs when it changes a setting by itself.
+/// A warning that the library logs when it overrides or ignores a config.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Warning {
-    /// The setting that changes.
+    /// The config's name.
     pub name: String,
     /// The value that is used.
     pub value: String,
-    /// The line of the log, without time and class.
+    /// The log message, without its timestamp and logger name.
     pub text: String,
 }
 
-/// Checks the settings of one producer, one by one and then together.
+/// Checks the configs of one producer, one by one and then together.
 ///
-/// The answer says what the library changes by itself; `name` and `value` of each [`Warning`] are to
-/// be applied on top of what was given. A name that the library ignores gets a warning with its own value.
+/// The warnings list the library's overrides: apply the `name` and `value` of each [`Warning`] on top of `given`. The
+/// warning for an ignored config carries its original value.
 pub fn check_together(library: ConfigLibrary, given: &BTreeMap<String, String>) -> Result<Vec<Warning>, ConfigRefusal> {
     let Effective { configs, ignored: mut warnings } = Effective::producer(library, given)?;
     let mut values = BTreeMap::new();
@@ -63,10 +63,10 @@ fn librdkafka_warnings(settings: &Settings<'_>, given: &BTreeMap<String, String>
     given.iter().filter_map(warning).collect()
 }
 
-/// Checks the settings of one topic, one by one and then together.
+/// Checks the configs of one topic, one by one and then together.
 pub fn check_topic_together(given: &BTreeMap<String, String>) -> Result<(), ConfigRefusal> {
     let mut lag = BTreeMap::from([("min.compaction.lag.ms", 0), ("max.compaction.lag.ms", i64::MAX)]);
-    // LogConfig looks at all names before it looks at a value.
+    // `LogConfig` validates all names before any value.
     if let Some(unknown) = given.keys().find(|name| super::topic_definitions().iter().all(|known| known.name != **name))
     {
         return Err(super::suggest::unknown_topic_config(unknown));
@@ -83,13 +83,13 @@ pub fn check_topic_together(given: &BTreeMap<String, String>) -> Result<(), Conf
     if min <= max {
         return Ok(());
     }
-    // Text of LogConfig.validateValues; not recorded.
+    // The message is from the source of `LogConfig.validateValues`, not from a recording.
     let message =
         format!("conflict topic config setting min.compaction.lag.ms ({min}) > max.compaction.lag.ms ({max})");
     Err(ConfigRefusal::new("min.compaction.lag.ms", "INVALID_CONFIG", "InvalidConfigurationException", message))
 }
 
-/// Values by canonical name, with the defaults behind them.
+/// Values by canonical name, falling back to the defaults.
 struct Settings<'a> {
     library: ConfigLibrary,
     values: BTreeMap<&'a str, Value>,
@@ -121,8 +121,8 @@ impl Settings<'_> {
     }
 }
 
-/// `ProducerConfig.postProcessAndValidateIdempotenceConfigs`, then the constructor of KafkaProducer.
-/// All refusals are verified on a running broker; the log lines are those of the source.
+/// `ProducerConfig.postProcessAndValidateIdempotenceConfigs`, then the constructor of KafkaProducer. All errors were
+/// verified against a running broker. The log messages are from Kafka's source.
 fn java(settings: &Settings<'_>) -> Result<Vec<Warning>, ConfigRefusal> {
     let refuse =
         |name: &str, message: String| Err(ConfigRefusal::new(name, "INVALID_CONFIG", "ConfigException", message));
@@ -187,8 +187,8 @@ fn delivery_timeout(settings: &Settings<'_>) -> Result<Option<Warning>, ConfigRe
     Ok(Some(Warning { name: "delivery.timeout.ms".to_string(), value: needed.to_string(), text }))
 }
 
-/// `rd_kafka_conf_finalize` and `rd_kafka_topic_conf_finalize`. The texts are verified with the
-/// library, their order is not established. The library does not change a setting silently.
+/// `rd_kafka_conf_finalize` and `rd_kafka_topic_conf_finalize`. The messages were verified against the library, but the
+/// order of the checks was not. The library does not change a config silently.
 fn librdkafka(settings: &Settings<'_>) -> Result<(), ConfigRefusal> {
     let is_transactional = !settings.text("transactional.id").is_empty();
     let is_chosen = settings.is_given("enable.idempotence");
@@ -225,7 +225,7 @@ fn librdkafka(settings: &Settings<'_>) -> Result<(), ConfigRefusal> {
 
 fn librdkafka_idempotence(settings: &Settings<'_>) -> Result<(), ConfigRefusal> {
     let in_flight = "max.in.flight.requests.per.connection";
-    // The default of a million becomes 5 by itself.
+    // The default of 1,000,000 is lowered to 5 automatically.
     if settings.is_given(in_flight) && settings.int(in_flight) > 5 {
         return not_created(in_flight, "`max.in.flight` must be set <= 5 when `enable.idempotence` is true");
     }

@@ -1,11 +1,11 @@
-//! Every topic setting of Kafka 4.3.1: type, default, allowed values.
+//! Every topic config of Kafka 4.3.1: type, default, allowed values.
 //!
-//! The defaults are those of a broker without settings of its own; what a broker changes is not here.
+//! The defaults assume that the broker overrides none of them.
 
 use super::Definition;
 
 definitions! {
-    /// Settings of a topic, in name order.
+    /// Configs of a topic, in name order.
     TOPIC
     "cleanup.policy" List "delete" one_of("compact", "delete") modelled "delete old segments, compact by key, or both.";
     "compression.gzip.level" Int "-1" gzip_level "Effort of gzip; -1 is its own default.";
@@ -43,7 +43,7 @@ definitions! {
     "unclean.leader.election.enable" Boolean "false" any modelled "Allow out-of-sync replicas to lead, losing data.";
 }
 
-/// Starts of names, in the order in which `LogConfig` defines and parses the configs.
+/// Name prefixes, in the order in which `LogConfig` defines and parses the configs.
 const PARSE_ORDER: &str = "segment.bytes segment.ms segment.jitter segment.index flush.messages flush.ms retention.bytes \
                            retention.ms max.message index delete min.compaction max.compaction file min.cleanable cleanup \
                            unclean min.insync compression.type compression preallocate message.timestamp.type \

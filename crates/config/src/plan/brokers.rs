@@ -1,6 +1,4 @@
 //! The brokers of a plan: ids, racks, `server.properties`, feature levels.
-//!
-//! Topics and clients are planned elsewhere.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,13 +12,12 @@ use crate::definitions::{dynamic_only_definitions, validate_broker};
 use crate::input::refused;
 use crate::view::{StaticConfigs, shared_configs};
 
-/// A broker of the plan.
 #[derive(Clone, Debug)]
 pub struct BrokerPlan {
     pub id: u32,
     pub rack: Option<String>,
     pub produce_time: Duration,
-    /// Bytes a second that it can send; none for as much as it likes.
+    /// Outbound bytes per second. `None` means unlimited.
     pub bandwidth: Option<u64>,
 }
 
@@ -43,7 +40,7 @@ const FEATURES: [(&str, u16, u16); 6] = [
     ("transaction.version", 0, 2),
 ];
 
-/// Times that the simulation divides by or counts in.
+/// Durations that the simulation uses as divisors or timer periods.
 const TIMES: [&str; 6] = [
     "broker.heartbeat.interval.ms",
     "broker.session.timeout.ms",
@@ -88,7 +85,7 @@ pub fn brokers(cluster: &Cluster) -> Result<Vec<BrokerPlan>, InputError> {
     Ok(specs.into_iter().map(plan).collect())
 }
 
-/// Checks what every `server.properties` would hold.
+/// Validates the static configs of every broker.
 pub(super) fn static_configs(cluster: &Cluster) -> Result<StaticConfigs, InputError> {
     let mut of_brokers = cluster.configs.clone();
     of_brokers.retain(|name, _| !crate::network::is_config(name));
@@ -106,7 +103,7 @@ pub(super) fn static_configs(cluster: &Cluster) -> Result<StaticConfigs, InputEr
     let image = ClusterImage::default();
     for broker in ids {
         let view = crate::view::ConfigView { fixed: &fixed, image: &image, broker };
-        // Text of KafkaConfig.validateValues; not recorded.
+        // The message is from the source of `KafkaConfig.validateValues`, not from a recording.
         if view.broker_number("replica.fetch.wait.max.ms") > view.broker_number("replica.lag.time.max.ms") {
             let text = "replica.fetch.wait.max.ms should always be less than or equal to replica.lag.time.max.ms to \
                         prevent frequent changes in ISR";
@@ -167,7 +164,7 @@ pub(super) fn features(given: &BTreeMap<String, u16>) -> Result<Features, InputE
 mod tests {
     use super::*;
 
-    /// A cluster as in a scenario file; the error's path and message, or nothing.
+    /// Validates a cluster written in TOML. `expected` is the error's path and message, or empty if there is none.
     fn check(cluster: &str, expected: &str) {
         let cluster: Cluster = toml::from_str(cluster).unwrap();
         let found = brokers(&cluster)

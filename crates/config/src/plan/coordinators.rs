@@ -1,6 +1,6 @@
-//! Kafka's own topics in a scenario: those that it defines itself, and wishes for their leaders.
+//! The internal topics that a scenario defines, and the coordinators that it chooses.
 //!
-//! A topic that a scenario does not define is made by a broker, when somebody asks for a coordinator first.
+//! Any other internal topic is created by a broker on the first FindCoordinator request.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ use crate::internal_topics::internal_topic;
 use crate::plan::BrokerPlan;
 use crate::view::ConfigView;
 
-/// The largest first producer id: as many can still follow.
+/// The limit on the first producer id, which leaves half of the id range available.
 const FIRST_PRODUCER_ID_MAX: u64 = i64::MAX as u64 / 2;
 
 /// The first producer id of the cluster.
@@ -29,7 +29,7 @@ pub(super) fn first_producer_id(cluster: &Cluster) -> Result<u64, InputError> {
     Ok(first)
 }
 
-/// Brokers that shall coordinate ids, checked against each other and the cluster.
+/// Validates the scenario's chosen coordinators against each other and the cluster.
 pub(super) fn wishes(
     cluster: &Cluster,
     brokers: &[BrokerPlan],
@@ -71,7 +71,7 @@ fn state_partitions(topics: &[NewTopic], view: &ConfigView) -> u32 {
     count.unwrap_or_else(|| internal_topic(TRANSACTION_STATE, view).partitions.unsigned_abs())
 }
 
-/// One of Kafka's own topics as a scenario defines it: what it leaves out is as if a broker had made it.
+/// Fills in what a scenario omits from an internal topic, with the values that a broker would use.
 pub fn complete(topic: &mut NewTopic, view: &ConfigView) {
     if !INTERNAL_TOPICS.contains(&&*topic.name) {
         return;
@@ -92,7 +92,7 @@ mod tests {
     use crate::plan::ClusterPlan;
     use protocol::scenario::Scenario;
 
-    /// What is wrong with a cluster of three brokers, and further tables; empty if nothing is.
+    /// Validates a three-broker cluster with additional TOML lines. `expected` is empty if it is valid.
     fn check(lines: &str, expected: &str) {
         let scenario: Scenario = toml::from_str(&format!("name = \"s\"\n[cluster]\nbrokers = 3\n{lines}")).unwrap();
         let found = ClusterPlan::new(&scenario)

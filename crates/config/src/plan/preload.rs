@@ -1,12 +1,12 @@
-//! What partitions hold at time 0, checked: counts, sizes and segments that fit together.
+//! Validates preloaded records: their counts, sizes and segments must be consistent.
 //!
-//! The log makes batches of it; see `storage`.
+//! `storage` builds the batches.
 
 use protocol::error::InputError;
 use protocol::limits::{PRELOAD_BATCHES_MAX, PRELOAD_RECORDS_MAX};
 use protocol::scenario::{Preload, TopicSpec};
 
-/// Bytes of a batch that are no record, in the record format of today.
+/// The size of a batch header in the v2 record format, in bytes.
 const BATCH_OVERHEAD: u64 = 61;
 
 /// Checks the preloads of a topic that has this many partitions.

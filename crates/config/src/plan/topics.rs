@@ -63,7 +63,7 @@ fn new_topic(spec: &TopicSpec, path: &str) -> Result<NewTopic, InputError> {
     })
 }
 
-/// A topic id is a uuid of 22 letters.
+/// A topic id is a UUID written as 22 base64 characters.
 fn topic_id(given: Option<&str>, path: &str) -> Result<Option<Name>, InputError> {
     match given {
         Some(id) if assignor::Uuid::parse(id).is_none() => {

@@ -5,7 +5,7 @@ use protocol::limits::{PRELOAD_BATCHES_TOTAL_MAX, REPLICAS_MAX};
 use protocol::message::NewTopic;
 use protocol::scenario::{Preload, TopicSpec};
 
-/// Refuses the first topic that exceeds a limit. `topics` are the validated `specs`.
+/// Rejects the first topic that exceeds a limit. `topics` are the validated `specs`.
 pub fn check(
     specs: &[TopicSpec],
     topics: &[NewTopic],

@@ -1,6 +1,6 @@
-//! Settings as DescribeConfigs lists them: value, source and everything that stands behind it.
+//! Configs as DescribeConfigs lists them: value, source and synonyms.
 //!
-//! How a tool prints them is the console's business.
+//! The `console` crate formats them for the command-line tools.
 
 use protocol::message::TopicImage;
 use protocol::order::{self, Order};
@@ -9,7 +9,7 @@ use super::{ConfigEntry, ConfigSource, ConfigSynonym, ConfigView, broker_definit
 use crate::definitions;
 use crate::definitions::{Definition, Kind, SYNONYMS};
 
-/// Broker settings that stand in for each other, the strongest first.
+/// Broker configs that are synonyms of each other, in order of precedence.
 const FAMILIES: [&[&str]; 4] = [
     &["log.roll.ms", "log.roll.hours"],
     &["log.roll.jitter.ms", "log.roll.jitter.hours"],
@@ -29,7 +29,7 @@ const EMPTY_BY_DEFAULT: [&str; 8] = [
     "ssl.cipher.suites",
 ];
 
-/// Starts of the names of internal broker configs, which are listed only when they are set.
+/// Name prefixes of internal broker configs, which are listed only when they are set.
 const INTERNAL: [&str; 14] = [
     "controller.performance.",
     "group.consumer.regex.",
@@ -48,7 +48,7 @@ const INTERNAL: [&str; 14] = [
 ];
 
 impl<'a> ConfigView<'a> {
-    /// Every setting of a topic that is public or was given.
+    /// Every config of a topic that is public or was set.
     pub fn topic_entries(&self, topic: &'a TopicImage) -> Vec<ConfigEntry> {
         let public = definitions::topic_definitions().iter().map(|definition| definition.name);
         let public = public.filter(|name| !name.starts_with("internal."));
@@ -79,7 +79,7 @@ impl<'a> ConfigView<'a> {
         }
     }
 
-    /// Every setting of a group.
+    /// Every config of a group.
     pub fn group_entries(&self, group: &str) -> Vec<ConfigEntry> {
         let own = self.image.group_configs.get(group);
         let entry = |definition: &'static Definition| {
@@ -109,7 +109,7 @@ impl<'a> ConfigView<'a> {
         definitions::group_definitions().iter().map(entry).collect()
     }
 
-    /// Every setting of this broker that exists or was given.
+    /// Every config of this broker that exists or was set.
     pub fn broker_entries(&self) -> Vec<ConfigEntry> {
         let known = definitions::broker_definitions().iter().map(|definition| definition.name);
         let is_internal = |name: &str| INTERNAL.iter().any(|start| name.starts_with(start));
@@ -129,7 +129,7 @@ impl<'a> ConfigView<'a> {
 
     fn broker_entry(&self, name: &str, value: &str, shows: impl Fn(ConfigSource) -> bool) -> ConfigEntry {
         let definition = broker_definition(name);
-        // A setting that Kafka does not know may be a secret of a plug-in.
+        // An unknown config may be a plugin's secret.
         let is_sensitive = definition.is_none_or(|definition| definition.kind == Kind::Password);
         let mut synonyms = self.broker_synonyms(name);
         synonyms.retain(|synonym| shows(synonym.source));
@@ -149,8 +149,8 @@ impl<'a> ConfigView<'a> {
         }
     }
 
-    /// `ConfigHelper.configSynonyms`: by source and then by name, and only from the first one that is set
-    /// under the very name. So `log.retention.hours` alone does not show up behind `retention.ms`.
+    /// `ConfigHelper.configSynonyms`: sorted by source and then by name, starting at the first entry with exactly this
+    /// name. As a result, `log.retention.hours` alone is not listed as a synonym of `retention.ms`.
     fn broker_synonyms(&self, name: &str) -> Vec<ConfigSynonym> {
         let family = FAMILIES.iter().find(|family| family.contains(&name)).copied();
         let names = family.unwrap_or(std::slice::from_ref(&name));
@@ -179,7 +179,7 @@ fn source_of(synonyms: &[ConfigSynonym]) -> ConfigSource {
     synonyms.first().map_or(ConfigSource::DefaultConfig, |synonym| synonym.source)
 }
 
-/// The value as Kafka prints it after parsing; none for none.
+/// The value as Kafka prints it after parsing, or `None` for null.
 fn text(definition: Option<&'static Definition>, value: &str) -> Option<String> {
     match definition {
         Some(definition) if value.is_empty() && !matches!(definition.kind, Kind::List | Kind::String) => None,

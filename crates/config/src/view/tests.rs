@@ -1,4 +1,4 @@
-//! Values and sources as recorded from Kafka 4.3.1, and by the rules of its synonyms.
+//! Tests of config values and sources, based on recordings of Kafka 4.3.1 and on its synonym rules.
 //!
 //! What the tools print is tested with the console.
 
@@ -12,7 +12,7 @@ fn settings(pairs: Pairs) -> BTreeMap<Name, Name> {
     pairs.iter().map(|(name, value)| (Name::from(*name), Name::from(*value))).collect()
 }
 
-/// One setting of a topic: as `value SOURCE {synonyms}`.
+/// Checks one topic config, formatted as `value SOURCE {synonyms}`.
 fn check(topic: Pairs, broker: Pairs, defaults: Pairs, fixed: Pairs, name: &str, expected: &str) {
     let image = ClusterImage {
         broker_defaults: Rc::new(settings(defaults)),
