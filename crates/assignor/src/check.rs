@@ -1,4 +1,4 @@
-//! What every input must hold before an assignor looks at it.
+//! Input validation, and the member orderings that the assignors share.
 
 use alloc::borrow::ToOwned;
 use alloc::vec;
@@ -9,7 +9,7 @@ use order::Order;
 use crate::java::{self, compare_strings};
 use crate::{InputProblem, TopicPartition};
 
-/// What the check reads of a member.
+/// The fields of a member that validation needs.
 #[derive(Clone, Copy)]
 pub(crate) struct MemberView<'a> {
     pub id: &'a str,
@@ -17,13 +17,13 @@ pub(crate) struct MemberView<'a> {
     pub named: &'a [TopicPartition],
 }
 
-/// The numbers of members and topics in Java's order of their texts.
+/// Member and topic indices, sorted by id and by name in Java's string order.
 pub(crate) struct Sorted {
     pub members: Vec<u32>,
     pub topics: Vec<u32>,
 }
 
-/// Ids and names are unique, and topic numbers exist.
+/// Checks that member ids and topic names are unique, and that topic indices are valid.
 pub(crate) fn check<'a>(
     names: &[&str],
     members: impl Iterator<Item = MemberView<'a>> + Clone,
@@ -44,7 +44,7 @@ pub(crate) fn check<'a>(
         if let Some(named) = member.named.iter().find(|named| named.topic >= count) {
             return Err(unknown(named.topic));
         }
-        // Members of one mind often share one list.
+        // Members with the same subscription often share one slice.
         if core::ptr::eq(member.topics, last) {
             continue;
         }
@@ -60,7 +60,7 @@ pub(crate) fn check<'a>(
     Ok(sorted)
 }
 
-/// A text that is there twice.
+/// Finds a duplicate string, given the sorted order.
 fn repeated<'a>(texts: &[&'a str], order: &[u32]) -> Option<&'a str> {
     let text = |place: u32| texts[place as usize];
     order.windows(2).find(|pair| text(pair[0]) == text(pair[1])).map(|pair| text(pair[0]))
@@ -68,7 +68,7 @@ fn repeated<'a>(texts: &[&'a str], order: &[u32]) -> Option<&'a str> {
 
 /// Members sorted as `MemberInfo.compareTo` does: static ones by instance id first, then the others by member id.
 ///
-/// Of equal instance ids the first in the input comes first; that is the order of the map that Java sorts.
+/// Equal instance ids keep their input order, which is the order of the map that Java sorts.
 pub(crate) fn static_first<'a>(by_id: &[u32], instances: impl Iterator<Item = Option<&'a str>>) -> Vec<u32> {
     let instances: Vec<Option<&str>> = instances.collect();
     if instances.iter().all(Option::is_none) {
@@ -82,7 +82,7 @@ pub(crate) fn static_first<'a>(by_id: &[u32], instances: impl Iterator<Item = Op
     order
 }
 
-/// For each topic the members that subscribe to it, in the order in which `members` gives them.
+/// The subscribers of each topic, in input order.
 pub(crate) struct Subscribers {
     starts: Vec<u32>,
     members: Vec<u32>,
@@ -91,7 +91,7 @@ pub(crate) struct Subscribers {
 }
 
 impl Subscribers {
-    /// `members` are numbers with the topics that count; a topic number is below `topics`.
+    /// `members` yields each member's index and subscribed topics. Topic indices must be below `topics`.
     pub(crate) fn new<'a>(topics: usize, members: impl Iterator<Item = (u32, &'a [u32])> + Clone) -> Self {
         let mut all = members.clone();
         let first = all.next().map_or(&[][..], |(_, topics)| topics);

@@ -1,4 +1,4 @@
-//! Why there is no assignment: what Kafka's assignors throw, and what is wrong with the input.
+//! Assignment errors: the exceptions that Kafka's assignors throw, and invalid input.
 
 use alloc::format;
 use alloc::string::String;
@@ -6,68 +6,68 @@ use core::fmt;
 
 use crate::Uuid;
 
-/// Why there is no assignment.
+/// Why an assignment failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AssignorError {
-    /// Roundrobin walks around a circle of members, and there are none.
+    /// The round-robin assignor was called without members.
     NoMembersInCircle,
-    /// A sticky assignor divides the partitions by the number of members, which is 0.
+    /// A sticky assignor was called without members, which causes a division by zero.
     NoMembersToDivideBy,
-    /// A sticky assignor has partitions left and no member that may take one. Owned partitions that no longer
-    /// exist lead there.
+    /// A sticky assignor has unassigned partitions but no unfilled member. This happens when members claim partitions
+    /// that no longer exist.
     NoUnfilledMembers,
-    /// A sticky assignor has no partition left, and too few members have more than the smallest share.
+    /// A sticky assignor has no partition left, and too few members have more than the minimum quota.
     TooFewOverMinimum,
-    /// A sticky assignor has no partition left for a member below the smallest share.
+    /// A sticky assignor has no partition left for a member below the minimum quota.
     BelowMinimum {
         /// The id of the member.
         member: String,
     },
-    /// A sticky assignor wants to return a partition to a member that takes no part in the balancing any more.
+    /// A sticky assignor tried to return a partition to a member that is excluded from balancing.
     PreviousOwnerIsFixed,
-    /// Uniform, and simple for share groups: a member subscribes to a topic that has no metadata.
+    /// The uniform or simple assignor found a subscribed topic without metadata.
     UnknownTopic {
         /// The id of the topic.
         id: Uuid,
     },
-    /// Range on the server: a member subscribes to a topic that has no metadata.
+    /// The server-side range assignor found a subscribed topic without metadata.
     NonExistentTopic,
-    /// Uniform has partitions left and no member with room.
+    /// The uniform assignor has unassigned partitions, but every member is at its quota.
     PartitionsLeft,
-    /// Uniform meets a partition in a previous assignment that the topic does not have any more.
+    /// The uniform assignor found a partition in a previous assignment that no longer exists.
     PartitionOutOfBounds {
-        /// The partition.
+        /// The partition number that is out of bounds.
         partition: u32,
         /// How many partitions the topic has.
         partitions: u32,
     },
-    /// Simple, for share groups, looks for a member that may take one more partition, and every one is full.
+    /// The simple assignor needs another member for a partition, but every member is full.
     NoMemberLeft,
-    /// The input contradicts itself; Kafka cannot get such an input.
+    /// The input is inconsistent in a way that cannot occur in Kafka.
     Input(InputProblem),
 }
 
-/// What is wrong with an input. Numbers are places in the lists of the input, from 0.
+/// An inconsistency in the input. Indices refer to the input's lists and start at 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum InputProblem {
-    /// Two members have one id.
+    /// Two members have the same id.
     DuplicateMember {
-        /// The id.
+        /// The duplicate member id.
         id: String,
     },
-    /// Two topics have one name.
+    /// Two topics have the same name.
     DuplicateTopic {
-        /// The name.
+        /// The topic's name.
         name: String,
     },
-    /// A member names a topic that is not in the list.
+    /// A member refers to a topic that is not in the list.
     NoSuchTopic {
         /// The id of the member.
         member: String,
-        /// The number that is too large.
+        /// The topic index that is out of bounds.
         topic: u32,
     },
-    /// A member names a topic twice in its subscription.
+    /// A member lists a topic twice in its subscription.
     SubscribedTwice {
         /// The id of the member.
         member: String,
@@ -78,17 +78,17 @@ pub enum InputProblem {
     RacksMissing {
         /// The name of the topic.
         topic: String,
-        /// How many partitions it has.
+        /// The topic's partition count.
         partitions: u32,
-        /// For how many of them there are racks.
+        /// The number of partitions that have racks.
         racks: u32,
     },
-    /// There are more partitions than a list can number.
+    /// The total number of partitions is too large to index.
     TooManyPartitions,
 }
 
 impl AssignorError {
-    /// What Java throws, as `class: message`; `None` for an input that Kafka cannot get.
+    /// The Java exception as `class: message`, or `None` for input that cannot occur in Kafka.
     pub fn java(&self) -> Option<String> {
         const EXCEPTION: &str = "org.apache.kafka.coordinator.group.api.assignor.PartitionAssignorException";
         const STATE: &str = "java.lang.IllegalStateException";
@@ -123,7 +123,7 @@ impl AssignorError {
 }
 
 impl fmt::Display for AssignorError {
-    /// A sentence for people; [`AssignorError::java`] has Kafka's own words.
+    /// A human-readable description. [`AssignorError::java`] returns Kafka's own message.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NoMembersInCircle | Self::NoMembersToDivideBy => {

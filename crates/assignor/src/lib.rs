@@ -1,9 +1,9 @@
-//! Which member of a group gets which partitions, for every assignor of Apache Kafka 4.3.1.
+//! The partition assignors of Apache Kafka 4.3.1, for consumer groups and share groups.
 //!
-//! An assignor is a pure function: members with their subscriptions and what they held before, topics with their
-//! partitions, and out comes a list of partitions for every member. [`client`] has the assignors that the leader
-//! of a classic group runs (range, roundrobin, sticky, cooperative-sticky), [`server`] those that the coordinator
-//! runs for a group of the consumer protocol (uniform, range), [`share`] the one for share groups (simple).
+//! An assignor is a pure function from topics and members (with their subscriptions and previous assignments) to a list
+//! of partitions per member. [`client`] has the assignors that a classic group's leader runs (range, roundrobin,
+//! sticky, cooperative-sticky). [`server`] has those that the coordinator runs for the consumer protocol (uniform,
+//! range), and [`share`] has the one for share groups (simple).
 //!
 //! ```
 //! use assignor::client::{Assignor, Group, Member, Topic};
@@ -17,13 +17,13 @@
 //! # Ok::<(), assignor::AssignorError>(())
 //! ```
 //!
-//! The answers are those of Kafka's own classes for the same input, down to the order inside a list. Kafka walks
-//! through hash maps in several places; [`java`] gives their order.
+//! The results match those of Kafka's own classes, including the order within each list. Kafka iterates over hash maps
+//! in several places, and [`java`] reproduces that order.
 //!
 //! Reading order: [`TopicPartition`], [`AssignorError`], [`client`], [`server`], [`share`], [`java`].
 //!
-//! Deliberately not here: groups. Nothing joins, leaves or waits, and no name of a topic is looked up: topics and
-//! members are numbered by their place in the input.
+//! Group membership and rebalancing are out of scope. Topics and members are identified by their index in the input,
+//! not by name.
 
 #![no_std]
 #![warn(missing_docs)]

@@ -8,20 +8,20 @@ use core::fmt;
 /// A partition of a topic of the input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TopicPartition {
-    /// The topic's place in the list of topics, from 0.
+    /// The topic's index in the input's list of topics.
     pub topic: u32,
-    /// The partition, from 0. A member may name one that the topic does not have any more.
+    /// The partition number. A member may claim a partition that no longer exists.
     pub partition: u32,
 }
 
 impl TopicPartition {
-    /// The partition of a topic.
+    /// Creates a partition from a topic index and a partition number.
     pub const fn new(topic: u32, partition: u32) -> Self {
         Self { topic, partition }
     }
 }
 
-/// For each member, in the order of the input, its partitions. A member without any has an empty list.
+/// The partitions of each member, in input order. A member without partitions has an empty list.
 pub type Assignment = Vec<Vec<TopicPartition>>;
 
 /// The id of a topic, `org.apache.kafka.common.Uuid`: two halves of 64 bits.
@@ -36,8 +36,8 @@ pub struct Uuid {
 const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 impl Uuid {
-    /// Reads the form that Kafka prints: 22 digits of URL-safe base64 without padding. `None` if it is not that.
-    /// As in Java, the lower four bits of the last digit are dropped.
+    /// Parses Kafka's string form: 22 characters of URL-safe base64 without padding. Returns `None` for anything else.
+    /// As in Java, the lower four bits of the last character are ignored.
     pub fn parse(text: &str) -> Option<Self> {
         if text.len() != 22 {
             return None;

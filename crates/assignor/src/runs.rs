@@ -1,10 +1,8 @@
-//! What range does on the client and on the coordinator: one topic in runs of neighbours.
-//!
-//! Deliberately not here: who the members are and in which order (`check.rs`).
+//! Splits a topic into contiguous ranges, for both the client-side and the server-side range assignor.
 
 use crate::{Assignment, TopicPartition};
 
-/// Gives each member a run of a topic's partitions, the first ones one more where they do not divide.
+/// Assigns each member a contiguous range of a topic's partitions. The first members share the remainder, one each.
 pub(crate) fn deal(assignment: &mut Assignment, topic: u32, partitions: u32, members: &[u32]) {
     let (quota, extra) = (partitions / members.len() as u32, partitions % members.len() as u32);
     let mut next = 0;

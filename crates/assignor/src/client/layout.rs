@@ -1,4 +1,4 @@
-//! The topics that take part, in the orders in which the assignors walk through them, and partitions as numbers.
+//! The assignable topics in the orders that the assignors use, and a flat index over their partitions.
 
 use alloc::collections::BTreeMap;
 use alloc::vec;
@@ -8,29 +8,29 @@ use super::Group;
 use crate::java::{DEFAULT_CAPACITY, order_of, string_hash};
 use crate::{Assignment, TopicPartition};
 
-/// The topic takes no part.
+/// Marks a topic that is not assignable.
 const NOT_HERE: u32 = u32::MAX;
 
-/// Topics that somebody subscribes to and the metadata knows: Java's map of partitions per topic.
+/// The assignable topics: those with a subscriber and with metadata (Java's map of partitions per topic).
 pub(super) struct Layout {
-    /// All that are subscribed to, known or not, in the order in which Java meets them.
+    /// All subscribed topics, with or without metadata, in the order that Java encounters them.
     subscribed: Vec<u32>,
-    /// Those that take part, by name.
+    /// The assignable topics, sorted by name.
     pub by_name: Vec<u32>,
-    /// For each topic that takes part its place in `by_name`.
+    /// Each assignable topic's index in `by_name`.
     pub name_rank: Vec<u32>,
     /// `String.hashCode` of each name.
     pub hashes: Vec<i32>,
-    /// For each topic of the input how many partitions it has; 0 if it takes no part.
+    /// The partition count of each input topic, or 0 if it is not assignable.
     pub partitions: Vec<u32>,
-    /// For each topic of the input the number of its partition 0 among all partitions.
+    /// The flat index of each input topic's partition 0.
     starts: Vec<u32>,
-    /// All partitions.
+    /// The total number of partitions.
     pub total: u32,
 }
 
 impl Layout {
-    /// `by_name` are all topics, sorted by name.
+    /// `by_name` holds all topics, sorted by name.
     pub(super) fn new(group: &Group<'_>, mut by_name: Vec<u32>) -> Self {
         let hashes: Vec<i32> = group.topics.iter().map(|topic| string_hash(topic.name)).collect();
         let subscribed = subscribed(group);
@@ -48,7 +48,7 @@ impl Layout {
         Self { subscribed, by_name, name_rank, hashes, partitions, starts, total }
     }
 
-    /// Those that take part, in the order of Java's map. Java collects the names in a hash set, and then puts those
+    /// The assignable topics, in the order of Java's map. Java collects the names in a hash set, and then puts those
     /// with metadata into a hash map.
     pub(super) fn map_order(&self) -> Vec<u32> {
         let order = |topics: Vec<u32>| -> Vec<u32> {
@@ -60,30 +60,30 @@ impl Layout {
         order(names)
     }
 
-    /// A list for each member, with room for an even share.
+    /// An empty list per member, with capacity for an even share.
     pub(super) fn lists(&self, members: usize) -> Assignment {
         let share = (self.total as usize).div_ceil(members.max(1));
         (0..members).map(|_| Vec::with_capacity(share)).collect()
     }
 
-    /// Does the topic take part?
+    /// Whether the topic is assignable.
     pub(super) fn has(&self, topic: u32) -> bool {
         self.partitions[topic as usize] > 0
     }
 
-    /// The number of a partition among all, which follow the names of the topics; none if it does not exist.
+    /// A partition's flat index, with topics in name order, or `None` if the partition does not exist.
     pub(super) fn number(&self, own: TopicPartition) -> Option<u32> {
         let exists = own.partition < self.partitions[own.topic as usize];
         exists.then(|| self.starts[own.topic as usize] + own.partition)
     }
 
-    /// The numbers of a topic's partitions.
+    /// The flat indices of a topic's partitions.
     pub(super) fn numbers(&self, topic: u32) -> core::ops::Range<u32> {
         let start = self.starts[topic as usize];
         start..start + self.partitions[topic as usize]
     }
 
-    /// All partitions, topics by name.
+    /// All partitions, with topics in name order.
     pub(super) fn all(&self) -> impl Iterator<Item = TopicPartition> + '_ {
         self.by_name.iter().flat_map(|&topic| {
             (0..self.partitions[topic as usize]).map(move |partition| TopicPartition::new(topic, partition))
@@ -91,7 +91,7 @@ impl Layout {
     }
 }
 
-/// Every topic that is subscribed to, in the order in which it is met first.
+/// All subscribed topics, in order of first appearance.
 fn subscribed(group: &Group<'_>) -> Vec<u32> {
     let mut seen = vec![false; group.topics.len()];
     let mut found = Vec::new();
@@ -110,7 +110,7 @@ fn subscribed(group: &Group<'_>) -> Vec<u32> {
     found
 }
 
-/// A value for each partition, also for partitions that a member names and that do not exist.
+/// A map keyed by partition, which also accepts nonexistent partitions that a member claims.
 pub(super) struct PerPartition<V> {
     /// Empty until a value is set.
     numbered: Vec<V>,
@@ -138,7 +138,7 @@ impl<V: Copy> PerPartition<V> {
         self.replace(layout, own, value);
     }
 
-    /// Sets a value; the one until now.
+    /// Sets a value and returns the previous one.
     pub(super) fn replace(&mut self, layout: &Layout, own: TopicPartition, value: V) -> V {
         match layout.number(own) {
             Some(number) => {
@@ -151,7 +151,6 @@ impl<V: Copy> PerPartition<V> {
         }
     }
 
-    /// Has no value been set?
     pub(super) fn is_empty(&self) -> bool {
         self.numbered.is_empty() && self.gone.is_empty()
     }

@@ -1,8 +1,7 @@
 //! The assignors that the leader of a classic group runs: range, roundrobin, sticky, cooperative-sticky.
 //!
-//! `org.apache.kafka.clients.consumer.{Range,RoundRobin,Sticky,CooperativeSticky}Assignor`, entered as the leader
-//! enters them, with metadata and subscriptions. Deliberately not here: user data as bytes, and the choice of the
-//! assignor by vote.
+//! `org.apache.kafka.clients.consumer.{Range,RoundRobin,Sticky,CooperativeSticky}Assignor`, called with metadata and
+//! subscriptions as the group leader calls them. Encoding user data and voting on an assignor are out of scope.
 
 mod layout;
 mod racks;
@@ -18,14 +17,14 @@ use crate::check::{self, MemberView, Sorted};
 use crate::{Assignment, AssignorError, InputProblem, TopicPartition};
 use layout::Layout;
 
-/// A topic as the leader's metadata has it.
+/// A topic in the group leader's metadata.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Topic<'a> {
-    /// Its name.
+    /// The topic's name.
     pub name: &'a str,
-    /// How many partitions it has; 0 if the metadata does not know it (never created, or deleted).
+    /// The partition count, or 0 if the topic is not in the metadata (never created, or deleted).
     pub partitions: u32,
-    /// For each partition the racks of its replicas. Empty if no broker has a rack.
+    /// The racks of each partition's replicas. Empty if no broker has a rack.
     pub racks: &'a [Vec<&'a str>],
 }
 
@@ -43,17 +42,17 @@ pub struct Member<'a> {
     pub id: &'a str,
     /// `group.instance.id` of a static member.
     pub instance_id: Option<&'a str>,
-    /// `client.rack`; an empty text is no rack.
+    /// `client.rack`. An empty string means no rack.
     pub rack: Option<&'a str>,
-    /// The topics that it subscribes to: places in [`Group::topics`], in the order of its subscription.
+    /// The subscribed topics, as indices into [`Group::topics`], in subscription order.
     pub topics: &'a [u32],
-    /// The partitions that it reports as owned. Read by the sticky assignors: sticky finds them in the user data,
-    /// cooperative-sticky in the subscription.
+    /// The partitions that the member reports as owned. Read by the sticky assignors: sticky finds them in the user
+    /// data, cooperative-sticky in the subscription.
     pub owned: &'a [TopicPartition],
-    /// The generation in the subscription; below 0 if none is reported.
+    /// The generation in the subscription. Negative if none is reported.
     pub generation: i32,
-    /// The generation in the user data of the sticky assignors; below 0 if none is reported. It goes with `owned`
-    /// for sticky, and for cooperative-sticky where the subscription has no generation.
+    /// The generation in the sticky assignors' user data. Negative if none is reported. Sticky uses it as the
+    /// generation of `owned`, and so does cooperative-sticky if the subscription has no generation.
     pub user_data_generation: i32,
 }
 
@@ -75,41 +74,42 @@ impl Default for Member<'_> {
 /// No generation is reported.
 pub const NO_GENERATION: i32 = -1;
 
-/// Whose assignors they are: the client library of the leader.
+/// The group leader's client library, which determines the assignor implementation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Library {
-    /// Java, 4.3.1.
+    /// The Java client 4.3.1.
     #[default]
     Java,
-    /// librdkafka, 2.16.0: members of all kinds are sorted by id, and cooperative-sticky follows Java's of before 2.7.
+    /// librdkafka 2.16.0. It sorts static and dynamic members alike by member id, and its cooperative-sticky assignor
+    /// follows Java's algorithm from before 2.7.
     Librdkafka,
 }
 
-/// What the leader knows.
+/// The group leader's input to an assignor.
 #[derive(Clone, Copy, Debug)]
 pub struct Group<'a> {
-    /// Every topic that a member names, subscribed or owned, in any order.
+    /// Every topic that a member subscribes to or owns partitions of, in any order.
     pub topics: &'a [Topic<'a>],
     /// The members in the order of Java's `HashMap` of subscriptions: [`crate::java::hash_map_order`] of their ids.
-    /// Range and roundrobin sort them, so for these any order will do.
+    /// Range and roundrobin sort them, so they accept any order.
     pub members: &'a [Member<'a>],
 }
 
 /// An assignor that runs in the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Assignor {
-    /// Topic by topic, each member a run of neighbours; rack-aware since 3.5 (KIP-881).
+    /// Gives each member a contiguous range of each topic's partitions. Rack-aware since 3.5 (KIP-881).
     Range,
-    /// All partitions of all topics dealt in turn.
+    /// Assigns the partitions of all topics to the members in turn.
     RoundRobin,
-    /// Balanced, and members keep what they had.
+    /// Balances the assignment while preserving as much of the previous one as possible.
     Sticky,
-    /// The same, and a partition that moves is first taken away, then given in the next rebalance.
+    /// Like `Sticky`, but a partition that moves is revoked in one rebalance and assigned in the next.
     CooperativeSticky,
 }
 
 impl Assignor {
-    /// All of them.
+    /// All client-side assignors.
     pub const ALL: [Self; 4] = [Self::Range, Self::RoundRobin, Self::Sticky, Self::CooperativeSticky];
 
     /// The name of the protocol that a member offers in JoinGroup.
@@ -122,29 +122,28 @@ impl Assignor {
         }
     }
 
-    /// The assignor of that protocol name.
+    /// Looks up an assignor by protocol name.
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|assignor| assignor.name() == name)
     }
 
-    /// The assignment by the Java client: for each member of `group.members` its partitions, in the order of Java's
-    /// list.
+    /// Computes the Java client's assignment: one partition list per entry of `group.members`, in Java's list order.
     ///
     /// # Errors
-    /// What Kafka's assignor throws, and inputs that contradict themselves.
+    /// Returns an error if Kafka's assignor would throw, or if the input is inconsistent.
     pub fn assign(self, group: &Group<'_>) -> Result<Assignment, AssignorError> {
         self.assign_by(Library::Java, group)
     }
 
-    /// The same by the library of the leader.
+    /// Like [`Assignor::assign`], but uses the given library's implementation.
     ///
     /// # Errors
-    /// As of [`Assignor::assign`].
+    /// See [`Assignor::assign`].
     pub fn assign_by(self, library: Library, group: &Group<'_>) -> Result<Assignment, AssignorError> {
         let by_id: Vec<Member<'_>>;
         let group = match library {
             Library::Java => group,
-            // Who is static is of no account.
+            // librdkafka ignores static membership when it assigns.
             Library::Librdkafka => {
                 by_id = group.members.iter().map(|member| Member { instance_id: None, ..*member }).collect();
                 &Group { members: &by_id, ..*group }

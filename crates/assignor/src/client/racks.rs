@@ -1,4 +1,4 @@
-//! Racks as numbers: who is in which, which partitions have a replica in which, and whether they are worth a look.
+//! The racks of members and replicas, as indices, and the test for whether rack-aware assignment applies.
 
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
@@ -11,7 +11,7 @@ use crate::TopicPartition;
 pub(super) struct Racks {
     /// The rack of each member.
     pub members: Vec<Option<u32>>,
-    /// Where the racks of each numbered partition start in `listed`, with an end.
+    /// The start of each partition's racks in `listed`, by flat index, followed by the end of the list.
     starts: Vec<u32>,
     listed: Vec<u32>,
     /// How many racks there are.
@@ -46,14 +46,14 @@ impl Racks {
         Some(Self { members, starts, listed, count: names.len() as u32 })
     }
 
-    /// The racks of a numbered partition.
+    /// The racks of the partition with this flat index.
     pub(super) fn of(&self, number: u32) -> &[u32] {
         let number = number as usize;
         &self.listed[self.starts[number] as usize..self.starts[number + 1] as usize]
     }
 
-    /// Does the member read this partition in its own rack? Who has no rack matches everything; a partition that
-    /// does not exist matches nobody else.
+    /// Whether the partition has a replica in the member's rack. A member without a rack matches every partition, and
+    /// is the only kind that matches a nonexistent one.
     pub(super) fn matches(&self, layout: &Layout, member: u32, own: TopicPartition) -> bool {
         let Some(rack) = self.members[member as usize] else {
             return true;
@@ -61,8 +61,8 @@ impl Racks {
         layout.number(own).is_some_and(|number| self.of(number).contains(&rack))
     }
 
-    /// `AbstractPartitionAssignor.useRackAwareAssignment`: some member shares a rack with some of the partitions,
-    /// and not every one of these has replicas in all racks that any of them has.
+    /// `AbstractPartitionAssignor.useRackAwareAssignment`: true if some member shares a rack with a partition, and the
+    /// partitions do not all have the same set of racks.
     pub(super) fn matter(
         &self,
         members: impl Iterator<Item = u32>,

@@ -1,6 +1,6 @@
-//! Range: the partitions of each topic in runs, members sorted, the first ones with one more where they do not divide.
+//! The range assignor: each member gets a contiguous range of each topic, and the first members get the remainder.
 //!
-//! `RangeAssignor`. Deliberately not here: racks, which come first where they matter.
+//! Follows `RangeAssignor`. When rack-aware assignment applies, `range_racks.rs` is used instead.
 
 use super::layout::Layout;
 use super::racks::Racks;
@@ -8,7 +8,7 @@ use super::{Group, range_racks};
 use crate::check::{Subscribers, static_first};
 use crate::{Assignment, runs};
 
-/// `by_id` are the members, sorted by id.
+/// `by_id` holds the member indices, sorted by id.
 pub(super) fn assign(group: &Group<'_>, layout: &Layout, by_id: &[u32]) -> Assignment {
     let order = static_first(by_id, group.members.iter().map(|member| member.instance_id));
     let sorted = order.iter().map(|member| (*member, group.members[*member as usize].topics));

@@ -1,5 +1,5 @@
-//! Range with racks (KIP-881): partitions go to members in their own racks first, without changing how many each
-//! member gets; topics with equal members and equal counts stay together.
+//! Rack-aware range assignment (KIP-881). Members get partitions in their own rack first, within the usual quotas.
+//! Topics with the same subscribers and partition count stay co-partitioned.
 
 use alloc::collections::BTreeMap;
 use alloc::vec;
@@ -13,7 +13,8 @@ use super::racks::Racks;
 use crate::check::Subscribers;
 use crate::{Assignment, TopicPartition};
 
-/// None if racks change nothing: no member shares a rack with a partition, or all partitions are in all racks.
+/// Returns `None` if racks have no effect: no member shares a rack with a partition, or all partitions are in all
+/// racks.
 pub(super) fn assign(
     group: &Group<'_>,
     layout: &Layout,
@@ -26,7 +27,7 @@ pub(super) fn assign(
         return None;
     }
     let mut assignment = vec![Vec::new(); group.members.len()];
-    // Topics with the same members and the same count of partitions with racks; the order of the sets is no matter.
+    // Group co-partitioned topics by subscribers and partition count. The order of the groups does not matter.
     let mut sets: BTreeMap<(&[u32], u32), Vec<usize>> = BTreeMap::new();
     for (place, state) in states.iter().enumerate() {
         sets.entry((state.members, state.rack_rows)).or_default().push(place);
@@ -45,7 +46,7 @@ pub(super) fn assign(
     Some(assignment)
 }
 
-/// Partition `p` of all the topics goes to the first member that has its rack in every topic and room in every topic.
+/// Assigns partition `p` of all these topics to the first member with a matching rack and spare quota in each.
 fn deal_together(states: &mut [State<'_>], places: &[usize], partitions: u32, assignment: &mut Assignment) {
     let mut open: Vec<usize> = (0..states[places[0]].members.len()).collect();
     for partition in 0..partitions {
@@ -63,7 +64,7 @@ fn deal_together(states: &mut [State<'_>], places: &[usize], partitions: u32, as
     }
 }
 
-/// One topic while it is dealt.
+/// The assignment state of one topic.
 struct State<'a> {
     topic: u32,
     layout: &'a Layout,
@@ -71,14 +72,14 @@ struct State<'a> {
     /// The members that subscribe, sorted.
     members: &'a [u32],
     racks_matter: bool,
-    /// For how many partitions Java knows racks: 0 if no member of the topic has one.
+    /// The number of partitions for which Java has rack data: 0 if no subscriber has a rack.
     rack_rows: u32,
-    /// Partitions that nobody has yet, ascending.
+    /// The unassigned partitions, in ascending order.
     open: Vec<u32>,
-    /// For each place in `members` how many partitions it has.
+    /// The number of partitions assigned to each entry of `members`.
     given: Vec<u32>,
     quota: u32,
-    /// How many members may still have one more.
+    /// The number of members that can still get an extra partition.
     extra: u32,
 }
 
@@ -120,12 +121,12 @@ impl<'a> State<'a> {
         }
     }
 
-    /// Each member takes what is in its rack, up to its room.
+    /// Assigns each member the partitions in its rack, up to its quota.
     fn deal_in_rack(&mut self, assignment: &mut Assignment) {
         self.deal(assignment, Self::matches);
     }
 
-    /// Each member takes what is left, up to its room.
+    /// Assigns the remaining partitions, up to each member's quota.
     fn deal_rest(&mut self, assignment: &mut Assignment) {
         self.deal(assignment, |_, _, _| true);
     }

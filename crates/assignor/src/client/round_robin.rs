@@ -1,20 +1,20 @@
-//! Roundrobin: all partitions of all topics by name, dealt around the circle of the sorted members.
+//! The round-robin assignor: assigns all partitions, in topic name order, to the sorted members in turn.
 //!
-//! `RoundRobinAssignor`. A member that does not subscribe to the topic is passed over and loses its turn.
+//! Follows `RoundRobinAssignor`. A member that does not subscribe to the topic is skipped and loses its turn.
 
 use super::Group;
 use super::layout::Layout;
 use crate::check::{Subscribers, static_first};
 use crate::{Assignment, AssignorError, TopicPartition};
 
-/// `by_id` are the members, sorted by id.
+/// `by_id` holds the member indices, sorted by id.
 pub(super) fn assign(group: &Group<'_>, layout: &Layout, by_id: &[u32]) -> Result<Assignment, AssignorError> {
     if group.members.is_empty() {
         return Err(AssignorError::NoMembersInCircle);
     }
     let order = static_first(by_id, group.members.iter().map(|member| member.instance_id));
     let mut assignment = layout.lists(group.members.len());
-    // Who subscribes, as places in the circle.
+    // Subscribers are identified by their position in the sorted order.
     let places = order.iter().zip(0..).map(|(member, place)| (place, group.members[*member as usize].topics));
     let subscribers = Subscribers::new(group.topics.len(), places);
     let mut turn = 0;

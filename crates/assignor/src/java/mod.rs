@@ -1,7 +1,7 @@
-//! The orders of Java's collections, because assignors walk through hash maps and the order decides who gets what.
+//! The iteration order of Java's collections, on which Kafka's assignments depend.
 //!
-//! Hash codes as Java defines them, text compared as Java compares it, and a hash table that iterates as
-//! `java.util.HashMap` does. Deliberately not here: the tree form of a bucket with more than eight entries.
+//! Provides Java's hash codes and string ordering, and a hash table that iterates like `java.util.HashMap`. Treeified
+//! buckets (more than eight entries) are not modelled.
 
 mod table;
 
@@ -13,19 +13,19 @@ use order::Order;
 pub use partitioner::hash::java::string_hash_code as string_hash;
 pub(crate) use table::{Table, capacity_for, capacity_of_copy};
 
-/// The capacity of a hash map that was made without one.
+/// The default capacity of a `HashMap`.
 pub(crate) const DEFAULT_CAPACITY: usize = 16;
 
 /// `String.compareTo`: UTF-16 units compared as numbers, then the length.
 pub fn compare_strings(one: &str, other: &str) -> Ordering {
     if one.is_ascii() || other.is_ascii() {
-        // An ASCII text meets at most the first unit of a longer character, and both encodings put that one last.
+        // UTF-8 and UTF-16 both sort ASCII before every other character, so byte order is correct here.
         return one.cmp(other);
     }
     one.encode_utf16().cmp(other.encode_utf16())
 }
 
-/// Indices into `texts`, sorted as Java compares texts; equal texts stay in their order.
+/// Indices into `texts`, stably sorted in Java's string order.
 pub(crate) fn sorted(texts: &[&str]) -> Vec<u32> {
     let mut shared = texts.first().map_or(&[][..], |text| text.as_bytes());
     for text in texts {
@@ -34,7 +34,7 @@ pub(crate) fn sorted(texts: &[&str]) -> Vec<u32> {
         }
     }
     let is_ascii = texts.iter().all(|text| text.is_ascii());
-    // Ids often begin alike; the bytes that follow make a number with the place, and numbers compare faster than texts.
+    // Ids often share a prefix. Pack the next four bytes and the index into an integer, which compares faster.
     let key = |text: &str| match text.as_bytes()[shared.len()..] {
         _ if !is_ascii => 0,
         [] => 0,
@@ -53,11 +53,10 @@ pub(crate) fn sorted(texts: &[&str]) -> Vec<u32> {
     order.into_iter().map(|number| number as u32).collect()
 }
 
-/// The order in which a `java.util.HashMap` (or `HashSet`) iterates over `keys` that were put in this order.
+/// The order in which a `java.util.HashMap` (or `HashSet`) iterates over `keys` that were inserted in this order.
 ///
-/// Returns indices into `keys`. The map is made without a capacity; a key that appears twice is listed once.
-/// The leader of a classic group has its members in such a map, and so has the coordinator of a group of the
-/// consumer protocol when it computes a target assignment.
+/// Returns indices into `keys`, listing a duplicate key once. The map has the default capacity. A classic group's
+/// leader keeps its members in such a map, as does the coordinator when it computes a target assignment.
 pub fn hash_map_order(keys: &[&str]) -> Vec<u32> {
     let mut table = Table::with_capacity(DEFAULT_CAPACITY);
     for (index, key) in keys.iter().enumerate() {
@@ -66,14 +65,14 @@ pub fn hash_map_order(keys: &[&str]) -> Vec<u32> {
     table.keys().collect()
 }
 
-/// The order in which a `java.util.HashMap` of partitions iterates over these, each with the name of its topic, put in
-/// this order. Indices into `partitions`; the map is made without a capacity.
+/// The iteration order of a default-capacity `java.util.HashMap` after inserting these pairs of topic name and
+/// partition in order. Returns indices into `partitions`.
 pub fn partition_map_order(partitions: &[(&str, u32)]) -> Vec<u32> {
     let hash = |(topic, partition): &(&str, u32)| topic_partition_hash(string_hash(topic), *partition);
     order_of(partitions.iter().map(hash), DEFAULT_CAPACITY)
 }
 
-/// The order in which a hash map with `capacity` iterates over different keys with these hash codes.
+/// The order in which a hash map with `capacity` iterates over distinct keys with these hash codes.
 pub(crate) fn order_of(hashes: impl ExactSizeIterator<Item = i32>, capacity: usize) -> Vec<u32> {
     let mut table = Table::with_capacity(capacity);
     table.reserve(hashes.len());
@@ -99,7 +98,7 @@ mod tests {
         assert_eq!(string_hash(""), 0);
         assert_eq!(string_hash("abc"), 96_354);
         assert_eq!(string_hash("polygenelubricants"), i32::MIN);
-        // One character outside the basic plane is two units.
+        // A character outside the Basic Multilingual Plane is two UTF-16 code units.
         assert_eq!(string_hash("\u{1F600}"), 0xD83D * 31 + 0xDE00);
     }
 
@@ -134,7 +133,7 @@ mod tests {
     #[test]
     fn short_names_iterate_by_their_hash() {
         assert_eq!(hash_map_order(&["c", "a", "b", "a"]), [1, 2, 0]);
-        // "Aa" and "BB" have one hash code: the first put comes first.
+        // "Aa" and "BB" have the same hash code, so they keep their insertion order.
         assert_eq!(hash_map_order(&["BB", "Aa"]), [0, 1]);
     }
 }

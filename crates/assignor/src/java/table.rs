@@ -1,24 +1,24 @@
-//! A hash table that iterates in the order of `java.util.HashMap`: by bucket, inside a bucket as put.
+//! A hash table that iterates in the order of `java.util.HashMap`: by bucket, then by insertion.
 //!
-//! It holds keys only; whoever needs values keeps them beside, under the number of the entry.
+//! It stores only keys. Callers keep values in a separate list, indexed by entry number.
 
 use alloc::vec;
 use alloc::vec::Vec;
 
 /// No entry.
 const NONE: u32 = u32::MAX;
-/// A bucket of so many entries makes a small table grow.
+/// A bucket with this many entries makes a small table resize.
 const CROWDED: usize = 9;
-/// A table of at least so many buckets turns a crowded bucket into a tree instead, which is not modelled.
+/// A table with at least this many buckets treeifies the bucket instead, which is not modelled.
 const TREES_FROM: usize = 64;
 
-/// `AssignorHelpers.newHashMap`: the capacity that is asked for when so many entries are expected.
+/// `AssignorHelpers.newHashMap`: the initial capacity for an expected number of entries.
 pub(crate) fn capacity_for(entries: usize) -> usize {
     // Java computes it in 32-bit floats.
     ((entries + 1) as f32 / 0.75 + 1.0) as usize
 }
 
-/// `new HashSet<>(collection)`: the capacity for a copy of so many entries.
+/// `new HashSet<>(collection)`: the capacity for a copy of this many entries.
 pub(crate) fn capacity_of_copy(entries: usize) -> usize {
     (((entries as f32 / 0.75) as usize) + 1).max(super::DEFAULT_CAPACITY)
 }
@@ -33,7 +33,7 @@ struct Entry<K> {
 /// The keys of a hash map or hash set.
 #[derive(Clone, Debug)]
 pub(crate) struct Table<K> {
-    /// First entry of each bucket; none before the first key.
+    /// The first entry of each bucket. Empty until the first insertion.
     heads: Vec<u32>,
     entries: Vec<Entry<K>>,
     len: usize,
@@ -46,11 +46,11 @@ impl<K: Copy + PartialEq> Table<K> {
         Self { heads: Vec::new(), entries: Vec::new(), len: 0, capacity: capacity.max(1).next_power_of_two() }
     }
 
-    /// Makes room for so many different keys. They iterate as in a table that grows with them, as long as it has
-    /// nothing yet: `insert` alone never changes an order by growing.
+    /// Reserves capacity for this many distinct keys in an empty table. If only `insert` is used, the iteration order
+    /// is the same as if the table had grown incrementally.
     pub(crate) fn reserve(&mut self, keys: usize) {
         self.entries.reserve_exact(keys);
-        // A smaller one grows not only by the number of its keys.
+        // Smaller tables also resize on collisions, so their final capacity is not known in advance.
         if keys > TREES_FROM / 8 * 3 {
             while keys > self.threshold() {
                 self.capacity *= 2;
@@ -66,12 +66,12 @@ impl<K: Copy + PartialEq> Table<K> {
         self.len == 0
     }
 
-    /// Puts a key; the number of its entry, and whether the key is new.
+    /// Inserts a key. Returns its entry number and whether it is new.
     pub(crate) fn insert(&mut self, hash: i32, key: K) -> (u32, bool) {
         self.insert_by(hash, key, |known| known == key)
     }
 
-    /// The same where equal keys are told by `is_same`; it is asked only about keys with the same hash code.
+    /// Like `insert`, but compares keys with `is_same`, which is called only for keys with the same hash code.
     pub(crate) fn insert_by(&mut self, hash: i32, key: K, is_same: impl Fn(K) -> bool) -> (u32, bool) {
         if self.heads.is_empty() {
             self.heads = vec![NONE; self.capacity];
@@ -102,8 +102,8 @@ impl<K: Copy + PartialEq> Table<K> {
         (number, true)
     }
 
-    /// As `computeIfAbsent`: a new key goes to the front of its bucket, and the table grows one call later, when it
-    /// is looked into again. The number of the entry, and whether the key is new.
+    /// Inserts like `computeIfAbsent`: a new key goes to the front of its bucket, and resizing is deferred to the next
+    /// call. Returns the entry number and whether the key is new.
     pub(crate) fn compute(&mut self, hash: i32, key: K) -> (u32, bool) {
         if self.heads.is_empty() {
             self.heads = vec![NONE; self.capacity];
@@ -139,7 +139,7 @@ impl<K: Copy + PartialEq> Table<K> {
         self.capacity / 4 * 3 + self.capacity % 4 * 3 / 4
     }
 
-    /// Takes a key out; whether it was there.
+    /// Removes a key and returns whether it was present.
     pub(crate) fn remove(&mut self, hash: i32, key: K) -> bool {
         if self.heads.is_empty() {
             return false;
@@ -187,7 +187,7 @@ impl<K: Copy + PartialEq> Table<K> {
         hash as usize & (self.capacity - 1)
     }
 
-    /// Doubles the buckets; what shared a bucket keeps its order.
+    /// Doubles the number of buckets, preserving the relative order within each.
     fn grow(&mut self) {
         let old = core::mem::take(&mut self.heads);
         self.capacity *= 2;
@@ -233,7 +233,7 @@ mod tests {
     fn small_numbers_iterate_by_bucket() {
         assert_eq!(numbers(16, [17, 3, 16, 0]), [16, 0, 17, 3]);
         assert_eq!(numbers(16, 0..13), (0..13).collect::<Vec<_>>());
-        // The thirteenth makes 32 buckets of 16, and 17 is behind 12 then.
+        // The 13th key resizes the table from 16 to 32 buckets, which moves 17 to the end.
         assert_eq!(numbers(16, (0..12).chain([17])), (0..12).chain([17]).collect::<Vec<_>>());
     }
 

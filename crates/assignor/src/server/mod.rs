@@ -1,7 +1,7 @@
 //! The assignors that the coordinator runs for a group of the consumer protocol (KIP-848): uniform and range.
 //!
-//! `org.apache.kafka.coordinator.group.assignor.{Uniform,Range}Assignor`. None of them looks at racks.
-//! Deliberately not here: when a target assignment is computed, and how members get to it.
+//! `org.apache.kafka.coordinator.group.assignor.{Uniform,Range}Assignor`. Neither is rack-aware. Triggering an
+//! assignment and reconciling members are out of scope.
 
 mod range;
 mod spec;
@@ -16,55 +16,55 @@ use crate::{Assignment, AssignorError, InputProblem, TopicPartition, Uuid};
 
 pub(crate) use spec::Spec;
 
-/// A topic as the coordinator's metadata has it.
+/// A topic in the coordinator's metadata.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Topic<'a> {
-    /// Its name; the order of a hash set of names decides between ids that share a bucket.
+    /// The topic's name. The hash set order of names breaks ties between ids in the same bucket.
     pub name: &'a str,
-    /// Its id.
+    /// The topic id.
     pub id: Uuid,
-    /// How many partitions it has; none if the metadata does not know it.
+    /// The partition count, or `None` if the topic is not in the metadata.
     pub partitions: Option<u32>,
-    /// Share groups: the partitions that may be assigned; none for all of them.
+    /// For share groups, the partitions that may be assigned. `None` means all of them.
     pub assignable: Option<&'a [u32]>,
 }
 
-/// A member with its subscription and its present target assignment.
+/// A member with its subscription and its current target assignment.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Member<'a> {
     /// The member id, unique in the group.
     pub id: &'a str,
     /// `group.instance.id` of a static member.
     pub instance_id: Option<&'a str>,
-    /// The topics that it subscribes to, resolved: places in [`Group::topics`].
+    /// The resolved subscription, as indices into [`Group::topics`].
     pub topics: &'a [u32],
-    /// Its target assignment until now.
+    /// The member's previous target assignment.
     pub previous: &'a [TopicPartition],
 }
 
-/// What the coordinator knows.
+/// The coordinator's input to an assignor.
 #[derive(Clone, Copy, Debug)]
 pub struct Group<'a> {
-    /// Every topic that a member names, subscribed or previous, in any order.
+    /// Every topic in a member's subscription or previous assignment, in any order.
     pub topics: &'a [Topic<'a>],
-    /// The members in the order of the map that the coordinator hands over; for a real one that is
-    /// [`crate::java::hash_map_order`] of their ids. Range sorts them, so for it any order will do.
+    /// The members in the iteration order of the coordinator's map. In Kafka, that is the
+    /// [`crate::java::hash_map_order`] of their ids. Range sorts them, so it accepts any order.
     pub members: &'a [Member<'a>],
 }
 
 /// An assignor that runs in the coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Assignor {
-    /// Balanced, and members keep what they had. The default.
+    /// Balances the assignment while preserving as much of the previous one as possible. This is the default.
     Uniform,
-    /// Topic by topic, each member a run of neighbours; nothing is kept on purpose.
+    /// Gives each member a contiguous range of each topic's partitions, ignoring the previous assignment.
     Range,
-    /// Uniform as Kafka 4.0.0 had it: of new members the first get what does not divide. No other version runs it.
+    /// The uniform assignor of Kafka 4.0.0 only, which gives the remainder to the first new members.
     Uniform400,
 }
 
 impl Assignor {
-    /// Those of 4.3.1, in the order of `group.consumer.assignors`: the first is the default.
+    /// The assignors of Kafka 4.3.1, in the order of `group.consumer.assignors`: the first is the default.
     pub const ALL: [Self; 2] = [Self::Uniform, Self::Range];
 
     /// The name in `group.remote.assignor`.
@@ -75,15 +75,15 @@ impl Assignor {
         }
     }
 
-    /// The assignor of that name.
+    /// Looks up an assignor by name.
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|assignor| assignor.name() == name)
     }
 
-    /// The target assignment: for each member of `group.members` its partitions, ascending by topic and partition.
+    /// Computes the target assignment: one list per entry of `group.members`, sorted by topic and partition.
     ///
     /// # Errors
-    /// What Kafka's assignor throws, and inputs that contradict themselves.
+    /// Returns an error if Kafka's assignor would throw, or if the input is inconsistent.
     pub fn assign(self, group: &Group<'_>) -> Result<Assignment, AssignorError> {
         let mut assignment = self.deal(group)?;
         for list in &mut assignment {
@@ -93,11 +93,11 @@ impl Assignor {
         Ok(assignment)
     }
 
-    /// The same, with a member's topics in the order in which Kafka's map came by them. Where two topics fall into one
-    /// bucket of that map, the next assignment depends on it: so this is what `previous` has to be then.
+    /// Like [`Assignor::assign`], but orders each member's topics as they were inserted into Kafka's map. Pass this
+    /// result as `previous`, because the next assignment depends on that order when two topics share a bucket.
     ///
     /// # Errors
-    /// As [`Assignor::assign`].
+    /// See [`Assignor::assign`].
     pub fn deal(self, group: &Group<'_>) -> Result<Assignment, AssignorError> {
         let sorted = group.check()?;
         if group.members.is_empty() {

@@ -1,4 +1,4 @@
-//! Range on the coordinator: as on the client, without racks, and an unknown topic is an error.
+//! The server-side range assignor. Unlike the client's, it ignores racks and fails on an unknown topic.
 //!
 //! `RangeAssignor` of the coordinator.
 
@@ -9,7 +9,7 @@ use super::Spec;
 use crate::check::{Subscribers, static_first};
 use crate::{Assignment, AssignorError, runs};
 
-/// `by_id` are the members, sorted by id.
+/// `by_id` holds the member indices, sorted by id.
 pub(super) fn assign(spec: &Spec<'_>, by_id: &[u32]) -> Result<Assignment, AssignorError> {
     let members = spec.group.members;
     let order = static_first(by_id, members.iter().map(|member| member.instance_id));

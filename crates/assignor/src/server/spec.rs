@@ -7,7 +7,7 @@ use super::{Group, Topic};
 use crate::java::{DEFAULT_CAPACITY, Table, order_of, string_hash};
 use crate::{AssignorError, TopicPartition};
 
-/// A group with what several steps ask for.
+/// A group, with precomputed values that several steps need.
 pub(crate) struct Spec<'a> {
     pub group: &'a Group<'a>,
     /// All members subscribe to the same topics.
@@ -17,7 +17,7 @@ pub(crate) struct Spec<'a> {
 }
 
 impl<'a> Spec<'a> {
-    /// The group has at least one member.
+    /// The group must have at least one member.
     pub(crate) fn new(group: &'a Group<'a>) -> Self {
         let hashes = group.topics.iter().map(|topic| topic.id.hash()).collect();
         let first = group.members.first().map_or(&[][..], |member| member.topics);
@@ -64,13 +64,14 @@ impl<'a> Spec<'a> {
         self.ids(by_name, DEFAULT_CAPACITY)
     }
 
-    /// Topics in the order of a hash set of ids with `capacity` that they are put into in this order.
+    /// The iteration order of a hash set with `capacity` after inserting these topics' ids in order.
     pub(crate) fn ids(&self, topics: Vec<u32>, capacity: usize) -> Vec<u32> {
         let order = order_of(topics.iter().map(|topic| self.hashes[*topic as usize]), capacity);
         order.into_iter().map(|place| topics[place as usize]).collect()
     }
 
-    /// Calls `visit` for each member with its topics in the order of its hash set; neighbours with one list share it.
+    /// Calls `visit` with each member's topics in hash set order. Consecutive members that share a slice reuse the
+    /// order.
     pub(crate) fn each_subscription(
         &self,
         mut visit: impl FnMut(u32, &[u32]) -> Result<(), AssignorError>,
@@ -114,9 +115,9 @@ impl<'a> Spec<'a> {
     }
 }
 
-/// Numbers in the order of a Java hash set that they are put into in this order; one that is there twice comes once.
+/// The iteration order of a Java hash set after inserting these numbers in order. Duplicates are dropped.
 fn set_order(numbers: Vec<u32>) -> Vec<u32> {
-    // Ascending ones below the number of buckets have a bucket each.
+    // Ascending numbers below the bucket count each get their own bucket, so their order is unchanged.
     let is_ascending = numbers.windows(2).all(|pair| pair[0] < pair[1]);
     let buckets = (numbers.len() as u32).max(DEFAULT_CAPACITY as u32);
     if is_ascending && numbers.last().is_none_or(|last| *last < buckets) {
@@ -129,7 +130,7 @@ fn set_order(numbers: Vec<u32>) -> Vec<u32> {
     table.keys().collect()
 }
 
-/// Partitions of all topics numbered in a row.
+/// A flat index over the partitions of all topics.
 pub(crate) struct Numbers {
     starts: Vec<u32>,
 }

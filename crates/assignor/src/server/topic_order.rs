@@ -1,6 +1,6 @@
 //! The order of topics in the map of a member's partitions.
 //!
-//! Only the order of topics in one bucket is Java's; where buckets are is not known here.
+//! Only the relative order of topics within a bucket matches Java. Bucket positions are not tracked.
 
 use alloc::collections::BTreeMap;
 
@@ -8,20 +8,20 @@ use order::Order;
 
 use crate::TopicPartition;
 
-/// Topics by the order in which they came into a map.
+/// The insertion order of topics in a map.
 #[derive(Clone, Default)]
 pub(super) struct TopicOrder {
     ranks: BTreeMap<u32, i64>,
 }
 
 impl TopicOrder {
-    /// A topic of the map that was copied: `put` puts it last.
+    /// Adds a topic copied from the previous assignment. `put` appends it.
     pub fn put(&mut self, topic: u32) {
         let last = self.ranks.len() as i64;
         self.ranks.entry(topic).or_insert(last);
     }
 
-    /// A topic that the member gets a partition of: `computeIfAbsent` puts a new one first.
+    /// Adds the topic of a newly assigned partition. `computeIfAbsent` prepends it if it is new.
     pub fn compute(&mut self, topic: u32) {
         let first = -(self.ranks.len() as i64) - 1;
         self.ranks.entry(topic).or_insert(first);

@@ -1,6 +1,7 @@
-//! Uniform for members with equal subscriptions: each keeps up to its share, the rest fills up who has room.
+//! Uniform assignment for identical subscriptions: members keep up to their quota, and unfilled members get the rest.
 //!
-//! `UniformHomogeneousAssignmentBuilder`; since 4.0.1 a member gives its extra partition back while others can take it.
+//! Follows `UniformHomogeneousAssignmentBuilder`. Since 4.0.1, an unfilled member leaves its extra partition to later
+//! members if they can take it.
 
 use alloc::vec;
 use alloc::vec::Vec;
@@ -11,12 +12,12 @@ use super::topic_order::TopicOrder;
 use crate::java::capacity_of_copy;
 use crate::{Assignment, AssignorError, TopicPartition};
 
-/// What a member does with its extra partition if it had fewer before.
+/// Whether an unfilled member is assigned one of the extra partitions.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Extra {
-    /// It stays, so the first members get one more.
+    /// Always, so the first members get the extra partitions.
     Kept,
-    /// It goes back while there are enough members behind to take it.
+    /// Only if too few later members remain to take them.
     GivenBack,
 }
 
@@ -72,13 +73,13 @@ pub(super) fn assign(spec: &Spec<'_>, extra: Extra) -> Result<Assignment, Assign
 /// How many partitions each member gets.
 struct Shares {
     quota: u32,
-    /// How many members still get one more.
+    /// The number of members that can still get an extra partition.
     extra: u32,
     is_given_back: bool,
 }
 
 impl Shares {
-    /// What a member keeps, and how much room it has; what is above its share goes to `open`.
+    /// Returns a member's retained partitions and remaining quota. Partitions above its quota are added to `open`.
     fn keep(
         &mut self,
         spec: &Spec<'_>,

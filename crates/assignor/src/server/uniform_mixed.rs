@@ -1,4 +1,4 @@
-//! Uniform for members with different subscriptions: keep, fill up the least loaded, then move topic by topic.
+//! Uniform assignment for differing subscriptions: retains partitions, fills the least loaded, then balances by topic.
 //!
 //! `UniformHeterogeneousAssignmentBuilder`.
 
@@ -13,9 +13,9 @@ use super::spec::Numbers;
 use super::topic_order::TopicOrder;
 use crate::{Assignment, AssignorError, TopicPartition};
 
-/// Nobody.
+/// The member index that means "no owner".
 const NOBODY: u32 = u32::MAX;
-/// How often all topics are balanced at most.
+/// The maximum number of balancing passes over all topics.
 const ROUNDS: u32 = 16;
 
 pub(super) fn assign(spec: &Spec<'_>) -> Result<Assignment, AssignorError> {
@@ -50,15 +50,15 @@ pub(super) fn assign(spec: &Spec<'_>) -> Result<Assignment, AssignorError> {
 
 struct Builder<'a> {
     spec: &'a Spec<'a>,
-    /// For each topic the members that subscribe to it, in the order of the input.
+    /// The subscribers of each topic, in input order.
     subscribers: Vec<Vec<u32>>,
     numbers: Numbers,
-    /// For each numbered partition who has it.
+    /// The owner of each partition, by flat index.
     owners: Vec<u32>,
-    /// How many partitions each member counts.
+    /// The assignment size of each member.
     sizes: Vec<u32>,
     assignment: Assignment,
-    /// For each member the order of its topics.
+    /// The topic order of each member.
     orders: Vec<TopicOrder>,
 }
 
@@ -71,7 +71,7 @@ impl Builder<'_> {
         self.numbers.of(TopicPartition::new(topic, 0)).unwrap_or(0)
     }
 
-    /// Partitions a subscriber, descending; then subscribers; then the id.
+    /// Orders topics by partitions per subscriber (descending), then by subscriber count, then by id.
     fn compare_topics(&self, one: u32, other: u32) -> Ordering {
         let subscribers = |topic: u32| self.subscribers[topic as usize].len();
         // Java divides doubles.
@@ -81,7 +81,7 @@ impl Builder<'_> {
         share(other).total_cmp(&share(one)).then_with(by_subscribers).then_with(by_id)
     }
 
-    /// Members keep what they had of topics that they still subscribe to.
+    /// Retains each member's partitions of the topics that it still subscribes to.
     fn keep(&mut self) -> Result<(), AssignorError> {
         let mut subscribed = vec![NOBODY; self.spec.group.topics.len()];
         for (member, of_member) in self.spec.group.members.iter().enumerate() {
@@ -108,7 +108,7 @@ impl Builder<'_> {
         Ok(())
     }
 
-    /// The first partition that does not exist, in the order in which Java meets a member's previous ones.
+    /// The error for the first nonexistent partition of a member's previous assignment, in Java's iteration order.
     fn out_of_bounds(&self, member: u32, subscribed: &[u32]) -> AssignorError {
         let previous =
             self.spec.previous(member).into_iter().filter(|(topic, _)| subscribed[*topic as usize] == member);
@@ -120,7 +120,7 @@ impl Builder<'_> {
         AssignorError::PartitionOutOfBounds { partition, partitions }
     }
 
-    /// Gives what nobody has to the least loaded subscribers.
+    /// Assigns unassigned partitions to the least loaded subscribers.
     fn deal(&mut self, topics: &[u32]) {
         for &topic in topics {
             let start = self.start(topic);
@@ -172,7 +172,7 @@ impl Builder<'_> {
         }
     }
 
-    /// Moves partitions from the most loaded to the least loaded subscribers; whether any moved.
+    /// Moves partitions from the most loaded to the least loaded subscribers. Returns whether any moved.
     fn balance_topic(&mut self, topic: u32) -> bool {
         let subscribers = self.subscribers[topic as usize].iter().map(|member| self.sizes[*member as usize]);
         if subscribers.clone().max().unwrap_or(0) - subscribers.min().unwrap_or(0) <= 1 {
@@ -180,7 +180,7 @@ impl Builder<'_> {
         }
         let mut balancer = self.balancer(topic);
         let start = self.start(topic);
-        // For each subscriber its partitions of the topic, ascending; it gives its last one first.
+        // Each subscriber's partitions of this topic, in ascending order. The highest is moved first.
         let mut held: Vec<Vec<u32>> = vec![Vec::new(); self.subscribers[topic as usize].len()];
         for partition in 0..self.partitions(topic) {
             if let Some(place) = self.place(topic, self.owners[start + partition as usize]) {
@@ -212,14 +212,14 @@ impl Builder<'_> {
         }
     }
 
-    /// The place of a member among the subscribers of a topic.
+    /// The index of a member among the subscribers of a topic.
     fn place(&self, topic: u32, member: u32) -> Option<usize> {
         self.subscribers[topic as usize].binary_search(&member).ok()
     }
 }
 
-/// The subscribers of a topic by load: a range of the least loaded that grows upward, and one of the most loaded
-/// that grows downward. Sizes are the present ones, read where a range grows.
+/// The subscribers of a topic by load: a range of the least loaded that grows upward, and one of the most loaded that
+/// grows downward. Current sizes are read whenever a range grows.
 struct Balancer {
     members: Vec<u32>,
     least_end: usize,
@@ -228,7 +228,7 @@ struct Balancer {
     most_start: usize,
     most_end: usize,
     most_size: i64,
-    /// One more than the place of the next member to give something up.
+    /// One past the index of the next member to lose a partition.
     most_next: usize,
 }
 
@@ -267,7 +267,7 @@ impl Balancer {
         self.members[self.least_next - 1]
     }
 
-    /// The member that gives the next partition up; none if nobody is left.
+    /// The member that loses the next partition, if any remains.
     fn most_loaded(&mut self, sizes: &[u32]) -> Option<u32> {
         if self.most_next <= self.most_start {
             if self.most_end <= self.most_start && self.most_start > 0 {
@@ -284,7 +284,7 @@ impl Balancer {
         Some(self.members[self.most_next])
     }
 
-    /// The member that was just asked has nothing to give: takes it out of the range.
+    /// Excludes the member that `most_loaded` just returned, because it has no partition left to move.
     fn exclude_most_loaded(&mut self) {
         self.most_end -= 1;
         self.members.swap(self.most_next, self.most_end);

@@ -1,6 +1,7 @@
-//! Simple for members with different subscriptions: topic by topic, each as if it were alone.
+//! The simple assignor for differing subscriptions, which assigns each topic independently.
 //!
-//! `SimpleHeterogeneousAssignmentBuilder`. What a member had of a topic that nobody subscribes to any more stays.
+//! `SimpleHeterogeneousAssignmentBuilder`. Members retain their partitions of topics that no longer have any
+//! subscriber.
 
 use alloc::collections::BTreeSet;
 use alloc::vec;
@@ -39,7 +40,7 @@ pub(super) fn assign(spec: &Spec<'_>) -> Result<Assignment, AssignorError> {
     Ok(sets.into_assignment())
 }
 
-/// One topic while it is dealt.
+/// The assignment state of one topic.
 struct Dealer<'a> {
     topic: u32,
     subscribers: &'a [u32],
@@ -85,7 +86,7 @@ impl<'a> Dealer<'a> {
         })
     }
 
-    /// Takes what is too much from members, and then members from partitions that too many share.
+    /// Revokes partitions from overfilled members, then removes members from overshared partitions.
     fn revoke(&self, book: &mut Book<u32>, sets: &mut Sets) {
         let mut remove = |book: &mut Book<u32>, partition: u32, member: u32| {
             book.remove(partition, member);

@@ -14,11 +14,11 @@ use crate::{Assignment, AssignorError};
 /// The name of the assignor in `group.share.assignors`.
 pub const SIMPLE: &str = "simple";
 
-/// The target assignment of a share group: for each member of `group.members` its partitions, ascending by topic and
-/// partition. Shared partitions are in several lists.
+/// Computes a share group's target assignment: one list per entry of `group.members`, sorted by topic and partition. A
+/// shared partition appears in several lists.
 ///
 /// # Errors
-/// What Kafka's assignor throws, and inputs that contradict themselves.
+/// Returns an error if Kafka's assignor would throw, or if the input is inconsistent.
 pub fn assign(group: &Group<'_>) -> Result<Assignment, AssignorError> {
     group.check()?;
     if group.members.is_empty() {

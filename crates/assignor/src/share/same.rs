@@ -1,4 +1,4 @@
-//! Simple for members with equal subscriptions: all partitions of all topics at once.
+//! The simple assignor for identical subscriptions, which assigns the partitions of all topics together.
 //!
 //! `SimpleHomogeneousAssignmentBuilder`.
 
@@ -89,7 +89,7 @@ fn targets(spec: &Spec<'_>, subscribed: &[u32]) -> Result<Vec<TopicPartition>, A
     Ok(targets)
 }
 
-/// Takes partitions from members where too many share them.
+/// Revokes partitions that are shared by too many members.
 fn revoke_overshared(book: &mut Book<Key>, sharing: u32, sets: &mut Sets, unfilled: &mut BTreeSet<u32>) {
     let entries: Vec<u32> = book.by_partition.numbers().collect();
     for entry in entries {

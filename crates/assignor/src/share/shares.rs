@@ -1,4 +1,4 @@
-//! How often a partition is shared, how many each member gets, and what both builders keep book of.
+//! The sharing targets and the assignment index that both builders of the simple assignor use.
 
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
@@ -6,12 +6,12 @@ use alloc::vec::Vec;
 use crate::java::{DEFAULT_CAPACITY, Table, capacity_for};
 use crate::{Assignment, AssignorError, TopicPartition};
 
-/// How many members each partition shall have.
+/// The desired number of members per partition.
 pub(super) fn desired_sharing(members: u32, partitions: u32) -> u32 {
     if partitions == 0 { 0 } else { members.div_ceil(partitions) }
 }
 
-/// How many partitions the member at a place among `members` shall have. Java computes it in doubles.
+/// The desired number of partitions for the member at this index. Java computes it in doubles.
 pub(super) fn desired_count(place: u32, members: u32, partitions: u32) -> u32 {
     let all = desired_sharing(members, partitions).wrapping_mul(partitions) as i32;
     let each = f64::from(all) / f64::from(members);
@@ -25,12 +25,12 @@ fn ceil(number: f64) -> i32 {
     if f64::from(whole) < number { whole.wrapping_add(1) } else { whole }
 }
 
-/// Members by partition and partitions by member, as far as they are settled. `K` names a partition, with its hash.
+/// The assignment so far, indexed by partition and by member. `K` identifies a partition.
 pub(super) struct Book<K> {
     pub by_partition: Table<K>,
     /// The members of each entry of `by_partition`.
     pub members: Vec<Table<u32>>,
-    /// Members that have anything, in the order of Java's map.
+    /// Members that have been assigned partitions, in the order of Java's map.
     pub by_member: Table<u32>,
     /// The partitions of each entry of `by_member`.
     pub partitions: Vec<Table<K>>,
@@ -48,7 +48,7 @@ impl<K: Copy + PartialEq> Book<K> {
         }
     }
 
-    /// The entry of a partition; a new one has room for `members`.
+    /// Gets or creates a partition's entry. A new entry's member set has the given `capacity`.
     pub(super) fn partition(&mut self, key: K, capacity: usize) -> usize {
         let (entry, is_new) = self.by_partition.compute((self.hash)(key), key);
         if is_new {
@@ -57,7 +57,7 @@ impl<K: Copy + PartialEq> Book<K> {
         entry as usize
     }
 
-    /// The entry of a member.
+    /// Gets or creates a member's entry.
     fn member(&mut self, member: u32) -> usize {
         let (entry, is_new) = self.by_member.compute(member as i32, member);
         if is_new {
@@ -66,20 +66,20 @@ impl<K: Copy + PartialEq> Book<K> {
         entry as usize
     }
 
-    /// The member has the partition.
+    /// Assigns a partition to a member.
     pub(super) fn add(&mut self, key: K, member: u32) {
         let entry = self.partition(key, DEFAULT_CAPACITY);
         self.members[entry].insert(member as i32, member);
         self.add_to_member(key, member);
     }
 
-    /// The same in the member's set only.
+    /// Like `add`, but updates only the member's set.
     pub(super) fn add_to_member(&mut self, key: K, member: u32) {
         let entry = self.member(member);
         self.partitions[entry].insert((self.hash)(key), key);
     }
 
-    /// The member has it no more.
+    /// Revokes a partition from a member.
     pub(super) fn remove(&mut self, key: K, member: u32) {
         if let Some(entry) = self.by_partition.find((self.hash)(key), key) {
             self.members[entry as usize].remove(member as i32, member);
@@ -89,7 +89,7 @@ impl<K: Copy + PartialEq> Book<K> {
         }
     }
 
-    /// What the member has, in the order of Java's set.
+    /// The member's partitions, in the order of Java's set.
     pub(super) fn of(&self, member: u32) -> Vec<K> {
         let entry = self.by_member.find(member as i32, member);
         entry.map_or_else(Vec::new, |entry| self.partitions[entry as usize].keys().collect())
@@ -102,7 +102,7 @@ impl<K: Copy + PartialEq> Book<K> {
     }
 }
 
-/// The sets of the result, one a member.
+/// The resulting partition set of each member.
 pub(super) struct Sets {
     pub of: Vec<BTreeSet<TopicPartition>>,
 }
@@ -113,12 +113,12 @@ impl Sets {
     }
 }
 
-/// Gives partitions that too few members share to members with room, around a circle.
+/// Assigns undershared partitions to unfilled members, round-robin.
 ///
-/// `take` puts the partition of an entry into a member's set; it says whether the member has enough now.
+/// `take` adds a partition to a member's set and returns whether the member is now full.
 ///
 /// # Errors
-/// When a partition wants a member and nobody has room; Java then asks an iterator for more than it has.
+/// Fails if a partition needs a member but all are full. Java then reads past the end of an iterator.
 pub(super) fn fill<K: Copy + PartialEq>(
     book: &mut Book<K>,
     sharing: u32,

@@ -1,4 +1,4 @@
-//! Inputs at the edge: nobody, nothing, unknown topics, conflicting claims, and what is wrong in an input.
+//! Edge cases: empty groups and subscriptions, unknown topics, conflicting claims and invalid input.
 
 use crate::support::{Group, id};
 use assignor::client::Assignor;
@@ -45,7 +45,7 @@ fn members_without_a_subscription_and_topics_without_metadata() {
     for assignor in Assignor::ALL {
         check(assignor, &group, "A: o-0 o-1; B: ");
     }
-    // Java takes an empty subscription for equal as long as no other one was seen.
+    // Java treats an empty subscription as equal until it has seen a non-empty one.
     group.members.swap(0, 1);
     check(Assignor::Range, &group, "B: ; A: o-0 o-1");
     check(Assignor::Sticky, &group, "B: o-1; A: o-0");
@@ -87,7 +87,7 @@ fn static_members_come_first_by_instance_id() {
     check(Assignor::RoundRobin, &group, "a: o-2; b: o-1; c: o-3; d: o-0");
     let on_server = group.server(|group| server::Assignor::Range.assign(group)).unwrap();
     assert_eq!(group.text(&on_server), "a: o-2; b: o-1; c: o-3; d: o-0");
-    // The sticky ones sort by member id only.
+    // The sticky assignors sort by member id only.
     check(Assignor::Sticky, &group, "a: o-0; b: o-1; c: o-2; d: o-3");
 }
 
@@ -99,7 +99,7 @@ fn of_two_claims_the_newer_generation_wins_and_a_tie_loses_both() {
     for (generations, sticky, cooperative) in [
         ([5, 4], "A: o-0 o-1; B: o-2 o-3", "A: o-0 o-1; B: o-2 o-3"),
         ([4, 5], "A: o-0 o-3; B: o-1 o-2", "A: o-0 o-3; B: o-1 o-2"),
-        // Nobody keeps partition 1, and the cooperative one gives it to nobody yet.
+        // Neither member retains partition 1, and the cooperative assignor leaves it unassigned in this round.
         ([5, 5], "A: o-0 o-1; B: o-2 o-3", "A: o-0; B: o-2 o-3"),
     ] {
         group.members.iter_mut().zip(generations).for_each(|(member, generation)| member.generation = generation);
@@ -152,13 +152,13 @@ fn racks_count_only_where_they_tell_partitions_apart() {
     group.topics[0].racks = racks(&[&["west"], &["west"], &["east"], &["east"]]);
     check(Assignor::Range, &group, "A: o-2 o-3; B: o-0 o-1");
     check(Assignor::Sticky, &group, "A: o-2 o-3; B: o-0 o-1");
-    // Every partition is everywhere, or nobody is where the partitions are.
+    // Racks have no effect if every partition is in every rack, or if no member shares a rack with a partition.
     group.topics[0].racks = racks(&[&["west", "east"][..]; 4]);
     check(Assignor::Range, &group, "A: o-0 o-1; B: o-2 o-3");
     group.topics[0].racks = racks(&[&["north"], &["north"], &["south"], &["south"]]);
     check(Assignor::Range, &group, "A: o-0 o-1; B: o-2 o-3");
     check(Assignor::Sticky, &group, "A: o-0 o-2; B: o-1 o-3");
-    // An empty rack is none.
+    // An empty string means no rack.
     group.members[1].rack = Some(String::new());
     group.topics[0].racks = racks(&[&["west"], &["west"], &["east"], &["east"]]);
     check(Assignor::Range, &group, "A: o-2 o-3; B: o-0 o-1");
@@ -222,7 +222,7 @@ fn of_topics_in_one_bucket_the_newest_comes_first() {
     };
     let all = deal(&[member(alone, &[])]).remove(0);
     assert_eq!(all[0], own(1, 0), "{all:?}");
-    // Of its four it keeps what comes first.
+    // The member keeps the first four partitions in map order.
     let both = deal(&[member(shared, &[]), member(alone, &all)]);
     assert_eq!(both[1], [own(1, 0), own(1, 1), own(1, 2), own(0, 0)]);
 }

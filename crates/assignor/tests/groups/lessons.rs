@@ -1,4 +1,4 @@
-//! The assignors on a few partitions, with the numbers that the lessons show, and the worked examples of the sources.
+//! Small assignments from the lessons and from the worked examples in Kafka's sources.
 
 use crate::support::{Group, moves};
 use assignor::client::Assignor;
@@ -46,7 +46,7 @@ fn story(assign: impl Fn(&Group) -> Assignment, waits: bool) -> (String, [usize;
     for (step, ids) in [&["A"][..], &["A", "B"], &["A", "B", "C"], &["A", "C"]].into_iter().enumerate() {
         let mut group = Group::new(&[("o", 6)], ids);
         let mut known = before.clone();
-        // A cooperative member gives up first; the next rebalance hands over.
+        // A cooperative rebalance revokes first and assigns in a second round.
         for round in 0..=i32::from(waits) {
             for member in &mut group.members {
                 let place = known.0.iter().position(|id| *id == member.id);

@@ -1,7 +1,6 @@
-//! librdkafka's cooperative-sticky where it differs from Java's: who gives what away, and who gets what is left.
+//! Tests of where librdkafka's cooperative-sticky assignor differs from Java's.
 //!
-//! The groups are those of recordings of librdkafka 2.16.0. Deliberately not here: range and roundrobin, which deal as
-//! Java's do.
+//! The cases come from recordings of librdkafka 2.16.0. Its range and round-robin algorithms match Java's.
 
 use crate::support::Group;
 use assignor::TopicPartition;

@@ -1,4 +1,4 @@
-//! Whole groups through every assignor: the lessons' numbers, inputs at the edge, and what holds for any group.
+//! Tests of every assignor: lesson examples, edge cases and properties.
 //!
 //! Recordings of Kafka's own classes are replayed elsewhere, by the workspace's conformance runner.
 

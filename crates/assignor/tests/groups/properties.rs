@@ -1,4 +1,4 @@
-//! What holds for every group: drawn at random, rebalanced a few times with members that come and go.
+//! Property tests on random groups, rebalanced several times as members join and leave.
 
 use std::collections::BTreeSet;
 

@@ -1,8 +1,8 @@
-//! Groups for the tests: written down in short, or drawn at random.
+//! Builders for explicit and random test groups.
 
 use assignor::{Assignment, TopicPartition, Uuid, client, server};
 
-/// A small generator of random numbers: xorshift.
+/// A small xorshift random number generator.
 pub struct Dice(u64);
 
 impl Dice {
@@ -29,7 +29,7 @@ impl Dice {
     }
 }
 
-/// A group whose texts and lists are its own, so that tests can change it.
+/// A group that owns its data, so that tests can modify it.
 #[derive(Clone, Debug, Default)]
 pub struct Group {
     pub topics: Vec<Topic>,
@@ -55,7 +55,7 @@ pub struct Member {
 }
 
 impl Group {
-    /// Topics with these partitions, members with these ids, and everybody subscribes to everything.
+    /// A group in which every member subscribes to every topic.
     pub fn new(topics: &[(&str, u32)], ids: &[&str]) -> Self {
         let topic = |(name, partitions): &(&str, u32)| Topic {
             name: name.to_string(),
@@ -68,7 +68,7 @@ impl Group {
         Self { topics: topics.iter().map(topic).collect(), members: ids.iter().map(member).collect() }
     }
 
-    /// Random topics, subscriptions, racks and static members. `is_equal`: all subscribe to the same.
+    /// Random topics, subscriptions, racks and static members. With `is_equal`, subscriptions are identical.
     pub fn random(dice: &mut Dice, is_equal: bool) -> Self {
         let topics: Vec<Topic> = (0..1 + dice.below(6))
             .map(|number| Topic {
@@ -110,7 +110,7 @@ impl Group {
         self
     }
 
-    /// Members own what this assignment gave them, in that generation.
+    /// Sets each member's owned partitions and generation from an assignment.
     pub fn own(&mut self, assignment: &Assignment, generation: i32) {
         for (member, list) in self.members.iter_mut().zip(assignment) {
             member.owned.clone_from(list);
@@ -118,7 +118,7 @@ impl Group {
         }
     }
 
-    /// Members in the order of Java's hash map.
+    /// Sorts the members into the order of Java's hash map.
     pub fn hash_order(&mut self) {
         let ids: Vec<&str> = self.members.iter().map(|member| member.id.as_str()).collect();
         let order = assignor::java::hash_map_order(&ids);
@@ -192,7 +192,7 @@ impl Group {
         (0..self.members.len()).filter(|member| self.members[*member].topics.contains(&topic)).collect()
     }
 
-    /// Every partition that somebody subscribes to is in exactly one list, and that of a subscriber.
+    /// Asserts that every partition of a subscribed topic is assigned to exactly one of its subscribers.
     pub fn assert_each_once(&self, assignment: &Assignment, what: &str) {
         let mut owners = std::collections::BTreeMap::new();
         for (member, list) in assignment.iter().enumerate() {
@@ -209,7 +209,7 @@ impl Group {
         }
     }
 
-    /// `member: topic-partition …` a member, in the order of the input.
+    /// Formats each member as `member: topic-partition …`, in input order.
     pub fn text(&self, assignment: &Assignment) -> String {
         let name = |own: &TopicPartition| format!("{}-{}", self.topics[own.topic as usize].name, own.partition);
         let line = |(member, list): (&Member, &Vec<TopicPartition>)| {
@@ -219,7 +219,7 @@ impl Group {
     }
 }
 
-/// An id from a name.
+/// Derives a topic id from a name.
 pub fn id(name: &str) -> Uuid {
     let mix = |seed: u64| {
         name.bytes().fold(seed, |mix, byte| (mix ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01B3).rotate_left(29))
@@ -227,7 +227,7 @@ pub fn id(name: &str) -> Uuid {
     Uuid { most_significant: mix(0xCBF2_9CE4_8422_2325), least_significant: mix(0x8422_2325_CBF2_9CE4) }
 }
 
-/// Partitions that have another owner than before; those that nobody had do not count.
+/// Counts the partitions that changed owner, excluding those that were unassigned.
 pub fn moves(before: &[Vec<TopicPartition>], ids_before: &[String], after: &Assignment, ids: &[String]) -> usize {
     let owner = |lists: &[Vec<TopicPartition>], ids: &[String], own: &TopicPartition| {
         lists.iter().position(|list| list.contains(own)).map(|place| ids[place].clone())

@@ -1,7 +1,7 @@
-//! Members by how much they have, and the question whether anything could move for a better balance.
+//! Tracks members by assignment size, and checks whether an assignment is balanced.
 //!
-//! Java keeps one sorted set and asks every member of it; here members of one mind (equal topics, equal rack) share
-//! a set, so that the least loaded one for a topic is found at once.
+//! Java scans a single sorted set of members. Here, members with the same subscription and rack share a set, so the
+//! least loaded subscriber of a topic is found without scanning them all.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec;
@@ -11,24 +11,24 @@ use order::Order;
 
 use super::Input;
 
-/// The members that take part, sorted by size and id.
+/// The members being balanced, sorted by assignment size and then by id.
 pub(super) struct Sizes<'a> {
     input: &'a Input<'a>,
     /// How many partitions each member has.
     pub of: Vec<u32>,
-    /// For each member the set that it is in.
+    /// Each member's index in `sets`.
     kinds: Vec<u32>,
-    /// Each set, as `key` makes its members.
+    /// The members of each set, encoded by `key`.
     sets: Vec<BTreeSet<u64>>,
     /// How many partitions a member of each set can have at most.
     most: Vec<u32>,
     /// The rack that the members of each set have.
     racks: Vec<Option<u32>>,
-    /// For each topic the sets of its subscribers.
+    /// The sets that contain each topic's subscribers.
     topics: Vec<Vec<u32>>,
     /// How many members have each size.
     count: Vec<u32>,
-    /// The smallest and the largest size that any has, as long as any takes part.
+    /// The smallest and largest sizes. Valid only while at least one member is being balanced.
     smallest: u32,
     largest: u32,
 }
@@ -43,7 +43,7 @@ fn size(key: u64) -> u32 {
 }
 
 impl<'a> Sizes<'a> {
-    /// `of` are the sizes of all members, and all take part.
+    /// `of` holds the size of every member. Initially, all members are included in balancing.
     pub(super) fn new(input: &'a Input<'a>, of: Vec<u32>) -> Self {
         let topics = vec![Vec::new(); input.group.topics.len()];
         let mut sizes = Self {
@@ -95,7 +95,7 @@ impl<'a> Sizes<'a> {
         self.input.by_id[key as u32 as usize]
     }
 
-    /// The member takes part, with its present size.
+    /// Includes a member in balancing, at its current size.
     pub(super) fn enter(&mut self, member: u32) {
         let (key, size) = (self.key(member), self.of[member as usize]);
         if self.sets[self.kinds[member as usize] as usize].insert(key) {
@@ -108,7 +108,7 @@ impl<'a> Sizes<'a> {
         }
     }
 
-    /// The member takes no part any more.
+    /// Excludes a member from balancing.
     pub(super) fn leave(&mut self, member: u32) {
         let (key, size) = (self.key(member), self.of[member as usize]);
         if self.sets[self.kinds[member as usize] as usize].remove(&key) {
@@ -134,14 +134,14 @@ impl<'a> Sizes<'a> {
         self.enter(member);
     }
 
-    /// The subscriber of the topic with the fewest partitions, and how many these are.
+    /// The size and index of the topic's least loaded subscriber.
     pub(super) fn least(&self, topic: u32) -> Option<(u32, u32)> {
         let sets = self.topics[topic as usize].iter().filter_map(|kind| self.sets[*kind as usize].first());
         sets.min().map(|key| (size(*key), self.member(*key)))
     }
 
-    /// The fewest partitions that a subscriber of the topic has, of those that have another number than all that
-    /// they could get: Java takes such a member for content, whatever it has.
+    /// The smallest size among the topic's subscribers. Like Java, this skips a member whose size equals the number of
+    /// partitions that it could get, whichever partitions it holds.
     fn least_wanting(&self, topic: u32) -> Option<u32> {
         let wanting = |kind: &u32| {
             let (set, most) = (&self.sets[*kind as usize], self.most[*kind as usize]);
@@ -151,25 +151,23 @@ impl<'a> Sizes<'a> {
         self.topics[topic as usize].iter().filter_map(wanting).min()
     }
 
-    /// The subscriber with the fewest of those that read this partition in their rack; who has no rack does so
-    /// anywhere.
+    /// The least loaded subscriber in one of these racks. A member without a rack matches any rack.
     pub(super) fn least_in_rack(&self, topic: u32, racks: &[u32]) -> Option<u32> {
         let fits = |kind: &&u32| self.racks[**kind as usize].is_none_or(|rack| racks.contains(&rack));
         let kinds = self.topics[topic as usize].iter().filter(fits);
         kinds.filter_map(|kind| self.sets[*kind as usize].first()).min().map(|key| self.member(*key))
     }
 
-    /// The largest size.
     pub(super) fn largest(&self) -> u32 {
         self.largest
     }
 
-    /// Do all sizes differ by at most one?
+    /// Whether all sizes differ by at most one.
     fn is_even(&self) -> bool {
         self.smallest >= self.largest || self.smallest + 1 == self.largest
     }
 
-    /// The sum of the differences between all pairs of members that take part, in Java's 32 bits.
+    /// The balance score: the sum of the size differences of all pairs of members, wrapping like a Java `int`.
     pub(super) fn score(sizes: impl Iterator<Item = u32>) -> i32 {
         let mut sizes: Vec<i64> = sizes.map(i64::from).collect();
         sizes.order();
@@ -179,7 +177,7 @@ impl<'a> Sizes<'a> {
     }
 }
 
-/// Finds a partition that could move for a better balance. It begins where it found one last.
+/// Searches for a partition whose move would improve the balance, resuming at the previous match.
 #[derive(Default)]
 pub(super) struct Search {
     topic: usize,
@@ -187,7 +185,7 @@ pub(super) struct Search {
 }
 
 impl Search {
-    /// Java's `isBalanced`: no member lacks a partition whose owner has two more than it.
+    /// Java's `isBalanced`: no partition's owner has at least two more partitions than another subscriber.
     pub(super) fn is_balanced(&mut self, sizes: &Sizes<'_>, owners: &[u32]) -> bool {
         let layout = &sizes.input.layout;
         if sizes.is_even() || layout.by_name.is_empty() {

@@ -1,4 +1,4 @@
-//! Which owned partitions count: what members report, and who wins when two claim one partition.
+//! Validates the partitions that members report as owned, and resolves conflicting claims.
 
 use alloc::vec;
 use alloc::vec::Vec;
@@ -9,17 +9,17 @@ use super::{NOBODY, Protocol};
 use crate::TopicPartition;
 use crate::java::{DEFAULT_CAPACITY, Table};
 
-/// What the members' reports come to.
+/// The resolved ownership claims.
 pub(super) struct Claims {
-    /// All members subscribe to the same topics, as Java tells it.
+    /// Whether Java considers all subscriptions identical.
     pub equal_subscriptions: bool,
-    /// For each member what it owned and keeps the right to.
+    /// Each member's valid claims.
     pub owned: Vec<Vec<TopicPartition>>,
-    /// Partitions that two members of one generation claimed; nobody has a right to these.
+    /// Partitions claimed by two members in the same generation, which invalidates both claims.
     pub doubly: PerPartition<bool>,
-    /// The generation that goes with what each member reports; -1 if none.
+    /// The generation of each member's claims, or -1.
     pub generations: Vec<i32>,
-    /// The highest of them.
+    /// The highest generation.
     pub newest: i32,
 }
 
@@ -28,7 +28,7 @@ impl Claims {
         let generations: Vec<i32> = group.members.iter().map(|member| generation(member, protocol)).collect();
         let mut claims = Self {
             equal_subscriptions: equal_subscriptions(group),
-            // What they keep the right to becomes the assignment.
+            // These lists are reused for the assignment.
             owned: layout.lists(group.members.len()),
             doubly: PerPartition::new(false),
             newest: generations.iter().copied().fold(NO_GENERATION, i32::max),
@@ -53,7 +53,7 @@ impl Claims {
         claims
     }
 
-    /// One more claim. Of two claims to one partition the newer generation wins; in one generation both lose.
+    /// Adds a claim. In a conflict the newer generation wins, and a tie invalidates both claims.
     fn add(
         &mut self,
         group: &Group<'_>,
@@ -65,7 +65,7 @@ impl Claims {
         let owner = owners.replace(layout, own, number);
         if owner != NOBODY {
             let mine = self.generations[number as usize];
-            // Java reads the other one's generation in the subscription, also where the claim is in the user data.
+            // Java reads the other member's generation from its subscription, even if the claim is in its user data.
             let theirs = group.members[owner as usize].generation.max(NO_GENERATION);
             if mine < theirs {
                 owners.set(layout, own, owner);
@@ -84,7 +84,7 @@ impl Claims {
     }
 }
 
-/// The generation that goes with a member's owned partitions.
+/// The generation of a member's owned partitions.
 fn generation(member: &Member<'_>, protocol: Protocol) -> i32 {
     let reported = match protocol {
         Protocol::Cooperative if member.generation >= 0 => member.generation,
@@ -93,7 +93,7 @@ fn generation(member: &Member<'_>, protocol: Protocol) -> i32 {
     reported.max(NO_GENERATION)
 }
 
-/// Java compares every subscription with the first one that is not empty, and takes empty ones before that for equal.
+/// Java compares each subscription with the first non-empty one, and treats empty ones before it as equal.
 fn equal_subscriptions(group: &Group<'_>) -> bool {
     let mut rest = group.members.iter().skip_while(|member| member.topics.is_empty());
     let Some(first) = rest.next() else {

@@ -1,4 +1,4 @@
-//! Members with equal subscriptions: each keeps up to its share, and the rest goes around in turn.
+//! Sticky assignment for identical subscriptions: members keep up to their quota, and the rest is assigned round-robin.
 //!
 //! `AbstractStickyAssignor.ConstrainedAssignmentBuilder`.
 
@@ -16,7 +16,7 @@ use super::queues::{Circle, Line};
 use super::{Input, NOBODY};
 use crate::{Assignment, AssignorError, TopicPartition};
 
-/// The assignment, and each partition that changes hands with the member that gets it.
+/// The assignment, and each partition that changes owner with its new owner.
 type Outcome = (Assignment, Vec<(TopicPartition, u32)>);
 
 pub(super) fn assign(input: &Input<'_>, mut claims: Claims) -> Result<Outcome, AssignorError> {
@@ -50,21 +50,21 @@ pub(super) fn assign(input: &Input<'_>, mut claims: Claims) -> Result<Outcome, A
 struct Builder<'a> {
     input: &'a Input<'a>,
     claims: &'a Claims,
-    /// The smallest share, and the largest.
+    /// The minimum and maximum quotas.
     least: u32,
     most: u32,
-    /// How many members have more than the smallest share, and how many shall.
+    /// The current and expected numbers of members above the minimum quota.
     over: u32,
     over_wanted: u32,
-    /// At first what the members owned and have a right to.
+    /// Starts as the members' valid claims.
     assignment: Assignment,
-    /// Who owned what is above its owner's share, or not in its owner's rack.
+    /// The previous owner of each partition that was revoked for exceeding a quota or for a rack mismatch.
     revoked: PerPartition<u32>,
     moving: Vec<(TopicPartition, u32)>,
 }
 
 impl Builder<'_> {
-    /// Every member keeps what it owned, up to its share.
+    /// Retains each member's owned partitions, up to its quota.
     fn keep(&mut self) {
         let layout = &self.input.layout;
         for &member in &self.input.order {
@@ -94,7 +94,7 @@ impl Builder<'_> {
         }
     }
 
-    /// Members below the smallest share, and those that have exactly it and may get one more, both by id.
+    /// The members below the minimum quota, and those at it that may get one more partition. Both are sorted by id.
     fn unfilled(&self) -> (VecDeque<u32>, VecDeque<u32>) {
         let count = |member: &u32| self.assignment[*member as usize].len() as u32;
         let by_id = self.input.by_id.iter().copied();
@@ -103,8 +103,8 @@ impl Builder<'_> {
         (below, by_id.filter(|member| may_have_more && count(member) == self.least).collect())
     }
 
-    /// What nobody has, topics by name. Java walks along the sorted owned partitions; one that does not exist stops
-    /// the walk, and all that follow count as open.
+    /// The unassigned partitions, in topic name order. Java merges against the sorted owned partitions, so a
+    /// nonexistent one stalls the merge and all later ones count as unassigned.
     fn open(&self) -> Vec<TopicPartition> {
         let layout = &self.input.layout;
         let key = |own: &TopicPartition| (layout.name_rank[own.topic as usize], own.partition);
@@ -126,7 +126,7 @@ impl Builder<'_> {
         layout.all().filter(|own| kept.next_if_eq(own).is_none()).collect()
     }
 
-    /// Partitions that few members have in their racks come first; else the order stays.
+    /// Stably sorts partitions by the number of members in their racks, fewest first.
     fn rarest_first(&self, racks: &Racks, open: &mut [TopicPartition]) {
         let mut members = vec![0_u32; racks.count as usize];
         racks.members.iter().flatten().for_each(|rack| members[*rack as usize] += 1);
@@ -137,7 +137,7 @@ impl Builder<'_> {
         });
     }
 
-    /// Deals in turn, each partition to a member in one of its racks; takes what was dealt out of `open`.
+    /// Assigns partitions round-robin to members in matching racks, and removes them from `open`.
     fn deal_in_racks(
         &mut self,
         racks: &Racks,
@@ -177,7 +177,7 @@ impl Builder<'_> {
         (below.into_members(), exact.into_members())
     }
 
-    /// Deals the rest in turn; who is still below the smallest share comes back.
+    /// Assigns the remaining partitions round-robin. Returns the members that are still below the minimum quota.
     fn deal(
         &mut self,
         open: &[TopicPartition],
@@ -185,7 +185,7 @@ impl Builder<'_> {
         mut exact: VecDeque<u32>,
     ) -> Result<VecDeque<u32>, AssignorError> {
         for &own in open {
-            // Walking around a list again and again is taking the head of a queue and putting it behind.
+            // Rotating a queue is equivalent to cycling through Java's list.
             let Some(member) = below.pop_front().or_else(|| exact.pop_front()) else {
                 return Err(AssignorError::NoUnfilledMembers);
             };
@@ -201,7 +201,7 @@ impl Builder<'_> {
         Ok(below)
     }
 
-    /// Gives a partition; how many the member has now.
+    /// Assigns a partition and returns the member's new partition count.
     fn give(&mut self, own: TopicPartition, member: u32) -> u32 {
         let layout = &self.input.layout;
         let list = &mut self.assignment[member as usize];
@@ -232,7 +232,7 @@ impl Builder<'_> {
 
 /// Sorts by partition, then by the name of the topic.
 fn sort(layout: &Layout, list: &mut [TopicPartition]) {
-    // Names as numbers, while it is sorted.
+    // Temporarily replace each topic index with its rank by name.
     list.iter_mut().for_each(|own| own.topic = layout.name_rank[own.topic as usize]);
     list.sort_unstable_by_key(|own| u64::from(own.partition) << 32 | u64::from(own.topic));
     list.iter_mut().for_each(|own| own.topic = layout.by_name[own.topic as usize]);

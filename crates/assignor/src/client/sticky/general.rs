@@ -1,6 +1,6 @@
-//! Members with different subscriptions: keep, give the rest to the least loaded, then move for a better balance.
+//! Sticky assignment for differing subscriptions: retains owned partitions, fills the least loaded, then balances.
 //!
-//! `AbstractStickyAssignor.GeneralAssignmentBuilder`. librdkafka takes it for members with equal subscriptions too.
+//! `AbstractStickyAssignor.GeneralAssignmentBuilder`. librdkafka uses it for identical subscriptions too.
 
 use alloc::vec;
 use alloc::vec::Vec;
@@ -24,7 +24,7 @@ pub(super) fn assign(input: &Input<'_>, claims: Claims) -> Result<Assignment, As
     Ok(builder.assignment)
 }
 
-/// For each partition the member that claims it with the newest generation below the newest of all.
+/// Each partition's previous owner: the claimant with the highest generation below the group's highest.
 fn previous(input: &Input<'_>, claims: &Claims) -> Vec<u32> {
     let mut owners = vec![NOBODY; input.layout.total as usize];
     for (number, member) in input.group.members.iter().enumerate() {
@@ -42,8 +42,8 @@ fn previous(input: &Input<'_>, claims: &Claims) -> Vec<u32> {
     owners
 }
 
-/// Takes from each member what it does not subscribe to and what is not in its rack. Whether there was any, and
-/// whether a partition stays that does not exist.
+/// Revokes partitions that no longer match a member's subscription or rack. Returns whether any was revoked, and
+/// whether a nonexistent partition was retained.
 fn drop_lost(input: &Input<'_>, assignment: &mut Assignment) -> (bool, bool) {
     let mut subscribed = vec![NOBODY; input.group.topics.len()];
     let (mut revokes, mut is_odd) = (false, false);
@@ -65,16 +65,16 @@ fn drop_lost(input: &Input<'_>, assignment: &mut Assignment) -> (bool, bool) {
 struct Builder<'a> {
     input: &'a Input<'a>,
     assignment: Assignment,
-    /// For each numbered partition who has it.
+    /// The owner of each partition, by flat index.
     owners: Vec<u32>,
-    /// All partitions in the order in which they are looked at; as a rule topics with few subscribers first.
+    /// All partitions in processing order. Usually, topics with fewer subscribers come first.
     all: Vec<TopicPartition>,
-    /// For each topic how many members subscribe to it.
+    /// The number of subscribers of each topic.
     subscribers: Vec<u32>,
     sizes: Sizes<'a>,
-    /// Does a member lose a partition that it does not subscribe to, or that is in another rack?
+    /// Whether a partition was revoked because of its owner's subscription or rack.
     revokes: bool,
-    /// Does a member keep a partition that does not exist?
+    /// Whether a member retains a nonexistent partition.
     is_odd: bool,
     movements: Movements,
     search: Search,
@@ -119,7 +119,7 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// What nobody has, in the order of `all`.
+    /// The unassigned partitions, in the order of `all`.
     fn open(&self) -> Vec<TopicPartition> {
         let input = self.input;
         let kept = self.assignment.iter().flatten();
@@ -129,7 +129,7 @@ impl<'a> Builder<'a> {
             let is_open = |own: &TopicPartition| input.layout.number(*own).is_some_and(|at| !taken[at as usize]);
             return self.all.iter().copied().filter(is_open).collect();
         }
-        // One that does not exist stops Java's walk along the sorted owned partitions.
+        // A nonexistent partition stalls Java's merge against the sorted owned partitions.
         let key = |own: &TopicPartition| {
             (self.subscribers[own.topic as usize], input.layout.name_rank[own.topic as usize], own.partition)
         };
@@ -139,7 +139,7 @@ impl<'a> Builder<'a> {
         self.all.iter().copied().filter(|own| kept.next_if_eq(own).is_none()).collect()
     }
 
-    /// Gives open partitions to the least loaded subscribers, in their racks first.
+    /// Assigns unassigned partitions to the least loaded subscribers, preferring matching racks.
     fn deal(&mut self, open: &[TopicPartition]) {
         let input = self.input;
         let mut rest = Vec::new();
@@ -199,7 +199,7 @@ impl<'a> Builder<'a> {
         Ok(())
     }
 
-    /// Can the member get more than it has, or lose something to somebody?
+    /// Whether the member can gain a partition or lose one to another member.
     fn can_change(&self, member: u32) -> bool {
         let topics = self.input.group.members[member as usize].topics;
         let most: u32 = topics.iter().map(|topic| self.input.layout.partitions[*topic as usize]).sum();
@@ -207,7 +207,7 @@ impl<'a> Builder<'a> {
         (list.len() as u32) < most || list.iter().any(|own| self.subscribers[own.topic as usize] >= 2)
     }
 
-    /// Moves partitions as long as the balance gets better; whether one has moved.
+    /// Moves partitions while the balance improves. Returns whether any moved.
     fn reassign(&mut self, movable: &[TopicPartition], previous: &[u32]) -> Result<bool, AssignorError> {
         let mut has_moved = false;
         loop {
@@ -228,7 +228,7 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Who should have the partition instead of its owner, if somebody.
+    /// The member that the partition should move to, if any.
     fn better_owner(&self, own: TopicPartition, previous: &[u32]) -> Result<Option<u32>, AssignorError> {
         let Some(number) = self.input.layout.number(own).map(|number| number as usize) else {
             return Ok(None);
@@ -246,7 +246,7 @@ impl<'a> Builder<'a> {
         Ok(self.sizes.least(own.topic).filter(|(least, _)| size > least + 1).map(|(_, member)| member))
     }
 
-    /// Moves the partition, or another one of the topic that came from that member.
+    /// Moves the partition, or another one of the topic that was earlier moved away from `member`.
     fn move_to(&mut self, own: TopicPartition, member: u32) {
         let layout = &self.input.layout;
         let owner = |own: TopicPartition| layout.number(own).map_or(NOBODY, |number| self.owners[number as usize]);

@@ -1,8 +1,8 @@
-//! Sticky and cooperative-sticky: balanced first, and members keep what they had.
+//! The sticky and cooperative-sticky assignors, which aim first for balance and then for minimal movement.
 //!
-//! `AbstractStickyAssignor`: one algorithm for members with equal subscriptions (`constrained`), one for all others
-//! (`general`). librdkafka has only the general one, which Java had for all members before 2.7, with an order of its own
-//! (`turns`). The cooperative one takes what changes hands out of the result, so that it is revoked first.
+//! `AbstractStickyAssignor`: one algorithm for members with identical subscriptions (`constrained`), one for all others
+//! (`general`). librdkafka has only the general one, which Java had for all members before 2.7, with its own partition
+//! order (`turns`). The cooperative assignor omits partitions that change owner, so that they are revoked first.
 //! Simplified: the sticky assignor uses the highest generation in its input. Kafka's group leader also remembers the
 //! highest generation from earlier rebalances.
 
@@ -23,34 +23,34 @@ use crate::java::{DEFAULT_CAPACITY, order_of, string_hash};
 use crate::{Assignment, AssignorError, TopicPartition};
 use claims::Claims;
 
-/// Nobody.
+/// The member index that means "no owner".
 const NOBODY: u32 = u32::MAX;
 
-/// How members give up partitions.
+/// The rebalance protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Protocol {
-    /// All of them before they join.
+    /// Members revoke all partitions before they rejoin.
     Eager,
-    /// Only what moves.
+    /// Members revoke only the partitions that move.
     Cooperative,
 }
 
-/// What both algorithms work on.
+/// The input to both algorithms.
 struct Input<'a> {
     library: Library,
     group: &'a Group<'a>,
     layout: Layout,
-    /// None if racks change nothing.
+    /// `None` if rack-aware assignment does not apply.
     racks: Option<Racks>,
     /// Members in the order of a Java hash map of their ids.
     order: Vec<u32>,
-    /// Members by id.
+    /// Members sorted by id.
     by_id: Vec<u32>,
-    /// For each member its place by id.
+    /// Each member's index in `by_id`.
     ranks: Vec<u32>,
 }
 
-/// `by_id` are the members, sorted by id.
+/// `by_id` holds the member indices, sorted by id.
 pub(super) fn assign(
     library: Library,
     group: &Group<'_>,
@@ -60,7 +60,7 @@ pub(super) fn assign(
 ) -> Result<Assignment, AssignorError> {
     let racks = Racks::new(group, &layout).filter(|racks| racks.matter(0..group.members.len() as u32, 0..layout.total));
     let is_fresh = group.members.iter().all(|member| member.owned.is_empty());
-    // The order decides who keeps what.
+    // The order matters only when members have partitions to retain.
     let order = if is_fresh {
         (0..group.members.len() as u32).collect()
     } else {
@@ -87,12 +87,12 @@ pub(super) fn assign(
     Ok(assignment)
 }
 
-/// Partitions that a member gets and another one still owns, each with the member that gets it.
+/// The partitions that are assigned to one member but still owned by another, each with its new owner.
 fn moving(input: &Input<'_>, assignment: &Assignment) -> Vec<(TopicPartition, u32)> {
     let layout = &input.layout;
     let mut receivers = PerPartition::new(NOBODY);
     let mut revoked = PerPartition::new(false);
-    // The last list that was looked at and named the partition.
+    // Records the last list in which each partition appeared.
     let mut marks = PerPartition::new(NOBODY);
     let lists = input.group.members.iter().map(|member| member.owned).zip(assignment).enumerate();
     for (member, (owned, assigned)) in lists {

@@ -1,4 +1,4 @@
-//! Which partition moved from whom to whom, so that none of a topic moves back along the same way.
+//! Tracks partition movements, so that two members never swap partitions of the same topic.
 //!
 //! `AbstractStickyAssignor.PartitionMovements`.
 
@@ -8,7 +8,7 @@ use super::super::layout::Layout;
 use crate::TopicPartition;
 use crate::java::{DEFAULT_CAPACITY, Table, topic_partition_hash};
 
-/// A way of partitions of one topic between two members.
+/// A topic, and the source and destination members of a movement.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Way {
     topic: u32,
@@ -20,12 +20,12 @@ struct Way {
 #[derive(Default)]
 pub(super) struct Movements {
     moved: BTreeMap<TopicPartition, Way>,
-    /// Along each way, in the order of a Java hash set of topic-partitions.
+    /// The partitions moved between each pair, in the order of a Java `HashSet<TopicPartition>`.
     ways: BTreeMap<Way, Table<u32>>,
 }
 
 impl Movements {
-    /// The partition to move instead, so that one of the topic that came the other way goes back.
+    /// Chooses the partition to move, preferring to undo an opposite movement within the same topic.
     pub(super) fn instead_of(&self, own: TopicPartition, from: u32, to: u32) -> TopicPartition {
         let from = self.moved.get(&own).map_or(from, |way| way.from);
         let back = self.ways.get(&Way { topic: own.topic, from: to, to: from });
@@ -33,7 +33,7 @@ impl Movements {
         TopicPartition::new(own.topic, partition)
     }
 
-    /// Notes a move. What moves on counts as one move from its first owner; what returns counts as none.
+    /// Records a movement. Successive moves collapse into one from the original owner, and a move back cancels it.
     pub(super) fn note(&mut self, layout: &Layout, own: TopicPartition, from: u32, to: u32) {
         let hash = topic_partition_hash(layout.hashes[own.topic as usize], own.partition);
         let way = match self.moved.remove(&own) {

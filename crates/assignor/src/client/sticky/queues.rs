@@ -1,16 +1,16 @@
-//! The two lists of members that may take more, and the search for the next one in a rack of a partition.
+//! The two queues of unfilled members, with a search for the next member in a partition's racks.
 //!
-//! Java walks through linked lists; here every rack has its own ordered set, which finds the same member.
+//! Java scans linked lists; here every rack has its own ordered set, which finds the same member.
 
 use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use super::super::racks::Racks;
 
-/// Members below the smallest share, around a circle by id.
+/// The members below the minimum quota, visited cyclically in id order.
 pub(super) struct Circle<'a> {
     racks: &'a Racks,
     ranks: &'a [u32],
-    /// Rank and member, all and in each rack.
+    /// Pairs of rank and member, overall and per rack.
     all: BTreeSet<(u32, u32)>,
     in_rack: BTreeMap<u32, BTreeSet<(u32, u32)>>,
     /// The rank at which the next search starts.
@@ -30,19 +30,19 @@ impl<'a> Circle<'a> {
         circle
     }
 
-    /// The first member from the cursor on, and around, that is in one of the racks.
+    /// The next member in one of the racks, starting at the cursor and wrapping around.
     pub(super) fn next(&self, racks: &[u32]) -> Option<u32> {
         let sets = racks.iter().filter_map(|rack| self.in_rack.get(rack));
         let ahead = sets.clone().filter_map(|set| set.range((self.cursor, 0)..).next()).min();
         ahead.or_else(|| sets.filter_map(|set| set.first()).min()).map(|(_, member)| *member)
     }
 
-    /// The search goes on behind this member, or at the start if it is the last.
+    /// Moves the cursor past this member, wrapping around at the end.
     pub(super) fn pass(&mut self, member: u32) {
         self.settle(self.ranks[member as usize] + 1);
     }
 
-    /// Takes a member out; the search goes on at the one that moves into its place.
+    /// Removes a member and moves the cursor to its successor.
     pub(super) fn remove(&mut self, member: u32) {
         let entry = (self.ranks[member as usize], member);
         self.all.remove(&entry);
@@ -56,17 +56,17 @@ impl<'a> Circle<'a> {
         self.cursor = if self.all.range((rank, 0)..).next().is_some() { rank } else { 0 };
     }
 
-    /// Who is left, by id.
+    /// The remaining members, sorted by id.
     pub(super) fn into_members(self) -> VecDeque<u32> {
         self.all.into_iter().map(|(_, member)| member).collect()
     }
 }
 
-/// Members with exactly the smallest share, in the order in which they came.
+/// The members at exactly the minimum quota, in insertion order.
 pub(super) struct Line<'a> {
     racks: &'a Racks,
     all: BTreeMap<u32, u32>,
-    /// For each rack the places in `all`.
+    /// The keys in `all` of each rack's members.
     in_rack: BTreeMap<u32, BTreeSet<u32>>,
     next: u32,
 }
@@ -86,14 +86,14 @@ impl<'a> Line<'a> {
         self.next += 1;
     }
 
-    /// The place of the first member in one of the racks, and the member.
+    /// The position of the first member in one of the racks, and the member.
     pub(super) fn first(&self, racks: &[u32]) -> Option<(u32, u32)> {
         let places = racks.iter().filter_map(|rack| self.in_rack.get(rack)?.first());
         let place = *places.min()?;
         Some((place, *self.all.get(&place)?))
     }
 
-    /// Takes the member at a place out.
+    /// Removes the member at a position.
     pub(super) fn remove(&mut self, place: u32) {
         let rack = self.all.remove(&place).and_then(|member| self.racks.members[member as usize]);
         if let Some(set) = rack.and_then(|rack| self.in_rack.get_mut(&rack)) {
@@ -101,13 +101,12 @@ impl<'a> Line<'a> {
         }
     }
 
-    /// Takes all out.
     pub(super) fn clear(&mut self) {
         self.all.clear();
         self.in_rack.clear();
     }
 
-    /// Who is left, first come first.
+    /// The remaining members, in insertion order.
     pub(super) fn into_members(self) -> VecDeque<u32> {
         self.all.into_values().collect()
     }

@@ -1,7 +1,7 @@
-//! The order in which librdkafka looks at partitions when all members subscribe to the same topics.
+//! The order in which librdkafka processes partitions when all members subscribe to the same topics.
 //!
-//! `sort_partitions` of `rdkafka_sticky_assignor.c` 2.16.0, which is `AbstractStickyAssignor.sortPartitions` of Java
-//! before 2.7. Deliberately not here: what becomes of a partition when its turn comes.
+//! Follows `sort_partitions` in `rdkafka_sticky_assignor.c` 2.16.0, a port of Java's
+//! `AbstractStickyAssignor.sortPartitions` from before 2.7.
 
 use alloc::vec::Vec;
 
@@ -10,8 +10,8 @@ use order::Order;
 use super::{Input, NOBODY};
 use crate::{Assignment, TopicPartition};
 
-/// Whoever has the most gives the next one, and of several the last by id: first what somebody else had before, then
-/// its lowest. What nobody has comes last, and backwards: a map of librdkafka hands out what was put in last first.
+/// Repeatedly takes a partition from the most loaded member (the highest id on a tie): those with a previous owner
+/// first, then the lowest. Unassigned partitions follow in reverse, because librdkafka's maps iterate newest first.
 pub(super) fn order(input: &Input<'_>, assignment: &Assignment, previous: &[u32]) -> Vec<TopicPartition> {
     let layout = &input.layout;
     let key = |own: &TopicPartition| (layout.name_rank[own.topic as usize], own.partition);
