@@ -1,6 +1,6 @@
-//! The same key as different bytes: what serializers make of one text.
+//! Key encodings: the bytes that different serializers produce for the same text.
 //!
-//! Deliberately not here: schemas. The Avro form is the one of a plain string under a given schema id.
+//! Schemas are not supported. The Avro encoding is that of a plain string with a given schema id.
 
 use alloc::{format, string::String, vec::Vec};
 use core::fmt;
@@ -45,45 +45,45 @@ pub enum Encoding {
     },
 }
 
-/// Why a text has no bytes in an encoding. [`Display`](fmt::Display) gives a sentence that says what to do.
+/// Why a text cannot be encoded. [`Display`](fmt::Display) gives a sentence that says what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EncodingError {
-    /// The text is not a whole decimal number.
+    /// The text is not a decimal integer.
     NotANumber {
-        /// The text.
+        /// The rejected input.
         text: String,
     },
     /// The number does not fit.
     OutOfRange {
-        /// The text.
+        /// The rejected input.
         text: String,
         /// Width of the number in bits: 32 or 64.
         bits: u8,
     },
     /// A character is not a hex digit.
     NotHex {
-        /// The character.
+        /// The invalid character.
         found: char,
         /// Its position, counted in characters from 0.
         position: usize,
     },
-    /// Hex digits are left without a partner.
+    /// The number of hex digits is odd.
     OddHexDigits {
         /// How many digits there are.
         digits: usize,
     },
-    /// A character is not in the base64 alphabets, or stands behind the padding.
+    /// A character is not in the base64 alphabets, or follows the padding.
     NotBase64 {
-        /// The character.
+        /// The invalid character.
         found: char,
         /// Its position, counted in characters from 0.
         position: usize,
     },
-    /// The length cannot be base64, or its last character carries bits that belong to no byte.
+    /// The length is invalid for base64, or the last character has trailing bits set.
     IncompleteBase64,
     /// The text is not a UUID.
     NotAUuid {
-        /// The text.
+        /// The rejected input.
         text: String,
     },
 }
@@ -136,7 +136,7 @@ impl Encoding {
     pub const IDS: [&'static str; 11] =
         ["text", "int32", "int64", "hex", "base64", "uuid-text", "uuid", "json", "text-line", "utf16", "avro-1"];
 
-    /// The encoding of an id, as scenarios and settings name it; `avro-` may be followed by any schema id.
+    /// Parses an encoding id, as used in scenarios and settings. `avro-` may be followed by any schema id.
     ///
     /// ```
     /// use partitioner::encoding::Encoding;
@@ -180,10 +180,10 @@ impl Encoding {
         }
     }
 
-    /// The bytes of `text`.
+    /// Encodes `text`.
     ///
     /// # Errors
-    /// If `text` has no form in this encoding, for example `abc` as a number.
+    /// Returns an error if `text` is invalid for this encoding, such as `abc` for an integer.
     pub fn encode(self, text: &str) -> Result<Vec<u8>, EncodingError> {
         Ok(match self {
             Self::Utf8 => text.into(),
@@ -305,7 +305,7 @@ fn json_string(text: &str) -> String {
     json
 }
 
-/// Avro's `long`: zigzag, then seven bits a byte, lowest first.
+/// Avro's `long`: zigzag, then seven bits per byte, lowest first.
 fn put_avro_long(bytes: &mut Vec<u8>, value: i64) {
     let mut rest = (value << 1 ^ value >> 63) as u64;
     while rest >= 0x80 {

@@ -1,7 +1,6 @@
-//! Why a key lands where it lands, as data: bytes, steps of the hash, sign, modulo, partition.
+//! Explains how a key maps to a partition: its bytes, the hash steps, the sign rule and the modulo.
 //!
-//! Deliberately not here: pictures. Whoever shows an explanation decides how; [`Explanation::sentence`] is the
-//! one text that all of them share.
+//! Rendering is left to the caller. [`Explanation::sentence`] provides a common text form.
 
 use alloc::{format, string::String, vec, vec::Vec};
 
@@ -11,28 +10,28 @@ use crate::{
     placement::place,
 };
 
-/// The most steps that an explanation lists; the rest of a long key is counted in [`Hashed::steps_left_out`].
+/// The maximum number of steps in an explanation. Further steps are counted in [`Hashed::steps_left_out`].
 pub const STEPS_MAX: usize = 256;
 
-/// One decision of one client about one key.
+/// How one client partitions one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation {
     /// Id of the client.
     pub client: &'static str,
     /// The bytes of the key; `None` for a record without a key.
     pub key: Option<Vec<u8>>,
-    /// Partitions of the topic.
+    /// The topic's partition count.
     pub partitions: u32,
-    /// What was decided.
+    /// The calculation, or the reason why the key was not hashed.
     pub decision: Decision,
 }
 
-/// Was the partition derived from the key?
+/// Whether the partition was derived from the key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Decision {
-    /// Yes, in these steps.
+    /// The key was hashed.
     Hashed(Hashed),
-    /// No, for this reason.
+    /// The key was not hashed.
     NotHashed(NotHashed),
 }
 
@@ -45,32 +44,32 @@ pub struct Hashed {
     pub bytes: Vec<u8>,
     /// Intermediate states of murmur2, crc32 and fnv1a; empty for the other functions.
     pub steps: Vec<Step>,
-    /// Steps of a long key that are not listed.
+    /// The number of steps omitted for a long key.
     pub steps_left_out: usize,
-    /// The hash before any rule about its sign.
+    /// The hash before the sign rule is applied.
     pub value: HashValue,
-    /// The hash as this client holds it: signed or unsigned. A digest is given in hex.
+    /// The hash as this client interprets it: signed or unsigned. A digest is given in hex.
     pub raw: String,
-    /// The treatment of the sign.
+    /// How the client handles the sign bit.
     pub sign: SignRule,
-    /// The number that is divided; `None` for a digest, which is divided as a whole.
+    /// The dividend of the modulo. `None` for a digest, which is divided as one big integer.
     pub dividend: Option<i64>,
-    /// The remainder before a last correction; negative only if the rule then negates it. `None` for a digest.
+    /// The remainder before the final sign correction; negative only if the rule then negates it. `None` for a digest.
     pub remainder: Option<i64>,
-    /// The partition.
+    /// The resulting partition.
     pub partition: u32,
 }
 
-/// One state of a hash function on its way.
+/// An intermediate state of a hash function.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// What was taken in.
+    /// The input that this step consumed.
     pub kind: StepKind,
     /// The 32-bit state afterwards.
     pub state: u32,
 }
 
-/// What a step of a hash function takes in.
+/// The input to one step of a hash function.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StepKind {
     /// The initial state; murmur2 mixes the length in bytes into its seed.
@@ -84,39 +83,39 @@ pub enum StepKind {
     Word {
         /// Position of its first byte.
         offset: usize,
-        /// The word.
+        /// The value of the four bytes.
         word: u32,
-        /// The word after its own scrambling, before it meets the state.
+        /// The scrambled word, before it is mixed into the state.
         scrambled: u32,
     },
     /// One byte.
     Byte {
         /// Its position.
         offset: usize,
-        /// The byte.
+        /// The byte's value.
         byte: u8,
     },
     /// The last one, two or three bytes of murmur2, as a little-endian number.
     Tail {
         /// Position of the first of them.
         offset: usize,
-        /// The number.
+        /// The value of the trailing bytes.
         bits: u32,
     },
-    /// The last mixing; the state is the hash.
+    /// The finalization step, whose state is the hash.
     Finish,
 }
 
-/// Why the key did not choose the partition.
+/// Why the key did not determine the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NotHashed {
     /// The record has no key.
     NoKey,
-    /// The record has no key, and this client refuses such records.
+    /// The record has no key, and this client rejects such records.
     NoKeyRefused,
     /// The key has 0 bytes, which this client treats as no key.
     EmptyKey,
-    /// The client does not look at keys; the text says what it does.
+    /// The client ignores keys. The string describes what it does instead.
     KeyIgnored(&'static str),
     /// The rule cannot be computed outside the client; the text says why.
     NotReproducible(&'static str),
@@ -142,7 +141,7 @@ impl NotHashed {
 }
 
 impl Client {
-    /// Explains what [`partition`](Client::partition) answers.
+    /// Explains the result of [`partition`](Client::partition).
     ///
     /// ```
     /// let sarama = partitioner::client("sarama").expect("sarama is in the catalogue");
@@ -172,7 +171,7 @@ impl Client {
 }
 
 impl Explanation {
-    /// The partition, if the key chose it.
+    /// The partition, if it was derived from the key.
     pub fn partition(&self) -> Option<u32> {
         match &self.decision {
             Decision::Hashed(hashed) => Some(hashed.partition),

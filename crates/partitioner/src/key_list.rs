@@ -6,10 +6,10 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 
-/// The most keys in a list.
+/// The maximum number of keys in a list.
 pub const KEYS_MAX: usize = 10_000;
 
-/// The most characters of the input that an error quotes.
+/// The maximum number of characters of the input that an error quotes.
 const QUOTED_MAX: usize = 60;
 
 /// Why a text is not a list of keys.
@@ -35,13 +35,13 @@ impl fmt::Display for ListError {
 
 impl core::error::Error for ListError {}
 
-/// The keys in a text. With a line break in it, every line is one key exactly as it is written.
+/// Parses a list of keys. If the text contains a line break, each line is taken verbatim as one key.
 pub fn read(text: &str) -> Result<Vec<String>, ListError> {
     let keys = if text.contains('\n') { text.lines().map(str::to_owned).collect() } else { read_line(text)? };
     if keys.len() > KEYS_MAX { Err(ListError::TooMany) } else { Ok(keys) }
 }
 
-/// The keys on one line that [`read`] reads back.
+/// Formats keys as a single line that [`read`] can parse.
 pub fn write<'a>(keys: impl IntoIterator<Item = &'a str>) -> String {
     let is_plain = |key: &str| {
         !key.is_empty() && key.trim() == key && !key.contains(',') && !key.starts_with('"') && range(key).is_none()

@@ -1,9 +1,9 @@
-//! Which partition of a topic a record goes to, for every client library of Apache Kafka that we know of.
+//! Computes the partition of a record, for every Apache Kafka client library that we know of.
 //!
-//! A producer chooses the partition, not the broker, and client libraries choose differently: the same key sent
-//! by two of them can land in two partitions. This crate holds their rules as a [catalogue](clients): the hash of
-//! the key, what happens to its sign, what an empty or a missing key means, and the state machines ([`Keyless`])
-//! that place records whose key decides nothing.
+//! A producer chooses the partition, not the broker, and client libraries choose differently: the same key sent by two
+//! of them can land in two partitions. This crate holds their rules as a [catalogue](clients): the hash of the key,
+//! what happens to its sign, what an empty or a missing key means, and the state machines ([`Keyless`]) that partition
+//! records whose key is missing or ignored.
 //!
 //! ```
 //! let java = partitioner::client("java").expect("java is in the catalogue");
@@ -20,8 +20,7 @@
 //! Reading order: the catalogue ([`Client`]), [`KeyRule`], [`HashFunction`], [`SignRule`], [`Explanation`],
 //! [`Keyless`], [`encoding`].
 //!
-//! Deliberately not here: a Kafka client. Nothing connects to anything, no clock is read, and randomness is
-//! passed in by the caller.
+//! This crate is not a Kafka client. It does no I/O and reads no clock, and the caller supplies the randomness.
 
 #![no_std]
 #![warn(missing_docs)]

@@ -1,7 +1,6 @@
-//! From a key to a partition number: one key, or many at once.
+//! Maps keys to partitions, one at a time or in bulk.
 //!
-//! Deliberately not here: records whose key decides nothing. Their answer is `None` here, and [`crate::Keyless`]
-//! places them.
+//! The result is `None` for a record whose key is missing or ignored. [`crate::Keyless`] partitions those records.
 
 use alloc::vec::Vec;
 
@@ -16,8 +15,8 @@ const LIBRDKAFKA_RULE: KeyRule =
     KeyRule::Hash { function: HashFunction::Crc32, sign: SignRule::Unsigned, input: HashInput::Bytes };
 
 impl Client {
-    /// The partition that this client derives from `key`; `None` if it does not derive it from the key, or if
-    /// there are no partitions. A missing key is `None`, an empty one is `Some(&[])`: clients tell them apart.
+    /// The partition that this client derives from `key`; `None` if it does not derive it from the key, or if there are
+    /// no partitions. A missing key is `None`, an empty one is `Some(&[])`: clients treat them differently.
     ///
     /// ```
     /// let java = partitioner::client("java").expect("java is in the catalogue");
@@ -27,11 +26,11 @@ impl Client {
     /// assert_eq!(java.partition(None, 12), None);
     /// assert_eq!(librdkafka.partition(Some(b""), 12), None);
     /// ```
-    // One call a key is what producers do: inlined, its loads overlap with those of the next key. In wasm the caller
-    // is built for size, so it stays a function of this crate, which is built for speed.
+    // Producers call this once per key, and inlining lets the loads for consecutive keys overlap. In wasm it is not
+    // inlined, because the caller is optimized for size and this crate for speed.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub fn partition(&self, key: Option<&[u8]>, partitions: u32) -> Option<u32> {
-        // The two rules that most producers use are spelled out, so that they run without further questions.
+        // Fast paths for the two most common rules.
         match (key, &self.key_rule, self.empty_rule) {
             (Some(key), &JAVA_RULE, EmptyRule::Hashed) => (murmur2::murmur2(key) & 0x7fff_ffff).checked_rem(partitions),
             (Some(key @ [_, ..]), &LIBRDKAFKA_RULE, _) => crc32::crc32(key).checked_rem(partitions),
@@ -39,10 +38,10 @@ impl Client {
         }
     }
 
-    /// Appends the partition of each key to `out`, -1 where [`partition`](Self::partition) answers `None`.
+    /// Appends the partition of each key to `out`, -1 where [`partition`](Self::partition) returns `None`.
     ///
-    /// murmur2 runs over blocks of keys of equal length, a step for all of them at a time. Where the target has
-    /// vector instructions for it, this is several times faster than one call per key.
+    /// murmur2 processes blocks of equal-length keys in lockstep. Where the target has vector instructions for it, this
+    /// is several times faster than one call per key.
     ///
     /// ```
     /// let java = partitioner::client("java").expect("java is in the catalogue");
@@ -55,7 +54,7 @@ impl Client {
         if cfg!(not(target_family = "wasm")) {
             return self.partition_each(keys, partitions, out);
         }
-        // Code that depends on the caller's type is built with the caller, in wasm for size; slices are not.
+        // Generic code is compiled with the caller, which wasm builds optimize for size. Slices avoid that.
         for block in keys.chunks(8 * BLOCK) {
             let slices: Vec<&[u8]> = block.iter().map(AsRef::as_ref).collect();
             self.partition_slices(&slices, partitions, out);
@@ -94,7 +93,7 @@ impl Client {
         place(function.hash(bytes), sign, partitions)
     }
 
-    /// The function, sign rule and bytes that decide about `key`; `None` if the key does not decide.
+    /// The hash function, sign rule and input bytes for `key`, or `None` if the key is not hashed.
     pub(crate) fn hashed_bytes<'k>(&self, key: Option<&'k [u8]>) -> Option<(HashFunction, SignRule, &'k [u8])> {
         let KeyRule::Hash { function, sign, input } = self.key_rule else {
             return None;
@@ -131,7 +130,7 @@ fn as_signed(partition: Option<u32>) -> i32 {
     partition.map_or(-1, |partition| partition as i32)
 }
 
-/// Hashes without a question per key; `false`, with `out` unchanged, if the function or the rule has no fast form.
+/// Partitions keys without per-key dispatch. Returns false and leaves `out` unchanged if there is no fast path.
 fn prepared<K: AsRef<[u8]>>(
     function: HashFunction,
     sign: SignRule,

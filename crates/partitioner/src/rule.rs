@@ -1,6 +1,6 @@
 //! What a client does with a key, an empty key and a missing key, as data.
 //!
-//! Deliberately not here: state. Records whose key decides nothing are placed by [`crate::Keyless`].
+//! The rules are stateless. [`crate::Keyless`] holds the state for records whose key is missing or ignored.
 
 use crate::{HashFunction, SignRule};
 
@@ -9,51 +9,51 @@ use crate::{HashFunction, SignRule};
 pub enum KeyRule {
     /// The partition is a function of the key.
     Hash {
-        /// The hash of the bytes.
+        /// The hash function.
         function: HashFunction,
-        /// The treatment of its sign before the modulo.
+        /// How the sign bit is handled before the modulo.
         sign: SignRule,
         /// Which bytes of the key are hashed.
         input: HashInput,
     },
-    /// The key is written but does not choose the partition; the keyless rule does. The text says so in words.
+    /// The key is written, but the keyless rule chooses the partition. The string describes how.
     Ignored(&'static str),
-    /// The key chooses the partition in a way that cannot be computed outside the client; the text says why.
+    /// The key determines the partition in a way that cannot be computed outside the client; the text says why.
     NotReproducible(&'static str),
 }
 
 /// Which bytes of a key reach the hash function.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HashInput {
-    /// All of them.
+    /// All bytes.
     Bytes,
     /// As many bytes as the text has characters: rdkafka-ruby passes `size` where `bytesize` was meant.
     CharacterCount,
-    /// All of them, and only if each is ASCII; other keys are not hashed.
+    /// All bytes, if the key is ASCII. Other keys are not hashed.
     AsciiOnly,
 }
 
 /// What a client does with a key of 0 bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EmptyRule {
-    /// It is a key like any other.
+    /// The empty key is hashed like any other.
     Hashed,
-    /// It counts as no key.
+    /// The empty key is treated as a missing key.
     Keyless,
 }
 
 /// What a client does with a record without a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NullRule {
-    /// The keyless rule chooses.
+    /// The keyless rule chooses the partition.
     Keyless,
-    /// It is hashed as if it were an empty key, so all such records share one partition.
+    /// The missing key is hashed as an empty key, so all such records share one partition.
     HashedAsEmpty,
-    /// The client refuses it.
+    /// The client rejects the record.
     Refused,
 }
 
-/// How records are placed whose key does not choose the partition.
+/// How a client partitions records whose key is missing or ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeylessRule {
     /// Java since 3.3 (KIP-794): stay until `batch.size` bytes were produced, then draw with adaptive weights.
@@ -71,13 +71,13 @@ pub enum KeylessRule {
     StickyTime,
     /// The Scala producer: one random partition until the metadata of the topic is refreshed.
     StickyMetadata,
-    /// A counter over the partitions.
+    /// Cycles through the partitions.
     RoundRobin {
         /// Where the counter starts.
         start: Start,
-        /// Which partitions it counts over.
+        /// The partitions to cycle through.
         over: Over,
-        /// Does the client ask twice, and lose one step, when a record opens a new batch (KAFKA-9965)?
+        /// Whether the partitioner is called twice, skipping a partition, when a record starts a batch (KAFKA-9965).
         doubled: bool,
     },
     /// A random partition for every record.
@@ -91,24 +91,24 @@ pub enum KeylessRule {
     LeastBytes,
     /// Always the first partition.
     First,
-    /// The partition that the caller's settings name, modulo the count: Flink's subtask, MirrorMaker's source.
+    /// A partition supplied by the caller, modulo the count: Flink's subtask index or MirrorMaker's source partition.
     Given,
 }
 
 /// The first value of a round robin counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Start {
-    /// 0.
+    /// The counter starts at 0.
     Zero,
-    /// A random number.
+    /// The counter starts at a random number.
     Random,
 }
 
 /// The partitions that a rule chooses among.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Over {
-    /// All of the topic.
+    /// All partitions of the topic.
     All,
-    /// Those that have a leader; all of them if none has.
+    /// The partitions that have a leader, or all partitions if none has one.
     Available,
 }

@@ -1,11 +1,11 @@
-//! How a hash of 32 bits becomes a partition number: the ways to treat its sign, and the modulo.
+//! Reduces a 32-bit hash to a partition number: sign handling and the modulo.
 //!
-//! Deliberately not here: which client uses which rule; that is one field of a catalogue entry.
+//! Each catalogue entry specifies the rule that its client uses.
 
 use core::num::NonZeroU32;
 
-/// The treatment of the sign bit. The rules are different functions: for the same hash they name different
-/// partitions unless the hash is below 2^31.
+/// How a client handles the sign bit of a hash. The rules agree for hashes below 2^31, but can give different
+/// partitions otherwise.
 ///
 /// ```
 /// use partitioner::SignRule;
@@ -29,14 +29,16 @@ pub enum SignRule {
     AbsMinZero,
     /// Remainder that is never negative because it rounds down, as in Python.
     Floor,
-    /// Absolute value as most languages compute it: -2^31 stays negative. No client; a lesson compares it.
+    /// Absolute value as most languages compute it: -2^31 stays negative. No client uses it, but a lesson shows it for
+    /// comparison.
     NaiveAbs,
-    /// Signed remainder as it is, negative for half of all hashes. No client any more; a lesson compares it.
+    /// Signed remainder as it is, negative for half of all hashes. No current client uses it, but a lesson shows it for
+    /// comparison.
     Signed,
 }
 
 impl SignRule {
-    /// Every rule, in the order of the definition.
+    /// Every rule, in declaration order.
     pub const ALL: [Self; 8] = [
         Self::Mask,
         Self::Unsigned,
@@ -62,7 +64,8 @@ impl SignRule {
         }
     }
 
-    /// The remainder before a rule's last correction; negative where the dividend is negative, except for `Floor`.
+    /// The remainder before a rule's final sign correction; negative where the dividend is negative, except for
+    /// `Floor`.
     ///
     /// # Panics
     /// If `partitions` is 0.
@@ -96,12 +99,12 @@ impl SignRule {
         }
     }
 
-    /// Does the client hold the hash as a signed number?
+    /// Whether the client interprets the hash as a signed number.
     pub fn reads_signed(self) -> bool {
         self != Self::Unsigned
     }
 
-    /// The rule in words, to follow a hash: "sign bit cleared".
+    /// A short description to display after a hash, such as "sign bit cleared".
     pub fn words(self) -> &'static str {
         match self {
             Self::Mask => "sign bit cleared",
@@ -171,7 +174,7 @@ impl FastModulo {
         ((u128::from(fraction) * u128::from(self.divisor.get())) >> 64) as u32
     }
 
-    /// `number % divisor` for a number below 2^31; other numbers give a wrong answer.
+    /// `number % divisor` for a number below 2^31; the result is incorrect for larger numbers.
     #[inline]
     pub fn of_31_bits(self, number: u32) -> u32 {
         let quotient = (u64::from(number) * u64::from(self.inverse_31)) >> self.shift_31;

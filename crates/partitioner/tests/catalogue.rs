@@ -1,6 +1,6 @@
-//! The catalogue as its readers use it: ids, families, and places named in documentation and public reports.
+//! Tests of the catalogue: ids, families, and partitions cited in documentation and public reports.
 //!
-//! Deliberately not here: the hash functions on their own.
+//! `hashes.rs` tests the hash functions themselves.
 
 use std::collections::BTreeSet;
 

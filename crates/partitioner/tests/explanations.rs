@@ -1,6 +1,4 @@
-//! Explanations: the sentence that a reader sees, and the steps behind it.
-//!
-//! Deliberately not here: how steps are drawn.
+//! Tests of explanations: their sentences and their steps.
 
 use partitioner::{Decision, SignRule, StepKind, client};
 

@@ -1,6 +1,6 @@
 //! Worked examples of the hash functions and of the partitions that follow from them.
 //!
-//! Deliberately not here: recordings of the real libraries; the workspace replays those.
+//! The workspace's conformance tests replay recordings of the real libraries.
 
 use partitioner::hash::{fnv1a::fnv1a, java, lookup3, murmur2::murmur2};
 use partitioner::{HashFunction, SignRule};
@@ -94,7 +94,7 @@ fn murmur2_gives_the_checksum_of_kafka() {
     assert_eq!(checksum, 0xc3b8_cf7c_99fc);
 }
 
-/// The numbers of `java.util.SplittableRandom`.
+/// A port of `java.util.SplittableRandom`.
 struct SplittableRandom(u64);
 
 impl SplittableRandom {
@@ -115,7 +115,7 @@ impl SplittableRandom {
     }
 }
 
-/// Keys whose hash is at an edge of the sign, found by search.
+/// Keys whose hashes are boundary values for the sign rules, found by search.
 #[test]
 fn hashes_reach_the_edges_of_the_sign() {
     for (function, key, expected) in [

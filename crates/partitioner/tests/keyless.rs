@@ -1,6 +1,6 @@
 //! Sequences of keyless choices, with a source of randomness that counts 0, 1, 2, ...
 //!
-//! Deliberately not here: the recorded sequences of the Java client; the workspace replays those.
+//! The workspace's conformance tests replay the Java client's recorded sequences.
 
 use partitioner::{Keyless, KeylessSettings, View, client};
 

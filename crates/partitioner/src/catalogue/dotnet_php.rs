@@ -1,6 +1,6 @@
-//! .NET and PHP libraries that speak the protocol themselves.
+//! .NET and PHP libraries that implement the protocol themselves.
 //!
-//! Deliberately not here: confluent-kafka-dotnet and php-rdkafka, which are librdkafka.
+//! confluent-kafka-dotnet and php-rdkafka wrap librdkafka and are listed in `librdkafka.rs`.
 
 use super::*;
 

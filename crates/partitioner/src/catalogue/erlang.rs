@@ -1,6 +1,6 @@
 //! Erlang and Elixir: brod, wolff, kafka_ex.
 //!
-//! Deliberately not here: keys that are not binaries; their `phash2` is that of another term.
+//! Only binary keys are supported. Other Erlang terms have a different `phash2`.
 
 use super::*;
 

@@ -1,6 +1,6 @@
 //! Go: Sarama, franz-go, kafka-go, and the programs that are built on them.
 //!
-//! Deliberately not here: confluent-kafka-go, which is librdkafka.
+//! confluent-kafka-go wraps librdkafka and is listed in `librdkafka.rs`.
 
 use super::*;
 

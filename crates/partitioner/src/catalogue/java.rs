@@ -1,6 +1,6 @@
-//! The Java producer in its eras, the Scala producer before it, and what is built on them.
+//! Each generation of the Java producer, the earlier Scala producer, and the tools built on them.
 //!
-//! Deliberately not here: serializers. They decide the bytes, and the bytes decide the partition.
+//! The rules apply to serialized keys, so the choice of serializer also affects the partition.
 
 use super::*;
 

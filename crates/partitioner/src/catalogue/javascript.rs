@@ -1,6 +1,6 @@
 //! JavaScript: KafkaJS, kafka-node, Platformatic.
 //!
-//! Deliberately not here: node-rdkafka and confluent-kafka-javascript, which are librdkafka.
+//! node-rdkafka and confluent-kafka-javascript wrap librdkafka and are listed in `librdkafka.rs`.
 
 use super::*;
 

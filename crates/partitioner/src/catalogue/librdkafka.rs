@@ -1,6 +1,6 @@
 //! librdkafka with every value of its `partitioner` property, and the bindings that inherit its default.
 //!
-//! Deliberately not here: `partitioner_cb`, which is code of the user.
+//! Custom `partitioner_cb` callbacks are not covered.
 
 use super::*;
 

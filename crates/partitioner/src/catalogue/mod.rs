@@ -1,6 +1,6 @@
-//! The catalogue: every client whose rule is known, one entry each, and the way to look one up.
+//! The catalogue of clients whose partitioning rules are known, and lookup by id.
 //!
-//! Deliberately not here: functions. An entry is data; adding a client is one entry and its vectors.
+//! Entries are plain data. Adding a client takes one entry and its test vectors.
 
 mod dotnet_php;
 mod erlang;
@@ -16,22 +16,22 @@ use crate::{EmptyRule, HashFunction, HashInput, KeyRule, KeylessRule, NullRule, 
 
 /// One client library (or framework, binding or gateway) with one of its partitioners.
 ///
-/// The texts are for readers, the rules are what is computed.
+/// The string fields are descriptions for display. The rule fields determine the behavior.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Client {
-    /// Kebab case: the library, then where needed a partitioner or an era. An id never changes its meaning.
+    /// A stable kebab-case id: the library, followed by a partitioner or version where needed.
     pub id: &'static str,
     /// A short label, for example `Java` or `librdkafka · murmur2_random`.
     pub name: &'static str,
-    /// The library as its project calls it.
+    /// The library's official name.
     pub library: &'static str,
     /// The language of the programs that use it.
     pub language: &'static str,
-    /// The versions for which this entry holds.
+    /// The versions that this entry applies to.
     pub versions: &'static str,
-    /// The class, function or setting.
+    /// The class, function or config that selects the partitioner.
     pub partitioner: &'static str,
-    /// Is this what a program gets that configures nothing, in these versions?
+    /// Whether this is the library's default partitioner in these versions.
     pub is_default: bool,
     /// What happens to a record with a key.
     pub keyed: &'static str,
@@ -39,9 +39,9 @@ pub struct Client {
     pub null_key: &'static str,
     /// What happens to a record whose key has 0 bytes.
     pub empty_key: &'static str,
-    /// One thing worth knowing; may be empty.
+    /// A caveat or other remark. May be empty.
     pub note: &'static str,
-    /// Id of the entry that names the library; variants of one library share it, so that a picker can group them.
+    /// The id of the library's main entry. All variants of a library share it, so that a picker can group them.
     pub family: &'static str,
     /// The rule for a key of at least one byte.
     pub key_rule: KeyRule,
@@ -49,7 +49,7 @@ pub struct Client {
     pub empty_rule: EmptyRule,
     /// The rule for a missing key.
     pub null_rule: NullRule,
-    /// The rule for every record whose key does not choose the partition.
+    /// The rule for every record whose key does not determine the partition.
     pub keyless: KeylessRule,
 }
 
@@ -77,7 +77,7 @@ pub fn clients() -> &'static [Client] {
     &CATALOGUE
 }
 
-/// The client of this id.
+/// Looks up a client by id.
 ///
 /// ```
 /// assert_eq!(partitioner::client("sarama").map(|client| client.language), Some("Go"));
@@ -125,7 +125,7 @@ const fn gathered() -> [Client; count()] {
     all
 }
 
-// The words and rules that entries share.
+// Descriptions and rules that several entries share.
 
 const AS_JAVA: &str = "(murmur2 & 0x7fffffff) % n";
 const MURMUR2_UNSIGNED: &str = "murmur2 % n, unsigned: not Java's placement unless n is a power of two";

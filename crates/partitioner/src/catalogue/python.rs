@@ -1,6 +1,6 @@
 //! Python: kafka-python, aiokafka, Faust, pykafka, and the Event Hubs SDKs.
 //!
-//! Deliberately not here: confluent-kafka-python and Quix Streams, which are librdkafka.
+//! confluent-kafka-python and Quix Streams wrap librdkafka and are listed in `librdkafka.rs`.
 
 use super::*;
 

@@ -1,6 +1,6 @@
 //! Ruby: ruby-kafka and what is built on it.
 //!
-//! Deliberately not here: Karafka and rdkafka-ruby, which are librdkafka.
+//! Karafka and rdkafka-ruby wrap librdkafka and are listed in `librdkafka.rs`.
 
 use super::*;
 

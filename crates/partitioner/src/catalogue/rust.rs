@@ -1,6 +1,6 @@
 //! Rust: the crates `kafka` and `rskafka`.
 //!
-//! Deliberately not here: rust-rdkafka, which is librdkafka.
+//! rust-rdkafka wraps librdkafka and is listed in `librdkafka.rs`.
 
 use super::*;
 

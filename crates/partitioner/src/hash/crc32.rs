@@ -1,6 +1,6 @@
-//! CRC-32 as zlib and librdkafka compute it, eight bytes a step.
+//! CRC-32 as zlib and librdkafka compute it, eight bytes at a time.
 //!
-//! Deliberately not here: other polynomials. No Kafka client uses one for keys.
+//! No Kafka client uses another polynomial for keys.
 
 /// The polynomial 0x04c11db7 with its bits in reverse order.
 pub const POLYNOMIAL: u32 = 0xedb8_8320;

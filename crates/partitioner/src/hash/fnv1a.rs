@@ -1,6 +1,6 @@
 //! FNV-1a with 32 bits, the hash of Sarama and of Go's `hash/fnv`.
 //!
-//! Deliberately not here: the sign treatments, in which Sarama, its "reference" variant and kafka-go differ.
+//! Sarama, its "reference" variant and kafka-go handle the sign differently; see [`crate::SignRule`].
 
 /// The state before the first byte.
 pub const OFFSET_BASIS: u32 = 0x811c_9dc5;

@@ -1,6 +1,6 @@
 //! Java's `hashCode` of strings, byte arrays and boxed integers.
 //!
-//! Deliberately not here: the identity hash of `byte[]`, which differs in every run of a JVM.
+//! The identity hash of `byte[]` is not covered, because it differs between JVM runs.
 
 /// `String.hashCode`: 31 · h + UTF-16 unit.
 ///
@@ -13,7 +13,7 @@ pub fn string_hash_code(text: &str) -> i32 {
     if !text.is_ascii() {
         return text.encode_utf16().map(i32::from).fold(0, step);
     }
-    // Four at once, because each step waits for the one before.
+    // Process four bytes at a time to shorten the dependency chain.
     let (fours, rest) = text.as_bytes().as_chunks::<4>();
     let hash = fours.iter().fold(0_i32, |hash, four| {
         let [a, b, c, d] = four.map(i32::from);

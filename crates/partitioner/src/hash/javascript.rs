@@ -1,15 +1,15 @@
 //! Two hashes that depend on JavaScript: KafkaJS 1.x on doubles, and kafka-node on text.
 //!
-//! Deliberately not here: the correct murmur2 of KafkaJS 2, which is [`super::murmur2`].
+//! KafkaJS 2 uses the correct murmur2, which is in [`super::murmur2`].
 
 use alloc::string::String;
 
 use super::murmur2::{MULTIPLIER, SEED};
 
-/// KafkaJS before 2.0 (2.x: `LegacyPartitioner`): the text of murmur2 on IEEE doubles.
+/// KafkaJS before 2.0 (2.x: `LegacyPartitioner`): murmur2 evaluated with IEEE doubles.
 ///
-/// A product is not truncated to 32 bits before the next step, so bits above 2^53 are lost, and a partial last
-/// word is counted both as a word and as a tail. Doubles are used here because their rounding is the function.
+/// A product is not truncated to 32 bits before the next step, so bits above 2^53 are lost, and a partial last word is
+/// counted both as a word and as a tail. Doubles are used here because the result depends on their rounding.
 ///
 /// ```
 /// assert_eq!(partitioner::hash::javascript::kafkajs_legacy(b"100:48069"), 1713501762);

@@ -1,6 +1,6 @@
 //! Bob Jenkins' lookup3, folded to 16 bits as the Azure Event Hubs SDKs do with a partition key.
 //!
-//! Deliberately not here: the mapping inside the Event Hubs service, which is not published.
+//! The Event Hubs service's own mapping is unpublished and is not covered.
 
 /// The hash of a partition key, `(short)(c ^ b)` of lookup3 with initial values 0.
 ///

@@ -1,6 +1,6 @@
 //! The hash functions that Kafka clients apply to key bytes, one file each, and the enum that names them.
 //!
-//! Deliberately not here: what a client does with the sign of a hash ([`crate::SignRule`]) and the modulo.
+//! [`crate::SignRule`] handles the sign and the modulo.
 
 pub mod crc32;
 pub mod fnv1a;
@@ -14,7 +14,7 @@ pub mod xxh32;
 
 use alloc::{format, string::String};
 
-/// How many keys the `_block` functions hash at once: enough to hide latencies, few enough for the first cache.
+/// How many keys the `_block` functions hash at once: enough to hide latencies, few enough for the L1 cache.
 pub const BLOCK: usize = 64;
 
 /// A hash function of key bytes.
@@ -79,7 +79,7 @@ impl HashFunction {
         }
     }
 
-    /// The name a reader would search for, for example `murmur2` or `erlang:phash2`.
+    /// The conventional name, for example `murmur2` or `erlang:phash2`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Murmur2 => "murmur2",
@@ -97,7 +97,7 @@ impl HashFunction {
     }
 }
 
-/// What a hash function answered, before any rule about its sign.
+/// The output of a hash function, before the sign rule is applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HashValue {
     /// Up to 32 bits. A hash of 16 signed bits is sign-extended.

@@ -1,6 +1,6 @@
-//! murmur2 as Kafka writes it: one key at a time, and a block of keys side by side.
+//! Kafka's murmur2, for a single key and for a block of keys in parallel.
 //!
-//! Deliberately not here: the sign bit, which murmur2 itself knows nothing about.
+//! The sign bit is handled separately, by [`crate::SignRule`].
 
 use super::BLOCK;
 
@@ -25,7 +25,7 @@ pub const MULTIPLIER: u32 = 0x5bd1_e995;
 pub fn murmur2(key: &[u8]) -> u32 {
     let h = start(key.len());
     let (words, tail) = key.as_chunks::<4>();
-    // Short keys are the rule: without a loop for them the processor overlaps one key with the next.
+    // Most keys are short. Unrolling these cases lets the CPU overlap consecutive keys.
     let h = match words {
         [a, b] => absorb(absorb(h, a), b),
         [a, b, c] => absorb(absorb(absorb(h, a), b), c),
@@ -35,8 +35,8 @@ pub fn murmur2(key: &[u8]) -> u32 {
     finish(absorb_tail(h, tail))
 }
 
-/// The hashes of [`BLOCK`] keys. Keys of one length advance together, a step for all of them at a time, which the
-/// compiler turns into vector instructions where the target has them; others are hashed one after the other.
+/// Hashes [`BLOCK`] keys. Keys of equal length are processed in lockstep, which the compiler vectorizes where the
+/// target allows. Otherwise they are hashed one at a time.
 #[inline]
 pub fn murmur2_block<K: AsRef<[u8]>>(keys: &[K; BLOCK]) -> [u32; BLOCK] {
     let length = keys[0].as_ref().len();
@@ -115,7 +115,7 @@ pub fn start(length: usize) -> u32 {
     SEED ^ length as u32
 }
 
-/// A word scrambled on its own, before it meets the state.
+/// Scrambles a word before it is mixed into the state.
 #[inline]
 pub fn scramble(word: u32) -> u32 {
     let k = word.wrapping_mul(MULTIPLIER);

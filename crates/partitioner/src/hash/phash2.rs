@@ -1,6 +1,6 @@
-//! `erlang:phash2/1` of a binary: brod and wolff place keys with it.
+//! `erlang:phash2/1` of a binary, which brod and wolff use to partition keys.
 //!
-//! Deliberately not here: other Erlang terms. An iolist or a string hashes differently from the binary of the same text.
+//! Other Erlang terms are not supported. An iolist or a string hashes differently from the binary of the same text.
 
 const GOLDEN: u32 = 0x9e37_79b9;
 const RANGE: u32 = (1 << 27) - 1;

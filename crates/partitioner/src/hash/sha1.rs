@@ -1,6 +1,6 @@
 //! SHA-1, which pykafka's hashing partitioner reads as one big number.
 //!
-//! Deliberately not here: any claim of security. SHA-1 is broken for that; here it only spreads keys.
+//! SHA-1 is cryptographically broken. It is used here only to distribute keys.
 
 /// The digest of `key`, most significant byte first.
 ///

@@ -1,6 +1,6 @@
 //! xxHash with 32 bits and seed 0, the hash of the Rust crate `kafka`.
 //!
-//! Deliberately not here: other seeds and the 64-bit variant.
+//! Other seeds and the 64-bit variant are not supported.
 
 const PRIME_1: u32 = 0x9e37_79b1;
 const PRIME_2: u32 = 0x85eb_ca77;

@@ -1,12 +1,12 @@
-//! Tables of weights: partitions with short queues are drawn more often.
+//! Weight tables for adaptive partitioning, which favors partitions with short queues.
 //!
-//! Deliberately not here: when a table is replaced; the owner of the queues decides that.
+//! The caller owns the queues and decides when to rebuild a table.
 
 use alloc::vec::Vec;
 
 use super::View;
 
-/// Cumulated weights over partitions.
+/// Cumulative weights over partitions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct LoadTable {
     partitions: Vec<u32>,
@@ -14,9 +14,9 @@ pub(super) struct LoadTable {
 }
 
 impl LoadTable {
-    /// `BuiltInPartitioner.updatePartitionLoadStats` of Kafka 3.3 and later: the weight is the longest queue plus
-    /// one minus the own queue. No table if the topic has fewer than two partitions, if some partition has no
-    /// queue yet, if no partition is left, or if all partitions are there with queues of equal length.
+    /// `BuiltInPartitioner.updatePartitionLoadStats` of Kafka 3.3 and later. A partition's weight is the longest queue
+    /// size plus one, minus its own queue size. Returns `None` if the topic has fewer than two partitions, a partition
+    /// has no queue yet, no partition is eligible, or all are eligible and have equal queue sizes.
     pub(super) fn java(view: &View) -> Option<Self> {
         let sizes = queue_of_every_partition(view)?;
         let partitions = eligible(view, sizes);
@@ -41,7 +41,7 @@ impl LoadTable {
         Some(Self::cumulate(partitions, |partition| (1 << 32) / (size(sizes, partition) + 1)))
     }
 
-    /// The first partition whose cumulated weight is above `random` modulo the total.
+    /// The first partition whose cumulative weight is above `random` modulo the total.
     pub(super) fn draw(&self, random: u32) -> u32 {
         self.at(u64::from(random) % self.total())
     }

@@ -1,12 +1,12 @@
-//! The transitions of the keyless rules.
+//! The state transitions of the keyless rules.
 //!
-//! Deliberately not here: keyed records; a client that ignores keys sends them through here as well.
+//! They also apply to keyed records if the client ignores keys.
 
 use super::{Keyless, Random, View, adaptive::LoadTable};
 use crate::{KeylessRule, Over, Start};
 
-/// Draws after which a rule that wants a different partition takes the next one instead. Java would draw on; the
-/// bound only matters for a source of randomness that is stuck.
+/// The number of attempts to draw a different partition before falling back to the next one. Java retries forever. The
+/// limit matters only if the random source is stuck.
 const DRAWS_MAX: u32 = 64;
 
 impl Keyless {
@@ -15,9 +15,9 @@ impl Keyless {
         self.choose_for(0, view, random)
     }
 
-    /// As [`choose`](Self::choose), for a record of `record_bytes`. franz-go decides with the size of the record
-    /// at hand: its attributes, deltas, lengths, key, value and headers, uncompressed. With 0 the size is taken
-    /// from [`appended`](Self::appended), so a switch comes one record later.
+    /// Like [`choose`](Self::choose), for a record of `record_bytes`. franz-go uses the size of the current record: its
+    /// attributes, deltas, lengths, key, value and headers, uncompressed. With 0 the size is taken from
+    /// [`appended`](Self::appended), so a switch comes one record later.
     pub fn choose_for(&mut self, record_bytes: u32, view: &View, random: &mut dyn Random) -> u32 {
         self.replace_table(view);
         self.drop_partition_that_is_gone(view);
@@ -37,8 +37,8 @@ impl Keyless {
         }
     }
 
-    /// As [`choose`](Self::choose), for a record whose key the client ignores. Only librdkafka's `random` tells
-    /// the two apart: it is sticky for records without a key and draws for every record that has one.
+    /// Like [`choose`](Self::choose), for a record whose key the client ignores. Only librdkafka's `random`
+    /// distinguishes the two cases: it is sticky for records without a key and draws for every record that has one.
     pub fn choose_keyed(&mut self, view: &View, random: &mut dyn Random) -> u32 {
         match self.rule {
             KeylessRule::StickyTime => random_twice(view, random),
@@ -55,9 +55,9 @@ impl Keyless {
         }
     }
 
-    /// The append to `previous` would open a new batch: `Some` names the partition to use instead (it may be the
-    /// same number). Java 2.4 to 3.2 changes its sticky partition here; `RoundRobinPartitioner` before 4.0 loses a
-    /// step (KAFKA-9965); `None` for every other rule. Ask once per record.
+    /// Call this once per record if appending to `previous` would start a new batch. Returns the partition to use
+    /// instead, which may be the same one. Java 2.4 to 3.2 switches its sticky partition here, and
+    /// `RoundRobinPartitioner` before 4.0 skips a partition (KAFKA-9965). Rules that ignore new batches return `None`.
     pub fn opens_new_batch(&mut self, view: &View, previous: u32, random: &mut dyn Random) -> Option<u32> {
         match self.rule {
             KeylessRule::StickyBatch => {
@@ -77,8 +77,9 @@ impl Keyless {
         }
     }
 
-    /// A record was appended. `bytes` is the growth of the batch's estimated size (franz-go, kafka-go: the size of
-    /// the record); `no_incomplete_batch`: the partition's queue is empty, or its last batch is full or closed.
+    /// Updates the state after an append. `bytes` is the growth of the batch's estimated size (franz-go, kafka-go: the
+    /// size of the record). `no_incomplete_batch` is true if the partition's queue is empty, or its last batch is full
+    /// or closed.
     pub fn appended(&mut self, bytes: u32, no_incomplete_batch: bool, view: &View, random: &mut dyn Random) {
         match self.rule {
             KeylessRule::StickyBytes => self.switch_after(bytes, no_incomplete_batch, view, random),
@@ -141,7 +142,8 @@ impl Keyless {
         self.stay_or(|keyless| keyless.draw(view, random))
     }
 
-    /// `rd_kafka_msg_sticky_partition`: purely by time, or when the partition has lost its leader.
+    /// `rd_kafka_msg_sticky_partition`: switches when the sticky period ends, or when the partition has lost its
+    /// leader.
     fn choose_sticky_time(&mut self, view: &View, random: &mut dyn Random) -> u32 {
         let sticky_us = self.settings.sticky_us();
         if sticky_us == 0 {
@@ -194,7 +196,7 @@ impl Keyless {
         }
     }
 
-    /// A topic that was deleted and created again can have fewer partitions than the one that was chosen.
+    /// A recreated topic may have fewer partitions, so the chosen partition may no longer exist.
     fn drop_partition_that_is_gone(&mut self, view: &View) {
         let gone = |partition: &u32| *partition >= view.partitions;
         self.current = self.current.filter(|partition| !gone(partition));
@@ -202,7 +204,7 @@ impl Keyless {
     }
 }
 
-/// `number` modulo the partitions that `over` names.
+/// Picks from the partitions in `over`, using `number` modulo their count.
 fn pick(over: Over, view: &View, number: u32) -> u32 {
     match over {
         Over::Available if !view.available.is_empty() => view.available[number as usize % view.available.len()],
@@ -210,7 +212,7 @@ fn pick(over: Over, view: &View, number: u32) -> u32 {
     }
 }
 
-/// librdkafka's `rd_kafka_msg_partitioner_random`: a leaderless partition is drawn once more, and then kept.
+/// librdkafka's `rd_kafka_msg_partitioner_random`: redraws once if the partition has no leader.
 fn random_twice(view: &View, random: &mut dyn Random) -> u32 {
     let first = pick(Over::All, view, random.next_u31());
     if view.available.contains(&first) { first } else { pick(Over::All, view, random.next_u31()) }
@@ -228,7 +230,7 @@ fn draw_different(view: &View, current: Option<u32>, random: &mut dyn Random) ->
     after(Over::Available, view, current.unwrap_or(0))
 }
 
-/// The partition that follows `partition` in the list that `over` names, around the end.
+/// The partition after `partition` among those in `over`, wrapping around.
 fn after(over: Over, view: &View, partition: u32) -> u32 {
     match over {
         Over::Available if !view.available.is_empty() => {

@@ -1,6 +1,6 @@
-//! Records whose key does not choose the partition: one state machine per producer and topic.
+//! Records whose key does not determine the partition: one state machine per producer and topic.
 //!
-//! Deliberately not here: queues, batches and clocks. The caller owns them and says what it sees in a [`View`].
+//! The caller owns the queues, batches and clock, and passes their state in a [`View`].
 
 mod adaptive;
 mod choose;
@@ -29,36 +29,35 @@ impl<F: FnMut() -> u32> Random for F {
     }
 }
 
-/// What the producer knows about the topic when it places a record.
+/// What the producer knows about the topic when it partitions a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct View<'a> {
     /// The producer's clock, in microseconds.
     pub now_us: u64,
-    /// Partitions in the producer's metadata, with and without leader. At least 1.
+    /// The partition count in the producer's metadata, including leaderless partitions. At least 1.
     pub partitions: u32,
     /// The partitions that have a leader, in ascending order.
     pub available: &'a [u32],
-    /// Batches (franz-go: records) waiting per partition, for every partition of the topic. Java replaces its
-    /// table of weights in each pass of the sender, so hand the sizes in at that moment and `None` in between:
-    /// the last table stays. Fewer entries than partitions, also none at all, remove the table, as Java does
-    /// while some partition has no queue. [`View::LEFT_OUT`] marks a partition whose broker is late
-    /// (`partitioner.availability.timeout.ms`).
+    /// The number of batches (franz-go: records) queued for each partition. Java rebuilds its weight table on each
+    /// iteration of the sender, so pass the sizes then, and pass `None` in between to keep the last table. A slice with
+    /// fewer entries than partitions (even an empty one) clears the table, as Java does while a partition has no queue.
+    /// [`View::LEFT_OUT`] marks a partition whose broker exceeded `partitioner.availability.timeout.ms`.
     pub queue_sizes: Option<&'a [u32]>,
 }
 
 impl View<'_> {
-    /// The queue size that keeps a partition with a leader out of the table of weights.
+    /// The queue size that keeps a partition with a leader out of the weight table.
     pub const LEFT_OUT: u32 = u32::MAX;
 }
 
-/// The configuration that keyless rules read. Other rules ignore what is not theirs.
+/// The configs for keyless rules. Each rule ignores those that do not apply to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct KeylessSettings {
     /// Java `batch.size` in bytes; 0 acts as 1.
     pub batch_size: u32,
     /// Java `partitioner.adaptive.partitioning.enable`; also franz-go's adaptive flag.
     pub adaptive: bool,
-    /// `linger.ms` in microseconds; librdkafka's stickiness lasts twice as long unless it is set on its own.
+    /// `linger.ms` in microseconds; librdkafka's stickiness lasts twice as long unless it is set explicitly.
     pub linger_us: u64,
     /// librdkafka `sticky.partitioning.linger.ms` in microseconds; `None` follows `linger_us`.
     pub sticky_linger_us: Option<u64>,
@@ -92,7 +91,7 @@ impl KeylessSettings {
 
 /// The keyless state of one producer for one topic.
 ///
-/// The calls for one record, in this order:
+/// For each record, make these calls in order:
 /// 1. If [`current`](Self::current) names a partition whose queue has no incomplete batch now (it is empty, or its
 ///    last batch is full or closed): [`complete_switch`](Self::complete_switch). Java's KAFKA-14156; without it a
 ///    switch that an open batch postponed would wait for twice `batch.size`.
@@ -101,7 +100,7 @@ impl KeylessSettings {
 ///    partition. Then append there.
 /// 4. [`appended`](Self::appended).
 ///
-/// A caller makes every call for every client; rules that have no use for one ignore it.
+/// Make these calls for every client. Rules ignore the calls that they do not need.
 ///
 /// ```
 /// use partitioner::{KeylessSettings, View};
@@ -126,14 +125,14 @@ pub struct Keyless {
 }
 
 impl Client {
-    /// A fresh state for the records of one topic whose key does not choose the partition.
+    /// Creates the state for the records of one topic whose key does not determine the partition.
     pub fn keyless(&self, settings: &KeylessSettings) -> Keyless {
         Keyless::new(self.keyless, settings)
     }
 }
 
 impl Keyless {
-    /// A fresh state of `rule`.
+    /// Creates the initial state for `rule`.
     pub fn new(rule: KeylessRule, settings: &KeylessSettings) -> Self {
         Self {
             rule,
@@ -153,7 +152,7 @@ impl Keyless {
         self.rule
     }
 
-    /// The partition that a sticky rule is on; `None` before the first record and for rules that do not stick.
+    /// The current sticky partition. `None` before the first record, and for rules that are not sticky.
     pub fn current(&self) -> Option<u32> {
         self.current
     }
@@ -172,8 +171,8 @@ impl Keyless {
         }
     }
 
-    /// The adaptive table that the next draw uses: partitions with their cumulated weights, both ascending.
-    /// `None` if every partition is equally likely.
+    /// The adaptive table that the next draw uses: partitions with their cumulative weights, both ascending. `None` if
+    /// every partition is equally likely.
     pub fn weights(&self) -> Option<(&[u32], &[u64])> {
         self.table.as_ref().map(|table| (table.partitions(), table.cumulated()))
     }

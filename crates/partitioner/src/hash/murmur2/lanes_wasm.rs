@@ -1,13 +1,12 @@
-//! Steps of murmur2 over a block of states in wasm's own vector instructions: a module that is built for size gets
-//! none from the compiler.
+//! Steps of murmur2 over a block of states in explicit wasm SIMD, since size-optimized builds are not auto-vectorized.
 //!
-//! The same steps for other targets are in `lanes.rs`; what they compute is said in `murmur2.rs`.
+//! The same steps for other targets are in `lanes.rs`, and `murmur2.rs` describes the algorithm.
 
 use core::arch::wasm32::{i32x4_mul, u32x4, u32x4_extract_lane, u32x4_shr, u32x4_splat, v128, v128_xor};
 
 use super::{BLOCK, MULTIPLIER};
 
-/// Two words of every key.
+/// Mixes two words of each key into its state.
 pub(super) fn absorb_pairs(states: &mut [u32; BLOCK], low: &[u32; BLOCK], high: &[u32; BLOCK]) {
     let (states, low, high) = (states.as_chunks_mut::<4>().0, low.as_chunks::<4>().0, high.as_chunks::<4>().0);
     for ((state, low), high) in states.iter_mut().zip(low).zip(high) {
