@@ -1,56 +1,60 @@
 // Types of logarium.js: the JavaScript API and the element `<logarium-widget>`.
-// Documentation stands beside each name; how things behave inside Kafka is not explained here.
+// The comments describe this API and assume familiarity with Kafka.
 //
-// Names of fields are Kafka's own in snake_case, except in the two types that describe clients (ClientInfo, Explanation).
+// Fields use Kafka's names in snake_case, except in the two types that describe clients (ClientInfo, Explanation).
 // Times are milliseconds of simulated time, exact to the microsecond. Values are plain objects.
 
-/** Loads what the functions need; later calls wait for the first. After a crash it starts afresh. The widget calls nothing of this: it loads by itself. */
+/**
+ * Loads the WebAssembly module that the functions need. Later calls wait for the first, or reload after a crash. The
+ * widget loads itself and does not need this call.
+ */
 export default function init(options?: {
-  /** The module, if it does not lie beside this script: its URL, or its bytes. */
+  /** The module's URL or bytes, if it is not next to this script. */
   wasm?: URL | string | BufferSource;
 }): Promise<void>;
 
-/** Versions of this program, of the Apache Kafka that it simulates, and of the share links that it writes. */
+/** The versions of Logarium, of the simulated Apache Kafka, and of the share link format. */
 export function version(): { logarium: string; kafka: string; link: number };
 
-/** Every client library whose rule is known. Ids never change their meaning. */
+/** Every client library whose partitioning rule is known. Ids are stable. */
 export function clients(): ClientInfo[];
 
 /**
- * The partition that a client derives from a key, or null if it does not derive it from the key (no key, or a client that
- * ignores keys). A string is its UTF-8 bytes.
+ * The partition that a client derives from a key, or null if it does not derive it from the key (no key, or a client
+ * that ignores keys). A string key is encoded as UTF-8.
  * @throws LogariumError `client.unknown`, `key.type`, `partitions.out_of_range`
  */
 export function partition(client: string, key: Uint8Array | string | null, partitions: number): number | null;
 
-/** The same with the whole arithmetic. */
+/** Like `partition`, but returns every step of the calculation. */
 export function explain(client: string, key: Uint8Array | string | null, partitions: number): Explanation;
 
-/** The partition of each key, -1 where `partition` answers null. Much faster than one call per key. */
+/** The partition of each key, or -1 where `partition` returns null. Much faster than one call per key. */
 export function partitionMany(client: string, keys: Iterable<Uint8Array | string>, partitions: number): Int32Array;
 
 /**
- * What the key lab reads from a file with everything detected: a list, CSV, an .xlsx workbook, JSON, a SQL result, or the
- * output of the console consumer, kcat or `uniq -c`. Each key appears once, in the order of the file; records without a key
- * come last, with the key null. `notes` says what was guessed and quotes the skipped lines.
+ * Reads keys from a file as the key lab does, detecting the format: a list, CSV, an .xlsx workbook, JSON, a SQL result,
+ * or the output of the console consumer, kcat or `uniq -c`. Each key appears once, in the order of the file; records
+ * without a key come last, with the key null. `notes` says what was guessed and quotes the skipped lines.
  * @throws LogariumError `file.type`, `keys.empty`, `keys.unreadable`, `keys.too_large`
  */
 export function readKeys(file: Uint8Array): { keys: { key: string | null; count: number }[]; notes: string[] };
 
 /**
- * Which member of a group gets which partitions, for any assignor: `client-range`, `client-roundrobin`, `client-sticky`,
- * `client-cooperative-sticky`, `server-uniform`, `server-range`, `share-simple`, and `server-uniform-4.0.0`, which
- * only that version had. Kafka's own name will do where there is one of it; `range` alone is the client's. What the assignor throws is in the result.
+ * Assigns partitions to the members of a group with one of these assignors: `client-range`, `client-roundrobin`,
+ * `client-sticky`, `client-cooperative-sticky`, `server-uniform`, `server-range`, `share-simple`, and
+ * `server-uniform-4.0.0` (Kafka 4.0.0 only). Kafka's own name is accepted if it is unambiguous, and `range` means
+ * `client-range`. An exception from the assignor is returned in the result's `error`.
  * @throws LogariumError `assignor.unknown`, `input.invalid`, `input.unknown_field`, `input.too_large`
  */
 export function assign(assignor: string, input: AssignInput): AssignResult;
 
-/** The scenarios that `new Simulation(name)` takes. */
+/** The built-in scenarios that `new Simulation(name)` accepts. */
 export function scenarios(): { name: string; title: string }[];
 
 /**
- * What the playground builds from pasted text or a file: tool output, configs, a reassignment plan or a scenario.
- * No secrets remain. The notes say what was guessed, left out or skipped.
+ * Builds a scenario from text or a file, as the playground does. It accepts tool output, configs, a reassignment plan
+ * or a scenario. Secrets are removed. The notes say what was guessed, left out or skipped.
  * @throws {LogariumError} if nothing can be read.
  */
 export function importScenario(input: string | Uint8Array): { scenario: Scenario; notes: string[] };
@@ -85,10 +89,10 @@ export function renderLesson(input: string | Uint8Array, options?: {
   focus?: string;
 }): string;
 
-/** The views that `Simulation.svg` and the widget take. */
+/** The views that `Simulation.svg` and the widget accept. */
 export function views(): { id: View; title: string }[];
 
-/** The lessons that the widget takes. */
+/** The lessons that the widget accepts. */
 export function lessons(): { slug: string; title: string; group: string }[];
 
 /** One client library with one of its partitioners. */
@@ -99,158 +103,166 @@ export interface ClientInfo {
   library: string;
   language: string;
   versions: string;
-  /** The class, function or setting. */
+  /** The class, function or config that selects the partitioner. */
   partitioner: string;
-  /** Whether a program that configures nothing gets it. */
+  /** Whether this is the library's default partitioner. */
   default: boolean;
   /** What happens to a record with a key, without one, and with a key of 0 bytes. */
   keyed: string;
   nullKey: string;
   emptyKey: string;
   note: string;
-  /** Variants of one library share it. */
+  /** An id that all variants of a library share. */
   family: string;
 }
 
-/** Why a key lands where it lands. */
+/** How a client maps a key to a partition. */
 export interface Explanation {
   client: string;
-  /** The key; null for none. */
+  /** The key's bytes, or null for a record without a key. */
   bytes: Uint8Array | null;
   partitions: number;
-  /** The hash function; null if the key was not hashed. So are `rawHash`, `sign`, `dividend` and `remainder`. */
+  /** The hash function. Null if the key was not hashed, as are `rawHash`, `sign`, `dividend` and `remainder`. */
   function: string | null;
-  /** As the client reads it: signed or unsigned. A digest of more than 32 bits is text in hex. */
+  /** The hash as the client interprets it, signed or unsigned. A digest of more than 32 bits is a hex string. */
   rawHash: number | string | null;
-  /** The treatment of the sign, in words. */
+  /** A description of how the client handles the sign bit. */
   sign: string | null;
-  /** The number that is divided; null for a digest. */
+  /** The dividend of the modulo. Null for a digest. */
   dividend: number | null;
-  /** What it is divided by: the partition count. */
+  /** The divisor, which is the partition count. */
   modulo: number;
-  /** Before a last correction of its sign. */
+  /** The remainder before the final sign correction. */
   remainder: number | null;
   partition: number | null;
-  /** The states of the hash function: at most 256, for murmur2, crc32 and fnv1a. */
+  /** The intermediate hash states (at most 256). Only for murmur2, crc32 and fnv1a. */
   steps: { kind: "start" | "word" | "byte" | "tail" | "finish"; offset: number; input: number; state: number }[];
   /** Why the key was not hashed; null if it was. */
   reason: string | null;
-  /** All of it in one sentence. */
+  /** A one-sentence summary. */
   sentence: string;
 }
 
-/** A group as an assignor is given it, in the words of the recorded assignments. */
+/** The input to an assignor. Field names match those of the recorded assignments. */
 export interface AssignInput {
   /**
-   * By name, how many partitions there are; -1, or no entry, for a topic without metadata. Assignors of the broker also
-   * know topics by their id, 22 letters as Kafka prints them; without one, topics keep the order of their names.
-   * `assignable` are the partitions that a share group may read, if not all.
+   * The partition count of each topic. Use -1, or omit the entry, for a topic without metadata. Server-side assignors
+   * also use the topic `id` (22 characters, as Kafka prints it). Without ids, topics are ordered by name. `assignable`
+   * limits the partitions that a share group can be assigned.
    */
   topics: Record<string, number | { id?: string; partitions: number; assignable?: number[] }>;
-  /** By topic and partition, the racks of the replicas. Only Range and the sticky assignors of the client look. */
+  /** The racks of the replicas, by topic and partition. Only the client-side range and sticky assignors use them. */
   replica_racks?: Record<string, string[][]>;
-  /** In the order of Java's map of them; it decides who gets what under the sticky assignors, uniform and simple. At most 2,000. */
+  /**
+   * At most 2,000 members, in the iteration order of Java's member map. The order affects the sticky, uniform and
+   * simple assignors.
+   */
   members: {
     id: string;
     /** `group.instance.id` of a static member. */
     instance?: string;
     /** `client.rack`. */
     rack?: string;
-    /** What it subscribes to. */
+    /** The subscribed topics. */
     topics: string[];
-    /** What it had, as `topic-partition`. */
+    /** The previously owned partitions, as `topic-partition`. */
     owned?: string[];
-    /** The same by topic; both may be used. */
+    /** The previously owned partitions, by topic. It can be combined with `owned`. */
     previous?: Record<string, number[]>;
-    /** The generation in which it got that. */
+    /** The generation in which those partitions were assigned. */
     generation?: number;
   }[];
 }
 
-/** What an assignor gives: `assignment` or `error`; the other one is null. */
+/** An assignor's result. Exactly one of `assignment` and `error` is null. */
 export interface AssignResult {
-  /** Its full id, such as `client-range`. */
+  /** The assignor's full id, such as `client-range`. */
   assignor: string;
-  /** Who runs it: the leader of a classic group, or the coordinator. */
+  /** Where the assignor runs: on the leader of a classic group, or on the coordinator. */
   runs: "member" | "broker";
-  /** By member, its partitions as `topic-partition`. */
+  /** Each member's partitions, as `topic-partition`. */
   assignment: Record<string, string[]> | null;
-  /** What Java throws, as `class: message`. */
+  /** The Java exception, as `class: message`. */
   error: string | null;
 }
 
-/** A cluster that runs in simulated time, forward and back. Equal scenarios, seeds and commands give equal runs. */
+/** A simulated cluster that can run forward and rewind. The same scenario, seed and commands give the same run. */
 export class Simulation {
   /**
-   * By the name of a scenario, or from data.
-   * @throws LogariumError with the path of what is wrong, such as `scenario.unknown_field` at `topic[0].partition`
+   * Creates a simulation from a built-in scenario's name or from a scenario object.
+   * @throws LogariumError with the path of the invalid field, such as `scenario.unknown_field` at `topic[0].partition`
    */
   constructor(scenario: string | Scenario, options?: { seed?: number });
   /** @throws LogariumError `link.broken`, `link.checksum`, `link.version`, `link.scenario` */
   static fromLink(link: string): Simulation;
-  /** Simulated milliseconds. */
+  /** The current simulated time, in milliseconds. */
   readonly now: number;
-  /** How far this branch has been run. */
+  /** The furthest time that this branch has reached, in milliseconds. */
   readonly end: number;
   /**
-   * Sentences for the user: why a run from `fromLink` may differ from the saved one, and which secrets (such as
+   * Messages for the user: why a run from `fromLink` may differ from the saved one, and which secrets (such as
    * `sasl.jaas.config`) were dropped from the scenario or from `act`. Empty if there is nothing to report.
    */
   readonly notices: string[];
-  /** Acts now. Before `end` the future is set aside as a branch. Errors of Kafka are in the outcome. */
+  /**
+   * Applies a command at `now`. If that is before `end`, the later history is saved as a branch. Kafka errors are
+   * returned in the outcome.
+   */
   act(command: Command): Outcome;
-  /** Runs on; the number of events. */
+  /** Advances simulated time and returns the number of events emitted. */
   advance(ms: number): number;
-  /** Goes on until something happens; null if nothing is left. */
+  /** Advances to the next event. Returns null if there is none. */
   step(): Event | null;
-  /** Goes back to before the last thing that happened; null at the start. */
+  /** Rewinds to just before the last event. Returns null at the start. */
   stepBack(): Event | null;
-  /** Goes to a time, back or forward: the state after the last event at it. */
+  /** Moves backward or forward to a time, after all events at that time. */
   seek(ms: number): void;
-  /** What has happened up to now, oldest first; 10,000 events unless `limit` says otherwise. */
+  /** The events up to `now`, oldest first. The default `limit` is 10,000. */
   events(query?: { from?: number; to?: number; kinds?: Event["kind"][]; limit?: number }): Event[];
-  /** The state now. */
+  /** The current state. */
   snapshot(): Snapshot;
-  /** Runs a shell snippet with Kafka's tools, which takes simulated time. Variables and files last as long as the simulation. */
+  /**
+   * Runs a shell snippet with Kafka's tools, which takes simulated time. Variables and files last as long as the
+   * simulation.
+   */
   console(line: string): { exit: number; stdout: string; stderr: string };
-  /** Takes back the last command; false if there is none. */
+  /** Undoes the last command. Returns false if there is none. */
   undo(): boolean;
-  /** Futures that were set aside, oldest first. */
+  /** The saved branches, oldest first. */
   branches(): Branch[];
-  /** Goes on with one of them; the present future is set aside in turn. */
+  /** Switches to a saved branch, and saves the current one. */
   openBranch(id: number): void;
-  /** The share link of now: exact, versioned, checksummed. */
+  /** A versioned, checksummed share link that reproduces the current state exactly. */
   link(): string;
-  /** 16 hex digits, equal for equal runs, native and wasm. */
+  /** A hash of the trace as 16 hex digits. Identical runs have the same hash in native and wasm builds. */
   traceHash(): string;
   /**
    * The picture at `now`, as a standalone SVG document. Without `view` it is the cluster view. `width` and `height`
-   * (100 to 8000 pixels) bound the whole document; below 300 x 280 a view is its summary in words. `focus` is the name
+   * (100 to 8000 pixels) bound the whole document; below 300 x 280 a view shows a text summary. `focus` is the name
    * of a topic, partition, group or producer.
    */
   svg(options?: { view?: View; width?: number; height?: number; theme?: "light" | "dark"; focus?: string }): string;
-  /** Gives the memory back; nothing can be called afterwards. */
+  /** Frees the simulation's memory. No method can be called afterwards. */
   free(): void;
 }
 
-/** Wrong input, never an error of Kafka. */
+/** Thrown for invalid input, never for a Kafka error. */
 export class LogariumError extends Error {
-  /** Stable, such as `client.unknown`, `link.checksum` or `command.unknown_field`. */
+  /** A stable error code, such as `client.unknown`, `link.checksum` or `command.unknown_field`. */
   code: string;
-  /** Where inside the input. */
+  /** The location in the input. */
   path?: string;
-  /** What to do; the message says it too. */
+  /** How to fix the error. The message includes it too. */
   hint?: string;
 }
 
 /**
- * `<logarium-widget>`: a figure inside any page. Each property mirrors the attribute of its name, except `link`, `step`
- * and `focus`, which are methods; use `setAttribute` for those three.
- *
- * `view="keys"` works without a lesson, scenario or link. Every method except `reset` then throws a `LogariumError`.
+ * `<logarium-widget>`: an embeddable figure. Each property reflects the attribute of the same name, except `link`,
+ * `step` and `focus`, which are methods; use `setAttribute` for those three.  `view="keys"` works without a lesson,
+ * scenario or link. Every method except `reset` then throws a `LogariumError`.
  */
 export interface LogariumWidget extends HTMLElement {
-  /** What is shown: one of these two, or `link`. */
+  /** The content to show. Set one of `lesson`, `scenario` and the `link` attribute. */
   lesson: string | null;
   scenario: string | null;
   /** The URL of your own lesson or scenario file, to show instead. */
@@ -261,18 +273,21 @@ export interface LogariumWidget extends HTMLElement {
   lessonAct: string | null;
   /** Client id of the first producer. */
   client: string | null;
-  /** The second side: a client id or a partition count. */
+  /** The second side of a comparison: a client id or a partition count. */
   compare: string | null;
   partitions: number | null;
   seed: number | null;
-  /** Seconds of simulated time at which it opens. */
+  /** The initial simulated time, in seconds. */
   t: number | null;
-  /** 0.1 to 100. */
+  /** The playback speed, from 0.1 to 100. */
   speed: number | null;
   autoplay: boolean;
-  /** Names separated by spaces: settings such as `client`, and `play`, `step`, `time`, `speed`, `reset`, `link`, `branch`. */
+  /**
+   * Names separated by spaces: settings such as `client`, and `play`, `step`, `time`, `speed`, `reset`, `link`,
+   * `branch`.
+   */
   controls: string | null;
-  /** Names of what readers cannot change; `cluster` stands for all that changes the cluster. */
+  /** The controls that users cannot change. `cluster` locks everything that modifies the cluster. */
   lock: string | null;
   /** Names of panels: `strip`, `code`, `describe`, `log`, and those of lessons. */
   panels: string | null;
@@ -288,32 +303,41 @@ export interface LogariumWidget extends HTMLElement {
   steps: "none" | null;
   /** Pixels, from 200 to 4000, or `fill` to take the height of the container. */
   height: number | "fill" | null;
-  /** Seconds of simulated time. The widget plays from `t` to this time as soon as it is seen. */
+  /** Seconds of simulated time. The widget plays from `t` to this time as soon as it becomes visible. */
   until: number | null;
-  /** Plays again and again. */
+  /** Repeats playback. */
   loop: boolean;
-  /** Resolves when the stage can be used. */
+  /** Resolves when the widget is ready to use. */
   readonly ready: Promise<LogariumWidget>;
   play(): void;
   pause(): void;
   step(): Event[];
   stepBack(): Event[];
-  /** To a time in seconds, as in the attribute `t`. */
+  /** Seeks to a time in seconds, as in the attribute `t`. */
   seek(seconds: number): void;
   act(command: Command): Outcome;
   snapshot(): Snapshot;
-  /** The share link of what is shown; null before the widget is ready for the first time. */
+  /** A share link for the current state. Null until the widget first becomes ready. */
   link(): string | null;
   reset(): void;
 }
 
-/** What the events of a widget carry. They bubble, cross shadow roots, and come after the call that caused them has returned. */
+/**
+ * The widget's DOM events. They bubble, cross shadow roots, and are dispatched after the call that caused them has
+ * returned.
+ */
 export interface LogariumWidgetEvents {
-  /** `scenario` keeps its released type, but is null for `view="keys"` by itself and for a practice item without a picture. */
+  /**
+   * `scenario` keeps its released type, but is null for `view="keys"` by itself and for a practice item without a
+   * picture.
+   */
   "logarium-ready": CustomEvent<{ lesson: string | null; scenario: string }>;
   "logarium-event": CustomEvent<Event>;
   "logarium-step": CustomEvent<{ step: string; done: boolean }>;
-  /** With `practice`: each answer, and each change to a challenge. `prediction` is the item's id, and `part` counts its questions from 1. */
+  /**
+   * With `practice`: each answer, and each change to a challenge. `prediction` is the item's id, and `part` counts its
+   * questions from 1.
+   */
   "logarium-predict": CustomEvent<{ prediction: string; answer: unknown; correct: boolean; practice?: string; part?: number }>;
   /** With `practice`: `lesson` is the item's id, and `correct` says whether the learner solved it. */
   "logarium-complete": CustomEvent<{ lesson: string; practice?: string; correct?: boolean }>;
