@@ -33,7 +33,7 @@ extern crate alloc;
 mod check;
 mod error;
 mod partition;
-mod runs;
+mod ranges;
 
 pub mod client;
 pub mod java;

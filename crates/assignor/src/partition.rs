@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn other_texts_are_no_ids() {
+    fn malformed_ids_are_rejected() {
         for text in ["", "orders", "AAAAAAAAAAAAAAAAAAAAA=", "AAAAAAAAAAAAAAAAAAAAAAA"] {
             assert_eq!(Uuid::parse(text), None, "{text}");
         }

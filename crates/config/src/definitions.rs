@@ -442,7 +442,9 @@ pub fn validate(library: ConfigLibrary, name: &str, value: &str) -> Result<Value
     match library {
         ConfigLibrary::Java => parse::java(found, value),
         ConfigLibrary::Librdkafka => librdkafka::parse(found, value),
-        ConfigLibrary::Other => parse::java(found, value).map_err(|refusal| other::in_our_words(found, value, refusal)),
+        ConfigLibrary::Other => {
+            parse::java(found, value).map_err(|refusal| other::generic_error(found, value, refusal))
+        }
     }
 }
 

@@ -66,7 +66,7 @@ impl ClusterPlan {
             features: brokers::features(&cluster.features)?,
             controller_failover: cluster.controller_failover.unwrap_or_default(),
             batch_time: cluster.batch_time.unwrap_or_default(),
-            coordinators: Rc::new(coordinators::wishes(cluster, &brokers, &topics, &view)?),
+            coordinators: Rc::new(coordinators::chosen_coordinators(cluster, &brokers, &topics, &view)?),
             first_producer_id: coordinators::first_producer_id(cluster)?,
             topics,
             preloads: topics::preloads(&scenario.topics),

@@ -77,8 +77,8 @@ impl<'a> Change<'a> {
         let elected = self.elect();
         let before = self.partition;
         let mut after = before.clone();
-        let mut is_leader_told = elected.leader != before.leader;
-        if is_leader_told {
+        let mut bumps_leader_epoch = elected.leader != before.leader;
+        if bumps_leader_epoch {
             after.leader = elected.leader;
             if let Some(leader) = elected.leader.filter(|leader| self.elr.contains(leader)) {
                 self.isr = vec![leader];
@@ -86,7 +86,7 @@ impl<'a> Change<'a> {
             }
         }
         after.is_recovering = self.is_recovering;
-        if is_leader_told && elected.is_unclean {
+        if bumps_leader_epoch && elected.is_unclean {
             self.isr = elected.leader.into_iter().collect();
             self.elr.clear();
             after.is_recovering = true;
@@ -96,15 +96,15 @@ impl<'a> Change<'a> {
             after.isr = self.isr;
         }
         after.elr = if self.rules.elr { self.elr } else { Vec::new() };
-        is_leader_told |= before.replicas.iter().any(|replica| !self.replicas.contains(replica));
-        after.last_known_elr = last_known(before, &after, is_leader_told, self.rules.elr);
+        bumps_leader_epoch |= before.replicas.iter().any(|replica| !self.replicas.contains(replica));
+        after.last_known_elr = last_known(before, &after, bumps_leader_epoch, self.rules.elr);
         after.replicas = self.replicas;
         after.adding = self.adding;
         after.removing = self.removing;
-        if after == *before && !is_leader_told {
+        if after == *before && !bumps_leader_epoch {
             return None;
         }
-        after.leader_epoch += u32::from(is_leader_told);
+        after.leader_epoch += u32::from(bumps_leader_epoch);
         after.partition_epoch += 1;
         Some(after)
     }
@@ -186,7 +186,7 @@ impl<'a> Change<'a> {
 }
 
 /// The last known leader is recorded when the ISR becomes empty, and cleared when a leader is elected.
-fn last_known(before: &PartitionImage, after: &PartitionImage, is_leader_told: bool, elr: bool) -> Vec<u32> {
+fn last_known(before: &PartitionImage, after: &PartitionImage, bumps_leader_epoch: bool, elr: bool) -> Vec<u32> {
     let noted = before.last_known_elr.clone();
     if !elr {
         return noted;
@@ -195,7 +195,7 @@ fn last_known(before: &PartitionImage, after: &PartitionImage, is_leader_told: b
     if becomes_empty && (noted.len() != 1 || noted.first().copied() != before.leader) {
         return before.leader.into_iter().collect();
     }
-    let is_led = if is_leader_told { after.leader.is_some() } else { before.leader.is_some() };
+    let is_led = if bumps_leader_epoch { after.leader.is_some() } else { before.leader.is_some() };
     if is_led { Vec::new() } else { noted }
 }
 

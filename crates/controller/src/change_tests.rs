@@ -63,7 +63,7 @@ fn without_elr_the_last_replica_in_sync_stays_and_leads_again() {
 }
 
 #[test]
-fn below_the_minimum_those_who_leave_stay_eligible() {
+fn replicas_that_leave_below_min_isr_join_the_elr() {
     check(
         Rules { elr: true, min_isr: 2, ..ONLINE },
         &[
@@ -76,7 +76,7 @@ fn below_the_minimum_those_who_leave_stay_eligible() {
 }
 
 #[test]
-fn an_unclean_return_takes_a_broker_out_of_the_eligible_ones() {
+fn an_unclean_shutdown_removes_a_broker_from_the_elr() {
     check(
         Rules { elr: true, min_isr: 2, ..ONLINE },
         &[

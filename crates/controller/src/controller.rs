@@ -54,7 +54,7 @@ pub struct Controller {
     /// Partitions without a leader.
     leaderless: Rc<BTreeSet<TopicPartition>>,
     /// Partitions whose leader is not the preferred replica.
-    off_preferred: Rc<BTreeSet<TopicPartition>>,
+    imbalanced: Rc<BTreeSet<TopicPartition>>,
     /// When this controller became active. Periodic checks are scheduled relative to this time.
     activated: Time,
     /// When the next periodic checks are due, if they are armed.
@@ -85,7 +85,7 @@ impl Controller {
             partitions_default: plan.partitions_default,
             replication_default: plan.replication_default,
             leaderless: Rc::default(),
-            off_preferred: Rc::default(),
+            imbalanced: Rc::default(),
             activated: Time::ZERO,
             preferred_due: None,
             unclean_due: None,
@@ -110,7 +110,7 @@ impl Controller {
             let copied = topic.partitions.unshared(before.map(|before| &before.partitions)).count();
             256 + topic.partitions.len() / 4 + copied * (size_of::<PartitionImage>() + 64)
         });
-        let tracked = heap::tree::<TopicPartition>(self.leaderless.len() + self.off_preferred.len());
+        let tracked = heap::tree::<TopicPartition>(self.leaderless.len() + self.imbalanced.len());
         2 * sessions + tracked + topics.sum::<usize>() as u64
     }
 
@@ -155,7 +155,7 @@ impl Controller {
     pub fn wake(&mut self, timer: Timer, outbox: &mut Outbox) {
         match timer {
             Timer::Session { broker, generation } => self.session_expired(broker, generation, outbox),
-            Timer::Unfence { broker, generation } => self.heard_again(broker, generation, outbox),
+            Timer::Unfence { broker, generation } => self.heartbeat_processed(broker, generation, outbox),
             Timer::PreferredLeaders if self.preferred_due == Some(outbox.now()) => {
                 self.preferred_due = None;
                 self.balance_leaders(outbox);
@@ -182,7 +182,7 @@ impl Controller {
     }
 
     fn administer(&mut self, message: &MessageView, request: &AdminRequest, outbox: &mut Outbox) {
-        let answer: Response = match request {
+        let response: Response = match request {
             AdminRequest::CreateTopic(topic) => self.create_topic(topic, outbox).map(|()| Vec::new()),
             AdminRequest::CreatePartitions { topic, partitions, assignment } => {
                 self.create_partitions(topic, *partitions, assignment.as_deref(), outbox).map(|()| Vec::new())
@@ -202,7 +202,7 @@ impl Controller {
         // Publish first, so that brokers see the change before the client does.
         self.publish(outbox);
         if message.from == NodeId::Admin {
-            let (result, partitions) = match answer {
+            let (result, partitions) = match response {
                 Ok(partitions) => (Ok(()), partitions),
                 Err(error) => (Err(error), Vec::new()),
             };

@@ -7,8 +7,8 @@
 
 mod change;
 mod controller;
+mod errors;
 pub mod placement;
 mod quotas;
-mod refusals;
 
 pub use controller::Controller;

@@ -208,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn placement_repeats_the_published_rows() {
+    fn placement_matches_the_published_examples() {
         check("0 3 2 1", 3, &[&[2, 3, 0], &[3, 0, 1], &[0, 1, 2], &[1, 2, 3], &[1, 0, 2]]);
         check("3 1f 0 4 2", 4, &[&[3, 4, 0, 2], &[4, 0, 2, 3], &[0, 2, 3, 4], &[2, 3, 4, 0], &[0, 4, 3, 2]]);
         check("3 1f 2", 3, &[&[3, 2, 1], &[2, 3, 1], &[3, 2, 1], &[2, 3, 1]]);
@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn too_many_replicas_are_refused_in_kafkas_words() {
+    fn too_many_replicas_are_rejected_with_kafkas_message() {
         let refused = |brokers, factor| place(&usable(brokers), 1, factor, &mut JavaRandom::new(17)).unwrap_err();
         assert!(refused("1", 2).contains("replication factor of 2 cannot be reached because only 1 broker(s)"));
         assert!(refused("1f 2f", 1).starts_with("All brokers are currently fenced"));

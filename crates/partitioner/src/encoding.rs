@@ -384,7 +384,7 @@ mod tests {
     }
 
     #[test]
-    fn text_without_a_form_is_refused_with_a_sentence() {
+    fn invalid_text_is_rejected_with_a_message() {
         check_error(Encoding::Int32, "4x", "Expected a whole decimal number such as 42, found \"4x\".");
         check_error(Encoding::Int32, "", "Expected a whole decimal number such as 42, found \"\".");
         check_error(

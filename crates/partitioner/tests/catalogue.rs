@@ -38,7 +38,7 @@ fn every_family_has_the_entry_that_names_it() {
 }
 
 #[test]
-fn every_text_is_written() {
+fn every_entry_has_its_descriptions() {
     for Client { id, name, library, language, versions, partitioner, keyed, null_key, empty_key, .. } in clients() {
         for text in [name, library, language, versions, partitioner, keyed, null_key, empty_key] {
             assert!(!text.is_empty(), "{id}");
@@ -47,7 +47,7 @@ fn every_text_is_written() {
 }
 
 #[test]
-fn a_client_that_ignores_keys_never_answers() {
+fn a_client_that_ignores_keys_returns_none() {
     for client in clients().iter().filter(|client| !matches!(client.key_rule, KeyRule::Hash { .. })) {
         for key in [None, Some(&b""[..]), Some(b"user-1")] {
             assert_eq!(client.partition(key, 12), None, "{}", client.id);
@@ -126,7 +126,7 @@ fn documented_examples_are_reproduced() {
 }
 
 #[test]
-fn an_empty_key_is_a_key_for_some_and_none_for_others() {
+fn only_some_clients_hash_an_empty_key() {
     check("java", "", 12, Some(9));
     check("librdkafka", "", 12, None);
     check("librdkafka-consistent", "", 12, Some(0));
@@ -137,7 +137,7 @@ fn an_empty_key_is_a_key_for_some_and_none_for_others() {
 }
 
 #[test]
-fn many_keys_are_placed_as_one_by_one() {
+fn partition_many_agrees_with_partition() {
     let lengths = (0..40).chain([63, 64, 65, 100, 257]);
     let mixed: Vec<Vec<u8>> = (0..1000usize).map(|seed| key(seed, seed * 7 % 41)).collect();
     let equal = lengths.map(|length| (0..150).map(|seed| key(seed, length)).collect::<Vec<_>>());

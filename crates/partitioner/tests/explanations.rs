@@ -9,7 +9,7 @@ fn check(id: &str, key: Option<&str>, partitions: u32, expected: &str) {
 }
 
 #[test]
-fn a_sentence_tells_hash_sign_and_modulo() {
+fn the_sentence_includes_hash_sign_and_modulo() {
     check("java", Some("cust-2"), 6, "cust-2 hashes to -1762245835; sign bit cleared 385237813; 385237813 mod 6 is 1.");
     check("librdkafka", Some("a"), 12, "a hashes to 3904355907; 3904355907 mod 12 is 3.");
     check("sarama", Some("abc"), 12, "abc hashes to 440920331; 440920331 mod 12 is 11.");
@@ -41,7 +41,7 @@ fn a_sentence_tells_hash_sign_and_modulo() {
 }
 
 #[test]
-fn a_sentence_tells_why_a_key_is_not_hashed() {
+fn the_sentence_explains_why_a_key_is_not_hashed() {
     check("java", None, 6, "Not hashed, because the record has no key.");
     check("librdkafka", Some(""), 6, "The empty key is not hashed, because an empty key counts as no key here.");
     check(

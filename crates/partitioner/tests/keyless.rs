@@ -195,7 +195,7 @@ fn the_scala_producer_stays_until_metadata_is_refreshed() {
 }
 
 #[test]
-fn a_partition_that_is_gone_is_left() {
+fn a_nonexistent_sticky_partition_is_replaced() {
     let mut keyless = keyless("java", &KeylessSettings::default());
     assert_eq!(keyless.choose(&view(0, 4, &[0, 1, 2, 3]), &mut || 3), 3);
     assert_eq!(keyless.choose(&view(0, 2, &[0, 1]), &mut || 3), 1);

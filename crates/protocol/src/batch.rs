@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn headers_take_their_names_and_values() {
+    fn header_size_includes_names_and_values() {
         let headers = [("trace".into(), "abc".into()), ("empty".into(), "".into())];
         let without = record_size(0, 0, Some(1), Some(10), &[]);
         // Each header has two length bytes: 2 + 5 + 3 and 2 + 5 + 0.

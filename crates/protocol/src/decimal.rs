@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn text_that_is_no_number_is_not_read() {
+    fn non_numeric_text_is_rejected() {
         for text in ["", "-", ".", "abc", "1x", "1e", "--1"] {
             assert_eq!(Decimal::parse(text), None, "{text}");
         }

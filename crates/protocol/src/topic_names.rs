@@ -68,7 +68,7 @@ mod tests {
     }
 
     #[test]
-    fn names_are_refused_in_kafkas_words() {
+    fn illegal_names_are_rejected_with_kafkas_messages() {
         check("orders.v2_x-1", None);
         check("", Some("the empty string is not allowed"));
         check(".", Some("'.' is not allowed"));

@@ -30,7 +30,7 @@ struct WaitingFetch {
     message: Rc<MessageView>,
     payload: Rc<Payload>,
     /// The last attempt found nothing to return.
-    is_bare: bool,
+    found_nothing: bool,
 }
 
 impl ConsumerFetches {
@@ -53,7 +53,7 @@ impl ConsumerFetches {
         self.fetches.retain(|_, waiting| waiting.message.from != message.from);
         let (message, payload) = (Rc::clone(message), Rc::clone(payload));
         let id = message.id;
-        self.fetches.insert(id, WaitingFetch { message, payload, is_bare: false });
+        self.fetches.insert(id, WaitingFetch { message, payload, found_nothing: false });
         self.try_complete(id, replicas, uplink, cx, outbox);
     }
 
@@ -66,7 +66,7 @@ impl ConsumerFetches {
         let sizes = found.iter().flat_map(|fetched| &fetched.batches).map(|batch| u64::from(batch.size_bytes));
         let is_enough = sizes.sum::<u64>() >= u64::from(limits.bytes_min);
         if let Some(waiting) = self.fetches.get_mut(&id) {
-            waiting.is_bare = found.is_empty();
+            waiting.found_nothing = found.is_empty();
         }
         if found.is_empty() {
             return;
@@ -119,7 +119,7 @@ impl ConsumerFetches {
             // If the last attempt found nothing, only the changed partitions need checking.
             changed.any(|((partition, offset), last_read)| {
                 let rack = rack.as_ref();
-                !waiting.is_bare
+                !waiting.found_nothing
                     || diverging(partition, *last_read, replicas).is_some()
                     || read_partition(partition, *offset, rack, *is_committed_only, 1, replicas, cx).is_some()
             })
@@ -134,13 +134,13 @@ fn read(payload: &Payload, replicas: &Replicas, cx: &Context) -> Vec<FetchedPart
         panic!("only Fetch requests are read for")
     };
     let mut found = Vec::new();
-    let mut room = limits.bytes_max;
+    let mut bytes_left = limits.bytes_max;
     for ((partition, offset), last_read) in from.iter().zip(last_read) {
-        let bytes_max = limits.partition_bytes_max.min(room);
+        let bytes_max = limits.partition_bytes_max.min(bytes_left);
         let read = diverging(partition, *last_read, replicas)
             .or_else(|| read_partition(partition, *offset, rack.as_ref(), *is_committed_only, bytes_max, replicas, cx));
         let Some(fetched) = read else { continue };
-        room = room.saturating_sub(fetched.batches.iter().map(|batch| batch.size_bytes).sum());
+        bytes_left = bytes_left.saturating_sub(fetched.batches.iter().map(|batch| batch.size_bytes).sum());
         found.push(fetched);
     }
     found

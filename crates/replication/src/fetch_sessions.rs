@@ -32,7 +32,7 @@ pub(crate) struct FetchSessions {
 }
 
 /// What triggered an attempt to complete a follower's fetch.
-pub(crate) enum Occasion {
+pub(crate) enum FetchTrigger {
     /// A request arrived. `failed` lists its partitions with errors. With `is_once`, the fetch is never parked.
     Request { message: Rc<MessageView>, failed: Vec<ReplicaFetched>, is_once: bool },
     /// New data may be available.
@@ -44,7 +44,7 @@ pub(crate) enum Occasion {
 /// The fetch session of one follower.
 #[derive(Clone, Debug)]
 struct Session {
-    partitions: PartitionMap<Followed>,
+    partitions: PartitionMap<CachedPartition>,
     /// Partitions that may have changes to return, without duplicates.
     changed: VecDeque<TopicPartition>,
     parked: Option<Parked>,
@@ -66,7 +66,7 @@ struct Parked {
 
 /// A partition of a session.
 #[derive(Clone, Debug, Default)]
-struct Followed {
+struct CachedPartition {
     fetch_offset: u64,
     sent_high_watermark: Option<u64>,
     sent_log_start: u64,
@@ -110,7 +110,7 @@ impl Session {
     /// Adds or updates a partition that a request lists.
     fn name(&mut self, fetch: &ReplicaFetchPartition) {
         let Some(followed) = self.partitions.get_mut(&fetch.partition) else {
-            self.partitions.insert(&fetch.partition, Followed::default());
+            self.partitions.insert(&fetch.partition, CachedPartition::default());
             return self.name(fetch);
         };
         followed.fetch_offset = fetch.fetch_offset;
@@ -226,18 +226,18 @@ impl FetchSessions {
 
     /// Completes the parked fetches for which new data is available.
     pub fn serve_followers(&mut self, replicas: &Replicas, uplink: &mut Throttle, cx: &Context, outbox: &mut Outbox) {
-        self.serve_changed(|| Occasion::Data, replicas, uplink, cx, outbox);
+        self.serve_changed(|| FetchTrigger::Data, replicas, uplink, cx, outbox);
     }
 
     /// Completes the parked fetches that have any change, such as a new log start offset, as if the fetches had
     /// expired.
     pub fn flush_followers(&mut self, replicas: &Replicas, uplink: &mut Throttle, cx: &Context, outbox: &mut Outbox) {
-        self.serve_changed(|| Occasion::Expired, replicas, uplink, cx, outbox);
+        self.serve_changed(|| FetchTrigger::Expired, replicas, uplink, cx, outbox);
     }
 
     fn serve_changed(
         &mut self,
-        occasion: fn() -> Occasion,
+        trigger: fn() -> FetchTrigger,
         replicas: &Replicas,
         uplink: &mut Throttle,
         cx: &Context,
@@ -252,7 +252,7 @@ impl FetchSessions {
             .find(|(id, session)| has_changes(&(id, session)))
             .map(|(id, _)| *id)
         {
-            self.serve(follower, occasion(), replicas, uplink, cx, outbox);
+            self.serve(follower, trigger(), replicas, uplink, cx, outbox);
             after = Some(follower);
         }
     }
@@ -271,7 +271,7 @@ impl FetchSessions {
         session.expiry = None;
         let Some(parked) = session.parked.as_ref().filter(|_| !session.changed.is_empty()) else { return };
         if now > parked.since && now.since(parked.since).0.is_multiple_of(wait.0.max(1)) {
-            self.serve(follower, Occasion::Expired, replicas, uplink, cx, outbox);
+            self.serve(follower, FetchTrigger::Expired, replicas, uplink, cx, outbox);
         } else if let Some(expiry) = session.arm(now, wait) {
             outbox.wake(cx.target(), expiry, Timer::ReplicaFetchExpired { follower });
         }

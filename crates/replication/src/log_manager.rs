@@ -31,12 +31,12 @@ pub struct LogManager {
     preloads: Rc<Preloads>,
     /// When the first image has arrived. A topic that is created again later starts empty.
     preloads_until: Time,
-    alarms: Alarms,
+    timers: Timers,
 }
 
 /// The timers that are set, so that none is set twice.
 #[derive(Clone, Debug, Default)]
-struct Alarms {
+struct Timers {
     retention: Option<Time>,
     cleaner: Option<Time>,
     remote: Option<Time>,
@@ -52,12 +52,12 @@ enum Pass {
 
 impl LogManager {
     pub fn new(plan: &ClusterPlan, preloads: Rc<Preloads>) -> LogManager {
-        LogManager { seed: plan.seed, preloads, preloads_until: Time::ZERO + plan.delay, alarms: Alarms::default() }
+        LogManager { seed: plan.seed, preloads, preloads_until: Time::ZERO + plan.delay, timers: Timers::default() }
     }
 
     /// Clears the timers when the broker stops.
     pub fn stop(&mut self) {
-        self.alarms = Alarms::default();
+        self.timers = Timers::default();
     }
 
     /// Reschedules the tasks after a change to a log, its configs or its role.
@@ -139,9 +139,9 @@ impl LogManager {
         let at = cx.next_on_grid(delay, interval, due.max(outbox.now()) - Duration(1));
         let at = if at > outbox.now() { at } else { cx.next_on_grid(delay, interval, outbox.now()) };
         let (alarm, timer) = match pass {
-            Pass::Retention => (&mut self.alarms.retention, Timer::Retention),
-            Pass::Cleaner => (&mut self.alarms.cleaner, Timer::Cleaner),
-            Pass::Remote => (&mut self.alarms.remote, Timer::Remote),
+            Pass::Retention => (&mut self.timers.retention, Timer::Retention),
+            Pass::Cleaner => (&mut self.timers.cleaner, Timer::Cleaner),
+            Pass::Remote => (&mut self.timers.remote, Timer::Remote),
         };
         if alarm.is_none_or(|set| at < set) {
             *alarm = Some(at);
@@ -158,7 +158,7 @@ impl LogManager {
         outbox: &mut Outbox,
     ) {
         let now = outbox.now();
-        self.alarms.retention = None;
+        self.timers.retention = None;
         for partition in replicas.keys() {
             let replica = replicas.get_mut(&partition).expect("it was just listed");
             if replica.log.next_retention_due(now).is_some_and(|due| due <= now) {
@@ -175,7 +175,7 @@ impl LogManager {
     /// Kafka, each of the `log.cleaner.threads` cleans one log at a time.
     pub fn run_cleaner(&mut self, replicas: &mut Replicas, cx: &Context, outbox: &mut Outbox) {
         let now = outbox.now();
-        self.alarms.cleaner = None;
+        self.timers.cleaner = None;
         let dirty_share = |partition: &TopicPartition| {
             let log = &replicas.get(partition)?.log;
             log.cleanable_at(now).filter(|due| *due <= now)?;
@@ -203,7 +203,7 @@ impl LogManager {
         outbox: &mut Outbox,
     ) {
         let (broker, now) = (cx.id, outbox.now());
-        self.alarms.remote = None;
+        self.timers.remote = None;
         for partition in replicas.keys() {
             let Some(replica) = replicas.get_mut(&partition) else { continue };
             let is_due = replica.log.remote_due(now).is_some_and(|due| due <= now);

@@ -35,7 +35,7 @@ pub struct ReplicaFetcherManager {
 /// The fetches from one leader.
 #[derive(Clone, Debug, Default)]
 struct Fetcher {
-    partitions: PartitionMap<Following>,
+    partitions: PartitionMap<PartitionFetchState>,
     /// The partitions to list in the next request, without duplicates.
     changed: Vec<TopicPartition>,
     forgotten: Vec<TopicPartition>,
@@ -50,7 +50,7 @@ struct Fetcher {
 
 /// A partition of a fetcher.
 #[derive(Clone, Debug)]
-struct Following {
+struct PartitionFetchState {
     is_changed: bool,
     /// Delays fetching after an error or while throttled.
     not_before: Time,
@@ -63,7 +63,8 @@ struct Following {
 impl Fetcher {
     /// Follows a partition in a new epoch.
     fn follow(&mut self, partition: &TopicPartition, first_request: u64) {
-        let following = Following { is_changed: false, not_before: Time::ZERO, is_failed: false, first_request };
+        let following =
+            PartitionFetchState { is_changed: false, not_before: Time::ZERO, is_failed: false, first_request };
         self.leave(partition);
         self.forgotten.retain(|other| other != partition);
         // A new epoch means that the leader is up, so skip the reconnect backoff.

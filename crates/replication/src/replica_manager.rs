@@ -26,7 +26,7 @@ use runtime::queue::Timer;
 use crate::configs::{BrokerConfig, TopicConfig};
 use crate::consumer_fetches::ConsumerFetches;
 use crate::context::Context;
-use crate::fetch_sessions::{FetchSessions, Occasion};
+use crate::fetch_sessions::{FetchSessions, FetchTrigger};
 use crate::log_manager::LogManager;
 use crate::log_reader::LogReader;
 use crate::replica::{Replica, Replicas, Role};
@@ -68,12 +68,12 @@ pub struct ReplicaManager {
     internal: InternalAppends,
     /// Batches appended as leader.
     appended_count: u64,
-    alarms: Alarms,
+    timers: Timers,
 }
 
 /// The timers that are set, so that none is set twice.
 #[derive(Clone, Debug, Default)]
-struct Alarms {
+struct Timers {
     produce: Option<Time>,
     isr: Option<Time>,
 }
@@ -90,7 +90,7 @@ impl ReplicaManager {
             delayed: BTreeMap::new(),
             internal: InternalAppends::default(),
             appended_count: 0,
-            alarms: Alarms::default(),
+            timers: Timers::default(),
         }
     }
 
@@ -141,7 +141,7 @@ impl ReplicaManager {
         self.consumer_fetches = ConsumerFetches::default();
         self.delayed.clear();
         self.internal.stop();
-        self.alarms = Alarms::default();
+        self.timers = Timers::default();
     }
 
     /// The heap bytes not shared with an earlier clone.
@@ -170,7 +170,7 @@ impl ReplicaManager {
                 self.sessions.replica_fetch_expired(follower, &self.replicas, &mut self.uplink, cx, outbox)
             }
             Timer::ThrottleFree { follower } => {
-                self.sessions.serve(follower, Occasion::Data, &self.replicas, &mut self.uplink, cx, outbox)
+                self.sessions.serve(follower, FetchTrigger::Data, &self.replicas, &mut self.uplink, cx, outbox)
             }
             Timer::Retention => self.log_manager.check_retention(&mut self.replicas, &mut self.sessions, cx, outbox),
             Timer::Cleaner => self.log_manager.run_cleaner(&mut self.replicas, cx, outbox),

@@ -63,7 +63,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bytes_take_their_time_without_rounding_up_a_long_run() {
+    fn rounding_errors_do_not_accumulate_over_a_long_transfer() {
         let mut throttle = Throttle::new(Some(50_000_000));
         let mut passed = Time::ZERO;
         for _ in 0..500_000 {

@@ -57,7 +57,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_file_follows_on_its_grid() {
+    fn the_checkpoint_is_written_at_each_interval() {
         let mut file = Checkpoint::new(Time::from_millis(1_000));
         file.change(0, Time::from_millis(2_000));
         let cases = [(5_999, 0), (6_000, 7), (10_999, 7)];

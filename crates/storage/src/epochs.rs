@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn cuts_at_either_end_keep_the_epochs_of_what_is_left() {
+    fn truncating_either_end_keeps_the_remaining_epochs() {
         let mut log = epochs(&[(0, 0), (1, 4), (2, 8)]);
         log.truncate_from_end(8);
         assert_eq!(log.entries(), [(0, 0), (1, 4)]);

@@ -8,13 +8,13 @@
 #![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
 mod checkpoint;
+mod chunked_list;
 mod epochs;
 mod files;
 pub(crate) mod log;
 pub(crate) mod producers;
 mod segment;
 pub mod settings;
-mod shelves;
 
 #[cfg(test)]
 mod tests;

@@ -144,7 +144,7 @@ impl Log {
         self.epochs.assign(batch.leader_epoch, batch.base_offset);
         self.log_end_offset = batch.end();
         self.size_bytes += u64::from(batch.size_bytes);
-        let aborted = if batch.stamp.is_some() { self.note_producer(&batch) } else { None };
+        let aborted = if batch.stamp.is_some() { self.update_producer_state(&batch) } else { None };
         let interval = self.settings.index_interval_bytes;
         let active = self.active_mut();
         active.append(batch, interval, now);
@@ -163,7 +163,7 @@ impl Log {
         self.active_mut().close();
         let jitter_ms = draw_jitter(&self.settings, &mut self.jitter);
         self.segments.push(Rc::new(Segment::new(base_offset, now, jitter_ms)));
-        self.forget_producers(now);
+        self.expire_producers(now);
         if self.snapshots.last().is_none_or(|last| last.0 < base_offset) {
             self.snapshots.push((base_offset, Rc::clone(&self.producers)));
         }
@@ -176,23 +176,23 @@ impl Log {
     }
 
     /// Removes the producers that had expired at the last periodic check.
-    pub(super) fn forget_producers(&mut self, now: Time) {
+    pub(super) fn expire_producers(&mut self, now: Time) {
         let (expiry, now_ms) = (self.producer_expiry, now.millis() as i64);
-        if self.producers.iter().any(|(_, state)| expiry.is_over(state, now_ms)) {
-            Rc::make_mut(&mut self.producers).retain(|_, state| !expiry.is_over(state, now_ms));
+        if self.producers.iter().any(|(_, state)| expiry.is_expired(state, now_ms)) {
+            Rc::make_mut(&mut self.producers).retain(|_, state| !expiry.is_expired(state, now_ms));
         }
     }
 
     /// A producer's state, unless it had expired at the last periodic check.
     pub fn producer(&self, producer_id: u64, now: Time) -> Option<&ProducerState> {
         let state = self.producers.get(producer_id)?;
-        (!self.producer_expiry.is_over(state, now.millis() as i64)).then_some(state)
+        (!self.producer_expiry.is_expired(state, now.millis() as i64)).then_some(state)
     }
 
     /// All producers that have not expired.
     pub fn known_producers(&self, now: Time) -> impl Iterator<Item = (u64, &ProducerState)> {
         let (expiry, now_ms) = (self.producer_expiry, now.millis() as i64);
-        self.producers.iter().filter(move |(_, state)| !expiry.is_over(state, now_ms))
+        self.producers.iter().filter(move |(_, state)| !expiry.is_expired(state, now_ms))
     }
 
     /// Schedules a deleted segment's producer snapshot for removal.

@@ -11,7 +11,7 @@ use protocol::heap;
 use protocol::time::{Duration, Time};
 
 /// `NUM_BATCHES_TO_RETAIN`: the number of batches per producer that are cached for duplicate detection.
-const BATCHES_REMEMBERED: usize = 5;
+const BATCHES_RETAINED: usize = 5;
 /// `Short.MAX_VALUE`: the epoch after which a producer id is exhausted.
 const EPOCH_MAX: u16 = 32_767;
 
@@ -36,7 +36,7 @@ impl ProducerStates {
             place
         });
         let state = &mut self.0[place].1;
-        state.take_epoch(stamp.epoch);
+        state.update_epoch(stamp.epoch);
         state.last_timestamp = timestamp;
         state
     }
@@ -98,7 +98,7 @@ impl Default for ProducerExpiry {
 
 impl ProducerExpiry {
     /// Whether the producer had expired at the last check. A producer with an open transaction never expires.
-    pub fn is_over(&self, state: &ProducerState, now_ms: i64) -> bool {
+    pub fn is_expired(&self, state: &ProducerState, now_ms: i64) -> bool {
         if state.transaction_start.is_some() {
             return false;
         }
@@ -116,7 +116,7 @@ impl ProducerState {
     }
 
     /// Updates the epoch, clearing the cached batches if it changed (`maybeUpdateProducerEpoch`).
-    fn take_epoch(&mut self, epoch: u16) {
+    fn update_epoch(&mut self, epoch: u16) {
         if self.epoch != epoch {
             self.epoch = epoch;
             self.batches.clear();
@@ -124,7 +124,7 @@ impl ProducerState {
     }
 
     /// The cached batch that this one duplicates (`findDuplicateBatch`).
-    fn repeated(&self, stamp: ProducerStamp, count: u32) -> Option<&KnownBatch> {
+    fn find_duplicate(&self, stamp: ProducerStamp, count: u32) -> Option<&KnownBatch> {
         if stamp.base_sequence < 0 {
             return None;
         }
@@ -146,7 +146,7 @@ pub(crate) fn sequence_after(sequence: i32, count: u32) -> i32 {
 }
 
 /// Updates the producer state for an appended data batch. Returns true if the batch starts a transaction.
-pub(crate) fn remember(states: &mut ProducerStates, batch: &Batch) -> bool {
+pub(crate) fn record_batch(states: &mut ProducerStates, batch: &Batch) -> bool {
     let Some(stamp) = batch.stamp else { return false };
     let known = KnownBatch {
         base_sequence: stamp.base_sequence,
@@ -159,7 +159,7 @@ pub(crate) fn remember(states: &mut ProducerStates, batch: &Batch) -> bool {
         timestamp: batch.max_timestamp,
     };
     let state = states.of_batch(stamp, batch.max_timestamp);
-    if state.batches.len() == BATCHES_REMEMBERED {
+    if state.batches.len() == BATCHES_RETAINED {
         state.batches.pop_front();
     }
     state.batches.reserve_exact(1);
@@ -196,7 +196,7 @@ pub(super) struct Incoming {
 /// offset of the original batch.
 pub(super) fn check(state: Option<&ProducerState>, incoming: &Incoming) -> Result<Option<u64>, KafkaError> {
     let stamp = incoming.stamp;
-    if let Some(same) = state.and_then(|state| state.repeated(stamp, incoming.count)) {
+    if let Some(same) = state.and_then(|state| state.find_duplicate(stamp, incoming.count)) {
         return Ok(Some(same.base_offset));
     }
     // Since Kafka 4.2 (KAFKA-19999), the epoch is checked before the verification.

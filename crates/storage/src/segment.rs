@@ -10,8 +10,8 @@ use protocol::heap;
 use protocol::snapshot::AbortedTransaction;
 use protocol::time::Time;
 
+use super::chunked_list::ChunkedList;
 use super::settings::LogConfig;
-use super::shelves::Shelves;
 
 /// A batch and its position in the file.
 #[derive(Clone, Debug)]
@@ -23,13 +23,13 @@ pub(crate) struct Stored {
 #[derive(Clone, Debug)]
 pub(crate) struct Segment {
     pub base_offset: u64,
-    pub batches: Shelves<Stored>,
+    pub batches: ChunkedList<Stored>,
     pub size_bytes: u64,
     pub record_count: u64,
     /// Relative offset and position.
-    pub offset_index: Shelves<(u32, u32)>,
+    pub offset_index: ChunkedList<(u32, u32)>,
     /// Timestamp and relative offset.
-    pub time_index: Shelves<(i64, u32)>,
+    pub time_index: ChunkedList<(i64, u32)>,
     /// The largest timestamp of the first batch, if there is one. Every append compares with it.
     first_timestamp: i64,
     /// Largest timestamp, and the last offset of the first batch that has it.
@@ -49,11 +49,11 @@ impl Segment {
     pub fn new(base_offset: u64, created: Time, jitter_ms: i64) -> Segment {
         Segment {
             base_offset,
-            batches: Shelves::default(),
+            batches: ChunkedList::default(),
             size_bytes: 0,
             record_count: 0,
-            offset_index: Shelves::default(),
-            time_index: Shelves::default(),
+            offset_index: ChunkedList::default(),
+            time_index: ChunkedList::default(),
             first_timestamp: 0,
             largest: None,
             bytes_since_index: 0,
@@ -135,7 +135,7 @@ impl Segment {
     }
 
     /// The index of the first batch that ends after an offset.
-    pub fn place_of(&self, offset: u64) -> usize {
+    pub fn index_of(&self, offset: u64) -> usize {
         self.batches.partition_point(|stored| stored.batch.end() <= offset)
     }
 

@@ -9,7 +9,7 @@ use crate::java::{DEFAULT_CAPACITY, order_of, string_hash};
 use crate::{Assignment, TopicPartition};
 
 /// Marks a topic that is not assignable.
-const NOT_HERE: u32 = u32::MAX;
+const NOT_ASSIGNABLE: u32 = u32::MAX;
 
 /// The assignable topics: those with a subscriber and with metadata (Java's map of partitions per topic).
 pub(super) struct Layout {
@@ -35,10 +35,10 @@ impl Layout {
         let hashes: Vec<i32> = group.topics.iter().map(|topic| string_hash(topic.name)).collect();
         let subscribed = subscribed(group);
         let mut partitions = vec![0; group.topics.len()];
-        let mut starts = vec![NOT_HERE; group.topics.len()];
+        let mut starts = vec![NOT_ASSIGNABLE; group.topics.len()];
         subscribed.iter().for_each(|topic| partitions[*topic as usize] = group.topics[*topic as usize].partitions);
         by_name.retain(|topic| partitions[*topic as usize] > 0);
-        let mut name_rank = vec![NOT_HERE; group.topics.len()];
+        let mut name_rank = vec![NOT_ASSIGNABLE; group.topics.len()];
         let mut total = 0;
         for (rank, &topic) in by_name.iter().enumerate() {
             name_rank[topic as usize] = rank as u32;

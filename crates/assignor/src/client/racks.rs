@@ -63,7 +63,7 @@ impl Racks {
 
     /// `AbstractPartitionAssignor.useRackAwareAssignment`: true if some member shares a rack with a partition, and the
     /// partitions do not all have the same set of racks.
-    pub(super) fn matter(
+    pub(super) fn use_rack_awareness(
         &self,
         members: impl Iterator<Item = u32>,
         partitions: impl Iterator<Item = u32> + Clone,

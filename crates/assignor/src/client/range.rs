@@ -6,7 +6,7 @@ use super::layout::Layout;
 use super::racks::Racks;
 use super::{Group, range_racks};
 use crate::check::{Subscribers, static_first};
-use crate::{Assignment, runs};
+use crate::{Assignment, ranges};
 
 /// `by_id` holds the member indices, sorted by id.
 pub(super) fn assign(group: &Group<'_>, layout: &Layout, by_id: &[u32]) -> Assignment {
@@ -20,7 +20,7 @@ pub(super) fn assign(group: &Group<'_>, layout: &Layout, by_id: &[u32]) -> Assig
     }
     let mut assignment = layout.lists(group.members.len());
     for topic in layout.map_order() {
-        runs::deal(&mut assignment, topic, layout.partitions[topic as usize], subscribers.of(topic));
+        ranges::assign(&mut assignment, topic, layout.partitions[topic as usize], subscribers.of(topic));
     }
     assignment
 }

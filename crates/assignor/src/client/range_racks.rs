@@ -23,7 +23,7 @@ pub(super) fn assign(
 ) -> Option<Assignment> {
     let mut states: Vec<State<'_>> =
         layout.map_order().into_iter().map(|topic| State::new(topic, layout, racks, subscribers.of(topic))).collect();
-    if !states.iter().any(|state| state.racks_matter) {
+    if !states.iter().any(|state| state.is_rack_aware) {
         return None;
     }
     let mut assignment = vec![Vec::new(); group.members.len()];
@@ -34,12 +34,12 @@ pub(super) fn assign(
     }
     for ((_, partitions), places) in sets {
         match places[..] {
-            [place] if states[place].racks_matter => states[place].deal_in_rack(&mut assignment),
+            [place] if states[place].is_rack_aware => states[place].assign_in_rack(&mut assignment),
             [_] => (),
-            _ => deal_together(&mut states, &places, partitions, &mut assignment),
+            _ => assign_copartitioned(&mut states, &places, partitions, &mut assignment),
         }
     }
-    states.iter_mut().for_each(|state| state.deal_rest(&mut assignment));
+    states.iter_mut().for_each(|state| state.assign_remaining(&mut assignment));
     for list in &mut assignment {
         list.order_by_key(|own| (layout.name_rank[own.topic as usize], own.partition));
     }
@@ -47,18 +47,18 @@ pub(super) fn assign(
 }
 
 /// Assigns partition `p` of all these topics to the first member with a matching rack and spare quota in each.
-fn deal_together(states: &mut [State<'_>], places: &[usize], partitions: u32, assignment: &mut Assignment) {
+fn assign_copartitioned(states: &mut [State<'_>], places: &[usize], partitions: u32, assignment: &mut Assignment) {
     let mut open: Vec<usize> = (0..states[places[0]].members.len()).collect();
     for partition in 0..partitions {
         let fits = |at: &usize| {
-            places.iter().all(|&place| states[place].matches(*at, partition) && states[place].room(*at) > 0)
+            places.iter().all(|&place| states[place].matches(*at, partition) && states[place].spare_quota(*at) > 0)
         };
         let Some(found) = open.iter().position(fits) else {
             continue;
         };
         let at = open[found];
         places.iter().for_each(|&place| states[place].give(at, partition, assignment));
-        if places.iter().all(|&place| states[place].room(at) == 0) {
+        if places.iter().all(|&place| states[place].spare_quota(at) == 0) {
             open.remove(found);
         }
     }
@@ -71,7 +71,7 @@ struct State<'a> {
     racks: &'a Racks,
     /// The members that subscribe, sorted.
     members: &'a [u32],
-    racks_matter: bool,
+    is_rack_aware: bool,
     /// The number of partitions for which Java has rack data: 0 if no subscriber has a rack.
     rack_rows: u32,
     /// The unassigned partitions, in ascending order.
@@ -93,7 +93,7 @@ impl<'a> State<'a> {
             layout,
             racks,
             members,
-            racks_matter: racks.matter(members.iter().copied(), layout.numbers(topic)),
+            is_rack_aware: racks.use_rack_awareness(members.iter().copied(), layout.numbers(topic)),
             rack_rows: if has_racks { partitions } else { 0 },
             open: (0..partitions).collect(),
             given: vec![0; members.len()],
@@ -106,7 +106,7 @@ impl<'a> State<'a> {
         self.racks.matches(self.layout, self.members[at], TopicPartition::new(self.topic, partition))
     }
 
-    fn room(&self, at: usize) -> u32 {
+    fn spare_quota(&self, at: usize) -> u32 {
         (self.quota + u32::from(self.extra > 0)).saturating_sub(self.given[at])
     }
 
@@ -122,25 +122,25 @@ impl<'a> State<'a> {
     }
 
     /// Assigns each member the partitions in its rack, up to its quota.
-    fn deal_in_rack(&mut self, assignment: &mut Assignment) {
-        self.deal(assignment, Self::matches);
+    fn assign_in_rack(&mut self, assignment: &mut Assignment) {
+        self.assign_matching(assignment, Self::matches);
     }
 
     /// Assigns the remaining partitions, up to each member's quota.
-    fn deal_rest(&mut self, assignment: &mut Assignment) {
-        self.deal(assignment, |_, _, _| true);
+    fn assign_remaining(&mut self, assignment: &mut Assignment) {
+        self.assign_matching(assignment, |_, _, _| true);
     }
 
-    fn deal(&mut self, assignment: &mut Assignment, may: impl Fn(&Self, usize, u32) -> bool) {
+    fn assign_matching(&mut self, assignment: &mut Assignment, may: impl Fn(&Self, usize, u32) -> bool) {
         for at in 0..self.members.len() {
             if self.open.is_empty() {
                 break;
             }
-            let room = self.room(at);
+            let spare_quota = self.spare_quota(at);
             let mut taken = Vec::new();
             let mut open = core::mem::take(&mut self.open);
             open.retain(|&partition| {
-                let takes = (taken.len() as u32) < room && may(self, at, partition);
+                let takes = (taken.len() as u32) < spare_quota && may(self, at, partition);
                 if takes {
                     taken.push(TopicPartition::new(self.topic, partition));
                 }

@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn texts_are_sorted_as_one_by_one() {
+    fn sorting_agrees_with_pairwise_comparison() {
         let ascii = ["consumer-10", "consumer-2", "consumer-", "consumer-2-with-a-long-tail-b", "consumer-1", "a"];
         let tails = ["consumer-2-with-a-long-tail-b", "consumer-2-with-a-long-tail-a", "consumer-2"];
         let wide = ["\u{1F600}", "\u{FFFD}", "a", "\u{1F600}x", ""];

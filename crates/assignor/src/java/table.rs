@@ -8,9 +8,9 @@ use alloc::vec::Vec;
 /// No entry.
 const NONE: u32 = u32::MAX;
 /// A bucket with this many entries makes a small table resize.
-const CROWDED: usize = 9;
+const TREEIFY_LENGTH: usize = 9;
 /// A table with at least this many buckets treeifies the bucket instead, which is not modelled.
-const TREES_FROM: usize = 64;
+const TREEIFY_CAPACITY_MIN: usize = 64;
 
 /// `AssignorHelpers.newHashMap`: the initial capacity for an expected number of entries.
 pub(crate) fn capacity_for(entries: usize) -> usize {
@@ -51,7 +51,7 @@ impl<K: Copy + PartialEq> Table<K> {
     pub(crate) fn reserve(&mut self, keys: usize) {
         self.entries.reserve_exact(keys);
         // Smaller tables also resize on collisions, so their final capacity is not known in advance.
-        if keys > TREES_FROM / 8 * 3 {
+        if keys > TREEIFY_CAPACITY_MIN / 8 * 3 {
             while keys > self.threshold() {
                 self.capacity *= 2;
             }
@@ -93,7 +93,7 @@ impl<K: Copy + PartialEq> Table<K> {
             last => self.entries[last as usize].next = number,
         }
         self.len += 1;
-        if length >= CROWDED && self.capacity < TREES_FROM {
+        if length >= TREEIFY_LENGTH && self.capacity < TREEIFY_CAPACITY_MIN {
             self.grow();
         }
         if self.len > self.threshold() {
@@ -121,7 +121,7 @@ impl<K: Copy + PartialEq> Table<K> {
         self.entries.push(Entry { hash, next: head, key });
         self.heads[bucket] = number;
         self.len += 1;
-        if length + 2 >= CROWDED && self.capacity < TREES_FROM {
+        if length + 2 >= TREEIFY_LENGTH && self.capacity < TREEIFY_CAPACITY_MIN {
             self.grow();
         }
         (number, true)
@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn a_table_with_room_iterates_as_one_that_grew() {
+    fn reserving_capacity_preserves_iteration_order() {
         for step in [1, 16, 48, 64, 7_919] {
             for count in 0..200 {
                 let mut table = Table::with_capacity(16);

@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 
 use super::Spec;
 use crate::check::{Subscribers, static_first};
-use crate::{Assignment, AssignorError, runs};
+use crate::{Assignment, AssignorError, ranges};
 
 /// `by_id` holds the member indices, sorted by id.
 pub(super) fn assign(spec: &Spec<'_>, by_id: &[u32]) -> Result<Assignment, AssignorError> {
@@ -23,7 +23,7 @@ pub(super) fn assign(spec: &Spec<'_>, by_id: &[u32]) -> Result<Assignment, Assig
             continue;
         }
         let partitions = described.partitions.ok_or(AssignorError::NonExistentTopic)?;
-        runs::deal(&mut assignment, topic, partitions, members);
+        ranges::assign(&mut assignment, topic, partitions, members);
     }
     Ok(assignment)
 }

@@ -50,18 +50,18 @@ pub(super) fn assign(spec: &Spec<'_>, extra: Extra) -> Result<Assignment, Assign
     let mut assignment = Vec::with_capacity(group.members.len());
     let mut unfilled = Vec::new();
     for member in 0..spec.members() {
-        let (kept, room) = shares.keep(spec, member, &is_subscribed, &mut open);
-        if room > 0 {
-            unfilled.push((member, room));
+        let (kept, spare_quota) = shares.keep(spec, member, &is_subscribed, &mut open);
+        if spare_quota > 0 {
+            unfilled.push((member, spare_quota));
         }
         assignment.push(kept);
     }
     let mut open = open.into_iter();
-    for (member, room) in unfilled {
+    for (member, spare_quota) in unfilled {
         let list: &mut Vec<TopicPartition> = &mut assignment[member as usize];
         let mut order = TopicOrder::default();
         list.iter().for_each(|own| order.put(own.topic));
-        for own in open.by_ref().take(room as usize) {
+        for own in open.by_ref().take(spare_quota as usize) {
             order.compute(own.topic);
             list.push(own);
         }
@@ -88,24 +88,24 @@ impl Shares {
         open: &mut Vec<TopicPartition>,
     ) -> (Vec<TopicPartition>, u32) {
         let mut has_extra = self.extra > 0;
-        let mut room = self.quota + u32::from(has_extra);
+        let mut spare_quota = self.quota + u32::from(has_extra);
         let mut kept = Vec::new();
         for (topic, partitions) in spec.previous(member) {
             if !is_subscribed[topic as usize] {
                 continue;
             }
-            let stays = (partitions.len() as u32).min(room);
+            let stays = (partitions.len() as u32).min(spare_quota);
             let (stay, go) = partitions.split_at(stays as usize);
             kept.extend(stay.iter().map(|partition| TopicPartition::new(topic, *partition)));
             open.extend(go.iter().map(|partition| TopicPartition::new(topic, *partition)));
-            room -= stays;
+            spare_quota -= stays;
         }
-        if self.is_given_back && room > 0 && has_extra && spec.members() - member > self.extra {
+        if self.is_given_back && spare_quota > 0 && has_extra && spec.members() - member > self.extra {
             // Others can still take the extra partition.
-            room -= 1;
+            spare_quota -= 1;
             has_extra = false;
         }
         self.extra -= u32::from(has_extra);
-        (kept, room)
+        (kept, spare_quota)
     }
 }

@@ -14,7 +14,7 @@ use super::topic_order::TopicOrder;
 use crate::{Assignment, AssignorError, TopicPartition};
 
 /// The member index that means "no owner".
-const NOBODY: u32 = u32::MAX;
+const NO_OWNER: u32 = u32::MAX;
 /// The maximum number of balancing passes over all topics.
 const ROUNDS: u32 = 16;
 
@@ -35,12 +35,12 @@ pub(super) fn assign(spec: &Spec<'_>) -> Result<Assignment, AssignorError> {
         assignment: vec![Vec::new(); spec.group.members.len()],
         orders: vec![TopicOrder::default(); spec.group.members.len()],
     };
-    builder.owners = vec![NOBODY; builder.numbers.all()];
+    builder.owners = vec![NO_OWNER; builder.numbers.all()];
     builder.keep()?;
     let mut topics: Vec<u32> =
         (0..spec.group.topics.len() as u32).filter(|topic| !builder.subscribers[*topic as usize].is_empty()).collect();
     topics.order_by(|one, other| builder.compare_topics(*one, *other));
-    builder.deal(&topics);
+    builder.assign_remaining(&topics);
     topics.retain(|topic| builder.subscribers[*topic as usize].len() >= 2);
     builder.balance(&topics);
     let Builder { mut assignment, orders, .. } = builder;
@@ -83,7 +83,7 @@ impl Builder<'_> {
 
     /// Retains each member's partitions of the topics that it still subscribes to.
     fn keep(&mut self) -> Result<(), AssignorError> {
-        let mut subscribed = vec![NOBODY; self.spec.group.topics.len()];
+        let mut subscribed = vec![NO_OWNER; self.spec.group.topics.len()];
         for (member, of_member) in self.spec.group.members.iter().enumerate() {
             if of_member.previous.is_empty() {
                 continue;
@@ -121,12 +121,12 @@ impl Builder<'_> {
     }
 
     /// Assigns unassigned partitions to the least loaded subscribers.
-    fn deal(&mut self, topics: &[u32]) {
+    fn assign_remaining(&mut self, topics: &[u32]) {
         for &topic in topics {
             let start = self.start(topic);
             let mut balancer = None;
             for partition in 0..self.partitions(topic) {
-                if self.owners[start + partition as usize] == NOBODY {
+                if self.owners[start + partition as usize] == NO_OWNER {
                     let balancer = balancer.get_or_insert_with(|| self.balancer(topic));
                     let member = balancer.least_loaded(&self.sizes);
                     self.give(topic, partition, member);
@@ -145,7 +145,7 @@ impl Builder<'_> {
         let own = TopicPartition::new(topic, partition);
         let number = self.start(topic) + partition as usize;
         let owner = core::mem::replace(&mut self.owners[number], member);
-        if owner != NOBODY {
+        if owner != NO_OWNER {
             let list = &mut self.assignment[owner as usize];
             if let Some(found) = list.iter().rposition(|other| *other == own) {
                 list.swap_remove(found);

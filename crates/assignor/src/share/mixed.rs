@@ -7,7 +7,7 @@ use alloc::collections::BTreeSet;
 use alloc::vec;
 use alloc::vec::Vec;
 
-use super::shares::{Book, Sets, desired_count, desired_sharing, fill};
+use super::shares::{AssignmentIndex, Sets, desired_count, desired_sharing, fill};
 use crate::java::{DEFAULT_CAPACITY, Table, capacity_for};
 use crate::server::Spec;
 use crate::{Assignment, AssignorError, TopicPartition};
@@ -34,14 +34,14 @@ pub(super) fn assign(spec: &Spec<'_>) -> Result<Assignment, AssignorError> {
         }
     }
     for topic in topics {
-        let dealer = Dealer::new(spec, topic, &subscribers[topic as usize])?;
-        dealer.deal(&previous[topic as usize], &mut sets)?;
+        let assigner = TopicAssigner::new(spec, topic, &subscribers[topic as usize])?;
+        assigner.assign(&previous[topic as usize], &mut sets)?;
     }
     Ok(sets.into_assignment())
 }
 
 /// The assignment state of one topic.
-struct Dealer<'a> {
+struct TopicAssigner<'a> {
     topic: u32,
     subscribers: &'a [u32],
     /// The partitions that may be assigned.
@@ -49,7 +49,7 @@ struct Dealer<'a> {
     sharing: u32,
 }
 
-impl<'a> Dealer<'a> {
+impl<'a> TopicAssigner<'a> {
     fn new(spec: &Spec<'_>, topic: u32, subscribers: &'a [u32]) -> Result<Self, AssignorError> {
         let targets = spec.assignable(topic)?;
         let sharing = desired_sharing(subscribers.len() as u32, targets.len() as u32);
@@ -63,47 +63,48 @@ impl<'a> Dealer<'a> {
         }
     }
 
-    fn deal(&self, previous: &[(u32, Vec<u32>)], sets: &mut Sets) -> Result<(), AssignorError> {
-        let mut book = Book::new(self.targets.len(), self.subscribers.len(), |partition: u32| partition as i32);
+    fn assign(&self, previous: &[(u32, Vec<u32>)], sets: &mut Sets) -> Result<(), AssignorError> {
+        let mut index =
+            AssignmentIndex::new(self.targets.len(), self.subscribers.len(), |partition: u32| partition as i32);
         for (member, partitions) in previous {
-            partitions.iter().for_each(|partition| book.add(*partition, *member));
+            partitions.iter().for_each(|partition| index.add(*partition, *member));
         }
-        self.revoke(&mut book, sets);
+        self.revoke(&mut index, sets);
         let capacity = capacity_for(self.subscribers.len());
         self.targets.iter().for_each(|partition| {
-            book.partition(*partition, capacity);
+            index.partition(*partition, capacity);
         });
         let mut unfilled = BTreeSet::new();
         for &member in self.subscribers {
-            if book.count(member) < self.desired(member) {
+            if index.count(member) < self.desired(member) {
                 unfilled.insert(member);
             }
         }
-        fill(&mut book, self.sharing, unfilled, |book, partition, member| {
+        fill(&mut index, self.sharing, unfilled, |index, partition, member| {
             sets.of[member as usize].insert(TopicPartition::new(self.topic, partition));
-            book.add_to_member(partition, member);
-            book.count(member) >= self.desired(member)
+            index.add_to_member(partition, member);
+            index.count(member) >= self.desired(member)
         })
     }
 
     /// Revokes partitions from overfilled members, then removes members from overshared partitions.
-    fn revoke(&self, book: &mut Book<u32>, sets: &mut Sets) {
-        let mut remove = |book: &mut Book<u32>, partition: u32, member: u32| {
-            book.remove(partition, member);
+    fn revoke(&self, index: &mut AssignmentIndex<u32>, sets: &mut Sets) {
+        let mut remove = |index: &mut AssignmentIndex<u32>, partition: u32, member: u32| {
+            index.remove(partition, member);
             sets.of[member as usize].remove(&TopicPartition::new(self.topic, partition));
         };
-        for member in book.by_member.keys().collect::<Vec<u32>>() {
-            let surplus = book.count(member).saturating_sub(self.desired(member));
-            let surplus = book.of(member).into_iter().take(surplus as usize);
-            surplus.for_each(|partition| remove(book, partition, member));
+        for member in index.by_member.keys().collect::<Vec<u32>>() {
+            let surplus = index.count(member).saturating_sub(self.desired(member));
+            let surplus = index.of(member).into_iter().take(surplus as usize);
+            surplus.for_each(|partition| remove(index, partition, member));
         }
-        let entries: Vec<u32> = book.by_partition.numbers().collect();
+        let entries: Vec<u32> = index.by_partition.numbers().collect();
         for entry in entries {
-            let partition = book.by_partition.key(entry);
-            let members = &book.members[entry as usize];
+            let partition = index.by_partition.key(entry);
+            let members = &index.members[entry as usize];
             let surplus = members.len().saturating_sub(self.sharing as usize);
             let surplus: Vec<u32> = members.keys().take(surplus).collect();
-            surplus.into_iter().for_each(|member| remove(book, partition, member));
+            surplus.into_iter().for_each(|member| remove(index, partition, member));
         }
     }
 }

@@ -6,7 +6,7 @@ use alloc::collections::BTreeSet;
 use alloc::vec;
 use alloc::vec::Vec;
 
-use super::shares::{Book, Sets, desired_count, desired_sharing, fill};
+use super::shares::{AssignmentIndex, Sets, desired_count, desired_sharing, fill};
 use crate::java::DEFAULT_CAPACITY;
 use crate::server::Spec;
 use crate::{Assignment, AssignorError, TopicPartition};
@@ -39,7 +39,7 @@ pub(super) fn assign(spec: &Spec<'_>) -> Result<Assignment, AssignorError> {
     let desired = |member: u32| desired_count(member, members, targets.len() as u32);
     let mut is_subscribed = vec![false; spec.group.topics.len()];
     subscribed.iter().for_each(|topic| is_subscribed[*topic as usize] = true);
-    let mut book = Book::new(targets.len(), members as usize, |key: Key| key.hash);
+    let mut index = AssignmentIndex::new(targets.len(), members as usize, |key: Key| key.hash);
     let mut sets = Sets { of: vec![BTreeSet::new(); members as usize] };
     let (mut unfilled, mut overfilled) = (BTreeSet::new(), Vec::new());
     for member in 0..members {
@@ -48,7 +48,7 @@ pub(super) fn assign(spec: &Spec<'_>) -> Result<Assignment, AssignorError> {
             if is_subscribed[topic as usize] {
                 count += partitions.len() as u32;
                 for own in partitions.into_iter().map(|partition| TopicPartition::new(topic, partition)) {
-                    book.add(key(own), member);
+                    index.add(key(own), member);
                     sets.of[member as usize].insert(own);
                 }
             }
@@ -60,21 +60,21 @@ pub(super) fn assign(spec: &Spec<'_>) -> Result<Assignment, AssignorError> {
         }
     }
     for member in overfilled {
-        let surplus = book.count(member) - desired(member);
-        for key in book.of(member).into_iter().take(surplus as usize) {
-            book.remove(key, member);
+        let surplus = index.count(member) - desired(member);
+        for key in index.of(member).into_iter().take(surplus as usize) {
+            index.remove(key, member);
             sets.of[member as usize].remove(&key.own);
         }
     }
-    revoke_overshared(&mut book, sharing, &mut sets, &mut unfilled);
+    revoke_overshared(&mut index, sharing, &mut sets, &mut unfilled);
     targets.iter().for_each(|own| {
-        book.partition(key(*own), DEFAULT_CAPACITY);
+        index.partition(key(*own), DEFAULT_CAPACITY);
     });
     if !unfilled.is_empty() {
-        fill(&mut book, sharing, unfilled, |book, key, member| {
+        fill(&mut index, sharing, unfilled, |index, key, member| {
             sets.of[member as usize].insert(key.own);
-            book.add_to_member(key, member);
-            book.count(member) >= desired(member)
+            index.add_to_member(key, member);
+            index.count(member) >= desired(member)
         })?;
     }
     Ok(sets.into_assignment())
@@ -90,14 +90,14 @@ fn targets(spec: &Spec<'_>, subscribed: &[u32]) -> Result<Vec<TopicPartition>, A
 }
 
 /// Revokes partitions that are shared by too many members.
-fn revoke_overshared(book: &mut Book<Key>, sharing: u32, sets: &mut Sets, unfilled: &mut BTreeSet<u32>) {
-    let entries: Vec<u32> = book.by_partition.numbers().collect();
+fn revoke_overshared(index: &mut AssignmentIndex<Key>, sharing: u32, sets: &mut Sets, unfilled: &mut BTreeSet<u32>) {
+    let entries: Vec<u32> = index.by_partition.numbers().collect();
     for entry in entries {
-        let key = book.by_partition.key(entry);
-        let surplus = book.members[entry as usize].len().saturating_sub(sharing as usize);
-        let members: Vec<u32> = book.members[entry as usize].keys().take(surplus).collect();
+        let key = index.by_partition.key(entry);
+        let surplus = index.members[entry as usize].len().saturating_sub(sharing as usize);
+        let members: Vec<u32> = index.members[entry as usize].keys().take(surplus).collect();
         for member in members {
-            book.remove(key, member);
+            index.remove(key, member);
             sets.of[member as usize].remove(&key.own);
             unfilled.insert(member);
         }

@@ -26,7 +26,7 @@ fn ceil(number: f64) -> i32 {
 }
 
 /// The assignment so far, indexed by partition and by member. `K` identifies a partition.
-pub(super) struct Book<K> {
+pub(super) struct AssignmentIndex<K> {
     pub by_partition: Table<K>,
     /// The members of each entry of `by_partition`.
     pub members: Vec<Table<u32>>,
@@ -37,7 +37,7 @@ pub(super) struct Book<K> {
     hash: fn(K) -> i32,
 }
 
-impl<K: Copy + PartialEq> Book<K> {
+impl<K: Copy + PartialEq> AssignmentIndex<K> {
     pub(super) fn new(partitions: usize, members: usize, hash: fn(K) -> i32) -> Self {
         Self {
             by_partition: Table::with_capacity(capacity_for(partitions)),
@@ -120,18 +120,18 @@ impl Sets {
 /// # Errors
 /// Fails if a partition needs a member but all are full. Java then reads past the end of an iterator.
 pub(super) fn fill<K: Copy + PartialEq>(
-    book: &mut Book<K>,
+    index: &mut AssignmentIndex<K>,
     sharing: u32,
     mut unfilled: BTreeSet<u32>,
-    mut take: impl FnMut(&mut Book<K>, K, u32) -> bool,
+    mut take: impl FnMut(&mut AssignmentIndex<K>, K, u32) -> bool,
 ) -> Result<(), AssignorError> {
     // The next member is the first above this one.
     let mut above: Option<u32> = None;
     let mut gave = false;
-    let entries: Vec<u32> = book.by_partition.numbers().collect();
+    let entries: Vec<u32> = index.by_partition.numbers().collect();
     for entry in entries {
-        let key = book.by_partition.key(entry);
-        let mut wanted = i64::from(sharing) - book.members[entry as usize].len() as i64;
+        let key = index.by_partition.key(entry);
+        let mut wanted = i64::from(sharing) - index.members[entry as usize].len() as i64;
         while wanted > 0 {
             let next = match above {
                 Some(above) => unfilled.range(above + 1..).next().copied(),
@@ -147,10 +147,10 @@ pub(super) fn fill<K: Copy + PartialEq>(
             };
             above = Some(member);
             // Java does not keep this set up to date here, so a member can be given one partition twice.
-            if book.members[entry as usize].find(member as i32, member).is_none() {
+            if index.members[entry as usize].find(member as i32, member).is_none() {
                 wanted -= 1;
                 gave = true;
-                if take(book, key, member) {
+                if take(index, key, member) {
                     unfilled.remove(&member);
                 }
             }

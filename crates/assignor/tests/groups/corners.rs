@@ -124,7 +124,7 @@ fn partitions_of_deleted_topics_and_lost_subscriptions_are_dropped() {
 }
 
 #[test]
-fn a_partition_that_does_not_exist_makes_kafka_stumble() {
+fn claims_to_nonexistent_partitions_behave_as_in_kafka() {
     let mut group = Group::new(&[("o", 2)], &["A", "B"]);
     group.members[0].owned = vec![own(0, 7)];
     group.members[1].owned = vec![own(0, 0)];
@@ -144,7 +144,7 @@ fn a_partition_that_does_not_exist_makes_kafka_stumble() {
 }
 
 #[test]
-fn racks_count_only_where_they_tell_partitions_apart() {
+fn racks_matter_only_when_they_distinguish_partitions() {
     let mut group = Group::new(&[("o", 4)], &["A", "B"]);
     let racks = |rows: &[&[&str]]| rows.iter().map(|row| row.iter().map(|rack| rack.to_string()).collect()).collect();
     group.members[0].rack = Some("east".into());
@@ -165,7 +165,7 @@ fn racks_count_only_where_they_tell_partitions_apart() {
 }
 
 #[test]
-fn what_may_not_be_assigned_is_left_out_of_a_share_group() {
+fn a_share_group_skips_unassignable_partitions() {
     let mut group = Group::new(&[("o", 3), ("p", 1)], &["A", "B"]);
     group.topics[0].assignable = Some(vec![1]);
     group.topics[1].assignable = Some(vec![]);
@@ -173,7 +173,7 @@ fn what_may_not_be_assigned_is_left_out_of_a_share_group() {
 }
 
 #[test]
-fn inputs_that_contradict_themselves_are_refused_with_a_sentence() {
+fn inconsistent_inputs_are_rejected_with_a_message() {
     let refuses_both = |group: &Group, sentence: &str| {
         for assignor in Assignor::ALL {
             refuses(group.client(assignor), None, sentence);
@@ -201,7 +201,7 @@ fn inputs_that_contradict_themselves_are_refused_with_a_sentence() {
 }
 
 #[test]
-fn names_lead_to_assignors_and_back() {
+fn assignor_names_round_trip() {
     let names: Vec<&str> = Assignor::ALL.map(Assignor::name).to_vec();
     assert_eq!(names, ["range", "roundrobin", "sticky", "cooperative-sticky"]);
     assert!(Assignor::ALL.into_iter().all(|assignor| Assignor::from_name(assignor.name()) == Some(assignor)));

@@ -14,7 +14,7 @@ fn check(assignor: Assignor, topics: &[(&str, u32)], ids: &[&str], expected: &st
 }
 
 #[test]
-fn range_gives_runs_and_round_robin_deals() {
+fn range_is_contiguous_and_round_robin_alternates() {
     let four = ["c1", "c2", "c3", "c4"];
     check(RANGE, &[("o", 6)], &four, "c1: o-0 o-1; c2: o-2 o-3; c3: o-4; c4: o-5");
     check(ROUND_ROBIN, &[("o", 6)], &four, "c1: o-0 o-4; c2: o-1 o-5; c3: o-2; c4: o-3");
@@ -39,7 +39,7 @@ fn range_loads_the_first_member_topic_after_topic() {
 }
 
 /// A alone, then B, then C joins, then B leaves: the final assignment, and what moved in the last two steps.
-fn story(assign: impl Fn(&Group) -> Assignment, waits: bool) -> (String, [usize; 2]) {
+fn run_rebalances(assign: impl Fn(&Group) -> Assignment, waits: bool) -> (String, [usize; 2]) {
     let mut before: (Vec<String>, Assignment) = Default::default();
     let mut moved = Vec::new();
     let mut text = String::new();
@@ -68,19 +68,19 @@ fn story(assign: impl Fn(&Group) -> Assignment, waits: bool) -> (String, [usize;
 fn sticky_moves_less() {
     let client = |assignor: Assignor| move |group: &Group| group.client(assignor).unwrap();
     let sticky = ("A: o-0 o-1 o-3; C: o-2 o-4 o-5".to_string(), [2, 2]);
-    assert_eq!(story(client(Assignor::Sticky), false), sticky);
-    assert_eq!(story(client(Assignor::CooperativeSticky), true), sticky);
-    assert_eq!(story(client(RANGE), false), ("A: o-0 o-1 o-2; C: o-3 o-4 o-5".to_string(), [3, 2]));
-    assert_eq!(story(client(ROUND_ROBIN), false), ("A: o-0 o-2 o-4; C: o-1 o-3 o-5".to_string(), [4, 4]));
+    assert_eq!(run_rebalances(client(Assignor::Sticky), false), sticky);
+    assert_eq!(run_rebalances(client(Assignor::CooperativeSticky), true), sticky);
+    assert_eq!(run_rebalances(client(RANGE), false), ("A: o-0 o-1 o-2; C: o-3 o-4 o-5".to_string(), [3, 2]));
+    assert_eq!(run_rebalances(client(ROUND_ROBIN), false), ("A: o-0 o-2 o-4; C: o-1 o-3 o-5".to_string(), [4, 4]));
 }
 
 #[test]
-fn uniform_keeps_and_range_on_the_server_does_not() {
+fn uniform_is_sticky_and_server_range_is_not() {
     let on_server =
         |assignor: server::Assignor| move |group: &Group| group.server(|group| assignor.assign(group)).unwrap();
-    let (text, moved) = story(on_server(server::Assignor::Uniform), false);
+    let (text, moved) = run_rebalances(on_server(server::Assignor::Uniform), false);
     assert_eq!((text.as_str(), moved), ("A: o-0 o-1 o-3; C: o-2 o-4 o-5", [2, 2]));
-    let (text, moved) = story(on_server(server::Assignor::Range), false);
+    let (text, moved) = run_rebalances(on_server(server::Assignor::Range), false);
     assert_eq!((text.as_str(), moved), ("A: o-0 o-1 o-2; C: o-3 o-4 o-5", [3, 2]));
 }
 
@@ -94,7 +94,7 @@ fn two_new_members_share_five_partitions_as_since_4_0_1() {
 }
 
 #[test]
-fn a_share_group_shares_partitions_when_members_are_more() {
+fn partitions_are_shared_when_members_outnumber_them() {
     let group = Group::new(&[("o", 2)], &["A", "B", "C"]);
     let counts: Vec<usize> = group.server(share::assign).unwrap().iter().map(Vec::len).collect();
     assert_eq!(counts, [2, 1, 1]);

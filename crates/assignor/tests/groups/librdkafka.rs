@@ -22,20 +22,20 @@ fn check(partitions: u32, owners: &[Owner<'_>], expected: &str) {
 }
 
 #[test]
-fn the_first_deal_goes_round_by_id() {
+fn the_first_assignment_is_round_robin_by_id() {
     let nobody: &[u32] = &[];
     let expected = "A: o-0 o-5 o-10; B: o-1 o-6 o-11; C: o-2 o-7; D: o-3 o-8; E: o-4 o-9";
     check(12, &["A", "B", "C", "D", "E"].map(|id| (id, nobody)), expected);
 }
 
 #[test]
-fn a_newcomer_gets_the_lowest_of_those_with_the_most() {
+fn a_new_member_gets_the_lowest_partitions_of_the_most_loaded() {
     check(6, &[("A", &[0, 1, 2, 3, 4, 5]), ("B", &[])], "A: o-3 o-4 o-5; B: ");
     check(6, &[("A", &[3, 4, 5]), ("B", &[0, 1, 2]), ("C", &[])], "A: o-4 o-5; B: o-1 o-2; C: ");
 }
 
 #[test]
-fn what_is_left_is_dealt_from_the_highest() {
+fn unowned_partitions_are_assigned_in_descending_order() {
     check(6, &[("A", &[4, 5]), ("C", &[0, 3])], "A: o-4 o-5 o-2; C: o-0 o-3 o-1");
     let owners: [Owner<'_>; 4] = [("B", &[1, 6, 11]), ("C", &[2, 7]), ("D", &[3, 8]), ("E", &[4, 9])];
     check(12, &owners, "B: o-1 o-6 o-11; C: o-2 o-7 o-10; D: o-3 o-8 o-5; E: o-4 o-9 o-0");

@@ -2,22 +2,22 @@
 
 use std::collections::BTreeSet;
 
-use crate::support::{Dice, Group, Member};
+use crate::support::{Group, Member, Rng};
 use assignor::client::Assignor;
 use assignor::{Assignment, TopicPartition, server, share};
 
 const GROUPS: u64 = 400;
 
 /// Calls `visit` with many groups, each with and without racks.
-fn each_group(is_equal: bool, mut visit: impl FnMut(&mut Dice, Group)) {
+fn each_group(is_equal: bool, mut visit: impl FnMut(&mut Rng, Group)) {
     for seed in 0..GROUPS {
-        let mut dice = Dice::new(seed);
-        let mut group = Group::random(&mut dice, is_equal);
+        let mut rng = Rng::new(seed);
+        let mut group = Group::random(&mut rng, is_equal);
         if seed % 3 == 0 {
-            group = group.with_racks(&mut dice);
+            group = group.with_racks(&mut rng);
         }
         group.hash_order();
-        visit(&mut dice, group);
+        visit(&mut rng, group);
     }
 }
 
@@ -42,7 +42,7 @@ fn every_partition_is_assigned_once_and_to_a_subscriber() {
 }
 
 #[test]
-fn the_same_input_gives_the_same_answer() {
+fn assignments_are_deterministic() {
     each_group(false, |_, group| {
         for assignor in Assignor::ALL {
             assert_eq!(group.client(assignor), group.client(assignor));
@@ -52,9 +52,9 @@ fn the_same_input_gives_the_same_answer() {
 
 #[test]
 fn range_and_round_robin_do_not_depend_on_the_order_of_the_input() {
-    each_group(false, |dice, group| {
+    each_group(false, |rng, group| {
         let mut other = group.clone();
-        dice.shuffle(&mut other.members);
+        rng.shuffle(&mut other.members);
         for assignor in [Assignor::Range, Assignor::RoundRobin] {
             let sorted = |group: &Group| {
                 let lists = group.members.iter().zip(group.client(assignor).unwrap());
@@ -68,7 +68,7 @@ fn range_and_round_robin_do_not_depend_on_the_order_of_the_input() {
 }
 
 #[test]
-fn range_gives_each_topic_evenly_and_in_runs() {
+fn range_splits_each_topic_into_even_contiguous_ranges() {
     each_group(false, |_, group| {
         let assignment = group.client(Assignor::Range).unwrap();
         for (topic, described) in group.topics.iter().enumerate() {
@@ -103,9 +103,9 @@ fn equal_subscriptions_are_balanced_by_all_but_range() {
 }
 
 /// A member leaves or joins.
-fn change(dice: &mut Dice, group: &mut Group, step: u32) {
-    if group.members.len() > 1 && dice.one_in(2) {
-        group.members.remove(dice.below(group.members.len() as u32) as usize);
+fn change(rng: &mut Rng, group: &mut Group, step: u32) {
+    if group.members.len() > 1 && rng.one_in(2) {
+        group.members.remove(rng.below(group.members.len() as u32) as usize);
     } else {
         let topics = group.members[0].topics.clone();
         group.members.push(Member { id: format!("joined-{step}"), topics, generation: -1, ..Member::default() });
@@ -117,8 +117,8 @@ fn change(dice: &mut Dice, group: &mut Group, step: u32) {
 fn sticky_stays_even_and_moves_no_more_than_it_must() {
     for assignor in [Assignor::Sticky, Assignor::CooperativeSticky] {
         for seed in 0..GROUPS {
-            let mut dice = Dice::new(seed);
-            let mut group = Group::random(&mut dice, true);
+            let mut rng = Rng::new(seed);
+            let mut group = Group::random(&mut rng, true);
             group.hash_order();
             let mut generation = 1;
             for step in 0..5 {
@@ -136,7 +136,7 @@ fn sticky_stays_even_and_moves_no_more_than_it_must() {
                 generation += 2;
                 let before: Vec<(String, Vec<TopicPartition>)> =
                     group.members.iter().map(|member| (member.id.clone(), member.owned.clone())).collect();
-                change(&mut dice, &mut group, step);
+                change(&mut rng, &mut group, step);
                 let after = group.client(assignor).unwrap();
                 let all: usize = before.iter().map(|(_, list)| list.len()).sum();
                 let most = all.div_ceil(group.members.len());
@@ -152,10 +152,10 @@ fn sticky_stays_even_and_moves_no_more_than_it_must() {
 
 #[test]
 fn a_cooperative_member_gets_nothing_that_another_still_owns() {
-    each_group(false, |dice, mut group| {
+    each_group(false, |rng, mut group| {
         let assignment = group.client(Assignor::CooperativeSticky).unwrap();
         group.own(&assignment, 1);
-        change(dice, &mut group, 0);
+        change(rng, &mut group, 0);
         let after = group.client(Assignor::CooperativeSticky).unwrap();
         for (place, list) in after.iter().enumerate() {
             for own in list {
@@ -170,7 +170,7 @@ fn a_cooperative_member_gets_nothing_that_another_still_owns() {
 #[test]
 fn the_coordinator_assigns_each_partition_once() {
     for is_equal in [true, false] {
-        each_group(is_equal, |dice, mut group| {
+        each_group(is_equal, |rng, mut group| {
             group.topics.iter_mut().for_each(|topic| topic.partitions = topic.partitions.max(1));
             for assignor in server::Assignor::ALL {
                 for step in 0..4 {
@@ -184,7 +184,7 @@ fn the_coordinator_assigns_each_partition_once() {
                         let again = group.server(|group| assignor.assign(group)).unwrap();
                         assert_eq!(sorted(&again), sorted(&assignment), "uniform keeps what is even: {group:?}");
                     }
-                    change(dice, &mut group, step);
+                    change(rng, &mut group, step);
                 }
             }
         });

@@ -3,9 +3,9 @@
 use assignor::{Assignment, TopicPartition, Uuid, client, server};
 
 /// A small xorshift random number generator.
-pub struct Dice(u64);
+pub struct Rng(u64);
 
-impl Dice {
+impl Rng {
     pub fn new(seed: u64) -> Self {
         Self(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1)
     }
@@ -69,28 +69,28 @@ impl Group {
     }
 
     /// Random topics, subscriptions, racks and static members. With `is_equal`, subscriptions are identical.
-    pub fn random(dice: &mut Dice, is_equal: bool) -> Self {
-        let topics: Vec<Topic> = (0..1 + dice.below(6))
+    pub fn random(rng: &mut Rng, is_equal: bool) -> Self {
+        let topics: Vec<Topic> = (0..1 + rng.below(6))
             .map(|number| Topic {
                 name: format!("topic-{}", number * 7 % 11),
-                partitions: if dice.one_in(10) { 0 } else { 1 + dice.below(12) },
+                partitions: if rng.one_in(10) { 0 } else { 1 + rng.below(12) },
                 ..Topic::default()
             })
             .collect();
         let count = topics.len() as u32;
-        let subscription = |dice: &mut Dice| {
-            let mut list: Vec<u32> = (0..count).filter(|_| !dice.one_in(3)).collect();
+        let subscription = |rng: &mut Rng| {
+            let mut list: Vec<u32> = (0..count).filter(|_| !rng.one_in(3)).collect();
             if list.is_empty() {
-                list.push(dice.below(count));
+                list.push(rng.below(count));
             }
             list
         };
-        let shared = subscription(dice);
-        let members = (0..1 + dice.below(12))
+        let shared = subscription(rng);
+        let members = (0..1 + rng.below(12))
             .map(|number| Member {
                 id: format!("member-{}", number * 13 % 17),
-                instance: dice.one_in(4).then(|| format!("i{}", 99 - number)),
-                topics: if is_equal { shared.clone() } else { subscription(dice) },
+                instance: rng.one_in(4).then(|| format!("i{}", 99 - number)),
+                topics: if is_equal { shared.clone() } else { subscription(rng) },
                 generation: -1,
                 ..Member::default()
             })
@@ -99,13 +99,13 @@ impl Group {
     }
 
     /// Puts members into racks and replicas on brokers in racks.
-    pub fn with_racks(mut self, dice: &mut Dice) -> Self {
+    pub fn with_racks(mut self, rng: &mut Rng) -> Self {
         for topic in &mut self.topics {
-            let rack = |dice: &mut Dice| format!("r{}", dice.below(3));
-            topic.racks = (0..topic.partitions).map(|_| vec![rack(dice), rack(dice)]).collect();
+            let rack = |rng: &mut Rng| format!("r{}", rng.below(3));
+            topic.racks = (0..topic.partitions).map(|_| vec![rack(rng), rack(rng)]).collect();
         }
         for member in &mut self.members {
-            member.rack = (!dice.one_in(5)).then(|| format!("r{}", dice.below(4)));
+            member.rack = (!rng.one_in(5)).then(|| format!("r{}", rng.below(4)));
         }
         self
     }

@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn a_change_at_run_time_is_refused_in_the_brokers_words() {
+    fn invalid_dynamic_updates_get_the_brokers_messages() {
         check(&[("log.cleaner.threads", "2"), ("nobody.knows", "x")], true, Ok(()));
         check(&[("log.retention.ms", "1000000")], false, Ok(()));
         check(&[("node.id", "7")], true, Err("Cannot update these configs dynamically: [node.id]"));
@@ -231,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn every_dynamic_setting_exists() {
+    fn every_dynamic_config_exists() {
         for name in DYNAMIC {
             assert!(broker_definitions().iter().any(|definition| definition.name == name), "{name}");
         }

@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn settings_of_a_group_keep_to_the_limits_of_the_brokers() {
+    fn group_configs_are_bounded_by_broker_configs() {
         let (session, heartbeat) = ("consumer.session.timeout.ms", "consumer.heartbeat.interval.ms");
         check(&[(session, "12000")], Ok(()));
         check(&[("session.timeout.ms", "12000")], Err("Unknown group config name: session.timeout.ms"));

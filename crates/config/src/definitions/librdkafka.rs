@@ -112,7 +112,7 @@ pub(super) fn ignored(name: &str) -> Option<String> {
 }
 
 /// The canonical names of producer-only configs.
-const OF_PRODUCERS: [&str; 21] = [
+const PRODUCER_ONLY: [&str; 21] = [
     "batch.num.messages",
     "batch.size",
     "compression.codec",
@@ -140,7 +140,7 @@ const OF_PRODUCERS: [&str; 21] = [
 pub(super) fn ignored_by_consumer(name: &str) -> Option<String> {
     let found = LIBRDKAFKA_PRODUCER.iter().find(|known| known.name == name)?;
     let name = found.alias_of.unwrap_or(found.name);
-    OF_PRODUCERS.contains(&name).then(|| {
+    PRODUCER_ONLY.contains(&name).then(|| {
         format!("Configuration property {name} is a producer property and will be ignored by this consumer instance")
     })
 }
@@ -161,7 +161,7 @@ pub(super) fn parse(definition: &Definition, given: &str) -> Result<Value, Confi
             refuse(format!("Integer configuration property \"{name}\" cannot be set to empty value"))
         }
         Kind::Int => {
-            let number = match whole_prefix(given) {
+            let number = match integer_prefix(given) {
                 Some(number) => number,
                 None if name == "request.required.acks" && given.eq_ignore_ascii_case("all") => -1,
                 None => {
@@ -233,7 +233,7 @@ fn outside(
 /// The number that C's `strtol` with base 0 reads: 0x is hexadecimal, a leading 0 octal, and what
 /// follows the digits is ignored.
 /// The library casts the result to 32 bits.
-fn whole_prefix(text: &str) -> Option<i64> {
+fn integer_prefix(text: &str) -> Option<i64> {
     let text = text.trim_start();
     let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
     let hex = digits

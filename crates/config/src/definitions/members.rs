@@ -17,7 +17,7 @@ const NOT_WITH_CONSUMER: [&str; 4] =
 const NOT_WITH_CLASSIC: [&str; 2] = ["group.remote.assignor", "share.acknowledgement.mode"];
 
 /// Configs that have no effect without a `group.id`.
-const OF_MEMBERS: [&str; 8] = [
+const GROUP_ONLY: [&str; 8] = [
     "auto.commit.interval.ms",
     "group.instance.id",
     "group.protocol",
@@ -83,7 +83,7 @@ impl ConsumerValues {
     pub fn ignored(library: ConfigLibrary, configs: &BTreeMap<String, String>) -> Vec<String> {
         let warning = |name: &String| match library {
             ConfigLibrary::Librdkafka => super::librdkafka::ignored_by_consumer(name),
-            _ => (OF_MEMBERS.contains(&name.as_str()) && !configs.contains_key("group.id"))
+            _ => (GROUP_ONLY.contains(&name.as_str()) && !configs.contains_key("group.id"))
                 .then(|| format!("{name} has no effect without a group.id.")),
         };
         configs.keys().filter_map(warning).collect()

@@ -26,7 +26,7 @@ definitions! {
 }
 
 /// Builds an error that describes the valid values, for a library whose own messages are unknown.
-pub(super) fn in_our_words(definition: &Definition, given: &str, refusal: ConfigRefusal) -> ConfigRefusal {
+pub(super) fn generic_error(definition: &Definition, given: &str, refusal: ConfigRefusal) -> ConfigRefusal {
     let wanted = match (definition.kind, definition.valid) {
         (Kind::Boolean, _) => "true or false".to_string(),
         (_, Valid::OneOf(allowed)) => format!("one of {}", allowed.join(", ")),

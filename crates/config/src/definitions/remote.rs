@@ -38,13 +38,13 @@ pub fn check_topic_change(
         ));
     }
     for (local, whole) in [("local.retention.bytes", "retention.bytes"), ("local.retention.ms", "retention.ms")] {
-        local_fits(local, number(local), whole, number(whole))?;
+        check_local_retention(local, number(local), whole, number(whole))?;
     }
     Ok(())
 }
 
 /// Checks a local retention limit against the total one. -2 means the same as the total, and -1 means unlimited.
-fn local_fits(local: &str, kept: i64, whole: &str, limit: i64) -> Result<(), ConfigRefusal> {
+fn check_local_retention(local: &str, kept: i64, whole: &str, limit: i64) -> Result<(), ConfigRefusal> {
     if limit <= -1 || kept == -2 {
         return Ok(());
     }
@@ -79,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn tiered_storage_needs_brokers_and_settings_that_allow_it() {
+    fn tiered_storage_needs_brokers_and_configs_that_allow_it() {
         let on = ("remote.storage.enable", "true");
         check(&[], &[on], true, "good");
         check(&[], &[on], false, "Tiered Storage functionality is disabled in the broker.");

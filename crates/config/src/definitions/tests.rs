@@ -41,7 +41,7 @@ fn java_reads_values_of_every_kind() {
 }
 
 #[test]
-fn java_refuses_values_in_its_own_words() {
+fn invalid_java_values_get_the_clients_messages() {
     for (name, value, text) in [
         ("acks", "2", "Invalid value 2 for configuration acks: String must be one of: all, -1, 0, 1"),
         ("batch.size", "-1", "Invalid value -1 for configuration batch.size: Value must be at least 0"),
@@ -92,7 +92,7 @@ fn librdkafka_reads_numbers_as_c_does() {
 }
 
 #[test]
-fn librdkafka_refuses_values_under_the_canonical_name() {
+fn librdkafka_rejects_values_under_the_canonical_name() {
     for (name, value, text) in [
         (
             "linger.ms",
@@ -119,13 +119,13 @@ fn librdkafka_refuses_values_under_the_canonical_name() {
 }
 
 #[test]
-fn other_libraries_are_told_what_a_setting_takes() {
+fn errors_of_other_libraries_describe_the_valid_values() {
     check(Other, "linger.ms", "x", Err("linger.ms takes a whole number of at least 0, not \"x\"."));
     check(Other, "acks", "2", Err("acks takes one of all, -1, 0, 1, not \"2\"."));
 }
 
 #[test]
-fn a_name_that_does_not_exist_is_refused_with_the_one_that_was_meant() {
+fn an_unknown_name_is_rejected_with_a_suggestion() {
     for (library, name, hint) in [
         (Java, "bach.size", "Did you mean batch.size?"),
         (Java, "linger_ms", "Did you mean linger.ms?"),
@@ -139,7 +139,7 @@ fn a_name_that_does_not_exist_is_refused_with_the_one_that_was_meant() {
 }
 
 #[test]
-fn librdkafka_takes_settings_of_consumers_and_ignores_them() {
+fn a_librdkafka_producer_ignores_consumer_configs() {
     let text =
         "Configuration property isolation.level is a consumer property and will be ignored by this producer instance";
     check_all(Librdkafka, &[("isolation.level", "read_committed")], text);
@@ -152,7 +152,7 @@ fn librdkafka_takes_settings_of_consumers_and_ignores_them() {
 }
 
 #[test]
-fn java_checks_settings_together() {
+fn java_checks_configs_together() {
     let idempotent =
         "Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.";
     let in_flight = "To use the idempotent producer, max.in.flight.requests.per.connection must be set to at most 5. Current value is 6.";
@@ -184,7 +184,7 @@ fn java_checks_settings_together() {
 }
 
 #[test]
-fn librdkafka_checks_settings_together() {
+fn librdkafka_checks_configs_together() {
     check_all(Librdkafka, &[("max.in.flight", "1000")], "");
     check_all(Librdkafka, &[("enable.idempotence", "true")], "");
     check_all(
@@ -211,7 +211,7 @@ fn librdkafka_checks_settings_together() {
 }
 
 #[test]
-fn topics_refuse_settings_as_the_controller_does() {
+fn topics_reject_configs_as_the_controller_does() {
     for (name, value, text) in [
         ("nope", "1", "Unknown topic config name: nope"),
         ("retention.ms", "abc", "Invalid value abc for configuration retention.ms: Not a number of type LONG"),
@@ -273,7 +273,7 @@ fn every_table_is_in_name_order_and_takes_its_own_defaults() {
 }
 
 #[test]
-fn a_broker_setting_that_a_modelled_topic_setting_falls_back_to_is_modelled_and_explained() {
+fn a_broker_config_that_a_modelled_topic_config_falls_back_to_is_modelled_and_explained() {
     let broker = |name: &str| broker_definitions().iter().find(|definition| definition.name == name);
     for (topic, synonyms) in crate::definitions::SYNONYMS {
         let is_modelled =
@@ -285,7 +285,7 @@ fn a_broker_setting_that_a_modelled_topic_setting_falls_back_to_is_modelled_and_
 }
 
 #[test]
-fn aliases_lead_to_settings_that_exist_with_the_same_default() {
+fn aliases_lead_to_configs_that_exist_with_the_same_default() {
     for alias in definitions(Librdkafka).iter().filter(|definition| definition.alias_of.is_some()) {
         let target = definition(Librdkafka, canonical_name(Librdkafka, alias.name)).expect(alias.name);
         assert_eq!(
@@ -298,7 +298,7 @@ fn aliases_lead_to_settings_that_exist_with_the_same_default() {
 }
 
 #[test]
-fn lengths_of_time_are_read_to_the_microsecond() {
+fn durations_are_parsed_to_the_microsecond() {
     assert_eq!(Value::Int(5).as_millis(), Some(Duration::from_millis(5)));
     assert_eq!(Value::Text("0.25".into()).as_millis(), Some(Duration(250)));
     assert_eq!(Value::Int(-1).as_millis(), None);

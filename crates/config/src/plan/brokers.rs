@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_cluster_cannot_be_is_refused_where_it_stands() {
+    fn an_invalid_cluster_is_rejected_with_its_path() {
         check("brokers = 3\nconfigs = { \"num.partitions\" = \"6\" }", "");
         check("brokers = [{ id = 1, bandwidth = \"60 MB\", configs = { \"log.retention.ms\" = \"1\" } }]", "");
         check("brokers = 0", "cluster.brokers: A cluster must have 1 to 64 brokers.");

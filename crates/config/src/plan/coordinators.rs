@@ -30,7 +30,7 @@ pub(super) fn first_producer_id(cluster: &Cluster) -> Result<u64, InputError> {
 }
 
 /// Validates the scenario's chosen coordinators against each other and the cluster.
-pub(super) fn wishes(
+pub(super) fn chosen_coordinators(
     cluster: &Cluster,
     brokers: &[BrokerPlan],
     topics: &[NewTopic],
@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn wishes_name_brokers_and_do_not_contradict_each_other() {
+    fn chosen_coordinators_must_exist_and_not_conflict() {
         check("coordinators = { x = 2, payment-tx-1 = 3 }\nfirst_producer_id = 4001", "");
         check("coordinators = { x = 4 }", "cluster.coordinators.\"x\": There is no broker 4.");
         check(

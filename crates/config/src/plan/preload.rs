@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn a_preload_that_does_not_fit_is_refused_where_it_stands() {
+    fn an_invalid_preload_is_rejected_with_its_path() {
         check("partition = 1\nkeys = [\"a\"]", Ok(()));
         check("partition = 0\nrecords = 1000000\nbatch_records = 1000\nbatch_size = \"1 MB\"", Ok(()));
         check("partition = 1\nkeys = [\"a\", \"b\"]\nvalues = [\"x\"]\ntombstones = [1]", Ok(()));

@@ -32,7 +32,7 @@ fn check(topic: Pairs, broker: Pairs, defaults: Pairs, fixed: Pairs, name: &str,
 }
 
 #[test]
-fn a_topics_own_value_stands_before_those_of_the_brokers() {
+fn a_topic_override_takes_precedence_over_broker_configs() {
     let own = [("min.insync.replicas", "2")];
     check(
         &own,
@@ -65,7 +65,7 @@ fn a_topics_own_value_stands_before_those_of_the_brokers() {
 }
 
 #[test]
-fn hours_are_in_force_as_milliseconds_but_do_not_show_up() {
+fn hours_are_converted_to_milliseconds_but_not_listed_as_synonyms() {
     let own = [("retention.ms", "1000")];
     check(&own, &[], &[], &[], "retention.ms", "1000 DYNAMIC_TOPIC_CONFIG {DYNAMIC_TOPIC_CONFIG:retention.ms=1000}");
     check(&[], &[], &[], &[("log.retention.hours", "1")], "retention.ms", "3600000 DEFAULT_CONFIG {}");
@@ -82,7 +82,7 @@ fn hours_are_in_force_as_milliseconds_but_do_not_show_up() {
 }
 
 #[test]
-fn a_broker_setting_lists_where_it_was_set() {
+fn a_broker_config_lists_where_it_was_set() {
     check(
         &[],
         &[("log.cleaner.threads", "2")],
@@ -104,7 +104,7 @@ fn the_tables_are_in_name_order() {
 }
 
 #[test]
-fn what_a_broker_accepts_is_a_value_that_its_topics_can_have() {
+fn valid_broker_defaults_are_valid_topic_values() {
     let values = [
         "",
         "-9223372036854775808",

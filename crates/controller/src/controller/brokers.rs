@@ -21,13 +21,13 @@ use crate::change::Election;
 /// The time from a resumed broker's first heartbeat until the quorum commits the record that unfences it. By then, the
 /// broker has handled the requests buffered in its sockets. Simplified: a fenced broker that resumes is unfenced after
 /// 20 ms, however busy the controllers are.
-pub(super) const UNFENCING: Duration = Duration::from_millis(20);
+pub(super) const UNFENCE_DELAY: Duration = Duration::from_millis(20);
 
 /// A broker's heartbeat session.
 #[derive(Clone, Debug)]
 pub(super) struct Session {
     /// Whether heartbeats arrive.
-    is_heard: bool,
+    is_heartbeating: bool,
     /// Timers of older generations are ignored.
     generation: u32,
     /// The registration of a restarted broker, waiting for the previous session to expire.
@@ -36,7 +36,7 @@ pub(super) struct Session {
 
 impl Default for Session {
     fn default() -> Session {
-        Session { is_heard: true, generation: 0, waiting: None }
+        Session { is_heartbeating: true, generation: 0, waiting: None }
     }
 }
 
@@ -69,10 +69,10 @@ impl Controller {
     pub fn contact_lost(&mut self, broker: u32, last_heartbeat: Time, outbox: &mut Outbox) {
         let session = self.session(broker);
         session.waiting = None;
-        if !session.is_heard {
+        if !session.is_heartbeating {
             return;
         }
-        session.is_heard = false;
+        session.is_heartbeating = false;
         session.generation += 1;
         self.arm_session(broker, last_heartbeat, outbox);
     }
@@ -80,26 +80,26 @@ impl Controller {
     /// Handles resumed heartbeats, and sends the broker the current image.
     pub fn contact_restored(&mut self, broker: u32, outbox: &mut Outbox) {
         let session = self.session(broker);
-        session.is_heard = true;
+        session.is_heartbeating = true;
         session.generation += 1;
         let generation = session.generation;
         if self.host.is_none() {
             return;
         }
         if self.image.brokers.get(&broker).is_some_and(|broker| broker.is_fenced) {
-            outbox.wake(Target::Controller, outbox.now() + UNFENCING, Timer::Unfence { broker, generation });
+            outbox.wake(Target::Controller, outbox.now() + UNFENCE_DELAY, Timer::Unfence { broker, generation });
         }
-        let is_told = !Rc::ptr_eq(&self.image, &self.published);
+        let will_publish = !Rc::ptr_eq(&self.image, &self.published);
         self.publish(outbox);
-        if !is_told {
+        if !will_publish {
             self.send_image_to(broker, outbox);
         }
     }
 
     /// Unfences a broker once its heartbeat has been processed.
-    pub(super) fn heard_again(&mut self, broker: u32, generation: u32, outbox: &mut Outbox) {
+    pub(super) fn heartbeat_processed(&mut self, broker: u32, generation: u32, outbox: &mut Outbox) {
         let session = self.session(broker);
-        if session.generation != generation || !session.is_heard || self.host.is_none() {
+        if session.generation != generation || !session.is_heartbeating || self.host.is_none() {
             return;
         }
         self.unfence(broker, outbox);
@@ -114,7 +114,7 @@ impl Controller {
             if self.host.is_none() {
                 continue;
             }
-            if self.session(broker).is_heard {
+            if self.session(broker).is_heartbeating {
                 self.unfence(broker, outbox);
             } else {
                 self.arm_session(broker, outbox.now(), outbox);
@@ -134,7 +134,7 @@ impl Controller {
     /// Fences a broker whose session has expired.
     pub(super) fn session_expired(&mut self, broker: u32, generation: u32, outbox: &mut Outbox) {
         let session = self.session(broker);
-        if session.generation != generation || session.is_heard {
+        if session.generation != generation || session.is_heartbeating {
             return;
         }
         let waiting = session.waiting.take();
@@ -151,7 +151,7 @@ impl Controller {
     pub(super) fn registration(&mut self, message: &MessageView, broker: u32, is_clean: bool, outbox: &mut Outbox) {
         let is_active = self.is_active(broker);
         let session = self.session(broker);
-        if is_active && !session.is_heard {
+        if is_active && !session.is_heartbeating {
             session.waiting = Some((Rc::new(message.clone()), is_clean));
         } else {
             self.register(message, broker, is_clean, outbox);
@@ -160,7 +160,7 @@ impl Controller {
 
     fn register(&mut self, message: &MessageView, broker: u32, is_clean: bool, outbox: &mut Outbox) {
         let session = self.session(broker);
-        session.is_heard = true;
+        session.is_heartbeating = true;
         session.generation += 1;
         session.waiting = None;
         self.fence(broker, outbox);
@@ -172,7 +172,7 @@ impl Controller {
         });
         outbox.emit_cause(EventKind::BrokerRegistered { broker });
         if self.elr && !is_clean {
-            self.after_loss(Loss::Unclean(broker), outbox);
+            self.remove_from_partitions(Loss::Unclean(broker), outbox);
         }
         let target = outbox.broker_target(broker);
         let payload = Payload::BrokerRegistrationResponse { broker_epoch: epoch };
@@ -186,7 +186,7 @@ impl Controller {
     /// waits until the other brokers have seen that change.
     pub(super) fn controlled_shutdown(&mut self, message: &MessageView, broker: u32, outbox: &mut Outbox) {
         self.set_broker(broker, |image| image.is_shutting_down = true);
-        self.after_loss(Loss::Removed(broker), outbox);
+        self.remove_from_partitions(Loss::Removed(broker), outbox);
         self.fence(broker, outbox);
         self.publish(outbox);
         let target = outbox.broker_target(broker);
@@ -204,7 +204,7 @@ impl Controller {
         }
         self.set_broker(broker, |image| image.is_fenced = true);
         outbox.emit_cause(EventKind::BrokerFenced { broker });
-        self.after_loss(Loss::Removed(broker), outbox);
+        self.remove_from_partitions(Loss::Removed(broker), outbox);
     }
 
     /// Unfences a broker and retries elections for leaderless partitions.

@@ -16,12 +16,12 @@ use runtime::outbox::Outbox;
 
 use super::Controller;
 use super::partitions::at;
-use crate::refusals::{invalid_config, invalid_request, unknown_partition};
+use crate::errors::{invalid_config, invalid_request, unknown_partition};
 
 const MIN_ISR: &str = "min.insync.replicas";
 
 type Changes = [(Name, Option<Name>)];
-type Settings = BTreeMap<Name, Name>;
+type Configs = BTreeMap<Name, Name>;
 
 impl Controller {
     pub(super) fn alter_configs(
@@ -37,7 +37,7 @@ impl Controller {
         if let ConfigResource::Topic(topic) = resource {
             protocol::topic_names::check_name(topic)?;
         }
-        let before = self.settings_of(resource);
+        let before = self.configs_of(resource);
         let after = applied(&before, changes);
         match resource {
             ConfigResource::Topic(topic) => self.check_topic_configs(topic, &before, &after)?,
@@ -66,7 +66,7 @@ impl Controller {
                 groups.retain(|_, settings| !settings.is_empty());
             }
         }
-        tell(resource, &before, changes, outbox);
+        emit_changes(resource, &before, changes, outbox);
         // Broker configs are rewritten even if unchanged, so they always count as altered.
         let is_written = |name: &Name, value: &Option<Name>| {
             !matches!(resource, ConfigResource::Topic(_)) || before.get(name) != value.as_ref()
@@ -77,7 +77,7 @@ impl Controller {
         Ok(())
     }
 
-    fn settings_of(&self, resource: &ConfigResource) -> Settings {
+    fn configs_of(&self, resource: &ConfigResource) -> Configs {
         match resource {
             ConfigResource::Topic(topic) => self.image.topics.get(topic).map(|topic| topic.configs.clone()),
             ConfigResource::Broker(broker) => self.image.broker_configs.get(broker).cloned(),
@@ -89,8 +89,8 @@ impl Controller {
     }
 
     /// `LogConfig.validate`, then whether the topic exists.
-    fn check_topic_configs(&self, topic: &Name, before: &Settings, after: &Settings) -> Result<(), KafkaError> {
-        self.check_topic_settings(before, after)?;
+    fn check_topic_configs(&self, topic: &Name, before: &Configs, after: &Configs) -> Result<(), KafkaError> {
+        self.check_topic_values(before, after)?;
         if self.image.topics.contains_key(topic) {
             return Ok(());
         }
@@ -98,10 +98,9 @@ impl Controller {
     }
 
     /// Validates a change to a topic's configs.
-    pub(super) fn check_topic_settings(&self, before: &Settings, after: &Settings) -> Result<(), KafkaError> {
-        let plain = |settings: &Settings| {
-            order::map(settings.iter().map(|(name, value)| (name.to_string(), value.to_string())))
-        };
+    pub(super) fn check_topic_values(&self, before: &Configs, after: &Configs) -> Result<(), KafkaError> {
+        let plain =
+            |settings: &Configs| order::map(settings.iter().map(|(name, value)| (name.to_string(), value.to_string())));
         let view = self.configs(None);
         let blank = TopicImage::default();
         let in_force = |name: &str| view.topic(&blank, name).into_owned();
@@ -110,7 +109,7 @@ impl Controller {
             .map_err(|refusal| invalid_config(refusal.message))
     }
 
-    fn check_broker_configs(&self, broker: Option<u32>, after: &Settings, changes: &Changes) -> Result<(), KafkaError> {
+    fn check_broker_configs(&self, broker: Option<u32>, after: &Configs, changes: &Changes) -> Result<(), KafkaError> {
         if broker.is_some_and(|broker| !self.image.brokers.contains_key(&broker)) {
             // Simplified: altering the configs of an unknown broker fails at once. Kafka's Admin client times out after
             // `default.api.timeout.ms`.
@@ -133,7 +132,7 @@ impl Controller {
     }
 
     /// `GroupConfigManager.validate`.
-    fn check_group_configs(&self, group: &Name, after: &Settings) -> Result<(), KafkaError> {
+    fn check_group_configs(&self, group: &Name, after: &Configs) -> Result<(), KafkaError> {
         if group.is_empty() {
             let text = "Default group resources are not allowed.";
             return Err(KafkaError::new("INVALID_REQUEST", "InvalidRequestException", text));
@@ -163,7 +162,7 @@ impl Controller {
     }
 }
 
-fn applied(before: &Settings, changes: &Changes) -> Settings {
+fn applied(before: &Configs, changes: &Changes) -> Configs {
     let mut after = before.clone();
     for (name, value) in changes {
         match value {
@@ -174,7 +173,7 @@ fn applied(before: &Settings, changes: &Changes) -> Settings {
     after
 }
 
-fn tell(resource: &ConfigResource, before: &Settings, changes: &Changes, outbox: &mut Outbox) {
+fn emit_changes(resource: &ConfigResource, before: &Configs, changes: &Changes, outbox: &mut Outbox) {
     let (topic, broker) = match resource {
         ConfigResource::Topic(topic) => (Some(Rc::clone(topic)), None),
         ConfigResource::Broker(broker) => (None, Some(*broker)),

@@ -15,7 +15,7 @@ use runtime::queue::Timer;
 use super::Controller;
 use super::partitions::at;
 use crate::change::Election;
-use crate::refusals::{Code, no_such_partition};
+use crate::errors::{Code, no_such_partition};
 
 impl Controller {
     /// Handles ElectLeaders. A request for all partitions omits those that need no election from its response.
@@ -29,7 +29,7 @@ impl Controller {
         let asked = match partitions {
             Some(partitions) => partitions,
             None => {
-                all = self.partitions_that(|_| true);
+                all = self.find_partitions(|_| true);
                 &all
             }
         };
@@ -72,7 +72,7 @@ impl Controller {
         let balances = view.broker_flag("auto.leader.rebalance.enable");
         let balance_every = Duration::from_secs(view.broker_number("leader.imbalance.check.interval.seconds") as u64);
         let unclean_every = view.broker_millis("unclean.leader.election.interval.ms");
-        if self.preferred_due.is_none() && balances && self.off_preferred.iter().any(|one| self.could_balance(one)) {
+        if self.preferred_due.is_none() && balances && self.imbalanced.iter().any(|one| self.could_balance(one)) {
             let due = self.next_check(balance_every, outbox.now());
             self.preferred_due = Some(due);
             outbox.wake(Target::Controller, due, Timer::PreferredLeaders);
@@ -101,7 +101,7 @@ impl Controller {
 
     /// `maybeBalancePartitionLeaders`: elects the preferred replica wherever possible.
     pub(super) fn balance_leaders(&mut self, outbox: &mut Outbox) {
-        let off = Rc::clone(&self.off_preferred);
+        let off = Rc::clone(&self.imbalanced);
         let due: Vec<_> = off.iter().filter(|one| self.could_balance(one)).take(ELECTIONS_MAX).collect();
         for partition in &due {
             self.elect(partition, Election::Preferred, outbox);

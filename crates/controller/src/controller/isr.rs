@@ -9,7 +9,7 @@ use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::Controller;
 use crate::change::Election;
-use crate::refusals::{Code, unknown_topic};
+use crate::errors::{Code, unknown_topic};
 
 impl Controller {
     pub(super) fn alter_partition(&mut self, message: &MessageView, request: &AlterPartition, outbox: &mut Outbox) {
@@ -26,7 +26,7 @@ impl Controller {
     fn change_isr(&mut self, request: &AlterPartition, outbox: &mut Outbox) -> Result<PartitionImage, KafkaError> {
         self.check_isr(request)?;
         let isr: Vec<u32> = request.isr.iter().map(|(replica, _)| *replica).collect();
-        let was_moving = self.partition(&request.partition).is_some_and(is_moving);
+        let was_reassigning = self.partition(&request.partition).is_some_and(is_reassigning);
         let is_recovered = request.is_recovered;
         self.alter(
             &request.partition,
@@ -38,7 +38,7 @@ impl Controller {
             outbox,
         );
         let after = self.partition(&request.partition).ok_or_else(unknown_topic)?.clone();
-        if was_moving && !is_moving(&after) {
+        if was_reassigning && !is_reassigning(&after) {
             let (partition, replicas) = (request.partition.clone(), after.replicas.clone());
             outbox.emit(EventKind::ReassignmentCompleted { partition, replicas });
         }
@@ -87,6 +87,6 @@ impl Controller {
 }
 
 /// Whether a reassignment is in progress.
-pub(super) fn is_moving(partition: &PartitionImage) -> bool {
+pub(super) fn is_reassigning(partition: &PartitionImage) -> bool {
     !partition.adding.is_empty() || !partition.removing.is_empty()
 }

@@ -59,12 +59,12 @@ impl Controller {
     }
 
     /// Removes a broker from the ISR and leadership of every partition, in name order.
-    pub(super) fn after_loss(&mut self, loss: Loss, outbox: &mut Outbox) {
+    pub(super) fn remove_from_partitions(&mut self, loss: Loss, outbox: &mut Outbox) {
         let is_concerned = |partition: &PartitionImage| match loss {
             Loss::Removed(broker) => partition.isr.contains(&broker),
             Loss::Unclean(broker) => partition.isr.contains(&broker) || partition.elr.contains(&broker),
         };
-        for partition in self.partitions_that(is_concerned) {
+        for partition in self.find_partitions(is_concerned) {
             let set = |change: &mut Change| match loss {
                 Loss::Removed(broker) => change.isr.retain(|replica| *replica != broker),
                 Loss::Unclean(broker) => {
@@ -77,7 +77,7 @@ impl Controller {
     }
 
     /// Scans the whole image for partitions that match a predicate.
-    pub(super) fn partitions_that(&self, is_wanted: impl Fn(&PartitionImage) -> bool) -> Vec<TopicPartition> {
+    pub(super) fn find_partitions(&self, is_wanted: impl Fn(&PartitionImage) -> bool) -> Vec<TopicPartition> {
         let mut found = Vec::new();
         for (name, topic) in &self.image.topics {
             let wanted = (0..).zip(&topic.partitions).filter(|(_, partition)| is_wanted(partition));
@@ -96,15 +96,15 @@ impl Controller {
         if partition.partition == 0 {
             topic.replication_factor = (after.replicas.len() - after.adding.len()) as u32;
         }
-        self.keep_track(partition, Some(&after));
-        tell(partition, &before, &after, outbox);
+        self.update_election_sets(partition, Some(&after));
+        emit_changes(partition, &before, &after, outbox);
     }
 
     /// Updates the sets of partitions that the periodic checks examine.
-    pub(super) fn keep_track(&mut self, partition: &TopicPartition, image: Option<&PartitionImage>) {
+    pub(super) fn update_election_sets(&mut self, partition: &TopicPartition, image: Option<&PartitionImage>) {
         let is_leaderless = image.is_some_and(|image| image.leader.is_none());
         let is_off = image.is_some_and(|image| image.leader != image.replicas.first().copied());
-        for (set, belongs) in [(&mut self.leaderless, is_leaderless), (&mut self.off_preferred, is_off)] {
+        for (set, belongs) in [(&mut self.leaderless, is_leaderless), (&mut self.imbalanced, is_off)] {
             if belongs && !set.contains(partition) {
                 Rc::make_mut(set).insert(partition.clone());
             } else if !belongs && set.contains(partition) {
@@ -114,7 +114,7 @@ impl Controller {
     }
 }
 
-fn tell(partition: &TopicPartition, before: &PartitionImage, after: &PartitionImage, outbox: &mut Outbox) {
+fn emit_changes(partition: &TopicPartition, before: &PartitionImage, after: &PartitionImage, outbox: &mut Outbox) {
     let partition = || partition.clone();
     let is_changed =
         before.isr != after.isr || before.elr != after.elr || before.last_known_elr != after.last_known_elr;

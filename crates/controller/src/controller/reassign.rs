@@ -14,10 +14,10 @@ use runtime::outbox::Outbox;
 
 use super::Controller;
 use super::elections::outcome;
-use super::isr::is_moving;
+use super::isr::is_reassigning;
 use super::topics::check_replica_total;
 use crate::change::{Change, Election};
-use crate::refusals::{Code, invalid_assignment, invalid_factor, unknown_partition};
+use crate::errors::{Code, invalid_assignment, invalid_factor, unknown_partition};
 
 impl Controller {
     /// Handles each partition independently, so some may fail while others are reassigned.
@@ -99,7 +99,7 @@ impl Controller {
         };
         let after = self.alter(partition, Election::Online, set, outbox);
         // The reassignment completes immediately if it only reorders replicas or shrinks to in-sync ones.
-        if let Some(after) = after.filter(|after| !is_moving(after)) {
+        if let Some(after) = after.filter(|after| !is_reassigning(after)) {
             let replicas = after.replicas.clone();
             outbox.emit(EventKind::ReassignmentCompleted { partition: partition.clone(), replicas });
         }
@@ -108,7 +108,7 @@ impl Controller {
 
     fn cancel_reassignment(&mut self, partition: &TopicPartition, outbox: &mut Outbox) -> Result<(), KafkaError> {
         let before = self.reassigned(partition)?;
-        if !is_moving(&before) {
+        if !is_reassigning(&before) {
             return Err(Code::NoReassignmentInProgress.into());
         }
         let stays = |replica: &u32| !before.adding.contains(replica);

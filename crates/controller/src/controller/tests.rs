@@ -10,11 +10,11 @@ use protocol::scenario::Scenario;
 use runtime::outbox::Runtime;
 use runtime::queue::Body;
 
-use super::brokers::UNFENCING;
+use super::brokers::UNFENCE_DELAY;
 use super::*;
 
 /// A controller and what it has sent.
-struct World {
+struct Harness {
     controller: Controller,
     runtime: Runtime,
     trace: Vec<Event>,
@@ -33,20 +33,20 @@ fn check(cluster: &str, steps: &[(&str, &str)]) {
     let scenario: Scenario = toml::from_str(&format!("name = \"test\"\n{cluster}")).unwrap();
     let plan = ClusterPlan::new(&scenario).unwrap();
     let runtime = Runtime { brokers: plan.brokers.iter().map(|broker| broker.id).collect(), ..Runtime::default() };
-    let mut world = World { controller: Controller::new(&plan), runtime, trace: Vec::new(), now: Time::ZERO };
-    world.act(|controller, outbox| controller.start(&plan.topics, outbox));
-    world.trace.clear();
+    let mut harness = Harness { controller: Controller::new(&plan), runtime, trace: Vec::new(), now: Time::ZERO };
+    harness.act(|controller, outbox| controller.start(&plan.topics, outbox));
+    harness.trace.clear();
     for (step, expected) in steps {
-        assert_eq!(world.step(step), *expected, "after {step}");
-        let controller = &world.controller;
-        let leaderless = controller.partitions_that(|partition| partition.leader.is_none());
+        assert_eq!(harness.step(step), *expected, "after {step}");
+        let controller = &harness.controller;
+        let leaderless = controller.find_partitions(|partition| partition.leader.is_none());
         assert!(controller.leaderless.iter().eq(&leaderless), "after {step}");
-        let off = controller.partitions_that(|partition| partition.leader != partition.replicas.first().copied());
-        assert!(controller.off_preferred.iter().eq(&off), "after {step}");
+        let off = controller.find_partitions(|partition| partition.leader != partition.replicas.first().copied());
+        assert!(controller.imbalanced.iter().eq(&off), "after {step}");
     }
 }
 
-impl World {
+impl Harness {
     fn act<T>(&mut self, act: impl FnOnce(&mut Controller, &mut Outbox) -> T) -> T {
         let moment = Moment { time: self.now, sequence: 0 };
         let mut outbox = self.runtime.open(moment, &mut self.trace);
@@ -60,7 +60,7 @@ impl World {
             "lose" => self.act(|controller, outbox| controller.contact_lost(broker(), outbox.now(), outbox)),
             "hear" => {
                 self.act(|controller, outbox| controller.contact_restored(broker(), outbox));
-                self.wait(UNFENCING);
+                self.wait(UNFENCE_DELAY);
             }
             "active" => self.act(|controller, outbox| controller.activate(words[1].parse().ok(), outbox)),
             "start" | "crash" => {
@@ -73,7 +73,7 @@ impl World {
             }
             "wait" => self.wait(Duration::from_secs(words[1].parse().unwrap())),
             "show" => return self.show(&partition(words[1])),
-            "told" => return self.told(),
+            "told" => return self.events(),
             "isr" => return self.propose(&partition(words[1]), &numbers(words[2]), 0),
             "isr-again" => return self.propose(&partition(words[1]), &numbers(words[2]), 1),
             _ => return self.send(NodeId::Admin, Payload::Admin(request(&words))),
@@ -111,18 +111,18 @@ impl World {
             markers: Vec::new(),
         };
         self.act(|controller, outbox| controller.handle(&view, &payload, outbox));
-        let mut answer = String::new();
+        let mut response = String::new();
         let mut timers = Vec::new();
         while let Some(entry) = self.runtime.queue.pop() {
             match entry.body {
-                Body::Message(_, payload) => answer += &answered(&payload),
+                Body::Message(_, payload) => response += &response_text(&payload),
                 Body::Timer(timer) => timers.push((entry.time, entry.target, timer)),
             }
         }
         for (time, target, timer) in timers {
             self.runtime.queue.push(time, target, Body::Timer(timer));
         }
-        answer
+        response
     }
 
     /// Proposes an ISR as the leader, with a partition epoch that is stale by `behind`.
@@ -155,18 +155,18 @@ impl World {
         text
     }
 
-    fn told(&mut self) -> String {
-        let told: Vec<String> = self
+    fn events(&mut self) -> String {
+        let events: Vec<String> = self
             .trace
             .drain(..)
             .filter(|event| !matches!(event.kind, EventKind::MessageSent { .. }))
             .map(|event| format!("{} {}", event.moment.time.millis() / 1_000, event.kind))
             .collect();
-        told.join(" | ")
+        events.join(" | ")
     }
 }
 
-fn answered(payload: &Payload) -> String {
+fn response_text(payload: &Payload) -> String {
     match payload {
         Payload::AdminResponse { result: Err(error), .. } => error.to_string(),
         Payload::AdminResponse { partitions, .. } => {
@@ -240,7 +240,7 @@ const FOUR: &str = "cluster = { brokers = 4, configs = { \"auto.leader.rebalance
 const NO_ELR: &str = "cluster = { brokers = 3, features = { \"eligible.leader.replicas.version\" = 0 } }";
 
 #[test]
-fn a_silent_broker_is_fenced_and_its_partitions_go_on() {
+fn a_silent_broker_is_fenced_and_its_partitions_fail_over() {
     check(
         THREE,
         &[
@@ -273,7 +273,7 @@ fn a_silent_broker_is_fenced_and_its_partitions_go_on() {
 }
 
 #[test]
-fn what_a_lost_broker_means_is_told_broker_first() {
+fn fencing_is_emitted_before_its_partition_changes() {
     check(
         THREE,
         &[
@@ -327,7 +327,7 @@ fn heartbeats_that_come_back_in_time_change_nothing() {
 }
 
 #[test]
-fn a_shutdown_in_order_hands_over_before_the_broker_stops() {
+fn controlled_shutdown_moves_leadership_before_the_broker_stops() {
     check(
         NO_ELR,
         &[
@@ -352,7 +352,7 @@ fn a_shutdown_in_order_hands_over_before_the_broker_stops() {
 }
 
 #[test]
-fn a_process_that_comes_back_waits_for_the_session_of_the_one_before() {
+fn a_restarted_broker_waits_for_its_previous_session_to_expire() {
     check(
         THREE,
         &[
@@ -382,7 +382,7 @@ fn a_process_that_comes_back_waits_for_the_session_of_the_one_before() {
 }
 
 #[test]
-fn a_process_that_dies_while_it_waits_does_not_come_back() {
+fn a_crash_cancels_a_pending_registration() {
     check(
         THREE,
         &[
@@ -401,7 +401,7 @@ fn a_process_that_dies_while_it_waits_does_not_come_back() {
 }
 
 #[test]
-fn elections_are_refused_as_recorded() {
+fn elections_are_rejected_as_recorded() {
     let unknown = "UnknownTopicOrPartitionException: No such";
     check(
         FOUR,
@@ -535,7 +535,7 @@ fn a_reassignment_ends_when_the_new_replicas_are_in_sync() {
 }
 
 #[test]
-fn settings_are_altered_all_or_nothing() {
+fn configs_are_altered_atomically() {
     check(
         THREE,
         &[
@@ -579,7 +579,7 @@ fn settings_are_altered_all_or_nothing() {
 }
 
 #[test]
-fn another_minimum_forgets_who_was_eligible() {
+fn changing_min_isr_clears_the_elr() {
     check(
         THREE,
         &[

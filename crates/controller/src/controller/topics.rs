@@ -17,8 +17,8 @@ use runtime::outbox::Outbox;
 
 use super::Controller;
 use super::partitions::at;
+use crate::errors::{invalid_assignment, invalid_factor, invalid_partitions, invalid_request, policy, unknown_topic};
 use crate::placement::{self, UsableBroker};
-use crate::refusals::{invalid_assignment, invalid_factor, invalid_partitions, invalid_request, policy, unknown_topic};
 
 /// The name of the KRaft log.
 const METADATA_TOPIC: &str = "__cluster_metadata";
@@ -44,7 +44,7 @@ impl Controller {
         if self.image.topics.len() >= TOPICS_MAX as usize {
             return Err(policy(format!("This playground holds {TOPICS_MAX} topics at most.")));
         }
-        self.check_topic_settings(&Default::default(), &topic.configs)?;
+        self.check_topic_values(&Default::default(), &topic.configs)?;
         let partitions = self.new_partitions(topic)?;
         // Groups and transactions must work in a full cluster too.
         let is_internal = topic_names::INTERNAL_TOPICS.contains(&&*topic.name);
@@ -62,7 +62,7 @@ impl Controller {
             partitions: image.partitions.len() as u32,
             replication_factor: image.replication_factor,
         });
-        self.tell_leaders(&topic.name, 0, &image.partitions, outbox);
+        self.emit_leaders(&topic.name, 0, &image.partitions, outbox);
         Rc::make_mut(&mut self.image).topics.insert(Rc::clone(&topic.name), Rc::new(image));
         Ok(())
     }
@@ -102,7 +102,7 @@ impl Controller {
         check_count(count)?;
         let refused = |text| invalid_factor(format!("Unable to replicate the partition {factor} time(s): {text}"));
         let mut lists = self.place(count, factor).map_err(refused)?;
-        self.wish_for_leaders(&topic.name, &mut lists);
+        self.place_coordinators(&topic.name, &mut lists);
         self.placed(lists, factor)
     }
 
@@ -120,7 +120,7 @@ impl Controller {
     }
 
     /// Makes the scenario's chosen coordinators the preferred leaders of their internal topic partitions.
-    fn wish_for_leaders(&self, topic: &Name, lists: &mut [Vec<u32>]) {
+    fn place_coordinators(&self, topic: &Name, lists: &mut [Vec<u32>]) {
         if !topic_names::INTERNAL_TOPICS.contains(&&**topic) {
             return;
         }
@@ -211,7 +211,7 @@ impl Controller {
         };
         check_replica_total(self.replica_total() + replica_count(&added))?;
         outbox.emit_cause(EventKind::PartitionsCreated { topic: Rc::clone(topic), before, after });
-        self.tell_leaders(topic, before, &added, outbox);
+        self.emit_leaders(topic, before, &added, outbox);
         let image = Rc::make_mut(&mut self.image).topics.get_mut(topic).expect("looked up above");
         Rc::make_mut(image).partitions.extend(added);
         Ok(())
@@ -222,7 +222,7 @@ impl Controller {
             return Err(unknown_topic());
         };
         for number in 0..image.partitions.len() as u32 {
-            self.keep_track(&at(topic, number), None);
+            self.update_election_sets(&at(topic, number), None);
         }
         outbox.emit_cause(EventKind::TopicDeleted { topic: Rc::clone(topic) });
         Ok(())
@@ -262,7 +262,7 @@ impl Controller {
         self.image.topics.values().map(|topic| replica_count(&topic.partitions)).sum()
     }
 
-    fn tell_leaders<'a>(
+    fn emit_leaders<'a>(
         &mut self,
         topic: &Name,
         first: u32,
@@ -271,7 +271,7 @@ impl Controller {
     ) {
         for (number, image) in (first..).zip(partitions) {
             let partition = at(topic, number);
-            self.keep_track(&partition, Some(image));
+            self.update_election_sets(&partition, Some(image));
             if let Some(leader) = image.leader {
                 outbox.emit(EventKind::LeaderElected { partition, leader, leader_epoch: image.leader_epoch });
             }

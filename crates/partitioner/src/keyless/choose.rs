@@ -20,7 +20,7 @@ impl Keyless {
     /// [`appended`](Self::appended), so a switch comes one record later.
     pub fn choose_for(&mut self, record_bytes: u32, view: &View, random: &mut dyn Random) -> u32 {
         self.replace_table(view);
-        self.drop_partition_that_is_gone(view);
+        self.drop_nonexistent_partition(view);
         match self.rule {
             KeylessRule::StickyBytes | KeylessRule::StickyBatch | KeylessRule::StickyBatchOrNext => {
                 self.stay_or(|keyless| keyless.draw(view, random))
@@ -28,7 +28,7 @@ impl Keyless {
             KeylessRule::UniformBytes { .. } => self.choose_uniform_bytes(record_bytes, view, random),
             KeylessRule::StickyTime => self.choose_sticky_time(view, random),
             KeylessRule::StickyMetadata => self.choose_sticky_metadata(view, random),
-            KeylessRule::RoundRobin { start, over, .. } => self.count_on(start, over, view, random),
+            KeylessRule::RoundRobin { start, over, .. } => self.next_round_robin(start, over, view, random),
             KeylessRule::Random { over } => pick(over, view, random.next_u31()),
             KeylessRule::RandomTwice => random_twice(view, random),
             KeylessRule::LeastBytes => self.least_bytes(view),
@@ -72,7 +72,9 @@ impl Keyless {
                 self.current = Some(next);
                 self.current
             }
-            KeylessRule::RoundRobin { start, over, doubled: true } => Some(self.count_on(start, over, view, random)),
+            KeylessRule::RoundRobin { start, over, doubled: true } => {
+                Some(self.next_round_robin(start, over, view, random))
+            }
             _ => None,
         }
     }
@@ -168,7 +170,7 @@ impl Keyless {
         self.stay_or(|_| pick(Over::Available, view, random.next_u31()))
     }
 
-    fn count_on(&mut self, start: Start, over: Over, view: &View, random: &mut dyn Random) -> u32 {
+    fn next_round_robin(&mut self, start: Start, over: Over, view: &View, random: &mut dyn Random) -> u32 {
         let count = match (self.counter, start) {
             (Some(count), _) => count,
             (None, Start::Zero) => 0,
@@ -197,7 +199,7 @@ impl Keyless {
     }
 
     /// A recreated topic may have fewer partitions, so the chosen partition may no longer exist.
-    fn drop_partition_that_is_gone(&mut self, view: &View) {
+    fn drop_nonexistent_partition(&mut self, view: &View) {
         let gone = |partition: &u32| *partition >= view.partitions;
         self.current = self.current.filter(|partition| !gone(partition));
         self.table = self.table.take().filter(|table| !table.partitions().iter().any(gone));

@@ -218,7 +218,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_of_the_broker_differ_from_those_of_the_client() {
+    fn broker_messages_are_distinguished_from_client_defaults() {
         let own = KafkaError::protocol("INVALID_TXN_STATE");
         assert_eq!((own.exception.as_str(), own.sent_text()), ("InvalidTxnStateException", None));
         let sent = KafkaError { message: "Partition was not added to the transaction".to_string(), ..own };

@@ -24,7 +24,7 @@ const DEPTH_MAX: u32 = 250;
 const COUNT_MAX: u32 = 1000;
 
 /// The error is RE2/J's description of the syntax error.
-type Described<T> = Result<T, &'static str>;
+type ParseResult<T> = Result<T, &'static str>;
 /// Inclusive character ranges, and whether the class is negated.
 type Class = (Vec<(char, char)>, bool);
 
@@ -32,11 +32,11 @@ type Class = (Vec<(char, char)>, bool);
 ///
 /// # Errors
 /// Returns RE2/J's description of the syntax error.
-pub fn check(text: &str) -> Described<()> {
+pub fn check(text: &str) -> ParseResult<()> {
     parse(text).map(|_| ())
 }
 
-pub fn parse(text: &str) -> Described<Node> {
+pub fn parse(text: &str) -> ParseResult<Node> {
     let mut parser = Parser { text: text.chars().collect(), place: 0, is_folded: false, names: Vec::new() };
     let node = parser.alternatives(0)?;
     if parser.peek().is_some() { Err(STRAY_PAREN) } else { Ok(node) }
@@ -72,7 +72,7 @@ impl Parser {
     }
 
     /// Parses up to the closing parenthesis or the end of the pattern.
-    fn alternatives(&mut self, depth: u32) -> Described<Node> {
+    fn alternatives(&mut self, depth: u32) -> ParseResult<Node> {
         let mut branches = Vec::new();
         let mut nodes: Vec<Node> = Vec::new();
         let mut is_repeated = false;
@@ -109,7 +109,7 @@ impl Parser {
     }
 
     /// Parses a group or inline flags, starting at `(`.
-    fn group(&mut self, depth: u32) -> Described<Option<Node>> {
+    fn group(&mut self, depth: u32) -> ParseResult<Option<Node>> {
         let is_folded = self.is_folded;
         if depth == DEPTH_MAX {
             return Err(TOO_DEEP);
@@ -126,7 +126,7 @@ impl Parser {
         Ok(Some(node))
     }
 
-    fn name(&mut self) -> Described<()> {
+    fn name(&mut self) -> ParseResult<()> {
         let mut name = String::new();
         loop {
             match self.next().ok_or(BAD_NAME)? {
@@ -147,7 +147,7 @@ impl Parser {
     }
 
     /// Flags after `(?`. Returns whether a group begins.
-    fn flags(&mut self) -> Described<bool> {
+    fn flags(&mut self) -> ParseResult<bool> {
         let (mut is_off, mut has_flag) = (false, false);
         loop {
             match self.next() {
@@ -161,7 +161,7 @@ impl Parser {
     }
 
     /// Parses `*`, `+`, `?` or `{min,max}`. Returns `None` for a literal brace.
-    fn count(&mut self) -> Described<Option<(u32, Option<u32>)>> {
+    fn count(&mut self) -> ParseResult<Option<(u32, Option<u32>)>> {
         let start = self.place;
         let counts = match self.next() {
             Some('*') => Some((0, None)),
@@ -211,7 +211,7 @@ impl Parser {
     }
 
     /// Parses a literal, class, anchor or escape.
-    fn single(&mut self, nodes: &mut Vec<Node>) -> Described<()> {
+    fn single(&mut self, nodes: &mut Vec<Node>) -> ParseResult<()> {
         let node = match self.peek() {
             Some('[') => Node::One(self.class()?),
             Some('\\') => return self.escaped(nodes),
@@ -229,7 +229,7 @@ impl Parser {
         Ok(())
     }
 
-    fn escaped(&mut self, nodes: &mut Vec<Node>) -> Described<()> {
+    fn escaped(&mut self, nodes: &mut Vec<Node>) -> ParseResult<()> {
         let node = match self.ahead(1) {
             Some('A') => Node::Start,
             Some('z') => Node::End,
@@ -262,7 +262,7 @@ impl Parser {
     }
 
     /// Parses a class escape such as `\d` or `\p{Lu}`.
-    fn class_escape(&mut self) -> Described<Option<Class>> {
+    fn class_escape(&mut self) -> ParseResult<Option<Class>> {
         if self.peek() != Some('\\') {
             return Ok(None);
         }
@@ -278,7 +278,7 @@ impl Parser {
         Ok(Some((ranges, is_negated)))
     }
 
-    fn unicode(&mut self) -> Described<Class> {
+    fn unicode(&mut self) -> ParseResult<Class> {
         let mut is_negated = self.ahead(1) == Some('P');
         self.place += 2;
         let mut name = String::new();
@@ -315,7 +315,7 @@ impl Parser {
     }
 
     /// Parses a single-character escape, starting at the backslash.
-    fn escape(&mut self) -> Described<char> {
+    fn escape(&mut self) -> ParseResult<char> {
         self.place += 1;
         let code = match self.next().ok_or(TRAILING)? {
             'a' => 7,
@@ -344,7 +344,7 @@ impl Parser {
         char::from_u32(code).ok_or(BAD_ESCAPE)
     }
 
-    fn hexadecimal(&mut self) -> Described<u32> {
+    fn hexadecimal(&mut self) -> ParseResult<u32> {
         let mut digits = String::new();
         if self.takes("{") {
             while !self.takes("}") {
@@ -362,7 +362,7 @@ impl Parser {
     }
 
     /// `[...]`.
-    fn class(&mut self) -> Described<Set> {
+    fn class(&mut self) -> ParseResult<Set> {
         self.place += 1;
         let is_negated = self.takes("^");
         let mut ranges: Vec<(char, char)> = Vec::new();
@@ -370,7 +370,7 @@ impl Parser {
         while self.peek() != Some(']') || is_first {
             is_first = false;
             if let Some((named, is_negated)) = self.named()? {
-                ranges.extend(if is_negated { others(named) } else { named });
+                ranges.extend(if is_negated { complement(named) } else { named });
                 continue;
             }
             let first = self.class_character()?;
@@ -388,7 +388,7 @@ impl Parser {
         Ok(Set { ranges, is_negated, is_folded: self.is_folded })
     }
 
-    fn class_character(&mut self) -> Described<char> {
+    fn class_character(&mut self) -> ParseResult<char> {
         match self.peek() {
             None => Err(NO_BRACKET),
             Some('\\') => self.escape(),
@@ -400,7 +400,7 @@ impl Parser {
     }
 
     /// A class inside a class: `[:alpha:]`, `\d` or `\pL`.
-    fn named(&mut self) -> Described<Option<Class>> {
+    fn named(&mut self) -> ParseResult<Option<Class>> {
         let start = self.place;
         if !self.takes("[:") {
             return self.class_escape();
@@ -438,7 +438,7 @@ impl Parser {
 }
 
 /// Every ASCII character that is in none of the ranges.
-fn others(ranges: Vec<(char, char)>) -> Vec<(char, char)> {
+fn complement(ranges: Vec<(char, char)>) -> Vec<(char, char)> {
     let is_in = |character: char| ranges.iter().any(|(first, last)| (*first..=*last).contains(&character));
     ('\0'..='\u{7f}').filter(|character| !is_in(*character)).map(|character| (character, character)).collect()
 }
@@ -485,7 +485,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_told_in_the_words_of_re2j() {
+    fn syntax_errors_match_re2j() {
         for (pattern, description) in [
             ("rx(a", "missing closing )"),
             ("a)", "regexp/syntax: internal error"),
@@ -512,7 +512,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pattern_with_many_ways_is_not_slow() {
+    fn an_ambiguous_pattern_matches_quickly() {
         let name = "a".repeat(249);
         check("(a*)*(a|aa)*(a+)+b", &[(&name, false)]);
         check("(a{0,1000}){0,1000}", &[(&name, true)]);

@@ -11,7 +11,7 @@ use protocol::message::{Payload, ReplicaFetched, ReplicaResponse};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 
-use super::{FetchSessions, Followed, Occasion, Parked};
+use super::{CachedPartition, FetchSessions, FetchTrigger, Parked};
 use crate::context::Context;
 use crate::replica::{Replica, Replicas};
 use crate::throttle::Throttle;
@@ -29,19 +29,19 @@ impl FetchSessions {
     pub fn serve(
         &mut self,
         follower: u32,
-        occasion: Occasion,
+        trigger: FetchTrigger,
         replicas: &Replicas,
         uplink: &mut Throttle,
         cx: &Context,
         outbox: &mut Outbox,
     ) {
         let Some(session) = self.sessions.get_mut(&follower) else { return };
-        let is_due = matches!(occasion, Occasion::Expired);
-        let (parked, mut partitions, is_once) = match occasion {
-            Occasion::Request { message, failed, is_once } => {
+        let is_due = matches!(trigger, FetchTrigger::Expired);
+        let (parked, mut partitions, is_once) = match trigger {
+            FetchTrigger::Request { message, failed, is_once } => {
                 (Parked { message, since: outbox.now() }, failed, is_once)
             }
-            Occasion::Data | Occasion::Expired => match session.parked.take() {
+            FetchTrigger::Data | FetchTrigger::Expired => match session.parked.take() {
                 Some(parked) => (parked, Vec::new(), false),
                 None => return,
             },
@@ -159,17 +159,17 @@ fn is_throttled(replica: &Replica, follower: u32) -> bool {
 /// Reads batches for a follower, within the response's size limit.
 fn read(
     replica: &Replica,
-    followed: &Followed,
+    followed: &CachedPartition,
     is_throttled: bool,
     bytes_max: u32,
     budget: &mut Budget,
 ) -> Vec<Rc<Batch>> {
     let log = &replica.log;
-    let room = budget.bytes.min(u64::from(bytes_max));
-    if followed.fetch_offset >= log.log_end_offset || room == 0 || (is_throttled && budget.granted == Some(0)) {
+    let bytes_left = budget.bytes.min(u64::from(bytes_max));
+    if followed.fetch_offset >= log.log_end_offset || bytes_left == 0 || (is_throttled && budget.granted == Some(0)) {
         return Vec::new();
     }
-    let batches = log.read(followed.fetch_offset, room as u32, log.log_end_offset);
+    let batches = log.read(followed.fetch_offset, bytes_left as u32, log.log_end_offset);
     let bytes: u64 = batches.iter().map(|batch| u64::from(batch.size_bytes)).sum();
     if is_throttled {
         let Some(granted) = &mut budget.granted else {
@@ -185,7 +185,7 @@ fn read(
 fn partition_response(
     partition: TopicPartition,
     replica: &Replica,
-    followed: &mut Followed,
+    followed: &mut CachedPartition,
     batches: Vec<Rc<Batch>>,
 ) -> ReplicaFetched {
     let (high_watermark, log_start_offset) = (replica.log.high_watermark, replica.log.log_start_offset);

@@ -86,12 +86,12 @@ impl ReplicaManager {
     pub(super) fn complete_produces(&mut self, reached: &[(u64, u64, u32)], is_enough: bool, outbox: &mut Outbox) {
         for (_, request, index) in reached {
             let error = (!is_enough).then(|| KafkaError::protocol("NOT_ENOUGH_REPLICAS_AFTER_APPEND"));
-            self.settle(*request, *index, error, outbox);
+            self.complete_batch(*request, *index, error, outbox);
         }
     }
 
     /// Completes one batch, and responds if it was the last pending batch of its request.
-    fn settle(&mut self, request: u64, index: u32, error: Option<KafkaError>, outbox: &mut Outbox) {
+    fn complete_batch(&mut self, request: u64, index: u32, error: Option<KafkaError>, outbox: &mut Outbox) {
         if is_ticket(request) {
             self.internal.complete(request, error);
             return;
@@ -112,13 +112,13 @@ impl ReplicaManager {
     /// Fails the delayed appends of a partition that this broker no longer leads.
     pub fn fail_produces(&mut self, before: Leadership, outbox: &mut Outbox) {
         for (_, request, index) in before.waiting {
-            self.settle(request, index, Some(not_leader()), outbox);
+            self.complete_batch(request, index, Some(not_leader()), outbox);
         }
     }
 
     /// Responds to the requests that have timed out.
     pub(super) fn expire_produces(&mut self, cx: &Context, outbox: &mut Outbox) {
-        self.alarms.produce = None;
+        self.timers.produce = None;
         let now = outbox.now();
         let late: Vec<u64> =
             self.delayed.iter().filter(|(_, delayed)| delayed.deadline <= now).map(|(id, _)| *id).collect();
@@ -138,12 +138,12 @@ impl ReplicaManager {
     }
 
     fn arm_produce_expiry(&mut self, cx: &Context, outbox: &mut Outbox) {
-        if self.alarms.produce.is_some() {
+        if self.timers.produce.is_some() {
             return;
         }
         // Requests come in the order of their ids, nearly always with the same timeout.
         let Some(deadline) = self.delayed.values().map(|delayed| delayed.deadline).min() else { return };
-        self.alarms.produce = Some(deadline);
+        self.timers.produce = Some(deadline);
         outbox.wake(cx.target(), deadline, Timer::ProduceExpired);
     }
 }

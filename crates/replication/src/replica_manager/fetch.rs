@@ -13,7 +13,7 @@ use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::{PartitionListener, ReplicaManager};
 use crate::context::Context;
-use crate::fetch_sessions::Occasion;
+use crate::fetch_sessions::FetchTrigger;
 use crate::responses::not_leader;
 
 impl ReplicaManager {
@@ -50,8 +50,8 @@ impl ReplicaManager {
         }
         self.run_deferred_isr_checks(fetch.replica, cx, outbox);
         self.complete_fetches(&readable, listener, cx, outbox);
-        let occasion = Occasion::Request { message: Rc::clone(message), failed, is_once: fetch.is_once };
-        self.sessions.serve(fetch.replica, occasion, &self.replicas, &mut self.uplink, cx, outbox);
+        let trigger = FetchTrigger::Request { message: Rc::clone(message), failed, is_once: fetch.is_once };
+        self.sessions.serve(fetch.replica, trigger, &self.replicas, &mut self.uplink, cx, outbox);
     }
 
     fn check_replica_fetch(

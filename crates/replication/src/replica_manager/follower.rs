@@ -39,7 +39,7 @@ impl ReplicaManager {
     ) -> (Next, bool) {
         let next = match response {
             ReplicaResponse::Records { batches, high_watermark, log_start_offset, remote } => {
-                self.learn_remote(partition, remote, cx, outbox);
+                self.update_remote_metadata(partition, remote, cx, outbox);
                 return self.append_fetched(partition, batches, *high_watermark, *log_start_offset, cx, outbox);
             }
             ReplicaResponse::Diverging { epoch, end_offset } => {
@@ -134,7 +134,13 @@ impl ReplicaManager {
     }
 
     /// Stores the leader's remote segment metadata, which allows uploaded segments to be deleted locally.
-    fn learn_remote(&mut self, partition: &TopicPartition, remote: &RemoteMetadata, cx: &Context, outbox: &mut Outbox) {
+    fn update_remote_metadata(
+        &mut self,
+        partition: &TopicPartition,
+        remote: &RemoteMetadata,
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
         let replica = self.replicas.get_mut(partition).expect("what is followed is a replica");
         if !replica.log.knows_remote(remote) {
             Rc::make_mut(replica).log.set_remote(Rc::clone(remote));

@@ -75,7 +75,7 @@ impl ReplicaManager {
 
     /// Schedules the next ISR check, unless every in-sync follower is at the log end offset.
     pub(super) fn arm_isr_check(&mut self, partition: &TopicPartition, cx: &Context, outbox: &mut Outbox) {
-        if self.alarms.isr.is_some() {
+        if self.timers.isr.is_some() {
             return;
         }
         let Some(replica) = self.replicas.get(partition) else { return };
@@ -83,14 +83,14 @@ impl ReplicaManager {
         if replica.leadership().is_some_and(|leadership| leadership.has_laggard(log_end)) {
             let check = Duration(cx.config.lag_max.0 / 2);
             let at = cx.next_on_grid(Duration::ZERO, check, outbox.now());
-            self.alarms.isr = Some(at);
+            self.timers.isr = Some(at);
             outbox.wake(cx.target(), at, Timer::IsrCheck);
         }
     }
 
     /// Kafka's `isr-expiration` task: proposes removing followers that have lagged for too long.
     pub(super) fn check_isr(&mut self, cx: &Context, outbox: &mut Outbox) {
-        self.alarms.isr = None;
+        self.timers.isr = None;
         let (now, lag_max) = (outbox.now(), cx.config.lag_max);
         for partition in self.replicas.keys() {
             self.arm_isr_check(&partition, cx, outbox);

@@ -19,7 +19,7 @@ use super::{Log, Roll};
 use crate::producers::{self, Incoming};
 
 /// The minimum number of recent batches that stay unpacked, because followers and consumers are about to read them.
-const WHOLE_BATCHES: usize = 4;
+const UNPACKED_BATCHES: usize = 4;
 /// Batches that are packed together, so that their templates are read from memory together.
 const PACKED_AT_ONCE: usize = 8;
 /// Kafka's timestamp -1, counted from the start of the run.
@@ -98,7 +98,7 @@ impl Log {
     fn pack_old_batches(&mut self) {
         let batches = &self.segments[self.segments.len() - 1].batches;
         let is_due = batches.len().is_multiple_of(PACKED_AT_ONCE) && !self.settings.is_compacted;
-        if let Some(first) = batches.len().checked_sub(WHOLE_BATCHES + PACKED_AT_ONCE).filter(|_| is_due) {
+        if let Some(first) = batches.len().checked_sub(UNPACKED_BATCHES + PACKED_AT_ONCE).filter(|_| is_due) {
             let templates = self.templates.get_or_insert_default();
             templates.pack_all(batches.from(first).take(PACKED_AT_ONCE).map(|old| &old.batch.records));
         }

@@ -10,12 +10,12 @@ use protocol::order::Order;
 use protocol::time::Time;
 
 use super::Log;
-use super::filter::{Filter, PassedTransactions};
+use super::filter::{CleanedTransactions, Filter};
 use super::retention::time_of;
 use crate::segment::Segment;
 
 /// A dirty ratio of 1.0, in billionths.
-const WHOLE: u128 = 1_000_000_000;
+const RATIO_SCALE: u128 = 1_000_000_000;
 
 /// The result of a cleaner pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -80,7 +80,8 @@ impl Log {
 
     fn is_cleanable(&self, now: Time) -> bool {
         let (cleanable, total) = self.dirty_bytes(now);
-        let is_dirty_enough = u128::from(cleanable) * WHOLE > u128::from(self.settings.dirty_ratio) * u128::from(total);
+        let is_dirty_enough =
+            u128::from(cleanable) * RATIO_SCALE > u128::from(self.settings.dirty_ratio) * u128::from(total);
         cleanable > 0 && (is_dirty_enough || self.exceeds_max_lag(now.millis() as i64))
     }
 
@@ -145,8 +146,8 @@ impl Log {
         };
         let before = self.segments[..end].iter().map(|segment| segment.record_count).sum();
         let groups = self.groups(end, clean_until);
-        let mut transactions = PassedTransactions::default();
-        transactions.announce(self.aborted_between(0, clean_until));
+        let mut transactions = CleanedTransactions::default();
+        transactions.add_aborted(self.aborted_between(0, clean_until));
         let mut cleaned: Vec<Rc<Segment>> = Vec::new();
         for group in &groups {
             cleaned.push(Rc::new(self.rewrite(group, &filter, &mut transactions, now)));
@@ -160,8 +161,8 @@ impl Log {
     /// The last offset of each key in the dirty part.
     fn latest_offsets(&self, dirty: &Dirty) -> BTreeMap<Rc<[u8]>, u64> {
         let mut keys = BTreeMap::new();
-        let mut transactions = PassedTransactions::default();
-        transactions.announce(self.aborted_between(dirty.first, dirty.upper));
+        let mut transactions = CleanedTransactions::default();
+        transactions.add_aborted(self.aborted_between(dirty.first, dirty.upper));
         let stored = self.cleanable(dirty).iter().flat_map(|segment| segment.batches.iter());
         // Aborted records supersede nothing, and markers have no keys.
         let counts = stored.filter(|stored| stored.batch.end() > dirty.first && !transactions.discards(&stored.batch));
@@ -206,7 +207,7 @@ impl Log {
         &self,
         group: &[Rc<Segment>],
         filter: &Filter,
-        transactions: &mut PassedTransactions,
+        transactions: &mut CleanedTransactions,
         now: Time,
     ) -> Segment {
         let mut cleaned = Segment::new(group[0].base_offset, now, 0);

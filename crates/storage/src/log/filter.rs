@@ -27,7 +27,7 @@ pub(crate) struct Filter<'a> {
 
 /// Tracks transactions while the cleaner scans a log in offset order.
 #[derive(Debug, Default)]
-pub(crate) struct PassedTransactions {
+pub(crate) struct CleanedTransactions {
     /// Aborted transactions that the scan has not reached, by first offset.
     ahead: BTreeMap<u64, AbortedTransaction>,
     /// Ongoing aborted transactions by producer id, and whether any of their batches has been seen.
@@ -38,9 +38,9 @@ pub(crate) struct PassedTransactions {
     pub index: Vec<AbortedTransaction>,
 }
 
-impl PassedTransactions {
+impl CleanedTransactions {
     /// Adds the aborted transactions of the next range to be scanned.
-    pub fn announce(&mut self, aborted: impl IntoIterator<Item = AbortedTransaction>) {
+    pub fn add_aborted(&mut self, aborted: impl IntoIterator<Item = AbortedTransaction>) {
         self.ahead.extend(aborted.into_iter().map(|entry| (entry.first_offset, entry)));
     }
 
@@ -77,7 +77,7 @@ impl PassedTransactions {
 
 impl Filter<'_> {
     /// Returns the filtered batch (the same `Rc` if unchanged), or `None` if it is removed. `is_discarded` comes from
-    /// [`PassedTransactions::discards`].
+    /// [`CleanedTransactions::discards`].
     pub fn apply(&self, batch: &Rc<Batch>, is_discarded: bool) -> Option<Rc<Batch>> {
         if batch.control.is_some() {
             return self.apply_to_marker(batch, is_discarded);
@@ -87,12 +87,12 @@ impl Filter<'_> {
             return Some(Rc::clone(batch));
         }
         if is_discarded {
-            return self.stays_empty(batch).then(|| Rc::new(shell(batch)));
+            return self.retains_empty(batch).then(|| Rc::new(header_only(batch)));
         }
         let retained: Vec<(u64, Rc<Record>)> =
             batch.entries().filter(|(offset, record)| self.keeps(batch, *offset, record)).collect();
         if retained.is_empty() {
-            return self.stays_empty(batch).then(|| Rc::new(shell(batch)));
+            return self.retains_empty(batch).then(|| Rc::new(header_only(batch)));
         }
         let has_tombstone = retained.iter().any(|(_, record)| record.value.is_none());
         let sets_horizon = has_tombstone && batch.delete_horizon().is_none();
@@ -113,11 +113,11 @@ impl Filter<'_> {
     /// A marker whose transaction has no records left gets a delete horizon, and is removed once that has passed.
     fn apply_to_marker(&self, batch: &Rc<Batch>, is_discarded: bool) -> Option<Rc<Batch>> {
         if !is_discarded || batch.count == 0 {
-            let stays = !is_discarded || self.stays_empty(batch);
+            let stays = !is_discarded || self.retains_empty(batch);
             return stays.then(|| Rc::clone(batch));
         }
         match batch.delete_horizon() {
-            Some(horizon) if horizon <= self.now_ms => self.stays_empty(batch).then(|| Rc::new(shell(batch))),
+            Some(horizon) if horizon <= self.now_ms => self.retains_empty(batch).then(|| Rc::new(header_only(batch))),
             Some(_) => Some(Rc::clone(batch)),
             None => {
                 let horizon = self.now_ms.saturating_add(self.delete_retention_ms);
@@ -130,7 +130,7 @@ impl Filter<'_> {
     }
 
     /// Whether an empty batch is retained, because it ends the cleaned range or is a producer's last batch.
-    fn stays_empty(&self, batch: &Batch) -> bool {
+    fn retains_empty(&self, batch: &Batch) -> bool {
         batch.end() == self.clean_until || self.is_last_of_producer(batch)
     }
 
@@ -147,7 +147,7 @@ impl Filter<'_> {
 }
 
 /// A copy of the batch with only its header.
-fn shell(batch: &Batch) -> Batch {
+fn header_only(batch: &Batch) -> Batch {
     Batch { size_bytes: BATCH_OVERHEAD, count: 0, records: Records::default(), compacted: None, ..batch.clone() }
 }
 

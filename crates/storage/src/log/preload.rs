@@ -15,7 +15,7 @@ use protocol::time::Time;
 use super::Log;
 
 /// The `RecordId::producer` of preloaded records.
-const NOBODY: u32 = u32::MAX;
+const PRELOAD_PRODUCER: u32 = u32::MAX;
 
 /// How many batches a partition holds at time 0.
 pub fn batch_count(preload: &Preload) -> u64 {
@@ -30,7 +30,7 @@ pub fn batches(preload: &Preload, record_number: &mut u64) -> Vec<Rc<Batch>> {
     let timestamp = |number: u64| (number as i64 + 1 - count as i64) * every;
     (0..count)
         .map(|number| match preload.records {
-            Some(records) => Rc::new(bare(preload, records, number, timestamp(number))),
+            Some(records) => Rc::new(filler_batch(preload, records, number, timestamp(number))),
             None => {
                 *record_number += 1;
                 Rc::new(filled(preload, number, timestamp(number), *record_number - 1))
@@ -44,7 +44,7 @@ fn per_batch(preload: &Preload) -> u64 {
 }
 
 /// Builds the filler batch with index `number`.
-fn bare(preload: &Preload, records: u64, number: u64, timestamp: i64) -> Batch {
+fn filler_batch(preload: &Preload, records: u64, number: u64, timestamp: i64) -> Batch {
     let base_offset = number * per_batch(preload);
     let count = per_batch(preload).min(records - base_offset);
     let without_size = || u64::from(BATCH_OVERHEAD) + count * u64::from(record_size(0, 0, None, None, &[]));
@@ -67,7 +67,7 @@ fn filled(preload: &Preload, number: u64, timestamp: i64, record_number: u64) ->
 fn record(key: &str, value: Option<&str>, create_time: i64, number: u64) -> Record {
     let shown = |value: &str| Name::from(&value[..value.floor_char_boundary(VALUE_TEXT_BYTES_MAX)]);
     Record {
-        id: RecordId { producer: NOBODY, number },
+        id: RecordId { producer: PRELOAD_PRODUCER, number },
         producer: "".into(),
         key: Some(key.as_bytes().into()),
         key_text: Some(key.into()),

@@ -26,7 +26,7 @@ impl Log {
         let active = self.active();
         if offset >= active.base_offset {
             // Followers and most consumers read here.
-            let rest = active.batches.from(active.place_of(offset));
+            let rest = active.batches.from(active.index_of(offset));
             return rest.map(|stored| &stored.batch).take_while(fits).cloned().collect();
         }
         self.batches_from(offset).take_while(fits).cloned().collect()
@@ -45,7 +45,7 @@ impl Log {
         // The segment before the first one that begins above the offset; earlier ones end below it.
         let first = self.segments.partition_point(|segment| segment.base_offset <= offset).saturating_sub(1);
         let segments = remote.chain(&self.segments[first..]);
-        segments.flat_map(move |segment| segment.batches.from(segment.place_of(offset))).map(|stored| &stored.batch)
+        segments.flat_map(move |segment| segment.batches.from(segment.index_of(offset))).map(|stored| &stored.batch)
     }
 
     /// All segments, oldest first: remote ones that are no longer on the local disk, and the local ones.

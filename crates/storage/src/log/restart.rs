@@ -37,11 +37,11 @@ impl Log {
         active.has_index_file = true;
         // The number of bytes since the last index entry is not persisted.
         active.bytes_since_index = 0;
-        self.forget_producers(now);
+        self.expire_producers(now);
         // Transactions loaded from a snapshot count as replicated. Those replayed from the log after it do not.
         let high_watermark = if is_clean { u64::MAX } else { self.high_watermark };
         self.transactions.replicated(high_watermark);
-        self.transactions.forget_verifications();
+        self.transactions.clear_verifications();
         self.producer_expiry.since = now;
         self.take_snapshot();
     }
@@ -65,13 +65,13 @@ impl Log {
 impl Segment {
     /// Rebuilds the segment's indexes from its batches, as recovery after an unclean shutdown does.
     fn recovered(&self, index_interval_bytes: u64) -> Segment {
-        let mut anew = Segment::new(self.base_offset, self.created, self.jitter_ms);
+        let mut rebuilt = Segment::new(self.base_offset, self.created, self.jitter_ms);
         for stored in self.batches.iter() {
-            anew.append(Rc::clone(&stored.batch), index_interval_bytes, self.last_modified);
+            rebuilt.append(Rc::clone(&stored.batch), index_interval_bytes, self.last_modified);
         }
-        anew.close();
-        anew.last_modified = self.last_modified;
-        anew.aborted.clone_from(&self.aborted);
-        anew
+        rebuilt.close();
+        rebuilt.last_modified = self.last_modified;
+        rebuilt.aborted.clone_from(&self.aborted);
+        rebuilt
     }
 }

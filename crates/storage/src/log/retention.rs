@@ -61,7 +61,7 @@ impl Log {
         }
         // A tiered topic's active segment is rolled before deletion, which also needs a pass.
         let is_closed_first = self.settings.is_tiered && next.is_none();
-        if !is_closed_first && !self.may_go(next.map(|next| next.base_offset), upper) {
+        if !is_closed_first && !self.is_deletable(next.map(|next| next.base_offset), upper) {
             return None;
         }
         if next.is_some_and(|next| next.base_offset <= self.log_start_for_deletion()) {
@@ -96,7 +96,7 @@ impl Log {
             }
             // Rolling the active segment of a tiered topic makes it eligible for upload, and then deletion.
             closes_active |= self.settings.is_tiered && next.is_none();
-            if !self.may_go(next.map(|next| next.base_offset), upper) {
+            if !self.is_deletable(next.map(|next| next.base_offset), upper) {
                 break;
             }
             count += 1;
@@ -125,7 +125,7 @@ impl Log {
     }
 
     /// With remote storage, a local segment can be deleted only once it is uploaded or below the log start offset.
-    fn may_go(&self, next_base: Option<u64>, upper: u64) -> bool {
+    fn is_deletable(&self, next_base: Option<u64>, upper: u64) -> bool {
         let is_unreadable = next_base.is_some_and(|base| self.log_start_offset >= base);
         !self.settings.copies_to_remote() || is_unreadable || upper <= self.remote_end()
     }

@@ -69,7 +69,7 @@ impl Transactions {
     }
 
     /// Clears pending verifications, which do not survive a restart.
-    pub(crate) fn forget_verifications(&mut self) {
+    pub(crate) fn clear_verifications(&mut self) {
         self.verifications.clear();
     }
 
@@ -131,7 +131,7 @@ impl Log {
     }
 
     /// Updates the producer state after an append. Returns a transaction index entry if the batch aborts a transaction.
-    pub(crate) fn note_producer(&mut self, batch: &Batch) -> Option<AbortedTransaction> {
+    pub(crate) fn update_producer_state(&mut self, batch: &Batch) -> Option<AbortedTransaction> {
         let stamp = batch.stamp?;
         let states = std::rc::Rc::make_mut(&mut self.producers);
         if batch.is_transactional {
@@ -139,7 +139,7 @@ impl Log {
             self.transactions.verifications.remove(&stamp.producer_id);
         }
         let Some(control) = batch.control else {
-            if producers::remember(states, batch) {
+            if producers::record_batch(states, batch) {
                 self.transactions.ongoing.insert(batch.base_offset, stamp.producer_id);
             }
             return None;

@@ -70,7 +70,7 @@ impl Log {
         let batches: Vec<Rc<Batch>> = self.batches_from(from).map(Rc::clone).collect();
         for batch in batches {
             // The transaction indexes have already been truncated.
-            self.note_producer(&batch);
+            self.update_producer_state(&batch);
         }
         self.transactions.replicated(self.high_watermark);
     }

@@ -15,7 +15,7 @@ fn check(configs: &[(&str, &str)], records: Vec<Rc<Record>>, refusal: Option<(&s
 }
 
 #[test]
-fn batches_are_refused_in_kafkas_words() {
+fn invalid_batches_are_rejected_with_kafkas_messages() {
     let filler = |bytes| vec![record(Some("k"), Some(bytes), 3_600_000)];
     check(&[("max.message.bytes", "1071")], filler(1_000), None);
     let too_large = "The request included a message larger than the max message size the server will accept.";
@@ -34,7 +34,7 @@ fn batches_are_refused_in_kafkas_words() {
 }
 
 #[test]
-fn timestamps_too_far_from_the_clock_are_refused() {
+fn timestamps_too_far_from_the_clock_are_rejected() {
     let stamped = |timestamp| vec![record(Some("k"), Some(1), timestamp)];
     check(&[], stamped(7_200_000), None);
     let future = "Timestamp 7200001 of message with offset 0 is out of range. The timestamp should be within \
@@ -78,7 +78,7 @@ fn sequences_are_checked_against_the_last_five_batches() {
 }
 
 #[test]
-fn producers_are_known_again_after_a_cut() {
+fn truncation_rebuilds_producer_state() {
     let mut log = log(&[]);
     (0..4).for_each(|sequence| {
         produce(&mut log, 0, sequence, 1).unwrap();
@@ -96,7 +96,7 @@ fn producers_are_known_again_after_a_cut() {
 }
 
 #[test]
-fn a_cut_takes_epochs_and_index_entries_along() {
+fn truncation_removes_epochs_and_index_entries() {
     let mut log = log(&[("index.interval.bytes", "0")]);
     for epoch in [0, 0, 0, 0, 1, 1] {
         log.append_as_leader(&batch(vec![record(Some("k"), Some(50), 0)]), None, epoch, at(HOUR)).unwrap();

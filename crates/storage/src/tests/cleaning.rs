@@ -78,7 +78,7 @@ fn young_segments_are_left_alone() {
 }
 
 #[test]
-fn a_log_is_taken_when_it_is_dirty_enough_or_its_records_wait_too_long() {
+fn the_dirty_ratio_or_the_maximum_lag_triggers_cleaning() {
     // storage/compact-off-control: a ratio of 1.0 is never exceeded.
     let configs = [("cleanup.policy", "compact"), ("segment.ms", "1000"), ("min.cleanable.dirty.ratio", "1.0")];
     let mut never = log(&configs);
@@ -113,7 +113,7 @@ fn tombstones_take_two_cleanings() {
 }
 
 #[test]
-fn the_clock_of_a_tombstone_starts_at_its_first_cleaning() {
+fn the_first_cleaning_sets_the_delete_horizon() {
     // The lesson's log: no producer id, and segments rolled manually.
     let mut log = log(&[("cleanup.policy", "compact")]);
     let plain = |log: &mut Log, key: &str, value: Option<u32>, now| {
@@ -143,7 +143,7 @@ fn the_clock_of_a_tombstone_starts_at_its_first_cleaning() {
 }
 
 #[test]
-fn the_last_batch_of_a_round_and_of_a_producer_stay_as_shells() {
+fn the_last_batch_of_a_pass_or_producer_is_retained_empty() {
     let mut log = log(&[("cleanup.policy", "compact"), ("delete.retention.ms", "0")]);
     send(&mut log, &[("a", Some(1), 0), ("a", None, 0)], HOUR);
     log.roll(HOUR, RollReason::Command);

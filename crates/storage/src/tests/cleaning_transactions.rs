@@ -61,7 +61,7 @@ fn an_open_transaction_stops_the_cleaner() {
 }
 
 #[test]
-fn aborted_records_go_and_their_marker_follows_after_its_horizon() {
+fn aborted_records_are_removed_before_their_marker() {
     let mut log = log(&[&COMPACT[..], &[("delete.retention.ms", "1000")]].concat());
     send(&mut log, (9, 0, 0), false, "k", 1, 0);
     send(&mut log, (1, 0, 0), true, "k", 1, 1);
@@ -90,7 +90,7 @@ fn aborted_records_go_and_their_marker_follows_after_its_horizon() {
 }
 
 #[test]
-fn the_marker_that_tells_a_producers_epoch_stays() {
+fn the_marker_with_a_producers_last_epoch_is_retained() {
     let mut log = log(&[&COMPACT[..], &[("delete.retention.ms", "0")]].concat());
     send(&mut log, (1, 0, 0), true, "k", 1, 1);
     end(&mut log, 1, 1, Abort, HOUR);

@@ -63,7 +63,7 @@ fn records_are_found_inside_their_batch() {
 }
 
 #[test]
-fn preloads_with_content_hold_one_record_a_batch() {
+fn keyed_preloads_have_one_record_per_batch() {
     let texts = |texts: &[&str]| texts.iter().map(|text| text.to_string()).collect::<Vec<_>>();
     let spec = Preload {
         keys: texts(&["a", "b", "", "a"]),

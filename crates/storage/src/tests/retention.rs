@@ -91,7 +91,7 @@ fn a_trickle_keeps_the_oldest_record_for_eight_days() {
 }
 
 #[test]
-fn nothing_above_the_high_watermark_goes() {
+fn nothing_above_the_high_watermark_is_deleted() {
     let mut log = filled(&[MIB, ("retention.bytes", "1000")], 4, 1_000_000);
     log.set_high_watermark(1, HOUR);
     let deleted = log.retention_pass(HOUR).deleted;
@@ -116,7 +116,7 @@ fn delete_records_frees_whole_segments_at_the_next_pass() {
 }
 
 #[test]
-fn a_compacted_topic_keeps_what_is_old_and_large() {
+fn a_compacted_topic_ignores_time_and_size_retention() {
     let limits = [MIB, ("retention.bytes", "1000"), ("retention.ms", "1")];
     let mut log = filled(&[&limits[..], &[("cleanup.policy", "compact")]].concat(), 4, 1_000_000);
     assert_eq!(log.retention_pass(Time::from_millis(9_000_000)), RetentionOutcome::default());

@@ -136,7 +136,7 @@ fn a_directory_lists_the_files_of_a_broker() {
 }
 
 #[test]
-fn a_restart_keeps_the_records_and_counts_to_the_next_index_entry_anew() {
+fn a_restart_keeps_records_and_resets_the_index_interval() {
     for (is_clean, high_watermark) in [(true, 5), (false, 2)] {
         let mut log = log(&[("index.interval.bytes", "200")]);
         let send = |log: &mut Log| append(log, record(Some("k"), Some(100), 0), HOUR);

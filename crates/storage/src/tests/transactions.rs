@@ -71,7 +71,7 @@ fn entries(log: &Log) -> Vec<[u64; 4]> {
 }
 
 #[test]
-fn a_log_is_decided_up_to_the_oldest_open_transaction() {
+fn the_last_stable_offset_stops_at_the_oldest_open_transaction() {
     let check = |steps: &[Step], stable: u64| assert_eq!(log_after(steps).last_stable_offset(), stable);
     check(&[Plain(9, 0, 0, 1), Replicated(1)], 1);
     check(&[Plain(9, 0, 0, 1), Data(1, 0, 0, 1), Plain(9, 0, 1, 1), Replicated(3)], 1);
@@ -84,7 +84,7 @@ fn a_log_is_decided_up_to_the_oldest_open_transaction() {
 }
 
 #[test]
-fn an_index_tells_what_was_aborted_and_how_far_the_log_was_decided_then() {
+fn the_index_records_aborts_with_their_last_stable_offset() {
     // `storage/txnindex-and-snapshot`.
     let steps = [Data(1, 0, 0, 1), Data(2, 0, 0, 1), End(2, 1, Abort, 0, 2), End(1, 1, Abort, 0, 2), Replicated(4)];
     let log = log_after(&steps);
@@ -114,7 +114,7 @@ fn markers_take_78_bytes_and_one_offset() {
 }
 
 #[test]
-fn what_a_producer_may_not_write_is_refused() {
+fn invalid_epochs_and_sequences_are_rejected() {
     let check = |before: &[Step], step: Step, expected: Result<u64, &str>| {
         let found = take(&mut log_after(before), &step);
         assert_eq!(found.as_ref().map_err(String::as_str), expected.as_ref().map_err(|error| *error));
@@ -144,7 +144,7 @@ fn what_a_producer_may_not_write_is_refused() {
 }
 
 #[test]
-fn a_batch_of_a_transaction_needs_the_guard_of_its_verification() {
+fn a_transactional_batch_needs_its_verification_guard() {
     let stamp = ProducerStamp { producer_id: 1, epoch: 0, base_sequence: 0 };
     let view = batch(vec![record(Some("k"), Some(2), 0)]);
     let check = |log: &mut Log, guard: Option<u64>, is_demanded: bool, expected: Option<&str>| {
@@ -166,7 +166,7 @@ fn a_batch_of_a_transaction_needs_the_guard_of_its_verification() {
 }
 
 #[test]
-fn a_cut_log_knows_what_is_left_of_its_transactions() {
+fn truncation_rebuilds_transaction_state() {
     let steps = [Data(1, 0, 0, 1), Data(2, 0, 0, 1), End(2, 1, Abort, 0, 2), End(1, 1, Commit, 0, 2), Replicated(1)];
     let check = |end: u64, open: &[u64], aborted: usize| {
         let mut log = log_after(&steps);
@@ -189,7 +189,7 @@ fn a_cut_log_knows_what_is_left_of_its_transactions() {
 }
 
 #[test]
-fn a_process_that_starts_again_knows_open_transactions() {
+fn open_transactions_survive_a_restart() {
     for is_clean in [true, false] {
         let mut log = log_after(&[Data(1, 0, 0, 1), Data(2, 0, 0, 1), End(2, 1, Abort, 0, 2), Replicated(3)]);
         log.close(HOUR, is_clean);
@@ -201,7 +201,7 @@ fn a_process_that_starts_again_knows_open_transactions() {
 }
 
 #[test]
-fn producers_are_forgotten_unless_a_transaction_is_open() {
+fn producers_expire_unless_a_transaction_is_open() {
     let mut log = log_after(&[Data(1, 0, 0, 1), Plain(2, 0, 0, 1), Replicated(2)]);
     log.set_producer_expiry(Duration::from_millis(5_000), Duration::from_millis(1_000));
     let known = |log: &Log, millis: u64| {
@@ -218,7 +218,7 @@ fn producers_are_forgotten_unless_a_transaction_is_open() {
 }
 
 #[test]
-fn deleted_records_take_the_beginning_of_an_open_transaction_with_them() {
+fn delete_records_advances_the_first_unstable_offset() {
     let mut log = log_after(&[Data(1, 0, 0, 3), Replicated(3)]);
     log.advance_log_start(2);
     assert_eq!(log.last_stable_offset(), 2);

@@ -122,7 +122,7 @@ impl<'a> Sizes<'a> {
         }
     }
 
-    pub(super) fn takes_part(&self, member: u32) -> bool {
+    pub(super) fn is_included(&self, member: u32) -> bool {
         self.sets[self.kinds[member as usize] as usize].contains(&self.key(member))
     }
 
@@ -142,7 +142,7 @@ impl<'a> Sizes<'a> {
 
     /// The smallest size among the topic's subscribers. Like Java, this skips a member whose size equals the number of
     /// partitions that it could get, whichever partitions it holds.
-    fn least_wanting(&self, topic: u32) -> Option<u32> {
+    fn smallest_unfilled(&self, topic: u32) -> Option<u32> {
         let wanting = |kind: &u32| {
             let (set, most) = (&self.sets[*kind as usize], self.most[*kind as usize]);
             let first = set.first().filter(|key| size(**key) != most);
@@ -193,11 +193,11 @@ impl Search {
         }
         for _ in 0..=layout.by_name.len() {
             let topic = layout.by_name[self.topic];
-            if let Some(least) = sizes.least_wanting(topic) {
+            if let Some(least) = sizes.smallest_unfilled(topic) {
                 let start = layout.numbers(topic).start;
                 let is_over = |partition: &u32| {
                     let owner = owners[(start + partition) as usize];
-                    least + 1 < sizes.of[owner as usize] && sizes.takes_part(owner)
+                    least + 1 < sizes.of[owner as usize] && sizes.is_included(owner)
                 };
                 if let Some(found) = (self.partition..layout.partitions[topic as usize]).find(is_over) {
                     self.partition = found;

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 
 use super::super::layout::{Layout, PerPartition};
 use super::super::{Group, Member, NO_GENERATION};
-use super::{NOBODY, Protocol};
+use super::{NO_OWNER, Protocol};
 use crate::TopicPartition;
 use crate::java::{DEFAULT_CAPACITY, Table};
 
@@ -34,7 +34,7 @@ impl Claims {
             newest: generations.iter().copied().fold(NO_GENERATION, i32::max),
             generations,
         };
-        let mut owners = PerPartition::new(NOBODY);
+        let mut owners = PerPartition::new(NO_OWNER);
         for number in 0..group.members.len() as u32 {
             let member = &group.members[number as usize];
             let sorted;
@@ -63,7 +63,7 @@ impl Claims {
         own: TopicPartition,
     ) {
         let owner = owners.replace(layout, own, number);
-        if owner != NOBODY {
+        if owner != NO_OWNER {
             let mine = self.generations[number as usize];
             // Java reads the other member's generation from its subscription, even if the claim is in its user data.
             let theirs = group.members[owner as usize].generation.max(NO_GENERATION);

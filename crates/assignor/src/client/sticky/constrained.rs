@@ -12,8 +12,8 @@ use order::Order;
 use super::super::layout::{Layout, PerPartition};
 use super::super::racks::Racks;
 use super::claims::Claims;
-use super::queues::{Circle, Line};
-use super::{Input, NOBODY};
+use super::queues::{AtQuota, BelowQuota};
+use super::{Input, NO_OWNER};
 use crate::{Assignment, AssignorError, TopicPartition};
 
 /// The assignment, and each partition that changes owner with its new owner.
@@ -30,7 +30,7 @@ pub(super) fn assign(input: &Input<'_>, mut claims: Claims) -> Result<Outcome, A
         over_wanted: input.layout.total % count,
         over: 0,
         assignment: core::mem::take(&mut claims.owned),
-        revoked: PerPartition::new(NOBODY),
+        revoked: PerPartition::new(NO_OWNER),
         moving: Vec::new(),
         input,
         claims: &claims,
@@ -40,9 +40,9 @@ pub(super) fn assign(input: &Input<'_>, mut claims: Claims) -> Result<Outcome, A
     let (mut below, mut exact) = builder.unfilled();
     if let Some(racks) = &input.racks {
         builder.rarest_first(racks, &mut open);
-        (below, exact) = builder.deal_in_racks(racks, &mut open, &below, &exact);
+        (below, exact) = builder.assign_in_racks(racks, &mut open, &below, &exact);
     }
-    let below = builder.deal(&open, below, exact)?;
+    let below = builder.assign_remaining(&open, below, exact)?;
     builder.verify(below)?;
     Ok((builder.assignment, builder.moving))
 }
@@ -110,12 +110,12 @@ impl Builder<'_> {
         let key = |own: &TopicPartition| (layout.name_rank[own.topic as usize], own.partition);
         let kept = self.assignment.iter().flatten();
         let mut taken = vec![false; layout.total as usize];
-        let mut is_odd = false;
+        let mut has_nonexistent = false;
         kept.clone().for_each(|own| match layout.number(*own) {
             Some(number) => taken[number as usize] = true,
-            None => is_odd = true,
+            None => has_nonexistent = true,
         });
-        if !is_odd {
+        if !has_nonexistent {
             let mut open = Vec::with_capacity(layout.total as usize);
             open.extend(layout.all().zip(taken).filter(|(_, taken)| !taken).map(|(own, _)| own));
             return open;
@@ -138,7 +138,7 @@ impl Builder<'_> {
     }
 
     /// Assigns partitions round-robin to members in matching racks, and removes them from `open`.
-    fn deal_in_racks(
+    fn assign_in_racks(
         &mut self,
         racks: &Racks,
         open: &mut Vec<TopicPartition>,
@@ -146,8 +146,8 @@ impl Builder<'_> {
         exact: &VecDeque<u32>,
     ) -> (VecDeque<u32>, VecDeque<u32>) {
         let input = self.input;
-        let mut below = Circle::new(racks, &input.ranks, below.iter().copied());
-        let mut exact = Line::new(racks, exact.iter().copied());
+        let mut below = BelowQuota::new(racks, &input.ranks, below.iter().copied());
+        let mut exact = AtQuota::new(racks, exact.iter().copied());
         open.retain(|own| {
             let of_partition = input.layout.number(*own).map_or(&[][..], |number| racks.of(number));
             if let Some(member) = below.next(of_partition) {
@@ -178,7 +178,7 @@ impl Builder<'_> {
     }
 
     /// Assigns the remaining partitions round-robin. Returns the members that are still below the minimum quota.
-    fn deal(
+    fn assign_remaining(
         &mut self,
         open: &[TopicPartition],
         mut below: VecDeque<u32>,
@@ -207,7 +207,7 @@ impl Builder<'_> {
         let list = &mut self.assignment[member as usize];
         list.push(own);
         let owner = self.revoked.get(layout, own);
-        if (owner != NOBODY && owner != member) || self.claims.doubly.get(layout, own) {
+        if (owner != NO_OWNER && owner != member) || self.claims.doubly.get(layout, own) {
             self.moving.push((own, member));
         }
         list.len() as u32

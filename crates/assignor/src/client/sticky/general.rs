@@ -10,7 +10,7 @@ use order::Order;
 use super::balance::{Search, Sizes};
 use super::claims::Claims;
 use super::movements::Movements;
-use super::{Input, NOBODY, turns};
+use super::{Input, NO_OWNER, turns};
 use crate::client::Library;
 use crate::{Assignment, AssignorError, TopicPartition};
 
@@ -19,14 +19,14 @@ pub(super) fn assign(input: &Input<'_>, claims: Claims) -> Result<Assignment, As
     let mut builder = Builder::new(input, claims, &previous);
     let mut open = builder.open();
     let is_first = builder.sizes.largest() == 0;
-    builder.deal(&open);
+    builder.assign_remaining(&open);
     builder.balance(&mut open, &previous, is_first)?;
     Ok(builder.assignment)
 }
 
 /// Each partition's previous owner: the claimant with the highest generation below the group's highest.
 fn previous(input: &Input<'_>, claims: &Claims) -> Vec<u32> {
-    let mut owners = vec![NOBODY; input.layout.total as usize];
+    let mut owners = vec![NO_OWNER; input.layout.total as usize];
     for (number, member) in input.group.members.iter().enumerate() {
         let generation = claims.generations[number];
         if generation >= claims.newest {
@@ -34,7 +34,7 @@ fn previous(input: &Input<'_>, claims: &Claims) -> Vec<u32> {
         }
         for partition in member.owned.iter().filter_map(|own| input.layout.number(*own)) {
             let owner = &mut owners[partition as usize];
-            if *owner == NOBODY || generation > claims.generations[*owner as usize] {
+            if *owner == NO_OWNER || generation > claims.generations[*owner as usize] {
                 *owner = number as u32;
             }
         }
@@ -45,8 +45,8 @@ fn previous(input: &Input<'_>, claims: &Claims) -> Vec<u32> {
 /// Revokes partitions that no longer match a member's subscription or rack. Returns whether any was revoked, and
 /// whether a nonexistent partition was retained.
 fn drop_lost(input: &Input<'_>, assignment: &mut Assignment) -> (bool, bool) {
-    let mut subscribed = vec![NOBODY; input.group.topics.len()];
-    let (mut revokes, mut is_odd) = (false, false);
+    let mut subscribed = vec![NO_OWNER; input.group.topics.len()];
+    let (mut revokes, mut has_nonexistent) = (false, false);
     for (number, list) in assignment.iter_mut().enumerate().filter(|(_, list)| !list.is_empty()) {
         let number = number as u32;
         let topics = input.group.members[number as usize].topics;
@@ -55,11 +55,11 @@ fn drop_lost(input: &Input<'_>, assignment: &mut Assignment) -> (bool, bool) {
             let fits = input.racks.as_ref().is_none_or(|racks| racks.matches(&input.layout, number, *own));
             let keeps = subscribed[own.topic as usize] == number && fits;
             revokes |= !keeps;
-            is_odd |= keeps && input.layout.number(*own).is_none();
+            has_nonexistent |= keeps && input.layout.number(*own).is_none();
             keeps
         });
     }
-    (revokes, is_odd)
+    (revokes, has_nonexistent)
 }
 
 struct Builder<'a> {
@@ -75,7 +75,7 @@ struct Builder<'a> {
     /// Whether a partition was revoked because of its owner's subscription or rack.
     revokes: bool,
     /// Whether a member retains a nonexistent partition.
-    is_odd: bool,
+    has_nonexistent: bool,
     movements: Movements,
     search: Search,
 }
@@ -92,7 +92,7 @@ impl<'a> Builder<'a> {
         order.order_by_key(|topic| subscribers[*topic as usize]);
         let partitions =
             |topic: u32| (0..layout.partitions[topic as usize]).map(move |p| TopicPartition::new(topic, p));
-        let mut owners = vec![NOBODY; layout.total as usize];
+        let mut owners = vec![NO_OWNER; layout.total as usize];
         for (number, owned) in assignment.iter().enumerate() {
             for own in owned.iter().filter_map(|own| layout.number(*own)) {
                 owners[own as usize] = number as u32;
@@ -103,7 +103,7 @@ impl<'a> Builder<'a> {
         } else {
             order.into_iter().flat_map(partitions).collect()
         };
-        let (revokes, is_odd) = drop_lost(input, &mut assignment);
+        let (revokes, has_nonexistent) = drop_lost(input, &mut assignment);
         let sizes = Sizes::new(input, assignment.iter().map(|list| list.len() as u32).collect());
         Self {
             input,
@@ -113,7 +113,7 @@ impl<'a> Builder<'a> {
             subscribers,
             sizes,
             revokes,
-            is_odd,
+            has_nonexistent,
             movements: Movements::default(),
             search: Search::default(),
         }
@@ -123,7 +123,7 @@ impl<'a> Builder<'a> {
     fn open(&self) -> Vec<TopicPartition> {
         let input = self.input;
         let kept = self.assignment.iter().flatten();
-        if !self.is_odd {
+        if !self.has_nonexistent {
             let mut taken = vec![false; input.layout.total as usize];
             kept.filter_map(|own| input.layout.number(*own)).for_each(|number| taken[number as usize] = true);
             let is_open = |own: &TopicPartition| input.layout.number(*own).is_some_and(|at| !taken[at as usize]);
@@ -140,7 +140,7 @@ impl<'a> Builder<'a> {
     }
 
     /// Assigns unassigned partitions to the least loaded subscribers, preferring matching racks.
-    fn deal(&mut self, open: &[TopicPartition]) {
+    fn assign_remaining(&mut self, open: &[TopicPartition]) {
         let input = self.input;
         let mut rest = Vec::new();
         for &own in open {
@@ -188,8 +188,8 @@ impl<'a> Builder<'a> {
             self.reassign(open, previous)?;
         }
         let has_moved = self.reassign(&movable, previous)?;
-        let takes_part = |member: &usize| self.sizes.takes_part(*member as u32);
-        let score = |sizes: &[u32]| Sizes::score((0..sizes.len()).filter(takes_part).map(|member| sizes[member]));
+        let is_included = |member: &usize| self.sizes.is_included(*member as u32);
+        let score = |sizes: &[u32]| Sizes::score((0..sizes.len()).filter(is_included).map(|member| sizes[member]));
         if let Some((assignment, sizes)) = before
             && has_moved
             && score(&self.sizes.of) >= score(&sizes)
@@ -235,8 +235,8 @@ impl<'a> Builder<'a> {
         };
         let size = self.sizes.of[self.owners[number] as usize];
         let before = previous[number];
-        if before != NOBODY {
-            if !self.sizes.takes_part(before) {
+        if before != NO_OWNER {
+            if !self.sizes.is_included(before) {
                 return Err(AssignorError::PreviousOwnerIsFixed);
             }
             if size > self.sizes.of[before as usize] + 1 {
@@ -249,7 +249,7 @@ impl<'a> Builder<'a> {
     /// Moves the partition, or another one of the topic that was earlier moved away from `member`.
     fn move_to(&mut self, own: TopicPartition, member: u32) {
         let layout = &self.input.layout;
-        let owner = |own: TopicPartition| layout.number(own).map_or(NOBODY, |number| self.owners[number as usize]);
+        let owner = |own: TopicPartition| layout.number(own).map_or(NO_OWNER, |number| self.owners[number as usize]);
         let own = self.movements.instead_of(own, owner(own), member);
         let from = owner(own);
         self.movements.note(layout, own, from, member);

@@ -24,7 +24,7 @@ use crate::{Assignment, AssignorError, TopicPartition};
 use claims::Claims;
 
 /// The member index that means "no owner".
-const NOBODY: u32 = u32::MAX;
+const NO_OWNER: u32 = u32::MAX;
 
 /// The rebalance protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,7 +58,8 @@ pub(super) fn assign(
     by_id: Vec<u32>,
     protocol: Protocol,
 ) -> Result<Assignment, AssignorError> {
-    let racks = Racks::new(group, &layout).filter(|racks| racks.matter(0..group.members.len() as u32, 0..layout.total));
+    let racks = Racks::new(group, &layout)
+        .filter(|racks| racks.use_rack_awareness(0..group.members.len() as u32, 0..layout.total));
     let is_fresh = group.members.iter().all(|member| member.owned.is_empty());
     // The order matters only when members have partitions to retain.
     let order = if is_fresh {
@@ -82,7 +83,7 @@ pub(super) fn assign(
         (assignment, moving)
     };
     if protocol == Protocol::Cooperative {
-        take_out(&input.layout, &mut assignment, &moving);
+        remove_moving(&input.layout, &mut assignment, &moving);
     }
     Ok(assignment)
 }
@@ -90,10 +91,10 @@ pub(super) fn assign(
 /// The partitions that are assigned to one member but still owned by another, each with its new owner.
 fn moving(input: &Input<'_>, assignment: &Assignment) -> Vec<(TopicPartition, u32)> {
     let layout = &input.layout;
-    let mut receivers = PerPartition::new(NOBODY);
+    let mut receivers = PerPartition::new(NO_OWNER);
     let mut revoked = PerPartition::new(false);
     // Records the last list in which each partition appeared.
-    let mut marks = PerPartition::new(NOBODY);
+    let mut marks = PerPartition::new(NO_OWNER);
     let lists = input.group.members.iter().map(|member| member.owned).zip(assignment).enumerate();
     for (member, (owned, assigned)) in lists {
         let (before, after) = (2 * member as u32, 2 * member as u32 + 1);
@@ -108,15 +109,15 @@ fn moving(input: &Input<'_>, assignment: &Assignment) -> Vec<(TopicPartition, u3
     }
     let all = assignment.iter().flatten().copied();
     let moves = all.filter(|own| revoked.get(layout, *own)).map(|own| (own, receivers.get(layout, own)));
-    moves.filter(|(_, receiver)| *receiver != NOBODY).collect()
+    moves.filter(|(_, receiver)| *receiver != NO_OWNER).collect()
 }
 
 /// Removes each moving partition from the list of the member that gets it.
-fn take_out(layout: &Layout, assignment: &mut Assignment, moving: &[(TopicPartition, u32)]) {
+fn remove_moving(layout: &Layout, assignment: &mut Assignment, moving: &[(TopicPartition, u32)]) {
     if moving.is_empty() {
         return;
     }
-    let mut receivers = PerPartition::new(NOBODY);
+    let mut receivers = PerPartition::new(NO_OWNER);
     moving.iter().for_each(|(own, receiver)| receivers.set(layout, *own, *receiver));
     for (member, list) in assignment.iter_mut().enumerate() {
         list.retain(|own| receivers.get(layout, *own) != member as u32);

@@ -7,7 +7,7 @@ use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use super::super::racks::Racks;
 
 /// The members below the minimum quota, visited cyclically in id order.
-pub(super) struct Circle<'a> {
+pub(super) struct BelowQuota<'a> {
     racks: &'a Racks,
     ranks: &'a [u32],
     /// Pairs of rank and member, overall and per rack.
@@ -17,17 +17,17 @@ pub(super) struct Circle<'a> {
     cursor: u32,
 }
 
-impl<'a> Circle<'a> {
+impl<'a> BelowQuota<'a> {
     pub(super) fn new(racks: &'a Racks, ranks: &'a [u32], members: impl Iterator<Item = u32>) -> Self {
-        let mut circle = Self { racks, ranks, all: BTreeSet::new(), in_rack: BTreeMap::new(), cursor: 0 };
+        let mut queue = Self { racks, ranks, all: BTreeSet::new(), in_rack: BTreeMap::new(), cursor: 0 };
         for member in members {
             let entry = (ranks[member as usize], member);
-            circle.all.insert(entry);
+            queue.all.insert(entry);
             if let Some(rack) = racks.members[member as usize] {
-                circle.in_rack.entry(rack).or_default().insert(entry);
+                queue.in_rack.entry(rack).or_default().insert(entry);
             }
         }
-        circle
+        queue
     }
 
     /// The next member in one of the racks, starting at the cursor and wrapping around.
@@ -63,7 +63,7 @@ impl<'a> Circle<'a> {
 }
 
 /// The members at exactly the minimum quota, in insertion order.
-pub(super) struct Line<'a> {
+pub(super) struct AtQuota<'a> {
     racks: &'a Racks,
     all: BTreeMap<u32, u32>,
     /// The keys in `all` of each rack's members.
@@ -71,11 +71,11 @@ pub(super) struct Line<'a> {
     next: u32,
 }
 
-impl<'a> Line<'a> {
+impl<'a> AtQuota<'a> {
     pub(super) fn new(racks: &'a Racks, members: impl Iterator<Item = u32>) -> Self {
-        let mut line = Self { racks, all: BTreeMap::new(), in_rack: BTreeMap::new(), next: 0 };
-        members.for_each(|member| line.push(member));
-        line
+        let mut queue = Self { racks, all: BTreeMap::new(), in_rack: BTreeMap::new(), next: 0 };
+        members.for_each(|member| queue.push(member));
+        queue
     }
 
     pub(super) fn push(&mut self, member: u32) {

@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 
 use order::Order;
 
-use super::{Input, NOBODY};
+use super::{Input, NO_OWNER};
 use crate::{Assignment, TopicPartition};
 
 /// Repeatedly takes a partition from the most loaded member (the highest id on a tie): those with a previous owner
@@ -15,7 +15,7 @@ use crate::{Assignment, TopicPartition};
 pub(super) fn order(input: &Input<'_>, assignment: &Assignment, previous: &[u32]) -> Vec<TopicPartition> {
     let layout = &input.layout;
     let key = |own: &TopicPartition| (layout.name_rank[own.topic as usize], own.partition);
-    let had_before = |own: &TopicPartition| layout.number(*own).is_some_and(|at| previous[at as usize] != NOBODY);
+    let had_before = |own: &TopicPartition| layout.number(*own).is_some_and(|at| previous[at as usize] != NO_OWNER);
     let mut lists: Vec<Vec<TopicPartition>> = assignment.clone();
     for list in &mut lists {
         list.retain(|own| layout.number(*own).is_some());

@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn a_member_of_librdkafka_speaks_of_its_own_calls() {
+    fn librdkafka_events_use_librdkafka_function_names() {
         let failed = |is_librdkafka, error: KafkaError| {
             let error = Box::new(error);
             GroupEvent::PollFailed { consumer: "A".into(), error, is_librdkafka }

@@ -30,9 +30,9 @@ pub(super) fn sentence(out: &mut fmt::Formatter<'_>, event: &ShareEvent) -> fmt:
             write!(out, "{group}, {partition}: everything below {start_offset} is done.")
         }
         ShareEvent::RecordsPolled { consumer, records } => {
-            let mut told: Vec<String> = records.iter().take(LISTED_MAX).map(polled).collect();
-            told.extend(records.len().checked_sub(LISTED_MAX + 1).map(|more| format!("{} more", more + 1)));
-            write!(out, "{consumer} polled {}.", told.join(", "))
+            let mut render: Vec<String> = records.iter().take(LISTED_MAX).map(polled).collect();
+            render.extend(records.len().checked_sub(LISTED_MAX + 1).map(|more| format!("{} more", more + 1)));
+            write!(out, "{consumer} polled {}.", render.join(", "))
         }
         ShareEvent::RecordWorkStarted { consumer, partition, offset, until } => {
             write!(out, "{consumer} works on {partition}@{offset} until {until}.")
@@ -41,8 +41,8 @@ pub(super) fn sentence(out: &mut fmt::Formatter<'_>, event: &ShareEvent) -> fmt:
             write!(out, "{consumer} says {} of {partition}@{offset}.", acknowledgement.name())
         }
         ShareEvent::AcknowledgementsReturned { consumer, results } => {
-            let told: Vec<String> = results.iter().map(returned).collect();
-            write!(out, "{consumer}: {}.", told.join("; "))
+            let render: Vec<String> = results.iter().map(returned).collect();
+            write!(out, "{consumer}: {}.", render.join("; "))
         }
         of_records => records(out, of_records),
     }
@@ -110,7 +110,7 @@ mod tests {
     use crate::error::KafkaError;
     use crate::event::EventKind;
 
-    fn told(event: ShareEvent) -> String {
+    fn render(event: ShareEvent) -> String {
         EventKind::Share(event).to_string()
     }
 
@@ -125,7 +125,7 @@ mod tests {
             DeliveredRecord { partition: tasks(), offset, delivery_count, record: None }
         };
         let polled = |count| {
-            told(ShareEvent::RecordsPolled { consumer: "worker".into(), records: (0..count).map(record).collect() })
+            render(ShareEvent::RecordsPolled { consumer: "worker".into(), records: (0..count).map(record).collect() })
         };
         assert_eq!(polled(2), "worker polled tasks-0@0, tasks-0@1 (delivery 2).");
         assert!(polled(8).ends_with(" tasks-0@7."));
@@ -133,12 +133,12 @@ mod tests {
     }
 
     #[test]
-    fn what_became_of_acknowledgements_is_one_sentence() {
+    fn acknowledgement_results_form_one_sentence() {
         let error = KafkaError::new("INVALID_RECORD_STATE", "InvalidRecordStateException", "It is invalid.");
         let result = |error| AcknowledgementResult { partition: tasks(), offsets: vec![3, 4], error };
         let results = vec![result(None), result(Some(error))];
         let expected = "worker: 2 acknowledgements for tasks-0 taken; \
             2 acknowledgements for tasks-0 failed with InvalidRecordStateException: It is invalid.";
-        assert_eq!(told(ShareEvent::AcknowledgementsReturned { consumer: "worker".into(), results }), expected);
+        assert_eq!(render(ShareEvent::AcknowledgementsReturned { consumer: "worker".into(), results }), expected);
     }
 }

@@ -9,30 +9,30 @@ use std::rc::Rc;
 /// Items in a full chunk.
 const CHUNK: usize = 32;
 /// Chunks in a full block.
-const SHELF_CHUNKS: usize = 16;
+const BLOCK_CHUNKS: usize = 16;
 /// Items in a full block.
-const SHELF: usize = CHUNK * SHELF_CHUNKS;
+const BLOCK: usize = CHUNK * BLOCK_CHUNKS;
 
 type Chunk<T> = Rc<[OnceCell<T>]>;
-type Shelf<T> = Rc<Vec<Chunk<T>>>;
+type Block<T> = Rc<Vec<Chunk<T>>>;
 
 /// Stored as full blocks, then full chunks, then the tail. Each part is allocated on first use.
 #[derive(Clone, Debug)]
-pub(crate) struct Shelves<T> {
-    shelves: Option<Rc<Vec<Shelf<T>>>>,
-    chunks: Option<Shelf<T>>,
+pub(crate) struct ChunkedList<T> {
+    blocks: Option<Rc<Vec<Block<T>>>>,
+    chunks: Option<Block<T>>,
     /// Its cells beyond the length of this list may hold the items of a clone.
     tail: Option<Chunk<T>>,
     len: u32,
 }
 
-impl<T> Default for Shelves<T> {
-    fn default() -> Shelves<T> {
-        Shelves { shelves: None, chunks: None, tail: None, len: 0 }
+impl<T> Default for ChunkedList<T> {
+    fn default() -> ChunkedList<T> {
+        ChunkedList { blocks: None, chunks: None, tail: None, len: 0 }
     }
 }
 
-impl<T: Clone> Shelves<T> {
+impl<T: Clone> ChunkedList<T> {
     pub fn len(&self) -> usize {
         self.len as usize
     }
@@ -47,18 +47,18 @@ impl<T: Clone> Shelves<T> {
             Some(cell) => drop(cell.set(item)),
             None => {
                 // A short list starts small, because a cluster can have thousands of them.
-                let room = (4 * self.len()).next_power_of_two().clamp(2, CHUNK);
+                let capacity = (4 * self.len()).next_power_of_two().clamp(2, CHUNK);
                 let kept = self.tail.iter().flat_map(|tail| &tail[..used]).cloned();
                 let mut cells = kept.chain([OnceCell::from(item)]);
-                self.tail = Some((0..room).map(|_| cells.next().unwrap_or_default()).collect());
+                self.tail = Some((0..capacity).map(|_| cells.next().unwrap_or_default()).collect());
             }
         }
         self.len += 1;
         if self.len().is_multiple_of(CHUNK) {
             Rc::make_mut(self.chunks.get_or_insert_default()).extend(self.tail.take());
         }
-        if self.len().is_multiple_of(SHELF) {
-            Rc::make_mut(self.shelves.get_or_insert_default()).extend(self.chunks.take());
+        if self.len().is_multiple_of(BLOCK) {
+            Rc::make_mut(self.blocks.get_or_insert_default()).extend(self.chunks.take());
         }
     }
 
@@ -66,11 +66,11 @@ impl<T: Clone> Shelves<T> {
         if index < self.len() { self.chunk(index)?[index % CHUNK].get() } else { None }
     }
 
-    fn shelf(&self, index: usize) -> Option<&Shelf<T>> {
-        if index / SHELF == self.len() / SHELF {
+    fn block(&self, index: usize) -> Option<&Block<T>> {
+        if index / BLOCK == self.len() / BLOCK {
             self.chunks.as_ref()
         } else {
-            self.shelves.as_ref()?.get(index / SHELF)
+            self.blocks.as_ref()?.get(index / BLOCK)
         }
     }
 
@@ -78,7 +78,7 @@ impl<T: Clone> Shelves<T> {
         if index / CHUNK == self.len() / CHUNK {
             self.tail.as_ref()
         } else {
-            self.shelf(index)?.get(index % SHELF / CHUNK)
+            self.block(index)?.get(index % BLOCK / CHUNK)
         }
     }
 
@@ -119,15 +119,15 @@ impl<T: Clone> Shelves<T> {
             return;
         }
         let tail = self.chunk(len).cloned();
-        let chunks = self.shelf(len).map(|shelf| Rc::new(shelf[..len % SHELF / CHUNK].to_vec()));
-        let shelves = self.shelves.as_ref().map(|shelves| Rc::new(shelves[..len / SHELF].to_vec()));
-        *self = Shelves { shelves, chunks, tail, len: len as u32 };
+        let chunks = self.block(len).map(|block| Rc::new(block[..len % BLOCK / CHUNK].to_vec()));
+        let blocks = self.blocks.as_ref().map(|blocks| Rc::new(blocks[..len / BLOCK].to_vec()));
+        *self = ChunkedList { blocks, chunks, tail, len: len as u32 };
     }
 
     /// Bytes of the chunk and block lists that are not shared with an earlier clone.
-    pub fn bytes_beyond(&self, earlier: &Shelves<T>) -> u64 {
+    pub fn bytes_beyond(&self, earlier: &ChunkedList<T>) -> u64 {
         let copied = |size: usize, count: usize| if self.len() / size == earlier.len() / size { 0 } else { 4 + count };
-        let pointers = copied(CHUNK, 2 * (self.len() % SHELF / CHUNK)) + copied(SHELF, self.len() / SHELF);
+        let pointers = copied(CHUNK, 2 * (self.len() % BLOCK / CHUNK)) + copied(BLOCK, self.len() / BLOCK);
         protocol::heap::list::<Chunk<T>>(pointers)
     }
 }
@@ -137,7 +137,7 @@ mod tests {
     use super::*;
 
     fn check(pushed: usize, kept: usize) {
-        let mut list = Shelves::default();
+        let mut list = ChunkedList::default();
         (0..pushed).for_each(|number| list.push(number));
         let whole = list.clone();
         list.truncate(kept);
@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cut_keeps_what_is_before_it_and_leaves_clones_alone() {
+    fn truncation_keeps_the_prefix_and_does_not_affect_clones() {
         let lengths = [0, 1, 2, 3, 31, 32, 33, 511, 512, 513, 1_024, 1_300];
         for pushed in lengths {
             for kept in lengths {

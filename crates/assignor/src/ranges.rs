@@ -3,7 +3,7 @@
 use crate::{Assignment, TopicPartition};
 
 /// Assigns each member a contiguous range of a topic's partitions. The first members share the remainder, one each.
-pub(crate) fn deal(assignment: &mut Assignment, topic: u32, partitions: u32, members: &[u32]) {
+pub(crate) fn assign(assignment: &mut Assignment, topic: u32, partitions: u32, members: &[u32]) {
     let (quota, extra) = (partitions / members.len() as u32, partitions % members.len() as u32);
     let mut next = 0;
     for (place, &member) in members.iter().enumerate() {
