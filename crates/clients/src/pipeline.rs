@@ -98,7 +98,7 @@ impl Pipeline {
 
     /// Whether it got on.
     fn take_step(&mut self, consumer: &mut Consumer, producer: &mut Producer, outbox: &mut Outbox) -> bool {
-        let has_failed = producer.failed_count > self.failed_before;
+        let has_failed = producer.reporter.failed_count > self.failed_before;
         match self.step {
             Step::Init => self.call(Calling::InitTransactions, Step::Resume, producer, outbox),
             Step::Resume => {
@@ -108,7 +108,7 @@ impl Pipeline {
             Step::Poll if consumer.has_ended() => self.call(Calling::Close(None), Step::Ended, producer, outbox),
             Step::Poll => {
                 let Some(poll) = consumer.take_poll() else { return false };
-                (self.poll, self.failed_before, self.step) = (poll, producer.failed_count, Step::Send);
+                (self.poll, self.failed_before, self.step) = (poll, producer.reporter.failed_count, Step::Send);
                 if self.plan.is_transactional() {
                     self.call(Calling::BeginTransaction, Step::Send, producer, outbox);
                 }

@@ -100,12 +100,7 @@ impl Simulation {
                 let counted: usize = batches.map(|batch| batch.records.len()).sum();
                 assert_eq!(queued, counted as u64, "{name}: the records in the queues are counted");
             }
-            let in_flight: usize = producer
-                .in_flight
-                .values()
-                .flat_map(|request| &request.batches)
-                .map(|(_, batch, _)| batch.records.len())
-                .sum();
+            let in_flight: usize = producer.sender.in_flight.batches().map(|(_, batch, _)| batch.records.len()).sum();
             let is_destroyed = producer.librdkafka.is_some() && producer.state == ProducerState::Closed;
             if producer.process == protocol::snapshot::ClientProcess::Crashed || is_destroyed {
                 // Nobody is told what became of its records.
@@ -114,8 +109,12 @@ impl Simulation {
             // Calls that are not made yet have made no record.
             let librdkafka = producer.librdkafka.as_ref().map_or(0, |own| own.open_records());
             let open = producer.waiting_count() - producer.calls.sends_ahead() + queued + in_flight as u64 + librdkafka;
-            let settled = producer.acknowledged_count + producer.failed_count;
-            assert_eq!(producer.sent_count, settled + open, "{name}: every record is open, acknowledged or failed");
+            let settled = producer.reporter.acknowledged_count + producer.reporter.failed_count;
+            assert_eq!(
+                producer.reporter.sent_count,
+                settled + open,
+                "{name}: every record is open, acknowledged or failed"
+            );
             assert!(producer.state != ProducerState::Closed || open == 0, "{name}: closed with {open} open records");
         }
     }

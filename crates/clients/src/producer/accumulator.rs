@@ -9,10 +9,12 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use protocol::batch::{BATCH_OVERHEAD, ProducerStamp, content_size, framed_size, upper_bound};
+use protocol::error::KafkaError;
 use protocol::ids::Name;
 use protocol::record::Record;
 use protocol::time::Time;
 
+use super::pool::{Allocation, BufferPool};
 use super::queues::{Queue, Queues, Slot, TopicQueues};
 
 /// A topic and a partition inside a producer.
@@ -172,10 +174,21 @@ pub struct Appended {
     pub is_full: bool,
 }
 
-/// The queues.
+/// What came of an append.
+pub(super) enum Attempt {
+    Appended(Appended),
+    /// A new batch needs that much, and the caller waits for it under this number.
+    Waits(u64, u32),
+    /// The pool can never give that much.
+    Refused(KafkaError),
+}
+
+/// The queued batches and the memory for them.
 #[derive(Clone, Debug, Default)]
 pub struct Accumulator {
     pub queues: Queues,
+    /// Only the Java client has a buffer pool.
+    pub pool: Option<BufferPool>,
     /// Batches in all queues: most of the time there is none, and then there is nothing to look at.
     waiting: u32,
     /// Records in all queues.
@@ -199,9 +212,55 @@ pub struct Summary {
 }
 
 impl Accumulator {
-    /// Empty queues; `compresses`: batches are compressed.
-    pub fn new(compresses: bool) -> Accumulator {
-        Accumulator { compresses, ..Accumulator::default() }
+    pub fn new(compresses: bool, pool: Option<BufferPool>) -> Accumulator {
+        Accumulator { compresses, pool, ..Accumulator::default() }
+    }
+
+    /// Removes every batch without returning its buffer to the pool.
+    pub fn abandon(&mut self) -> impl Iterator<Item = Batch> {
+        let empty = Accumulator::new(self.compresses, self.pool.take());
+        std::mem::replace(self, empty).queues.into_batches().map(Rc::unwrap_or_clone)
+    }
+
+    /// Appends to a new batch if there is memory for it. `granted` is the size of a buffer that the caller already holds.
+    pub(super) fn allocate_and_append(
+        &mut self,
+        key: &Key,
+        record: &Rc<Record>,
+        batch_size: u32,
+        granted: Option<u32>,
+        now: Time,
+    ) -> Attempt {
+        let memory = match granted {
+            Some(size) => size,
+            None => match self.reserve(record, batch_size) {
+                Ok((size, Allocation::Granted)) => size,
+                Ok((size, Allocation::Waits(ticket))) => return Attempt::Waits(ticket, size),
+                Err(error) => return Attempt::Refused(error),
+            },
+        };
+        Attempt::Appended(self.append_new(key, record, batch_size, memory, now))
+    }
+
+    /// Asks the pool for a buffer that holds the record.
+    fn reserve(&mut self, record: &Record, batch_size: u32) -> Result<(u32, Allocation), KafkaError> {
+        let Some(pool) = &mut self.pool else { return Ok((0, Allocation::Granted)) };
+        let size = batch_size.max(size_upper_bound(record));
+        if u64::from(size) > pool.total() {
+            let text = format!(
+                "Attempt to allocate {size} bytes, but there is a hard limit of {} on memory allocations.",
+                pool.total()
+            );
+            return Err(KafkaError::new("", "IllegalArgumentException", text));
+        }
+        Ok((size, pool.allocate(size)))
+    }
+
+    /// Memory of a batch that is over, or of one that was not needed.
+    pub fn deallocate(&mut self, bytes: Option<u32>) {
+        if let (Some(pool), Some(bytes)) = (&mut self.pool, bytes.filter(|bytes| *bytes > 0)) {
+            pool.release(bytes);
+        }
     }
 
     /// `CompressionRatioEstimator`: quickly up, slowly down.
@@ -255,7 +314,7 @@ impl Accumulator {
     }
 
     /// Appends to a new batch in memory of the pool.
-    pub fn append_new(&mut self, key: &Key, record: &Rc<Record>, batch_size: u32, memory: u32, now: Time) -> Appended {
+    fn append_new(&mut self, key: &Key, record: &Rc<Record>, batch_size: u32, memory: u32, now: Time) -> Appended {
         let estimate = self.compresses.then(|| self.estimates.get(&key.0).copied().unwrap_or(1_000_000));
         let mut batch = Batch { memory, estimate, ..Batch::new(record, batch_size, now) };
         let room = batch.try_append(record, u32::MAX);

@@ -4,16 +4,18 @@
 //! the calls; this only knows which one is being made and what it waits for.
 
 use std::collections::VecDeque;
+use std::rc::Rc;
 
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::{Name, TopicPartition};
-use protocol::snapshot::{CallSnapshot, ClientProcess};
+use protocol::snapshot::CallSnapshot;
 use protocol::time::{Duration, Time};
 use protocol::transaction::{Call, TransactionEvent, WaitReason};
 use runtime::outbox::Outbox;
 
-use super::{Outgoing, Producer};
+use super::Outgoing;
+use super::metrics::Metrics;
 
 /// A call with its arguments.
 #[derive(Clone, Debug)]
@@ -87,6 +89,8 @@ pub struct Calls {
     queue: VecDeque<(Calling, Option<u64>)>,
     /// What the last call without a command threw: those that the application makes by itself.
     error: Option<KafkaError>,
+    /// When `close` stops waiting and closes the producer forcefully.
+    pub(super) close_deadline: Option<Time>,
 }
 
 impl Calls {
@@ -143,146 +147,43 @@ impl Calls {
         let current = current.and_then(|current| current.command);
         current.into_iter().chain(self.queue.drain(..).filter_map(|(_, command)| command)).collect()
     }
-}
 
-impl Producer {
-    /// The application makes a call, as soon as the one before has returned.
-    pub fn call(&mut self, calling: Calling, command: Option<u64>, outbox: &mut Outbox) {
-        if self.call_librdkafka(&calling, command, None, outbox) {
-            return;
-        }
-        self.is_called = command.is_some();
-        let mut next = Some((calling, command));
-        if self.calls.is_busy() || self.process != ClientProcess::Running {
-            self.calls.queue.extend(next.take());
-        }
-        self.make_calls(next, outbox);
+    /// Queues a call until the thread is free.
+    pub fn push(&mut self, calling: Calling, command: Option<u64>) {
+        self.queue.push_back((calling, command));
     }
 
-    /// Whether a call of the application has not returned yet, in any library.
-    pub fn is_in_call(&self) -> bool {
-        self.calls.is_busy() || self.librdkafka.as_ref().is_some_and(|own| own.is_in_call())
+    pub fn begin(&mut self, call: Call, command: Option<u64>, now: Time) {
+        self.current = Some(Current { call, command, since: now, wait: None });
     }
 
-    /// What the application's own last call threw, in any library.
-    pub fn take_thrown(&mut self) -> Option<KafkaError> {
-        match &mut self.librdkafka {
-            Some(own) => own.thrown.take(),
-            None => self.calls.take_error(),
-        }
-    }
-
-    /// Whether only `close` helps, in any library.
-    pub fn has_fatal_error(&self) -> bool {
-        let is_fatal = self.transactions.as_ref().is_some_and(|own| own.is_fatal());
-        is_fatal || self.librdkafka.as_ref().is_some_and(|own| own.has_fatal_error())
-    }
-
-    /// Whether a call is made at once.
-    fn is_free(&self) -> bool {
-        !self.calls.is_busy() && self.process == ClientProcess::Running
-    }
-
-    /// The application calls `send` by itself, without a command. Nearly always nothing stands before it, and it
-    /// returns at once.
-    pub fn call_send(&mut self, outgoing: Outgoing, outbox: &mut Outbox) {
-        if self.librdkafka.is_some() || !self.is_free() {
-            return self.call(Calling::Send(outgoing), None, outbox);
-        }
-        self.is_called = false;
-        self.calls.current = Some(Current { call: Call::Send, command: None, since: outbox.now(), wait: None });
-        self.send(outgoing, outbox);
-        match self.send_goes_on() {
-            Progress::Returned(result) => self.returned(result, outbox),
-            Progress::Waits(wait) => self.waits(wait, outbox),
-        }
-        self.unblock_workload(outbox);
-    }
-
-    /// Makes the calls that the thread gets to; tells whether one has returned.
-    pub(super) fn work_off_calls(&mut self, outbox: &mut Outbox) -> bool {
-        self.make_calls(None, outbox)
-    }
-
-    /// The same, beginning with a call that nothing stands before.
-    fn make_calls(&mut self, mut first: Option<(Calling, Option<u64>)>, outbox: &mut Outbox) -> bool {
-        let mut has_returned = false;
-        while self.process == ClientProcess::Running {
-            let progress = match self.calls.current {
-                Some(current) => self.go_on(current.call, outbox),
-                None => {
-                    let next = first.take().or_else(|| self.calls.queue.pop_front());
-                    let Some((calling, command)) = next else { break };
-                    let (call, since) = (calling.call(), outbox.now());
-                    self.calls.current = Some(Current { call, command, since, wait: None });
-                    self.begin(calling, outbox)
-                }
-            };
-            match progress {
-                Progress::Returned(result) => {
-                    self.returned(result, outbox);
-                    has_returned = true;
-                }
-                Progress::Waits(wait) => {
-                    self.waits(wait, outbox);
-                    break;
-                }
-            }
-        }
-        self.unblock_workload(outbox);
-        has_returned
-    }
-
-    fn begin(&mut self, calling: Calling, outbox: &mut Outbox) -> Progress {
-        match calling {
-            Calling::Send(outgoing) => {
-                self.send(outgoing, outbox);
-                self.send_goes_on()
-            }
-            Calling::PartitionsFor(topic) => {
-                self.metadata.want(&topic, outbox.now());
-                self.asking = Some((topic, outbox.now() + self.plan.settings.block_max));
-                self.partitions_for_goes_on(outbox.now())
-            }
-            Calling::Flush => self.flush_goes_on(),
-            Calling::Close(timeout) => {
-                self.close(timeout, outbox);
-                self.close_goes_on(outbox)
-            }
-            transactional => self.begin_transactional(transactional, outbox),
-        }
-    }
-
-    /// The present call, looked at again.
-    fn go_on(&mut self, call: Call, outbox: &mut Outbox) -> Progress {
-        match call {
-            Call::Send => self.send_goes_on(),
-            Call::PartitionsFor => self.partitions_for_goes_on(outbox.now()),
-            Call::Flush => self.flush_goes_on(),
-            Call::Close => self.close_goes_on(outbox),
-            transactional => self.transactional_goes_on(transactional, outbox),
-        }
-    }
-
-    fn waits(&mut self, wait: Wait, outbox: &mut Outbox) {
-        let Some(current) = &mut self.calls.current else { return };
+    /// Blocks the current call. Emits an event if the reason has changed.
+    pub(super) fn block(&mut self, wait: Wait, producer: &Name, outbox: &mut Outbox) {
+        let Some(current) = &mut self.current else { return };
         let is_new = current.wait.is_none_or(|before| before.reason != wait.reason);
         current.wait = Some(wait);
         if is_new {
             let (call, Wait { reason, deadline }) = (current.call, wait);
-            let producer = self.plan.name.clone();
+            let producer = Rc::clone(producer);
             outbox.emit(EventKind::Transaction(TransactionEvent::CallBlocked { producer, call, reason, deadline }));
         }
     }
 
-    fn returned(&mut self, result: Result<(), KafkaError>, outbox: &mut Outbox) {
-        let Some(current) = self.calls.current.take() else { return };
+    /// Ends the current call and reports its result.
+    pub fn finish(
+        &mut self,
+        result: Result<(), KafkaError>,
+        producer: &Name,
+        metrics: &mut Metrics,
+        outbox: &mut Outbox,
+    ) {
+        let Some(current) = self.current.take() else { return };
         if current.call == Call::Flush {
-            self.metrics.flushed(outbox.now().since(current.since));
+            metrics.flushed(outbox.now().since(current.since));
         }
         if current.wait.is_some() {
             outbox.emit(EventKind::Transaction(TransactionEvent::CallReturned {
-                producer: self.plan.name.clone(),
+                producer: Rc::clone(producer),
                 call: current.call,
                 waited: outbox.now().since(current.since),
                 error: result.as_ref().err().cloned().map(Box::new),
@@ -291,7 +192,7 @@ impl Producer {
         if current.command.is_none()
             && let Err(error) = &result
         {
-            self.calls.error = Some(error.clone());
+            self.error = Some(error.clone());
         }
         // A command that sends ends with the Future of its record.
         if let Some(command) = current.command.filter(|_| current.call != Call::Send) {

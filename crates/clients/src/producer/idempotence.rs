@@ -10,15 +10,16 @@ use protocol::batch::ProducerStamp;
 use protocol::error::KafkaError;
 use protocol::event::{Api, EventKind};
 use protocol::heap;
-use protocol::ids::{NodeId, Target, TopicPartition};
+use protocol::ids::{Name, TopicPartition};
 use protocol::message::{InitProducerId, Payload, ProducerIdentity};
 use protocol::order::Order;
 use protocol::time::{Duration, Time};
 use protocol::transaction::TransactionEvent;
-use runtime::outbox::{Outbox, OutgoingMessage};
+use runtime::outbox::Outbox;
 
-use super::Producer;
-use super::accumulator::{Batch, Key};
+use super::accumulator::{Accumulator, Batch, Key};
+use super::in_flight::InFlightRequests;
+use super::network_client::NetworkClient;
 
 /// The largest producer epoch; the next bump needs a new producer id.
 const EPOCH_MAX: u16 = i16::MAX as u16;
@@ -34,6 +35,7 @@ struct IdRequest {
 /// What an idempotent producer knows of itself.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Idempotence {
+    producer: Name,
     pub identity: Option<ProducerIdentity>,
     asked: Option<IdRequest>,
     partitions: BTreeMap<TopicPartition, Sequences>,
@@ -72,8 +74,8 @@ impl Sequences {
 
 impl Idempotence {
     /// Without an identity yet.
-    pub fn new(is_transactional: bool) -> Idempotence {
-        Idempotence { taking_part: is_transactional.then(BTreeSet::new), ..Idempotence::default() }
+    pub fn new(producer: Name, is_transactional: bool) -> Idempotence {
+        Idempotence { producer, taking_part: is_transactional.then(BTreeSet::new), ..Idempotence::default() }
     }
 
     /// The heap bytes of a copy.
@@ -256,105 +258,67 @@ impl Idempotence {
     pub fn lost(&mut self, broker: u32) {
         self.asked.take_if(|asked| asked.broker == broker);
     }
-}
 
-/// `DefaultRecordBatch.incrementSequence`: after 2147483647 comes 0.
-fn after(sequence: i32, count: u32) -> i32 {
-    ((i64::from(sequence) + i64::from(count)) % (1 << 31)) as i32
-}
-
-impl Producer {
     /// What the sender does first in each turn (`Sender.runOnce`): it settles what is unresolved and raises the
     /// epoch if a partition needs it. What expires later in a turn is left for the next one.
-    pub(super) fn resolve_sequences(&mut self, outbox: &mut Outbox) {
-        let Some(own) = &mut self.idempotence else { return };
-        own.resolve();
-        if !own.bumped.is_empty() {
-            self.bump_epoch(outbox);
-        }
-    }
-
-    /// Asks for a producer id if there is none. With batches that wait, the next turn follows at once.
-    pub(super) fn look_after_identity(&mut self, outbox: &mut Outbox) {
-        if self.transactions.is_some() || !self.accumulator.is_empty() {
-            self.resolve_sequences(outbox);
-        }
-        if self.idempotence.is_some() && self.transactions.is_none() {
-            self.ask_for_id(outbox);
+    pub fn resolve_sequences(
+        &mut self,
+        in_flight: &mut InFlightRequests,
+        accumulator: &mut Accumulator,
+        outbox: &mut Outbox,
+    ) {
+        self.resolve();
+        if !self.bumped.is_empty() {
+            self.bump_epoch(in_flight, accumulator, outbox);
         }
     }
 
     /// `bumpIdempotentProducerEpoch`: without asking a broker. The partitions that needed it start again at
     /// sequence 0 with what they have in flight; the others follow once their batches are through.
-    fn bump_epoch(&mut self, outbox: &mut Outbox) {
-        let Some(own) = &mut self.idempotence else { return };
-        let keys = std::mem::take(&mut own.bumped);
-        own.identity = own.identity.filter(|identity| identity.epoch < EPOCH_MAX);
-        let Some(identity) = &mut own.identity else { return };
+    fn bump_epoch(&mut self, in_flight: &mut InFlightRequests, accumulator: &mut Accumulator, outbox: &mut Outbox) {
+        let keys = std::mem::take(&mut self.bumped);
+        self.identity = self.identity.filter(|identity| identity.epoch < EPOCH_MAX);
+        let Some(identity) = &mut self.identity else { return };
         identity.epoch += 1;
         let identity = *identity;
         self.tell_epoch(identity, outbox);
         for key in keys {
-            let Some(own) = &mut self.idempotence else { return };
-            own.unresolved.remove(&key);
-            let before = own.partitions.remove(&partition(&key)).map(|known| known.in_flight).unwrap_or_default();
+            self.unresolved.remove(&key);
+            let before = self.partitions.remove(&partition(&key)).map(|known| known.in_flight).unwrap_or_default();
             let mut renewed = Sequences::new(identity);
-            self.renumber(&key, &before, &mut renewed);
-            if let Some(own) = &mut self.idempotence {
-                own.partitions.insert(partition(&key), renewed);
-            }
-        }
-    }
-
-    /// Gives the batches of a partition that were sent, by their old first sequences, the next ones.
-    fn renumber(&mut self, key: &Key, before: &[i32], renewed: &mut Sequences) {
-        let sent = self.in_flight.values_mut().flat_map(|request| &mut request.batches);
-        let sent = sent.filter(|(other, ..)| other == key).map(|(_, batch, _)| batch);
-        let queued = self.accumulator.queues.get_mut(key).into_iter().flatten();
-        let queued = queued.filter(|batch| batch.stamp.is_some()).map(Rc::make_mut);
-        let place = |batch: &Batch| before.iter().position(|first| Some(*first) == first_sequence(batch));
-        let mut batches: Vec<_> = sent
-            .chain(queued)
-            .filter(|batch| !batch.records.is_empty())
-            .filter_map(|batch| Some((place(batch)?, batch)))
-            .collect();
-        batches.order_by_key(|(place, _)| *place);
-        for (_, batch) in batches {
-            batch.is_renumbered = true;
-            let ProducerIdentity { producer_id, epoch } = renewed.identity;
-            batch.stamp = Some(ProducerStamp { producer_id, epoch, base_sequence: renewed.next });
-            renewed.in_flight.push(renewed.next);
-            renewed.next = after(renewed.next, batch.records.len() as u32);
+            renumber(&key, &before, &mut renewed, in_flight, accumulator);
+            self.partitions.insert(partition(&key), renewed);
         }
     }
 
     /// `adjustSequencesDueToFailedBatch`: in a transaction the sequences of a batch that was refused go to the
     /// batches after it.
-    pub(super) fn close_gap(&mut self, key: &Key, stamp: ProducerStamp) {
-        let Some(own) = &mut self.idempotence else { return };
-        let Some(known) = own.known(key, stamp) else { return };
+    pub fn close_gap(
+        &mut self,
+        key: &Key,
+        stamp: ProducerStamp,
+        in_flight: &mut InFlightRequests,
+        accumulator: &mut Accumulator,
+    ) {
+        let Some(known) = self.known(key, stamp) else { return };
         let Some(place) = known.in_flight.iter().position(|first| *first == stamp.base_sequence) else { return };
         let before = known.in_flight.split_off(place + 1);
         known.in_flight.pop();
         let mut renewed = Sequences { next: stamp.base_sequence, ..known.clone() };
-        self.renumber(key, &before, &mut renewed);
-        if let Some(own) = &mut self.idempotence {
-            own.partitions.insert(partition(key), renewed);
-        }
+        renumber(key, &before, &mut renewed, in_flight, accumulator);
+        self.partitions.insert(partition(key), renewed);
     }
 
     /// The producer has an identity from now on, or none.
-    pub(super) fn take_identity(&mut self, identity: Option<ProducerIdentity>, outbox: &mut Outbox) {
-        let before = self.identity();
-        if let Some(own) = &mut self.idempotence {
-            own.identity = identity;
-        }
+    pub fn take_identity(&mut self, identity: Option<ProducerIdentity>, outbox: &mut Outbox) {
+        let before = self.identity;
+        self.identity = identity;
         let Some(now) = identity.filter(|_| identity != before) else { return };
         if before.is_some_and(|before| before.producer_id == now.producer_id) {
             self.tell_epoch(now, outbox);
         } else {
             let ProducerIdentity { producer_id, epoch } = now;
-            let producer = Rc::clone(&self.plan.name);
+            let producer = Rc::clone(&self.producer);
             let event = TransactionEvent::ProducerIdAssigned { producer, producer_id, epoch };
             outbox.emit(EventKind::Transaction(event));
         }
@@ -362,55 +326,79 @@ impl Producer {
 
     fn tell_epoch(&self, identity: ProducerIdentity, outbox: &mut Outbox) {
         let ProducerIdentity { producer_id, epoch } = identity;
-        let producer = Rc::clone(&self.plan.name);
+        let producer = Rc::clone(&self.producer);
         let event = TransactionEvent::ProducerEpochRaised { producer, producer_id, epoch };
         outbox.emit(EventKind::Transaction(event));
     }
 
-    fn ask_for_id(&mut self, outbox: &mut Outbox) {
+    /// Sends InitProducerId if the producer has no id, no request is in flight and the backoff has passed.
+    pub fn request_producer_id(&mut self, client: &mut NetworkClient, outbox: &mut Outbox) {
         let now = outbox.now();
-        let needs_one = |own: &&mut Idempotence| own.identity.is_none() && own.asked.is_none() && own.not_before <= now;
-        let Some(own) = self.idempotence.as_mut().filter(needs_one) else { return };
-        let Some(broker) = self.connections.choose(outbox.now()) else { return };
+        if self.identity.is_some() || self.asked.is_some() || self.not_before > now {
+            return;
+        }
+        let Some(broker) = client.connections.choose(now) else { return };
         let payload = Payload::InitProducerId(InitProducerId {
             transactional_id: None,
             timeout: Duration::ZERO,
             expected: None,
             keep_prepared: false,
             enable_two_phase_commit: false,
-            sender: Target::Producer(self.number),
+            sender: client.target(),
         });
-        let from = NodeId::Producer { name: Rc::clone(&self.plan.name) };
-        let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
-        let request = outbox.send(OutgoingMessage::request(Api::InitProducerId, from, to, target, payload, true));
-        let deadline = outbox.now() + self.plan.settings.answer_timeout;
-        own.asked = Some(IdRequest { request, broker, deadline });
-        self.connections.sent(broker);
+        let request = client.send(broker, Api::InitProducerId, payload, Vec::new(), outbox);
+        self.asked = Some(IdRequest { request, broker, deadline: client.request_deadline(now) });
     }
 
-    /// A producer id arrived.
+    /// Returns the broker that responded, or `None` if the response is stale.
     pub fn producer_id_response(
         &mut self,
         request: u64,
         result: &Result<ProducerIdentity, KafkaError>,
+        backoff: Duration,
         outbox: &mut Outbox,
-    ) {
-        let Some(own) = &mut self.idempotence else { return };
-        let Some(asked) = own.asked.take_if(|asked| asked.request == request) else { return };
+    ) -> Option<u32> {
+        let asked = self.asked.take_if(|asked| asked.request == request)?;
         // Simplified: an idempotent producer retries InitProducerId after any error. Kafka's client gives up on
         // non-retriable errors, but brokers return none of those without a transactional id.
-        own.not_before = outbox.now() + self.plan.settings.retry_backoff().first();
+        self.not_before = outbox.now() + backoff;
         if let Ok(identity) = *result {
             self.take_identity(Some(identity), outbox);
         }
-        self.connections.answered(asked.broker);
-        self.run(outbox);
+        Some(asked.broker)
     }
+}
 
-    /// Producer id and epoch, once there are some.
-    pub fn identity(&self) -> Option<ProducerIdentity> {
-        self.idempotence.as_ref()?.identity
+/// Gives the batches of a partition that were sent, by their old first sequences, the next ones.
+fn renumber(
+    key: &Key,
+    before: &[i32],
+    renewed: &mut Sequences,
+    in_flight: &mut InFlightRequests,
+    accumulator: &mut Accumulator,
+) {
+    let sent = in_flight.batches_mut().filter(|(other, ..)| other == key).map(|(_, batch, _)| batch);
+    let queued = accumulator.queues.get_mut(key).into_iter().flatten();
+    let queued = queued.filter(|batch| batch.stamp.is_some()).map(Rc::make_mut);
+    let place = |batch: &Batch| before.iter().position(|first| Some(*first) == first_sequence(batch));
+    let mut batches: Vec<_> = sent
+        .chain(queued)
+        .filter(|batch| !batch.records.is_empty())
+        .filter_map(|batch| Some((place(batch)?, batch)))
+        .collect();
+    batches.order_by_key(|(place, _)| *place);
+    for (_, batch) in batches {
+        batch.is_renumbered = true;
+        let ProducerIdentity { producer_id, epoch } = renewed.identity;
+        batch.stamp = Some(ProducerStamp { producer_id, epoch, base_sequence: renewed.next });
+        renewed.in_flight.push(renewed.next);
+        renewed.next = after(renewed.next, batch.records.len() as u32);
     }
+}
+
+/// `DefaultRecordBatch.incrementSequence`: after 2147483647 comes 0.
+fn after(sequence: i32, count: u32) -> i32 {
+    ((i64::from(sequence) + i64::from(count)) % (1 << 31)) as i32
 }
 
 /// Unlike keys, these compare without reading a name that they share.

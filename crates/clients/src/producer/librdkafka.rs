@@ -7,6 +7,7 @@
 
 mod brokers;
 mod coordinator;
+mod dispatch;
 mod identity;
 mod message;
 mod partitioning;
@@ -21,7 +22,6 @@ mod timeouts;
 mod topics;
 mod transactions;
 mod view;
-mod within;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;

@@ -7,12 +7,7 @@
 
 use std::collections::BTreeMap;
 
-use protocol::ids::TopicPartition;
-use protocol::snapshot::BufferSnapshot;
 use protocol::time::{Duration, Time};
-
-use super::Producer;
-use super::accumulator::Key;
 
 /// `metrics.sample.window.ms`, and how many of them (`metrics.num.samples`).
 const WINDOW: Duration = Duration::from_secs(30);
@@ -199,47 +194,6 @@ impl Metrics {
         add("produce-throttle-time-max", self.latency.average(now).map(|_| 0));
         add("metadata-age", gauges.metadata_age.map(|age| (age.0 / 1_000) as i64));
         add("flush-time-ns-total", whole(self.flush_time * 1_000));
-        named
-    }
-}
-
-impl Producer {
-    /// The producer's memory and who holds it.
-    pub fn buffer(&self) -> BufferSnapshot {
-        let Some(pool) = &self.pool else { return BufferSnapshot::default() };
-        let mut batches: BTreeMap<&Key, u32> = BTreeMap::new();
-        for (key, queue) in self.accumulator.firsts() {
-            let held = queue.iter().filter(|batch| batch.memory > 0).count() as u32;
-            if held > 0 {
-                batches.insert(key, held);
-            }
-        }
-        let sent = self.in_flight.values().flat_map(|request| &request.batches);
-        for (key, ..) in sent.filter(|(_, batch, _)| batch.memory > 0) {
-            *batches.entry(key).or_default() += 1;
-        }
-        let partition = |((topic, partition), count): (&Key, u32)| {
-            (TopicPartition { topic: topic.clone(), partition: *partition }, count)
-        };
-        BufferSnapshot {
-            total_bytes: pool.total(),
-            available_bytes: pool.available(),
-            buffer_bytes: pool.poolable() as u32,
-            messages: None,
-            batches: batches.into_iter().map(partition).collect(),
-        }
-    }
-
-    /// The metrics by name, in thousandths.
-    pub fn named_metrics(&self, now: Time) -> BTreeMap<&'static str, i64> {
-        let buffer = self.pool.as_ref().map(|pool| (pool.total(), pool.available(), pool.waiting()));
-        let gauges = Gauges {
-            buffer,
-            in_flight: self.in_flight.len() as u32,
-            metadata_age: self.metadata.refreshed.map(|refreshed| now.since(refreshed)),
-        };
-        let mut named = self.metrics.by_name(&gauges, now);
-        named.extend(self.transaction_metrics());
         named
     }
 }

@@ -3,22 +3,23 @@
 //! Follows `KafkaProducer.doSend` and `RecordAccumulator.append` of Kafka 4.3.1, the switch of the
 //! sticky partition around the append included. The rules themselves are the `partitioner` crate's.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use partitioner::{Keyless, View};
 use protocol::event::EventKind;
-use protocol::ids::TopicPartition;
-use protocol::record::Decision;
+use protocol::ids::{Name, TopicPartition};
+use protocol::record::{Decision, Record};
 use protocol::snapshot::LastRecord;
 use protocol::time::Time;
 use runtime::outbox::Outbox;
+use runtime::rng::{PartitionerSource, Stream};
 
-use super::Producer;
-use super::accumulator::{Appended, Key};
-use super::key_memory::Hashed;
-use super::pool::Allocation;
-use super::sending::{Attempt, Waiting};
-use crate::metadata::KnownTopic;
+use super::accumulator::{Accumulator, Appended, Attempt, Key};
+use super::draining::Drainer;
+use super::key_memory::{Hashed, KeyMemories};
+use super::plan::ProducerPlan;
+use crate::metadata::{KnownTopic, Metadata};
 
 /// The keyless rule at one topic.
 #[derive(Clone, Debug)]
@@ -66,23 +67,52 @@ impl Sticky {
     }
 }
 
-impl Producer {
+/// A record that is about to be appended.
+pub(super) struct Unassigned<'a> {
+    pub record: &'a Rc<Record>,
+    pub topic: &'a Name,
+    /// The partition that the application specified.
+    pub partition: Option<u32>,
+    /// The size of the buffer that the pool granted while `send` was blocked.
+    pub granted: Option<u32>,
+}
+
+/// Chooses each record's partition (`BuiltInPartitioner`, or the equivalent in another library).
+#[derive(Clone, Debug)]
+pub struct Partitioner {
+    plan: Rc<ProducerPlan>,
+    pub sticky: BTreeMap<Name, Sticky>,
+    pub(super) keys: Rc<KeyMemories>,
+    random: PartitionerSource,
+    pub last: Option<LastRecord>,
+}
+
+impl Partitioner {
+    pub fn new(plan: &Rc<ProducerPlan>, seed: u64) -> Partitioner {
+        let random = match plan.random_start {
+            Some(start) => PartitionerSource::Counting(start),
+            None => PartitionerSource::Seeded(Stream::new(seed, "partitioner", &plan.name)),
+        };
+        Partitioner { plan: Rc::clone(plan), sticky: BTreeMap::new(), keys: Rc::default(), random, last: None }
+    }
+
     /// Chooses a partition, unless that was done before the record had to wait, and appends.
     pub(super) fn choose_and_append(
         &mut self,
-        waiting: &Waiting,
+        send: &Unassigned,
         chosen: Option<Choice>,
-        granted: Option<u32>,
+
         topic: &KnownTopic,
+        accumulator: &mut Accumulator,
         outbox: &mut Outbox,
     ) -> (Choice, Attempt) {
         let count = topic.leaders.len() as u32;
         let fixed = match chosen {
             Some(choice) if choice.decision.is_some() => Some(choice),
-            Some(choice) => return self.append_keyless(waiting, Some(choice), granted, topic, outbox),
-            None => match waiting.partition {
+            Some(choice) => return self.append_keyless(send, Some(choice), topic, accumulator, outbox),
+            None => match send.partition {
                 Some(partition) => Some(Choice::of(partition, Decision::Explicit, None)),
-                None => self.keys.hash(self.plan.rules, &waiting.topic, waiting.record.key.as_ref(), count).map(
+                None => self.keys.hash(self.plan.rules, send.topic, send.record.key.as_ref(), count).map(
                     |Hashed { partition, explanation, moved_from }| {
                         Choice::of(partition, Decision::Hashed { explanation }, moved_from)
                     },
@@ -91,30 +121,33 @@ impl Producer {
         };
         match fixed {
             Some(choice) => {
-                let key = (Rc::clone(&waiting.topic), choice.partition);
-                let attempt = self.append(&key, &waiting.record, granted, outbox.now());
+                let key = (Rc::clone(send.topic), choice.partition);
+                let (settings, now) = (&self.plan.settings, outbox.now());
+                let attempt = match accumulator.append_open(&key, send.record, settings.batch_records_max) {
+                    Some(appended) => {
+                        accumulator.deallocate(send.granted);
+                        Attempt::Appended(appended)
+                    }
+                    None => accumulator.allocate_and_append(&key, send.record, settings.batch_size, send.granted, now),
+                };
                 (choice, attempt)
             }
-            None => self.append_keyless(waiting, None, granted, topic, outbox),
+            None => self.append_keyless(send, None, topic, accumulator, outbox),
         }
     }
 
     fn append_keyless(
         &mut self,
-        waiting: &Waiting,
+        send: &Unassigned,
         chosen: Option<Choice>,
-        granted: Option<u32>,
+
         topic: &KnownTopic,
+        accumulator: &mut Accumulator,
         outbox: &mut Outbox,
     ) -> (Choice, Attempt) {
         let rules = self.plan.rules;
         let settings = self.plan.settings.keyless();
-        let mut sticky = self.sticky.remove(&waiting.topic).unwrap_or_else(|| Sticky {
-            keyless: rules.keyless(&settings),
-            queue_sizes: None,
-            records: 0,
-            bytes: 0,
-        });
+        let mut sticky = self.sticky.remove(send.topic).unwrap_or_else(|| Sticky::new(rules.keyless(&settings)));
         let sizes = sticky.queue_sizes.take();
         let view = View {
             now_us: outbox.now().0,
@@ -125,13 +158,13 @@ impl Producer {
         let before = chosen.as_ref().map_or(sticky.keyless.current(), |choice| choice.sticky_before);
         let chosen = chosen.map(|choice| choice.partition);
         let (partition, attempt) =
-            self.append_where_it_sticks(&mut sticky.keyless, waiting, &view, chosen, granted, outbox.now());
+            self.append_where_it_sticks(&mut sticky.keyless, send, &view, chosen, accumulator, outbox.now());
         let mut choice = Choice { partition, decision: None, moved_from: None, sticky_before: before };
         if let Attempt::Appended(appended) = &attempt {
             if let Some(before) = before.filter(|before| *before != partition) {
                 outbox.emit(EventKind::StickyPartitionSwitched {
                     producer: Rc::clone(&self.plan.name),
-                    topic: Rc::clone(&waiting.topic),
+                    topic: Rc::clone(send.topic),
                     before,
                     after: partition,
                     records: std::mem::take(&mut sticky.records),
@@ -147,7 +180,7 @@ impl Producer {
             });
         }
         sticky.queue_sizes = sizes;
-        self.sticky.insert(Rc::clone(&waiting.topic), sticky);
+        self.sticky.insert(Rc::clone(send.topic), sticky);
         (choice, attempt)
     }
 
@@ -155,29 +188,30 @@ impl Producer {
     fn append_where_it_sticks(
         &mut self,
         keyless: &mut Keyless,
-        waiting: &Waiting,
+        send: &Unassigned,
         view: &View,
         chosen: Option<u32>,
-        granted: Option<u32>,
+
+        accumulator: &mut Accumulator,
         now: Time,
     ) -> (u32, Attempt) {
         let settings = &self.plan.settings;
         let (records_max, batch_size) = (settings.batch_records_max, settings.batch_size);
-        let record = &waiting.record;
-        let key = |partition: u32| -> Key { (Rc::clone(&waiting.topic), partition) };
+        let record = send.record;
+        let key = |partition: u32| -> Key { (Rc::clone(send.topic), partition) };
         let record_bytes = record.value_size + record.key.as_ref().map_or(0, |key| key.len() as u32);
         let mut may_move = chosen.is_none();
         let mut partition = chosen.unwrap_or_else(|| keyless.choose_for(record_bytes, view, &mut self.random));
         loop {
-            if self.accumulator.no_incomplete_batch(&key(partition)) {
+            if accumulator.no_incomplete_batch(&key(partition)) {
                 // KAFKA-14156: a switch that an open batch had postponed is completed first.
                 keyless.complete_switch(view, &mut self.random);
                 partition = keyless.current().unwrap_or(partition);
             }
-            let open = self.accumulator.append_open(&key(partition), record, records_max);
+            let open = accumulator.append_open(&key(partition), record, records_max);
             let appended = match open {
                 Some(appended) => {
-                    self.give_back(granted);
+                    accumulator.deallocate(send.granted);
                     appended
                 }
                 None => {
@@ -192,25 +226,22 @@ impl Producer {
                         partition = moved;
                         continue;
                     }
-                    let memory =
-                        match granted.map_or_else(|| self.reserve(record), |size| Ok((size, Allocation::Granted))) {
-                            Ok((size, Allocation::Granted)) => size,
-                            Ok((size, Allocation::Waits(ticket))) => return (partition, Attempt::Waits(ticket, size)),
-                            Err(error) => return (partition, Attempt::Refused(error)),
-                        };
-                    self.accumulator.append_new(&key(partition), record, batch_size, memory, now)
+                    match accumulator.allocate_and_append(&key(partition), record, batch_size, send.granted, now) {
+                        Attempt::Appended(appended) => appended,
+                        blocked_or_rejected => return (partition, blocked_or_rejected),
+                    }
                 }
             };
-            let no_incomplete = self.accumulator.no_incomplete_batch(&key(partition));
+            let no_incomplete = accumulator.no_incomplete_batch(&key(partition));
             keyless.appended(appended.bytes, no_incomplete, view, &mut self.random);
             return (partition, Attempt::Appended(appended));
         }
     }
 
-    /// The record is in a batch.
-    pub(super) fn tell(
+    /// Emits `RecordPartitioned` for an appended record.
+    pub(super) fn emit_choice(
         &mut self,
-        waiting: Waiting,
+        send: &Unassigned,
         partitions: u32,
         choice: Choice,
         appended: Appended,
@@ -219,22 +250,40 @@ impl Producer {
         let Choice { partition, decision, moved_from, .. } = choice;
         let decision = decision.expect("a record in a batch has its partition for a reason");
         self.last = Some(LastRecord {
-            record: Rc::clone(&waiting.record),
-            topic: Rc::clone(&waiting.topic),
+            record: Rc::clone(send.record),
+            topic: Rc::clone(send.topic),
             partition,
             decision: decision.clone(),
         });
-        let (key, record) = ((Rc::clone(&waiting.topic), partition), Rc::clone(&waiting.record));
         outbox.emit_with(|| EventKind::RecordPartitioned {
-            record: waiting.record,
+            record: Rc::clone(send.record),
             producer: Rc::clone(&self.plan.name),
-            partition: TopicPartition { topic: waiting.topic, partition },
+            partition: TopicPartition { topic: Rc::clone(send.topic), partition },
             decision,
             partitions,
             opened_batch: appended.opened_batch,
             batch_size_bytes: appended.batch_size_bytes,
             moved_from,
         });
-        self.add_partition(&key, &record, outbox);
+    }
+
+    /// `updatePartitionLoadStats`.
+    pub(super) fn update_load_stats(&mut self, metadata: &Metadata, accumulator: &Accumulator, drainer: &Drainer) {
+        let timeout = self.plan.settings.availability;
+        for (topic, sticky) in &mut self.sticky {
+            let Some(known) = metadata.topics.get(topic) else { continue };
+            sticky.queue_sizes = accumulator.queue_sizes(topic, known.leaders.len() as u32);
+            let (Some(timeout), Some(sizes)) = (timeout, &mut sticky.queue_sizes) else { continue };
+            for (size, leader) in sizes.iter_mut().zip(&known.leaders) {
+                if leader.is_some_and(|leader| drainer.is_stalled(leader, timeout)) {
+                    *size = View::LEFT_OUT;
+                }
+            }
+        }
+    }
+
+    /// The estimated heap bytes of a clone, without the shared keys.
+    pub fn own_bytes(&self) -> usize {
+        self.sticky.values().map(|sticky| 1_024 + sticky.queue_sizes.as_ref().map_or(0, Vec::len) * 4).sum()
     }
 }

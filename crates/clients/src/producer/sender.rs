@@ -1,85 +1,161 @@
-//! The sender: metadata requests, and the batches that are ready.
+//! The sender thread: sends transactional requests and ready batches, and aborts batches that cannot be sent.
 //!
-//! Follows `Sender.sendProducerData` of Kafka 4.3.1. Which batches leave is in `draining.rs`, what becomes of
-//! them after they were sent in `retries.rs`.
+//! Follows `Sender` of Kafka 4.3.1. Responses, retries and timeouts are in `sender/completion.rs`.
+
+mod completion;
 
 use std::rc::Rc;
 
-use protocol::event::{Api, BatchView, EventKind};
-use protocol::ids::{NodeId, Target, TopicPartition};
-use protocol::message::{Acks, ClusterImage, Payload, Produce, ProduceBatch};
-use protocol::snapshot::ProducerState;
+use protocol::error::KafkaError;
+use protocol::event::{Api, BatchView};
+use protocol::ids::TopicPartition;
+use protocol::message::{Acks, Payload, Produce, ProduceBatch};
+use protocol::record::Record;
 use protocol::time::Time;
-use runtime::outbox::{Outbox, OutgoingMessage};
+use protocol::transaction::MarkerKind;
+use runtime::outbox::Outbox;
+use runtime::rng::Stream;
 
-use super::Producer;
-use super::accumulator::{Batch, Key};
+use super::accumulator::{Accumulator, Batch, Key};
+use super::draining::{DrainOptions, Drainer, check_leaders};
+use super::in_flight::{InFlight, InFlightRequests};
+use super::network_client::NetworkClient;
+use super::plan::ProducerPlan;
+use super::reporter::Reporter;
+use super::transaction_manager::TransactionManager;
+use super::transactions::Polled;
+use crate::Bootstrap;
 
 /// The latest version of Produce in Kafka 4.3.1.
 const PRODUCE_VERSION: u16 = 13;
 /// The latest by which a leader does not add its partition to a transaction.
 const PRODUCE_VERSION_BEFORE_V2: u16 = 11;
 
-/// A Produce request that waits for its answer.
 #[derive(Clone, Debug)]
-pub struct InFlight {
-    pub broker: u32,
-    pub batches: Vec<(Key, Batch, BatchView)>,
-    pub sent: Time,
-    pub deadline: Time,
+pub struct Sender {
+    plan: Rc<ProducerPlan>,
+    pub client: NetworkClient,
+    pub manager: TransactionManager,
+    pub in_flight: InFlightRequests,
+    pub(super) drainer: Drainer,
+    /// Randomizes the retry backoff.
+    jitter: Stream,
 }
 
-impl InFlight {
-    /// Rough size in bytes.
-    pub fn own_bytes(&self) -> usize {
-        64 + self
-            .batches
-            .iter()
-            .map(|(_, batch, _)| size_of::<(Key, Batch, BatchView)>() + 32 + batch.records.len() * 8)
-            .sum::<usize>()
-    }
-}
-
-impl Producer {
-    /// Asks for metadata if a refresh is due and a broker can be asked.
-    pub(super) fn refresh_metadata(&mut self, outbox: &mut Outbox) {
-        let Some((_, reason)) = self.metadata.due().filter(|(at, _)| *at <= outbox.now()) else { return };
-        let Some(broker) = self.connections.choose(outbox.now()) else { return };
-        let creates = self.metadata.to_request(outbox.now());
-        let payload = Payload::Metadata { creates, sender: Target::Producer(self.number) };
-        let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
-        let id = outbox.send(OutgoingMessage::request(Api::Metadata, self.node(), to, target, payload, true));
-        self.metadata.sent(id, reason, broker, outbox.now(), self.plan.settings.answer_timeout);
-        self.connections.sent(broker);
-    }
-
-    /// A metadata answer arrived.
-    pub fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
-        let Some((broker, reason)) = self.metadata.update(request, image, outbox.now()) else { return };
-        self.connections.answered(broker);
-        let topics =
-            self.metadata.topics.iter().map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32)).collect();
-        outbox.emit_cause(EventKind::MetadataRefreshed { client: self.node(), reason, topics });
-        if self.state == ProducerState::Ready || self.state == ProducerState::Closing {
-            self.run(outbox);
+impl Sender {
+    pub fn new(number: u32, plan: &Rc<ProducerPlan>, bootstrap: &Bootstrap, seed: u64) -> Sender {
+        Sender {
+            plan: Rc::clone(plan),
+            client: NetworkClient::new(number, plan, bootstrap, seed),
+            manager: TransactionManager::new(plan, bootstrap.transaction_version),
+            in_flight: InFlightRequests::default(),
+            drainer: Drainer::new(plan),
+            jitter: Stream::new(seed, "backoff", &plan.name),
         }
     }
 
-    /// Sends every batch that is ready, as far as the limit of requests in flight allows.
-    pub(super) fn send_ready_batches(&mut self, outbox: &mut Outbox) {
-        self.look_at_queues(outbox.now());
+    /// `hasIncompleteBatches`.
+    pub fn has_incomplete_batches(&self, accumulator: &Accumulator) -> bool {
+        !accumulator.is_empty() || self.in_flight.batches().any(|(_, batch, _)| !batch.records.is_empty())
+    }
+
+    /// The start of `runOnce`: connects to brokers and resolves sequences.
+    pub fn begin_iteration(&mut self, accumulator: &mut Accumulator, outbox: &mut Outbox) {
+        self.client.connections.connect_all(outbox.now());
+        if let Some(idempotence) = &mut self.manager.idempotence {
+            idempotence.resolve_sequences(&mut self.in_flight, accumulator, outbox);
+        }
+    }
+
+    /// `bumpIdempotentEpochAndResetIdIfNeeded`.
+    pub fn ensure_producer_id(&mut self, accumulator: &mut Accumulator, outbox: &mut Outbox) {
+        let Some(idempotence) = &mut self.manager.idempotence else { return };
+        let is_transactional = self.manager.transactions.is_some();
+        // With batches queued, Kafka's sender starts its next iteration immediately.
+        if is_transactional || !accumulator.is_empty() {
+            idempotence.resolve_sequences(&mut self.in_flight, accumulator, outbox);
+        }
+        if !is_transactional {
+            idempotence.request_producer_id(&mut self.client, outbox);
+        }
+    }
+
+    /// `maybeSendAndPollTransactionalRequest`. Returns true if no batch may be sent now.
+    ///
+    /// An abortable error or an abort fails the batches that were never sent. A fatal error fails all batches.
+    pub fn drive_transactions(
+        &mut self,
+        accumulator: &mut Accumulator,
+        reporter: &mut Reporter,
+        outbox: &mut Outbox,
+    ) -> bool {
+        self.manager.check_unresolved(outbox);
+        while let Some(transactions) = &self.manager.transactions {
+            if let Some(reason) = transactions.abort_reason() {
+                let is_fatal = transactions.is_fatal();
+                self.abort_batches(&reason, is_fatal, accumulator, reporter, outbox);
+                if is_fatal {
+                    self.abort_sent_batches(&reason, reporter, outbox);
+                }
+            }
+            let (identity, has_batches) = (self.manager.identity(), self.has_incomplete_batches(accumulator));
+            let Some(transactions) = &mut self.manager.transactions else { break };
+            match transactions.poll_requests(identity, has_batches, &mut self.client, outbox) {
+                Polled::Idle => break,
+                Polled::Blocked => return true,
+                Polled::Dispatched => {}
+            }
+        }
+        false
+    }
+
+    /// `sendProducerData`: sends the ready batches, up to `max.in.flight.requests.per.connection` requests per broker.
+    /// `linger.ms` is ignored while the application flushes or a transaction completes.
+    pub fn send_ready_batches(
+        &mut self,
+        is_flushing: bool,
+        compressed_percent: Option<u32>,
+        accumulator: &mut Accumulator,
+        reporter: &mut Reporter,
+        outbox: &mut Outbox,
+    ) {
+        let now = outbox.now();
+        let is_flushing = is_flushing || self.manager.transactions.as_ref().is_some_and(|it| it.is_completing());
+        check_leaders(accumulator, &mut self.client.metadata, now);
         loop {
-            let drained = self.drain(outbox.now());
+            let (metadata, in_flight) = (&self.client.metadata, &self.in_flight);
+            let mut drained = Vec::new();
+            for broker in self.drainer.ready_brokers(is_flushing, metadata, accumulator, in_flight, now) {
+                let count = in_flight.sent_to(broker).count() as u32;
+                let can_drain =
+                    count < self.plan.settings.in_flight_max && self.client.connections.may_send(broker, now);
+                self.drainer.update_latency_stats(broker, can_drain, now);
+                if can_drain {
+                    let options = DrainOptions { metadata, in_flight, compressed_percent };
+                    let (idempotence, metrics) = (&mut self.manager.idempotence, &mut reporter.metrics);
+                    let batches = self.drainer.drain(broker, options, accumulator, idempotence, metrics, now);
+                    if !batches.is_empty() {
+                        drained.push((broker, batches));
+                    }
+                }
+            }
             if drained.is_empty() {
                 return;
             }
             for (broker, batches) in drained {
-                self.produce(broker, batches, outbox);
+                self.produce(broker, batches, accumulator, reporter, outbox);
             }
         }
     }
 
-    fn produce(&mut self, broker: u32, batches: Vec<(Key, Batch)>, outbox: &mut Outbox) {
+    fn produce(
+        &mut self,
+        broker: u32,
+        batches: Vec<(Key, Batch)>,
+        accumulator: &mut Accumulator,
+        reporter: &mut Reporter,
+        outbox: &mut Outbox,
+    ) {
         let batches: Vec<_> = batches
             .into_iter()
             .map(|(key, batch)| {
@@ -96,63 +172,140 @@ impl Producer {
         let views: Vec<_> = batches.iter().map(|(_, _, view)| view.clone()).collect();
         let (acks, timeout) = (self.plan.settings.acks, self.plan.settings.request_timeout);
         let produced = batches.iter().map(|(_, batch, view)| ProduceBatch { view: view.clone(), stamp: batch.stamp });
-        let is_old = self.transactions.as_ref().is_some_and(|own| !own.is_v2);
+        let is_old = self.manager.transactions.as_ref().is_some_and(|own| !own.is_v2);
         let payload = Payload::Produce(Produce {
             acks,
             batches: produced.collect(),
-            sender: self.target(),
+            sender: self.client.target(),
             timeout,
-            transactional_id: self.transactions.as_ref().map(|own| Rc::clone(&own.id)),
+            transactional_id: self.manager.transactions.as_ref().map(|own| Rc::clone(&own.id)),
             version: if is_old { PRODUCE_VERSION_BEFORE_V2 } else { PRODUCE_VERSION },
         });
-        let target = outbox.broker_target(broker);
-        let to = NodeId::Broker { id: broker };
-        let outgoing = OutgoingMessage::request(Api::Produce, self.node(), to, target, payload, true);
-        let id = outbox.send(OutgoingMessage { batches: views, ..outgoing });
-        self.connections.sent(broker);
-        if std::mem::take(&mut self.breaks_next) {
-            self.connected_since = id + 1;
-        }
+        let id = self.client.send(broker, Api::Produce, payload, views, outbox);
         if acks == Acks::None {
             for (_, batch, view) in batches {
-                self.give_back(Some(batch.memory));
-                self.acknowledge(&view, None, outbox);
+                accumulator.deallocate(Some(batch.memory));
+                reporter.acknowledge(&view, None, outbox);
             }
             return;
         }
-        let deadline = outbox.now() + self.plan.settings.answer_timeout;
+        let deadline = self.client.request_deadline(outbox.now());
         let sent = outbox.now();
-        self.metrics.requested(batches.iter().map(|(_, batch, _)| batch.records.len() as u64).sum(), sent);
+        reporter.metrics.requested(batches.iter().map(|(_, batch, _)| batch.records.len() as u64).sum(), sent);
         self.in_flight.insert(id, InFlight { broker, batches, sent, deadline });
     }
 
     /// When something is due: a batch becomes ready, a broker may be tried again, or something expires.
-    pub(super) fn next_due(&self) -> Option<Time> {
+    pub fn next_due(&self, accumulator: &Accumulator, now: Time) -> Option<Time> {
         let timeout = self.plan.settings.delivery_timeout;
         let mut next = Time::MAX;
         let mut due = |at: Time| {
-            if at > self.ran_at && at < next {
+            if at > now && at < next {
                 next = at;
             }
         };
-        let expiry = self.accumulator.summary().oldest + timeout;
-        if let Some(first) = self.all_linger_until().map(|until| until.min(expiry)).filter(|at| *at > self.ran_at) {
+        let expiry = accumulator.summary().oldest + timeout;
+        if let Some(first) =
+            self.drainer.all_linger_until(accumulator).map(|until| until.min(expiry)).filter(|at| *at > now)
+        {
             due(first);
         } else {
-            for batch in self.accumulator.firsts().filter_map(|(_, queue)| queue.front()) {
+            for batch in accumulator.firsts().filter_map(|(_, queue)| queue.front()) {
                 // A batch that is ready already waits for an answer that makes room, not for a timer.
-                due(if batch.is_in_retry() { batch.not_before } else { self.lingered(batch) });
+                due(if batch.is_in_retry() { batch.not_before } else { self.drainer.lingered(batch) });
                 due(batch.created + timeout);
             }
         }
-        self.sent_expiries().for_each(&mut due);
-        let metadata = self.metadata.due().map(|(at, _)| at).filter(|at| *at > self.ran_at);
-        let asked = self.metadata.asked().map(|(_, deadline)| deadline);
-        let identity = self.idempotence.as_ref().and_then(|own| own.deadline());
-        let needs_id = self.idempotence.as_ref().is_some_and(|own| own.identity.is_none());
-        let wants_broker = needs_id || !self.accumulator.is_empty() || self.metadata.due().is_some();
-        let broker = self.connections.next_attempt(self.ran_at).filter(|_| wants_broker);
-        [metadata, asked, identity, broker].into_iter().flatten().for_each(due);
+        self.in_flight.deadlines(timeout).for_each(&mut due);
+        let metadata = self.client.metadata.due().map(|(at, _)| at).filter(|at| *at > now);
+        let asked = self.client.metadata.asked().map(|(_, deadline)| deadline);
+        let identity = self.manager.idempotence.as_ref().and_then(|own| own.deadline());
+        let needs_id = self.manager.idempotence.as_ref().is_some_and(|own| own.identity.is_none());
+        let wants_broker = needs_id || !accumulator.is_empty() || self.client.metadata.due().is_some();
+        let broker = self.client.connections.next_attempt(now).filter(|_| wants_broker);
+        let retry = self.manager.idempotence.as_ref().and_then(|own| own.asks_again(now));
+        [metadata, asked, identity, broker, retry].into_iter().flatten().for_each(due);
         (next < Time::MAX).then_some(next)
+    }
+
+    /// What `close` does to an open transaction once everything else is over: it is aborted. Tells whether
+    /// there is nothing left to wait for.
+    pub fn close_transaction(
+        &mut self,
+        accumulator: &mut Accumulator,
+        reporter: &mut Reporter,
+        outbox: &mut Outbox,
+    ) -> bool {
+        let (identity, version) = (self.manager.identity(), self.manager.version);
+        let Some(own) = &mut self.manager.transactions else { return true };
+        if !own.is_open() {
+            return true;
+        }
+        if !own.is_completing() && own.begin_end(MarkerKind::Abort, identity, version, outbox).is_err() {
+            // As in Kafka: an abort that may not begin ends the thread.
+            self.force_close(&[], accumulator, reporter, outbox);
+            return true;
+        }
+        self.drive_transactions(accumulator, reporter, outbox);
+        self.manager.transactions.as_ref().is_none_or(|own| !own.is_open())
+    }
+
+    /// `forceClose`: every record that is not acknowledged has failed, and an open transaction stays open until
+    /// its coordinator's timeout.
+    /// `waiting` are the records that are not in a batch yet, in libraries whose `send` does not block.
+    pub fn force_close(
+        &mut self,
+        waiting: &[Rc<Record>],
+        accumulator: &mut Accumulator,
+        reporter: &mut Reporter,
+        outbox: &mut Outbox,
+    ) {
+        if let Some(own) = &mut self.manager.transactions {
+            own.close_by_force(outbox);
+        }
+        let reason = KafkaError::new("", "KafkaException", "Producer is closed forcefully.");
+        self.abort_sent_batches(&reason, reporter, outbox);
+        self.forget_sent(accumulator);
+        self.abort_batches(&reason, true, accumulator, reporter, outbox);
+        if !waiting.is_empty() {
+            reporter.fail(waiting, reason, outbox);
+        }
+    }
+
+    /// Forgets the requests in flight and returns their buffers to the pool.
+    fn forget_sent(&mut self, accumulator: &mut Accumulator) {
+        self.in_flight.take_batches().for_each(|batch| accumulator.deallocate(Some(batch.memory)));
+    }
+
+    /// Starts again without a producer id, as a new instance with the same configs would.
+    pub fn reset(&mut self, accumulator: &mut Accumulator, outbox: &mut Outbox) {
+        self.client.drop_sent_messages(outbox);
+        self.forget_sent(accumulator);
+        let TransactionManager { version, is_in_command, .. } = self.manager;
+        self.manager = TransactionManager { is_in_command, ..TransactionManager::new(&self.plan, version) };
+    }
+
+    /// Fails the queued batches that have never been sent, or `all` queued batches.
+    fn abort_batches(
+        &mut self,
+        reason: &KafkaError,
+        all: bool,
+        accumulator: &mut Accumulator,
+        reporter: &mut Reporter,
+        outbox: &mut Outbox,
+    ) {
+        let keys: Vec<Key> = accumulator.firsts().map(|(key, _)| key.clone()).collect();
+        for key in keys {
+            for batch in accumulator.take_all(&key, |batch| all || batch.stamp.is_none()) {
+                accumulator.deallocate(Some(batch.memory));
+                self.manager.abort_records(&batch.records, reason, reporter, outbox);
+            }
+        }
+    }
+
+    fn abort_sent_batches(&mut self, reason: &KafkaError, reporter: &mut Reporter, outbox: &mut Outbox) {
+        let batches = self.in_flight.batches_mut();
+        let records: Vec<_> = batches.flat_map(|(_, batch, _)| std::mem::take(&mut batch.records)).collect();
+        self.manager.abort_records(&records, reason, reporter, outbox);
     }
 }

@@ -5,7 +5,7 @@
 
 use protocol::error::KafkaError;
 
-use super::Producer;
+use super::plan::ProducerPlan;
 
 /// Serializers of Kafka 4.3.1 and the class that each takes.
 const SERIALIZERS: [(&str, &str); 11] = [
@@ -33,30 +33,28 @@ pub fn java_class(encoding: Option<&str>) -> &'static str {
     }
 }
 
-impl Producer {
-    /// The error of a serializer that was set and gets something else; without one anything goes.
-    pub(super) fn cannot_serialize(&self, classes: [Option<&'static str>; 2]) -> Option<KafkaError> {
-        let given = ["key", "value"].into_iter().zip(classes);
-        given.filter_map(|(part, class)| self.mismatch(part, class?)).next()
-    }
+/// The error of a serializer that was set and gets something else; without one anything goes.
+pub(super) fn cannot_serialize(plan: &ProducerPlan, classes: [Option<&'static str>; 2]) -> Option<KafkaError> {
+    let given = ["key", "value"].into_iter().zip(classes);
+    given.filter_map(|(part, class)| mismatch(plan, part, class?)).next()
+}
 
-    fn mismatch(&self, part: &str, class: &str) -> Option<KafkaError> {
-        let setting = format!("{part}.serializer");
-        let name = self.plan.configs.get(setting.as_str())?;
-        let short = name.rsplit('.').next().unwrap_or(name);
-        let (serializer, wanted) = SERIALIZERS.iter().find(|(serializer, _)| *serializer == short)?;
-        if *wanted == class {
-            return None;
-        }
-        let text = format!(
-            "Can't convert {part} of class {class} to class org.apache.kafka.common.serialization.{serializer} specified \
-             in {setting}"
-        );
-        let cause = format!(
-            "class {class} cannot be cast to class {wanted} ({class} and {wanted} are in module java.base of loader \
-             'bootstrap')"
-        );
-        let cause = KafkaError::new("", "ClassCastException", cause);
-        Some(KafkaError::new("", "SerializationException", text).caused_by(cause))
+fn mismatch(plan: &ProducerPlan, part: &str, class: &str) -> Option<KafkaError> {
+    let setting = format!("{part}.serializer");
+    let name = plan.configs.get(setting.as_str())?;
+    let short = name.rsplit('.').next().unwrap_or(name);
+    let (serializer, wanted) = SERIALIZERS.iter().find(|(serializer, _)| *serializer == short)?;
+    if *wanted == class {
+        return None;
     }
+    let text = format!(
+        "Can't convert {part} of class {class} to class org.apache.kafka.common.serialization.{serializer} specified \
+             in {setting}"
+    );
+    let cause = format!(
+        "class {class} cannot be cast to class {wanted} ({class} and {wanted} are in module java.base of loader \
+             'bootstrap')"
+    );
+    let cause = KafkaError::new("", "ClassCastException", cause);
+    Some(KafkaError::new("", "SerializationException", text).caused_by(cause))
 }

@@ -140,7 +140,7 @@ fn batches_wait_for_a_producer_id_and_count_their_records() {
         })
     });
     assert_eq!(batches, [(0, 0, 1), (0, 1, 2)]);
-    assert_eq!(harness.client.acknowledged_count, 3);
+    assert_eq!(harness.client.reporter.acknowledged_count, 3);
 }
 
 #[test]
@@ -200,7 +200,7 @@ fn a_batch_that_expires_after_retries_raises_the_epoch() {
         })
     });
     assert_eq!(next, [(1, 0, 1)], "the same producer id goes on with the next epoch at sequence 0");
-    assert_eq!((harness.client.failed_count, harness.client.acknowledged_count), (1, 1));
+    assert_eq!((harness.client.reporter.failed_count, harness.client.reporter.acknowledged_count), (1, 1));
 }
 
 #[test]
@@ -347,7 +347,7 @@ fn a_batch_that_is_too_large_is_sent_in_parts_with_the_same_sequences() {
     // The batches that Kafka 4.3.1 makes of the same records.
     let expected = [(0, 4, 501), (4, 4, 501), (8, 1, 171), (9, 4, 501), (13, 4, 501), (17, 1, 171), (18, 2, 281)];
     assert_eq!(taken, expected);
-    assert_eq!(harness.client.acknowledged_count, 20);
+    assert_eq!(harness.client.reporter.acknowledged_count, 20);
 }
 
 #[test]
@@ -367,7 +367,7 @@ fn a_record_that_waited_for_memory_goes_on_although_its_topic_was_forgotten() {
     };
     harness.run(100, |asked| answer(&asked, is_known));
     send(&mut harness, 1, 10);
-    let waits = |harness: &Harness<Producer>| harness.client.send_waits().map(|(reason, _)| reason);
+    let waits = |harness: &Harness<Producer>| harness.client.appender.send_waits().map(|(reason, _)| reason);
     assert_eq!(waits(&harness), Some(protocol::transaction::WaitReason::Buffer));
     is_known = false;
     harness.run(2_900, |asked| answer(&asked, is_known));
@@ -397,14 +397,14 @@ fn close_waits_as_long_as_it_may_and_then_gives_up() {
     harness.run(309, |_| Reply::Silence);
     assert!([0, 1, 2].iter().all(|command| harness.outcome(*command).is_none()));
     harness.run(311, |_| Reply::Silence);
-    let pool = harness.client.pool.as_ref().unwrap();
+    let pool = harness.client.accumulator.pool.as_ref().unwrap();
     assert_eq!(pool.available(), pool.total(), "the memory of what was sent comes back too");
     for record in [0, 1] {
         let error = harness.outcome(record).unwrap().error.unwrap();
         assert_eq!(error.to_string(), "KafkaException: Producer is closed forcefully.");
     }
     assert_eq!(harness.outcome(2).unwrap().error, None, "the call itself returns");
-    assert_eq!(harness.client.failed_count, 2);
+    assert_eq!(harness.client.reporter.failed_count, 2);
     harness.run(200_000, |_| {
         appended += 1;
         Reply::Silence

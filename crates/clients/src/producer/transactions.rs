@@ -9,9 +9,9 @@ mod requests;
 mod responses;
 #[cfg(test)]
 mod tests;
-pub(crate) mod workload;
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
@@ -24,6 +24,8 @@ use runtime::outbox::Outbox;
 
 use super::accumulator::Key;
 use super::failures;
+use super::plan::ProducerPlan;
+pub(super) use requests::Polled;
 use requests::Requests;
 
 /// Errors that end a producer whatever it was doing (`maybeTransitionToErrorState`).
@@ -75,7 +77,7 @@ pub struct CallTimes {
 #[derive(Clone, Debug)]
 pub struct Transactions {
     pub id: Name,
-    producer: Name,
+    plan: Rc<ProducerPlan>,
     pub state: ClientState,
     pub error: Option<KafkaError>,
     /// Transaction version 2: leaders add partitions, and every end raises the epoch.
@@ -119,10 +121,10 @@ impl CallTimes {
 
 impl Transactions {
     /// Before `initTransactions`.
-    pub fn new(id: Name, producer: Name) -> Transactions {
+    pub fn new(id: Name, plan: Rc<ProducerPlan>) -> Transactions {
         Transactions {
             id,
-            producer,
+            plan,
             state: ClientState::Uninitialized,
             error: None,
             is_v2: false,
@@ -160,6 +162,11 @@ impl Transactions {
         self.state == ClientState::InTransaction || self.is_completing() || self.state == ClientState::AbortableError
     }
 
+    /// The state that a call had entered when it timed out, if the application has not seen that call's result yet.
+    pub fn pending_transition(&self) -> Option<ClientState> {
+        self.transition.as_ref().filter(|call| !call.is_acknowledged).map(|call| call.state)
+    }
+
     /// `needToTriggerEpochBumpFromClient`.
     fn bumps_by_itself(&self) -> bool {
         self.has_met_coordinator && !self.is_v2
@@ -194,7 +201,7 @@ impl Transactions {
         let before = std::mem::replace(&mut self.state, state);
         self.error = error.clone();
         if before != state {
-            let (producer, error) = (self.producer.clone(), error.map(Box::new));
+            let (producer, error) = (Rc::clone(&self.plan.name), error.map(Box::new));
             let event = TransactionEvent::ClientStateChanged { producer, before, state, error };
             outbox.emit(EventKind::Transaction(event));
         }
@@ -321,7 +328,7 @@ fn is_possible(from: ClientState, to: ClientState) -> bool {
     }
 }
 
-fn illegal_state(text: impl Into<String>) -> KafkaError {
+pub(super) fn illegal_state(text: impl Into<String>) -> KafkaError {
     KafkaError::new("", "IllegalStateException", text)
 }
 

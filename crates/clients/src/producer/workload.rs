@@ -2,26 +2,99 @@
 //!
 //! A Java application is one thread here: while `send` blocks, it makes no more records.
 
+pub(super) mod transactional;
+
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use protocol::ids::Name;
+use protocol::ids::{Name, Target};
 use protocol::spec::WhenFull;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 use runtime::rng::Stream;
 
-use super::transactions::workload::TransactionLoop;
-use super::{Outgoing, Producer};
-use crate::producer::plan::{KeySource, Pace, WorkloadPlan};
+use self::transactional::TransactionLoop;
+use super::Outgoing;
+use super::plan::{KeySource, Pace, ProducerPlan, WorkloadPlan};
 
 /// How long the application polls before it tries a refused record again.
 const POLL: Duration = Duration::from_millis(10);
 
+/// A producer's workload, which a command can replace at any time.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Workload {
+    /// Incremented whenever the workload is set or ended, which invalidates its timers.
+    pub generation: u32,
+    pub running: Option<Box<RunningWorkload>>,
+}
+
+impl Workload {
+    /// Replaces what the application sends by itself; its start counts from now.
+    pub fn set(&mut self, plan: Option<Rc<WorkloadPlan>>, number: u32, producer: &Name, outbox: &mut Outbox) {
+        self.generation += 1;
+        let start = plan.as_ref().map(|plan| outbox.now() + plan.start);
+        let owner = format!("{producer}/{}", self.generation);
+        let draws = Stream::new(u64::from(number), "workload", &owner);
+        let begun = |plan| RunningWorkload {
+            target: Target::Producer(number),
+            generation: self.generation,
+            plan,
+            sent: 0,
+            bursts: 0,
+            due: start.unwrap_or_default(),
+            draws,
+            is_blocked: false,
+            kept: VecDeque::new(),
+            retry_at: Time::ZERO,
+            transactions: TransactionLoop::default(),
+        };
+        self.running = plan.map(begun).map(Box::new);
+        if let Some(running) = &self.running {
+            running.arm(running.due, outbox);
+        }
+    }
+
+    pub fn end(&mut self) {
+        self.running = None;
+        self.generation += 1;
+    }
+
+    /// The most records that its workload will still send in one second.
+    pub fn records_per_second(&self, producer: &ProducerPlan) -> u64 {
+        match &self.running {
+            Some(workload) if workload.is_over() => 0,
+            Some(workload) => workload.plan.records_per_second(),
+            None if self.generation == 0 => {
+                producer.workload.as_ref().map_or(0, |planned| planned.records_per_second())
+            }
+            None => 0,
+        }
+    }
+
+    /// Resumes a workload that was waiting for a call to return.
+    pub fn unblock(&mut self, outbox: &mut Outbox) {
+        let Some(workload) = self.running.as_mut().filter(|workload| workload.is_blocked) else { return };
+        workload.is_blocked = false;
+        if workload.plan.records_per_transaction.is_some() {
+            return workload.arm(outbox.now(), outbox);
+        }
+        workload.arm_next_burst(outbox);
+    }
+}
+
+/// What the application observes after it calls `send`.
+pub(crate) struct SendOutcome {
+    pub is_blocked: bool,
+    /// librdkafka rejected the record with `_QUEUE_FULL`.
+    pub is_queue_full: bool,
+}
+
 /// A workload with its progress.
 #[derive(Clone, Debug)]
 pub(crate) struct RunningWorkload {
+    target: Target,
+    generation: u32,
     plan: Rc<WorkloadPlan>,
     sent: u64,
     bursts: u64,
@@ -35,7 +108,7 @@ pub(crate) struct RunningWorkload {
     /// When they are tried again.
     retry_at: Time,
     /// Of an application that writes in transactions.
-    pub transactions: TransactionLoop,
+    transactions: TransactionLoop,
 }
 
 impl RunningWorkload {
@@ -44,13 +117,8 @@ impl RunningWorkload {
         &self.plan
     }
 
-    /// It goes on when the call has returned, if there is one.
-    pub fn wait_for_call(&mut self, is_busy: bool) {
-        self.is_blocked = is_busy;
-    }
-
     /// Whether every record was sent.
-    pub fn is_over(&self) -> bool {
+    fn is_over(&self) -> bool {
         self.plan.count.is_some_and(|count| self.sent >= count)
     }
 
@@ -65,7 +133,7 @@ impl RunningWorkload {
     }
 
     /// The next record.
-    pub fn next(&mut self) -> Outgoing {
+    fn next(&mut self) -> Outgoing {
         let plan = Rc::clone(&self.plan);
         let number = self.sent;
         self.sent += 1;
@@ -93,10 +161,76 @@ impl RunningWorkload {
     }
 
     /// From this burst to the next one.
-    pub(super) fn pause(&mut self) -> Duration {
+    fn pause(&mut self) -> Duration {
         let pause = self.plan.pace.pause(self.bursts);
         self.bursts += 1;
         pause
+    }
+
+    /// Retries the rejected records, sends the records that are due, and sets the timer for the next burst.
+    pub fn send_burst(
+        &mut self,
+        is_in_call: bool,
+        mut send: impl FnMut(Outgoing, &mut Outbox) -> SendOutcome,
+        outbox: &mut Outbox,
+    ) {
+        let now = outbox.now();
+        self.is_blocked = is_in_call;
+        while self.retry_at <= now
+            && let Some(record) = self.kept.front()
+        {
+            let outcome = send(record.clone(), outbox);
+            self.is_blocked = outcome.is_blocked;
+            if outcome.is_queue_full {
+                self.retry_at = now + POLL;
+                break;
+            }
+            self.kept.pop_front();
+        }
+        for _ in 0..self.plan.burst {
+            if self.is_over() || self.is_held_up() || self.is_blocked {
+                break;
+            }
+            let record = self.next();
+            if self.plan.when_full == WhenFull::Drop {
+                self.is_blocked = send(record, outbox).is_blocked;
+                continue;
+            }
+            let outcome = send(record.clone(), outbox);
+            self.is_blocked = outcome.is_blocked;
+            if outcome.is_queue_full {
+                self.kept.push_back(record);
+                self.retry_at = now + POLL;
+            }
+        }
+        if !self.is_blocked {
+            self.arm_next_burst(outbox);
+        }
+    }
+
+    /// The next burst comes when the pace says. With a time between bursts that is a timetable, and a thread that
+    /// was blocked catches up; with a rate it counts from this burst, and the thread is late from then on.
+    fn arm_next_burst(&mut self, outbox: &mut Outbox) {
+        if self.is_held_up() {
+            return self.arm(self.retry_at, outbox);
+        }
+        if self.is_over() {
+            return;
+        }
+        let pause = self.pause();
+        let from = match self.plan.pace {
+            Pace::Every(_) => self.due,
+            Pace::Rate(_) => outbox.now(),
+        };
+        self.due = from + pause;
+        let next = self.due.max(outbox.now());
+        // Catching up with the timetable comes to an end by itself.
+        outbox.restart_chain();
+        self.arm(next, outbox);
+    }
+
+    fn arm(&self, at: Time, outbox: &mut Outbox) {
+        outbox.wake(self.target, at, Timer::Workload { generation: self.generation });
     }
 
     fn skewed(&mut self, percent: u32, key_count: u64) -> u64 {
@@ -113,130 +247,5 @@ fn key(source: &KeySource, index: u64) -> Option<(Rc<[u8]>, Name)> {
             let bytes = encoding.encode(&text).unwrap_or_else(|_| text.clone().into_bytes());
             Some((bytes.into(), text.into()))
         }
-    }
-}
-
-impl Producer {
-    /// Replaces what the application sends by itself; its start counts from now.
-    pub fn set_workload(&mut self, plan: Option<Rc<WorkloadPlan>>, outbox: &mut Outbox) {
-        self.workload_generation += 1;
-        let start = plan.as_ref().map(|plan| outbox.now() + plan.start);
-        let owner = format!("{}/{}", self.plan.name, self.workload_generation);
-        let draws = Stream::new(u64::from(self.number), "workload", &owner);
-        let begun = |plan| RunningWorkload {
-            plan,
-            sent: 0,
-            bursts: 0,
-            due: start.unwrap_or_default(),
-            draws,
-            is_blocked: false,
-            kept: VecDeque::new(),
-            retry_at: Time::ZERO,
-            transactions: TransactionLoop::default(),
-        };
-        self.workload = plan.map(begun).map(Box::new);
-        if let Some(start) = start {
-            self.arm_workload(start, outbox);
-        }
-    }
-
-    /// The most records that its workload will still send in one second.
-    pub fn records_per_second(&self) -> u64 {
-        match &self.workload {
-            Some(workload) if workload.is_over() => 0,
-            Some(workload) => workload.plan.records_per_second(),
-            None if self.workload_generation == 0 => {
-                self.plan.workload.as_ref().map_or(0, |planned| planned.records_per_second())
-            }
-            None => 0,
-        }
-    }
-
-    /// Sends the records that are due now and sets the timer for the next ones.
-    pub fn send_burst(&mut self, outbox: &mut Outbox) {
-        if self.workload.as_ref().is_some_and(|workload| workload.plan.records_per_transaction.is_some()) {
-            return self.write_in_transactions(outbox);
-        }
-        let Some(mut workload) = self.workload.take() else { return };
-        self.try_again(&mut workload, outbox);
-        for _ in 0..workload.plan.burst {
-            if workload.is_over() || workload.is_held_up() || self.is_blocked() {
-                break;
-            }
-            let record = workload.next();
-            if workload.plan.when_full == WhenFull::Drop {
-                self.call_send(record, outbox);
-            } else if !self.finds_room(&record, outbox) {
-                workload.kept.push_back(record);
-                workload.retry_at = outbox.now() + POLL;
-            }
-        }
-        workload.is_blocked = self.is_blocked();
-        self.workload = Some(workload);
-        self.arm_next_burst(outbox);
-    }
-
-    /// Calls `send` for what was refused before, as far as there is room now.
-    fn try_again(&mut self, workload: &mut RunningWorkload, outbox: &mut Outbox) {
-        if outbox.now() < workload.retry_at {
-            return;
-        }
-        while let Some(record) = workload.kept.front() {
-            if !self.finds_room(record, outbox) {
-                workload.retry_at = outbox.now() + POLL;
-                return;
-            }
-            workload.kept.pop_front();
-        }
-    }
-
-    /// Calls `send`; false if the library refused the record because its queue is full.
-    fn finds_room(&mut self, record: &Outgoing, outbox: &mut Outbox) -> bool {
-        self.call_send(record.clone(), outbox);
-        !self.librdkafka.as_ref().is_some_and(|own| own.found_no_room())
-    }
-
-    /// The application thread goes on after `send` has returned.
-    pub fn unblock_workload(&mut self, outbox: &mut Outbox) {
-        if self.is_blocked() {
-            return;
-        }
-        let Some(workload) = self.workload.as_mut().filter(|workload| workload.is_blocked) else { return };
-        workload.is_blocked = false;
-        if workload.plan.records_per_transaction.is_some() {
-            return self.arm_workload(outbox.now(), outbox);
-        }
-        self.arm_next_burst(outbox);
-    }
-
-    /// The next burst comes when the pace says. With a time between bursts that is a timetable, and a thread that
-    /// was blocked catches up; with a rate it counts from this burst, and the thread is late from then on.
-    fn arm_next_burst(&mut self, outbox: &mut Outbox) {
-        let Some(workload) = self.workload.as_mut().filter(|workload| !workload.is_blocked) else { return };
-        if workload.is_held_up() {
-            let at = workload.retry_at;
-            return self.arm_workload(at, outbox);
-        }
-        if workload.is_over() {
-            return;
-        }
-        let pause = workload.pause();
-        let from = match workload.plan.pace {
-            Pace::Every(_) => workload.due,
-            Pace::Rate(_) => outbox.now(),
-        };
-        workload.due = from + pause;
-        let next = workload.due.max(outbox.now());
-        // Catching up with the timetable comes to an end by itself.
-        outbox.restart_chain();
-        self.arm_workload(next, outbox);
-    }
-
-    fn is_blocked(&self) -> bool {
-        self.calls.is_busy()
-    }
-
-    pub(super) fn arm_workload(&mut self, at: Time, outbox: &mut Outbox) {
-        outbox.wake(self.target(), at, Timer::Workload { generation: self.workload_generation });
     }
 }

@@ -210,23 +210,20 @@ fn shown(producer: &Producer, now: Time) -> ProducerSnapshot {
             is_in_flight: false,
         })
     });
-    let sent =
-        producer.in_flight.values().flat_map(|request| &request.batches).map(|((topic, partition), batch, _)| {
-            BatchSnapshot {
-                topic: Rc::clone(topic),
-                partition: *partition,
-                record_count: batch.records.len() as u32,
-                size_bytes: batch.size_bytes,
-                is_in_flight: true,
-            }
-        });
-    let sticky = producer.sticky.iter().map(|(topic, sticky)| StickySnapshot {
+    let sent = producer.sender.in_flight.batches().map(|((topic, partition), batch, _)| BatchSnapshot {
+        topic: Rc::clone(topic),
+        partition: *partition,
+        record_count: batch.records.len() as u32,
+        size_bytes: batch.size_bytes,
+        is_in_flight: true,
+    });
+    let sticky = producer.appender.partitioner.sticky.iter().map(|(topic, sticky)| StickySnapshot {
         topic: Rc::clone(topic),
         partition: sticky.keyless.current(),
         produced_bytes: sticky.keyless.produced_bytes(),
         threshold_bytes: sticky.keyless.threshold_bytes().unwrap_or(0),
     });
-    let metadata = producer.metadata.topics.iter();
+    let metadata = producer.sender.client.metadata.topics.iter();
     ProducerSnapshot {
         name: Rc::clone(&producer.plan.name),
         client: producer.plan.rules.id.into(),
@@ -235,18 +232,18 @@ fn shown(producer: &Producer, now: Time) -> ProducerSnapshot {
         producer_epoch: producer.identity().map(|identity| identity.epoch),
         configs: producer.plan.configs.clone(),
         metadata: order::map(metadata.map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32))),
-        metadata_refreshed: producer.metadata.refreshed,
-        metadata_due: producer.metadata.due_by_age,
-        last: producer.last.clone(),
+        metadata_refreshed: producer.sender.client.metadata.refreshed,
+        metadata_due: producer.sender.client.metadata.due_by_age,
+        last: producer.appender.partitioner.last.clone(),
         batches: waiting.chain(sent).collect(),
         sticky: sticky.collect(),
-        sent_count: producer.sent_count,
-        acknowledged_count: producer.acknowledged_count,
-        failed_count: producer.failed_count,
+        sent_count: producer.reporter.sent_count,
+        acknowledged_count: producer.reporter.acknowledged_count,
+        failed_count: producer.reporter.failed_count,
         waiting_count: producer.waiting_count(),
         transactional_id: producer.plan.settings.transactional_id.clone(),
-        client_state: producer.transactions.as_ref().map(|own| own.state),
-        client_error: producer.transactions.as_ref().and_then(|own| own.error.clone()),
+        client_state: producer.sender.manager.transactions.as_ref().map(|own| own.state),
+        client_error: producer.sender.manager.transactions.as_ref().and_then(|own| own.error.clone()),
         transaction_partitions: producer.transaction_partitions(),
         process: producer.process,
         calls: producer.calls.snapshot(),

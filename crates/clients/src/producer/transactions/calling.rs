@@ -5,62 +5,52 @@
 
 use protocol::error::KafkaError;
 use protocol::message::ProducerIdentity;
-use protocol::snapshot::ProducerState;
 use protocol::time::{Duration, Time};
 use protocol::transaction::{Call, ClientState, MarkerKind, WaitReason};
 use runtime::outbox::Outbox;
 
 use super::requests::{Ask, Request, Waiter};
 use super::{Awaited, Thread, Transactions, illegal_state, must_be_retried};
-use crate::producer::Producer;
 use crate::producer::calls::{Calling, OffsetsToSend, Progress, Wait};
 
 /// `ProducerIdAndEpoch.NONE`, -1 and -1. After an `initTransactions` that failed as abortable an application may
 /// abort, and then begin again, without an id: coordinators refuse what it asks for.
 const NO_IDENTITY: ProducerIdentity = ProducerIdentity { producer_id: u64::MAX, epoch: u16::MAX };
 
-impl Producer {
-    /// Makes one of the transactional calls.
-    pub(in crate::producer) fn begin_transactional(&mut self, calling: Calling, outbox: &mut Outbox) -> Progress {
-        self.is_stirred = true;
-        if let Err(error) = self.may_call() {
-            return Progress::Returned(Err(error));
-        }
-        let call = calling.call();
-        let result = match calling {
-            Calling::InitTransactions => self.init_transactions(outbox),
-            Calling::BeginTransaction => return Progress::Returned(self.begin_transaction(outbox)),
-            Calling::SendOffsets(offsets) if offsets.offsets.is_empty() => return Progress::Returned(Ok(())),
-            Calling::SendOffsets(offsets) => self.send_offsets(offsets),
-            Calling::CommitTransaction => self.begin_end(MarkerKind::Commit, outbox),
-            Calling::AbortTransaction => self.begin_end(MarkerKind::Abort, outbox),
+impl Transactions {
+    /// Starts a transactional call. Returns whether the call must wait for a result.
+    pub fn begin_call(
+        &mut self,
+        calling: Calling,
+        identity: Option<ProducerIdentity>,
+        version: u16,
+        outbox: &mut Outbox,
+    ) -> Result<bool, KafkaError> {
+        match calling {
+            Calling::InitTransactions => self.init_transactions(identity, outbox),
+            Calling::BeginTransaction => return self.begin_transaction(identity, outbox).map(|()| false),
+            Calling::SendOffsets(offsets) if offsets.offsets.is_empty() => return Ok(false),
+            Calling::SendOffsets(offsets) => self.send_offsets(offsets, identity),
+            Calling::CommitTransaction => self.begin_end(MarkerKind::Commit, identity, version, outbox),
+            Calling::AbortTransaction => self.begin_end(MarkerKind::Abort, identity, version, outbox),
             Calling::Send(_) | Calling::PartitionsFor(_) | Calling::Flush | Calling::Close(_) => {
                 unreachable!("they need no transactional id")
             }
-        };
-        if let Err(error) = result {
-            return Progress::Returned(Err(error));
-        }
-        let deadline = outbox.now() + self.plan.settings.block_max;
-        if let Some(own) = &mut self.transactions {
-            own.deadline = Some(deadline);
-        }
-        self.drive_transactions(outbox);
-        self.transactional_goes_on(call, outbox)
+        }?;
+        self.deadline = Some(outbox.now() + self.plan.settings.block_max);
+        Ok(true)
     }
 
     /// Looks whether the call that is being made has its result.
-    pub(in crate::producer) fn transactional_goes_on(&mut self, call: Call, outbox: &mut Outbox) -> Progress {
-        let has_batches = self.has_incomplete_batches();
+    pub(crate) fn poll_call(&mut self, call: Call, has_batches: bool, version: u16, outbox: &mut Outbox) -> Progress {
         let block_max = self.plan.settings.block_max;
-        let Some(own) = &mut self.transactions else { return Progress::Returned(Ok(())) };
-        let deadline = own.deadline;
-        let awaited = if call == Call::SendOffsetsToTransaction { &mut own.offsets } else { &mut own.transition };
+        let deadline = self.deadline;
+        let awaited = if call == Call::SendOffsetsToTransaction { &mut self.offsets } else { &mut self.transition };
         let Some(awaited) = awaited else { return Progress::Returned(Ok(())) };
         if let Some(outcome) = awaited.outcome.clone() {
             awaited.is_acknowledged = true;
             if outcome.is_ok() {
-                self.has_returned(call, outbox);
+                self.has_returned(call, version, outbox);
             }
             return Progress::Returned(outcome);
         }
@@ -73,122 +63,101 @@ impl Producer {
     }
 
     /// What happens in the application's thread once a call has its result.
-    fn has_returned(&mut self, call: Call, outbox: &mut Outbox) {
+    fn has_returned(&mut self, call: Call, version: u16, outbox: &mut Outbox) {
         let block_max = self.plan.settings.block_max;
-        let Some(own) = &mut self.transactions else { return };
-        let began = own.deadline.map_or(outbox.now(), |deadline| Time(deadline.0.saturating_sub(block_max.0)));
+        let began = self.deadline.map_or(outbox.now(), |deadline| Time(deadline.0.saturating_sub(block_max.0)));
         let took = outbox.now().since(began);
         let total = match call {
             Call::InitTransactions => {
-                own.learn_version(self.transaction_version, true);
-                &mut own.times.init
+                self.learn_version(version, true);
+                &mut self.times.init
             }
-            Call::SendOffsetsToTransaction => &mut own.times.send_offsets,
-            Call::CommitTransaction => &mut own.times.commit,
-            _ => &mut own.times.abort,
+            Call::SendOffsetsToTransaction => &mut self.times.send_offsets,
+            Call::CommitTransaction => &mut self.times.commit,
+            _ => &mut self.times.abort,
         };
         *total = Duration(total.0 + took.0);
     }
 
-    /// `throwIfNoTransactionManager`, `throwIfProducerClosed`.
-    fn may_call(&self) -> Result<(), KafkaError> {
-        if self.idempotence.is_none() {
-            let text = "Cannot use transactional methods without enabling transactions by setting the \
-                        transactional.id configuration property";
-            return Err(illegal_state(text));
-        }
-        if self.state != ProducerState::Ready {
-            return Err(illegal_state("Cannot perform operation after producer has been closed"));
-        }
-        if self.transactions.is_none() {
-            return Err(illegal_state("Transactional method invoked on a non-transactional producer."));
-        }
-        Ok(())
-    }
-
-    fn init_transactions(&mut self, outbox: &mut Outbox) -> Result<(), KafkaError> {
-        let identity = self.identity();
-        let Some(own) = &mut self.transactions else { return Ok(()) };
-        own.check_error(identity)?;
-        if own.is_repeated(ClientState::Initializing, "initTransactions")? {
+    fn init_transactions(&mut self, identity: Option<ProducerIdentity>, outbox: &mut Outbox) -> Result<(), KafkaError> {
+        self.check_error(identity)?;
+        if self.is_repeated(ClientState::Initializing, "initTransactions")? {
             return Ok(());
         }
-        own.transition(ClientState::Initializing, None, Thread::Application, outbox)?;
-        own.requests.add(Request::new(Ask::InitProducerId { expected: None }, Some(Waiter::Transition)));
-        own.transition = Some(Awaited::new("InitProducerId", "initTransactions", ClientState::Initializing));
+        self.transition(ClientState::Initializing, None, Thread::Application, outbox)?;
+        self.requests.add(Request::new(Ask::InitProducerId { expected: None }, Some(Waiter::Transition)));
+        self.transition = Some(Awaited::new("InitProducerId", "initTransactions", ClientState::Initializing));
         Ok(())
     }
 
     /// Nothing is sent.
-    fn begin_transaction(&mut self, outbox: &mut Outbox) -> Result<(), KafkaError> {
-        let identity = self.identity();
-        let Some(own) = &mut self.transactions else { return Ok(()) };
-        own.check_pending("beginTransaction")?;
-        own.check_error(identity)?;
-        own.transition(ClientState::InTransaction, None, Thread::Application, outbox)
+    fn begin_transaction(&mut self, identity: Option<ProducerIdentity>, outbox: &mut Outbox) -> Result<(), KafkaError> {
+        self.check_pending("beginTransaction")?;
+        self.check_error(identity)?;
+        self.transition(ClientState::InTransaction, None, Thread::Application, outbox)
     }
 
-    fn send_offsets(&mut self, offsets: OffsetsToSend) -> Result<(), KafkaError> {
-        let identity = self.identity();
-        let Some(own) = &mut self.transactions else { return Ok(()) };
-        own.check_pending("sendOffsetsToTransaction")?;
-        own.check_error(identity)?;
-        if own.state != ClientState::InTransaction {
-            let state = own.state.name();
+    fn send_offsets(&mut self, offsets: OffsetsToSend, identity: Option<ProducerIdentity>) -> Result<(), KafkaError> {
+        self.check_pending("sendOffsetsToTransaction")?;
+        self.check_error(identity)?;
+        if self.state != ClientState::InTransaction {
+            let state = self.state.name();
             let text = format!("Cannot send offsets if a transaction is not in progress (currentState= {state})");
             return Err(illegal_state(text));
         }
         let identity = identity.unwrap_or(NO_IDENTITY);
-        let (operation, ask) = if own.is_v2 {
-            own.is_started = true;
+        let (operation, ask) = if self.is_v2 {
+            self.is_started = true;
             ("TxnOffsetCommitHandler", Ask::CommitOffsets { offsets, identity })
         } else {
             ("AddOffsetsToTxn", Ask::AddOffsets { offsets, identity })
         };
-        own.requests.add(Request::new(ask, Some(Waiter::Offsets)));
-        own.offsets = Some(Awaited::new(operation, "sendOffsetsToTransaction", ClientState::InTransaction));
+        self.requests.add(Request::new(ask, Some(Waiter::Offsets)));
+        self.offsets = Some(Awaited::new(operation, "sendOffsetsToTransaction", ClientState::InTransaction));
         Ok(())
     }
 
     /// `beginCommit` and `beginAbort`.
-    pub(in crate::producer) fn begin_end(&mut self, end: MarkerKind, outbox: &mut Outbox) -> Result<(), KafkaError> {
-        let identity = self.identity();
-        let Some(own) = &mut self.transactions else { return Ok(()) };
+    pub(crate) fn begin_end(
+        &mut self,
+        end: MarkerKind,
+        identity: Option<ProducerIdentity>,
+        version: u16,
+        outbox: &mut Outbox,
+    ) -> Result<(), KafkaError> {
         let (state, method) = match end {
             MarkerKind::Commit => (ClientState::CommittingTransaction, "commitTransaction"),
             MarkerKind::Abort => (ClientState::AbortingTransaction, "abortTransaction"),
         };
-        if own.is_repeated(state, method)? {
+        if self.is_repeated(state, method)? {
             return Ok(());
         }
-        if end == MarkerKind::Commit || own.state != ClientState::AbortableError {
-            own.check_error(identity)?;
+        if end == MarkerKind::Commit || self.state != ClientState::AbortableError {
+            self.check_error(identity)?;
         }
-        own.transition(state, None, Thread::Application, outbox)?;
+        self.transition(state, None, Thread::Application, outbox)?;
         if end == MarkerKind::Abort {
-            own.new_partitions.clear();
+            self.new_partitions.clear();
         }
         let named = identity.unwrap_or(NO_IDENTITY);
-        own.add_new_partitions(named);
-        let ask = Ask::EndTxn { end, identity: named, is_v2: own.is_v2 };
-        own.learn_version(self.transaction_version, false);
-        let waiter = (!own.needs_bump).then_some(Waiter::Transition);
-        own.requests.add(Request::new(ask, waiter));
+        self.add_new_partitions(named);
+        let ask = Ask::EndTxn { end, identity: named, is_v2: self.is_v2 };
+        self.learn_version(version, false);
+        let waiter = (!self.needs_bump).then_some(Waiter::Transition);
+        self.requests.add(Request::new(ask, waiter));
         let mut operation = match end {
             MarkerKind::Commit => "EndTxn(true)",
             MarkerKind::Abort => "EndTxn(false)",
         };
-        if own.needs_bump {
+        if self.needs_bump {
             let ask = Ask::InitProducerId { expected: identity };
-            own.requests.add(Request::new(ask, Some(Waiter::Transition)));
+            self.requests.add(Request::new(ask, Some(Waiter::Transition)));
             operation = "InitProducerId";
         }
-        own.transition = Some(Awaited::new(operation, method, state));
+        self.transition = Some(Awaited::new(operation, method, state));
         Ok(())
     }
-}
 
-impl Transactions {
     /// `handleCachedTransactionRequestResult`: whether the same call is made again after it has timed out.
     /// Then it waits for the result that is on its way.
     fn is_repeated(&mut self, state: ClientState, method: &str) -> Result<bool, KafkaError> {

@@ -7,18 +7,18 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use protocol::event::Api;
-use protocol::ids::{Name, NodeId, Target, TopicPartition};
+use protocol::ids::{Name, Target, TopicPartition};
 use protocol::message::{
     AddOffsetsToTxn, AddPartitionsToTxn, CoordinatorKind, EndTxn, FindCoordinator, InitProducerId, Payload,
     ProducerIdentity, TxnOffsetCommit,
 };
 use protocol::time::{Duration, Time};
 use protocol::transaction::{ClientState, MarkerKind};
-use runtime::outbox::{Outbox, OutgoingMessage};
+use runtime::outbox::Outbox;
 
 use super::Transactions;
-use crate::producer::Producer;
 use crate::producer::calls::OffsetsToSend;
+use crate::producer::network_client::NetworkClient;
 
 /// `ADD_PARTITIONS_RETRY_BACKOFF_MS`: before the first partition of a transaction is added once more, while
 /// the one before is being completed.
@@ -92,6 +92,16 @@ pub(super) struct Requests {
     pub sent: Option<Sent>,
     pub transaction_coordinator: Option<u32>,
     pub group_coordinator: Option<u32>,
+}
+
+/// The result of [`Transactions::poll_requests`].
+pub(crate) enum Polled {
+    /// There is no request to send, so the sender may send batches.
+    Idle,
+    /// The sender must wait for a response, a backoff or a connection.
+    Blocked,
+    /// A request was sent, or queued behind a coordinator lookup.
+    Dispatched,
 }
 
 impl Request {
@@ -219,125 +229,111 @@ impl Transactions {
             awaited.outcome = Some(result);
         }
     }
-}
 
-impl Producer {
-    /// When there is something to do for the transaction.
-    pub(in crate::producer) fn transactions_due(&self) -> Option<Time> {
-        let own = self.transactions.as_ref()?;
-        if own.requests.is_empty() {
+    /// When a retry, a request timeout or the next connection attempt is due.
+    pub fn next_due(&self, client: &NetworkClient, now: Time) -> Option<Time> {
+        if self.requests.is_empty() {
             return None;
         }
-        own.requests.due().or_else(|| self.connections.next_attempt(self.ran_at))
+        self.requests.due().or_else(|| client.connections.next_attempt(now))
     }
 
-    /// The broker whose answer about the transaction does not come.
-    pub(in crate::producer) fn late_coordinator(&self, now: Time) -> Option<u32> {
-        let sent = self.transactions.as_ref()?.requests.sent.as_ref()?;
+    /// The broker whose request has timed out.
+    pub fn timed_out_broker(&self, now: Time) -> Option<u32> {
+        let sent = self.requests.sent.as_ref()?;
         (sent.deadline <= now).then_some(sent.broker)
     }
 
-    /// Sends what comes next. Tells whether the sender is busy with it: then no batch leaves.
-    pub(in crate::producer) fn drive_transactions(&mut self, outbox: &mut Outbox) -> bool {
-        self.settle_sequences(outbox);
-        loop {
-            if self.abort_what_cannot_go(outbox) {
-                return true;
-            }
-            let has_incomplete_batches = self.has_incomplete_batches();
-            let identity = self.identity();
-            let Some(own) = &mut self.transactions else { return false };
-            if own.requests.sent.is_some() {
-                return true;
-            }
-            let request = match own.requests.asleep.take() {
-                Some((until, request)) if until > outbox.now() => {
-                    own.requests.asleep = Some((until, request));
-                    return true;
-                }
-                Some((_, request)) => request,
-                None => {
-                    if let Some(identity) = identity {
-                        own.add_new_partitions(identity);
-                    }
-                    match own.next_request(has_incomplete_batches, outbox) {
-                        Some(request) if request.is_retry => {
-                            self.sleep(request, outbox);
-                            return true;
-                        }
-                        Some(request) => request,
-                        None => return false,
-                    }
-                }
-            };
-            if !self.dispatch(request, outbox) {
-                return true;
-            }
+    /// Takes the next request from the queue and dispatches it.
+    pub(crate) fn poll_requests(
+        &mut self,
+        identity: Option<ProducerIdentity>,
+        has_incomplete_batches: bool,
+        client: &mut NetworkClient,
+        outbox: &mut Outbox,
+    ) -> Polled {
+        if self.is_fatal() {
+            self.requests.abandon();
+            return Polled::Blocked;
         }
+        if self.requests.sent.is_some() {
+            return Polled::Blocked;
+        }
+        let request = match self.requests.asleep.take() {
+            Some((until, request)) if until > outbox.now() => {
+                self.requests.asleep = Some((until, request));
+                return Polled::Blocked;
+            }
+            Some((_, request)) => request,
+            None => {
+                if let Some(identity) = identity {
+                    self.add_new_partitions(identity);
+                }
+                match self.next_request(has_incomplete_batches, outbox) {
+                    Some(request) if request.is_retry => {
+                        self.sleep(request, outbox);
+                        return Polled::Blocked;
+                    }
+                    Some(request) => request,
+                    None => return Polled::Idle,
+                }
+            }
+        };
+        if self.dispatch(request, client, outbox) { Polled::Dispatched } else { Polled::Blocked }
     }
 
     /// `time.sleep` before a request is sent again.
     fn sleep(&mut self, request: Request, outbox: &mut Outbox) {
         let backoff = self.plan.settings.retry_backoff().first();
         let pause = if request.is_hasty { backoff.min(FIRST_PARTITIONS_BACKOFF) } else { backoff };
-        if let Some(own) = &mut self.transactions {
-            own.requests.asleep = Some((outbox.now() + pause, request));
-        }
+        self.requests.asleep = Some((outbox.now() + pause, request));
     }
 
     /// Sends a request to its coordinator, or asks first who that is. False: no broker can be asked now.
     ///
     /// Simplified: a transactional request is sent as soon as its coordinator is found. Kafka's client first waits
     /// `retry.backoff.ms`, as it does before any retry.
-    fn dispatch(&mut self, request: Request, outbox: &mut Outbox) -> bool {
+    fn dispatch(&mut self, request: Request, client: &mut NetworkClient, outbox: &mut Outbox) -> bool {
         let now = outbox.now();
-        let Some(own) = &mut self.transactions else { return false };
-        let broker = match request.coordinator(&own.id) {
+        let broker = match request.coordinator(&self.id) {
             Some((kind, key)) => {
                 let known = match kind {
-                    CoordinatorKind::Transaction => own.requests.transaction_coordinator,
-                    CoordinatorKind::Group => own.requests.group_coordinator,
+                    CoordinatorKind::Transaction => self.requests.transaction_coordinator,
+                    CoordinatorKind::Group => self.requests.group_coordinator,
                 };
-                let Some(broker) = known.filter(|broker| self.connections.may_send(*broker, now)) else {
-                    own.requests.look_up(kind, key);
+                let Some(broker) = known.filter(|broker| client.connections.may_send(*broker, now)) else {
+                    self.requests.look_up(kind, key);
                     let is_retry = known.is_some();
-                    own.requests.add(Request { is_retry, ..request });
+                    self.requests.add(Request { is_retry, ..request });
                     return true;
                 };
-                own.has_met_coordinator |= kind == CoordinatorKind::Transaction;
+                self.has_met_coordinator |= kind == CoordinatorKind::Transaction;
                 broker
             }
-            None => match self.connections.choose(now) {
+            None => match client.connections.choose(now) {
                 Some(broker) => broker,
                 None => {
-                    own.requests.add(request);
+                    self.requests.add(request);
                     return false;
                 }
             },
         };
-        let (api, payload) = self.payload(&request.ask);
-        let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
-        let id = outbox.send(OutgoingMessage::request(api, self.node(), to, target, payload, true));
-        self.connections.sent(broker);
-        let deadline = now + self.plan.settings.answer_timeout;
-        if let Some(own) = &mut self.transactions {
-            own.requests.sent = Some(Sent { id, broker, deadline, request: Request { is_retry: false, ..request } });
-        }
+        let (api, payload) = self.payload(&request.ask, client.target());
+        let id = client.send(broker, api, payload, Vec::new(), outbox);
+        let deadline = client.request_deadline(now);
+        self.requests.sent = Some(Sent { id, broker, deadline, request: Request { is_retry: false, ..request } });
         true
     }
 
-    fn payload(&self, ask: &Ask) -> (Api, Payload) {
-        let sender = Target::Producer(self.number);
-        let id = self.transactions.as_ref().map(|own| Rc::clone(&own.id)).unwrap_or_default();
-        let is_v2 = self.transactions.as_ref().is_some_and(|own| own.is_v2);
-        let transactional_id = Rc::clone(&id);
+    fn payload(&self, ask: &Ask, sender: Target) -> (Api, Payload) {
+        let (transactional_id, is_v2) = (Rc::clone(&self.id), self.is_v2);
         match ask.clone() {
             Ask::FindCoordinator { kind, key } => {
                 (Api::FindCoordinator, Payload::FindCoordinator(FindCoordinator { kind, key, sender }))
             }
             Ask::InitProducerId { expected } => {
                 let asked = InitProducerId {
-                    transactional_id: Some(id),
+                    transactional_id: Some(transactional_id),
                     timeout: self.plan.settings.transaction_timeout,
                     expected,
                     keep_prepared: false,

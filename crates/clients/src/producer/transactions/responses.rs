@@ -13,13 +13,19 @@ use protocol::transaction::ClientState;
 use runtime::outbox::Outbox;
 
 use super::requests::{Ask, Request};
-use super::{Thread, kafka};
+use super::{Thread, Transactions, kafka};
 use crate::producer::accumulator::Key;
-use crate::producer::{Producer, failures};
+use crate::producer::failures;
+use crate::producer::idempotence::Idempotence;
 
-impl Producer {
-    /// A coordinator, or a broker that was asked for one, has answered.
-    pub fn transaction_response(&mut self, answer: &Payload, outbox: &mut Outbox) {
+impl Transactions {
+    /// Returns the broker that responded, or `None` if the response is stale.
+    pub(crate) fn handle_response(
+        &mut self,
+        answer: &Payload,
+        idempotence: &mut Idempotence,
+        outbox: &mut Outbox,
+    ) -> Option<u32> {
         let request = match answer {
             Payload::FindCoordinatorResponse { request, .. }
             | Payload::InitProducerIdResponse { request, .. }
@@ -27,45 +33,43 @@ impl Producer {
             | Payload::AddOffsetsToTxnResponse { request, .. }
             | Payload::EndTxnResponse { request, .. }
             | Payload::TxnOffsetCommitResponse { request, .. } => *request,
-            _ => return,
+            _ => return None,
         };
-        let Some(own) = &mut self.transactions else { return };
-        let Some(sent) = own.requests.sent.take_if(|sent| sent.id == request) else { return };
-        self.connections.answered(sent.broker);
+        let sent = self.requests.sent.take_if(|sent| sent.id == request)?;
         let request = sent.request;
         match answer {
             Payload::FindCoordinatorResponse { result, .. } => self.coordinator_found(request, result, outbox),
-            Payload::InitProducerIdResponse { result, .. } => self.identity_came(request, result, outbox),
-            Payload::AddPartitionsToTxnResponse { results, .. } => self.partitions_added(request, results, outbox),
+            Payload::InitProducerIdResponse { result, .. } => self.identity_came(request, result, idempotence, outbox),
+            Payload::AddPartitionsToTxnResponse { results, .. } => {
+                self.partitions_added(request, results, idempotence, outbox)
+            }
             Payload::AddOffsetsToTxnResponse { result, .. } => self.offsets_added(request, result, outbox),
-            Payload::EndTxnResponse { result, .. } => self.transaction_ended(request, result, outbox),
+            Payload::EndTxnResponse { result, .. } => self.transaction_ended(request, result, idempotence, outbox),
             Payload::TxnOffsetCommitResponse { results, .. } => self.offsets_committed(request, results, outbox),
             _ => unreachable!("the response belongs to no transactional request"),
         }
-        self.run(outbox);
+        Some(sent.broker)
     }
 
     /// The request of the transaction that was on its way to a broker will not be answered.
-    pub(in crate::producer) fn transaction_request_lost(&mut self, broker: u32) {
-        let Some(own) = &mut self.transactions else { return };
-        let Some(sent) = own.requests.sent.take_if(|sent| sent.broker == broker) else { return };
-        if let Some((kind, key)) = sent.request.coordinator(&own.id) {
-            own.requests.look_up(kind, key);
+    pub(crate) fn disconnected(&mut self, broker: u32) {
+        let Some(sent) = self.requests.sent.take_if(|sent| sent.broker == broker) else { return };
+        if let Some((kind, key)) = sent.request.coordinator(&self.id) {
+            self.requests.look_up(kind, key);
         }
-        own.requests.again(sent.request);
+        self.requests.again(sent.request);
     }
 
     fn coordinator_found(&mut self, request: Request, result: &Result<u32, KafkaError>, outbox: &mut Outbox) {
         let Ask::FindCoordinator { kind, key } = &request.ask else { return };
-        let Some(own) = &mut self.transactions else { return };
         match result {
             Ok(broker) => match kind {
-                CoordinatorKind::Transaction => own.requests.transaction_coordinator = Some(*broker),
-                CoordinatorKind::Group => own.requests.group_coordinator = Some(*broker),
+                CoordinatorKind::Transaction => self.requests.transaction_coordinator = Some(*broker),
+                CoordinatorKind::Group => self.requests.group_coordinator = Some(*broker),
             },
-            Err(error) if failures::is_retriable(error) => own.requests.again(request),
+            Err(error) if failures::is_retriable(error) => self.requests.again(request),
             Err(error) => match error.error.as_str() {
-                "TRANSACTIONAL_ID_AUTHORIZATION_FAILED" => own.fatal(error.clone(), outbox),
+                "TRANSACTIONAL_ID_AUTHORIZATION_FAILED" => self.fatal(error.clone(), outbox),
                 "GROUP_AUTHORIZATION_FAILED" | "TRANSACTION_ABORTABLE" => {
                     self.fail_abortable(&request, error.clone(), outbox);
                 }
@@ -78,23 +82,28 @@ impl Producer {
                         "Could not find a coordinator with type {kind} with key {key} due to unexpected error: {}",
                         error.message
                     );
-                    own.fatal(kafka(text), outbox);
+                    self.fatal(kafka(text), outbox);
                 }
             },
         }
     }
 
-    fn identity_came(&mut self, request: Request, result: &Result<ProducerIdentity, KafkaError>, outbox: &mut Outbox) {
+    fn identity_came(
+        &mut self,
+        request: Request,
+        result: &Result<ProducerIdentity, KafkaError>,
+        idempotence: &mut Idempotence,
+        outbox: &mut Outbox,
+    ) {
         let Ask::InitProducerId { expected } = request.ask else { return };
         let error = match result {
             Ok(identity) => {
-                self.take_identity(Some(*identity), outbox);
-                let Some(own) = &mut self.transactions else { return };
+                idempotence.take_identity(Some(*identity), outbox);
                 // If the state has no way to READY, the producer has ended and the call with it.
-                let result = own.transition(ClientState::Ready, None, Thread::Sender, outbox);
-                own.settle(request.waiter, result);
-                if let Some(sequences) = self.idempotence.as_mut().filter(|_| expected.is_some()) {
-                    sequences.begin_again();
+                let result = self.transition(ClientState::Ready, None, Thread::Sender, outbox);
+                self.settle(request.waiter, result);
+                if expected.is_some() {
+                    idempotence.begin_again();
                 }
                 return;
             }
@@ -111,20 +120,24 @@ impl Producer {
     /// `shouldHandleAuthorizationError`: the application may call `initTransactions` again.
     fn not_authorized(&mut self, request: &Request, error: &KafkaError, outbox: &mut Outbox) {
         self.fail_abortable(request, error.clone(), outbox);
-        let Some(own) = &mut self.transactions else { return };
-        own.requests.abandon();
+        self.requests.abandon();
         // From ABORTABLE_ERROR there is a way to UNINITIALIZED.
-        own.transition(ClientState::Uninitialized, None, Thread::Sender, outbox).ok();
-        own.settle(request.waiter, Err(error.clone()));
+        self.transition(ClientState::Uninitialized, None, Thread::Sender, outbox).ok();
+        self.settle(request.waiter, Err(error.clone()));
     }
 
-    fn partitions_added(&mut self, request: Request, results: &PartitionResults, outbox: &mut Outbox) {
-        let Some(own) = &mut self.transactions else { return };
+    fn partitions_added(
+        &mut self,
+        request: Request,
+        results: &PartitionResults,
+        idempotence: &mut Idempotence,
+        outbox: &mut Outbox,
+    ) {
         let errors: Vec<_> = results.iter().filter_map(|(at, result)| Some((at, result.as_ref().err()?))).collect();
         let named = |names: &[&str]| {
             errors.iter().map(|(_, error)| *error).find(|error| names.contains(&error.error.as_str())).cloned()
         };
-        let is_first = self.idempotence.as_ref().is_some_and(|own| own.has_nothing_taking_part());
+        let is_first = idempotence.has_nothing_taking_part();
         if let Some((_, error)) = errors.first()
             && !["TOPIC_AUTHORIZATION_FAILED", "OPERATION_NOT_ATTEMPTED"].contains(&error.error.as_str())
             && is_named(error)
@@ -135,7 +148,7 @@ impl Producer {
             return self.refused(Request { is_hasty, ..request }, &error, "", outbox);
         }
         let keys: BTreeSet<Key> = order::set(results.iter().map(|(at, _)| (Rc::clone(&at.topic), at.partition)));
-        own.pending_partitions.retain(|key| !keys.contains(key));
+        self.pending_partitions.retain(|key| !keys.contains(key));
         if let Some(error) = named(&["TOPIC_AUTHORIZATION_FAILED"]) {
             return self.fail_abortable(&request, error, outbox);
         }
@@ -148,19 +161,18 @@ impl Producer {
             let text = format!("Could not add partitions to transaction due to errors: {{{}}}", list.join(", "));
             return self.fail_abortable(&request, kafka(text), outbox);
         }
-        own.is_started = true;
-        if let Some(taking_part) = self.idempotence.as_mut().and_then(|own| own.taking_part.as_mut()) {
+        self.is_started = true;
+        if let Some(taking_part) = &mut idempotence.taking_part {
             taking_part.extend(keys);
         }
     }
 
     fn offsets_added(&mut self, request: Request, result: &Result<(), KafkaError>, outbox: &mut Outbox) {
-        let Some(own) = &mut self.transactions else { return };
         match result {
             Ok(()) => {
                 let Ask::AddOffsets { offsets, identity } = request.ask else { return };
-                own.is_started = true;
-                own.requests.add(Request::new(Ask::CommitOffsets { offsets, identity }, request.waiter));
+                self.is_started = true;
+                self.requests.add(Request::new(Ask::CommitOffsets { offsets, identity }, request.waiter));
             }
             Err(error) if error.error == "GROUP_AUTHORIZATION_FAILED" => {
                 self.fail_abortable(&request, error.clone(), outbox);
@@ -173,20 +185,20 @@ impl Producer {
         &mut self,
         request: Request,
         result: &Result<ProducerIdentity, KafkaError>,
+        idempotence: &mut Idempotence,
         outbox: &mut Outbox,
     ) {
         match result {
             Ok(identity) => {
                 if matches!(request.ask, Ask::EndTxn { is_v2: true, .. }) {
-                    self.take_identity(Some(*identity), outbox);
-                    if let Some(sequences) = &mut self.idempotence {
-                        sequences.begin_again();
-                    }
+                    idempotence.take_identity(Some(*identity), outbox);
+                    idempotence.begin_again();
                 }
-                self.forget_partitions();
-                let Some(own) = &mut self.transactions else { return };
-                own.complete(outbox);
-                own.settle(request.waiter, Ok(()));
+                if let Some(taking_part) = &mut idempotence.taking_part {
+                    taking_part.clear();
+                }
+                self.complete(outbox);
+                self.settle(request.waiter, Ok(()));
             }
             Err(error) => self.refused(request, error, "Unhandled error in EndTxnResponse: ", outbox),
         }
@@ -194,7 +206,6 @@ impl Producer {
 
     fn offsets_committed(&mut self, request: Request, results: &PartitionResults, outbox: &mut Outbox) {
         let Request { ask: Ask::CommitOffsets { mut offsets, identity }, waiter, .. } = request.clone() else { return };
-        let Some(own) = &mut self.transactions else { return };
         let mut looks_up = false;
         for (partition, result) in results {
             let Err(error) = result else {
@@ -225,25 +236,24 @@ impl Producer {
             }
         }
         if looks_up {
-            own.requests.look_up(CoordinatorKind::Group, Rc::clone(&offsets.group));
+            self.requests.look_up(CoordinatorKind::Group, Rc::clone(&offsets.group));
         }
         if offsets.offsets.is_empty() {
-            own.settle(waiter, Ok(()));
+            self.settle(waiter, Ok(()));
         } else {
-            own.requests.again(Request { ask: Ask::CommitOffsets { offsets, identity }, ..request });
+            self.requests.again(Request { ask: Ask::CommitOffsets { offsets, identity }, ..request });
         }
     }
 
     /// What the handlers of the transaction coordinator's answers have in common.
     fn refused(&mut self, request: Request, error: &KafkaError, unexpected: &str, outbox: &mut Outbox) {
-        let Some(own) = &mut self.transactions else { return };
         match error.error.as_str() {
             "NOT_COORDINATOR" | "COORDINATOR_NOT_AVAILABLE" => {
-                let id = Rc::clone(&own.id);
-                own.requests.look_up(CoordinatorKind::Transaction, id);
-                own.requests.again(request);
+                let id = Rc::clone(&self.id);
+                self.requests.look_up(CoordinatorKind::Transaction, id);
+                self.requests.again(request);
             }
-            _ if failures::is_retriable(error) => own.requests.again(request),
+            _ if failures::is_retriable(error) => self.requests.again(request),
             "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED" => self.fail_fatal(&request, fenced(), outbox),
             "TRANSACTION_ABORTABLE" => self.fail_abortable(&request, error.clone(), outbox),
             // An identity is asked for before there is a transaction whose state could be wrong.
@@ -253,7 +263,7 @@ impl Producer {
                 self.fail_fatal(&request, error.clone(), outbox);
             }
             "UNKNOWN_PRODUCER_ID" if !matches!(request.ask, Ask::InitProducerId { .. }) => {
-                own.needs_bump |= own.bumps_by_itself();
+                self.needs_bump |= self.bumps_by_itself();
                 self.fail_abortable(&request, error.clone(), outbox);
             }
             _ => self.fail_fatal(&request, kafka(format!("{unexpected}{}", error.message)), outbox),
@@ -262,21 +272,19 @@ impl Producer {
 
     /// `abortableError` of a handler. An abort that is refused as abortable would go round in circles.
     fn fail_abortable(&mut self, request: &Request, error: KafkaError, outbox: &mut Outbox) {
-        let Some(own) = &mut self.transactions else { return };
-        let aborts = own.state == ClientState::AbortingTransaction;
+        let aborts = self.state == ClientState::AbortingTransaction;
         if aborts && error.exception == "TransactionAbortableException" {
             return self.fail_fatal(request, kafka("Failed to abort transaction").caused_by(error), outbox);
         }
-        own.settle(request.waiter, Err(error.clone()));
+        self.settle(request.waiter, Err(error.clone()));
         // The sender's own change of state: if there is no way to it, the producer has ended.
-        own.abortable(error, Thread::Sender, outbox).ok();
+        self.abortable(error, Thread::Sender, outbox).ok();
     }
 
     /// `fatalError` of a handler.
     fn fail_fatal(&mut self, request: &Request, error: KafkaError, outbox: &mut Outbox) {
-        let Some(own) = &mut self.transactions else { return };
-        own.settle(request.waiter, Err(error.clone()));
-        own.fatal(error, outbox);
+        self.settle(request.waiter, Err(error.clone()));
+        self.fatal(error, outbox);
     }
 }
 

@@ -147,7 +147,7 @@ fn with_causes(error: &KafkaError) -> String {
 }
 
 fn state(harness: &Harness<Producer>) -> ClientState {
-    harness.client.transactions.as_ref().unwrap().state
+    harness.client.sender.manager.transactions.as_ref().unwrap().state
 }
 
 /// A producer after `initTransactions` and `beginTransaction`, and a cluster that heard the first.
@@ -187,7 +187,7 @@ fn in_version_2_leaders_add_partitions_and_every_end_raises_the_epoch() {
 #[test]
 fn in_version_1_the_client_adds_partitions_first_and_keeps_its_epoch() {
     let mut harness = producer(&[]);
-    harness.client.transaction_version = 1;
+    harness.client.sender.manager.version = 1;
     let mut cluster = Cluster::new(false);
     call(&mut harness, 0, Calling::InitTransactions);
     harness.run(10, |asked| cluster.answer(&asked));
@@ -331,7 +331,7 @@ fn only_a_call_that_timed_out_may_be_made_again() {
 #[test]
 fn the_first_partition_is_added_again_after_20_ms() {
     let mut harness = producer(&[]);
-    harness.client.transaction_version = 0;
+    harness.client.sender.manager.version = 0;
     let mut cluster = Cluster::new(false);
     call(&mut harness, 0, Calling::InitTransactions);
     call(&mut harness, 1, Calling::BeginTransaction);
@@ -488,7 +488,7 @@ fn a_coordinator_that_is_lost_is_looked_up_again() {
 #[test]
 fn in_version_1_an_error_costs_an_epoch() {
     let mut harness = producer(&[]);
-    harness.client.transaction_version = 1;
+    harness.client.sender.manager.version = 1;
     let mut cluster = Cluster::new(false);
     call(&mut harness, 0, Calling::InitTransactions);
     call(&mut harness, 1, Calling::BeginTransaction);

@@ -73,7 +73,7 @@ fn what_was_still_to_be_asked_for_ends_with_a_fatal_error() {
     );
     call(&mut harness, 4, Calling::Close(Some(Duration::ZERO)));
     assert_eq!(told(&harness, 2), "fails KafkaException: Producer is closed forcefully.");
-    let error = harness.client.transactions.as_ref().unwrap().error.clone();
+    let error = harness.client.sender.manager.transactions.as_ref().unwrap().error.clone();
     assert_eq!(error.map(|error| error.message), Some("The producer closed forcefully".to_string()));
     assert_eq!(state(&harness), ClientState::FatalError);
 }

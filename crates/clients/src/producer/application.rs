@@ -1,0 +1,281 @@
+//! Routes the application's calls to the producer's parts, and runs the workload that makes calls.
+//!
+//! Follows the public methods of `KafkaProducer` of Kafka 4.3.1.
+
+use std::rc::Rc;
+
+use protocol::error::KafkaError;
+use protocol::event::EventKind;
+use protocol::snapshot::{ClientProcess, ProducerState};
+use protocol::time::Time;
+use protocol::transaction::{Call, WaitReason};
+use runtime::outbox::Outbox;
+
+use super::calls::{Calling, Progress, Wait};
+use super::plan::WorkloadPlan;
+use super::workload::SendOutcome;
+use super::workload::transactional::{Next, Recovery};
+use super::{Outgoing, Producer};
+
+impl Producer {
+    /// Makes a call, or queues it until the previous call has returned.
+    pub fn call(&mut self, calling: Calling, command: Option<u64>, outbox: &mut Outbox) {
+        if self.call_librdkafka(&calling, command, None, outbox) {
+            return;
+        }
+        self.sender.manager.is_in_command = command.is_some();
+        if self.is_free() {
+            self.make_calls(Some((calling, command)), outbox);
+        } else {
+            self.calls.push(calling, command);
+            self.make_calls(None, outbox);
+        }
+    }
+
+    /// The fast path for a `send` without a command, which nearly always returns immediately.
+    pub fn call_send(&mut self, outgoing: Outgoing, outbox: &mut Outbox) {
+        if self.librdkafka.is_some() || !self.is_free() {
+            return self.call(Calling::Send(outgoing), None, outbox);
+        }
+        self.sender.manager.is_in_command = false;
+        self.calls.begin(Call::Send, None, outbox.now());
+        self.send(outgoing, outbox);
+        match self.appender.poll_send() {
+            Progress::Returned(result) => {
+                self.calls.finish(result, &self.plan.name, &mut self.reporter.metrics, outbox)
+            }
+            Progress::Waits(wait) => self.calls.block(wait, &self.plan.name, outbox),
+        }
+        if !self.calls.is_busy() {
+            self.workload.unblock(outbox);
+        }
+    }
+
+    /// A call of the application; false if the library is another.
+    pub fn call_librdkafka(
+        &mut self,
+        calling: &Calling,
+        command: Option<u64>,
+        timeout_ms: Option<u32>,
+        outbox: &mut Outbox,
+    ) -> bool {
+        // A process that stands still makes its calls when it goes on.
+        if self.librdkafka.is_none() || self.process == ClientProcess::Frozen {
+            return false;
+        }
+        if matches!(calling, Calling::Close(_)) {
+            self.end_workload();
+        }
+        self.with_librdkafka(|own| own.obey(calling.clone(), command, timeout_ms, outbox)).is_some()
+    }
+
+    /// `purge()`; nothing for other libraries.
+    pub fn purge(&mut self, in_flight: bool, outbox: &mut Outbox) {
+        self.with_librdkafka(|own| own.purge_by_hand(in_flight, outbox));
+    }
+
+    /// `poll()`; nothing for other libraries.
+    pub fn poll(&mut self, outbox: &mut Outbox) {
+        self.with_librdkafka(|own| own.poll(outbox));
+    }
+
+    /// Whether the application polls by itself.
+    pub fn set_polling(&mut self, is_polling: bool, outbox: &mut Outbox) {
+        self.with_librdkafka(|own| own.set_polling(is_polling, outbox));
+    }
+
+    /// Whether it runs, and librdkafka's calls make sense.
+    pub fn is_polled(&self) -> bool {
+        self.librdkafka.is_some() && self.state != ProducerState::Closed
+    }
+
+    /// Whether a call of the application has not returned yet, in any library.
+    pub fn is_in_call(&self) -> bool {
+        self.calls.is_busy() || self.librdkafka.as_ref().is_some_and(|own| own.is_in_call())
+    }
+
+    /// What the application's own last call threw, in any library.
+    pub fn take_thrown(&mut self) -> Option<KafkaError> {
+        match &mut self.librdkafka {
+            Some(own) => own.thrown.take(),
+            None => self.calls.take_error(),
+        }
+    }
+
+    /// Whether only `close` helps, in any library.
+    pub fn has_fatal_error(&self) -> bool {
+        let is_fatal = self.sender.manager.transactions.as_ref().is_some_and(|own| own.is_fatal());
+        is_fatal || self.librdkafka.as_ref().is_some_and(|own| own.has_fatal_error())
+    }
+
+    /// Whether a call is made at once.
+    fn is_free(&self) -> bool {
+        !self.calls.is_busy() && self.process == ClientProcess::Running
+    }
+
+    /// Makes `first` and the queued calls until one blocks. Returns whether any call returned.
+    pub(super) fn make_calls(&mut self, mut first: Option<(Calling, Option<u64>)>, outbox: &mut Outbox) -> bool {
+        let mut has_returned = false;
+        while self.process == ClientProcess::Running {
+            let progress = match self.calls.current() {
+                Some(call) => self.poll_call(call, outbox),
+                None => {
+                    let next = first.take().or_else(|| self.calls.pop());
+                    let Some((calling, command)) = next else { break };
+                    self.calls.begin(calling.call(), command, outbox.now());
+                    self.begin_call(calling, outbox)
+                }
+            };
+            match progress {
+                Progress::Returned(result) => {
+                    self.calls.finish(result, &self.plan.name, &mut self.reporter.metrics, outbox);
+                    has_returned = true;
+                }
+                Progress::Waits(wait) => {
+                    self.calls.block(wait, &self.plan.name, outbox);
+                    break;
+                }
+            }
+        }
+        if !self.calls.is_busy() {
+            self.workload.unblock(outbox);
+        }
+        has_returned
+    }
+
+    fn begin_call(&mut self, calling: Calling, outbox: &mut Outbox) -> Progress {
+        let (call, now) = (calling.call(), outbox.now());
+        match calling {
+            Calling::Send(outgoing) => self.send(outgoing, outbox),
+            Calling::PartitionsFor(topic) => {
+                self.appender.begin_partitions_for(topic, &mut self.sender.client.metadata, now)
+            }
+            Calling::Flush => {}
+            Calling::Close(timeout) => {
+                self.workload.end();
+                if self.state == ProducerState::Ready {
+                    self.state = ProducerState::Closing;
+                    self.calls.close_deadline = timeout.map(|timeout| Time(now.0.saturating_add(timeout.0)));
+                }
+            }
+            transactional => {
+                self.reporter.wakes_sender = true;
+                let must_wait = self.sender.manager.begin_call(transactional, self.state, outbox);
+                if !matches!(must_wait, Ok(true)) {
+                    return Progress::Returned(must_wait.map(drop));
+                }
+                self.sender.drive_transactions(&mut self.accumulator, &mut self.reporter, outbox);
+            }
+        }
+        self.poll_call(call, outbox)
+    }
+
+    /// Checks whether the current call can return.
+    fn poll_call(&mut self, call: Call, outbox: &mut Outbox) -> Progress {
+        match call {
+            Call::Send => self.appender.poll_send(),
+            Call::PartitionsFor => self.appender.poll_partitions_for(&mut self.sender.client.metadata, outbox.now()),
+            Call::Flush if self.is_idle() => Progress::Returned(Ok(())),
+            Call::Flush => Progress::Waits(Wait { reason: WaitReason::Batches, deadline: None }),
+            Call::Close => self.poll_close(outbox),
+            transactional => {
+                let has_batches = self.sender.has_incomplete_batches(&self.accumulator);
+                self.sender.manager.poll_call(transactional, has_batches, outbox)
+            }
+        }
+    }
+
+    fn send(&mut self, outgoing: Outgoing, outbox: &mut Outbox) {
+        let (metadata, manager) = (&mut self.sender.client.metadata, &mut self.sender.manager);
+        if let Some(record) = self.appender.accept(outgoing, self.state, metadata, &mut self.reporter, outbox) {
+            self.appender.append(record, metadata, &mut self.accumulator, manager, &mut self.reporter, outbox);
+        }
+    }
+
+    /// `close` waits until every record has completed and the transaction has ended, or until its timeout. A batch that
+    /// fails at the timeout may still be in the log.
+    fn poll_close(&mut self, outbox: &mut Outbox) -> Progress {
+        if self.state != ProducerState::Closing {
+            return Progress::Returned(Ok(()));
+        }
+        let deadline = self.calls.close_deadline;
+        if deadline.is_some_and(|deadline| deadline <= outbox.now()) {
+            self.sender.force_close(&self.appender.take_waiting(), &mut self.accumulator, &mut self.reporter, outbox);
+        } else {
+            if !self.is_idle() {
+                return Progress::Waits(Wait { reason: WaitReason::Batches, deadline });
+            }
+            if !self.sender.close_transaction(&mut self.accumulator, &mut self.reporter, outbox) {
+                return Progress::Waits(Wait { reason: WaitReason::Coordinator, deadline });
+            }
+        }
+        self.state = ProducerState::Closed;
+        outbox.emit(EventKind::ProducerClosed { producer: Rc::clone(&self.plan.name) });
+        Progress::Returned(Ok(()))
+    }
+
+    /// Whether every record has been acknowledged or has failed.
+    fn is_idle(&self) -> bool {
+        self.appender.waiting_count() == 0 && !self.sender.has_incomplete_batches(&self.accumulator)
+    }
+
+    pub fn set_workload(&mut self, plan: Option<Rc<WorkloadPlan>>, outbox: &mut Outbox) {
+        self.workload.set(plan, self.number, &self.plan.name, outbox);
+    }
+
+    pub fn end_workload(&mut self) {
+        self.workload.end();
+    }
+
+    /// Makes the workload's calls that are due.
+    pub(super) fn run_workload(&mut self, outbox: &mut Outbox) {
+        if let Some(workload) = &mut self.workload.running
+            && let Some(per_transaction) = workload.plan().records_per_transaction
+        {
+            workload.begin_transactional_burst(outbox.now());
+            return self.run_transactional_workload(per_transaction, outbox);
+        }
+        let Some(mut workload) = self.workload.running.take() else { return };
+        let is_in_call = self.calls.is_busy();
+        let send = |record, outbox: &mut Outbox| {
+            self.call_send(record, outbox);
+            let is_queue_full = self.librdkafka.as_ref().is_some_and(|own| own.found_no_room());
+            SendOutcome { is_blocked: self.calls.is_busy(), is_queue_full }
+        };
+        workload.send_burst(is_in_call, send, outbox);
+        self.workload.running = Some(workload);
+    }
+
+    fn run_transactional_workload(&mut self, per_transaction: u32, outbox: &mut Outbox) {
+        while let Some(workload) = &mut self.workload.running {
+            if self.calls.is_busy() {
+                return workload.end_transactional_burst(true, outbox);
+            }
+            let transactions = self.sender.manager.transactions.as_deref();
+            if let Some(error) = self.calls.take_error() {
+                match transactions.map_or(Recovery::Stop, |it| workload.recover(&error, it, outbox.now())) {
+                    Recovery::Continue => {}
+                    Recovery::Recreate => self.recreate(outbox),
+                    Recovery::Stop => self.workload.end(),
+                }
+                continue;
+            }
+            match workload.next_call(per_transaction, transactions.map(|it| it.state), outbox) {
+                Next::Call(calling) => self.call(calling, None, outbox),
+                Next::Idle => return workload.end_transactional_burst(false, outbox),
+                Next::Backoff => return,
+            }
+        }
+    }
+
+    /// The application closes a producer that was fenced and builds a new one with the same settings.
+    /// Simplified: when a workload replaces a fenced producer, the new instance inherits the old one's metadata and
+    /// connections.
+    fn recreate(&mut self, outbox: &mut Outbox) {
+        let producer = Rc::clone(&self.plan.name);
+        outbox.emit(EventKind::ProducerClosed { producer: Rc::clone(&producer) });
+        self.sender.reset(&mut self.accumulator, outbox);
+        self.state = ProducerState::Ready;
+        outbox.emit(EventKind::ProducerStarted { producer, client: self.plan.client.id.into() });
+    }
+}

@@ -1,0 +1,97 @@
+//! The Produce requests that await a response (`InFlightRequests` and `Sender.inFlightBatches`).
+
+use std::collections::BTreeMap;
+
+use protocol::event::BatchView;
+use protocol::heap;
+use protocol::time::{Duration, Time};
+
+use super::accumulator::{Batch, Key};
+
+/// A batch in a request, with its partition and its contents when it was sent.
+pub type SentBatch = (Key, Batch, BatchView);
+
+/// A Produce request that waits for its answer.
+#[derive(Clone, Debug)]
+pub struct InFlight {
+    pub broker: u32,
+    pub batches: Vec<SentBatch>,
+    pub sent: Time,
+    pub deadline: Time,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct InFlightRequests {
+    by_id: BTreeMap<u64, InFlight>,
+}
+
+impl InFlightRequests {
+    pub fn insert(&mut self, id: u64, request: InFlight) {
+        self.by_id.insert(id, request);
+    }
+
+    pub fn remove(&mut self, id: u64) -> Option<InFlight> {
+        self.by_id.remove(&id)
+    }
+
+    pub fn contains(&self, id: u64) -> bool {
+        self.by_id.contains_key(&id)
+    }
+
+    pub fn count(&self) -> usize {
+        self.by_id.len()
+    }
+
+    /// The requests, oldest first.
+    pub fn values(&self) -> impl Iterator<Item = &InFlight> {
+        self.by_id.values()
+    }
+
+    /// The ids of the requests to a broker, oldest first.
+    pub fn sent_to(&self, broker: u32) -> impl Iterator<Item = u64> {
+        self.by_id.iter().filter(move |(_, request)| request.broker == broker).map(|(id, _)| *id)
+    }
+
+    pub fn batches(&self) -> impl Iterator<Item = &SentBatch> {
+        self.by_id.values().flat_map(|request| &request.batches)
+    }
+
+    pub fn batches_mut(&mut self) -> impl Iterator<Item = &mut SentBatch> {
+        self.by_id.values_mut().flat_map(|request| &mut request.batches)
+    }
+
+    /// Removes every request and returns the batches.
+    pub fn take_batches(&mut self) -> impl Iterator<Item = Batch> {
+        std::mem::take(&mut self.by_id).into_values().flat_map(|request| request.batches).map(|(_, batch, _)| batch)
+    }
+
+    /// Takes the records of the batches that are older than `timeout`. Each batch stays in its request, empty, and keeps
+    /// its buffer until the request completes (KAFKA-19012).
+    pub fn take_expired(&mut self, timeout: Duration, now: Time) -> Vec<(Key, Batch)> {
+        let mut expired = Vec::new();
+        for (key, batch, _) in self.batches_mut() {
+            if !batch.records.is_empty() && batch.created + timeout <= now {
+                let mut failed = batch.clone();
+                failed.memory = 0;
+                expired.push((key.clone(), failed));
+                batch.records = Vec::new();
+            }
+        }
+        expired
+    }
+
+    /// When each request times out, and when each batch becomes older than `timeout`.
+    pub fn deadlines(&self, timeout: Duration) -> impl Iterator<Item = Time> {
+        self.by_id.values().flat_map(move |request| {
+            let open = request.batches.iter().filter(|(_, batch, _)| !batch.records.is_empty());
+            open.map(move |(_, batch, _)| batch.created + timeout).chain([request.deadline])
+        })
+    }
+
+    /// The estimated heap bytes of a clone.
+    pub fn own_bytes(&self) -> u64 {
+        let batches: usize =
+            self.batches().map(|(_, batch, _)| size_of::<SentBatch>() + 32 + batch.records.len() * 8).sum();
+        (self.count() * 64 + batches) as u64 + heap::tree::<(u64, InFlight)>(self.count())
+    }
+}

@@ -1,0 +1,112 @@
+//! The producer's connections and metadata.
+//!
+//! Follows `NetworkClient` and `ProducerMetadata` of Kafka 4.3.1.
+
+use std::rc::Rc;
+
+use config::definitions::Dialect;
+use protocol::event::{Api, BatchView, EventKind, MessageView};
+use protocol::ids::{NodeId, Target};
+use protocol::message::{ClusterImage, Payload};
+use protocol::time::Time;
+use runtime::outbox::{Outbox, OutgoingMessage};
+use runtime::rng::Stream;
+
+use super::plan::ProducerPlan;
+use crate::Bootstrap;
+use crate::connections::Connections;
+use crate::metadata::Metadata;
+
+#[derive(Clone, Debug)]
+pub struct NetworkClient {
+    plan: Rc<ProducerPlan>,
+    number: u32,
+    pub metadata: Metadata,
+    pub(super) connections: Connections,
+    /// Messages with a smaller id were sent on a connection that has since closed.
+    connected_since: u64,
+    /// An injected fault: the connection closes after the next Produce request.
+    breaks_next: bool,
+}
+
+impl NetworkClient {
+    pub fn new(number: u32, plan: &Rc<ProducerPlan>, bootstrap: &Bootstrap, seed: u64) -> NetworkClient {
+        let settings = &plan.settings;
+        let backoff = settings.reconnect_backoff();
+        let mut metadata = Metadata::new(
+            settings.metadata_age_max,
+            plan.metadata_age,
+            settings.metadata_idle_max,
+            settings.retry_backoff(),
+        );
+        metadata.has_partial_updates = plan.dialect == Dialect::Java;
+
+        let connections = Connections::new(bootstrap, backoff, Stream::new(seed, "reconnect", &plan.name));
+        NetworkClient { plan: Rc::clone(plan), number, metadata, connections, connected_since: 0, breaks_next: false }
+    }
+
+    pub fn node(&self) -> NodeId {
+        NodeId::Producer { name: Rc::clone(&self.plan.name) }
+    }
+
+    pub fn target(&self) -> Target {
+        Target::Producer(self.number)
+    }
+
+    /// Sends a request and returns its id. Only a Produce request has `batches`.
+    pub fn send(
+        &mut self,
+        broker: u32,
+        api: Api,
+        payload: Payload,
+        batches: Vec<BatchView>,
+        outbox: &mut Outbox,
+    ) -> u64 {
+        let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
+        let request = OutgoingMessage::request(api, self.node(), to, target, payload, true);
+        let id = outbox.send(OutgoingMessage { batches, ..request });
+        self.connections.sent(broker);
+        if api == Api::Produce && std::mem::take(&mut self.breaks_next) {
+            self.connected_since = id + 1;
+        }
+        id
+    }
+
+    /// When a request that is sent now times out.
+    pub fn request_deadline(&self, now: Time) -> Time {
+        now + self.plan.settings.answer_timeout
+    }
+
+    pub fn break_after_next_produce(&mut self) {
+        self.breaks_next = true;
+    }
+
+    /// Marks every message sent so far as lost.
+    pub fn drop_sent_messages(&mut self, outbox: &mut Outbox) {
+        self.connected_since = outbox.next_message_id();
+    }
+
+    pub fn has_lost(&self, message: &MessageView) -> bool {
+        message.id < self.connected_since
+    }
+
+    /// Asks for metadata if a refresh is due and a broker can be asked.
+    pub fn refresh_metadata(&mut self, outbox: &mut Outbox) {
+        let Some((_, reason)) = self.metadata.due().filter(|(at, _)| *at <= outbox.now()) else { return };
+        let Some(broker) = self.connections.choose(outbox.now()) else { return };
+        let creates = self.metadata.to_request(outbox.now());
+        let payload = Payload::Metadata { creates, sender: self.target() };
+        let id = self.send(broker, Api::Metadata, payload, Vec::new(), outbox);
+        self.metadata.sent(id, reason, broker, outbox.now(), self.plan.settings.answer_timeout);
+    }
+
+    /// Returns false if the response is stale.
+    pub fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) -> bool {
+        let Some((broker, reason)) = self.metadata.update(request, image, outbox.now()) else { return false };
+        self.connections.answered(broker);
+        let topics =
+            self.metadata.topics.iter().map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32)).collect();
+        outbox.emit_cause(EventKind::MetadataRefreshed { client: self.node(), reason, topics });
+        true
+    }
+}

@@ -1,0 +1,58 @@
+//! A record that the application passes to `send` (`ProducerRecord`).
+
+use std::rc::Rc;
+
+use protocol::ids::Name;
+use protocol::record::{Record, RecordId};
+use protocol::time::Time;
+
+/// A record that the application wants to send.
+#[derive(Clone, Debug)]
+pub struct Outgoing {
+    pub topic: Name,
+    pub key: Option<(Rc<[u8]>, Name)>,
+    /// Java classes of key and value, where a serializer may look at them.
+    pub classes: [Option<&'static str>; 2],
+    pub value: Option<Name>,
+    pub value_size: u32,
+    pub partition: Option<i32>,
+    /// An explicit timestamp, in milliseconds.
+    pub timestamp: Option<i64>,
+    pub headers: Option<Rc<[(Name, Name)]>>,
+    pub command: Option<u64>,
+}
+
+impl Outgoing {
+    /// A record that was read, as a copier sends it on: the producer chooses the partition again.
+    pub fn copy(record: &Record, topic: Name) -> Outgoing {
+        Outgoing {
+            topic,
+            key: record.key.clone().zip(record.key_text.clone()),
+            classes: [None, None],
+            value: record.value.clone(),
+            value_size: record.value_size,
+            partition: None,
+            timestamp: None,
+            headers: record.headers.clone(),
+            command: None,
+        }
+    }
+
+    /// The record that this becomes when `send` is called.
+    pub fn into_record(self, id: RecordId, producer: &Name, now: Time) -> Rc<Record> {
+        let (key, key_text) = self.key.unzip();
+        Rc::new(Record {
+            id,
+            producer: Rc::clone(producer),
+            key,
+            key_text,
+            value: self.value,
+            value_size: self.value_size,
+            timestamp: now,
+            create_time: self.timestamp.unwrap_or(now.millis() as i64),
+            headers: self.headers,
+            command: self.command,
+            internal: None,
+        })
+    }
+}

@@ -1,0 +1,95 @@
+//! Reports the result of each `send` to the application: futures, exceptions, events, counters and metrics.
+
+use std::rc::Rc;
+
+use protocol::command::RecordMetadata;
+use protocol::error::KafkaError;
+use protocol::event::{BatchView, EventKind};
+use protocol::message::AppendError;
+use protocol::record::Record;
+use runtime::outbox::Outbox;
+
+use super::accumulator::Batch;
+use super::failures;
+use super::metrics::Metrics;
+use super::plan::ProducerPlan;
+
+#[derive(Clone, Debug)]
+pub struct Reporter {
+    plan: Rc<ProducerPlan>,
+    pub sent_count: u64,
+    pub acknowledged_count: u64,
+    pub failed_count: u64,
+    pub(super) metrics: Metrics,
+    /// Set when a failure, a new or full batch, or a transactional call gives the sender work (`Sender.wakeup`).
+    pub(super) wakes_sender: bool,
+}
+
+impl Reporter {
+    pub fn new(plan: &Rc<ProducerPlan>) -> Reporter {
+        Reporter {
+            plan: Rc::clone(plan),
+            sent_count: 0,
+            acknowledged_count: 0,
+            failed_count: 0,
+            metrics: Metrics::default(),
+            wakes_sender: false,
+        }
+    }
+
+    /// Tells that a batch is written.
+    pub fn acknowledge(&mut self, view: &BatchView, base_offset: Option<u64>, outbox: &mut Outbox) {
+        self.acknowledged_count += view.records.len() as u64;
+        outbox.emit_with(|| EventKind::BatchAcknowledged {
+            producer: Rc::clone(&self.plan.name),
+            batch: view.clone(),
+            base_offset,
+        });
+        for (index, record) in view.records.iter().enumerate() {
+            if let Some(command) = record.command {
+                let metadata = RecordMetadata {
+                    topic: Rc::clone(&view.partition.topic),
+                    partition: view.partition.partition,
+                    offset: base_offset.map(|base| base + index as u64),
+                };
+                outbox.finish(command, Ok(Some(metadata)));
+            }
+        }
+    }
+
+    /// The application learns that records failed.
+    pub fn fail(&mut self, records: &[Rc<Record>], error: KafkaError, outbox: &mut Outbox) {
+        self.failed_count += records.len() as u64;
+        self.wakes_sender = true;
+        self.metrics.failed(records.len() as u64, outbox.now());
+        outbox.emit(EventKind::SendFailed {
+            producer: Rc::clone(&self.plan.name),
+            records: records.into(),
+            error: error.clone().into(),
+        });
+        for command in records.iter().filter_map(|record| record.command) {
+            outbox.fail_future(command, error.clone());
+        }
+    }
+
+    /// `send` throws: there is no Future.
+    pub fn throw(&mut self, record: Rc<Record>, error: KafkaError, outbox: &mut Outbox) {
+        self.failed_count += 1;
+        let command = record.command;
+        let (producer, records) = (Rc::clone(&self.plan.name), [record].into());
+        outbox.emit(EventKind::SendFailed { producer, records, error: error.clone().into() });
+        if let Some(command) = command {
+            outbox.throw(command, error);
+        }
+    }
+
+    /// Fails the records of a batch, each with the error that this client library gives it.
+    pub fn fail_batch(&mut self, batch: &Batch, failed: &AppendError, outbox: &mut Outbox) {
+        let (dialect, mut first) = (self.plan.dialect, 0);
+        let of_record = |index| failures::of_record(dialect, failed, index);
+        for (length, error) in failures::runs(failed, batch.records.len(), of_record) {
+            self.fail(&batch.records[first..first + length], error, outbox);
+            first += length;
+        }
+    }
+}

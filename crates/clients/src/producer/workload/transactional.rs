@@ -1,0 +1,156 @@
+//! An application that writes in transactions: begin, some records, commit, and what it does after errors.
+//!
+//! It is the loop of Kafka's own examples: a fenced producer is given up, everything else is aborted. Which
+//! records there are is in `producer/workload.rs`.
+
+use protocol::error::KafkaError;
+use protocol::time::{Duration, Time};
+use protocol::transaction::ClientState;
+use runtime::outbox::Outbox;
+
+use super::RunningWorkload;
+use crate::producer::calls::Calling;
+use crate::producer::transactions::Transactions;
+
+/// How long the application waits once it has handled `ERRORS_AT_ONCE_MAX` exceptions at one instant.
+const ERROR_PAUSE: Duration = Duration::from_millis(100);
+/// An ordinary recovery takes fewer: a fenced producer throws from its send, and again from its abort.
+const ERRORS_AT_ONCE_MAX: u32 = 8;
+
+/// What the application does next.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum Step {
+    #[default]
+    Init,
+    Begin,
+    Send,
+    Commit,
+    Abort,
+}
+
+/// How far the application is with its transaction.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct TransactionLoop {
+    step: Step,
+    /// Records of this transaction.
+    records: u32,
+    /// Records of this burst that are still to be sent.
+    left: u32,
+    /// When the next burst is due.
+    next_burst: Time,
+    /// When a call last threw, and how many did at that instant.
+    failed: (Time, u32),
+    /// The application does nothing before this.
+    not_before: Time,
+}
+
+/// The result of [`RunningWorkload::next_call`].
+pub(crate) enum Next {
+    Call(Calling),
+    /// The burst is complete.
+    Idle,
+    /// The application pauses after repeated errors. Its timer is set.
+    Backoff,
+}
+
+/// How the application handles an exception.
+#[derive(PartialEq)]
+pub(crate) enum Recovery {
+    Continue,
+    /// It closes the fenced producer and creates a new one.
+    Recreate,
+    Stop,
+}
+
+impl RunningWorkload {
+    /// Starts the next burst if it is due and the previous one is complete.
+    pub fn begin_transactional_burst(&mut self, now: Time) {
+        if self.transactions.left == 0 && self.transactions.next_burst <= now {
+            self.transactions.left = self.plan.burst;
+            self.transactions.next_burst = now + self.pause();
+        }
+    }
+
+    /// Advances the loop to its next call. `state` is the transaction manager's state.
+    pub fn next_call(&mut self, per_transaction: u32, state: Option<ClientState>, outbox: &mut Outbox) -> Next {
+        if self.transactions.not_before > outbox.now() {
+            self.is_blocked = false;
+            self.arm(self.transactions.not_before, outbox);
+            return Next::Backoff;
+        }
+        let is_over = self.is_over();
+        loop {
+            let own = &mut self.transactions;
+            let has_more = own.left > 0 && !is_over;
+            let calling = match own.step {
+                Step::Init => {
+                    own.step = Step::Begin;
+                    // Somebody else may have made the call by hand.
+                    match state {
+                        Some(ClientState::Uninitialized | ClientState::Initializing) => Calling::InitTransactions,
+                        _ => continue,
+                    }
+                }
+                Step::Begin if !has_more => return Next::Idle,
+                Step::Begin => {
+                    own.step = Step::Send;
+                    Calling::BeginTransaction
+                }
+                Step::Send if own.records >= per_transaction || (is_over && own.records > 0) => {
+                    own.step = Step::Commit;
+                    continue;
+                }
+                Step::Send if !has_more => return Next::Idle,
+                Step::Send => {
+                    own.left -= 1;
+                    own.records += 1;
+                    outbox.restart_chain();
+                    Calling::Send(self.next())
+                }
+                Step::Commit => Calling::CommitTransaction,
+                Step::Abort => Calling::AbortTransaction,
+            };
+            if matches!(calling, Calling::CommitTransaction | Calling::AbortTransaction) {
+                (self.transactions.step, self.transactions.records) = (Step::Begin, 0);
+            }
+            return Next::Call(calling);
+        }
+    }
+
+    /// Sets the timer for the next burst, unless the application must first wait for a call to return.
+    pub fn end_transactional_burst(&mut self, is_in_call: bool, outbox: &mut Outbox) {
+        self.is_blocked = is_in_call;
+        if !is_in_call && !self.is_over() {
+            self.arm(self.transactions.next_burst, outbox);
+        }
+    }
+
+    /// Chooses the next step after a call has thrown.
+    pub fn recover(&mut self, error: &KafkaError, transactions: &Transactions, now: Time) -> Recovery {
+        let is_timeout = error.exception == "TimeoutException";
+        let is_fenced = error.exception == "ProducerFencedException";
+        // After a call has timed out, the client accepts only that call, even if the transaction has failed since.
+        let unfinished = transactions.pending_transition();
+        let step = match transactions.state {
+            ClientState::FatalError if self.plan.init_on_fence && is_fenced => Step::Init,
+            ClientState::AbortableError => match unfinished {
+                Some(ClientState::CommittingTransaction) => Step::Commit,
+                Some(ClientState::Initializing) => return Recovery::Stop,
+                _ => Step::Abort,
+            },
+            // The call that timed out has to be made again.
+            ClientState::CommittingTransaction if is_timeout => Step::Commit,
+            ClientState::AbortingTransaction if is_timeout => Step::Abort,
+            ClientState::Initializing if is_timeout => Step::Init,
+            _ => return Recovery::Stop,
+        };
+        let own = &mut self.transactions;
+        (own.step, own.records) = (step, 0);
+        let before = if own.failed.0 == now { own.failed.1 } else { 0 };
+        own.failed = (now, before + 1);
+        if own.failed.1 >= ERRORS_AT_ONCE_MAX {
+            own.not_before = now + ERROR_PAUSE;
+        }
+        if transactions.is_fatal() { Recovery::Recreate } else { Recovery::Continue }
+    }
+}
