@@ -1,6 +1,6 @@
 //! The Admin client behind commands and command-line tools.
 //!
-//! Follows `KafkaAdminClient` of Kafka 4.3.1: a call is tried again until `default.api.timeout.ms` is over.
+//! Follows `KafkaAdminClient` of Kafka 4.3.1: a call is retried until `default.api.timeout.ms` has passed.
 //! Simplified: the Admin client always knows the active controller, and its requests wait until there is one. Kafka's
 //! client discovers the controller through a broker and retries after `request.timeout.ms`.
 
@@ -35,24 +35,24 @@ const API_TIMEOUT: Duration = Duration::from_secs(60);
 /// `request.timeout.ms`: how long one request may take.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// A call of the application, until it is answered or given up.
+/// A call that has neither completed nor timed out.
 #[derive(Clone, Debug)]
 struct Call {
     request: Asked,
     deadline: Time,
-    /// The request on its way, whom it was sent to, and when it counts as lost.
+    /// The request in flight: its id, destination and deadline.
     sent: Option<(u64, Sent, Time)>,
-    /// Not tried again before.
+    /// The end of the retry backoff.
     not_before: Time,
     tries: u32,
 }
 
-/// What is asked for.
+/// A call's type and arguments.
 #[derive(Clone, Debug)]
 enum Asked {
     /// A call of the Admin client.
     Admin(AdminRequest),
-    /// One request as it goes over the wire.
+    /// A single protocol request.
     Raw(RawRequest),
     /// A call for a group's coordinator.
     Group(GroupAct),
@@ -67,9 +67,9 @@ enum Sent {
     Metadata(u32),
     /// To the leader of a partition.
     Leader(u32),
-    /// To a broker that may know a coordinator.
+    /// To a broker, for FindCoordinator.
     Finding(u32),
-    /// To a coordinator, or to any broker that can answer.
+    /// To a coordinator, or to any broker that can handle the request.
     Coordinator(u32),
 }
 
@@ -83,10 +83,9 @@ impl Sent {
     }
 }
 
-/// The Admin client.
 #[derive(Clone, Debug)]
 pub struct Admin {
-    /// Calls that are not over, by command.
+    /// The pending calls, by command.
     calls: BTreeMap<u64, Call>,
     connections: Connections,
     backoff: Backoff,
@@ -116,12 +115,11 @@ impl Admin {
         self.run(outbox);
     }
 
-    /// A timer fired.
     pub fn wake(&mut self, outbox: &mut Outbox) {
         self.run(outbox);
     }
 
-    /// Gives up what is too late, and sends what can be sent.
+    /// Fails the calls that have timed out, and sends the requests that are due.
     fn run(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
         let late: Vec<u64> =
@@ -137,7 +135,7 @@ impl Admin {
         }
     }
 
-    /// Sends a call's next request, if none is on its way.
+    /// Sends a call's next request, if none is in flight.
     fn advance(&mut self, command: u64, outbox: &mut Outbox) {
         let now = outbox.now();
         let call = self.calls.get_mut(&command).expect("the caller has it");
@@ -163,7 +161,7 @@ impl Admin {
         }
     }
 
-    /// Asks a broker that can be reached; with none the call waits.
+    /// Sends a request to any reachable broker. If there is none, the call waits.
     fn ask_any(&mut self, command: u64, sent: fn(u32) -> Sent, api: Api, payload: Payload, outbox: &mut Outbox) {
         match self.connections.choose(outbox.now()) {
             Some(broker) => self.send(command, sent(broker), api, payload, outbox),
@@ -191,7 +189,6 @@ impl Admin {
         outbox.wake(Target::Admin, lost.min(call.deadline), Timer::Wake);
     }
 
-    /// Takes an answer.
     pub fn answer(
         &mut self,
         request: u64,
@@ -208,7 +205,7 @@ impl Admin {
             return;
         }
         self.calls.remove(&command);
-        // A request whose every partition was refused has failed, with the first error.
+        // A request whose every partition was rejected has failed, with the first error.
         let is_failed = !partitions.is_empty() && refused.len() == partitions.len();
         let result = match (result, refused.first()) {
             (Ok(()), Some(error)) if is_failed => Err(error.clone()),
@@ -217,7 +214,7 @@ impl Admin {
         outbox.finish_partitions(command, result, partitions.to_vec());
     }
 
-    /// Metadata arrived: the request can go to the leader.
+    /// Sends the call's request to the leader that the metadata names.
     pub fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
         let Some((command, sent)) = self.take(request) else { return };
         self.heard(sent);
@@ -243,14 +240,13 @@ impl Admin {
         }
     }
 
-    /// A broker answered.
     fn heard(&mut self, sent: Sent) {
         if let Some(broker) = sent.broker() {
             self.connections.answered(broker);
         }
     }
 
-    /// The call that a request belongs to, which is answered.
+    /// Completes a request, and returns its command and destination.
     fn take(&mut self, request: u64) -> Option<(u64, Sent)> {
         let belongs = |call: &Call| call.sent.is_some_and(|(id, ..)| id == request);
         let (command, call) = self.calls.iter_mut().find(|(_, call)| belongs(call))?;
@@ -265,12 +261,12 @@ impl Admin {
         outbox.wake(Target::Admin, call.not_before.min(call.deadline), Timer::Wake);
     }
 
-    /// Whether it waits for an answer of a broker.
+    /// Whether a request to the broker is in flight.
     pub fn waits_for(&self, broker: u32) -> bool {
         self.calls.values().any(|call| call.sent.is_some_and(|(_, sent, _)| sent.broker() == Some(broker)))
     }
 
-    /// The connection to a broker broke, or could not be made.
+    /// Handles a closed connection or a failed connection attempt.
     pub fn broker_disconnected(&mut self, broker: u32, outbox: &mut Outbox) {
         if !self.connections.is_open(broker) {
             return;
@@ -285,7 +281,7 @@ impl Admin {
     }
 }
 
-/// Errors that say that somebody else is to be asked.
+/// Whether the error means that the request should go to another node.
 fn is_tried_again(error: &KafkaError) -> bool {
     let names = ["NOT_CONTROLLER", "NOT_LEADER_OR_FOLLOWER", "LEADER_NOT_AVAILABLE", "UNKNOWN_LEADER_EPOCH"];
     names.contains(&error.error.as_str())
@@ -307,7 +303,7 @@ fn api(request: &AdminRequest) -> Api {
     }
 }
 
-/// `Call.callName`, as the texts of timeouts say it.
+/// `Call.callName`, as it appears in timeout messages.
 fn call_name(request: &Asked) -> &'static str {
     let request = match request {
         Asked::Admin(request) => request,

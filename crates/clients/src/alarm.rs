@@ -1,6 +1,4 @@
-//! The wake-ups that a client has asked for, so that none is asked for twice.
-//!
-//! What is due when it wakes is the client's business.
+//! A client's wake-up timers, without duplicates.
 
 use std::collections::BTreeSet;
 
@@ -9,14 +7,14 @@ use protocol::time::Time;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
-/// Wake-ups that lie ahead.
+/// The pending wake-ups.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Alarm {
     ahead: BTreeSet<Time>,
 }
 
 impl Alarm {
-    /// Wakes the client at `time`, unless it wakes earlier anyway and can look again then.
+    /// Wakes the client at `time`, unless an earlier wake-up is pending and can reschedule.
     pub fn set(&mut self, target: Target, time: Time, outbox: &mut Outbox) {
         let time = time.max(outbox.now());
         if self.ahead.first().is_none_or(|first| time < *first) {
@@ -25,7 +23,7 @@ impl Alarm {
         }
     }
 
-    /// The client is awake now. Wake-ups of a process that stood still come late, all at once.
+    /// Removes the wake-ups that are due. After a freeze, several are due at once.
     pub fn rang(&mut self, now: Time) {
         while self.ahead.first().is_some_and(|first| *first <= now) {
             self.ahead.pop_first();

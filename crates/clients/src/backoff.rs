@@ -36,7 +36,7 @@ impl Backoff {
         Duration(self.first.0.saturating_mul(1 << failures.min(20)).min(self.longest.0))
     }
 
-    /// The same, give or take 20%.
+    /// [`Backoff::doubled`] with 20% jitter.
     pub fn pause(self, failures: u32, jitter: &mut Stream) -> Duration {
         Duration(self.doubled(failures).0.saturating_mul(80 + jitter.below(41)) / 100)
     }

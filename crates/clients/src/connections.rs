@@ -1,5 +1,4 @@
-//! A client's connections: which broker is asked for what any of them can answer, and how long one that
-//! failed is left alone.
+//! A client's connections: broker selection and reconnect backoff.
 //!
 //! Follows `ClusterConnectionStates` and `NetworkClient.leastLoadedNode` of Kafka 4.3.1. Bytes and sockets
 //! are not modelled.
@@ -32,30 +31,29 @@ pub(crate) struct Connections {
     unreachable: BTreeSet<u32>,
     /// The broker that was chosen last.
     current: u32,
-    /// Brokers that something was sent to since their connection broke.
+    /// The brokers with an open connection.
     open: BTreeSet<u32>,
     broken: BTreeMap<u32, Broken>,
-    /// Brokers to which no connection comes about: nothing answers. When the next try is, and how many there were.
+    /// The brokers that do not respond to connection attempts: the time of the next attempt, and the number so far.
     silent: BTreeMap<u32, (Time, u32)>,
     backoff: Backoff,
     jitter: Stream,
 }
 
-/// TCP tries again after a second, then after twice as long each time.
+/// TCP retransmits after a second, and doubles the interval each time.
 const FIRST_RETRANSMISSION: Duration = Duration::from_secs(1);
 const RETRANSMISSIONS_DOUBLED: u32 = 3;
 
 /// A broker whose connection broke.
 #[derive(Clone, Copy, Debug)]
 struct Broken {
-    /// In a row, without an answer in between.
+    /// The number of disconnects since the last response.
     failures: u32,
-    /// It is not tried again before.
+    /// The end of the reconnect backoff.
     not_before: Time,
 }
 
 impl Connections {
-    /// No connections yet.
     pub fn new(bootstrap: &Bootstrap, backoff: Backoff, jitter: Stream) -> Connections {
         Connections {
             bootstrap: Rc::clone(&bootstrap.brokers),
@@ -106,7 +104,7 @@ impl Connections {
         }
     }
 
-    /// A broker to ask: the one asked last, else the next id that is not left alone.
+    /// Chooses a broker: the last one chosen, or else the next id that is not backing off.
     pub fn choose(&mut self, now: Time) -> Option<u32> {
         let usable = self.bootstrap.iter().copied().filter(|broker| self.may_send(*broker, now));
         let chosen = usable.min_by_key(|broker| (*broker < self.current, *broker))?;
@@ -114,33 +112,32 @@ impl Connections {
         Some(chosen)
     }
 
-    /// When the next broker that is left alone may be tried again, if one is.
+    /// When the next reconnection attempt is due.
     pub fn next_attempt(&self, now: Time) -> Option<Time> {
         let left_alone = self.broken.values().map(|broken| broken.not_before);
         left_alone.chain(self.silent.values().map(|(next, _)| *next)).filter(|at| *at > now).min()
     }
 
-    /// Whether the connection could break.
+    /// Whether a request has been sent since the last disconnect.
     pub fn is_open(&self, broker: u32) -> bool {
         self.open.contains(&broker)
     }
 
-    /// Brokers whose connection could break.
+    /// The brokers with an open connection.
     pub fn open(&self) -> Vec<u32> {
         self.open.iter().copied().collect()
     }
 
-    /// Something was sent.
     pub fn sent(&mut self, broker: u32) {
         self.open.insert(broker);
     }
 
-    /// The broker answered.
+    /// Resets the broker's reconnect backoff.
     pub fn answered(&mut self, broker: u32) {
         self.broken.remove(&broker);
     }
 
-    /// The connection broke, or could not be made.
+    /// Starts the backoff after a disconnect or a failed connection attempt.
     pub fn broke(&mut self, broker: u32, now: Time) {
         self.open.remove(&broker);
         let failures = self.broken.get(&broker).map_or(0, |broken| broken.failures);

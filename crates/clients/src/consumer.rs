@@ -90,7 +90,6 @@ impl Consumer {
         self.subscriptions.buffer.iter().map(|completed| completed.own_bytes()).sum()
     }
 
-    /// A consumer that has not started.
     pub fn new(number: u32, plan: ConsumerPlan, bootstrap: &Bootstrap) -> Consumer {
         let plan = Rc::new(plan);
         Consumer {
@@ -106,7 +105,6 @@ impl Consumer {
         }
     }
 
-    /// A timer fired.
     pub fn wake(&mut self, timer: Timer, outbox: &mut Outbox) {
         if matches!(timer, Timer::Start) {
             for text in &self.plan.warnings {
@@ -126,7 +124,7 @@ impl Consumer {
         self.thread.has_poll_loop
     }
 
-    /// Its process stands still, goes on, or has died.
+    /// Freezes, resumes or kills the process.
     pub fn set_process(&mut self, process: ClientProcess, outbox: &mut Outbox) {
         self.process = process;
         if self.thread.has_poll_loop {
@@ -153,7 +151,6 @@ impl Consumer {
         self.run(outbox);
     }
 
-    /// The consumer's name on the stage.
     pub fn node(&self) -> NodeId {
         self.plan.node()
     }
@@ -176,7 +173,7 @@ impl Consumer {
         }
     }
 
-    /// Looks at everything once: timeouts, the other thread, the application's thread, metadata.
+    /// One iteration: timeouts, the heartbeat or background thread, the application thread, and metadata.
     fn run_poll_loop(&mut self, outbox: &mut Outbox) {
         self.expire(outbox);
         if self.thread.is_closed {
@@ -192,7 +189,7 @@ impl Consumer {
         }
     }
 
-    /// When the consumer has to look again.
+    /// When the poll loop must run next.
     fn poll_loop_due(&self, now: Time) -> Option<Time> {
         if self.thread.is_closed {
             return None;
@@ -206,7 +203,7 @@ impl Consumer {
             .min()
     }
 
-    /// Its process stands still, goes on, or has died.
+    /// Updates the application thread after a freeze or a crash.
     fn process_changed(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
         match self.process {
@@ -219,8 +216,8 @@ impl Consumer {
         }
     }
 
-    /// What `poll` does: timeouts, positions, metadata, fetches, then the next timer. A process that stands still does
-    /// nothing, whatever happens around it.
+    /// Handles timeouts, positions, metadata and fetches, then sets the next timer. A frozen or crashed process does
+    /// nothing.
     fn run(&mut self, outbox: &mut Outbox) {
         if self.process != ClientProcess::Running {
             return;

@@ -1,29 +1,29 @@
-//! What an application asks of its consumer.
+//! The calls that an application makes on a consumer.
 //!
-//! Names are resolved; what the calls do is the consumer's business.
+//! Names are already resolved. `consumer/calls.rs` runs the calls.
 
 use protocol::group::Callback;
 use protocol::ids::{Name, TopicPartition};
 use protocol::time::Duration;
 
-/// A call of `KafkaConsumer`, or a change of what the application around it does.
+/// A call of `KafkaConsumer`, or a change to the application's behavior.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ConsumerCall {
     Subscribe(Topics),
     Unsubscribe,
     Assign(Vec<TopicPartition>),
-    /// Offsets, or the positions of all that it owns.
+    /// `None` commits the positions of all assigned partitions.
     CommitSync(Option<Vec<(TopicPartition, u64)>>),
     CommitAsync(Option<Vec<(TopicPartition, u64)>>),
     Seek(TopicPartition, u64),
-    /// No partitions mean all that it owns.
+    /// An empty list means all assigned partitions.
     SeekToBeginning(Vec<TopicPartition>),
     SeekToEnd(Vec<TopicPartition>),
     Pause(Vec<TopicPartition>),
     Resume(Vec<TopicPartition>),
     EnforceRebalance,
     Close(Membership),
-    /// The next callback with a partition in it takes that long.
+    /// Delays the next callback of this kind that has partitions.
     SlowCallback(Callback, Duration),
     SetProcessing(Duration),
 }

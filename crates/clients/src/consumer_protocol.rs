@@ -1,9 +1,8 @@
-//! Membership by the consumer protocol (KIP-848), as a state machine without time of its own and without a network.
+//! Group membership with the consumer protocol (KIP-848), as a state machine without a clock or a network.
 //!
-//! Follows `ConsumerMembershipManager` and `AbstractMembershipManager` of the Java client of Kafka 4.3.1. Whatever
-//! the member wants done is a [`Step`]: the consumer around it sends the heartbeats, and its application runs the
-//! callbacks inside `poll` while heartbeats go on. When a heartbeat is due is in `heartbeat.rs`.
-//! Share consumers use the same state machine, without callbacks.
+//! Follows `ConsumerMembershipManager` and `AbstractMembershipManager` of Kafka 4.3.1. Each output is a [`Step`]: the
+//! consumer sends the heartbeats, and its application runs the callbacks inside `poll` while heartbeats continue.
+//! Heartbeat timing is in `heartbeat.rs`. Share consumers use the same state machine, without callbacks.
 
 mod heartbeat;
 mod reconcile;
@@ -29,44 +28,43 @@ use reconcile::Reconciliation;
 /// Whether a topic is in the client's metadata.
 pub(crate) type Knows<'a> = &'a dyn Fn(&Name) -> bool;
 
-/// What the member wants done, in this order.
+/// An action for the consumer to carry out, in order.
 #[derive(Clone, Debug)]
 pub(crate) enum Step {
-    /// It is in another state.
+    /// The state changed from the first to the second.
     State(ClientMemberState, ClientMemberState),
-    /// To the coordinator; [`Member::heartbeat_sent`] tells that it is in flight. The sender is filled in then.
+    /// Fill in the sender, send this to the coordinator, and call [`Member::heartbeat_sent`].
     Heartbeat(Box<ConsumerGroupHeartbeat>),
-    /// These positions are not read on from: the partitions are about to be revoked.
+    /// Stop fetching these partitions, which are about to be revoked.
     Hold(Vec<TopicPartition>),
-    /// The positions of everything that it owns are to be committed until then; [`Member::committed`] tells that this
-    /// has ended, well or not.
+    /// Commit all positions within this timeout, then call [`Member::committed`] whatever the result.
     Commit(Duration),
-    /// The application calls its listener in its next poll; [`Member::returned`] tells that it has. With a new
-    /// `assignment()` that takes effect just before; what is new in it is read once the callback has returned.
+    /// Call the listener in the next poll, then call [`Member::returned`]. A new `assignment()` takes effect just
+    /// before the callback, and its new partitions are fetched after the callback.
     Call(Callback, Vec<TopicPartition>, Option<BTreeSet<TopicPartition>>),
     /// `assignment()` is empty from now on.
     Release,
-    /// The automatic commit counts its interval from now.
+    /// Restart the auto-commit interval.
     RestartAutoCommit,
     /// The application's poll throws.
     Throw(KafkaError),
-    /// The coordinator is to be looked up again.
+    /// Look up the coordinator again.
     LoseCoordinator,
     /// A topic of the assignment is unknown.
     RefreshMetadata,
-    /// It has left, as far as anybody waits for that.
+    /// The pending leave has completed.
     Left,
 }
 
-/// What is told in the heartbeats besides the state.
+/// The subscription that heartbeats carry.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Subscription {
     topics: Vec<Name>,
     pattern: Option<Name>,
 }
 
-/// An assignment with the number that the client gives it (`LocalAssignment`): the same partitions under another
-/// number are told again.
+/// An assignment with its local epoch (`LocalAssignment`). The same partitions with a new local epoch are acknowledged
+/// again.
 #[derive(Clone, Debug, PartialEq)]
 struct Assignment {
     /// -1 for none.
@@ -78,7 +76,7 @@ impl Assignment {
     const NONE: Assignment = Assignment { number: -1, partitions: BTreeSet::new() };
 }
 
-/// Why a callback runs: what follows when it has returned.
+/// The reason for a callback, which determines what follows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Purpose {
     Revoke,
@@ -98,37 +96,36 @@ pub(crate) struct MemberSettings {
     pub client_id: Name,
     pub rack: Option<Name>,
     pub assignor: Option<Name>,
-    /// `max.poll.interval.ms`, which the coordinator is told as the time for a rebalance.
+    /// `max.poll.interval.ms`, which is sent as the rebalance timeout.
     pub poll_interval: Duration,
     pub library: Library,
-    /// It commits before it gives partitions up.
+    /// Whether it commits before revoking partitions.
     pub commits: bool,
     /// `retry.backoff.ms` and `retry.backoff.max.ms`.
     pub retry_backoff: Backoff,
 }
 
-/// A member.
 #[derive(Clone, Debug)]
 pub(crate) struct Member {
     settings: MemberSettings,
     subscription: Subscription,
     state: ClientMemberState,
     epoch: i32,
-    /// What `groupMetadata()` tells: the last epoch above 0 since the subscription; -1 for none.
+    /// The generation in `groupMetadata()`: the last positive epoch since subscribing, or -1.
     generation: i32,
-    /// What it has reconciled.
+    /// The reconciled assignment.
     current: Assignment,
-    /// What it was told to own.
+    /// The target assignment from the coordinator.
     target: Assignment,
     /// `assignment()`, once the application has run the callbacks that wait for it.
     owned: BTreeSet<TopicPartition>,
-    /// Topics of assignments that it has seen in the metadata once.
+    /// The assigned topics that have appeared in the metadata.
     seen: BTreeSet<Name>,
     reconciling: Option<Reconciliation>,
     is_subscription_new: bool,
     /// Callbacks that have not returned.
     called: VecDeque<Purpose>,
-    /// Somebody waits until it has left.
+    /// Whether `close` or `unsubscribe` is waiting for the member to leave.
     is_leaving: bool,
     operation: Membership,
     timing: Timing,
@@ -160,23 +157,21 @@ impl Member {
         }
     }
 
-    /// What is to be done since this was asked last.
+    /// Takes the pending steps.
     #[must_use]
     pub fn take_steps(&mut self) -> Vec<Step> {
         std::mem::take(&mut self.steps)
     }
 
-    /// Its state.
     pub fn state(&self) -> ClientMemberState {
         self.state
     }
 
-    /// Its member id.
     pub fn id(&self) -> &Name {
         &self.settings.id
     }
 
-    /// Its epoch, while it is a member by it: what commits carry.
+    /// The member epoch for commits; `None` outside the group.
     pub fn epoch(&self) -> Option<i32> {
         (self.epoch > 0).then_some(self.epoch)
     }
@@ -186,12 +181,12 @@ impl Member {
         self.generation
     }
 
-    /// The topics that it names.
+    /// The subscribed topics.
     pub fn topics(&self) -> &[Name] {
         &self.subscription.topics
     }
 
-    /// Whether somebody waits until it has left.
+    /// Whether `close` or `unsubscribe` is waiting for the member to leave.
     pub fn is_leaving(&self) -> bool {
         self.is_leaving
     }
@@ -215,19 +210,19 @@ impl Member {
         matches!(self.state, Unsubscribed | Fenced | Fatal | Stale)
     }
 
-    /// Topics of what it was told to own.
+    /// The topics of the target assignment.
     pub fn target_topics(&self) -> BTreeSet<Name> {
         order::set(self.target.partitions.iter().map(|partition| partition.topic.clone()))
     }
 
-    /// `subscribe`: the next poll joins, or the next heartbeat tells it. Topics that a pattern of the client finds are
-    /// set in the same way.
+    /// `subscribe`: the next poll joins, or the next heartbeat sends the change. Also used for the topics that match a
+    /// client-side pattern.
     pub fn subscribe(&mut self, topics: Vec<Name>, pattern: Option<Name>) {
         self.subscription = Subscription { topics, pattern };
         self.is_subscription_new = true;
     }
 
-    /// The application polls: what the background thread does about it. It is in `poll` from now on.
+    /// Handles the start of a `poll`.
     pub fn poll(&mut self, now: Time, knows: Knows<'_>) {
         self.reconcile(true, knows);
         if std::mem::take(&mut self.is_subscription_new) && self.state == ClientMemberState::Unsubscribed {
@@ -241,7 +236,7 @@ impl Member {
         }
     }
 
-    /// The application has come out of `poll`, or is in a callback: the time for the next poll runs.
+    /// Starts the poll timer, because the application has left `poll` or entered a callback.
     pub fn poll_ended(&mut self, now: Time) {
         self.timing.poll_ended(now, self.settings.poll_interval);
     }
@@ -264,7 +259,7 @@ impl Member {
         self.steps.push(Step::Call(callback, partitions, None));
     }
 
-    /// `onPartitionsLost` of everything; not called without partitions.
+    /// Calls `onPartitionsLost` with all owned partitions, unless there are none.
     /// Simplified: `onPartitionsLost` includes partitions whose `onPartitionsAssigned` still waits for `poll`. Java's
     /// consumer runs that callback too, but leaves them out of `onPartitionsLost`.
     fn lose(&mut self, purpose: Purpose) {
@@ -275,7 +270,7 @@ impl Member {
         self.call(Callback::Lost, lost, purpose);
     }
 
-    /// A callback has returned: they do so in the order in which they were asked for.
+    /// Continues after a callback. Callbacks return in the order in which they were queued.
     pub fn returned(&mut self) {
         match self.called.pop_front() {
             Some(Purpose::Revoke) => self.revoked(),
@@ -285,7 +280,7 @@ impl Member {
         }
     }
 
-    /// The callback for everything that it owned has returned.
+    /// Continues after all partitions have been revoked or lost.
     fn released(&mut self, purpose: Purpose) {
         if purpose == Purpose::Leave {
             return self.leave_now();
@@ -331,7 +326,7 @@ impl Member {
         }
     }
 
-    /// `close`, whose commits and callbacks have been done: it only leaves. [`Step::Left`] ends it.
+    /// Leaves the group after `close` has committed and run its callbacks. Ends with [`Step::Left`].
     pub fn close(&mut self, operation: Membership) {
         self.operation = operation;
         if self.is_outside() {
@@ -392,7 +387,7 @@ impl Member {
         ends
     }
 
-    /// `transitionToFenced`: everything is lost, and it joins again.
+    /// `transitionToFenced`: the member loses its partitions and rejoins.
     fn fence(&mut self) {
         match self.state {
             ClientMemberState::PrepareLeaving | ClientMemberState::Leaving => {
@@ -411,7 +406,7 @@ impl Member {
         }
     }
 
-    /// `transitionToFatal`: poll throws, and it is no member any more.
+    /// `transitionToFatal`: `poll` throws and the membership ends.
     fn fail(&mut self, error: KafkaError) {
         let before = self.state;
         self.enter(ClientMemberState::Fatal);

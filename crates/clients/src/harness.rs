@@ -1,6 +1,4 @@
-//! A stand for one client: tests play the brokers and the controller.
-//!
-//! It knows no cluster; what is answered is the test's business.
+//! A test harness for one client. Each test mocks the brokers and the controller.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -16,7 +14,7 @@ use runtime::queue::{Body, Timer};
 
 use crate::producer::plan::ProducerPlan;
 
-/// What a producer of a library is made from, with these settings.
+/// A producer plan for a library and configs.
 pub(super) fn producer_plan(client: &str, configs: &[(&str, &str)]) -> Rc<ProducerPlan> {
     let spec = ProducerSpec {
         name: "p".to_string(),
@@ -35,7 +33,7 @@ pub(super) fn bootstrap() -> crate::Bootstrap {
     crate::Bootstrap { brokers: [1, 2, 3].into(), transaction_version: 2 }
 }
 
-/// A client on the stand.
+/// A client under test.
 pub(super) trait Client {
     fn wake(&mut self, timer: Timer, outbox: &mut Outbox);
     fn receive(&mut self, answer: &Payload, outbox: &mut Outbox);
@@ -51,10 +49,10 @@ pub(super) struct Asked<'a> {
     pub now: Time,
 }
 
-/// What becomes of a request.
+/// How the mock handles a request.
 pub(super) enum Reply {
     Response(Payload),
-    /// Nobody answers.
+    /// No response.
     Silence,
     /// The broker is down.
     Refuse,
@@ -75,7 +73,7 @@ impl<C: Client> Harness<C> {
         Harness { client, trace: Vec::new(), runtime, moment: Moment::default() }
     }
 
-    /// Lets the client do something now.
+    /// Calls the client at the current time.
     pub fn act<T>(&mut self, act: impl FnOnce(&mut C, &mut Outbox) -> T) -> T {
         self.moment.sequence += 1;
         let mut outbox = self.runtime.open(self.moment, &mut self.trace);
@@ -107,7 +105,7 @@ impl<C: Client> Harness<C> {
         self.moment.time = until;
     }
 
-    /// Entries that lie ahead.
+    /// The number of entries in the event queue.
     pub fn ahead(&self) -> usize {
         self.runtime.queue.len()
     }
@@ -135,7 +133,7 @@ pub(super) fn image(leaders: &[(Option<u32>, u32)]) -> Rc<ClusterImage> {
     Rc::new(ClusterImage { topics: BTreeMap::from([("t".into(), Rc::new(topic))]), ..ClusterImage::default() })
 }
 
-/// An error by its name; the text is the name again.
+/// An error whose message is its name.
 pub fn error(name: &str) -> KafkaError {
     KafkaError::new(name, &format!("{name} exception"), name)
 }

@@ -1,7 +1,7 @@
-//! What a client knows about topics, and when it asks again.
+//! A client's metadata cache and its refresh schedule.
 //!
-//! Follows `org.apache.kafka.clients.Metadata` of 4.3.1: first use, age, errors, backoff between tries.
-//! The broker that is asked is chosen in `connections.rs`.
+//! Follows `org.apache.kafka.clients.Metadata` of 4.3.1: it refreshes on first use, by age and after errors, with a
+//! backoff. `connections.rs` chooses the broker.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -33,12 +33,12 @@ impl KnownTopic {
     }
 }
 
-/// What Java's clients throw when the metadata say that no topic can have these names.
+/// The exception of Java's clients for invalid topic names.
 pub(crate) fn invalid_topics(names: &str) -> KafkaError {
     KafkaError::new("INVALID_TOPIC_EXCEPTION", "InvalidTopicException", format!("Invalid topics: [{names}]"))
 }
 
-/// A request on its way.
+/// A request in flight.
 #[derive(Clone, Copy, Debug)]
 struct Asked {
     request: u64,
@@ -56,9 +56,9 @@ pub struct Metadata {
     led: BTreeMap<u32, Rc<[(Name, u32)]>>,
     /// Topics in use, and when each was used last.
     wanted: Named<Time>,
-    /// All topics are asked for, as for a pattern.
+    /// Request all topics, for a pattern subscription.
     is_all: bool,
-    /// Topics that the last answer did not know.
+    /// The topics that were missing from the last response.
     missing: BTreeSet<Name>,
     pub refreshed: Option<Time>,
     /// Racks of the brokers.
@@ -70,21 +70,21 @@ pub struct Metadata {
     age_max: Duration,
     /// When age alone makes the next refresh due.
     pub due_by_age: Option<Time>,
-    /// Taken off the first period: how old the first answer counts as.
+    /// The initial age of the first response, which shortens the first refresh period.
     age_at_start: Duration,
-    /// A topic that does not exist is asked for again soon.
+    /// Whether to keep requesting a missing topic.
     pub tries_missing: bool,
-    /// A request for a new topic leaves out those that are known, as in the Java producer. Their metadata stay as they
-    /// are, and keep aging.
+    /// A request for a new topic omits known topics, as in the Java producer. Their metadata is kept and continues to
+    /// age.
     pub has_partial_updates: bool,
     needs_full_update: bool,
-    /// A topic that was not used for that long is forgotten.
+    /// A topic expires after being unused for this long.
     idle_max: Duration,
     backoff: Backoff,
 }
 
 impl Metadata {
-    /// Knows nothing yet. The first answer counts as `age_at_start` old.
+    /// An empty cache. The first response is treated as `age_at_start` old.
     pub fn new(age_max: Duration, age_at_start: Duration, idle_max: Duration, backoff: Backoff) -> Metadata {
         Metadata {
             topics: Named::default(),
@@ -109,7 +109,7 @@ impl Metadata {
         }
     }
 
-    /// The topic is used now.
+    /// Marks a topic as used, and requests its metadata on first use.
     /// Simplified: the first Metadata request for a new topic waits for `retry.backoff.ms` after the previous response.
     /// The Java clients send it at once.
     pub fn want(&mut self, topic: &Name, now: Time) {
@@ -122,14 +122,14 @@ impl Metadata {
         }
     }
 
-    /// The topic is used now, and the answer at hand tells of it.
+    /// Tracks a topic that the current response already includes.
     pub fn want_known(&mut self, topic: &Name, now: Time) {
         if !self.wanted.contains_key(topic) {
             self.wanted.insert(Rc::clone(topic), now);
         }
     }
 
-    /// All topics are of interest: a pattern is matched against them.
+    /// Requests all topics, so that a pattern can be matched.
     pub fn want_all(&mut self) {
         self.is_all = true;
         self.request(RefreshReason::FirstUse);
@@ -144,7 +144,7 @@ impl Metadata {
         }
     }
 
-    /// Whether the last answer said that there is no such topic.
+    /// Whether the topic was missing from the last response.
     pub fn is_missing(&self, topic: &Name) -> bool {
         self.missing.contains(topic)
     }
@@ -165,7 +165,7 @@ impl Metadata {
         self.needs_full_update |= reason != RefreshReason::FirstUse;
     }
 
-    /// When the next request is due; `None` while one is on its way or nothing is wanted.
+    /// When the next request is due; `None` while one is in flight or nothing is wanted.
     pub fn due(&self) -> Option<(Time, RefreshReason)> {
         if self.in_flight.is_some() || (self.wanted.is_empty() && !self.is_all) {
             return None;
@@ -177,19 +177,19 @@ impl Metadata {
         }
     }
 
-    /// A request left for a broker; it is given up after the timeout.
+    /// Records a request in flight.
     pub fn sent(&mut self, request: u64, reason: RefreshReason, broker: u32, now: Time, timeout: Duration) {
         let (deadline, is_partial) = (now + timeout, self.is_partial(now));
         self.in_flight = Some(Asked { request, reason, broker, deadline, is_partial });
         (self.requested, self.needs_full_update) = (None, false);
     }
 
-    /// The broker that owes an answer, and when it is given up.
+    /// The broker and deadline of the request in flight.
     pub fn asked(&self) -> Option<(u32, Time)> {
         self.in_flight.map(|asked| (asked.broker, asked.deadline))
     }
 
-    /// The connection to a broker broke: a request to it is not answered, and the next broker may be asked.
+    /// Retries a request to a disconnected broker without a backoff.
     pub fn lost(&mut self, broker: u32, now: Time) {
         if let Some(asked) = self.in_flight.take_if(|asked| asked.broker == broker) {
             self.request(asked.reason);
@@ -198,7 +198,7 @@ impl Metadata {
         }
     }
 
-    /// Takes an answer over and tells who sent it; `None` if it is not the one that is waited for.
+    /// Applies a response. Returns its broker and the reason for the refresh, or `None` if the response is stale.
     pub fn update(&mut self, request: u64, image: &ClusterImage, now: Time) -> Option<(u32, RefreshReason)> {
         let asked = self.in_flight.take_if(|asked| asked.request == request)?;
         // `ProducerMetadata.retainTopic`.
@@ -211,7 +211,7 @@ impl Metadata {
             }
         }
         self.missing = order::set(self.wanted.keys().filter(|topic| !topics.contains_key(topic)).cloned());
-        // `equivalentResponseCount`: answers that bring nothing new make the pauses longer.
+        // `equivalentResponseCount`: responses without changes increase the backoff.
         let is_news = topics != self.topics || asked.reason == RefreshReason::Age;
         if topics != self.topics {
             self.topics = topics;
@@ -257,7 +257,7 @@ impl Metadata {
         self.topics.get(topic)?.epochs.get(partition as usize).copied()
     }
 
-    /// The answer did not bring what is waited for: ask again after a growing pause.
+    /// Requests another refresh with a longer backoff, because the last response lacked something.
     pub fn again(&mut self, now: Time) {
         self.tries += 1;
         self.not_before = now + self.wait();

@@ -1,14 +1,14 @@
-//! A small map by topic name, for what is looked up with every record.
+//! A small map keyed by topic name, for per-record lookups.
 //!
-//! Names are shared, so the one that is looked for is nearly always the very one that is kept: two pointers are
-//! compared, not two texts. Meant for the topics of one client; everything else has B-trees.
+//! Names are shared, so a lookup nearly always compares pointers instead of strings. It is meant for one client's
+//! topics; other maps are B-trees.
 
 use std::cmp::Ordering;
 use std::rc::Rc;
 
 use protocol::ids::Name;
 
-/// The map, in the order of its names.
+/// A map sorted by name.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Named<T> {
     list: Vec<(Name, T)>,
@@ -28,17 +28,15 @@ impl<T> Named<T> {
         }
     }
 
-    /// What is kept under a name.
     pub fn get(&self, name: &Name) -> Option<&T> {
         self.place(name).ok().map(|place| &self.list[place].1)
     }
 
-    /// The same, to change it.
     pub fn get_mut(&mut self, name: &Name) -> Option<&mut T> {
         self.place(name).ok().map(|place| &mut self.list[place].1)
     }
 
-    /// What is kept under a name; made if there is nothing.
+    /// The value for a name, inserted with `make` if it is missing.
     pub fn entry(&mut self, name: &Name, make: impl FnOnce() -> T) -> &mut T {
         let place = match self.place(name) {
             Ok(place) => place,
@@ -50,7 +48,6 @@ impl<T> Named<T> {
         &mut self.list[place].1
     }
 
-    /// Keeps something under a name.
     pub fn insert(&mut self, name: Name, value: T) {
         match self.place(&name) {
             Ok(place) => self.list[place].1 = value,
@@ -58,29 +55,25 @@ impl<T> Named<T> {
         }
     }
 
-    /// Forgets a name.
     pub fn remove(&mut self, name: &Name) {
         if let Ok(place) = self.place(name) {
             self.list.remove(place);
         }
     }
 
-    /// Whether something is kept under a name.
     pub fn contains_key(&self, name: &Name) -> bool {
         self.place(name).is_ok()
     }
 
-    /// Keeps what passes the test.
     pub fn retain(&mut self, mut test: impl FnMut(&Name, &mut T) -> bool) {
         self.list.retain_mut(|(name, value)| test(name, value));
     }
 
-    /// Names and what is kept under them, in order.
+    /// The entries, sorted by name.
     pub fn iter(&self) -> impl Iterator<Item = (&Name, &T)> {
         self.list.iter().map(|(name, value)| (name, value))
     }
 
-    /// The same, to change it.
     pub fn iter_mut(&mut self) -> impl Iterator<Item = (&Name, &mut T)> {
         self.list.iter_mut().map(|(name, value)| (&*name, value))
     }
@@ -95,28 +88,25 @@ impl<T> Named<T> {
         self.list.iter().map(|(_, value)| value)
     }
 
-    /// The same, to change them.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut T> {
         self.list.iter_mut().map(|(_, value)| value)
     }
 
-    /// What is kept, in the order of the names.
+    /// The values, in the order of their names.
     pub fn into_values(self) -> impl Iterator<Item = T> {
         self.list.into_iter().map(|(_, value)| value)
     }
 
-    /// How many there are.
     pub fn len(&self) -> usize {
         self.list.len()
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.list.is_empty()
     }
 }
 
-/// Names in order; the text is read only of two that are not the same in memory.
+/// Compares names, and skips the string comparison if they share an allocation.
 pub(crate) fn compare(one: &Name, other: &Name) -> Ordering {
     if Rc::ptr_eq(one, other) { Ordering::Equal } else { one.cmp(other) }
 }

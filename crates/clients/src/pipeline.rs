@@ -64,13 +64,12 @@ pub struct Pipeline {
     poll: Poll,
     /// The producer's count of failed records when `poll` returned.
     failed_before: u64,
-    /// Failures since the last poll that went through.
+    /// The failures since the last successfully processed poll.
     failures: u32,
     not_before: Time,
 }
 
 impl Pipeline {
-    /// An application that has not started.
     pub fn new(consumer: u32, producer: u32, plan: PipelinePlan) -> Pipeline {
         let step = if plan.is_transactional() { Step::Init } else { Step::Resume };
         let (poll, not_before) = (Poll::default(), Time::ZERO);
@@ -82,7 +81,7 @@ impl Pipeline {
         128 + self.poll.records.len() * 48
     }
 
-    /// Goes on until it has to wait: for a call, for records, or for time to pass.
+    /// Runs until it must wait for a call, for records or for a timer.
     pub fn run(&mut self, consumer: &mut Consumer, producer: &mut Producer, outbox: &mut Outbox) {
         if consumer.process != ClientProcess::Running || !consumer.has_started() {
             return;
@@ -96,7 +95,7 @@ impl Pipeline {
         }
     }
 
-    /// Whether it got on.
+    /// Returns whether it made progress.
     fn take_step(&mut self, consumer: &mut Consumer, producer: &mut Producer, outbox: &mut Outbox) -> bool {
         let has_failed = producer.reporter.failed_count > self.failed_before;
         match self.step {

@@ -1,4 +1,4 @@
-//! A producer: from `send` to the acknowledged batch.
+//! The producer: the owner of its parts, and the timer that runs them.
 //!
 //! Follows `KafkaProducer` and `Sender` of Kafka 4.3.1, with the differences of other libraries in
 //! `settings.rs`.
@@ -96,7 +96,6 @@ pub struct Producer {
 }
 
 impl Producer {
-    /// A producer that has not started.
     pub fn new(number: u32, plan: Rc<ProducerPlan>, bootstrap: &Bootstrap, seed: u64) -> Producer {
         let settings = &plan.settings;
         let pool =
@@ -122,7 +121,7 @@ impl Producer {
         self.sender.client.node()
     }
 
-    /// The process starts: constructor, then its workload.
+    /// Constructs the client and starts its workload.
     pub fn start(&mut self, outbox: &mut Outbox) {
         outbox.emit_cause(EventKind::ProducerStarted {
             producer: Rc::clone(&self.plan.name),
@@ -132,7 +131,7 @@ impl Producer {
             outbox.emit(EventKind::Warned { client: self.node(), text: warning.text.as_str().into() });
         }
         self.with_librdkafka(|own| own.start(outbox));
-        // A workload that was set before the start takes the place of the planned one.
+        // A workload that was set before the start replaces the planned one.
         if self.workload.generation == 0
             && let Some(workload) = self.plan.workload.clone()
         {
@@ -140,7 +139,7 @@ impl Producer {
         }
     }
 
-    /// The process dies: nothing in its memory is left, and nobody learns what became of it.
+    /// Kills the process. Buffered records are lost, and the application never learns their results.
     pub fn crash(&mut self, outbox: &mut Outbox) {
         self.end_workload();
         self.process = ClientProcess::Crashed;
@@ -155,13 +154,12 @@ impl Producer {
         for command in commands {
             outbox.finish(command, Err(KafkaError::new("CLIENT_CRASHED", "", text)));
         }
-        // What is left is what a picture of the past may still show: names, settings and counters.
+        // Keep only what a snapshot still shows: names, configs and counters.
         self.sender.manager.transactions = None;
         self.sender.manager.idempotence = None;
         self.appender.partitioner.sticky.clear();
     }
 
-    /// A timer fired.
     pub fn wake(&mut self, timer: Timer, outbox: &mut Outbox) {
         match timer {
             Timer::Start => self.start(outbox),
@@ -183,7 +181,7 @@ impl Producer {
         self.run(outbox);
     }
 
-    /// Everything that is due: metadata, records that wait for it, batches, timeouts, then the next timer.
+    /// Handles timeouts, resumes blocked calls, sends ready batches, refreshes metadata, and sets the next timer.
     pub fn run(&mut self, outbox: &mut Outbox) {
         if self.state == ProducerState::Closed || self.librdkafka.is_some() {
             return;
@@ -266,7 +264,7 @@ impl Producer {
         self.sender.client.connections.set_unreachable(brokers);
     }
 
-    /// The connection to a broker broke, or could not be made: the broker is down.
+    /// Handles a closed connection or a failed connection attempt.
     pub fn broker_disconnected(&mut self, broker: u32, outbox: &mut Outbox) {
         if self.sender.client.connections.is_open(broker) {
             self.sender.lose_connection(broker, None, &mut self.accumulator, &mut self.reporter, outbox);
@@ -274,7 +272,7 @@ impl Producer {
         }
     }
 
-    /// Fault: the connections break. What is on its way is lost; if nothing is, the next Produce request.
+    /// Injects a disconnect. The requests in flight are lost; if there are none, the next Produce request is.
     pub fn disconnect(&mut self, outbox: &mut Outbox) {
         if self.with_librdkafka(|own| own.disconnect(outbox)).is_some() {
             return;
@@ -287,7 +285,7 @@ impl Producer {
         }
     }
 
-    /// A message of this producer went over a connection that is broken.
+    /// Drops a message that was sent on a closed connection.
     pub fn lose(&mut self, message: &Rc<MessageView>, outbox: &mut Outbox) {
         if self.with_librdkafka(|own| own.lose(message, outbox)).is_some() {
             return;
@@ -299,7 +297,7 @@ impl Producer {
         }
     }
 
-    /// Whether a message went over a connection that is gone.
+    /// Whether a message was sent on a connection that has since closed.
     pub fn has_lost(&self, message: &MessageView) -> bool {
         match &self.librdkafka {
             Some(own) => own.has_lost(message),
@@ -307,7 +305,7 @@ impl Producer {
         }
     }
 
-    /// Takes over what the instance before remembered.
+    /// Inherits the previous instance's record of where each key went.
     pub fn remember_keys(&mut self, keys: Rc<KeyMemories>) {
         match &mut self.librdkafka {
             Some(own) => own.keys = keys,
@@ -315,12 +313,12 @@ impl Producer {
         }
     }
 
-    /// An answer of a broker; false if the library is another.
+    /// Passes a response to librdkafka. Returns false for other libraries.
     pub fn answer_librdkafka(&mut self, answer: &Payload, outbox: &mut Outbox) -> bool {
         self.with_librdkafka(|own| own.receive(answer, outbox)).is_some()
     }
 
-    /// A timer; false if it is not the library's.
+    /// Passes a timer to librdkafka. Returns false if librdkafka does not handle it.
     pub fn wake_librdkafka(&mut self, timer: Timer, outbox: &mut Outbox) -> bool {
         let worked = match timer {
             Timer::Wake if self.librdkafka.is_some() => {
@@ -337,7 +335,7 @@ impl Producer {
         worked.is_some()
     }
 
-    /// Lets the library work, if it is librdkafka, and takes over what others look at.
+    /// Runs `act` if the library is librdkafka, then copies its state and counters to the fields that snapshots read.
     fn with_librdkafka<T>(&mut self, act: impl FnOnce(&mut Librdkafka) -> T) -> Option<T> {
         let own = self.librdkafka.as_mut()?;
         let result = act(own);

@@ -48,7 +48,7 @@ use application::Application;
 use sessions::Session;
 use thread::Frame;
 
-/// A call of `KafkaShareConsumer`, or a change of what the application around it does.
+/// A call of `KafkaShareConsumer`, or a change to the application's behavior.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ShareCall {
     Subscribe(Vec<Name>),
@@ -62,7 +62,6 @@ pub enum ShareCall {
     SetAcknowledging(Acknowledging),
 }
 
-/// A share consumer.
 #[derive(Clone, Debug)]
 pub struct ShareConsumer {
     number: u32,
@@ -72,21 +71,21 @@ pub struct ShareConsumer {
     connections: Connections,
     jitter: Stream,
     alarm: Alarm,
-    /// Brokers that do not answer at present, paused or cut off.
+    /// Brokers that are not responding, because they are paused or cut off.
     silent: BTreeSet<u32>,
     member: Member,
-    /// The heartbeat on its way: its id, the broker, and when it is given up.
+    /// The heartbeat in flight: its id, broker and deadline.
     heartbeat: Option<(u64, u32, Time)>,
     has_told_id: bool,
     coordinator: Coordinator,
     topics: Vec<Name>,
     assigned: BTreeSet<TopicPartition>,
     sessions: BTreeMap<u32, Session>,
-    /// Partitions that are not asked for again before.
+    /// The end of each partition's fetch backoff, and its number of failures.
     not_before: BTreeMap<TopicPartition, (Time, u32)>,
     /// Fetched and not polled yet, each with the broker that it came from.
     buffer: VecDeque<(u32, DeliveredRecord)>,
-    /// What `poll` returned and what is not known to be settled, in order.
+    /// The records that `poll` returned and whose acknowledgement has not completed, in order.
     held: Vec<Held>,
     /// Errors that the next `poll` throws.
     failures: VecDeque<KafkaError>,
@@ -106,14 +105,14 @@ pub struct ShareConsumer {
     recent: VecDeque<ReadRecord>,
 }
 
-/// A record in the hands of the application.
+/// A record that the application holds.
 #[derive(Clone, Debug)]
 struct Held {
     /// Where it came from, and where its acknowledgement goes.
     broker: u32,
     record: DeliveredRecord,
     said: Option<AcknowledgeType>,
-    /// What was said is on its way, or waits to be sent.
+    /// Its acknowledgement is queued or in flight.
     is_sent: bool,
     /// Its lock was renewed: `poll` returns it again.
     is_renewed: bool,
@@ -126,7 +125,6 @@ impl Held {
 }
 
 impl ShareConsumer {
-    /// A share consumer that has not started.
     pub fn new(number: u32, plan: Rc<ShareConsumerPlan>, bootstrap: &Bootstrap) -> ShareConsumer {
         let base = &plan.member;
         let age = base.settings.metadata_age_max;
@@ -165,12 +163,10 @@ impl ShareConsumer {
         }
     }
 
-    /// Its name.
     pub fn name(&self) -> &Name {
         &self.plan.member.name
     }
 
-    /// Its name on the stage.
     pub fn node(&self) -> NodeId {
         NodeId::Consumer { name: Rc::clone(self.name()) }
     }
@@ -184,7 +180,6 @@ impl ShareConsumer {
         Target::Share(self.number)
     }
 
-    /// A timer fired.
     pub fn wake(&mut self, timer: Timer, outbox: &mut Outbox) {
         match timer {
             Timer::Start => {
@@ -205,8 +200,7 @@ impl ShareConsumer {
         self.run(outbox);
     }
 
-    /// Looks at everything once: timeouts, the membership, the user thread, requests. A process that stands still does
-    /// nothing, whatever happens around it.
+    /// One iteration: timeouts, the membership, the user thread and requests. A frozen or crashed process does nothing.
     fn run(&mut self, outbox: &mut Outbox) {
         if self.process != ClientProcess::Running {
             return;
@@ -245,7 +239,7 @@ impl ShareConsumer {
         }
     }
 
-    /// Brokers that owe an answer for too long count as lost.
+    /// Closes the connections to brokers whose response is overdue.
     fn expire(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
         let metadata = self.metadata.asked().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker);
@@ -277,7 +271,6 @@ impl ShareConsumer {
         outbox.send(OutgoingMessage::request(api, self.node(), to, target, payload, true))
     }
 
-    /// An answer arrived.
     pub fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
         match answer {
             Payload::MetadataResponse { request, image } => self.metadata_answered(*request, image, outbox),
@@ -303,7 +296,7 @@ impl ShareConsumer {
         outbox.emit_cause(EventKind::MetadataRefreshed { client: self.node(), reason, topics });
     }
 
-    /// The connection to a broker broke, or could not be made.
+    /// Handles a closed connection or a failed connection attempt.
     pub fn broker_disconnected(&mut self, broker: u32, outbox: &mut Outbox) {
         if self.connections.is_open(broker) {
             self.lose_connection(broker, outbox);
@@ -319,7 +312,7 @@ impl ShareConsumer {
         self.lose_coordinator_connection(broker, outbox);
     }
 
-    /// From now on a broker does not answer: what it owes is given up after the request timeout.
+    /// A broker stops responding, so a request to it can now time out.
     pub fn responses_stopped(&mut self, broker: u32, outbox: &mut Outbox) {
         self.silent.insert(broker);
         if let Some(session) = self.sessions.get_mut(&broker) {
@@ -328,7 +321,7 @@ impl ShareConsumer {
         self.run(outbox);
     }
 
-    /// A broker answers again. `keeps_requests`: it still has what it was sent, as after a pause.
+    /// A broker responds again. `keeps_requests` means that it still has the earlier requests, as after a pause.
     pub fn responses_resumed(&mut self, broker: u32, keeps_requests: bool) {
         self.silent.remove(&broker);
         if let Some(session) = self.sessions.get_mut(&broker).filter(|_| keeps_requests) {
@@ -360,7 +353,7 @@ impl ShareConsumer {
         self.run(outbox);
     }
 
-    /// Its process stands still, goes on, or has died.
+    /// Freezes, resumes or kills the process.
     pub fn set_process(&mut self, process: ClientProcess, outbox: &mut Outbox) {
         self.process = process;
         match process {

@@ -1,7 +1,7 @@
-//! What the Admin client asks of a group's coordinator: other offsets, members that leave, groups and offsets that go.
+//! Admin calls to a group coordinator: altering and deleting offsets, removing members, and deleting groups.
 //!
-//! Follows the handlers of `KafkaAdminClient` in Kafka 4.3.1: the coordinator is found first, and found again when it
-//! turns out to be somebody else.
+//! Follows the handlers of `KafkaAdminClient` in Kafka 4.3.1: each call looks up the coordinator first, and again if it
+//! has moved.
 //! Simplified: to remove all members of a group, the Admin client sends one request to the coordinator. Kafka's client
 //! lists the members first.
 
@@ -26,7 +26,7 @@ impl Admin {
         self.call(Asked::Group(asked), command, outbox);
     }
 
-    /// The next step of a call: find the coordinator.
+    /// Looks up the call's coordinator.
     pub(super) fn advance_group(&mut self, command: u64, outbox: &mut Outbox) {
         let Asked::Group(asked) = &self.calls[&command].request else { return };
         let key = Rc::clone(group_of(asked));
@@ -34,7 +34,7 @@ impl Admin {
         self.ask_any(command, Sent::Finding, Api::FindCoordinator, Payload::FindCoordinator(asked), outbox);
     }
 
-    /// The coordinator answered.
+    /// Handles a group coordinator's response.
     pub fn group_response(&mut self, answer: &Payload, outbox: &mut Outbox) {
         let (request, result) = match answer {
             Payload::OffsetCommitResponse { request, results } => (*request, Ok(results.clone())),
@@ -58,7 +58,7 @@ impl Admin {
     }
 }
 
-/// A command is over. It has failed if it has for any partition.
+/// Finishes a command. It fails if any partition failed.
 fn finish(command: u64, results: PartitionResults, outbox: &mut Outbox) {
     let error = results.iter().find_map(|(_, result)| result.as_ref().err().cloned());
     let outcome = |(partition, result): (protocol::ids::TopicPartition, Result<(), KafkaError>)| PartitionOutcome {
@@ -75,7 +75,6 @@ fn left(result: &Result<Vec<Result<(), KafkaError>>, KafkaError>) -> Result<Part
     result.clone().and_then(|members| members.into_iter().collect::<Result<Vec<()>, _>>()).map(|_| Vec::new())
 }
 
-/// The group of a call.
 fn group_of(asked: &GroupAct) -> &Name {
     match asked {
         GroupAct::AlterOffsets { group, .. }
@@ -92,7 +91,7 @@ pub(super) fn wire(asked: &GroupAct) -> (Api, Payload) {
     let sender = Target::Admin;
     match asked {
         GroupAct::AlterOffsets { group, offsets } => {
-            // As somebody who is no member.
+            // Commit as a non-member.
             let (group, offsets, member) = (Rc::clone(group), offsets.clone(), "".into());
             let asked = OffsetCommit {
                 group,
@@ -135,7 +134,7 @@ fn is_tried_again(error: &KafkaError) -> bool {
     names.contains(&error.error.as_str())
 }
 
-/// What an Admin client asks of a group's coordinator.
+/// An Admin call to a group coordinator.
 #[derive(Clone, Debug)]
 pub enum GroupAct {
     AlterOffsets { group: Name, offsets: Vec<(TopicPartition, u64)> },

@@ -1,7 +1,7 @@
-//! Single requests of a chosen version, straight to the coordinator or the leader.
+//! Raw protocol requests of a chosen version, sent directly to a coordinator or leader.
 //!
-//! There is no such client in Kafka; this one asks who is responsible, sends the request once there, and passes the
-//! answer on as it is. Calls of Kafka's own Admin client are in `admin.rs`.
+//! Kafka has no such client. This one looks up the destination, sends the request once, and returns the response
+//! unchanged. The calls of Kafka's Admin client are in `admin.rs`.
 
 use std::rc::Rc;
 
@@ -28,7 +28,7 @@ impl Admin {
         self.call(Asked::Raw(request), command, outbox);
     }
 
-    /// The next step of a request: find who is responsible.
+    /// Looks up the request's leader or coordinator.
     pub(super) fn advance_raw(&mut self, command: u64, outbox: &mut Outbox) {
         let Asked::Raw(request) = &self.calls[&command].request else { return };
         if leader_wanted(request).is_some() {
@@ -49,7 +49,7 @@ impl Admin {
         }
     }
 
-    /// A broker told who coordinates.
+    /// Handles a FindCoordinator response.
     pub fn coordinator_response(&mut self, request: u64, result: &Result<u32, KafkaError>, outbox: &mut Outbox) {
         let Some((command, sent)) = self.take(request) else { return };
         self.heard(sent);
@@ -67,7 +67,7 @@ impl Admin {
         }
     }
 
-    /// A coordinator answered with an identity or with nothing but success.
+    /// Handles a coordinator's response, which may include a producer id and epoch.
     pub fn raw_response(
         &mut self,
         request: u64,
@@ -84,20 +84,20 @@ impl Admin {
         outbox.finish_request(command, result);
     }
 
-    /// A coordinator answered for partitions.
+    /// Handles a coordinator's response that has a result for each partition.
     pub fn raw_partitions_response(&mut self, request: u64, results: &PartitionResults, outbox: &mut Outbox) {
         let error = results.iter().find_map(|(_, result)| result.as_ref().err().cloned());
         self.raw_response(request, error.map_or(Ok(None), Err), outbox);
     }
 }
 
-/// Errors that say that the coordinator is somebody else, or not ready.
+/// Whether the coordinator has moved or is not ready.
 fn is_elsewhere(error: &KafkaError) -> bool {
     let names = ["NOT_COORDINATOR", "COORDINATOR_NOT_AVAILABLE", "COORDINATOR_LOAD_IN_PROGRESS"];
     names.contains(&error.error.as_str())
 }
 
-/// The id whose coordinator is asked, if one is.
+/// The transactional id that determines the request's coordinator, if any.
 fn transactional_id(request: &RawRequest) -> Option<&str> {
     match request {
         RawRequest::InitProducerId { transactional_id, .. } => transactional_id.as_deref(),
@@ -159,7 +159,7 @@ fn wire(request: &RawRequest) -> (Api, Payload) {
     }
 }
 
-/// The request's name, as the texts of timeouts say it.
+/// The request's name in timeout messages.
 pub(super) fn call_name(request: &RawRequest) -> &'static str {
     match request {
         RawRequest::InitProducerId { .. } => "initProducerId",

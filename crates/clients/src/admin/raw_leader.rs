@@ -1,6 +1,6 @@
-//! Single requests to the leader of a partition: Produce of a chosen version, and a marker written by hand.
+//! Raw requests to a partition leader: Produce of a chosen version, and WriteTxnMarkers.
 //!
-//! They are sent once; what the leader answers is the outcome. Requests to coordinators are in `raw.rs`.
+//! They are not retried: the leader's response is the outcome. Requests to coordinators are in `raw.rs`.
 
 use std::rc::Rc;
 
@@ -19,20 +19,20 @@ use runtime::outbox::Outbox;
 
 use super::{Admin, Asked, Sent};
 
-/// The number of records that no producer sent.
+/// The producer number in the ids of records that no producer sent.
 const BY_HAND: u32 = u32::MAX - 2;
-/// Records of one request that are told apart.
+/// The number of record ids reserved for each request.
 const RECORDS_MAX: u64 = 1 << 20;
 /// The base sequence of a batch without a producer id.
 const NO_SEQUENCE: i32 = -1;
-/// Records of one batch.
+/// The maximum number of records in a batch.
 const RAW_RECORDS_MAX: u32 = 10_000;
-/// Bytes in front of the sequence in each value.
+/// The maximum size in bytes of the prefix before the sequence in each value.
 const RAW_PREFIX_MAX: usize = 1_000;
-/// `request.timeout.ms`, within which the leader answers.
+/// `request.timeout.ms`.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-/// A request must be one that could be on the wire.
+/// Rejects a request that is not valid on the wire.
 pub fn check_request(request: &RawRequest) -> Result<(), InputError> {
     let RawRequest::Produce { transactional_id, base_sequence, records, value_prefix, acks, .. } = request else {
         return Ok(());
@@ -104,7 +104,7 @@ fn batch(request: &RawRequest, command: u64, now: Time) -> ProduceBatch {
     };
     let create_time = timestamp_ms.unwrap_or(now.millis() as i64);
     let record = |index: u32| {
-        // The text goes on behind 2147483647 as 32 bits do, whatever the sequence does.
+        // The number in the value wraps as an `i32`, unlike the sequence.
         let value = format!("{value_prefix}{}", (*base_sequence).max(0).wrapping_add(index as i32));
         let key = format!("k{index}");
         Rc::new(Record {
@@ -131,7 +131,7 @@ fn batch(request: &RawRequest, command: u64, now: Time) -> ProduceBatch {
 }
 
 impl Admin {
-    /// The leader is known: the request goes there. With acks=0 nobody answers.
+    /// Sends the request to the leader. With acks=0 there is no response.
     pub(super) fn send_to_leader(&mut self, command: u64, leader: u32, outbox: &mut Outbox) {
         let Asked::Raw(request) = &self.calls[&command].request else { return };
         let (api, payload) = wire_to_leader(request, command, outbox.now());
@@ -142,7 +142,7 @@ impl Admin {
         }
     }
 
-    /// What became of a batch.
+    /// Handles a Produce response.
     pub fn produce_response(&mut self, request: u64, results: &[ProduceResult], outbox: &mut Outbox) {
         let Some((command, sent)) = self.take(request) else { return };
         self.heard(sent);
@@ -158,7 +158,7 @@ impl Admin {
         outbox.finish(command, result.map(|offset| Some(metadata(offset))));
     }
 
-    /// What became of a marker.
+    /// Handles a WriteTxnMarkers response.
     pub fn markers_response(&mut self, request: u64, results: &[PartitionResults], outbox: &mut Outbox) {
         let Some((command, sent)) = self.take(request) else { return };
         self.heard(sent);

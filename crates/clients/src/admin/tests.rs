@@ -1,6 +1,6 @@
-//! The Admin client without a controller, and on its way to a leader.
+//! Tests the Admin client's timeouts and leader lookups.
 //!
-//! What the controller accepts is tested there.
+//! Request validation is tested in the controller.
 
 use protocol::command::{PartitionName, Status};
 

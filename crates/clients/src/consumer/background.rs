@@ -27,21 +27,21 @@ use crate::connections::RETRY;
 use crate::consumer_call::{Membership as Operation, Topics};
 use crate::consumer_protocol::{Member, Step};
 
-/// The member and what belongs to its thread.
+/// The membership state machine and its pending requests.
 #[derive(Clone, Debug)]
 pub(crate) struct BackgroundThread {
     plan: Rc<ConsumerPlan>,
     member: Member,
-    /// The heartbeat in flight: its id, the broker, and when it is given up.
+    /// The heartbeat in flight: its id, broker and deadline.
     sent: Option<(u64, u32, Time)>,
-    /// What the callbacks that wait for the application's thread are for, in their order.
+    /// The origin of each callback that is queued for the application thread, in order.
     requested: VecDeque<Requested>,
     /// The commit before a reconciliation.
     commit: Option<Commit>,
     has_emitted_id: bool,
 }
 
-/// A callback that the application's thread has been asked for.
+/// The origin of a queued callback.
 #[derive(Clone, Debug)]
 enum Requested {
     /// By the member, with a new assignment that takes effect first.
@@ -50,7 +50,7 @@ enum Requested {
     Close,
 }
 
-/// The commit before a reconciliation: sent again until it succeeds, or nothing helps, or it is too late.
+/// The commit before a reconciliation. It is retried until it succeeds, fails permanently or times out.
 #[derive(Clone, Debug)]
 struct Commit {
     request: Option<u64>,
@@ -71,7 +71,6 @@ impl BackgroundThread {
         }
     }
 
-    /// The member.
     pub fn member(&self) -> &Member {
         &self.member
     }
@@ -81,12 +80,12 @@ impl BackgroundThread {
         self.sent.filter(|(.., deadline)| *deadline <= now).map(|(_, broker, _)| broker)
     }
 
-    /// Nobody will run the callbacks that were asked for.
+    /// Drops the queued callbacks.
     pub fn forget_callbacks(&mut self) {
         self.requested.clear();
     }
 
-    /// When it has to look at the clock.
+    /// When the thread must run next.
     pub fn due(&self, now: Time) -> Option<Time> {
         let sent = self.sent.map(|(.., deadline)| deadline);
         let is_waiting = |commit: &&Commit| commit.request.is_none();
@@ -94,7 +93,7 @@ impl BackgroundThread {
         [self.member.next_due(now), sent, commit].into_iter().flatten().min()
     }
 
-    /// One turn of the thread.
+    /// One iteration of the background thread.
     pub fn wake(
         &mut self,
         client: &mut NetworkClient,
@@ -105,7 +104,7 @@ impl BackgroundThread {
     ) {
         let now = outbox.now();
 
-        // librdkafka goes on with heartbeats, whatever the application does.
+        // librdkafka keeps sending heartbeats even if the application does not poll.
         if !thread.is_in_poll(now) && !self.plan.is_librdkafka() {
             let polled = thread.polled;
             self.member.poll_ended(polled);
@@ -117,7 +116,7 @@ impl BackgroundThread {
         self.take_steps(client, subscriptions, coordinator, thread, outbox);
     }
 
-    /// The application of librdkafka polls again after too long a time.
+    /// Handles a librdkafka poll that comes after `max.poll.interval.ms`.
     pub fn polled_late(
         &mut self,
         client: &mut NetworkClient,
@@ -159,7 +158,7 @@ impl BackgroundThread {
         self.member.subscribe(topics, pattern);
     }
 
-    /// Does what the member wants done.
+    /// Carries out the state machine's pending steps.
     fn take_steps(
         &mut self,
         client: &mut NetworkClient,
@@ -211,7 +210,7 @@ impl BackgroundThread {
                 self.commit = Some(commit);
                 self.go_on_committing(client, subscriptions, coordinator, thread, outbox);
             }
-            // The application's thread is in `close`, and does not look at what the background wants.
+            // During `close`, the application thread ignores the background thread's events.
             Step::Call(..) if thread.is_closing() => {}
             Step::Call(callback, partitions, owned) => {
                 self.requested.push_back(Requested::Member(owned));
@@ -224,7 +223,7 @@ impl BackgroundThread {
             Step::Throw(error) => thread.failures.push_back(error),
             Step::LoseCoordinator => coordinator.mark_unknown(self, outbox),
             Step::RefreshMetadata => {
-                // Only the coordinator knows which topics its pattern means.
+                // Only the coordinator knows which topics match the pattern.
                 for topic in self.member.target_topics() {
                     client.metadata.want(&topic, outbox.now());
                 }
@@ -241,7 +240,7 @@ impl BackgroundThread {
         coordinator: &ConsumerCoordinator,
         outbox: &mut Outbox,
     ) {
-        // The thread makes none without a coordinator.
+        // Heartbeats are only created while the coordinator is known.
         let Some(broker) = coordinator.broker() else { return };
         let sender = Target::Consumer(client.number);
         let payload = Payload::ConsumerGroupHeartbeat(ConsumerGroupHeartbeat { sender, ..heartbeat });
@@ -333,8 +332,7 @@ impl BackgroundThread {
         self.commit = Some(commit);
     }
 
-    /// A member whose epoch has changed meanwhile tries again with the new one. A topic that was deleted does not come
-    /// back.
+    /// A stale epoch is retried with the new epoch. A deleted topic is not retried.
     fn tries_again(&self, failure: &Failure) -> bool {
         let error = failure.error.error.as_str();
         let is_stale = error == "STALE_MEMBER_EPOCH" && self.member.epoch().is_some();
@@ -353,7 +351,7 @@ impl BackgroundThread {
         self.take_steps(client, subscriptions, coordinator, thread, outbox);
     }
 
-    /// What an error in the response to a commit means (`CommitRequestManager`).
+    /// Classifies an OffsetCommit error (`CommitRequestManager`).
     pub fn commit_failed(
         &mut self,
         error: &KafkaError,
@@ -391,7 +389,7 @@ impl BackgroundThread {
         }
     }
 
-    /// `unsubscribe` asks the member for its callbacks; `close` calls the listener by itself.
+    /// `unsubscribe` runs its callbacks through the state machine, while `close` calls the listener directly.
     pub fn prepare_leave(
         &mut self,
         is_close: bool,
@@ -413,7 +411,7 @@ impl BackgroundThread {
         }
     }
 
-    /// `close` has called its listener.
+    /// Leaves the group after `close` has called the listener.
     pub fn close(
         &mut self,
         operation: Operation,

@@ -1,7 +1,7 @@
 //! The calls of the application.
 //!
-//! Follows `ClassicKafkaConsumer` of Kafka 4.3.1, with the texts of its exceptions; where a call waits for something
-//! it becomes a frame of the application's thread.
+//! Follows `ClassicKafkaConsumer` of Kafka 4.3.1, including its exception messages. A blocking call becomes a frame on
+//! the application thread.
 
 use std::rc::Rc;
 
@@ -31,7 +31,7 @@ impl Consumer {
         self.run(outbox);
     }
 
-    /// A call begins, now that the application's thread is free.
+    /// Starts a call once the application thread is free.
     pub(super) fn begin(&mut self, call: ConsumerCall, command: u64, outbox: &mut Outbox) {
         let result = match call {
             ConsumerCall::Subscribe(topics) => self.call_subscribe(topics, command, outbox),
@@ -70,7 +70,7 @@ impl Consumer {
         }
     }
 
-    /// Whether it has returned; a subscription to nothing is finished like `unsubscribe`.
+    /// Returns whether the call has completed. An empty subscription is treated as `unsubscribe`.
     fn call_subscribe(&mut self, topics: Topics, command: u64, outbox: &mut Outbox) -> Result<bool, KafkaError> {
         if matches!(&topics, Topics::Named(names) if names.is_empty()) {
             self.unsubscribe(command, outbox);
@@ -157,7 +157,7 @@ impl Consumer {
         }
     }
 
-    /// The application calls `seek` on a partition that is assigned; a consumer that failed reads on.
+    /// Seeks in an assigned partition. This also resumes a consumer that had failed.
     pub fn seek(&mut self, partition: &TopicPartition, offset: u64, outbox: &mut Outbox) {
         let state = self.subscriptions.partitions.entry(partition.clone()).or_default();
         let before = state.position.unwrap_or(0);
@@ -174,8 +174,7 @@ impl Consumer {
         self.run(outbox);
     }
 
-    /// The application calls a method; its outcome is told by the number of the command. A consumer that gets a call
-    /// has an application from then on.
+    /// Makes a call and reports its outcome under `command`. After its first call, a consumer always has a poll loop.
     pub fn call(&mut self, call: ConsumerCall, command: u64, outbox: &mut Outbox) {
         self.thread.has_poll_loop = true;
         self.take_call(call, command, outbox);

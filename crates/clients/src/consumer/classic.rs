@@ -51,11 +51,11 @@ pub(crate) struct Classic {
     library: Library,
     state: State,
     generation: i32,
-    /// Empty without one.
+    /// Empty until the coordinator assigns an id.
     member: Name,
     /// The assignor of the generation.
     protocol: Option<Name>,
-    /// All assignors of the list give partitions up one by one.
+    /// Every configured assignor supports cooperative rebalancing.
     is_cooperative: bool,
     rejoin_needed: bool,
     rejoin_reason: Name,
@@ -63,24 +63,24 @@ pub(crate) struct Classic {
     preparing: Option<Preparing>,
     join: Join,
     completing: Option<Completing>,
-    /// A join that failed is tried again then.
+    /// The end of the backoff after a failed join.
     not_before: Time,
     join_interval: JoinInterval,
-    /// When a join failed last, and how many have at that time.
+    /// The time of the last failed join, and the number of failures in quick succession.
     failed_joins: (Time, u32),
     heartbeats: Heartbeats,
     is_leader: bool,
     /// Topics of the whole group, known to its leader.
     group_topics: BTreeSet<Name>,
-    /// Topics that it watches, as of the metadata that it looked at last.
+    /// The watched topics, as of the last metadata check.
     metadata_snapshot: Snapshot,
-    /// The same when the leader assigned.
+    /// The watched topics when the leader computed the assignment.
     assignment_snapshot: Option<Snapshot>,
     /// What it was subscribed to when it joined.
     joined_subscription: Option<BTreeSet<Name>>,
-    /// The metadata that was looked at for changes.
+    /// The metadata version that was last checked for changes.
     checked_version: u64,
-    /// Metadata newer than this is waited for.
+    /// The member is waiting for metadata newer than this version.
     awaited_version: Option<u64>,
     /// That metadata was requested before the leader knew the group's topics.
     awaits_stale_metadata: bool,
@@ -91,7 +91,7 @@ pub(crate) struct Classic {
     cooperative_generation: i32,
     /// The request whose response `close` waits for: its id and the broker.
     leaving: Option<(u64, u32)>,
-    /// The coordinator reads this once it has answered the JoinGroup that came before on the same connection.
+    /// The coordinator only reads this after it has responded to the earlier JoinGroup on the same connection.
     leave_behind_join: Option<LeaveGroup>,
     /// Why it is not a member any more.
     lost: Option<ClientMemberState>,
@@ -109,19 +109,19 @@ enum State {
     Stable,
 }
 
-/// Where `onJoinPrepare` is.
+/// The progress of `onJoinPrepare`.
 #[derive(Clone, Debug)]
 enum Preparing {
-    /// It commits. Since when, the request, and when it is sent anew.
+    /// Committing offsets. `not_before` is the end of the retry backoff.
     Committing { since: Time, request: Option<u64>, not_before: Time },
-    /// Its callback runs; then it owns these.
+    /// The callback is running. Afterwards the member owns `kept`.
     Revoking { kept: Vec<TopicPartition> },
 }
 
-/// Where `onJoinComplete` is.
+/// The progress of `onJoinComplete`.
 #[derive(Clone, Debug)]
 enum Completing {
-    /// Partitions are given up; then it owns `assigned`.
+    /// Revoking partitions. Afterwards the member owns `assigned`.
     Revoking { assigned: Vec<TopicPartition>, added: Vec<TopicPartition>, has_revoked: bool },
     /// `onPartitionsAssigned` runs.
     Assigning,
@@ -133,7 +133,7 @@ enum Join {
     None,
     /// JoinGroup or SyncGroup is in flight.
     Sent(Sent),
-    /// It leads and has to assign.
+    /// The member is the leader and must compute the assignment.
     Leading(Rc<Joined>),
     Ready(Vec<TopicPartition>),
     Failed(Failure),
@@ -150,7 +150,6 @@ struct Sent {
 }
 
 impl Classic {
-    /// A membership that has not begun.
     pub fn new(plan: &Rc<ConsumerPlan>) -> Classic {
         let (library, assignors) = (plan.settings.member.library, &plan.settings.member.assignors);
         let is_cooperative = !assignors.is_empty() && assignors.iter().all(|one| *one == Assignor::CooperativeSticky);
@@ -195,12 +194,12 @@ impl Classic {
         self.reported.clone()
     }
 
-    /// Whether the heartbeat thread looks at the network.
+    /// Whether the heartbeat thread polls the network.
     pub fn polls_network(&self) -> bool {
         self.heartbeats.is_enabled || self.library == Library::Librdkafka
     }
 
-    /// Whether nothing is waited for any more.
+    /// Whether `close` has no response left to wait for.
     pub fn has_left(&self) -> bool {
         self.leaving.is_none()
     }
@@ -223,7 +222,7 @@ impl Classic {
         }
     }
 
-    /// In whose name it commits (`sendOffsetCommitRequest`).
+    /// The generation and member id to commit with (`sendOffsetCommitRequest`).
     fn member_identity(&self, instance: Option<Name>) -> Result<Identity, Failure> {
         if self.library == Library::Librdkafka {
             return Ok(Identity { generation: self.generation, member: Rc::clone(&self.member), instance });
@@ -248,12 +247,12 @@ impl Classic {
         }
     }
 
-    /// Its JoinGroup waits at the coordinator, and what is sent after it waits behind it.
+    /// Whether a JoinGroup is pending at the coordinator, which blocks later requests on the connection.
     pub fn waits_for_join(&self) -> bool {
         self.state == State::Preparing && matches!(self.join, Join::Sent(_))
     }
 
-    /// Whether it is still what it was when a request left.
+    /// Whether the generation and member id are the same as when a request was sent.
     fn is_unchanged(&self, generation: i32, member: &Name) -> bool {
         self.generation == generation && self.member == *member
     }
@@ -263,7 +262,7 @@ impl Classic {
         self.generation == NO_GENERATION
     }
 
-    /// `onJoinPrepare` and `onLeavePrepare`: whether what it owned is lost.
+    /// `onJoinPrepare` and `onLeavePrepare`: whether the owned partitions are lost rather than revoked.
     fn has_lost_all(&self) -> bool {
         self.generation == NO_GENERATION || self.member.is_empty()
     }
@@ -286,16 +285,16 @@ impl Classic {
         self.needs_prepare = true;
     }
 
-    /// `onLeavePrepare`: the callback that gives up everything.
+    /// `onLeavePrepare`: queues the callback that revokes all partitions.
     pub fn prepare_leave(&mut self, subscriptions: &SubscriptionState, thread: &mut ApplicationThread) {
         let owned = subscriptions.owned();
         let is_idle = owned.is_empty() && self.plan.is_librdkafka() && self.state == State::Stable;
         if is_idle && self.is_cooperative && thread.is_closing() {
-            // librdkafka leaves once partitions are given up. With none it sends nothing, and its session expires.
+            // librdkafka leaves after it revokes its partitions. With none, it sends nothing and its session expires.
             self.state = State::Unjoined;
             return;
         }
-        // An eager member of librdkafka is also called for an empty assignment.
+        // An eager librdkafka member gets the callback even for an empty assignment.
         let is_called = !owned.is_empty() || (is_idle && !self.is_cooperative);
         if !subscriptions.is_auto_assigned() || !is_called {
             return;
@@ -339,7 +338,7 @@ impl Classic {
             _ => self.send_leave(leave, client, coordinator, outbox),
         }
         self.reset("consumer pro-actively leaving the group", true);
-        // A callback that runs returns first.
+        // A running callback must return first.
         self.preparing.take_if(|preparing| matches!(preparing, Preparing::Committing { .. }));
         if self.completing.is_none() {
             self.join = Join::None;
@@ -359,7 +358,7 @@ impl Classic {
         }
     }
 
-    /// How long JoinGroup may take: a rebalance and five seconds.
+    /// The JoinGroup timeout: the rebalance timeout plus five seconds.
     fn join_timeout(&self) -> Duration {
         let rebalance = Duration(self.plan.settings.member.poll_interval_max.0 + JOIN_LAPSE.0);
         rebalance.max(self.plan.settings.member.request_timeout)

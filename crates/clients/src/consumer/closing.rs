@@ -1,4 +1,4 @@
-//! `unsubscribe` and `close`: the last commit, the last callbacks, and the way out of the group.
+//! `unsubscribe` and `close`: the final commit, the final callbacks, and leaving the group.
 //!
 //! Follows `ConsumerCoordinator.close` and `AbstractCoordinator.close` of Kafka 4.3.1.
 
@@ -14,7 +14,7 @@ use crate::consumer_call::Membership as Operation;
 /// `ConsumerUtils.DEFAULT_CLOSE_TIMEOUT_MS`.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// A consumer that leaves its group.
+/// An `unsubscribe` or `close` in progress.
 #[derive(Clone, Debug)]
 pub(crate) struct Leaving {
     pub is_close: bool,
@@ -26,20 +26,20 @@ pub(crate) struct Leaving {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
-    /// The positions are committed, if that is done automatically.
+    /// Commit the positions, if auto-commit is enabled.
     Commit,
-    /// `commitAsync` calls are waited for.
+    /// Wait for pending `commitAsync` calls.
     Async,
-    /// Callbacks give everything up.
+    /// Run the callbacks that revoke all partitions.
     Callbacks,
-    /// They have returned: it leaves.
+    /// Leave the group.
     Leave,
-    /// The response of the coordinator is waited for.
+    /// Wait for the coordinator's response.
     Wait,
 }
 
 impl Leaving {
-    /// When it goes on by itself.
+    /// When the call times out.
     pub fn due(&self) -> Option<Time> {
         Some(self.deadline)
     }
@@ -51,7 +51,7 @@ impl Consumer {
         self.subscriptions.buffer.clear();
         let deadline = outbox.now() + self.plan.settings.member.api_timeout;
         let (is_close, operation, mut command) = (false, Operation::Default, Some(command));
-        // librdkafka only tells its main thread; the callback follows the return.
+        // librdkafka only notifies its main thread, so the callback runs after the call returns.
         if let Some(command) = command.take_if(|_| self.plan.is_librdkafka()) {
             outbox.finish(command, Ok(None));
         }
@@ -67,7 +67,7 @@ impl Consumer {
         self.thread.frames.push(Frame::Leave(leaving));
     }
 
-    /// Whether it got on.
+    /// Returns whether it made progress.
     pub(super) fn step_leaving(&mut self, mut leaving: Leaving, outbox: &mut Outbox) -> bool {
         let is_late = leaving.deadline <= outbox.now();
         let next = match leaving.stage {
@@ -84,7 +84,7 @@ impl Consumer {
         let (deadline, is_close, operation) = (leaving.deadline, leaving.is_close, leaving.operation);
         self.thread.frames.push(Frame::Leave(leaving));
         match stage {
-            // librdkafka commits what is revoked.
+            // librdkafka commits when it revokes.
             Stage::Commit if self.plan.settings.member.auto_commit.is_some() && !self.plan.is_librdkafka() => {
                 let offsets = self.coordinator.consumed(&self.subscriptions);
                 if !offsets.is_empty() {
@@ -120,7 +120,7 @@ impl Consumer {
         true
     }
 
-    /// The consumer is closed: nothing of it is left but what it told.
+    /// Marks the consumer as closed and fails its queued calls.
     fn end(&mut self, outbox: &mut Outbox) {
         self.fetcher.cancel_requests();
         self.thread.is_closed = true;

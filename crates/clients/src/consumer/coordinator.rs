@@ -82,12 +82,12 @@ impl ConsumerCoordinator {
         [self.discovery.late(now), lookup.map(|lookup| lookup.broker), self.commits.late(now)]
     }
 
-    /// Ends an OffsetFetch request and returns its broker, unless the request was given up.
+    /// Completes an OffsetFetch request and returns its broker, unless the response is stale.
     pub fn complete_lookup(&mut self, request: u64) -> Option<u32> {
         self.lookup.take_if(|lookup| lookup.request == Some(request)).map(|lookup| lookup.broker)
     }
 
-    /// The coordinator, if it is known and can be reached; else it is looked for.
+    /// The coordinator, if it is known and reachable. Otherwise starts a lookup.
     pub fn ensure_ready(
         &mut self,
         client: &mut NetworkClient,
@@ -120,7 +120,7 @@ impl ConsumerCoordinator {
         self.discovery.asked(request, broker, deadline);
     }
 
-    /// The response of the broker that was asked.
+    /// Handles a FindCoordinator response.
     pub fn find_response(
         &mut self,
         request: u64,
@@ -148,16 +148,15 @@ impl ConsumerCoordinator {
         }
     }
 
-    /// The coordinator is another one, or cannot be reached: what it owes is not waited for. (`AbstractCoordinator`
-    /// sleeps for `retry.backoff.ms`; a coordinator of the consumer protocol is looked for as fast as connections are
-    /// tried.)
+    /// Forgets a coordinator that has moved or is unreachable, and fails the requests to it. `AbstractCoordinator` then
+    /// sleeps for `retry.backoff.ms`; the consumer protocol retries as fast as it can reconnect.
     pub fn mark_unknown(&mut self, membership: &mut dyn GroupMember, outbox: &mut Outbox) {
         if let Some(broker) = self.discovery.forget(self.plan.settings.member.retry_backoff) {
             self.fail_requests(broker, membership, outbox);
         }
     }
 
-    /// The connection to a broker broke.
+    /// Handles a disconnect.
     pub fn disconnected(&mut self, broker: u32, membership: &mut dyn GroupMember, outbox: &mut Outbox) {
         self.discovery.disconnected(broker, self.plan.settings.member.retry_backoff);
         self.fail_requests(broker, membership, outbox);

@@ -62,7 +62,7 @@ impl Fetcher {
         fetches.chain(self.listing.values().map(|listing| (listing.broker, listing.deadline)))
     }
 
-    /// Ends a fetch and returns its broker, unless the fetch was replaced or given up.
+    /// Completes a fetch and returns its broker, unless the fetch was replaced or canceled.
     pub fn complete_fetch(&mut self, request: u64) -> Option<u32> {
         let broker = *self.fetching.iter().find(|(_, fetching)| fetching.request == request)?.0;
         self.fetching.remove(&broker);
@@ -95,13 +95,13 @@ impl Fetcher {
         }
     }
 
-    /// Gives up the requests to a broker.
+    /// Cancels the requests to a broker.
     pub fn disconnected(&mut self, broker: u32) {
         self.fetching.remove(&broker);
         self.listing.retain(|_, listing| listing.broker != broker);
     }
 
-    /// Gives up all requests.
+    /// Cancels all requests.
     pub fn cancel_requests(&mut self) {
         self.fetching.clear();
         self.listing.clear();

@@ -19,18 +19,18 @@ use super::subscriptions::SubscriptionState;
 use super::thread::{ApplicationThread, emit};
 use crate::librdkafka::errors;
 
-/// How often the main thread looks whether the application polls.
+/// How often the main thread checks the poll interval.
 const CHECKS: Duration = Duration::from_millis(500);
 
-/// What comes before the text of a fatal error of the classic protocol.
+/// The prefix of a fatal error's message in the classic protocol.
 pub(super) const OF_CLASSIC: &str = "Fatal consumer error";
-/// The same of the consumer protocol.
+/// The prefix of a fatal error's message in the consumer protocol.
 pub(super) const OF_CONSUMER: &str = "ConsumerGroupHeartbeat fatal error";
 
-/// What librdkafka's main thread has found out about the application.
+/// The state of librdkafka's main thread.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct MainThread {
-    /// When the main thread began to look whether the application polls.
+    /// When the poll interval checks started.
     checks_from: Option<Time>,
     /// `max.poll.interval.ms` is exceeded, and the application has not polled since.
     pub is_late: bool,
@@ -43,7 +43,7 @@ pub(super) fn is_pattern(topic: &str) -> bool {
     topic.starts_with('^')
 }
 
-/// A subscription as a member of the consumer protocol tells it: topics, and the pattern that the broker evaluates.
+/// Splits a subscription into topic names and one pattern that the broker evaluates (consumer protocol).
 pub(super) fn subscription(names: &[Name]) -> (Vec<Name>, Option<Name>) {
     let (patterns, topics): (Vec<Name>, Vec<Name>) = names.iter().cloned().partition(|name| is_pattern(name));
     let joined = (!patterns.is_empty()).then(|| Name::from(patterns.join("|")));
@@ -66,7 +66,7 @@ pub(super) fn timed_out() -> KafkaError {
 }
 
 impl ConsumerCoordinator {
-    /// What an error in the response to a commit means.
+    /// Classifies an OffsetCommit error.
     pub fn library_commit_failed(
         &mut self,
         error: &KafkaError,
@@ -93,7 +93,7 @@ impl ApplicationThread {
         self.failures.push_back(errors::worded(&error.error, text));
     }
 
-    /// An error that it cannot get over. It is told once, and the member does nothing any more.
+    /// Reports a fatal error once and stops the member.
     pub fn library_failed(&mut self, error: &KafkaError, reason: &str) {
         let text = errors::of_broker(error).message;
         let error = errors::worded("_FATAL", format!("Fatal error: {text}: {reason}: {text}"));
@@ -101,7 +101,7 @@ impl ApplicationThread {
         self.failures.push_back(error);
     }
 
-    /// When the main thread will find that the application has not polled for too long, or has found.
+    /// The time of the first check that finds `max.poll.interval.ms` exceeded.
     pub fn poll_limit_due(&self, now: Time, subscriptions: &SubscriptionState) -> Option<Time> {
         let own = &self.library;
         let is_watched = subscriptions.is_auto_assigned() && !own.is_late && !own.has_failed && !self.is_leaving();
@@ -133,7 +133,7 @@ impl ApplicationThread {
 }
 
 impl Classic {
-    /// One turn of the main thread: the member joins as soon as it has to and no callback is waited for.
+    /// One iteration of the main thread. The member joins as soon as it needs to and no callback is pending.
     pub fn run_main_thread(
         &mut self,
         client: &mut NetworkClient,
@@ -151,8 +151,8 @@ impl Classic {
         }
     }
 
-    /// Whether its JoinGroup has to wait: for the commit of what was revoked, for an application that does not poll, or
-    /// for a topic.
+    /// Whether JoinGroup must wait: for the commit of revoked partitions, for the application to poll, or for a topic
+    /// to exist.
     pub fn may_not_join(
         &self,
         subscriptions: &SubscriptionState,
@@ -163,7 +163,7 @@ impl Classic {
         self.plan.is_librdkafka() && waits
     }
 
-    /// Tells of the response to a JoinGroup.
+    /// Emits an event for a JoinGroup response.
     pub fn emit_join(&self, response: &JoinGroupResponse, outbox: &mut Outbox) {
         if !self.plan.is_librdkafka() {
             return;

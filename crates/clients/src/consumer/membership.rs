@@ -35,7 +35,7 @@ pub(crate) enum Membership {
     Consumer(Box<BackgroundThread>),
 }
 
-/// Who commits.
+/// The member fields of an OffsetCommit request.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Identity {
     /// Generation or member epoch; -1 without membership.
@@ -46,14 +46,13 @@ pub(crate) struct Identity {
 }
 
 impl Identity {
-    /// A consumer whose partitions are assigned by hand.
+    /// The identity of a consumer with a manual assignment.
     pub fn none() -> Identity {
         Identity { generation: -1, member: "".into(), instance: None }
     }
 }
 
 impl Membership {
-    /// A membership that has not begun.
     pub fn new(plan: &Rc<ConsumerPlan>, instance: u32) -> Membership {
         let member = &plan.settings.member;
         match (&member.group, member.protocol) {
@@ -165,7 +164,7 @@ impl GroupMember for Membership {
 }
 
 impl Consumer {
-    /// The membership's own thread looks at the clock: heartbeats, timeouts.
+    /// Runs the heartbeat or background thread.
     pub(super) fn wake_membership(&mut self, outbox: &mut Outbox) {
         if let Some(broker) = self.membership.timed_out(outbox.now())
             && self.client.connections.is_open(broker)
@@ -187,7 +186,7 @@ impl Consumer {
         }
     }
 
-    /// When it has to look again.
+    /// When the thread must run next.
     pub(super) fn membership_due(&self, now: Time) -> Option<Time> {
         match &self.membership {
             Membership::Classic(classic) => classic.due(now, &self.coordinator, &self.thread),
@@ -196,8 +195,8 @@ impl Consumer {
         }
     }
 
-    /// Its part of `poll`. True if positions may be looked for; false while it waits. An error is thrown out of
-    /// `poll`.
+    /// The membership's part of `poll`. Returns true if positions can be updated, and false while it waits. `poll`
+    /// throws any error.
     pub(super) fn poll_membership(&mut self, outbox: &mut Outbox) -> Result<bool, KafkaError> {
         match &mut self.membership {
             // The main thread of librdkafka joins by itself.
@@ -229,9 +228,9 @@ impl Consumer {
         }
     }
 
-    /// A callback that it asked for has returned.
+    /// Continues after a rebalance callback has returned.
     pub(super) fn called_back(&mut self, outbox: &mut Outbox) {
-        // The classic protocol goes on by itself once all callbacks have returned.
+        // The classic protocol resumes in `poll` once all callbacks have returned.
         match &mut self.membership {
             Membership::Consumer(background) => {
                 let was_requested = background.called_back(
@@ -279,7 +278,7 @@ impl Consumer {
         }
     }
 
-    /// It asks for the callbacks before it leaves.
+    /// Queues the callbacks that run before the member leaves.
     pub(super) fn prepare_leave(&mut self, is_close: bool, outbox: &mut Outbox) {
         match &mut self.membership {
             Membership::Classic(classic) => classic.prepare_leave(&self.subscriptions, &mut self.thread),
@@ -295,7 +294,7 @@ impl Consumer {
         }
     }
 
-    /// It leaves; the callbacks have returned.
+    /// Leaves the group after the callbacks have returned.
     pub(super) fn leave(&mut self, operation: Operation, is_close: bool, outbox: &mut Outbox) {
         match &mut self.membership {
             Membership::Classic(classic) => {
@@ -320,7 +319,7 @@ impl Consumer {
         }
     }
 
-    /// What an error in the response to a commit means.
+    /// Classifies an OffsetCommit error.
     pub(super) fn commit_failed(&mut self, error: &KafkaError, identity: &Identity, outbox: &mut Outbox) -> Failure {
         match &mut self.membership {
             _ if self.plan.is_librdkafka() => {

@@ -72,7 +72,7 @@ impl NetworkClient {
         self.metadata.request(RefreshReason::Error);
     }
 
-    /// Partitions of a topic, as the metadata has it; none if it does not know the topic.
+    /// A topic's partition count, if the topic is in the metadata.
     pub fn partition_count(&self, topic: &Name) -> Option<u32> {
         self.metadata.topics.get(topic).map(|known| known.leaders.len() as u32)
     }
@@ -83,7 +83,7 @@ impl NetworkClient {
         order::map(topics.map(|(name, topic)| (Rc::clone(name), topic.partitions.len() as u32)))
     }
 
-    /// The pause before a request is sent again, give or take 20 %.
+    /// The retry backoff, with 20% jitter.
     pub fn retry_pause(&mut self, failures: u32) -> Duration {
         self.plan.settings.member.retry_backoff.pause(failures, &mut self.jitter)
     }

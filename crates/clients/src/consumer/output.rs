@@ -44,7 +44,7 @@ impl Poll {
 }
 
 impl Consumer {
-    /// What `poll` has returned, if it has.
+    /// Takes the result of `poll`, if it has returned records.
     pub(crate) fn take_poll(&mut self) -> Option<Poll> {
         let work = self.thread.work.as_ref().filter(|_| self.thread.is_producing)?;
         let part = |(partition, first, end, _): &(TopicPartition, u64, u64, u64)| {
@@ -98,7 +98,7 @@ impl Consumer {
         self.run(outbox);
     }
 
-    /// The application cannot go on, and closes its consumer.
+    /// Closes the consumer after an unrecoverable application error.
     pub(crate) fn give_up(&mut self, error: KafkaError, outbox: &mut Outbox) {
         self.thread.error = Some(error);
         self.close(Default::default(), None, outbox);

@@ -21,30 +21,30 @@ use pipeline::library_configs;
 #[derive(Clone, Debug)]
 pub struct ConsumerPlan {
     pub name: Name,
-    /// By hand; empty for a consumer that subscribes.
+    /// The manual assignment; empty for a consumer that subscribes.
     pub assign: Vec<Assigned>,
-    /// Absent for a consumer with partitions by hand, and where `subscribe` throws.
+    /// `None` with a manual assignment, or if `subscribe` throws.
     pub subscription: Option<Topics>,
     pub behind: u64,
     pub settings: ConsumerConfig,
-    /// What the library logs of the settings when it starts.
+    /// The config warnings that the library logs at startup.
     pub warnings: Vec<String>,
     /// `client.id`; the name by default.
     pub client_id: Name,
     /// The member id that a client of the consumer protocol takes.
     pub member_id: Option<Name>,
-    /// Time that the application works on each record.
+    /// The processing time per record.
     pub processing: Duration,
-    /// The producer and the topic that it sends what it reads to.
+    /// The producer and topic to which it forwards its records.
     pub copy_to: Option<(Name, Name)>,
     /// Its consume-transform-produce application.
     pub pipeline: Option<PipelinePlan>,
     /// When it starts.
     pub start: Duration,
     pub listener: Listener,
-    /// It goes on polling after that many exceptions.
+    /// The number of exceptions after which the application still polls.
     pub keep_on_error: u32,
-    /// The scenario's, for the consumer's random pauses.
+    /// The scenario's seed, for jitter.
     pub seed: u64,
 }
 
@@ -55,12 +55,12 @@ pub struct Assigned {
     pub partition: Option<u32>,
 }
 
-/// Why there is no consumer.
+/// Why a consumer cannot be created.
 #[derive(Debug)]
 pub enum Refusal {
-    /// The input makes no sense.
+    /// The input is invalid.
     Input(InputError),
-    /// Kafka's constructor throws: where the input is to blame.
+    /// Kafka's constructor throws. The second field locates the cause in the input.
     Constructor(Box<KafkaError>, InputError),
 }
 
@@ -71,7 +71,7 @@ impl From<InputError> for Refusal {
 }
 
 impl Refusal {
-    /// The same as wrong input.
+    /// Converts either case to an input error.
     pub fn input(self) -> InputError {
         match self {
             Refusal::Input(error) | Refusal::Constructor(_, error) => error,
@@ -123,7 +123,7 @@ impl ConsumerPlan {
         }
     }
 
-    /// Validates a consumer that is started now, and says what its `subscribe` throws.
+    /// Validates a consumer that starts now. Also returns the exception that its `subscribe` throws, if any.
     pub fn started(spec: &ConsumerSpec, path: &str, seed: u64) -> Result<(ConsumerPlan, Option<KafkaError>), Refusal> {
         check_label(&spec.name, &format!("{path}.name"))?;
         let is_librdkafka = is_librdkafka(spec, path)?;
@@ -168,12 +168,12 @@ impl ConsumerPlan {
         Ok((plan, thrown))
     }
 
-    /// What its application needs for each record at least.
+    /// The minimum processing time per record.
     pub fn processing_min(&self) -> Duration {
         processing_min(self.copy_to.is_some() || self.pipeline.is_some())
     }
 
-    /// Whether an application polls it that does more than to read what is assigned by hand.
+    /// Whether it needs a poll loop, because it does more than read a manual assignment.
     pub fn is_consumer(&self) -> bool {
         self.settings.member.group.is_some()
             || self.subscription.is_some()
@@ -182,7 +182,8 @@ impl ConsumerPlan {
     }
 }
 
-/// An application that writes needs some time for each record: a ring of them would never leave one instant.
+/// An application that writes must take time for each record. Otherwise a cycle of them would loop forever at one
+/// instant.
 fn processing_min(writes: bool) -> Duration {
     if writes { Duration::from_millis(1) } else { Duration::ZERO }
 }
@@ -202,7 +203,7 @@ fn is_librdkafka(spec: &ConsumerSpec, path: &str) -> Result<bool, InputError> {
     }
 }
 
-/// Ways to subscribe that librdkafka does not have.
+/// Rejects the kinds of subscription that librdkafka does not support.
 fn check_librdkafka(spec: &ConsumerSpec, path: &str) -> Result<(), InputError> {
     let field = [("pattern", &spec.pattern), ("re2j", &spec.re2j)].into_iter().find(|(_, given)| given.is_some());
     let Some((field, _)) = field else { return Ok(()) };
@@ -211,7 +212,7 @@ fn check_librdkafka(spec: &ConsumerSpec, path: &str) -> Result<(), InputError> {
     Err(error.hint("Write subscribe = [\"^orders-.*\"]."))
 }
 
-/// What the consumer subscribes to; nothing if its partitions are assigned by hand.
+/// The subscription; `None` with a manual assignment.
 fn topics(spec: &ConsumerSpec, is_member: bool, path: &str) -> Result<Option<Topics>, InputError> {
     let shared = |text: &String| Name::from(text.as_str());
     let named = (!spec.subscribe.is_empty()).then(|| Topics::Named(spec.subscribe.iter().map(shared).collect()));
@@ -238,7 +239,7 @@ fn topics(spec: &ConsumerSpec, is_member: bool, path: &str) -> Result<Option<Top
     }
 }
 
-/// What only members have, and what only consumers without a group have.
+/// Rejects fields that do not apply to this kind of consumer.
 fn check_membership(
     spec: &ConsumerSpec,
     settings: &ConsumerConfig,

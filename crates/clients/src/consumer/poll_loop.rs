@@ -15,8 +15,8 @@ use super::membership::Membership;
 use super::thread::{Frame, Running, emit};
 
 impl Consumer {
-    /// One pass through `poll`: partition, first offset, end and number of the records that it returns, in the order
-    /// in which Java's map has them. Nothing if it goes on waiting, or if callbacks are to run first.
+    /// One pass through `poll`. Returns the partition, first offset, end offset and count of its records, in the order
+    /// of Java's map. The result is empty if `poll` keeps waiting or callbacks must run first.
     fn poll_once(&mut self, outbox: &mut Outbox) -> Result<Vec<(TopicPartition, u64, u64, u64)>, KafkaError> {
         self.library_polled(outbox);
         if self.subscriptions.subscription.is_none() && !self.subscriptions.is_manual {
@@ -66,7 +66,7 @@ impl Consumer {
         KafkaError::new("FENCED_INSTANCE_ID", "FencedInstanceIdException", text)
     }
 
-    /// Whether some thread looks at the network, so that responses are taken.
+    /// Whether any thread is polling the network, and so handles responses.
     pub(super) fn is_network_polled(&self, now: Time) -> bool {
         let waits = matches!(self.thread.frames.last(), Some(Frame::Commit(_) | Frame::Leave(_)));
         waits || self.thread.is_in_poll(now) || self.membership.polls_network()
@@ -89,7 +89,7 @@ impl Consumer {
         }
     }
 
-    /// Whether it got on.
+    /// Returns whether it made progress.
     fn step(&mut self, outbox: &mut Outbox) -> bool {
         // Callbacks run in `poll`, `unsubscribe` and `close`, one after the other.
         let is_leaving = matches!(self.thread.frames.last(), Some(Frame::Leave(_)));
@@ -98,7 +98,7 @@ impl Consumer {
             && self.plan.is_librdkafka()
             && matches!(self.thread.callbacks.front(), Some((Callback::Assigned, _)))
         {
-            // librdkafka has given partitions up once their commit is answered, and only then tells of new ones.
+            // librdkafka completes a revocation when its commit returns, and only then reports new partitions.
             if self.coordinator.commits.has_auto() {
                 return false;
             }
@@ -189,7 +189,7 @@ impl Consumer {
         }
         self.thread.is_polling = true;
         self.thread.was_frozen = false;
-        // Also a `poll` that has records at hand looks at the network.
+        // `poll` checks the network even if it has buffered records.
         self.take_inbox(outbox);
         let polled = self.poll_once(outbox);
         if self.thread.has_callbacks() && polled.is_ok() {
@@ -216,7 +216,7 @@ impl Consumer {
         let (consumer, is_librdkafka) = (self.plan.name.clone(), self.plan.is_librdkafka());
         emit(GroupEvent::PollFailed { consumer, error: error.clone().into(), is_librdkafka }, outbox);
         if self.plan.is_librdkafka() {
-            // An error is returned like a message; the application goes on.
+            // librdkafka returns the error as a message, and the application continues.
             return;
         }
         if !self.thread.rest_after_error(outbox.now()) {
@@ -225,8 +225,8 @@ impl Consumer {
         }
     }
 
-    /// A callback has returned: the binding calls assign() or unassign(). What is given up is committed first, if that
-    /// is done automatically.
+    /// After a callback, the binding calls `assign()` or `unassign()`. With auto-commit, revoked partitions are
+    /// committed first.
     fn follow_callback(&mut self, running: &Running, outbox: &mut Outbox) {
         if !self.plan.is_librdkafka() {
             return;
@@ -256,8 +256,8 @@ impl Consumer {
         self.subscriptions.emit_assignment(outbox);
     }
 
-    /// The main thread looks whether the application polls. A member of a classic group leaves when it does not; one of
-    /// the consumer protocol stays until it does.
+    /// librdkafka's poll interval check. A classic member leaves immediately; a member of the consumer protocol stays
+    /// until its next poll.
     pub(super) fn watch_poll(&mut self, outbox: &mut Outbox) {
         if let Some(text) = self.thread.check_poll_interval(outbox.now(), &self.subscriptions)
             && let Membership::Classic(classic) = &mut self.membership
@@ -266,7 +266,7 @@ impl Consumer {
         }
     }
 
-    /// The application polls, after too long a time or in time.
+    /// Clears librdkafka's poll timeout when the application polls.
     fn library_polled(&mut self, outbox: &mut Outbox) {
         let was_late = std::mem::take(&mut self.thread.library.is_late);
         if was_late && let Membership::Consumer(background) = &mut self.membership {

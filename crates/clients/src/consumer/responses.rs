@@ -17,7 +17,7 @@ use super::membership::Membership;
 use crate::metadata::invalid_topics;
 
 impl Consumer {
-    /// A response of a coordinator arrived. It waits if no thread looks at the network.
+    /// Handles a coordinator's response, or queues it if no thread is polling the network.
     pub fn group_response(&mut self, response: &Rc<Payload>, outbox: &mut Outbox) {
         if self.is_network_polled(outbox.now()) {
             self.take_response(response, outbox);
@@ -27,7 +27,7 @@ impl Consumer {
         self.run(outbox);
     }
 
-    /// Takes responses that have waited.
+    /// Handles the queued responses.
     pub(super) fn take_inbox(&mut self, outbox: &mut Outbox) {
         while let Some(response) = self.client.inbox.pop_front() {
             self.take_response(&response, outbox);
@@ -52,7 +52,7 @@ impl Consumer {
         }
     }
 
-    /// Fresh metadata is about to be taken over: a pattern may match other topics, and a name may be refused.
+    /// Matches patterns against new metadata and reports invalid topic names.
     fn see_topics(&mut self, image: &Rc<ClusterImage>, outbox: &mut Outbox) {
         self.client.image = Rc::clone(image);
         self.client.metadata_version += 1;
@@ -67,7 +67,7 @@ impl Consumer {
         }
     }
 
-    /// A broker that owes a response for too long counts as lost.
+    /// Closes the connections to brokers whose response is overdue.
     pub(super) fn expire_coordinator(&mut self, outbox: &mut Outbox) {
         for broker in self.coordinator.timed_out(outbox.now()).into_iter().flatten() {
             if self.client.connections.is_open(broker) {
@@ -103,7 +103,7 @@ impl Consumer {
         }
     }
 
-    /// A metadata response arrived: new partitions get their positions, new leaders are asked at once.
+    /// Handles a Metadata response. New partitions get positions, and new leaders are contacted without a backoff.
     pub fn metadata_response(&mut self, request: u64, image: &Rc<ClusterImage>, outbox: &mut Outbox) {
         if self.thread.has_poll_loop {
             self.see_topics(image, outbox);
@@ -127,7 +127,7 @@ impl Consumer {
         self.run(outbox);
     }
 
-    /// The connection to a broker broke, or could not be made: the broker is down.
+    /// Handles a closed connection or a failed connection attempt.
     pub fn broker_disconnected(&mut self, broker: u32, outbox: &mut Outbox) {
         if self.client.connections.is_open(broker) {
             self.lose_connection(broker, outbox);
@@ -135,7 +135,7 @@ impl Consumer {
         }
     }
 
-    /// `poll` throws: the application is on its own.
+    /// Makes `poll` throw. A consumer without a poll loop stops.
     pub(super) fn fail(&mut self, error: KafkaError, outbox: &mut Outbox) {
         if self.thread.has_poll_loop {
             return self.thread.failures.push_back(error);
@@ -160,7 +160,7 @@ impl Consumer {
         self.run(outbox);
     }
 
-    /// A broker responds again. `keeps_requests`: it still has what it was sent, as after a pause.
+    /// A broker responds again. `keeps_requests` means that it still has the earlier requests, as after a pause.
     pub fn responses_resumed(&mut self, broker: u32, keeps_requests: bool) {
         self.fetcher.responses_resumed(broker, keeps_requests);
     }

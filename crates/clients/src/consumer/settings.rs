@@ -15,7 +15,6 @@ use protocol::time::Duration;
 pub use member::MemberConfig;
 pub(crate) use member::no_group_id;
 
-/// What a consumer goes by.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ConsumerConfig {
     /// Simplified: a consumer without a group starts at the earliest offset by default, so that existing records are
@@ -29,12 +28,12 @@ pub struct ConsumerConfig {
     pub is_committed_only: bool,
     /// `client.id`, if it was given.
     pub client_id: Option<Name>,
-    /// What it goes by as a member of a group.
+    /// The configs for group membership.
     pub member: MemberConfig,
 }
 
-/// How late librdkafka's main thread comes to its timers. Without it, refreshes and heartbeats of members that started
-/// together would fall on one instant for ever.
+/// The delay of librdkafka's timers. Without it, the refreshes and heartbeats of members that started together would
+/// always coincide.
 /// Simplified: librdkafka's timers always fire 1 ms late. In the real library the delay varies.
 const MAIN_LOOP: Duration = Duration::from_millis(1);
 
@@ -45,7 +44,7 @@ impl Default for ConsumerConfig {
 }
 
 impl ConsumerConfig {
-    /// Defaults of the Java consumer with the given configs on top, or the first one that is not taken.
+    /// Applies the configs to the Java consumer's defaults. Fails on the first invalid config.
     pub fn new(configs: &BTreeMap<String, String>) -> Result<ConsumerConfig, ConfigRefusal> {
         let values = ConsumerValues::read(ConfigLibrary::Java, configs)?;
         let is_member = values.is_given("group.id");
@@ -68,7 +67,7 @@ impl ConsumerConfig {
 }
 
 impl ConsumerConfig {
-    /// The same for a consumer of librdkafka, which always has a group.
+    /// Applies the configs to librdkafka's defaults. Its consumer always has a group.
     pub fn librdkafka(configs: &BTreeMap<String, String>) -> Result<ConsumerConfig, ConfigRefusal> {
         let values = ConsumerValues::read(ConfigLibrary::Librdkafka, configs)?;
         Ok(ConsumerConfig {
@@ -94,7 +93,7 @@ impl ConsumerConfig {
     }
 }
 
-/// -1 and 0 are never.
+/// -1 and 0 disable the refresh.
 fn refresh_interval(values: &ConsumerValues) -> Duration {
     match values.millis("topic.metadata.refresh.interval.ms") {
         Duration::ZERO => Duration::from_millis(u64::from(u32::MAX)),

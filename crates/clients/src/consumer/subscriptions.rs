@@ -50,45 +50,45 @@ pub(crate) struct SubscriptionState {
     is_assignment_new: bool,
 }
 
-/// How far a partition is read.
+/// The fetch state of an assigned partition.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PartitionState {
-    /// The next offset; absent until a broker was asked for it.
+    /// The next offset to fetch; `None` until it has been looked up.
     pub position: Option<u64>,
     /// The offset after the last record or marker that was polled since the partition was assigned.
     pub stored: Option<u64>,
     /// Leader epoch of the batch that was read last, or of the committed offset.
     pub epoch: Option<u32>,
-    /// The position is to be asked for.
+    /// Set while the position needs a ListOffsets request.
     pub reset: Option<PendingReset>,
     /// A follower to read from, and until when (KIP-392).
     pub preferred: Option<(u32, Time)>,
-    /// A consumer that stays behind reads on only when the high watermark is above this.
+    /// A consumer that deliberately lags only continues when the high watermark exceeds this.
     pub watched: Option<u64>,
     pub failures: u32,
     pub not_before: Time,
     /// `pause` was called.
     pub is_paused: bool,
-    /// It is about to be given up, and not read any further.
+    /// The partition is about to be revoked, so it is not fetched.
     pub is_held: bool,
     /// librdkafka has reported that it has no valid offset, and does not fetch it any more.
     pub is_stopped: bool,
     /// The coordinator has no committed offset for it.
     pub is_looked_up: bool,
-    /// Where an application that has rewound goes on if there is no committed offset.
+    /// The position after a rewind if there is no committed offset.
     pub rewound_to: Option<u64>,
 }
 
-/// A position that is to be set anew.
+/// A pending offset reset.
 #[derive(Clone, Debug)]
 pub(crate) struct PendingReset {
     pub at: OffsetSpec,
-    /// The position before and the error that asked for it; nothing at the start.
+    /// The previous position and the error that caused the reset; `None` for an initial position.
     pub lost: Option<(u64, KafkaError)>,
 }
 
 impl PartitionState {
-    /// Begins where the reset policy says; without one the application has to say it.
+    /// Starts according to the reset policy. Without a policy, the application must seek.
     pub fn new(reset: Reset, now: Time) -> PartitionState {
         PartitionState { reset: reset.spec(now).map(|at| PendingReset { at, lost: None }), ..PartitionState::default() }
     }
@@ -98,7 +98,7 @@ impl PartitionState {
         Some(EpochOffset { epoch: self.epoch?, offset: self.position? })
     }
 
-    /// Not tried again before its backoff is over.
+    /// Starts a retry backoff.
     pub fn back_off(&mut self, now: Time, jitter: &mut Stream) {
         self.not_before = now + RETRY.pause(self.failures, jitter);
         self.failures += 1;
@@ -143,7 +143,7 @@ impl SubscriptionState {
         self.topics.clear();
     }
 
-    /// Sets what is owned (`SubscriptionState.assignFromSubscribed`): kept partitions keep their positions.
+    /// `SubscriptionState.assignFromSubscribed`. Retained partitions keep their positions.
     pub fn set_assignment(&mut self, partitions: &[TopicPartition]) {
         let owned = order::set(partitions.iter().cloned());
         let before = order::set(self.partitions.keys().cloned());
@@ -161,19 +161,19 @@ impl SubscriptionState {
         self.is_assignment_new = true;
     }
 
-    /// Tells what it owns once the callbacks that belong to a change have returned.
+    /// Emits the assignment if it has changed. Called after the change's callbacks have returned.
     pub fn emit_assignment(&mut self, outbox: &mut Outbox) {
         if std::mem::take(&mut self.is_assignment_new) {
             emit(GroupEvent::AssignmentChanged { consumer: self.plan.name.clone(), owned: self.owned() }, outbox);
         }
     }
 
-    /// What it owns, in order of topic and number.
+    /// The assigned partitions, sorted.
     pub fn owned(&self) -> Vec<TopicPartition> {
         self.partitions.keys().cloned().collect()
     }
 
-    /// `SubscriptionState.subscribe`. What was fetched of other topics is dropped.
+    /// `SubscriptionState.subscribe`. Drops the buffered records of other topics.
     pub fn subscribe(
         &mut self,
         topics: Topics,
@@ -218,7 +218,7 @@ impl SubscriptionState {
         self.topics = order::set(names);
     }
 
-    /// Asks for the metadata of what is assigned by hand.
+    /// Requests metadata for the manual assignment.
     pub fn want_assigned(&self, now: Time, client: &mut NetworkClient) {
         for assigned in &self.manual {
             client.metadata.want(&assigned.topic, now);
@@ -257,7 +257,7 @@ impl SubscriptionState {
         Ok(true)
     }
 
-    /// Partitions without a committed offset begin by the policy; without one the application has to say where.
+    /// Applies the reset policy to partitions without a committed offset. Without a policy, the application must seek.
     pub fn reset_positions(
         &mut self,
         missing: &[TopicPartition],
@@ -279,7 +279,7 @@ impl SubscriptionState {
             }
             return Ok(());
         }
-        // They are in a hash set, and its order is the text's.
+        // The message lists them in the order of Java's hash set.
         let keys: Vec<(&str, u32)> = missing.iter().map(|key| (&*key.topic, key.partition)).collect();
         let order = assignor::java::partition_map_order(&keys);
         let names: Vec<String> = order.into_iter().map(|place| missing[place as usize].to_string()).collect();
@@ -287,7 +287,8 @@ impl SubscriptionState {
         Err(KafkaError::new("", "NoOffsetForPartitionException", text))
     }
 
-    /// `allow.auto.create.topics`: a topic that the application names is made by asking for it, also after a deletion.
+    /// `allow.auto.create.topics`: a Metadata request creates the topics that the application names, even after a
+    /// deletion.
     /// Simplified: a consumer that only follows partitions, with no group and no API calls, never auto-creates topics.
     /// Kafka's consumer does.
     pub fn topics_to_create(&self) -> Vec<Name> {

@@ -1,4 +1,4 @@
-//! A member of a classic group on the stand: the tests play the coordinator and the brokers.
+//! Tests a member of a classic group against a mock coordinator and mock brokers.
 
 mod librdkafka;
 
@@ -19,7 +19,7 @@ use crate::consumer::plan::ConsumerPlan;
 use crate::consumer_call::ConsumerCall;
 use crate::harness::{Asked, Client, Harness, Reply, error, image};
 
-/// A consumer among brokers that answer the common questions in order.
+/// The consumer under test.
 struct Member(Consumer);
 
 impl Client for Member {
@@ -61,11 +61,11 @@ fn partition(number: u32) -> TopicPartition {
     TopicPartition { topic: "t".into(), partition: number }
 }
 
-/// The coordinator: each generation gives what is next in the list.
+/// A mock coordinator. Each generation gets the next assignment in the list.
 struct Coordinator {
     assignments: VecDeque<Vec<u32>>,
     generation: i32,
-    /// What heartbeats are answered with next.
+    /// The errors for the next heartbeats.
     heartbeats: VecDeque<&'static str>,
 }
 
@@ -124,7 +124,7 @@ impl Coordinator {
     }
 }
 
-/// Callbacks with their partitions and generations, and what else the member told.
+/// The member's events: callbacks with their partitions and generations, and other reports.
 fn told(harness: &Harness<Member>) -> Vec<String> {
     let told = |event: &EventKind| match event {
         EventKind::Group(GroupEvent::CallbackStarted { callback, partitions, generation, .. }) => {

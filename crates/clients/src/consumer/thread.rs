@@ -21,7 +21,7 @@ use super::output::Input;
 use super::plan::ConsumerPlan;
 use crate::consumer_call::ConsumerCall;
 
-/// An application that goes on after an exception out of `poll` waits that long before it polls again.
+/// How long the application waits before it polls again after an exception.
 const REST: Duration = Duration::from_millis(200);
 
 /// The application's thread.
@@ -37,34 +37,34 @@ pub(crate) struct ApplicationThread {
     /// The error that stopped the application.
     pub error: Option<KafkaError>,
     pub library: MainThread,
-    /// Calls inside `poll` or of the application; the last one runs.
+    /// The call stack. The last frame is running.
     pub frames: Vec<Frame>,
     /// Calls that wait until the thread is free, each with its command.
     pub calls: VecDeque<(ConsumerCall, u64)>,
-    /// Callbacks that have to run before anything else of the call at hand.
+    /// Callbacks that must run before the current call continues.
     pub callbacks: VecDeque<(Callback, Vec<TopicPartition>)>,
-    /// `poll` was interrupted by callbacks and goes on after them.
+    /// `poll` was interrupted by callbacks and resumes after them.
     pub is_polling: bool,
-    /// What the application works on.
+    /// The records being processed.
     pub work: Option<Work>,
     /// A consume-transform-produce application is busy with its producer, and does not poll (`output.rs`).
     pub is_producing: bool,
     /// The records of the last `poll`, until that application takes them.
     pub inputs: Vec<Input>,
     pub has_started: bool,
-    /// It waits after an exception.
+    /// The end of the pause after an exception.
     rests_until: Time,
     /// It has unsubscribed, and does not poll.
     pub is_idle: bool,
-    /// Callbacks that will take that long.
+    /// Injected delays for upcoming callbacks.
     pub slow: Vec<(Callback, Duration)>,
-    /// Time that it works on a record.
+    /// The processing time per record.
     pub processing: Duration,
-    /// Exceptions that it gets over.
+    /// The number of further exceptions that the application tolerates.
     errors_left: u32,
     /// When `poll` was called last.
     pub polled: Time,
-    /// The process stood still since then.
+    /// The process has been frozen since the last `poll`.
     pub was_frozen: bool,
     pub is_closed: bool,
 }
@@ -78,21 +78,21 @@ pub(crate) enum Frame {
     Leave(Leaving),
 }
 
-/// A callback that runs.
+/// A running callback.
 #[derive(Clone, Debug)]
 pub(crate) struct Running {
     pub callback: Callback,
     pub partitions: Vec<TopicPartition>,
-    /// It returns then; absent while it commits.
+    /// When it returns; `None` while it commits.
     pub until: Option<Time>,
 }
 
-/// Records that the application works on.
+/// The records being processed.
 #[derive(Clone, Debug)]
 pub(crate) struct Work {
     pub started: Time,
     pub until: Time,
-    /// Partition, first offset and end, in the order of the work, with the number of records.
+    /// The partition, first offset, end offset and record count, in processing order.
     pub parts: Vec<(TopicPartition, u64, u64, u64)>,
 }
 
@@ -124,7 +124,7 @@ impl ApplicationThread {
         }
     }
 
-    /// When it goes on by itself.
+    /// When the thread must run next.
     pub fn due(&self, now: Time) -> Option<Time> {
         let frame = self.frames.last().and_then(|frame| match frame {
             Frame::Callback(running) => running.until,
@@ -135,7 +135,7 @@ impl ApplicationThread {
         [frame, work, Some(self.rests_until)].into_iter().flatten().filter(|at| *at > now).min()
     }
 
-    /// Keeps records of the present `poll` for the application's producer.
+    /// Keeps records of the current `poll` for the application's producer.
     /// Simplified: a consume-transform-produce application writes nothing for preloaded filler records.
     pub fn keep_for_output(&mut self, partition: &TopicPartition, records: &[(u64, Rc<Record>)]) {
         if self.plan.pipeline.is_some() {
@@ -166,12 +166,12 @@ impl ApplicationThread {
         }
     }
 
-    /// Asks for a callback; `called_back` tells when it has returned.
+    /// Queues a callback. `called_back` runs when it has returned.
     pub fn call_back(&mut self, callback: Callback, partitions: Vec<TopicPartition>) {
         self.callbacks.push_back((callback, partitions));
     }
 
-    /// Whether callbacks are to run first.
+    /// Whether callbacks are queued.
     pub fn has_callbacks(&self) -> bool {
         !self.callbacks.is_empty()
     }
@@ -191,7 +191,7 @@ impl ApplicationThread {
         Duration(reload.0 + slow.0)
     }
 
-    /// The application works on what it got; without working time that takes none.
+    /// Starts processing the polled records.
     pub fn start_work(&mut self, parts: Vec<(TopicPartition, u64, u64, u64)>, outbox: &mut Outbox) {
         let now = outbox.now();
         let count: u64 = parts.iter().map(|(.., count)| count).sum();
@@ -201,7 +201,7 @@ impl ApplicationThread {
         self.work = Some(Work { started: now, until, parts });
     }
 
-    /// What the application has worked on by now counts as processed by the group.
+    /// Marks the records processed so far as processed by the group.
     pub fn finish_work(&mut self, now: Time, outbox: &mut Outbox) {
         let Some(work) = self.work.take() else { return };
         if self.is_producing && self.writes_in_transactions() {
@@ -244,7 +244,7 @@ impl ApplicationThread {
         self.has_callbacks() || self.frames.iter().any(|frame| matches!(frame, Frame::Callback(_)))
     }
 
-    /// When `max.poll.interval.ms` is over; nothing while the application is in `poll`.
+    /// When `max.poll.interval.ms` expires; `None` while the application is in `poll`.
     pub fn poll_deadline(&self, now: Time) -> Option<Time> {
         let is_away = self.was_frozen || !self.is_in_poll(now);
         is_away.then(|| self.polled + self.plan.settings.member.poll_interval_max)

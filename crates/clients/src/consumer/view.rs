@@ -13,7 +13,7 @@ use super::thread::Frame;
 use crate::consumer_call::Topics;
 
 impl Consumer {
-    /// The membership, if there is a group or an application.
+    /// `None` without a group.
     pub(super) fn membership_snapshot(&self) -> Option<MembershipSnapshot> {
         let member = &self.plan.settings.member;
         let group = member.group.clone()?;
@@ -70,7 +70,6 @@ impl Consumer {
         })
     }
 
-    /// The consumer as plain values.
     pub fn snapshot(&self) -> ConsumerSnapshot {
         let positions = self.subscriptions.partitions.iter().map(|(partition, state)| PositionSnapshot {
             topic: Rc::clone(&partition.topic),

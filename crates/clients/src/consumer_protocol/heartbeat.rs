@@ -1,7 +1,7 @@
-//! When a member of the consumer protocol sends a heartbeat, what is in it, and what a response does.
+//! Heartbeats of the consumer protocol: their timing, contents and responses.
 //!
-//! Follows `AbstractHeartbeatRequestManager` and `ConsumerHeartbeatRequestManager` of Kafka 4.3.1. The coordinator
-//! says how far apart heartbeats are.
+//! Follows `AbstractHeartbeatRequestManager` and `ConsumerHeartbeatRequestManager` of Kafka 4.3.1. The coordinator sets
+//! the interval.
 
 use protocol::error::KafkaError;
 use protocol::group::ClientMemberState;
@@ -17,11 +17,11 @@ use crate::backoff::Backoff;
 /// Times of heartbeats and polls.
 #[derive(Clone, Debug)]
 pub(super) struct Timing {
-    /// As the coordinator told it; zero before its first response.
+    /// Set by the coordinator; zero before its first response.
     interval: Duration,
-    /// The next heartbeat, if nothing comes between.
+    /// When the next periodic heartbeat is due.
     due: Time,
-    /// It waits for the response to that request.
+    /// The id of the heartbeat in flight.
     in_flight: Option<u64>,
     /// A heartbeat was made, and is about to be sent.
     is_made: bool,
@@ -31,7 +31,7 @@ pub(super) struct Timing {
     failed_at: Option<Time>,
     backoff: Backoff,
     jitter: Stream,
-    /// `max.poll.interval.ms` ends then; absent while the application is in `poll`.
+    /// When `max.poll.interval.ms` expires; `None` while the application is in `poll`.
     poll_deadline: Option<Time>,
     /// It has left, or is about to, because the application did not poll.
     pub has_left_late: bool,
@@ -54,7 +54,7 @@ impl Timing {
         }
     }
 
-    /// The application polls; whether that was too late.
+    /// Stops the poll timer and returns whether it had expired.
     pub fn polled(&mut self, now: Time) -> bool {
         self.poll_deadline.take().is_some_and(|deadline| deadline <= now)
     }
@@ -98,7 +98,7 @@ impl Timing {
     }
 }
 
-/// What the coordinator has been told.
+/// The fields last sent to the coordinator.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Sent {
     poll_interval: Option<Duration>,
@@ -109,8 +109,7 @@ pub(super) struct Sent {
 }
 
 impl Member {
-    /// What the background thread does whenever it is awake: it goes on reconciling, and makes the heartbeat that is
-    /// due.
+    /// One iteration of the background thread: continues reconciling, and creates a heartbeat if one is due.
     pub fn background(&mut self, now: Time, has_coordinator: bool, knows: Knows<'_>) {
         use ClientMemberState::{Acknowledging, Joining, Leaving, PrepareLeaving, Unsubscribed};
         self.reconcile(false, knows);
@@ -125,7 +124,7 @@ impl Member {
         if self.timing.is_poll_late(now) && !is_leaving {
             self.send_leave(true);
             self.make_heartbeat(now);
-            // Nobody waits for the response.
+            // The response is ignored.
             self.timing.reset();
             self.sent = Sent::default();
             return;
@@ -138,8 +137,8 @@ impl Member {
         }
     }
 
-    /// The application of librdkafka polls after too long a time: only now the member leaves; what it owned is lost, and
-    /// it joins again.
+    /// Handles a librdkafka poll after `max.poll.interval.ms`. Only now does the member leave, lose its partitions and
+    /// rejoin.
     pub fn polled_late(&mut self, now: Time) {
         if self.is_outside() || self.is_leaving {
             return;
@@ -159,7 +158,7 @@ impl Member {
         self.is_outside()
     }
 
-    /// When [`Member::background`] is to be called if nothing happens before.
+    /// When [`Member::background`] must run next.
     pub fn next_due(&self, now: Time) -> Option<Time> {
         if self.is_silent() || self.timing.waits() {
             return None;
@@ -190,7 +189,7 @@ impl Member {
         }
     }
 
-    /// Everything when joining, and only what has changed afterwards.
+    /// Includes every field when joining, and only changed fields afterwards.
     fn heartbeat(&mut self) -> ConsumerGroupHeartbeat {
         let is_joining = self.state == ClientMemberState::Joining;
         let Subscription { topics, pattern } = &self.subscription;
@@ -225,7 +224,7 @@ impl Member {
         }
     }
 
-    /// The heartbeat that was made is in flight; whether its response is waited for.
+    /// Marks the heartbeat as in flight. Returns whether the member awaits its response.
     pub fn heartbeat_sent(&mut self, request: u64) -> bool {
         let is_waited_for = std::mem::take(&mut self.timing.is_made);
         if is_waited_for {
@@ -234,7 +233,6 @@ impl Member {
         is_waited_for
     }
 
-    /// A response came.
     pub fn handle_response(&mut self, request: u64, result: &Result<MemberHeartbeat, KafkaError>, now: Time) {
         if self.timing.in_flight != Some(request) {
             return;
@@ -267,7 +265,7 @@ impl Member {
     fn refused(&mut self, error: &KafkaError, now: Time) {
         self.sent = Sent::default();
         self.timing.failed(now);
-        // The response to a leave ends it, whatever it is.
+        // Any response completes a leave.
         if self.state == ClientMemberState::Unsubscribed {
             self.end_leave();
             return;
@@ -291,7 +289,7 @@ impl Member {
         }
     }
 
-    /// The connection to the coordinator broke, or it did not answer in time.
+    /// Handles a disconnect or a request timeout.
     pub fn lost_request(&mut self, request: u64, now: Time) {
         if self.timing.in_flight != Some(request) {
             return;

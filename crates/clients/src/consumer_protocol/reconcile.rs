@@ -1,4 +1,4 @@
-//! The way from what a member owns to what it was told to own: commit, revoke, assign, acknowledge.
+//! Reconciles the current assignment with the target: commit, revoke, assign, acknowledge.
 //!
 //! Follows `AbstractMembershipManager.maybeReconcile` and `revokeAndAssign` of Kafka 4.3.1. One reconciliation runs at
 //! a time; a newer assignment waits for its end.
@@ -12,7 +12,7 @@ use protocol::order;
 
 use super::{Assignment, Knows, Member, Purpose, Step};
 
-/// A reconciliation that runs.
+/// A reconciliation in progress.
 #[derive(Clone, Debug)]
 pub(super) struct Reconciliation {
     /// The part of the target whose topics are known.
@@ -52,7 +52,7 @@ impl Member {
         if self.current == resolved {
             return;
         }
-        // librdkafka calls nothing if nothing changes; Java tells of the first assignment also if it is empty.
+        // librdkafka runs no callback if nothing changes. Java reports the first assignment even if it is empty.
         let is_told = self.current.number >= 0 || self.settings.library == Library::Librdkafka;
         if is_told && self.current.partitions == resolved.partitions {
             self.current = resolved;
@@ -92,7 +92,7 @@ impl Member {
         Assignment { number: self.target.number, partitions }
     }
 
-    /// The reconciliation that runs, unless it does not matter any more.
+    /// The reconciliation in progress, unless it is obsolete.
     fn still_reconciling(&mut self) -> Option<&Reconciliation> {
         let is_current = |reconciling: &Reconciliation| !reconciling.is_outdated;
         if self.state != ClientMemberState::Reconciling || !self.reconciling.as_ref().is_some_and(is_current) {
@@ -101,7 +101,7 @@ impl Member {
         self.reconciling.as_ref()
     }
 
-    /// The commit before the reconciliation has ended, well or not.
+    /// Continues after the commit, whatever its result.
     pub fn committed(&mut self) {
         let Some(reconciling) = self.still_reconciling() else { return };
         let revoked: Vec<_> =
@@ -123,7 +123,7 @@ impl Member {
         self.steps.push(Step::Call(Callback::Assigned, added, Some(assigned)));
     }
 
-    /// `onPartitionsAssigned` has returned: the coordinator is told.
+    /// Acknowledges the assignment after `onPartitionsAssigned` has returned.
     pub(super) fn assigned(&mut self) {
         let Some(reconciling) = self.still_reconciling() else { return };
         self.current = reconciling.resolved.clone();

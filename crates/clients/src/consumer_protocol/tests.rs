@@ -1,4 +1,4 @@
-//! The member of the consumer protocol against the answers of a coordinator.
+//! Tests the consumer protocol's state machine with scripted responses.
 //!
 //! The worked example of a second member that joins, then everything that can go wrong. No broker is involved.
 
@@ -10,7 +10,7 @@ use protocol::spec::ConsumerSpec;
 use super::*;
 use crate::consumer::plan::ConsumerPlan;
 
-/// A member with what came of its steps.
+/// A member and a log of its steps.
 struct Bench {
     member: Member,
     now: Time,
@@ -19,7 +19,7 @@ struct Bench {
     sent: Vec<ConsumerGroupHeartbeat>,
     /// Callbacks that wait for the application.
     calls: VecDeque<(Callback, Vec<TopicPartition>)>,
-    /// Everything else, in words.
+    /// All other steps, as text.
     told: Vec<String>,
     knows: bool,
 }
@@ -97,14 +97,14 @@ impl Bench {
         self.background()
     }
 
-    /// The application runs its next callback, which has to be that one.
+    /// Runs the next callback and asserts that it is this one.
     fn callback(&mut self, callback: Callback, numbers: &[u32]) -> &mut Bench {
         assert_eq!(self.calls.pop_front(), Some((callback, partitions(numbers))));
         self.member.returned();
         self.background()
     }
 
-    /// Epoch and owned partitions in the heartbeats that were sent since this was asked last.
+    /// The epoch and owned partitions of each heartbeat since the last call.
     fn heartbeats(&mut self) -> Vec<(i32, Option<Vec<u32>>)> {
         let owned = |heartbeat: &ConsumerGroupHeartbeat| {
             heartbeat.owned.as_ref().map(|owned| owned.iter().map(|own| own.partition).collect())
@@ -149,7 +149,7 @@ fn the_first_heartbeat_tells_everything_and_later_ones_what_has_changed() {
 
 #[test]
 fn the_worked_example_of_a_second_member() {
-    // A has both partitions and is told that p1 is not its own any more.
+    // A owns both partitions, and the coordinator revokes p1.
     let mut a = Bench::joined(&[], &[0, 1]);
     a.at(5_000).background().answer(2, Some(&[0]));
     assert_eq!(a.heartbeats(), [(2, None)]);

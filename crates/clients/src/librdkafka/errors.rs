@@ -1,7 +1,7 @@
 //! Errors of librdkafka: code, name and text of each, and the name that Kafka's protocol has for it.
 //!
-//! Follows `rd_kafka_err_descs` of librdkafka 2.16.0. Deliberately not here: where an error reaches the
-//! application, and its flags; those belong to the call.
+//! Follows `rd_kafka_err_descs` of librdkafka 2.16.0. Each call decides how an error reaches the application and which
+//! flags it has.
 
 use protocol::error::{ErrorFlags, KafkaError};
 
@@ -83,17 +83,17 @@ const ERRORS: &[(i32, &str, &str, &str)] = &[
     (120, "TRANSACTION_ABORTABLE", "Broker: The server encountered an error with the transaction. The client can abort the transaction to continue using this transactional ID", ""),
 ];
 
-/// The number that librdkafka has for an error, by its name: negative if the library itself raises it.
+/// librdkafka's code for an error name. Local errors are negative.
 pub fn error_code(name: &str) -> Option<i32> {
     ERRORS.iter().find(|(_, known, ..)| *known == name).map(|(code, ..)| *code)
 }
 
-/// An error with its own text.
+/// An error with its default message.
 pub(crate) fn plain(name: &str) -> KafkaError {
     worded(name, text(name))
 }
 
-/// An error with another text.
+/// An error with a custom message.
 pub(crate) fn worded(name: &str, text: impl Into<String>) -> KafkaError {
     KafkaError::new(name, "", text).flagged(ErrorFlags::default())
 }
@@ -103,7 +103,7 @@ pub(crate) fn text(name: &str) -> &'static str {
     ERRORS.iter().find(|(_, known, ..)| *known == name).map_or("", |(_, _, text, _)| *text)
 }
 
-/// The error of a broker, or of a connection, in librdkafka's words.
+/// Translates a broker or connection error to librdkafka's name and message.
 pub(crate) fn of_broker(error: &KafkaError) -> KafkaError {
     let name = error.error.as_str();
     match ERRORS.iter().find(|(_, own, _, protocol)| *own == name || *protocol == name) {

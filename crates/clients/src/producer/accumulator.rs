@@ -1,7 +1,7 @@
-//! Batches that wait in a producer, by partition.
+//! The record accumulator: a queue of batches for each partition.
 //!
-//! Follows `RecordAccumulator` and `ProducerBatch` of Kafka 4.3.1 as far as the partition choice and the
-//! sending need it. How much memory there is for batches is in `pool.rs`.
+//! Follows `RecordAccumulator` and `ProducerBatch` of Kafka 4.3.1, as far as partitioning and sending need them. Memory
+//! accounting is in `pool.rs`.
 
 use std::cell::Cell;
 use std::cmp::Ordering;
@@ -20,39 +20,39 @@ use super::queues::{Queue, Queues, Slot, TopicQueues};
 /// A topic and a partition inside a producer.
 pub(crate) type Key = (Name, u32);
 
-/// Records that a new batch has room for, at most.
+/// The largest initial capacity of a batch, in records.
 const ROOM_AT_FIRST: u32 = 16;
 
 /// A batch that is being filled or waits to be sent.
 #[derive(Clone, Debug)]
 pub struct Batch {
-    /// Empty once the batch was given up while its request was on its way.
+    /// Empty if the batch failed while its request was in flight.
     pub records: Vec<Rc<Record>>,
-    /// As far as the client knows: with compression an estimate, until the batch is closed.
+    /// With compression, this is an estimate until the batch is closed.
     pub size_bytes: u32,
-    /// Its records as they are, without the header.
+    /// The uncompressed size of the records, without the batch header.
     plain_bytes: u32,
-    /// What the client expects compression to leave of them, in millionths; absent without compression.
+    /// The estimated compression ratio, in millionths; `None` without compression.
     estimate: Option<u32>,
     write_limit: u32,
     pub is_closed: bool,
-    /// What it holds of the pool; 0 for parts of a batch that was too large, and where there is no pool.
+    /// The bytes allocated from the pool; 0 for a split batch, or if there is no pool.
     pub memory: u32,
     pub created: Time,
     pub attempts: u32,
-    /// A retried batch waits until then.
+    /// The end of the retry backoff.
     pub not_before: Time,
-    /// Producer id, epoch and first sequence, from the first time that it is sent on.
+    /// The producer id, epoch and base sequence, assigned when the batch is first sent.
     pub stamp: Option<ProducerStamp>,
-    /// Its sequence was given anew after an epoch bump.
+    /// Its sequence was reassigned after an epoch bump or a failed batch.
     pub is_renumbered: bool,
-    /// It is a part of a batch that was too large.
+    /// It was split from a batch that was too large.
     pub is_part: bool,
-    /// The newest leader epoch that was known while it waited, and the attempts up to then.
+    /// The latest known leader epoch, and the number of attempts when that epoch was first seen.
     leader_epoch: Option<(u32, u32)>,
-    /// Upper bound of the largest record.
+    /// An upper bound on the size of the largest record.
     pub record_bytes_max: u32,
-    /// Timestamp of the first record; those of the others are stored as the difference to it.
+    /// The first record's timestamp. The other records store a delta.
     base_timestamp: i64,
 }
 
@@ -61,7 +61,7 @@ impl Batch {
         let bound = size_upper_bound(record);
         let write_limit = batch_size.max(bound);
         Batch {
-            // About as many as fit, if they are all like this one; a batch of very many grows as it fills.
+            // Assume that later records are the size of the first one.
             records: Vec::with_capacity((write_limit / bound).min(ROOM_AT_FIRST) as usize),
             size_bytes: BATCH_OVERHEAD,
             plain_bytes: 0,
@@ -81,25 +81,24 @@ impl Batch {
         }
     }
 
-    /// Whether it was sent before and goes back to the broker.
+    /// Whether an earlier attempt to send it failed.
     pub fn is_in_retry(&self) -> bool {
         self.attempts > 0
     }
 
-    /// Whether it waits for its backoff. A leader that is new since the last attempt is tried at once (KIP-951).
+    /// A batch skips its backoff if the leader has changed since the last attempt (KIP-951).
     pub fn is_backing_off(&self, now: Time) -> bool {
         let has_new_leader = self.leader_epoch.is_some_and(|(_, attempts)| attempts == self.attempts);
         self.attempts > 0 && self.not_before > now && !has_new_leader
     }
 
-    /// Takes note of the partition's leader epoch.
+    /// Updates the known leader epoch.
     pub fn see_leader(&mut self, epoch: u32) {
         if self.leader_epoch.is_none_or(|(known, _)| known < epoch) {
             self.leader_epoch = Some((epoch, self.attempts));
         }
     }
 
-    /// Nothing more goes in.
     pub fn is_full(&self) -> bool {
         self.is_closed || (!self.records.is_empty() && self.size_bytes >= self.write_limit)
     }
@@ -122,14 +121,14 @@ impl Batch {
         Some(self.size_bytes - before)
     }
 
-    /// `estimatedBytesWritten`: with 5 % on top, in case compression does worse than it did.
+    /// `estimatedBytesWritten`: adds 5% in case the records compress worse than estimated.
     fn estimated(&self) -> u32 {
         let plain = u64::from(self.plain_bytes);
         let share = self.estimate.map_or(plain, |millionths| plain * u64::from(millionths) / 1_000_000 * 105 / 100);
         BATCH_OVERHEAD + share as u32
     }
 
-    /// Nothing more goes in, and its size is what compression leaves of it. Gives that share in millionths.
+    /// Closes the batch and sets its compressed size. Returns the compression ratio, in millionths.
     pub fn close(&mut self, percent: u32) -> Option<u32> {
         self.is_closed = true;
         self.estimate?;
@@ -138,8 +137,8 @@ impl Batch {
         Some(percent * 10_000)
     }
 
-    /// `ProducerBatch.split`: parts for a broker that finds the batch too large. The first time they are as
-    /// large as `batch.size` allows, then each time half as large. Sequences stay with their records.
+    /// `ProducerBatch.split`, after MESSAGE_TOO_LARGE. The first split uses `batch.size` as the limit, and each later
+    /// split halves the size. Records keep their sequences.
     pub fn split(self, batch_size: u32) -> Vec<Batch> {
         let limit = if self.is_part { self.record_bytes_max.max(self.size_bytes / 2) } else { batch_size };
         let mut parts: Vec<Batch> = Vec::new();
@@ -163,23 +162,21 @@ impl Batch {
     }
 }
 
-/// What an append did.
 #[derive(Clone, Copy, Debug)]
 pub struct Appended {
     /// Growth of the batch's size; a new batch counts its header too.
     pub bytes: u32,
     pub batch_size_bytes: u32,
     pub opened_batch: bool,
-    /// The batch takes nothing more.
     pub is_full: bool,
 }
 
-/// What came of an append.
+/// The result of trying to append a record.
 pub(super) enum Attempt {
     Appended(Appended),
-    /// A new batch needs that much, and the caller waits for it under this number.
+    /// The caller must wait for a buffer: its ticket in the pool, and the buffer's size.
     Waits(u64, u32),
-    /// The pool can never give that much.
+    /// The buffer would be larger than the whole pool.
     Refused(KafkaError),
 }
 
@@ -189,20 +186,20 @@ pub struct Accumulator {
     pub queues: Queues,
     /// Only the Java client has a buffer pool.
     pub pool: Option<BufferPool>,
-    /// Batches in all queues: most of the time there is none, and then there is nothing to look at.
+    /// The number of queued batches. It is usually 0, which lets the sender skip the queues.
     waiting: u32,
     /// Records in all queues.
     records: u64,
-    /// Those of them that were sent before.
+    /// The number of queued batches that are retries.
     retried: u32,
-    /// Kept up to date by appends, and computed again after a batch has left or come back.
+    /// A cache. Appends update it; removing or re-enqueueing a batch invalidates it.
     summary: Cell<Option<Summary>>,
     compresses: bool,
-    /// What compression is expected to leave of a topic's records, in millionths.
+    /// Each topic's estimated compression ratio, in millionths.
     estimates: BTreeMap<Name, u32>,
 }
 
-/// What the sender must know of the first batches, so that most of its turns need not look at each.
+/// A summary of each queue's first batch, so that most sender iterations need not scan the queues.
 #[derive(Clone, Copy, Debug)]
 pub struct Summary {
     /// When the oldest was created; [`Time::MAX`] if there is none.
@@ -242,7 +239,7 @@ impl Accumulator {
         Attempt::Appended(self.append_new(key, record, batch_size, memory, now))
     }
 
-    /// Asks the pool for a buffer that holds the record.
+    /// Allocates a buffer that is large enough for the record.
     fn reserve(&mut self, record: &Record, batch_size: u32) -> Result<(u32, Allocation), KafkaError> {
         let Some(pool) = &mut self.pool else { return Ok((0, Allocation::Granted)) };
         let size = batch_size.max(size_upper_bound(record));
@@ -256,14 +253,14 @@ impl Accumulator {
         Ok((size, pool.allocate(size)))
     }
 
-    /// Memory of a batch that is over, or of one that was not needed.
+    /// Returns a completed batch's buffer, or an unused one, to the pool.
     pub fn deallocate(&mut self, bytes: Option<u32>) {
         if let (Some(pool), Some(bytes)) = (&mut self.pool, bytes.filter(|bytes| *bytes > 0)) {
             pool.release(bytes);
         }
     }
 
-    /// `CompressionRatioEstimator`: quickly up, slowly down.
+    /// `CompressionRatioEstimator`: the estimate rises quickly and falls slowly.
     pub fn learn_ratio(&mut self, topic: &Name, observed: u32) {
         let estimate = self.estimates.entry(Rc::clone(topic)).or_insert(1_000_000);
         *estimate = match observed.cmp(estimate) {
@@ -289,7 +286,8 @@ impl Accumulator {
         summary
     }
 
-    /// Appends to the open batch of a partition. `None`: it has no room (and is closed now), or there is none.
+    /// Appends to the partition's open batch. Returns `None` if there is none, or if the record does not fit, which
+    /// closes the batch.
     pub fn append_open(&mut self, key: &Key, record: &Rc<Record>, records_max: u32) -> Option<Appended> {
         let last = Rc::make_mut(self.queues.get_mut(key)?.back_mut()?);
         let bytes = last.try_append(record, records_max);
@@ -313,7 +311,7 @@ impl Accumulator {
         }
     }
 
-    /// Appends to a new batch in memory of the pool.
+    /// Appends to a new batch that holds `memory` bytes of the pool.
     fn append_new(&mut self, key: &Key, record: &Rc<Record>, batch_size: u32, memory: u32, now: Time) -> Appended {
         let estimate = self.compresses.then(|| self.estimates.get(&key.0).copied().unwrap_or(1_000_000));
         let mut batch = Batch { memory, estimate, ..Batch::new(record, batch_size, now) };
@@ -336,12 +334,12 @@ impl Accumulator {
         self.queues.get(key).and_then(VecDeque::back).is_none_or(|last| last.is_full())
     }
 
-    /// Batches waiting for each partition of a topic, once every one of them has had a batch.
+    /// The length of each partition's queue, or `None` until every partition has had a batch.
     pub fn queue_sizes(&self, topic: &Name, partitions: u32) -> Option<Vec<u32>> {
         self.queues.sizes(topic, partitions)
     }
 
-    /// Puts a batch back in front of its queue; behind those with lower sequences, if it has one.
+    /// Re-enqueues a batch at the front of its queue, but behind batches with lower sequences.
     pub fn put_back(&mut self, key: &Key, batch: Batch) {
         let queue = self.queues.add_to(key);
         let sequence = |batch: &Batch| batch.stamp.map(|stamp| stamp.base_sequence);
@@ -357,8 +355,8 @@ impl Accumulator {
         self.summary.set(None);
     }
 
-    /// Tells the first batch of each partition the leader epoch that is known. Those that leave for the first
-    /// time learn it then.
+    /// Updates the leader epoch of each queue's first batch. This only matters for retries: a new batch gets the epoch
+    /// when it is drained.
     pub fn see_leaders(&mut self, epoch: impl Fn(&Key) -> Option<u32>) {
         if self.retried == 0 {
             return;
@@ -395,7 +393,7 @@ impl Accumulator {
         taken.into_iter().map(Rc::unwrap_or_clone).collect()
     }
 
-    /// Nobody waits any more for what becomes of the record that was appended last.
+    /// Detaches the last appended record from its command, which has already failed.
     pub fn forget_command(&mut self, key: &Key) {
         let last = self.queues.get_mut(key).and_then(VecDeque::back_mut);
         if let Some(record) = last.and_then(|batch| Rc::make_mut(batch).records.last_mut()) {
@@ -403,12 +401,11 @@ impl Accumulator {
         }
     }
 
-    /// The first batch of a partition.
     pub fn first(&self, key: &Key) -> Option<&Batch> {
         self.queues.get(key)?.front().map(|first| &**first)
     }
 
-    /// The first batch of every partition that has one.
+    /// The queues that are not empty.
     pub fn firsts(&self) -> impl Iterator<Item = (&Key, &Queue)> {
         self.queues.slots().map(|slot| (&slot.key, &slot.queue))
     }
@@ -418,7 +415,6 @@ impl Accumulator {
         self.queues.topics()
     }
 
-    /// Whether nothing waits.
     pub fn is_empty(&self) -> bool {
         self.waiting == 0
     }
@@ -428,7 +424,7 @@ impl Accumulator {
         self.waiting
     }
 
-    /// The heap bytes of a copy, which shares the batches.
+    /// The heap bytes of a clone, which shares the batches.
     pub fn own_bytes(&self) -> usize {
         self.queues.own_bytes() + self.queues.slots().count() * 32 + self.waiting as usize * 8
     }
@@ -453,7 +449,7 @@ fn key_size(record: &Record) -> Option<u32> {
     record.key.as_ref().map(|key| key.len() as u32)
 }
 
-/// The value's size; absent for a null value.
+/// The value's size; `None` for a null value.
 fn value_size(record: &Record) -> Option<u32> {
     record.value.as_ref().map(|_| record.value_size)
 }

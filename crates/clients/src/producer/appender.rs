@@ -1,7 +1,7 @@
-//! What `send` does before a record is in a batch: it waits for metadata, checks the record, waits for memory.
+//! The part of `send` before a record is in a batch: waiting for metadata, validation, and waiting for memory.
 //!
-//! Follows `KafkaProducer.doSend` and `RecordAccumulator.append` of Kafka 4.3.1. Which partition it is, is
-//! `partitioning.rs`; how much memory there is, `pool.rs`.
+//! Follows `KafkaProducer.doSend` and `RecordAccumulator.append` of Kafka 4.3.1. See also `partitioning.rs` and
+//! `pool.rs`.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -35,23 +35,22 @@ pub(super) struct Waiting {
     partition: Option<u32>,
     /// Java classes of key and value.
     classes: [Option<&'static str>; 2],
-    /// When `send` gives up; set when the record is first in line.
+    /// When `send` times out. Set when the record reaches the front of the queue.
     deadline: Option<Time>,
-    /// Set once the partition is known and memory was asked for.
+    /// Set once the partition is chosen and a buffer has been requested.
     memory: Option<Box<Memory>>,
 }
 
-/// Memory that a record waits for, or has got and not used yet.
+/// A buffer that a record is waiting for, or has been granted but has not used yet.
 #[derive(Clone, Debug)]
 struct Memory {
     ticket: u64,
     size: u32,
     choice: Choice,
     since: Time,
-    /// What is left of `max.block.ms`, in milliseconds.
+    /// The remainder of `max.block.ms`, in milliseconds.
     limit: u64,
-    /// The topic as it was known when the partition was chosen. The client may have forgotten it by the time that
-    /// there is memory.
+    /// The metadata from which the partition was chosen. It may expire from the cache before the buffer is granted.
     topic: Rc<KnownTopic>,
 }
 
@@ -109,7 +108,7 @@ impl Appender {
         let partition = match wanted.map(u32::try_from).transpose() {
             Ok(partition) => partition,
             Err(_) => {
-                // The ProducerRecord constructor refuses it, before any producer sees it.
+                // The `ProducerRecord` constructor throws before the producer sees the record.
                 let number = wanted.unwrap_or(-1);
                 let text =
                     format!("Invalid partition: {number}. Partition number should always be non-negative or null.");
@@ -125,7 +124,7 @@ impl Appender {
         Some(Waiting { record, topic, partition, classes, deadline: None, memory: None })
     }
 
-    /// A record goes into a batch, or behind those that wait. Most go in at once.
+    /// Appends the record to a batch, which is the usual case, or queues it behind the blocked records.
     pub(super) fn append(
         &mut self,
         mut waiting: Waiting,
@@ -148,7 +147,7 @@ impl Appender {
         self.resume(metadata, accumulator, manager, reporter, outbox);
     }
 
-    /// Sends on the records that have all that they wait for, in order.
+    /// Appends blocked records in order, until one still lacks metadata or memory.
     pub fn resume(
         &mut self,
         metadata: &mut Metadata,
@@ -202,14 +201,14 @@ impl Appender {
         }
     }
 
-    /// What the first `send` in line waits for, and when it gives up.
+    /// What the first blocked `send` is waiting for, and its deadline.
     pub fn send_waits(&self) -> Option<(WaitReason, Option<Time>)> {
         let first = self.waiting.front()?;
         let reason = if first.memory.is_some() { WaitReason::Buffer } else { WaitReason::Metadata };
         Some((reason, first.deadline))
     }
 
-    /// `send` gives up on records that had to wait for too long.
+    /// Fails the records that have been blocked for `max.block.ms`.
     pub fn expire(
         &mut self,
         metadata: &Metadata,
@@ -223,7 +222,7 @@ impl Appender {
                 (self.waiting.front().and_then(|first| first.memory.as_ref()), &accumulator.pool)
                 && !pool.is_waiting(memory.ticket)
             {
-                // It got its memory at the last moment.
+                // The buffer was granted just in time.
                 return;
             }
             let waiting = self.waiting.pop_front().expect("it was just looked at");
@@ -235,7 +234,7 @@ impl Appender {
         }
     }
 
-    /// Only the Java client's `send` waits.
+    /// Only the Java client's `send` blocks.
     pub(super) fn poll_send(&self) -> Progress {
         match self.send_waits() {
             Some((reason, deadline)) if self.plan.dialect == Dialect::Java => {
@@ -250,7 +249,7 @@ impl Appender {
         self.partitions_for = Some((topic, now + self.plan.settings.block_max));
     }
 
-    /// `partitionsFor`, looked at again.
+    /// Checks whether `partitionsFor` can return.
     pub(super) fn poll_partitions_for(&mut self, metadata: &mut Metadata, now: Time) -> Progress {
         let Some((topic, deadline)) = self.partitions_for.clone() else { return Progress::Returned(Ok(())) };
         let result = if metadata.topics.contains_key(&topic) {
@@ -285,7 +284,7 @@ impl Appender {
         error.caused_by(KafkaError::new("UNKNOWN_TOPIC_OR_PARTITION", "UnknownTopicOrPartitionException", cause))
     }
 
-    /// The pool had nothing for this caller in time. Up to 2.5 the error was another one.
+    /// Cancels an allocation that timed out and returns its error. Clients up to 2.5 use a different exception.
     fn exhausted(
         &self,
         memory: &Memory,
@@ -311,7 +310,7 @@ impl Appender {
         KafkaError::new("", "BufferExhaustedException", text)
     }
 
-    /// Finds the partition and appends; gives the record back if it has to wait for memory.
+    /// Partitions and appends the record, or returns it if it must wait for memory.
     fn place(
         &mut self,
         mut waiting: Waiting,
@@ -392,7 +391,7 @@ fn unknown_partition(waiting: &Waiting, count: usize) -> KafkaError {
     KafkaError::new("UNKNOWN_TOPIC_OR_PARTITION", "", text)
 }
 
-/// The `ProducerRecord` constructor refuses times before 1970.
+/// The `ProducerRecord` constructor rejects times before 1970.
 fn negative_timestamp(millis: i64) -> Option<KafkaError> {
     let timestamp = millis.saturating_add(RUN_START_MS);
     let text = || format!("Invalid timestamp: {timestamp}. Timestamp should always be non-negative or null.");

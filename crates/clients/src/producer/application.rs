@@ -51,7 +51,7 @@ impl Producer {
         }
     }
 
-    /// A call of the application; false if the library is another.
+    /// Passes a call to librdkafka. Returns false for other libraries and while the process is frozen.
     pub fn call_librdkafka(
         &mut self,
         calling: &Calling,
@@ -59,7 +59,7 @@ impl Producer {
         timeout_ms: Option<u32>,
         outbox: &mut Outbox,
     ) -> bool {
-        // A process that stands still makes its calls when it goes on.
+        // A frozen process makes its calls when it resumes.
         if self.librdkafka.is_none() || self.process == ClientProcess::Frozen {
             return false;
         }
@@ -69,22 +69,22 @@ impl Producer {
         self.with_librdkafka(|own| own.obey(calling.clone(), command, timeout_ms, outbox)).is_some()
     }
 
-    /// `purge()`; nothing for other libraries.
+    /// librdkafka's `purge()`. Does nothing for other libraries.
     pub fn purge(&mut self, in_flight: bool, outbox: &mut Outbox) {
         self.with_librdkafka(|own| own.purge_by_hand(in_flight, outbox));
     }
 
-    /// `poll()`; nothing for other libraries.
+    /// librdkafka's `poll()`. Does nothing for other libraries.
     pub fn poll(&mut self, outbox: &mut Outbox) {
         self.with_librdkafka(|own| own.poll(outbox));
     }
 
-    /// Whether the application polls by itself.
+    /// Sets whether the application polls continuously.
     pub fn set_polling(&mut self, is_polling: bool, outbox: &mut Outbox) {
         self.with_librdkafka(|own| own.set_polling(is_polling, outbox));
     }
 
-    /// Whether it runs, and librdkafka's calls make sense.
+    /// Whether this is a librdkafka producer that has not closed.
     pub fn is_polled(&self) -> bool {
         self.librdkafka.is_some() && self.state != ProducerState::Closed
     }
@@ -94,7 +94,7 @@ impl Producer {
         self.calls.is_busy() || self.librdkafka.as_ref().is_some_and(|own| own.is_in_call())
     }
 
-    /// What the application's own last call threw, in any library.
+    /// Takes the exception of the last call that had no command, in any library.
     pub fn take_thrown(&mut self) -> Option<KafkaError> {
         match &mut self.librdkafka {
             Some(own) => own.thrown.take(),
@@ -102,13 +102,13 @@ impl Producer {
         }
     }
 
-    /// Whether only `close` helps, in any library.
+    /// Whether the producer has failed permanently and can only be closed.
     pub fn has_fatal_error(&self) -> bool {
         let is_fatal = self.sender.manager.transactions.as_ref().is_some_and(|own| own.is_fatal());
         is_fatal || self.librdkafka.as_ref().is_some_and(|own| own.has_fatal_error())
     }
 
-    /// Whether a call is made at once.
+    /// Whether a new call can start immediately.
     fn is_free(&self) -> bool {
         !self.calls.is_busy() && self.process == ClientProcess::Running
     }
@@ -268,7 +268,7 @@ impl Producer {
         }
     }
 
-    /// The application closes a producer that was fenced and builds a new one with the same settings.
+    /// Closes a fenced producer and creates a new one with the same configs.
     /// Simplified: when a workload replaces a fenced producer, the new instance inherits the old one's metadata and
     /// connections.
     fn recreate(&mut self, outbox: &mut Outbox) {

@@ -1,7 +1,6 @@
-//! The application's thread in front of a producer: one call at a time, later ones wait in order.
+//! The application thread's calls: one runs at a time, and later ones are queued.
 //!
-//! Follows how an application uses KafkaProducer with one thread. What each call does is in the files of
-//! the calls; this only knows which one is being made and what it waits for.
+//! This only tracks the current call and what it is blocked on. `application.rs` runs the calls.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -23,7 +22,7 @@ pub enum Calling {
     Send(Outgoing),
     PartitionsFor(Name),
     Flush,
-    /// With the timeout that it is given.
+    /// With an optional timeout.
     Close(Option<Duration>),
     InitTransactions,
     BeginTransaction,
@@ -37,7 +36,7 @@ pub enum Calling {
 pub struct OffsetsToSend {
     pub group: Name,
     pub offsets: Vec<(TopicPartition, u64)>,
-    /// Generation and member, if the application gives its group metadata.
+    /// The generation and member id, if the application passes its group metadata.
     pub member: Option<(i32, Name)>,
 }
 
@@ -57,28 +56,28 @@ impl Calling {
     }
 }
 
-/// What a call waits for, and when it gives up.
+/// What a call is blocked on, and its deadline.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Wait {
     pub reason: WaitReason,
     pub deadline: Option<Time>,
 }
 
-/// How far a call has come.
+/// Whether a call has returned.
 #[derive(Clone, Debug)]
 pub(crate) enum Progress {
-    /// The thread goes on. `send` returns like this as well when its Future has failed.
+    /// `send` returns `Ok` even if its future has failed.
     Returned(Result<(), KafkaError>),
     Waits(Wait),
 }
 
-/// The call that is being made.
+/// The call in progress.
 #[derive(Clone, Copy, Debug)]
 struct Current {
     call: Call,
     command: Option<u64>,
     since: Time,
-    /// Absent until it has to wait.
+    /// `None` until the call blocks.
     wait: Option<Wait>,
 }
 
@@ -87,39 +86,38 @@ struct Current {
 pub struct Calls {
     current: Option<Current>,
     queue: VecDeque<(Calling, Option<u64>)>,
-    /// What the last call without a command threw: those that the application makes by itself.
+    /// The exception of the last call that had no command, such as a workload's call.
     error: Option<KafkaError>,
     /// When `close` stops waiting and closes the producer forcefully.
     pub(super) close_deadline: Option<Time>,
 }
 
 impl Calls {
-    /// Whether the thread stands in a call.
+    /// Whether a call is in progress or queued.
     pub fn is_busy(&self) -> bool {
         self.current.is_some() || !self.queue.is_empty()
     }
 
-    /// The call that the thread stands in.
+    /// The call in progress.
     pub fn current(&self) -> Option<Call> {
         self.current.map(|current| current.call)
     }
 
-    /// What the application's own last call threw.
     pub fn take_error(&mut self) -> Option<KafkaError> {
         self.error.take()
     }
 
-    /// When the present call gives up.
+    /// When the current call times out.
     pub fn deadline(&self) -> Option<Time> {
         self.current?.wait?.deadline
     }
 
-    /// `send` calls that are not made yet.
+    /// The number of queued `send` calls.
     pub fn sends_ahead(&self) -> u64 {
         self.queue.iter().filter(|(calling, _)| matches!(calling, Calling::Send(_))).count() as u64
     }
 
-    /// The call that waits.
+    /// The blocked call, if any.
     pub fn snapshot(&self) -> Vec<CallSnapshot> {
         let waiting = self.current.and_then(|current| Some((current, current.wait?)));
         let view = |(current, wait): (Current, Wait)| CallSnapshot {
@@ -136,12 +134,12 @@ impl Calls {
         self.queue.len() * 160
     }
 
-    /// The call that has waited for longest while the process stood still.
+    /// Takes the oldest queued call.
     pub fn pop(&mut self) -> Option<(Calling, Option<u64>)> {
         self.queue.pop_front()
     }
 
-    /// Nobody makes the calls any more; the commands behind them.
+    /// Drops all calls and returns their commands.
     pub fn abandon(&mut self) -> Vec<u64> {
         let current = self.current.take().filter(|current| current.call != Call::Send);
         let current = current.and_then(|current| current.command);
@@ -194,7 +192,7 @@ impl Calls {
         {
             self.error = Some(error.clone());
         }
-        // A command that sends ends with the Future of its record.
+        // A send command finishes when its record's future completes.
         if let Some(command) = current.command.filter(|_| current.call != Call::Send) {
             match result {
                 Ok(()) => outbox.finish(command, Ok(None)),

@@ -1,4 +1,4 @@
-//! Which batches are ready, and which of them leave together.
+//! Decides which batches are ready, and which of them share a request.
 //!
 //! Follows `RecordAccumulator.ready` and `drain` of Kafka 4.3.1. The request itself is made in `sender.rs`.
 
@@ -20,16 +20,16 @@ use super::queues::{Queue, Slot};
 use crate::metadata::Metadata;
 use crate::named::compare;
 
-/// What compression leaves of records whose workload does not say it.
+/// The compression ratio if the workload does not specify one.
 /// Simplified: compression shrinks a batch by a fixed ratio. In Kafka the ratio depends on the data.
 const COMPRESSED_PERCENT: u32 = 50;
 
-/// What the sender remembers of a broker between its passes.
+/// The state for one broker that persists between drains.
 #[derive(Clone, Copy, Debug, Default)]
 struct Lane {
-    /// The place among the broker's partitions at which the next drain begins (`drainIndex`).
+    /// The index among the broker's partitions at which the next drain starts (`drainIndex`).
     begin: u32,
-    /// When a batch was last ready for it, and when it last took one (`NodeLatencyStats`).
+    /// When a batch was last ready for the broker, and when one could last be drained (`NodeLatencyStats`).
     ready: Time,
     drained: Time,
 }
@@ -103,8 +103,8 @@ impl Drainer {
         brokers
     }
 
-    /// `drainBatchesForOneNode`: round the broker's partitions from where the last drain stopped, until the
-    /// request is full or a partition has to wait for what it has in flight.
+    /// `drainBatchesForOneNode`: takes at most one batch per partition, round-robin from where the last drain stopped.
+    /// Stops when the request is full or a partition must wait for its batches in flight.
     pub fn drain(
         &mut self,
         broker: u32,
@@ -120,7 +120,7 @@ impl Drainer {
             return Vec::new();
         }
         let begin = self.lanes.get(&broker).map_or(0, |lane| lane.begin as usize % places.len());
-        // A full circle ends one place before it began.
+        // A full round ends one index before its start.
         let mut stopped = (begin + places.len() - 1) % places.len();
         let mut waiting = waiting_at(&places, accumulator);
         let later = waiting.partition_point(|place| *place < begin);
@@ -160,8 +160,8 @@ impl Drainer {
         batches
     }
 
-    /// With one request in flight for each broker, a partition also waits while its last batch is on its way
-    /// to a broker that led it before (`guaranteeMessageOrder`).
+    /// With at most one request in flight per connection, a partition also waits while its last batch is in flight to a
+    /// previous leader (`guaranteeMessageOrder`).
     fn is_muted(&self, key: &Key, in_flight: &InFlightRequests) -> bool {
         let is_ordered = self.plan.settings.in_flight_max == 1;
         is_ordered && in_flight.batches().any(|(other, ..)| other == key)
@@ -180,7 +180,7 @@ impl Drainer {
         batch.created + self.plan.settings.linger
     }
 
-    /// When the first batch has lingered long enough, if every batch waits for that.
+    /// When the oldest batch's `linger.ms` ends; `None` if some batch need not linger.
     pub fn all_linger_until(&self, accumulator: &Accumulator) -> Option<Time> {
         let summary = accumulator.summary();
         (!summary.has_urgent).then(|| summary.oldest + self.plan.settings.linger)
@@ -205,7 +205,7 @@ pub(super) fn check_leaders(accumulator: &mut Accumulator, metadata: &mut Metada
     }
 }
 
-/// Those of a broker's partitions that have a batch, by their places.
+/// The indexes in `places` of the partitions that have a batch.
 fn waiting_at(places: &[Key], accumulator: &Accumulator) -> Vec<usize> {
     let mut waiting = Vec::new();
     for (topic, slots) in accumulator.topics() {

@@ -1,7 +1,6 @@
-//! What a producer makes of errors: which are tried again, which call for fresh metadata, and how its library
-//! shows them.
+//! Classifies errors: which are retriable, which invalidate metadata, and how each library reports them.
 //!
-//! The errors themselves come from brokers, with the texts of the Java client.
+//! Errors arrive from brokers with the Java client's messages.
 
 use config::definitions::Dialect;
 use protocol::error::KafkaError;
@@ -48,7 +47,7 @@ fn is_timeout(error: &KafkaError) -> bool {
     matches!(error.exception.as_str(), "TimeoutException" | "BufferExhaustedException")
 }
 
-/// The error as the application of this library sees it. librdkafka has a producer of its own.
+/// The error as this library reports it to the application. librdkafka has a separate implementation.
 /// Simplified: libraries other than the Java client and librdkafka report errors with the protocol's error name and the
 /// Java client's message.
 fn as_told_by(dialect: Dialect, error: KafkaError) -> KafkaError {
@@ -65,7 +64,7 @@ pub(super) fn of_record(dialect: Dialect, failed: &AppendError, index: u32) -> K
     if dialect != Dialect::Java || failed.records.is_empty() {
         return as_told_by(dialect, failed.summary());
     }
-    // "more more" is Kafka's.
+    // The typo "more more" is in Kafka's message.
     let text = "Failed to append record because it was part of a batch which had one more more invalid records";
     failed.of_record(index).unwrap_or_else(|| KafkaError::new("", "KafkaException", text))
 }

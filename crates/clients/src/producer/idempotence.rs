@@ -1,7 +1,7 @@
 //! The idempotent producer: its id and epoch, and the sequences of each partition.
 //!
-//! Follows the sequence keeping of `TransactionManager` of Kafka 4.3.1; the states of a transaction and its
-//! requests are in `transactions.rs`.
+//! Follows the sequence tracking in `TransactionManager` of Kafka 4.3.1. The transaction's states and requests are in
+//! `transactions.rs`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -24,7 +24,7 @@ use super::network_client::NetworkClient;
 /// The largest producer epoch; the next bump needs a new producer id.
 const EPOCH_MAX: u16 = i16::MAX as u16;
 
-/// A request for a producer id on its way.
+/// An InitProducerId request in flight.
 #[derive(Clone, Copy, Debug)]
 struct IdRequest {
     request: u64,
@@ -32,7 +32,7 @@ struct IdRequest {
     deadline: Time,
 }
 
-/// What an idempotent producer knows of itself.
+/// The producer id, epoch and sequences.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Idempotence {
     producer: Name,
@@ -41,13 +41,13 @@ pub(crate) struct Idempotence {
     partitions: BTreeMap<TopicPartition, Sequences>,
     /// Partitions where a batch expired after it may have reached the broker, and the sequence after it.
     unresolved: BTreeMap<Key, i32>,
-    /// Partitions that need the next epoch, because of a gap in their sequences.
+    /// Partitions that need an epoch bump because of a gap in their sequences.
     bumped: BTreeSet<Key>,
-    /// Of a transactional producer: the partitions that take part, and so may be written to.
+    /// The partitions in the transaction, which are the only ones that may be written to. `None` unless transactional.
     pub taking_part: Option<BTreeSet<Key>>,
-    /// A partition of a transactional producer stays without the answers that it waited for.
+    /// A transactional producer could not determine whether an expired batch was written.
     is_unresolvable: bool,
-    /// The last request for a producer id was refused; the next one leaves then.
+    /// The end of the backoff after a failed InitProducerId.
     not_before: Time,
 }
 
@@ -57,7 +57,7 @@ struct Sequences {
     identity: ProducerIdentity,
     next: i32,
     last_acknowledged: Option<i32>,
-    /// First sequences of the batches that are sent or wait to be sent again, lowest first.
+    /// The base sequences of the batches in flight or awaiting a retry, lowest first.
     in_flight: Vec<i32>,
 }
 
@@ -73,19 +73,18 @@ impl Sequences {
 }
 
 impl Idempotence {
-    /// Without an identity yet.
     pub fn new(producer: Name, is_transactional: bool) -> Idempotence {
         Idempotence { producer, taking_part: is_transactional.then(BTreeSet::new), ..Idempotence::default() }
     }
 
-    /// The heap bytes of a copy.
+    /// The heap bytes of a clone.
     pub fn own_bytes(&self) -> u64 {
         let taking_part = self.taking_part.as_ref().map_or(0, BTreeSet::len);
         heap::tree::<(TopicPartition, Sequences)>(self.partitions.len()) + heap::tree::<Key>(taking_part)
     }
 
-    /// Whether the first batch of a partition may leave. A batch that is sent again waits until it is the
-    /// lowest one; a new one waits while earlier ones are of another epoch or their fate is unknown.
+    /// Whether a partition's first batch may be sent. A retry waits until it has the lowest sequence. A new batch waits
+    /// while earlier batches have an old epoch or are unresolved.
     pub fn may_send(&self, key: &Key, batch: &Batch) -> bool {
         let Some(identity) = self.identity else { return false };
         if self.taking_part.as_ref().is_some_and(|partitions| !partitions.contains(key)) {
@@ -101,7 +100,7 @@ impl Idempotence {
         }
     }
 
-    /// Gives a batch that leaves for the first time its sequence.
+    /// Assigns a sequence to a batch that has none yet.
     pub fn number(&mut self, key: &Key, batch: &mut Batch) {
         let Some(identity) = self.identity.filter(|_| batch.stamp.is_none()) else { return };
         let known = self.partitions.entry(partition(key)).or_insert_with(|| Sequences::new(identity));
@@ -114,7 +113,6 @@ impl Idempotence {
         known.next = after(known.next, batch.records.len() as u32);
     }
 
-    /// A batch of `count` records was acknowledged.
     pub fn acknowledged(&mut self, key: &Key, stamp: ProducerStamp, count: u32) {
         let last = after(stamp.base_sequence, count - 1);
         if let Some(known) = self.known(key, stamp) {
@@ -123,7 +121,7 @@ impl Idempotence {
         self.forget(key, stamp);
     }
 
-    /// A batch is over without success. `is_gap`: its sequences will not come, so the next epoch is needed.
+    /// Forgets a failed batch. `is_gap` means that its sequences were not written, which requires an epoch bump.
     pub fn failed(&mut self, key: &Key, stamp: ProducerStamp, is_gap: bool) {
         self.forget(key, stamp);
         if is_gap && !self.is_transactional() {
@@ -131,34 +129,34 @@ impl Idempotence {
         }
     }
 
-    /// Whether no partition takes part in the transaction yet.
+    /// Whether no partition has been added to the transaction yet.
     pub fn has_nothing_taking_part(&self) -> bool {
         self.taking_part.as_ref().is_some_and(BTreeSet::is_empty)
     }
 
-    /// Whether the epoch is the coordinator's business.
+    /// If so, only the coordinator can bump the epoch.
     pub fn is_transactional(&self) -> bool {
         self.taking_part.is_some()
     }
 
-    /// Every partition begins again at sequence 0 (`resetSequenceNumbers`).
+    /// Resets every partition to sequence 0 (`resetSequenceNumbers`).
     pub fn begin_again(&mut self) {
         self.partitions.clear();
         self.unresolved.clear();
     }
 
-    /// One partition begins again at sequence 0: its leader has forgotten the producer.
+    /// Resets one partition to sequence 0, because its leader has lost the producer's state.
     pub fn forget_partition(&mut self, key: &Key) {
         self.partitions.remove(&partition(key));
         self.unresolved.remove(key);
     }
 
-    /// Whether a partition was found without the answers that it waited for, since the last look.
+    /// Whether a partition has turned out to be unresolvable since the last call.
     pub fn take_unresolvable(&mut self) -> bool {
         std::mem::take(&mut self.is_unresolvable)
     }
 
-    /// A batch was cut into parts that keep its sequences.
+    /// Replaces a batch with its split parts, which keep its sequences.
     pub fn split(&mut self, key: &Key, whole: ProducerStamp, parts: &[Batch]) {
         let Some(known) = self.known(key, whole) else { return };
         let Some(place) = known.in_flight.iter().position(|first| *first == whole.base_sequence) else { return };
@@ -166,15 +164,15 @@ impl Idempotence {
         known.in_flight.splice(place..=place, firsts);
     }
 
-    /// A batch expired that was sent more than once: nobody knows whether it was written.
+    /// Marks a partition as unresolved: a retried batch expired, and it may or may not have been written.
     pub fn leave_unresolved(&mut self, key: &Key, stamp: ProducerStamp, count: u32) {
         let next = after(stamp.base_sequence, count);
         let known = self.unresolved.entry(key.clone()).or_insert(next);
         *known = next.max(*known);
     }
 
-    /// Whether a batch is tried again after OUT_OF_ORDER_SEQUENCE_NUMBER. If it is the one that the broker
-    /// should expect, there is a gap in the log: the epoch is raised first, or a transaction cannot go on.
+    /// Whether to retry a batch after OUT_OF_ORDER_SEQUENCE_NUMBER. If the broker should have expected this batch, the
+    /// log has a gap: an idempotent producer bumps its epoch first, and a transaction fails.
     pub fn out_of_order(&mut self, key: &Key, batch: &Batch) -> bool {
         let Some(stamp) = batch.stamp else { return true };
         let is_gap = match self.unresolved.get(key) {
@@ -193,7 +191,7 @@ impl Idempotence {
         true
     }
 
-    /// Whether a batch is tried again after UNKNOWN_PRODUCER_ID, which brokers before 4.0 sent.
+    /// Whether to retry a batch after UNKNOWN_PRODUCER_ID, which brokers before 4.0 sent.
     /// Simplified: after UNKNOWN_PRODUCER_ID, the producer assumes that the log start offset is known and unchanged.
     /// Kafka's client uses that offset to distinguish retention from data loss.
     pub fn unknown_id(&mut self, key: &Key, batch: &Batch) -> bool {
@@ -218,8 +216,8 @@ impl Idempotence {
         }
     }
 
-    /// `maybeResolveSequences`: once nothing of an unresolved partition is in flight, it is clear whether
-    /// later batches went through. If not, the epoch is raised.
+    /// `maybeResolveSequences`: once an unresolved partition has nothing in flight, checks whether later batches
+    /// succeeded. If not, the epoch must be bumped.
     fn resolve(&mut self) {
         if self.unresolved.is_empty() {
             return;
@@ -239,28 +237,27 @@ impl Idempotence {
         }
     }
 
-    /// When the request for a producer id is given up.
+    /// When the InitProducerId request times out.
     pub fn deadline(&self) -> Option<Time> {
         self.asked.map(|asked| asked.deadline)
     }
 
-    /// When the next request for a producer id may leave, if it has to wait.
+    /// When InitProducerId may be retried, if it is backing off.
     pub fn asks_again(&self, now: Time) -> Option<Time> {
         (self.identity.is_none() && self.not_before > now).then_some(self.not_before)
     }
 
-    /// The broker that owes a producer id.
+    /// The broker to which InitProducerId is in flight.
     pub fn asked(&self) -> Option<u32> {
         self.asked.map(|asked| asked.broker)
     }
 
-    /// The connection to a broker broke.
     pub fn lost(&mut self, broker: u32) {
         self.asked.take_if(|asked| asked.broker == broker);
     }
 
-    /// What the sender does first in each turn (`Sender.runOnce`): it settles what is unresolved and raises the
-    /// epoch if a partition needs it. What expires later in a turn is left for the next one.
+    /// Resolves sequences and bumps the epoch if a partition needs it. `Sender.runOnce` does this first, so a batch
+    /// that expires later in an iteration is handled in the next one.
     pub fn resolve_sequences(
         &mut self,
         in_flight: &mut InFlightRequests,
@@ -273,8 +270,8 @@ impl Idempotence {
         }
     }
 
-    /// `bumpIdempotentProducerEpoch`: without asking a broker. The partitions that needed it start again at
-    /// sequence 0 with what they have in flight; the others follow once their batches are through.
+    /// `bumpIdempotentProducerEpoch`, which needs no request. The affected partitions renumber their batches in flight
+    /// from 0. The others reset once their batches complete.
     fn bump_epoch(&mut self, in_flight: &mut InFlightRequests, accumulator: &mut Accumulator, outbox: &mut Outbox) {
         let keys = std::mem::take(&mut self.bumped);
         self.identity = self.identity.filter(|identity| identity.epoch < EPOCH_MAX);
@@ -291,8 +288,7 @@ impl Idempotence {
         }
     }
 
-    /// `adjustSequencesDueToFailedBatch`: in a transaction the sequences of a batch that was refused go to the
-    /// batches after it.
+    /// `adjustSequencesDueToFailedBatch`: in a transaction, later batches take over a rejected batch's sequences.
     pub fn close_gap(
         &mut self,
         key: &Key,
@@ -309,7 +305,7 @@ impl Idempotence {
         self.partitions.insert(partition(key), renewed);
     }
 
-    /// The producer has an identity from now on, or none.
+    /// Sets the producer id and epoch, and emits an event if they changed.
     pub fn take_identity(&mut self, identity: Option<ProducerIdentity>, outbox: &mut Outbox) {
         let before = self.identity;
         self.identity = identity;
@@ -369,7 +365,7 @@ impl Idempotence {
     }
 }
 
-/// Gives the batches of a partition that were sent, by their old first sequences, the next ones.
+/// Assigns new sequences to the partition's batches whose base sequences are in `before`, in that order.
 fn renumber(
     key: &Key,
     before: &[i32],
@@ -396,12 +392,12 @@ fn renumber(
     }
 }
 
-/// `DefaultRecordBatch.incrementSequence`: after 2147483647 comes 0.
+/// `DefaultRecordBatch.incrementSequence`: wraps from 2147483647 to 0.
 fn after(sequence: i32, count: u32) -> i32 {
     ((i64::from(sequence) + i64::from(count)) % (1 << 31)) as i32
 }
 
-/// Unlike keys, these compare without reading a name that they share.
+/// Unlike a `Key`, a `TopicPartition` skips the string comparison if both sides share the name.
 fn partition(key: &Key) -> TopicPartition {
     TopicPartition { topic: Rc::clone(&key.0), partition: key.1 }
 }
@@ -428,7 +424,7 @@ mod tests {
         assert_eq!(stamp(i32::MAX).after(3).base_sequence, 2);
     }
 
-    /// What comes of three batches of two records: `bumped` tells whether the epoch has to be raised.
+    /// Runs `script` on three batches of two records, and checks whether the epoch must be bumped.
     fn check(what: &str, script: impl Fn(&mut Idempotence, &Key), is_bumped: bool) {
         let key: Key = ("t".into(), 0);
         let mut own = Idempotence { identity: Some(IDENTITY), ..Idempotence::default() };

@@ -11,7 +11,7 @@ use super::accumulator::{Batch, Key};
 /// A batch in a request, with its partition and its contents when it was sent.
 pub type SentBatch = (Key, Batch, BatchView);
 
-/// A Produce request that waits for its answer.
+/// A Produce request in flight.
 #[derive(Clone, Debug)]
 pub struct InFlight {
     pub broker: u32,

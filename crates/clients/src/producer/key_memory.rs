@@ -14,18 +14,18 @@ use crate::named::compare;
 
 /// Buckets of the hash table. Nothing iterates over them, so their order affects no run.
 const BUCKETS: usize = KEYS_REMEMBERED_MAX;
-/// Memories that are read together while keys come in order.
+/// The number of entries to prefetch while keys arrive in order.
 const READ_AHEAD: usize = 16;
-/// The steps of a key's hash, without copies of the key.
+/// The size of a hash explanation, without copies of the key.
 const EXPLANATION_BYTES: usize = 512;
 
 /// The first [`KEYS_REMEMBERED_MAX`] keys of a producer.
 #[derive(Clone, Debug, Default)]
 pub struct KeyMemories {
     memories: Vec<KeyMemory>,
-    /// The index of the newest memory in each bucket.
+    /// The index of the newest entry in each bucket.
     buckets: Vec<Option<u16>>,
-    /// The index after the memory that was found last. A workload repeats its keys in order, so that is tried first.
+    /// The index after the last hit. A workload repeats its keys in order, so this entry is tried first.
     expected: Cell<u16>,
 }
 
@@ -37,20 +37,20 @@ struct KeyMemory {
     partitions: u32,
     client: &'static str,
     explanation: Rc<Explanation>,
-    /// The index of the next memory in the same bucket.
+    /// The index of the next entry in the same bucket.
     next: Option<u16>,
 }
 
-/// The partition that a key's bytes decide.
+/// The partition that a key hashes to.
 pub(super) struct Hashed {
     pub partition: u32,
     pub explanation: Rc<Explanation>,
-    /// The partition that the key went to before, if that was another.
+    /// The key's previous partition, if it was different.
     pub moved_from: Option<u32>,
 }
 
 impl KeyMemories {
-    /// Applies a client's rule for keys to a topic of `partitions`; `None` if the key does not decide.
+    /// Hashes a key with the client's partitioner. Returns `None` if the key does not determine the partition.
     pub(super) fn hash(
         self: &mut Rc<Self>,
         rules: &Client,
@@ -89,7 +89,7 @@ impl KeyMemories {
                 memory.key == *key && compare(&memory.topic, topic).is_eq()
             })?;
         } else if place.is_multiple_of(READ_AHEAD) {
-            // The processor waits for all of these at once, instead of for one with each of the next records.
+            // Prefetch, so that the cache misses overlap instead of stalling each of the next records.
             for next in self.memories[place..].iter().take(READ_AHEAD) {
                 black_box(Rc::strong_count(&next.explanation) + Rc::strong_count(&next.key));
             }
@@ -108,7 +108,7 @@ impl KeyMemories {
         self.memories.push(KeyMemory { next, ..memory });
     }
 
-    /// The heap bytes of a copy, and of the explanations that an earlier one lacks.
+    /// The heap bytes of a clone, and of the explanations that an earlier one lacks.
     pub(super) fn bytes_beyond(&self, earlier: Option<&KeyMemories>) -> u64 {
         let new = self.memories.iter().skip(earlier.map_or(0, |earlier| earlier.memories.len()));
         let explanations: usize = new.map(|memory| EXPLANATION_BYTES + 2 * memory.key.len()).sum();

@@ -1,8 +1,7 @@
-//! The producer of librdkafka and its bindings: a queue that never blocks, one request for each partition,
-//! delivery reports that the application fetches.
+//! The producer of librdkafka and its bindings: a non-blocking queue, one request per partition, and delivery reports
+//! that the application polls.
 //!
-//! Follows librdkafka 2.16.0. One object is one `rd_kafka_t` with its threads: what they do, they do together in
-//! `run`, whenever something is due.
+//! Follows librdkafka 2.16.0. An instance is one `rd_kafka_t`. `run` does the work of all its threads.
 //! Simplified: the librdkafka producer has no compression, statistics callback or TLS.
 
 mod brokers;
@@ -53,7 +52,6 @@ use settings::Settings;
 use topics::{Partition, Query, Topic};
 use transactions::{ClientPhase, Offsets, Transactions};
 
-/// One producer object.
 #[derive(Clone, Debug)]
 pub struct Librdkafka {
     number: u32,
@@ -62,39 +60,38 @@ pub struct Librdkafka {
     pub state: ProducerState,
     started: Time,
     brokers: Brokers,
-    /// Requests to brokers that were lost: broker, and when it is given up.
+    /// The reconnection probes in flight, by request id: the broker and the deadline.
     probes: BTreeMap<u64, (u32, Time)>,
     topics: Named<Topic>,
     query: Query,
     requests: Requests,
-    /// Where the next pass over the partitions of a broker begins, if the limit of requests in flight has left some
-    /// out of the last one.
+    /// The partition at which each broker's next send pass starts, if the in-flight limit cut the last pass short.
     turns: BTreeMap<u32, Key>,
-    /// Absent where idempotence is off.
+    /// `None` if idempotence is disabled.
     identity: Option<Identity>,
-    /// Absent without a `transactional.id`.
+    /// `None` without a `transactional.id`.
     txn: Option<Transactions>,
-    /// The error after which nothing works any more.
+    /// Once this is set, the producer is unusable.
     fatal: Option<KafkaError>,
-    /// An error asks for the queue to be given up.
+    /// An error requires the queues to be purged.
     purge_wanted: bool,
     reports: VecDeque<Report>,
     is_polling: bool,
-    /// Messages whose reports are not served, and the bytes of their values.
+    /// The messages whose delivery reports have not been served, and the size of their values.
     queued_records: u64,
     queued_bytes: u64,
-    /// The last message was refused because the queue is full.
+    /// The last message was rejected because the queue is full.
     found_no_room: bool,
-    /// Calls of `flush()` that wait, with their commands, and until when.
+    /// The blocked `flush()` calls, with their commands and deadlines.
     flushes: Vec<(Option<u64>, Option<Time>)>,
     /// The error of the last transactional call that had no command.
     pub thrown: Option<KafkaError>,
     closing: Option<u64>,
-    /// When `flush()` before the end of the object has had its time.
+    /// When the `flush()` that precedes `rd_kafka_destroy` times out.
     closes_by: Option<Time>,
     /// The next Produce request breaks its connection.
     breaks_next: bool,
-    /// When what is too old was looked for last.
+    /// The time of the last timeout scan.
     scanned: Option<Time>,
     pub keys: Rc<KeyMemories>,
     random: PartitionerSource,
@@ -107,7 +104,6 @@ pub struct Librdkafka {
 }
 
 impl Librdkafka {
-    /// A producer that has not started.
     pub fn new(number: u32, plan: Rc<ProducerPlan>, bootstrap: &Bootstrap, seed: u64) -> Librdkafka {
         let shared = &plan.settings;
         let settings = Settings::new(shared, &plan.configs);
@@ -158,7 +154,6 @@ impl Librdkafka {
         NodeId::Producer { name: Rc::clone(&self.plan.name) }
     }
 
-    /// The object is made.
     pub fn start(&mut self, outbox: &mut Outbox) {
         self.started = outbox.now();
         if let Some(own) = self.identity.as_mut().filter(|_| self.txn.is_none()) {
@@ -167,7 +162,7 @@ impl Librdkafka {
         self.wake_soon(outbox);
     }
 
-    /// The application calls `produce()`. It never waits: the message is queued, or refused at once.
+    /// `produce()` never blocks: it queues or rejects the message immediately.
     pub fn produce(&mut self, outgoing: Outgoing, outbox: &mut Outbox) {
         let id = RecordId { producer: self.number, number: self.sent_count };
         let (topic, wanted) = (Rc::clone(&outgoing.topic), outgoing.partition);
@@ -201,7 +196,7 @@ impl Librdkafka {
         self.wake_soon(outbox);
     }
 
-    /// `rd_kafka_produce`: the checks in their order.
+    /// The checks of `rd_kafka_produce`, in the same order.
     #[expect(clippy::result_large_err, reason = "a refused message goes back as it is, and rarely")]
     fn enqueue(&mut self, topic: &Name, message: Message, outbox: &mut Outbox) -> Result<(), (Message, KafkaError)> {
         let settings = &self.settings;
@@ -247,8 +242,8 @@ impl Librdkafka {
         self.wake_soon(outbox);
     }
 
-    /// The application calls `close()`, or the process is replaced (`command` is `None`). `rd_kafka_destroy` knows
-    /// no timeout: it stands for an application that flushes for so long and then destroys the object.
+    /// Closes the producer. `command` is `None` if the process is being replaced. `rd_kafka_destroy` has no timeout, so
+    /// `timeout` models an application that flushes for that long and then destroys the producer.
     pub fn close(&mut self, command: Option<u64>, timeout: Option<Duration>, outbox: &mut Outbox) {
         if self.state == ProducerState::Ready {
             self.state = ProducerState::Closing;
@@ -259,7 +254,7 @@ impl Librdkafka {
         self.wake_soon(outbox);
     }
 
-    /// The object or its process is gone, without a word to anybody.
+    /// Drops all state without delivery reports or requests. Returns the unfinished commands.
     pub fn vanish(&mut self) -> Vec<u64> {
         let mut commands = self.forget_messages();
         commands.extend(self.txn.take().and_then(|txn| txn.running).and_then(|running| running.command));
@@ -267,7 +262,7 @@ impl Librdkafka {
         commands
     }
 
-    /// The messages that the object holds go with it. The commands that wait for them.
+    /// Drops all messages and returns the commands that were waiting for them.
     fn forget_messages(&mut self) -> Vec<u64> {
         self.state = ProducerState::Closed;
         let sent = self.requests.take().flat_map(|request| request.messages);
@@ -282,20 +277,19 @@ impl Librdkafka {
         commands
     }
 
-    /// The threads of the library look a moment later, after everything else that the application does now.
+    /// Schedules `run` at the current time, after the application's other calls.
     pub fn wake_soon(&mut self, outbox: &mut Outbox) {
         if self.state != ProducerState::Closed {
             self.alarm.set(Target::Producer(self.number), outbox.now(), outbox);
         }
     }
 
-    /// A timer fired.
     pub fn rang(&mut self, outbox: &mut Outbox) {
         self.alarm.rang(outbox.now());
         self.run(outbox);
     }
 
-    /// Everything that is due, then the next timer.
+    /// Does all the work that is due, then sets the next timer.
     pub(crate) fn run(&mut self, outbox: &mut Outbox) {
         if self.state == ProducerState::Closed {
             return;
@@ -348,13 +342,13 @@ impl Librdkafka {
             if let Some(command) = self.closing.take() {
                 outbox.finish(command, Ok(None));
             }
-            // A call of another thread that is still waiting: its answer will not come.
+            // Fail any call that is still blocked in another thread.
             self.end_call(Some(errors::plain("_DESTROY")), outbox);
         }
     }
 
-    /// `rd_kafka_destroy` while there is something left: it is lost, and no report tells of it. What was sent may
-    /// be in the log, and an open transaction stays open.
+    /// `rd_kafka_destroy` drops outstanding messages without delivery reports. Messages that were sent may be in the
+    /// log, and an open transaction stays open.
     fn destroy(&mut self, outbox: &mut Outbox) {
         self.end_call(Some(errors::plain("_DESTROY")), outbox);
         for command in self.forget_messages() {
@@ -380,14 +374,14 @@ impl Librdkafka {
         let query = self.query.due().map(|(at, _)| at).filter(|_| !self.topics.is_empty());
         let calls = self.flushes.iter().filter_map(|(_, deadline)| *deadline).chain(self.closes_by);
         let due = calls.chain(ready).chain(identity).chain(txn).chain(query).chain(self.brokers.next_probe());
-        // What is due already waits for an answer that makes room, not for a timer.
+        // A batch that is already due is waiting for an in-flight slot, so it needs no timer.
         let due = due.filter(|at| *at > now).chain(self.next_scan().filter(|at| *at > now));
         if let Some(next) = due.min() {
             self.alarm.set(Target::Producer(self.number), next, outbox);
         }
     }
 
-    /// Messages whose reports are not served, and reports that wait (`rd_kafka_outq_len`).
+    /// `rd_kafka_outq_len`: the messages whose delivery reports have not been served, plus the queued report events.
     pub fn outq_len(&self) -> u64 {
         self.queued_records + self.report_count()
     }
@@ -398,12 +392,12 @@ impl Librdkafka {
         !self.flushes.is_empty() || running.is_some_and(|running| running.is_awaited)
     }
 
-    /// Whether nothing works any more.
+    /// Whether the producer has failed permanently and can only be closed.
     pub fn has_fatal_error(&self) -> bool {
         self.fatal.is_some()
     }
 
-    /// Whether the last message was refused because the queue is full.
+    /// Whether the last message was rejected because the queue is full.
     pub fn found_no_room(&self) -> bool {
         self.found_no_room
     }

@@ -1,7 +1,7 @@
-//! The metrics of a producer under their real names, over the client's own sample windows.
+//! Producer metrics, with Kafka's names and sample windows.
 //!
-//! Follows `SenderMetricsRegistry`, `BufferPool` and `metrics.stats` of Kafka 4.3.1 with their two samples of
-//! 30 s, in whole numbers.
+//! Follows `SenderMetricsRegistry`, `BufferPool` and `metrics.stats` of Kafka 4.3.1, with two 30 s samples and integer
+//! arithmetic.
 //! Simplified: producer metrics are totals over all topics and brokers. Kafka also reports them per topic and per
 //! broker.
 
@@ -9,11 +9,11 @@ use std::collections::BTreeMap;
 
 use protocol::time::{Duration, Time};
 
-/// `metrics.sample.window.ms`, and how many of them (`metrics.num.samples`).
+/// `metrics.sample.window.ms` and `metrics.num.samples`.
 const WINDOW: Duration = Duration::from_secs(30);
 const SAMPLES: u64 = 2;
 
-/// What fell into one window.
+/// The values recorded in one window.
 #[derive(Clone, Copy, Debug, Default)]
 struct Sample {
     start: Time,
@@ -22,7 +22,7 @@ struct Sample {
     max: u64,
 }
 
-/// `SampledStat`: the present window and the one before.
+/// `SampledStat`: the current and previous windows.
 #[derive(Clone, Copy, Debug, Default)]
 struct Stat {
     present: Sample,
@@ -43,7 +43,7 @@ impl Stat {
         self.total += value;
     }
 
-    /// Samples that are not too old.
+    /// The samples that have not expired.
     fn samples(&self, now: Time) -> impl Iterator<Item = &Sample> {
         let is_young = move |sample: &&Sample| now.since(sample.start).0 < SAMPLES * WINDOW.0;
         self.before.iter().chain([&self.present]).filter(is_young)
@@ -61,7 +61,7 @@ impl Stat {
         some.map(|sample| sample.max as i64 * 1_000).max()
     }
 
-    /// `Rate`: a second's share, in thousandths. A client that is young counts as one window old.
+    /// `Rate`: per second, in thousandths. An elapsed time shorter than a window is extended by one window.
     fn rate(&self, now: Time) -> i64 {
         let sum: u64 = self.samples(now).map(|sample| sample.sum).sum();
         let oldest = self.samples(now).map(|sample| sample.start).min().unwrap_or(now);
@@ -71,7 +71,6 @@ impl Stat {
     }
 }
 
-/// What a producer counts.
 #[derive(Clone, Debug, Default)]
 pub struct Metrics {
     /// Microseconds that batches waited before they were sent.
@@ -79,7 +78,7 @@ pub struct Metrics {
     batch_size: Stat,
     record_size: Stat,
     records_per_request: Stat,
-    /// Microseconds from request to answer.
+    /// Microseconds from request to response.
     latency: Stat,
     retries: Stat,
     errors: Stat,
@@ -92,7 +91,7 @@ pub struct Metrics {
     flush_time: u64,
 }
 
-/// What is read off the producer itself.
+/// Values that are read from the producer's current state.
 pub struct Gauges {
     pub buffer: Option<(u64, u64, u32)>,
     pub in_flight: u32,
@@ -100,7 +99,6 @@ pub struct Gauges {
 }
 
 impl Metrics {
-    /// A batch leaves.
     pub fn drained(&mut self, waited: Duration, size: u32, record_max: u32, ratio: u64, now: Time) {
         self.queue_time.record(waited.0, now);
         self.batch_size.record(u64::from(size), now);
@@ -108,47 +106,41 @@ impl Metrics {
         self.compression.record(ratio, now);
     }
 
-    /// A request leaves with so many records.
     pub fn requested(&mut self, records: u64, now: Time) {
         self.records_per_request.record(records, now);
     }
 
-    /// A request was answered.
     pub fn answered(&mut self, latency: Duration, now: Time) {
         self.latency.record(latency.0, now);
     }
 
-    /// Records go back into the queue.
     pub fn retried(&mut self, records: u64, now: Time) {
         self.retries.record(records, now);
     }
 
-    /// Records failed.
     pub fn failed(&mut self, records: u64, now: Time) {
         self.errors.record(records, now);
     }
 
-    /// A batch was cut into parts.
     pub fn split(&mut self, now: Time) {
         self.splits.record(1, now);
     }
 
-    /// A caller has waited for memory.
+    /// Records the time that a caller was blocked on the pool.
     pub fn waited(&mut self, time: Duration, now: Time) {
         self.pool_wait.record(time.0, now);
     }
 
-    /// A caller got no memory in time.
+    /// Records an allocation that timed out.
     pub fn exhausted(&mut self, now: Time) {
         self.exhausted.record(1, now);
     }
 
-    /// A `flush` returned.
     pub fn flushed(&mut self, time: Duration) {
         self.flush_time += time.0;
     }
 
-    /// All of them by name, in thousandths of their unit.
+    /// All metrics by name, in thousandths of their unit.
     pub fn by_name(&self, gauges: &Gauges, now: Time) -> BTreeMap<&'static str, i64> {
         let mut named: BTreeMap<&'static str, i64> = BTreeMap::new();
         let mut add = |name: &'static str, value: Option<i64>| {
@@ -161,7 +153,7 @@ impl Metrics {
             add("buffer-total-bytes", whole(total));
             add("buffer-available-bytes", whole(available));
             add("waiting-threads", whole(u64::from(waiting)));
-            // Microseconds waited in a second are millionths of it.
+            // Convert microseconds per second to a ratio.
             add("bufferpool-wait-ratio", Some(self.pool_wait.rate(now) / 1_000_000));
             add("bufferpool-wait-time-ns-total", whole(self.pool_wait.total * 1_000));
             add("buffer-exhausted-rate", Some(self.exhausted.rate(now)));
@@ -189,7 +181,7 @@ impl Metrics {
             add(total, whole(stat.total));
         }
         add("requests-in-flight", whole(u64::from(gauges.in_flight)));
-        // Brokers throttle no producers here.
+        // Throttle time is not tracked, so it is always 0.
         add("produce-throttle-time-avg", self.latency.average(now).map(|_| 0));
         add("produce-throttle-time-max", self.latency.average(now).map(|_| 0));
         add("metadata-age", gauges.metadata_age.map(|age| (age.0 / 1_000) as i64));

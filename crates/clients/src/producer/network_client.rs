@@ -90,7 +90,7 @@ impl NetworkClient {
         message.id < self.connected_since
     }
 
-    /// Asks for metadata if a refresh is due and a broker can be asked.
+    /// Sends a Metadata request if a refresh is due and a broker is available.
     pub fn refresh_metadata(&mut self, outbox: &mut Outbox) {
         let Some((_, reason)) = self.metadata.due().filter(|(at, _)| *at <= outbox.now()) else { return };
         let Some(broker) = self.connections.choose(outbox.now()) else { return };

@@ -6,12 +6,11 @@ use protocol::ids::Name;
 use protocol::record::{Record, RecordId};
 use protocol::time::Time;
 
-/// A record that the application wants to send.
 #[derive(Clone, Debug)]
 pub struct Outgoing {
     pub topic: Name,
     pub key: Option<(Rc<[u8]>, Name)>,
-    /// Java classes of key and value, where a serializer may look at them.
+    /// The Java classes of the key and value, if a serializer should check them.
     pub classes: [Option<&'static str>; 2],
     pub value: Option<Name>,
     pub value_size: u32,
@@ -23,7 +22,7 @@ pub struct Outgoing {
 }
 
 impl Outgoing {
-    /// A record that was read, as a copier sends it on: the producer chooses the partition again.
+    /// Copies a consumed record to another topic. The producer chooses its partition again.
     pub fn copy(record: &Record, topic: Name) -> Outgoing {
         Outgoing {
             topic,

@@ -1,6 +1,6 @@
 //! A set of the partitions of one topic, as bits.
 
-/// The set. A producer keeps those that have something to send in one, so that a pass skips the others.
+/// A producer tracks the partitions that have data in this set, so that a send pass skips the others.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PartitionSet {
     words: Vec<u64>,

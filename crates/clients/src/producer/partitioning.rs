@@ -1,7 +1,7 @@
-//! From a record to a partition and into a batch.
+//! Chooses a record's partition and appends the record to a batch.
 //!
-//! Follows `KafkaProducer.doSend` and `RecordAccumulator.append` of Kafka 4.3.1, the switch of the
-//! sticky partition around the append included. The rules themselves are the `partitioner` crate's.
+//! Follows `KafkaProducer.doSend` and `RecordAccumulator.append` of Kafka 4.3.1, including the sticky partition switch
+//! before and after the append. The algorithms are in the `partitioner` crate.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -21,11 +21,11 @@ use super::key_memory::{Hashed, KeyMemories};
 use super::plan::ProducerPlan;
 use crate::metadata::{KnownTopic, Metadata};
 
-/// The keyless rule at one topic.
+/// One topic's partitioner state for records without a key.
 #[derive(Clone, Debug)]
 pub struct Sticky {
     pub keyless: Keyless,
-    /// Batches waiting for each partition at the sender's last look.
+    /// The length of each partition's queue at the sender's last iteration.
     pub queue_sizes: Option<Vec<u32>>,
     records: u64,
     bytes: u64,
@@ -35,11 +35,11 @@ pub struct Sticky {
 #[derive(Clone, Debug)]
 pub(super) struct Choice {
     pub partition: u32,
-    /// Absent for records without a usable key: their rule is told after the append.
+    /// For a record without a usable key, this is `None` until after the append.
     decision: Option<Decision>,
-    /// The partition that the same key went to before, if it was another.
+    /// The key's previous partition, if it was different.
     moved_from: Option<u32>,
-    /// The keyless rule's partition before this record.
+    /// The sticky partition before this record.
     sticky_before: Option<u32>,
 }
 
@@ -50,18 +50,17 @@ impl Choice {
 }
 
 impl Sticky {
-    /// The rule before its first record.
     pub fn new(keyless: Keyless) -> Sticky {
         Sticky { keyless, queue_sizes: None, records: 0, bytes: 0 }
     }
 
-    /// A record went to the current partition.
+    /// Counts a record for the current partition.
     pub fn count(&mut self, bytes: u64) {
         self.records += 1;
         self.bytes += bytes;
     }
 
-    /// What went to the partition before, at a switch.
+    /// Takes the record and byte counts of the previous partition after a switch.
     pub fn take_counts(&mut self) -> (u64, u64) {
         (std::mem::take(&mut self.records), std::mem::take(&mut self.bytes))
     }
@@ -184,7 +183,7 @@ impl Partitioner {
         (choice, attempt)
     }
 
-    /// Chooses and appends until both agree: an append that would open a batch may move the choice.
+    /// Appends to the sticky partition. This loops because opening a new batch may switch the partition.
     fn append_where_it_sticks(
         &mut self,
         keyless: &mut Keyless,
@@ -215,7 +214,7 @@ impl Partitioner {
                     appended
                 }
                 None => {
-                    // The open batch, if there was one, is closed by now: look at the switch again.
+                    // Any open batch is now closed, so check for a switch again.
                     keyless.complete_switch(view, &mut self.random);
                     if let Some(switched) = keyless.current().filter(|current| *current != partition) {
                         partition = switched;

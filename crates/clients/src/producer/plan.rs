@@ -23,7 +23,7 @@ pub use workload::{KeySource, Pace, check_total_rate, encode_key, shown};
 #[derive(Clone, Debug)]
 pub struct ProducerPlan {
     pub name: Name,
-    /// The entry that was asked for.
+    /// The catalog entry that the spec names.
     pub(crate) client: &'static Client,
     /// The entry whose rules apply once `partitioner` or `partitioner.class` is taken into account.
     pub rules: &'static Client,
@@ -37,7 +37,7 @@ pub struct ProducerPlan {
 }
 
 impl ProducerPlan {
-    /// Validates a producer; `path` is where it stands in the input.
+    /// Validates a producer. `path` is its location in the input.
     pub fn new(spec: &ProducerSpec, path: &str) -> Result<ProducerPlan, InputError> {
         check_label(&spec.name, &format!("{path}.name"))?;
         let client = partitioner::client(&spec.client)

@@ -1,14 +1,13 @@
-//! The memory of a producer: buffers that are handed out, and callers that wait for some.
+//! The buffer pool: allocated memory, and the callers that are blocked on it.
 //!
-//! Follows `BufferPool` of Kafka 4.3.1. What is written into the buffers is the accumulator's business; here
-//! is only how much of `buffer.memory` is taken.
+//! Follows `BufferPool` of Kafka 4.3.1. It only accounts for `buffer.memory`; the accumulator holds the data.
 //!
 //! The pool hands out whole buffers, first come, first served. How many records fit into `buffer.memory` follows from
 //! that and from how full the batches are; no formula computes it.
 
 use std::collections::VecDeque;
 
-/// A caller that waits: how much it wants, and how much of it was collected so far.
+/// A blocked caller: the size it requested, and how much it has accumulated.
 #[derive(Clone, Copy, Debug)]
 struct Waiter {
     ticket: u64,
@@ -16,31 +15,29 @@ struct Waiter {
     collected: u64,
 }
 
-/// `buffer.memory`, cut into buffers of `batch.size` and a rest.
+/// `buffer.memory`, divided into buffers of `batch.size` and a remainder.
 #[derive(Clone, Debug)]
 pub struct BufferPool {
     total: u64,
     /// Size of the buffers that are kept for reuse: `batch.size`.
     poolable: u64,
-    /// Buffers that were given back and are kept.
+    /// The number of buffers on the free list.
     free: u64,
-    /// Memory that is neither handed out nor kept as a buffer.
+    /// Memory that is neither allocated nor on the free list.
     unpooled: u64,
     waiters: VecDeque<Waiter>,
     tickets: u64,
 }
 
-/// What came of asking for memory.
+/// The result of [`BufferPool::allocate`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Allocation {
-    /// The caller has it.
     Granted,
-    /// The caller waits in line, under this number.
+    /// The caller is queued with this ticket.
     Waits(u64),
 }
 
 impl BufferPool {
-    /// An untouched pool.
     pub fn new(total: u64, poolable: u32) -> BufferPool {
         BufferPool {
             total,
@@ -52,7 +49,7 @@ impl BufferPool {
         }
     }
 
-    /// Takes memory, or joins the line. Kafka's exhausted pool is asked by threads; here each caller is one.
+    /// Allocates memory or queues the caller. Each queued caller models a blocked thread.
     pub fn allocate(&mut self, size: u32) -> Allocation {
         let size = u64::from(size);
         assert!(size <= self.total, "a record that is larger than the pool is refused before it asks");
@@ -71,7 +68,7 @@ impl BufferPool {
         Allocation::Waits(ticket)
     }
 
-    /// Gives memory back, then lets those who wait collect, the first in line first.
+    /// Frees memory and offers it to the waiters in order.
     pub fn release(&mut self, size: u32) {
         if u64::from(size) == self.poolable {
             self.free += 1;
@@ -81,7 +78,7 @@ impl BufferPool {
         self.serve();
     }
 
-    /// A caller gives up; what it had collected goes to the next ones.
+    /// Cancels a wait. The memory it had accumulated goes to the next waiters.
     pub fn give_up(&mut self, ticket: u64) {
         let Some(place) = self.waiters.iter().position(|waiter| waiter.ticket == ticket) else { return };
         let gone = self.waiters.remove(place).expect("it was just found");
@@ -94,12 +91,12 @@ impl BufferPool {
         self.waiters.iter().any(|waiter| waiter.ticket == ticket)
     }
 
-    /// `queued`: how many wait.
+    /// `queued`: the number of waiters.
     pub fn waiting(&self) -> u32 {
         self.waiters.len() as u32
     }
 
-    /// `availableMemory`: what is not handed out, nor collected by somebody who waits.
+    /// `availableMemory`: the memory that is neither allocated nor accumulated by a waiter.
     pub fn available(&self) -> u64 {
         self.unpooled + self.free * self.poolable
     }
@@ -135,7 +132,7 @@ impl BufferPool {
         }
     }
 
-    /// Turns kept buffers into plain memory until there is enough of it.
+    /// Releases buffers from the free list until `size` unpooled bytes are available.
     fn free_up(&mut self, size: u64) {
         while self.free > 0 && self.unpooled < size {
             self.free -= 1;
@@ -149,7 +146,7 @@ mod tests {
     use super::Allocation::{Granted, Waits};
     use super::BufferPool;
 
-    /// Available memory after each step: sizes above 0 are asked for, below 0 are given back.
+    /// Checks the available memory after each step. A positive size allocates, and a negative size releases.
     fn check(what: &str, total: u64, steps: &[(i64, u64)]) {
         let mut pool = BufferPool::new(total, 100);
         for (step, available) in steps {

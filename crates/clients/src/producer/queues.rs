@@ -1,6 +1,4 @@
 //! The queues of a producer by topic and partition. A pass visits only those that have a batch.
-//!
-//! What lies in a queue is the accumulator's business.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -30,7 +28,7 @@ pub struct Queues {
 /// The queues of one topic.
 #[derive(Clone, Debug, Default)]
 pub struct TopicQueues {
-    /// By partition; absent until it has had a batch.
+    /// By partition; `None` until it has had a batch.
     slots: Vec<Option<Slot>>,
     /// The partitions whose queues are not empty.
     filled: PartitionSet,
@@ -54,7 +52,7 @@ impl Queues {
         Some(&self.topics.get(&key.0)?.slots.get(key.1 as usize)?.as_ref()?.queue)
     }
 
-    /// The same, to change its batches. Use [`Queues::add_to`] to add some, and [`Queues::take_from`] to remove some.
+    /// For modifying batches in place. Use [`Queues::add_to`] to add batches and [`Queues::take_from`] to remove them.
     pub fn get_mut(&mut self, key: &Key) -> Option<&mut Queue> {
         Some(&mut self.topics.get_mut(&key.0)?.slots.get_mut(key.1 as usize)?.as_mut()?.queue)
     }
@@ -80,7 +78,7 @@ impl Queues {
         Some(taken)
     }
 
-    /// The lengths of the first queues of a topic, once every one of them has had a batch.
+    /// The length of each partition's queue, or `None` until every partition has had a batch.
     pub fn sizes(&self, topic: &Name, partitions: u32) -> Option<Vec<u32>> {
         let slots = self.topics.get(topic).map_or(&[][..], |topic| &topic.slots).get(..partitions as usize)?;
         slots.iter().map(|slot| Some(slot.as_ref()?.queue.len() as u32)).collect()
@@ -114,7 +112,7 @@ impl Queues {
         self.topics.into_values().flat_map(|topic| topic.slots).flatten().flat_map(|slot| slot.queue)
     }
 
-    /// The heap bytes of a copy, without the queues' contents.
+    /// The heap bytes of a clone, without the queues' contents.
     pub fn own_bytes(&self) -> usize {
         self.topics.values().map(|topic| size_of_val(&topic.slots[..])).sum()
     }

@@ -37,7 +37,7 @@ impl Reporter {
         }
     }
 
-    /// Tells that a batch is written.
+    /// Completes the futures of a successful batch.
     pub fn acknowledge(&mut self, view: &BatchView, base_offset: Option<u64>, outbox: &mut Outbox) {
         self.acknowledged_count += view.records.len() as u64;
         outbox.emit_with(|| EventKind::BatchAcknowledged {
@@ -57,7 +57,7 @@ impl Reporter {
         }
     }
 
-    /// The application learns that records failed.
+    /// Fails the records' futures.
     pub fn fail(&mut self, records: &[Rc<Record>], error: KafkaError, outbox: &mut Outbox) {
         self.failed_count += records.len() as u64;
         self.wakes_sender = true;
@@ -72,7 +72,7 @@ impl Reporter {
         }
     }
 
-    /// `send` throws: there is no Future.
+    /// Makes `send` throw instead of returning a future.
     pub fn throw(&mut self, record: Rc<Record>, error: KafkaError, outbox: &mut Outbox) {
         self.failed_count += 1;
         let command = record.command;

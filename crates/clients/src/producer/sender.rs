@@ -28,7 +28,7 @@ use crate::Bootstrap;
 
 /// The latest version of Produce in Kafka 4.3.1.
 const PRODUCE_VERSION: u16 = 13;
-/// The latest by which a leader does not add its partition to a transaction.
+/// The latest version with which the leader does not add its partition to the transaction.
 const PRODUCE_VERSION_BEFORE_V2: u16 = 11;
 
 #[derive(Clone, Debug)]
@@ -211,7 +211,7 @@ impl Sender {
             due(first);
         } else {
             for batch in accumulator.firsts().filter_map(|(_, queue)| queue.front()) {
-                // A batch that is ready already waits for an answer that makes room, not for a timer.
+                // A batch that is already due is waiting for an in-flight slot, so it needs no timer.
                 due(if batch.is_in_retry() { batch.not_before } else { self.drainer.lingered(batch) });
                 due(batch.created + timeout);
             }
@@ -228,8 +228,7 @@ impl Sender {
         (next < Time::MAX).then_some(next)
     }
 
-    /// What `close` does to an open transaction once everything else is over: it is aborted. Tells whether
-    /// there is nothing left to wait for.
+    /// Aborts an open transaction as the last step of `close`. Returns true once no transaction is left to wait for.
     pub fn close_transaction(
         &mut self,
         accumulator: &mut Accumulator,
@@ -242,7 +241,7 @@ impl Sender {
             return true;
         }
         if !own.is_completing() && own.begin_end(MarkerKind::Abort, identity, version, outbox).is_err() {
-            // As in Kafka: an abort that may not begin ends the thread.
+            // As in Kafka, the sender thread exits if the abort cannot start.
             self.force_close(&[], accumulator, reporter, outbox);
             return true;
         }
@@ -250,9 +249,8 @@ impl Sender {
         self.manager.transactions.as_ref().is_none_or(|own| !own.is_open())
     }
 
-    /// `forceClose`: every record that is not acknowledged has failed, and an open transaction stays open until
-    /// its coordinator's timeout.
-    /// `waiting` are the records that are not in a batch yet, in libraries whose `send` does not block.
+    /// `forceClose` fails every unacknowledged record. An open transaction stays open until the coordinator times it
+    /// out. `waiting` are the records that are not in a batch yet, in libraries whose `send` does not block.
     pub fn force_close(
         &mut self,
         waiting: &[Rc<Record>],

@@ -1,7 +1,6 @@
-//! What the serializers of the Java client make of a key or value of the wrong class.
+//! The errors of the Java client's serializers for a key or value of the wrong class.
 //!
-//! Follows `KafkaProducer.doSend` of Kafka 4.3.1. The bytes themselves are made by the `partitioner` crate's
-//! encodings.
+//! Follows `KafkaProducer.doSend` of Kafka 4.3.1. The encodings are in the `partitioner` crate.
 
 use protocol::error::KafkaError;
 
@@ -22,7 +21,7 @@ const SERIALIZERS: [(&str, &str); 11] = [
     ("VoidSerializer", "java.lang.Void"),
 ];
 
-/// The class of what an application hands over, by the name of its encoding.
+/// The Java class that corresponds to an encoding.
 pub fn java_class(encoding: Option<&str>) -> &'static str {
     match encoding {
         None | Some("text") => "java.lang.String",
@@ -33,7 +32,7 @@ pub fn java_class(encoding: Option<&str>) -> &'static str {
     }
 }
 
-/// The error of a serializer that was set and gets something else; without one anything goes.
+/// The error if a configured serializer gets the wrong class. Without a configured serializer, any class is accepted.
 pub(super) fn cannot_serialize(plan: &ProducerPlan, classes: [Option<&'static str>; 2]) -> Option<KafkaError> {
     let given = ["key", "value"].into_iter().zip(classes);
     given.filter_map(|(part, class)| mismatch(plan, part, class?)).next()

@@ -1,6 +1,6 @@
 //! A producer's settings, resolved from its library's defaults and the configs that were given.
 //!
-//! Validation is in `client/configs`; this only reads values that have passed it.
+//! The `config` crate has already validated the values.
 
 use std::collections::BTreeMap;
 
@@ -13,10 +13,9 @@ use protocol::time::Duration;
 
 use crate::backoff::Backoff;
 
-/// Entries of the catalogue with a Java client up to 2.5.
+/// The catalog's Java clients up to 2.5.
 const OLD_POOL: [&str; 3] = ["java-2.4", "java-2.4-round-robin", "java-2.4-uniform-sticky"];
 
-/// What the producer goes by.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Settings {
     pub batch_size: u32,
@@ -29,14 +28,14 @@ pub struct Settings {
     pub block_max: Duration,
     pub buffer_memory: u64,
     pub codec: Codec,
-    /// Up to 2.5 an exhausted pool had another error.
+    /// Clients up to 2.5 use a different exception for an exhausted pool.
     pub has_old_pool: bool,
     /// `partitioner.availability.timeout.ms`, if it is set.
     pub availability: Option<Duration>,
     pub delivery_timeout: Duration,
     pub request_timeout: Duration,
-    /// When a request that is not answered breaks the connection: in Java as above, in librdkafka
-    /// `socket.timeout.ms`.
+    /// How long the client waits for a response before it disconnects: `request.timeout.ms` in Java,
+    /// `socket.timeout.ms` in librdkafka.
     pub answer_timeout: Duration,
     pub retries: u32,
     /// As configured, so they may be 0. Clients use [`Settings::retry_backoff`] and [`Settings::reconnect_backoff`].
@@ -57,15 +56,15 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// Defaults of the library with the given configs on top. The configs are valid.
+    /// Applies validated configs to the library's defaults.
     pub fn new(client: &Client, dialect: Dialect, configs: &BTreeMap<String, String>) -> Settings {
         let mut settings = Settings::defaults(client, dialect);
         for (name, value) in configs {
             settings.set(name, value);
         }
         if dialect != Dialect::Librdkafka {
-            // `InFlightRequests.hasExpiredRequest`: only after more than the timeout, so that what a broker says
-            // at its end still counts.
+            // `InFlightRequests.hasExpiredRequest` requires more than the timeout, so a response at the deadline still
+            // counts.
             settings.answer_timeout = Duration(settings.request_timeout.0 + 1_000);
         }
         if dialect == Dialect::Java && !configs.contains_key("enable.idempotence") {
@@ -180,7 +179,7 @@ impl Settings {
         Backoff::new(self.reconnect_backoff, self.reconnect_backoff_max)
     }
 
-    /// What the keyless rules go by.
+    /// The configs for partitioning records without a key.
     pub fn keyless(&self) -> KeylessSettings {
         KeylessSettings {
             batch_size: self.batch_size,

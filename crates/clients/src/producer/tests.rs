@@ -1,6 +1,6 @@
-//! A producer among brokers that fail: who is asked, what is sent again, and what the application is told.
+//! Tests the producer against failing mock brokers: broker selection, retries, and reported errors.
 //!
-//! Where records land is tested with whole clusters.
+//! Partitioning is tested with whole clusters.
 
 use std::rc::Rc;
 
@@ -48,7 +48,7 @@ fn producer(client: &str, configs: &[(&str, &str)]) -> Harness<Producer> {
     harness
 }
 
-/// Sends a record of that many bytes to partition 0, for a command.
+/// Sends a value of `value_size` bytes to partition 0.
 fn send(harness: &mut Harness<Producer>, command: u64, value_size: u32) {
     let outgoing = Outgoing {
         topic: "t".into(),
@@ -75,7 +75,7 @@ fn numbered(stamp: Option<ProducerStamp>, records: usize) -> Numbered {
     (stamp.epoch, stamp.base_sequence, records)
 }
 
-/// Answers as three healthy brokers would, with broker 1 as leader; batches are the test's.
+/// Responds as a healthy cluster in which broker 1 is the leader. The closure decides each batch's result.
 fn healthy(asked: &Asked, produce: impl FnMut(Numbered, u32) -> Produced) -> Reply {
     with_leader(asked, Some(1), 0, produce)
 }
@@ -124,7 +124,7 @@ fn batches_wait_for_a_producer_id_and_count_their_records() {
         })
     });
     assert_eq!((ids, batches.len()), (1, 0), "nothing is sent without an id");
-    // The broker that was silent counts as lost; the next one has an id.
+    // The request to the silent broker times out, and the next broker returns an id.
     harness.run(31_000, |asked| {
         healthy(&asked, |batch, _| {
             batches.push(batch);
@@ -151,7 +151,7 @@ fn retried_batches_stay_in_the_order_of_their_sequences() {
     for command in 1..4 {
         send(&mut harness, command, 10);
     }
-    // A log that takes the next sequence only; its first refusal is for want of replicas.
+    // The log accepts only the next sequence, and rejects the first attempt for lack of replicas.
     let (mut log, mut tries): (Vec<i32>, Vec<i32>) = (vec![0], Vec::new());
     harness.run(5_000, |asked| {
         healthy(&asked, |(_, sequence, _), _| {
@@ -253,7 +253,7 @@ fn a_batch_without_a_leader_waits_and_leaves_when_there_is_one() {
 fn a_new_leader_is_tried_without_waiting_for_the_backoff() {
     let mut harness = producer("java", &[("retry.backoff.ms", "5000"), ("retry.backoff.max.ms", "5000")]);
     send(&mut harness, 1, 10);
-    // Metadata keeps the same pauses, so the last refresh has to be a while ago.
+    // Metadata uses the same backoff, so let it pass first.
     harness.run(6_000, |asked| healthy(&asked, |_, _| Ok(None)));
     send(&mut harness, 0, 10);
     let mut tries = Vec::new();
@@ -344,7 +344,7 @@ fn a_batch_that_is_too_large_is_sent_in_parts_with_the_same_sequences() {
         })
     });
     taken.sort_unstable();
-    // The batches that Kafka 4.3.1 makes of the same records.
+    // The batches that Kafka 4.3.1 builds from the same records.
     let expected = [(0, 4, 501), (4, 4, 501), (8, 1, 171), (9, 4, 501), (13, 4, 501), (17, 1, 171), (18, 2, 281)];
     assert_eq!(taken, expected);
     assert_eq!(harness.client.reporter.acknowledged_count, 20);
@@ -372,7 +372,7 @@ fn a_record_that_waited_for_memory_goes_on_although_its_topic_was_forgotten() {
     is_known = false;
     harness.run(2_900, |asked| answer(&asked, is_known));
     assert_eq!(waits(&harness), Some(protocol::transaction::WaitReason::Buffer));
-    // The first batch expires and gives its memory back; the second record still knows its partition.
+    // The first batch expires and frees its buffer. The second record keeps its partition.
     harness.run(3_500, |asked| answer(&asked, is_known));
     assert!(refusal(&harness, 0).contains("Expiring 1 record(s) for t-0"), "{}", refusal(&harness, 0));
     assert_eq!((waits(&harness), harness.client.accumulator.record_count()), (None, 1));

@@ -24,7 +24,7 @@ use super::plan::ProducerPlan;
 use super::reporter::Reporter;
 use super::transactions::{Transactions, illegal_state};
 
-/// Exceptions that are no `ApiException`: `send` throws them instead of returning a failed Future.
+/// These are not an `ApiException`, so `send` throws them instead of returning a failed future.
 const NOT_OF_THE_API: [&str; 4] =
     ["KafkaException", "IllegalStateException", "IllegalArgumentException", "SerializationException"];
 
@@ -49,7 +49,7 @@ impl TransactionManager {
         TransactionManager { idempotence, transactions, version, is_in_command: false }
     }
 
-    /// Producer id and epoch, once there are some.
+    /// The producer id and epoch, once assigned.
     pub fn identity(&self) -> Option<ProducerIdentity> {
         self.idempotence.as_ref()?.identity
     }
@@ -118,7 +118,7 @@ impl TransactionManager {
         reporter.failed_count = failed;
     }
 
-    /// The exceptions that `doSend` catches: those of the API are in the Future, others are thrown.
+    /// The catch blocks of `doSend`: an `ApiException` fails the future, and any other exception is thrown.
     pub fn reject_send(&mut self, record: Rc<Record>, error: KafkaError, reporter: &mut Reporter, outbox: &mut Outbox) {
         if NOT_OF_THE_API.contains(&error.exception.as_str()) {
             return reporter.throw(record, error, outbox);
@@ -129,12 +129,12 @@ impl TransactionManager {
         };
         match result {
             Ok(()) => reporter.fail(&[record], error, outbox),
-            // There is no transaction that could fail.
+            // No transaction is open.
             Err(illegal) => reporter.throw(record, illegal, outbox),
         }
     }
 
-    /// The application hears of each record once: not again of those whose `send` was refused.
+    /// Fails the records of an aborted batch, except those whose `send` has already reported an error.
     pub fn abort_records(
         &mut self,
         records: &[Rc<Record>],

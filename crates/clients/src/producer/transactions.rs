@@ -1,4 +1,4 @@
-//! A transactional producer: its state, what it has added to the transaction, and why it cannot go on.
+//! The transaction state machine: its state, partitions and errors.
 //!
 //! Follows `TransactionManager` of Kafka 4.3.1. Its requests are in `transactions/requests.rs`; sequences are
 //! in `idempotence.rs`.
@@ -28,7 +28,7 @@ use super::plan::ProducerPlan;
 pub(super) use requests::Polled;
 use requests::Requests;
 
-/// Errors that end a producer whatever it was doing (`maybeTransitionToErrorState`).
+/// Errors that are fatal in any state (`maybeTransitionToErrorState`).
 const ALWAYS_FATAL: [&str; 5] = [
     "ClusterAuthorizationException",
     "TransactionalIdAuthorizationException",
@@ -37,8 +37,8 @@ const ALWAYS_FATAL: [&str; 5] = [
     "InvalidPidMappingException",
 ];
 
-/// Who changes the state. A change that is not possible throws in the application's thread, and is the end of
-/// the producer in its own.
+/// The thread that makes a transition. An invalid transition throws on the application thread, and is fatal on the
+/// sender thread.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Thread {
     Application,
@@ -48,7 +48,7 @@ enum Thread {
 /// A result that a call of the application waits for (`TransactionalRequestResult`).
 #[derive(Clone, Debug)]
 struct Awaited {
-    /// What the text of a timeout names.
+    /// The operation's name in a timeout message.
     operation: &'static str,
     /// The method that was called, and the state that it led to.
     method: &'static str,
@@ -64,7 +64,7 @@ impl Awaited {
     }
 }
 
-/// How long calls that returned normally have taken, in all.
+/// The total time spent in successful calls.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct CallTimes {
     pub init: Duration,
@@ -73,40 +73,39 @@ pub struct CallTimes {
     pub abort: Duration,
 }
 
-/// The transaction manager of one producer.
+/// The state of a producer with a `transactional.id`.
 #[derive(Clone, Debug)]
 pub struct Transactions {
     pub id: Name,
     plan: Rc<ProducerPlan>,
     pub state: ClientState,
     pub error: Option<KafkaError>,
-    /// Transaction version 2: leaders add partitions, and every end raises the epoch.
+    /// Transaction version 2: leaders add partitions, and every EndTxn bumps the epoch.
     pub is_v2: bool,
-    /// Something was added, so that there is something to end.
+    /// Whether a partition or group was added, so that EndTxn is needed.
     is_started: bool,
-    /// The client asks for the next epoch after this transaction (`clientSideEpochBumpRequired`).
+    /// The client must request an epoch bump after this transaction (`clientSideEpochBumpRequired`).
     needs_bump: bool,
-    /// A coordinator was reached: from then on it is known to raise epochs when it is asked to.
+    /// A coordinator has been reached, so the client knows that it supports epoch bumps.
     has_met_coordinator: bool,
-    /// Partitions to add, and those that the coordinator is being told of. Those that take part are in
-    /// `Idempotence`, which lets batches go.
+    /// The partitions to add, and those in a pending AddPartitionsToTxn. Added partitions are in `Idempotence`, which
+    /// decides whether a batch may be sent.
     new_partitions: BTreeSet<Key>,
     pending_partitions: BTreeSet<Key>,
     requests: Requests,
     transition: Option<Awaited>,
     offsets: Option<Awaited>,
-    /// When the present call gives up.
+    /// When the current call times out.
     deadline: Option<Time>,
     /// When a batch failed last.
     failed_at: Option<Time>,
-    /// Records whose `send` was refused after they had gone into a batch.
+    /// Records whose `send` failed after they were appended to a batch.
     refused: BTreeSet<RecordId>,
     pub times: CallTimes,
 }
 
 impl CallTimes {
-    /// The metrics by their real names, in thousandths of a nanosecond. What `beginTransaction` needs is no
-    /// simulated time.
+    /// The metrics by name, in thousandths of a nanosecond. `beginTransaction` takes no simulated time.
     pub fn metrics(&self) -> [(&'static str, i64); 5] {
         let picos = |time: Duration| i64::try_from(time.0).unwrap_or(i64::MAX).saturating_mul(1_000_000);
         [
@@ -120,7 +119,6 @@ impl CallTimes {
 }
 
 impl Transactions {
-    /// Before `initTransactions`.
     pub fn new(id: Name, plan: Rc<ProducerPlan>) -> Transactions {
         Transactions {
             id,
@@ -147,12 +145,12 @@ impl Transactions {
         matches!(self.state, ClientState::AbortableError | ClientState::FatalError)
     }
 
-    /// Whether only `close` helps.
+    /// Whether the producer has failed permanently and can only be closed.
     pub fn is_fatal(&self) -> bool {
         self.state == ClientState::FatalError
     }
 
-    /// Whether a commit or an abort is on its way.
+    /// Whether a commit or an abort is in progress.
     pub fn is_completing(&self) -> bool {
         matches!(self.state, ClientState::CommittingTransaction | ClientState::AbortingTransaction)
     }
@@ -172,7 +170,7 @@ impl Transactions {
         self.has_met_coordinator && !self.is_v2
     }
 
-    /// Goes to another state, or throws if there is no way to it.
+    /// Changes the state, or returns an error if the transition is invalid.
     fn transition(
         &mut self,
         state: ClientState,
@@ -223,7 +221,7 @@ impl Transactions {
         }
     }
 
-    /// `TransactionManager.close`: what was still to be asked for is given up.
+    /// `TransactionManager.close`: fails the pending requests.
     pub fn close_by_force(&mut self, outbox: &mut Outbox) {
         if self.requests.has_more() {
             self.fatal(kafka("The producer closed forcefully"), outbox);
@@ -251,21 +249,21 @@ impl Transactions {
         self.abortable(error, thread, outbox)
     }
 
-    /// A batch of a partition got no answer, and it is too late to send it again.
+    /// Fails the transaction because an unacknowledged batch can no longer be retried.
     fn lost_track(&mut self, outbox: &mut Outbox) {
         let text = "The client hasn't received acknowledgment for some previously sent messages and can no longer \
                     retry them. ";
         if self.has_met_coordinator || self.is_v2 {
             self.needs_bump |= self.bumps_by_itself();
             let error = kafka(format!("{text}It is safe to abort the transaction and continue."));
-            // The sender's own change of state: if there is no way to it, the producer has ended.
+            // On the sender thread, an invalid transition has already put the producer in the fatal state.
             self.abortable(error, Thread::Sender, outbox).ok();
         } else {
             self.fatal(kafka(format!("{text}It isn't safe to continue.")), outbox);
         }
     }
 
-    /// `maybeFailWithError`: calls after an error throw it, or what stands for it.
+    /// `maybeFailWithError`: in an error state, a call throws an exception derived from the last error.
     fn check_error(&self, identity: Option<ProducerIdentity>) -> Result<(), KafkaError> {
         let Some(error) = self.error.as_ref().filter(|_| self.has_error()) else { return Ok(()) };
         let identity = identity.map_or("(producerId=-1, epoch=-1)".to_string(), |identity| {

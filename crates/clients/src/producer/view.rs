@@ -17,7 +17,7 @@ use super::metrics::Gauges;
 
 /// A record, with a key of its own.
 const RECORD_BYTES: u64 = heap::shared::<Record>(1) + 64;
-/// What is kept for each broker: its rack and its connection.
+/// The state for each broker: its rack and its connection.
 const BROKER_BYTES: u64 = 128;
 
 impl Producer {
@@ -34,12 +34,12 @@ impl Producer {
         self.workload.records_per_second(&self.plan)
     }
 
-    /// Records that wait for metadata, or for the call before them.
+    /// The records that are waiting for metadata, memory or an earlier call.
     pub fn waiting_count(&self) -> u64 {
         self.appender.waiting_count() as u64 + self.calls.sends_ahead()
     }
 
-    /// The producer's memory and who holds it.
+    /// The buffer pool's usage, by partition.
     pub fn buffer(&self) -> BufferSnapshot {
         let Some(pool) = &self.accumulator.pool else { return BufferSnapshot::default() };
         let mut batches: BTreeMap<&Key, u32> = BTreeMap::new();
@@ -89,7 +89,7 @@ impl Producer {
     pub fn bytes_beyond(&self, earlier: Option<&Producer>) -> u64 {
         let (sent, _, failed) = self.counts();
         let (sent_before, acknowledged_before, failed_before) = earlier.map_or((0, 0, 0), Producer::counts);
-        // A record that fails gets into no log, so only the earlier clone still holds it.
+        // A failed record is in no log, so only the earlier clone still holds it.
         let lost = (failed - failed_before).min(sent_before.saturating_sub(acknowledged_before + failed_before));
         let queued = self.accumulator.record_count();
         let new = queued.min(sent - sent_before);
@@ -124,7 +124,7 @@ impl Producer {
         self.librdkafka.as_ref().map_or(&self.appender.partitioner.keys, |own| &own.keys)
     }
 
-    /// Where each key went last, for the next instance of the name.
+    /// Each key's last partition, for the next instance with this name.
     pub fn remembered_keys(&self) -> Rc<KeyMemories> {
         Rc::clone(self.own_keys())
     }

@@ -1,4 +1,4 @@
-//! The application in front of a producer: it makes records and calls `send`.
+//! A workload: an application that generates records and calls `send`.
 //!
 //! A Java application is one thread here: while `send` blocks, it makes no more records.
 
@@ -18,7 +18,7 @@ use self::transactional::TransactionLoop;
 use super::Outgoing;
 use super::plan::{KeySource, Pace, ProducerPlan, WorkloadPlan};
 
-/// How long the application polls before it tries a refused record again.
+/// How long the application polls before it retries a rejected record.
 const POLL: Duration = Duration::from_millis(10);
 
 /// A producer's workload, which a command can replace at any time.
@@ -30,7 +30,7 @@ pub(super) struct Workload {
 }
 
 impl Workload {
-    /// Replaces what the application sends by itself; its start counts from now.
+    /// Replaces the workload. Its start time is relative to now.
     pub fn set(&mut self, plan: Option<Rc<WorkloadPlan>>, number: u32, producer: &Name, outbox: &mut Outbox) {
         self.generation += 1;
         let start = plan.as_ref().map(|plan| outbox.now() + plan.start);
@@ -99,20 +99,19 @@ pub(crate) struct RunningWorkload {
     sent: u64,
     bursts: u64,
     draws: Stream,
-    /// When the burst that was sent last should have been sent.
+    /// The scheduled time of the latest burst.
     due: Time,
     /// `send` blocks: the next burst waits for it.
     is_blocked: bool,
-    /// Records that were refused and are kept, in order.
+    /// Rejected records that will be retried, in order.
     kept: VecDeque<Outgoing>,
-    /// When they are tried again.
+    /// The end of the retry backoff.
     retry_at: Time,
-    /// Of an application that writes in transactions.
+    /// Only used by a transactional workload.
     transactions: TransactionLoop,
 }
 
 impl RunningWorkload {
-    /// What it goes by.
     pub fn plan(&self) -> &Rc<WorkloadPlan> {
         &self.plan
     }
@@ -122,7 +121,7 @@ impl RunningWorkload {
         self.plan.count.is_some_and(|count| self.sent >= count)
     }
 
-    /// Whether refused records have to go first.
+    /// Whether rejected records must be sent before the workload continues.
     fn is_held_up(&self) -> bool {
         !self.kept.is_empty() && (self.plan.when_full == WhenFull::Retry || self.is_over())
     }
@@ -132,7 +131,6 @@ impl RunningWorkload {
         self.kept.len() * 160
     }
 
-    /// The next record.
     fn next(&mut self) -> Outgoing {
         let plan = Rc::clone(&self.plan);
         let number = self.sent;
@@ -160,7 +158,7 @@ impl RunningWorkload {
         }
     }
 
-    /// From this burst to the next one.
+    /// The time from this burst to the next.
     fn pause(&mut self) -> Duration {
         let pause = self.plan.pace.pause(self.bursts);
         self.bursts += 1;
@@ -208,8 +206,8 @@ impl RunningWorkload {
         }
     }
 
-    /// The next burst comes when the pace says. With a time between bursts that is a timetable, and a thread that
-    /// was blocked catches up; with a rate it counts from this burst, and the thread is late from then on.
+    /// Schedules the next burst. An interval is a fixed schedule, so a blocked thread catches up. A rate counts from
+    /// this burst, so the delay is permanent.
     fn arm_next_burst(&mut self, outbox: &mut Outbox) {
         if self.is_held_up() {
             return self.arm(self.retry_at, outbox);
@@ -224,7 +222,7 @@ impl RunningWorkload {
         };
         self.due = from + pause;
         let next = self.due.max(outbox.now());
-        // Catching up with the timetable comes to an end by itself.
+        // Catching up with the schedule always terminates.
         outbox.restart_chain();
         self.arm(next, outbox);
     }

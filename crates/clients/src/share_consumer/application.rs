@@ -1,6 +1,6 @@
-//! An application that works by itself: it polls, works on one record after the other, and says what became of it.
+//! The share consumer's application loop: poll, process each record, and acknowledge it.
 //!
-//! Nothing of this is Kafka's; it is the loop that users of the client write.
+//! This models user code, not a part of Kafka's client.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -14,32 +14,31 @@ use runtime::outbox::Outbox;
 use super::ShareConsumer;
 use crate::share_consumer::plan::ShareConsumerPlan;
 
-/// The application.
 #[derive(Clone, Debug)]
 pub(super) struct Application {
-    /// Time that it works on a record.
+    /// The processing time per record.
     pub processing: Duration,
     pub rules: Acknowledging,
-    /// Whether it says anything of its records.
+    /// Whether it acknowledges records explicitly.
     is_explicit: bool,
     is_manual: bool,
-    /// Records that it has not begun with.
+    /// The records that it has not started processing.
     ahead: VecDeque<(TopicPartition, u64)>,
     work: Option<Work>,
-    /// Records that it has worked on.
+    /// The number of processed records.
     done_count: u64,
-    /// Records of which it has said something since the last commit.
+    /// The number of records acknowledged since the last commit.
     uncommitted_count: u32,
 }
 
-/// What it works on.
+/// The record being processed.
 #[derive(Clone, Debug)]
 pub(super) struct Work {
     pub partition: TopicPartition,
     pub offset: u64,
     pub since: Time,
     pub until: Time,
-    /// When it says that it still works.
+    /// When it next renews the acquisition lock.
     renews: Option<Time>,
 }
 
@@ -57,7 +56,7 @@ impl Application {
         }
     }
 
-    /// Records that `poll` returned. An application that calls nothing by itself works on none.
+    /// Queues the records that `poll` returned. A manual application processes none.
     pub fn take_in(&mut self, records: &[DeliveredRecord]) {
         if self.is_manual {
             return;
@@ -78,13 +77,13 @@ impl Application {
         Some(work.renews.map_or(work.until, |renews| renews.min(work.until)))
     }
 
-    /// It is closed.
+    /// Drops all pending work.
     pub fn give_up(&mut self) {
         self.ahead.clear();
         self.work = None;
     }
 
-    /// What it says of the next record that it has worked on.
+    /// Chooses the acknowledgement type for the next processed record.
     fn judge(&mut self) -> AcknowledgeType {
         self.done_count += 1;
         let is_nth = |every: Option<u32>| every.is_some_and(|every| self.done_count.is_multiple_of(u64::from(every)));
@@ -99,7 +98,7 @@ impl Application {
 }
 
 impl ShareConsumer {
-    /// The next thing that the application does by itself: a record, a commit, or `poll`.
+    /// Starts the application's next action: processing a record, committing, or polling.
     pub(super) fn take_next(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
         if self.application.rules.commit_every.is_some_and(|every| self.application.uncommitted_count >= every) {
@@ -123,7 +122,7 @@ impl ShareConsumer {
         self.application.work = Some(Work { partition, offset, since: now, until, renews });
     }
 
-    /// The next record to work on. Somebody may have acknowledged it by hand meanwhile.
+    /// The next record to process. Skips records that a command has acknowledged meanwhile.
     fn next_record(&mut self) -> Option<(TopicPartition, u64)> {
         while let Some((partition, offset)) = self.application.ahead.pop_front() {
             let held = self.held.iter().find(|held| held.is_at(&partition, offset));
@@ -135,7 +134,7 @@ impl ShareConsumer {
         None
     }
 
-    /// Goes on with the record at hand; whether something has happened.
+    /// Continues processing the current record. Returns whether it made progress.
     pub(super) fn go_on_working(&mut self, outbox: &mut Outbox) -> bool {
         let now = outbox.now();
         let Some(work) = self.application.work.clone() else { return false };
@@ -145,7 +144,7 @@ impl ShareConsumer {
             self.take_back_renewed(&work);
             if self.application.is_explicit {
                 let said = self.application.judge();
-                // Its lock may be lost meanwhile; that shows when it is committed.
+                // The lock may have expired, which the commit will report.
                 let _ = self.acknowledge(&work.partition, work.offset, said, outbox);
                 self.application.uncommitted_count += 1;
             }
@@ -160,14 +159,14 @@ impl ShareConsumer {
         false
     }
 
-    /// The application still works on its renewed record, which stands for the `poll` that would return it again.
+    /// Takes back a renewed record that is still being processed, as the next `poll` would.
     fn take_back_renewed(&mut self, work: &Work) {
         for held in self.held.iter_mut().filter(|held| held.is_at(&work.partition, work.offset)) {
             held.is_renewed = false;
         }
     }
 
-    /// The renewal leaves at once, with whatever else was said; the next one is planned.
+    /// Sends the renewal immediately with any other acknowledgements, and schedules the next one.
     fn hand_over_renewal(&mut self, work: &Work, is_said: bool) {
         if is_said {
             self.hand_over();

@@ -1,7 +1,7 @@
-//! The membership: the group's coordinator, heartbeats, and what the member may fetch from.
+//! Share group membership: the coordinator, heartbeats and the assignment.
 //!
-//! Follows `ShareHeartbeatRequestManager` and `ShareMembershipManager` of Kafka 4.3.1, which are those of the consumer
-//! protocol without callbacks: what a member is given takes effect at once.
+//! Follows `ShareHeartbeatRequestManager` and `ShareMembershipManager` of Kafka 4.3.1. This is the consumer protocol
+//! without callbacks, so an assignment takes effect immediately.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -21,7 +21,7 @@ use crate::consumer_protocol::Step;
 use crate::coordinator::is_fatal;
 
 impl ShareConsumer {
-    /// One turn of the background thread.
+    /// One iteration of the background thread.
     pub(super) fn tend_membership(&mut self, outbox: &mut Outbox) {
         if self.is_closed {
             return;
@@ -44,7 +44,7 @@ impl ShareConsumer {
         self.take_steps(outbox);
     }
 
-    /// Does what the member wants done.
+    /// Carries out the state machine's pending steps.
     pub(super) fn take_steps(&mut self, outbox: &mut Outbox) {
         loop {
             let steps = self.member.take_steps();
@@ -123,17 +123,17 @@ impl ShareConsumer {
         }
     }
 
-    /// Whether it has left, or was no member.
+    /// Whether it has left or never joined.
     pub(super) fn has_left(&self) -> bool {
         !self.member.is_leaving() && self.member.state() != ClientMemberState::Leaving
     }
 
-    /// Looks for the coordinator if it is not known. Whether it is.
+    /// Returns whether the coordinator is known, and starts a lookup if it is not.
     fn find_coordinator(&mut self, outbox: &mut Outbox) -> bool {
         let now = outbox.now();
         match self.coordinator.broker {
             Some(broker) if self.connections.may_send(broker, now) => return true,
-            // Others may still take a broker for the coordinator that is gone.
+            // Other brokers may still name a coordinator that is down.
             Some(_) => {
                 self.coordinator_unknown(outbox);
                 let pause = self.retry_pause();
@@ -166,7 +166,7 @@ impl ShareConsumer {
         }
     }
 
-    /// The pause before the coordinator is looked for again, longer each time.
+    /// The exponential backoff before the next coordinator lookup.
     fn retry_pause(&mut self) -> Duration {
         self.plan.member.settings.member.retry_backoff.pause(self.coordinator.failures, &mut self.jitter)
     }

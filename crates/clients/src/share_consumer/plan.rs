@@ -50,7 +50,7 @@ impl ShareConsumerPlan {
                 .into());
         }
         check_rules(&spec.acknowledge, path)?;
-        // The rest is that of a member of the consumer protocol, which commits no offsets.
+        // The other configs are those of a member of the consumer protocol that commits no offsets.
         let mut configs = spec.configs.clone();
         configs.retain(|name, _| !name.starts_with("share.") || consumer_definition(name).is_none());
         configs.insert("group.protocol".to_string(), "consumer".to_string());
@@ -79,7 +79,7 @@ impl ShareConsumerPlan {
     }
 }
 
-/// Rules that count have to count something.
+/// Rejects counts and intervals of zero.
 pub fn check_rules(rules: &Acknowledging, path: &str) -> Result<(), InputError> {
     let counted = [
         ("release_every", rules.release_every),

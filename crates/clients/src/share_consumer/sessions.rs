@@ -1,7 +1,7 @@
-//! Share sessions: what is fetched from each leader, and acknowledgements on their way to it.
+//! Share sessions: the fetches and acknowledgements for each leader.
 //!
-//! Follows `ShareConsumeRequestManager` and `ShareSessionHandler` of Kafka 4.3.1: one request at a time to each broker,
-//! and acknowledgements leave with the next fetch if there is one.
+//! Follows `ShareConsumeRequestManager` and `ShareSessionHandler` of Kafka 4.3.1. Each broker has one request in flight
+//! at a time, and acknowledgements are piggybacked on the next fetch if there is one.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -25,11 +25,11 @@ const FINAL_EPOCH: i32 = -1;
 /// The session with one broker.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Session {
-    /// Of the next request; 0 opens it.
+    /// The epoch of the next request; 0 opens the session.
     epoch: i32,
-    /// The request on its way.
+    /// The request in flight.
     sent: Option<Sent>,
-    /// What is to be sent.
+    /// The acknowledgements that have not been sent.
     waiting: BTreeMap<TopicPartition, BTreeMap<u64, AcknowledgeType>>,
 }
 
@@ -39,7 +39,7 @@ struct Sent {
     is_fetch: bool,
     is_final: bool,
     acknowledgements: Vec<(TopicPartition, Acknowledgements)>,
-    /// A fetch may wait for records at the broker for any time.
+    /// `None` for a fetch, which may wait at the broker indefinitely.
     deadline: Option<Time>,
     /// The network may have dropped the request or its response, so the deadline stays.
     may_be_lost: bool,
@@ -50,14 +50,14 @@ impl Session {
         self.sent.as_ref().and_then(|sent| sent.deadline)
     }
 
-    /// The broker does not answer any more.
+    /// Sets a deadline, because the broker has stopped responding.
     pub fn give_up_at(&mut self, deadline: Time) {
         if let Some(sent) = &mut self.sent {
             sent.deadline.get_or_insert(deadline);
         }
     }
 
-    /// It does again.
+    /// Clears a fetch's deadline, because the broker responds again.
     pub fn wait_on(&mut self) {
         if let Some(sent) = self.sent.as_mut().filter(|sent| sent.is_fetch && !sent.may_be_lost) {
             sent.deadline = None;
@@ -79,7 +79,7 @@ impl Session {
 }
 
 impl ShareConsumer {
-    /// What was said of records leaves with the next requests.
+    /// Queues the application's acknowledgements for the next requests.
     pub(super) fn hand_over(&mut self) -> Vec<(TopicPartition, u64)> {
         let mut handed = Vec::new();
         for held in self.held.iter_mut().filter(|held| !held.is_sent) {
@@ -93,7 +93,7 @@ impl ShareConsumer {
         handed
     }
 
-    /// Sends what is to be sent: fetches while the application polls and nothing is at hand, and acknowledgements.
+    /// Sends acknowledgements, and fetches if the application is polling and the buffer is empty.
     pub(super) fn send_requests(&mut self, outbox: &mut Outbox) {
         if self.is_closed {
             return;
@@ -122,7 +122,7 @@ impl ShareConsumer {
             if session.sent.is_some() || !self.connections.may_send(broker, now) {
                 continue;
             }
-            // What a broker does not know the session of cannot be acknowledged.
+            // Records cannot be acknowledged without an open session.
             if session.epoch == 0 && !session.waiting.is_empty() {
                 let lost = session.take_waiting();
                 self.settle_all(lost, &KafkaError::protocol("SHARE_SESSION_NOT_FOUND"), outbox);
@@ -174,7 +174,7 @@ impl ShareConsumer {
         self.sessions.entry(broker).or_default().sent = Some(sent);
     }
 
-    /// Ends all sessions; what is held goes back. A fetch that waits is not waited for.
+    /// Closes all sessions, which releases their records. Does not wait for a pending fetch.
     pub(super) fn end_sessions(&mut self, outbox: &mut Outbox) {
         let open = self.sessions.iter().filter(|(_, session)| session.epoch > 0 || session.sent.is_some());
         let open: Vec<u32> = open.map(|(broker, _)| *broker).collect();
@@ -183,7 +183,7 @@ impl ShareConsumer {
             let is_reachable = self.connections.may_send(broker, outbox.now());
             let before = self.sessions.get_mut(&broker).and_then(|session| session.sent.take());
             if let Some(before) = before.filter(|before| !before.acknowledgements.is_empty()) {
-                // Whatever comes of them, nobody waits for it any more.
+                // Their response will be ignored.
                 self.settle_all(before.acknowledgements, &disconnected(), outbox);
             }
             if is_reachable {
@@ -198,7 +198,7 @@ impl ShareConsumer {
         self.sessions.values().all(|session| session.sent.is_none())
     }
 
-    /// The request that was answered, and the broker.
+    /// Completes a request and returns it with its broker.
     fn answered(&mut self, request: u64) -> Option<(u32, Sent)> {
         let is_it = |session: &Session| session.sent.as_ref().is_some_and(|sent| sent.request == request);
         let broker = self.sessions.iter().find(|(_, session)| is_it(session)).map(|(broker, _)| *broker)?;
@@ -261,7 +261,7 @@ impl ShareConsumer {
         session.epoch = session.epoch.checked_add(1).unwrap_or(1);
     }
 
-    /// The broker does not know the session, or another epoch of it: the next request opens a new one.
+    /// Handles an unknown session or an invalid session epoch. The next request opens a new session.
     fn session_failed(
         &mut self,
         broker: u32,
@@ -275,7 +275,8 @@ impl ShareConsumer {
         self.settle_all(acknowledgements, error, outbox);
     }
 
-    /// The connection broke: the broker has released what was held, and what was said may have been taken or not.
+    /// Handles a disconnect. The broker has released the records, and pending acknowledgements may or may not have been
+    /// applied.
     pub(super) fn lose_session(&mut self, broker: u32, outbox: &mut Outbox) {
         let Some(mut session) = self.sessions.remove(&broker) else { return };
         let mut lost = session.take_waiting();
@@ -289,7 +290,7 @@ impl ShareConsumer {
         self.settle(said, &results, outbox);
     }
 
-    /// What came of acknowledgements.
+    /// Applies the results of acknowledgements.
     fn settle(
         &mut self,
         said: Vec<(TopicPartition, Acknowledgements)>,
@@ -331,7 +332,7 @@ impl ShareConsumer {
         self.acknowledged_counts[kind] += u64::from(is_taken);
     }
 
-    /// `poll` has returned, or nobody runs it any more: fetches that wait end with their time.
+    /// Lets pending fetches time out at the broker, because the application is no longer in `poll`.
     pub(super) fn poll_returned(&mut self, outbox: &mut Outbox) {
         for (broker, session) in &self.sessions {
             if let Some(sent) = session.sent.as_ref().filter(|sent| sent.is_fetch) {
@@ -342,7 +343,7 @@ impl ShareConsumer {
     }
 }
 
-/// What a client makes of an answer that does not come.
+/// The error for a response that never arrives.
 fn disconnected() -> KafkaError {
     KafkaError::new("NETWORK_EXCEPTION", "DisconnectException", "")
 }

@@ -1,4 +1,4 @@
-//! A share consumer on the stand: the tests play the group's coordinator and the leaders.
+//! Tests a share consumer against a mock coordinator and mock leaders.
 
 use std::rc::Rc;
 
@@ -40,7 +40,7 @@ fn member(mode: &str) -> Harness<Member> {
     started(mode, "is_manual = true")
 }
 
-/// A member with a line of its own in the scenario.
+/// A member with an extra line in its scenario entry.
 fn started(mode: &str, line: &str) -> Harness<Member> {
     let text = format!(
         "name = \"s\"\n[[share_consumer]]\nname = \"c\"\nsubscribe = [\"t\"]\n{line}\n\
@@ -53,7 +53,7 @@ fn started(mode: &str, line: &str) -> Harness<Member> {
     harness
 }
 
-/// Brokers that have these records, and what they were asked besides metadata.
+/// Mock brokers with their records, and a log of the requests other than Metadata.
 #[derive(Default)]
 struct Brokers {
     /// The offsets that each fetch finds; the last one finds nothing and waits.
@@ -136,7 +136,7 @@ fn acknowledgements_leave_with_the_next_fetch() {
     call(&mut harness, &mut brokers, poll(), 2, 2_000);
     assert_eq!(brokers.asked, ["heartbeat 0", "heartbeat 2", "fetch 0", "fetch 1 0AC 1AC"]);
     call(&mut harness, &mut brokers, ShareCall::Close, 3, 3_000);
-    // What it has polled last is not accepted, but goes back.
+    // The records of the last poll are released, not accepted.
     assert_eq!(brokers.asked[4..], ["acknowledge -1", "heartbeat -1"]);
     assert!(harness.client.0.has_ended());
 }
@@ -183,7 +183,7 @@ fn heartbeats_keep_the_pace_of_the_coordinator() {
     let mut brokers = Brokers::default();
     call(&mut harness, &mut brokers, poll(), 1, 21_000);
     let beats = brokers.asked.iter().filter(|asked| asked.starts_with("heartbeat")).count();
-    // One joins, one tells that the assignment was taken, and then one every five seconds.
+    // One heartbeat joins, one acknowledges the assignment, and then there is one every five seconds.
     assert_eq!(beats, 2 + 4, "{:?}", brokers.asked);
 }
 

@@ -1,7 +1,7 @@
-//! The user thread: calls of the application one after the other, and what each waits for.
+//! The user thread: runs the application's calls in order, and blocks where they do.
 //!
-//! Follows `ShareConsumerImpl` of Kafka 4.3.1, with the texts of its exceptions (verified on a running broker as far as
-//! recordings have them). What an application does by itself is in `application.rs`.
+//! Follows `ShareConsumerImpl` of Kafka 4.3.1, including its exception messages (verified on a running broker where the
+//! recordings have them). The application loop is in `application.rs`.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -21,13 +21,13 @@ use crate::consumer_call::Membership;
 
 /// `KafkaShareConsumer.close()` waits that long at most (`DEFAULT_CLOSE_TIMEOUT_MS`).
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(30);
-/// Records that are remembered for the picture.
+/// The number of recent records kept for snapshots.
 const RECENT_MAX: usize = 64;
 
 /// A call that has not returned.
 #[derive(Clone, Debug)]
 pub(super) enum Frame {
-    /// Without a deadline the application calls again and again.
+    /// Without a deadline, the application polls repeatedly.
     Poll {
         deadline: Option<Time>,
         command: Option<u64>,
@@ -55,7 +55,7 @@ impl Frame {
     }
 }
 
-/// What became of a frame.
+/// Whether the thread can continue.
 enum Turn {
     GoesOn,
     Waits,
@@ -160,7 +160,7 @@ impl ShareConsumer {
         self.topics = topics;
     }
 
-    /// `poll` begins. What it throws is an error.
+    /// Starts `poll`, or returns the exception that it throws.
     pub(super) fn begin_poll(
         &mut self,
         deadline: Option<Time>,
@@ -191,7 +191,7 @@ impl ShareConsumer {
         let renewed: Vec<DeliveredRecord> = self.take_renewed();
         let records = if renewed.is_empty() { self.take_fetched(outbox) } else { renewed };
         let is_over = deadline.is_some_and(|deadline| deadline <= outbox.now());
-        // An application that polls by itself can be told something in between.
+        // A command can interrupt the application's own poll loop.
         let is_interrupted = command.is_none() && !self.calls.is_empty();
         if records.is_empty() && !is_over && !is_interrupted {
             return Turn::Waits;
@@ -217,7 +217,7 @@ impl ShareConsumer {
         match command {
             Some(command) => outbox.throw(command, error),
             None => {
-                // An application that works by itself ends with its first exception.
+                // The application loop stops at its first exception.
                 self.error = Some(error);
                 self.leave(true, None, outbox);
             }
@@ -234,7 +234,7 @@ impl ShareConsumer {
         renewed.map(take).collect()
     }
 
-    /// What was fetched, `max.poll.records` of it and the rest of the last batch.
+    /// Takes `max.poll.records` buffered records, plus the remainder of the last batch.
     /// Simplified: a share consumer treats consecutive records of a partition as one batch. Kafka's client uses the
     /// batch boundaries in the log.
     fn take_fetched(&mut self, outbox: &Outbox) -> Vec<DeliveredRecord> {
@@ -264,7 +264,7 @@ impl ShareConsumer {
         records
     }
 
-    /// In the implicit mode whoever polls or commits accepts what it got before.
+    /// In implicit mode, a poll or commit accepts the records delivered before it.
     fn accept_implicitly(&mut self, outbox: &mut Outbox) {
         if self.plan.is_explicit {
             return;
@@ -309,7 +309,7 @@ impl ShareConsumer {
         self.tell(ShareEvent::AcknowledgementChosen { consumer, partition, offset, acknowledgement }, outbox);
     }
 
-    /// `commitSync` waits for what becomes of everything that was said.
+    /// `commitSync` waits for the results of all acknowledgements.
     pub(super) fn commit(&mut self, command: Option<u64>, outbox: &mut Outbox) {
         self.accept_implicitly(outbox);
         let left = order::set(self.hand_over());
@@ -317,7 +317,7 @@ impl ShareConsumer {
         self.frame = Some(Frame::Commit { left, results: Vec::new(), deadline, command });
     }
 
-    /// What came of acknowledgements of a partition.
+    /// Records a partition's acknowledgement result for `commitSync`.
     pub(super) fn note_result(&mut self, partition: &TopicPartition, offsets: &[u64], error: Option<&KafkaError>) {
         let Some(Frame::Commit { left, results, .. }) = &mut self.frame else { return };
         let before = left.len();
@@ -351,7 +351,7 @@ impl ShareConsumer {
         }
     }
 
-    /// `close` or `unsubscribe`: what was said is sent, sessions end, and the group is left.
+    /// `close` or `unsubscribe`: sends the acknowledgements, closes the sessions and leaves the group.
     pub(super) fn leave(&mut self, is_close: bool, command: Option<u64>, outbox: &mut Outbox) {
         self.hand_over();
         self.end_sessions(outbox);

@@ -1,4 +1,4 @@
-//! A share consumer as a plain value.
+//! Snapshots of a share consumer.
 
 use std::rc::Rc;
 
@@ -7,7 +7,6 @@ use protocol::snapshot::{HeldRecord, ShareConsumerSnapshot, WorkSnapshot};
 use super::ShareConsumer;
 
 impl ShareConsumer {
-    /// The share consumer as it sees itself.
     pub fn snapshot(&self) -> ShareConsumerSnapshot {
         let held = |held: &super::Held| HeldRecord {
             partition: held.record.partition.clone(),

@@ -1,4 +1,4 @@
-//! What the leader of a generation does: it assigns, and watches the topics of the group.
+//! The group leader's work: computing the assignment and watching the group's topics.
 //!
 //! Follows `ConsumerCoordinator.onLeaderElected` and `MetadataSnapshot` of Kafka 4.3.1; the assignors are in the crate
 //! `assignor`.
@@ -21,7 +21,7 @@ use crate::consumer::network_client::NetworkClient;
 use crate::consumer::subscriptions::SubscriptionState;
 
 impl Classic {
-    /// Assigns once the metadata knows all topics of the group. Whether it has.
+    /// Computes the assignment once there is metadata for all of the group's topics. Returns false while it waits.
     pub(super) fn assign_group(
         &mut self,
         client: &mut NetworkClient,
@@ -40,7 +40,7 @@ impl Classic {
         self.awaited_version = None;
         self.group_topics = topics;
         if is_fresh {
-            // Topics that only others subscribe to are looked up anew.
+            // Include the topics that only other members subscribe to.
             self.metadata_snapshot = self.watched_topics(client, subscriptions);
         }
         self.look_at_metadata(client, subscriptions);
@@ -87,7 +87,7 @@ impl Classic {
         !is_new || is_answered
     }
 
-    /// The assignor's response by member id.
+    /// Runs the assignor and returns each member's partitions.
     fn assign(&self, joined: &Joined, client: &NetworkClient) -> Result<Vec<(Name, Vec<TopicPartition>)>, KafkaError> {
         let assignor = Assignor::from_name(&joined.protocol).ok_or_else(|| {
             let text = format!("Coordinator selected invalid assignment protocol: {}", joined.protocol);
@@ -129,9 +129,9 @@ impl Classic {
         Ok(by_member.collect())
     }
 
-    /// `maybeUpdateSubscriptionMetadata`: only other metadata makes another snapshot. So a topic that nobody in the
-    /// group subscribes to any more is in the snapshot of the next assignment still, and is missed when the metadata
-    /// come again: the leader then asks for one more rebalance.
+    /// `maybeUpdateSubscriptionMetadata`: the snapshot only changes with new metadata. A topic that has lost its last
+    /// subscriber therefore stays in the next assignment's snapshot. It disappears at the next refresh, and the leader
+    /// triggers one more rebalance.
     pub(super) fn look_at_metadata(&mut self, client: &NetworkClient, subscriptions: &SubscriptionState) {
         let version = client.metadata_version;
         if self.checked_version != version {
@@ -140,7 +140,7 @@ impl Classic {
         }
     }
 
-    /// What the metadata have of the topics that it watches.
+    /// A snapshot of the metadata of the watched topics.
     pub(super) fn watched_topics(&self, client: &NetworkClient, subscriptions: &SubscriptionState) -> Snapshot {
         let has_rack = self.plan.settings.rack.is_some();
         let racks = |topic: &Name| -> Vec<BTreeSet<Name>> {
@@ -152,14 +152,14 @@ impl Classic {
                 })
                 .collect()
         };
-        // Every member of librdkafka watches what it subscribes to itself, and the leader nothing else.
+        // A librdkafka member watches only its own subscription, even as the leader.
         let is_watched = |_: &&Name| self.library == Library::Java;
         let topics = subscriptions.topics.iter().chain(self.group_topics.iter().filter(is_watched));
         order::map(topics.map(|topic| (Rc::clone(topic), racks(topic))).filter(|(_, racks)| !racks.is_empty()))
     }
 
-    /// Whether the leader has to assign anew. After a deletion the group may seem not to care: the automatic commit
-    /// before the join names the topic, and is tried again for as long as `max.poll.interval.ms`.
+    /// Whether the leader must reassign. After a topic deletion the group may appear not to react, because the
+    /// auto-commit before the join includes the topic and is retried for up to `max.poll.interval.ms`.
     pub(super) fn has_metadata_changed(&self) -> bool {
         self.assignment_snapshot.as_ref().is_some_and(|before| *before != self.metadata_snapshot)
     }

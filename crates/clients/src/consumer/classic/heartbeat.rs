@@ -1,7 +1,7 @@
 //! The heartbeat thread of the classic protocol.
 //!
-//! Follows `AbstractCoordinator.HeartbeatThread` and `Heartbeat` of Kafka 4.3.1. It runs beside the application's
-//! thread and detects that the group is rebalancing, that the coordinator is silent, or that nobody polls.
+//! Follows `AbstractCoordinator.HeartbeatThread` and `Heartbeat` of Kafka 4.3.1. It runs alongside the application
+//! thread, and detects rebalances, an unresponsive coordinator and poll timeouts.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -22,7 +22,7 @@ use crate::consumer::subscriptions::SubscriptionState;
 use crate::consumer::thread::ApplicationThread;
 use crate::consumer_call::Membership as Operation;
 
-/// The warning of a member that leaves because nobody polls.
+/// The warning that a member logs when it leaves after a poll timeout.
 const POLL_TIMEOUT: &str = "consumer poll timeout has expired. This means the time between subsequent calls to poll() \
                             was longer than the configured max.poll.interval.ms, which typically implies that the \
                             poll loop is spending too much time processing messages. You can address this either by \
@@ -69,8 +69,8 @@ impl Classic {
         } else if self.heartbeats.session_ends <= now && self.plan.is_librdkafka() {
             self.reset_on_timeout(client, subscriptions, coordinator, thread, outbox);
         } else if self.heartbeats.session_ends <= now {
-            // No heartbeat was answered for so long: perhaps there is another coordinator. The thread sleeps while that
-            // is looked for, so a commit of the application gets there first.
+            // The session timed out, so the coordinator may have moved. The thread sleeps during the lookup, so the
+            // application's commit reaches the coordinator first.
             self.heartbeat_failed(now);
             coordinator.mark_unknown(self, outbox);
             coordinator.ensure_ready(client, self, outbox);
@@ -81,7 +81,7 @@ impl Classic {
         }
     }
 
-    /// The application does not poll: it leaves.
+    /// Leaves the group after a poll timeout.
     pub fn leave_late(
         &mut self,
         text: &str,
@@ -97,7 +97,7 @@ impl Classic {
         self.emit_state(subscriptions, outbox);
     }
 
-    /// No heartbeat was answered for as long as a session lasts: librdkafka takes its membership for lost.
+    /// librdkafka considers its membership lost after a session timeout without a heartbeat response.
     fn reset_on_timeout(
         &mut self,
         client: &mut NetworkClient,
@@ -113,7 +113,7 @@ impl Classic {
         self.run_main_thread(client, subscriptions, coordinator, thread, outbox);
     }
 
-    /// When the thread has to look again.
+    /// When the thread must run next.
     pub fn due(&self, now: Time, coordinator: &ConsumerCoordinator, thread: &ApplicationThread) -> Option<Time> {
         let heartbeats = &self.heartbeats;
         let is_on = heartbeats.is_alive && heartbeats.is_enabled;
@@ -197,7 +197,7 @@ impl Classic {
                     self.heartbeat_failed(now);
                 }
             }
-            // The thread tries again, whatever it is.
+            // Retry after any other error.
             _ => self.heartbeat_failed(now),
         }
     }
@@ -214,7 +214,7 @@ impl Classic {
         self.heartbeats.next = next;
     }
 
-    /// `HeartbeatThread.enable`: all timers begin anew.
+    /// `HeartbeatThread.enable`: resets all timers.
     pub(super) fn enable_heartbeats(&mut self, now: Time, thread: &mut ApplicationThread) {
         let member = &self.plan.settings.member;
         let (next, session_ends) = (now + member.heartbeat_interval, now + member.session_timeout);

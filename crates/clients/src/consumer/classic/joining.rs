@@ -1,7 +1,7 @@
-//! What `poll` does for a membership: prepare, join, take the assignment.
+//! The membership's part of `poll`: prepare, join, and apply the assignment.
 //!
 //! Follows `ConsumerCoordinator.poll`, `AbstractCoordinator.joinGroupIfNeeded`, `onJoinPrepare` and `onJoinComplete` of
-//! Kafka 4.3.1. Everything here is done in steps: what has to wait for callbacks or responses goes on in a later pass.
+//! Kafka 4.3.1. Nothing here blocks: a step that needs a callback or a response resumes in a later pass.
 
 use std::rc::Rc;
 
@@ -87,7 +87,7 @@ impl Classic {
                 return Ok(false);
             }
             self.heartbeats.is_alive = true;
-            // A member that is put out while its callback runs prepares once more: what it kept is lost.
+            // A member that is fenced during its callback prepares again, because the partitions that it kept are lost.
             while self.needs_prepare || self.preparing.is_some() {
                 if !self.prepare_join(client, subscriptions, coordinator, thread, outbox) {
                     return Ok(false);
@@ -127,13 +127,13 @@ impl Classic {
         if self.has_metadata_changed() {
             self.request_rejoin_if_necessary("cached metadata has changed");
             if self.plan.is_librdkafka() {
-                // It looks at what is new, once. Java's member compares anew each time, so a change in the midst of a
-                // join is seen after it.
+                // librdkafka handles each change once. Java compares every time, so it notices a change during a join
+                // afterwards.
                 self.assignment_snapshot = None;
             }
         }
         let topics = &subscriptions.topics;
-        // librdkafka looks once it has joined: what changes meanwhile makes it join again.
+        // librdkafka checks after the join, and rejoins if the subscription changed meanwhile.
         let looks = !self.plan.is_librdkafka() || matches!(self.join, Join::None);
         if looks && self.joined_subscription.as_ref().is_some_and(|joined| joined != topics) {
             self.request_rejoin_if_necessary("subscription has changed");
@@ -141,8 +141,8 @@ impl Classic {
         self.rejoin_needed || !matches!(self.join, Join::None)
     }
 
-    /// The metadata of a leader have lost its topics: that is a change to it, so a group rebalances after its only
-    /// broker was away.
+    /// Rebootstrapping clears the leader's metadata, which counts as a change. A group therefore rebalances after an
+    /// outage of its only broker.
     /// Simplified: a group leader that loses its metadata always triggers a rebalance. Kafka compares the metadata only
     /// after finding the coordinator, and by then a refresh may have hidden the change.
     pub fn rebootstrapped(&mut self) {
@@ -188,7 +188,7 @@ impl Classic {
         is_first && is_pending && subscriptions.named_topics().any(|name| check_name(name).is_err())
     }
 
-    /// `onJoinPrepare`. Whether it is done.
+    /// `onJoinPrepare`. Returns whether it has finished.
     fn prepare_join(
         &mut self,
         client: &mut NetworkClient,
@@ -205,7 +205,7 @@ impl Classic {
                     self.preparing = Some(committing);
                     let holds = self.plan.settings.member.auto_commit.is_some() && !self.plan.is_librdkafka();
                     if holds && !self.is_cooperative {
-                        // What is to be given up is not read any further.
+                        // Stop fetching the partitions that are about to be revoked.
                         subscriptions.partitions.values_mut().for_each(|state| state.is_held = true);
                     }
                     if !self.commit_before_join(client, subscriptions, coordinator, outbox) {
@@ -228,7 +228,7 @@ impl Classic {
                     self.group_topics.clear();
                     self.preparing = None;
                     if self.needs_prepare {
-                        // Another callback follows, which is about what was kept.
+                        // Another callback follows, for the partitions that were kept.
                         subscriptions.emit_assignment(outbox);
                     }
                     return true;
@@ -237,7 +237,7 @@ impl Classic {
         }
     }
 
-    /// Sends the commit before a join. False if it has to be waited for.
+    /// Sends the commit before a join. Returns false if the join must wait for it.
     fn commit_before_join(
         &mut self,
         client: &mut NetworkClient,
@@ -268,7 +268,7 @@ impl Classic {
         }
     }
 
-    /// Whether the commit before a join is over: done, failed for good, or too late.
+    /// Whether the commit before a join has succeeded, failed permanently or timed out.
     fn is_committed_before_join(
         &mut self,
         client: &mut NetworkClient,
@@ -298,7 +298,8 @@ impl Classic {
         }
     }
 
-    /// The callback before a join: everything by an eager protocol, else what it does not subscribe to any more.
+    /// Queues the callback before a join. The eager protocol revokes everything; the cooperative one revokes only
+    /// unsubscribed topics.
     fn revoke_before_join(&mut self, subscriptions: &SubscriptionState, thread: &mut ApplicationThread) {
         let owned = subscriptions.owned();
         let (callback, given, kept) = if self.has_lost_all() {
@@ -306,7 +307,7 @@ impl Classic {
         } else if self.is_cooperative {
             let topics = &subscriptions.topics;
             let (kept, given): (_, Vec<_>) = owned.into_iter().partition(|partition| topics.contains(&partition.topic));
-            // To librdkafka partitions of a deleted topic are lost.
+            // librdkafka reports a deleted topic's partitions as lost.
             let is_gone = given.iter().any(|partition| subscriptions.unavailable.contains(&partition.topic));
             (if is_gone { Callback::Lost } else { Callback::Revoked }, given, kept)
         } else {
@@ -348,7 +349,7 @@ impl Classic {
         self.join_interval.joined(outbox.now());
         let topics = subscriptions.topics.clone();
         if self.joined_subscription.as_ref() != Some(&topics) {
-            // Another subscription asks for new metadata, which are there before the group is.
+            // A new subscription triggers a metadata refresh, which completes before the join does.
             self.metadata_snapshot = self.watched_topics(client, subscriptions);
         }
         self.joined_subscription = Some(topics);
@@ -365,7 +366,7 @@ impl Classic {
         self.emit_state(subscriptions, outbox);
     }
 
-    /// What the member tells the leader, for each of its assignors.
+    /// The subscription that the member sends to the leader, for each of its assignors.
     fn protocols(&self, subscriptions: &SubscriptionState) -> Vec<(Name, Rc<Subscription>)> {
         let subscription = |assignor: &Assignor| {
             let user_data = match assignor {
@@ -385,7 +386,7 @@ impl Classic {
         self.plan.settings.member.assignors.iter().map(subscription).collect()
     }
 
-    /// A join failed: at once again, after a pause, or out of `poll`.
+    /// Handles a failed join: retries immediately, retries after a backoff, or throws from `poll`.
     fn join_failed(&mut self, failure: Failure, outbox: &mut Outbox) -> Result<(), KafkaError> {
         let exception = failure.error.exception.clone();
         self.join = Join::None;
@@ -419,7 +420,7 @@ impl Classic {
         Ok(())
     }
 
-    /// Whether a join that failed is tried again without a pause.
+    /// Whether to retry a failed join without a backoff.
     /// Simplified: a consumer retries a failed JoinGroup without backoff only a few times in quick succession, because
     /// simulated requests can take no time. Kafka's client has no such limit.
     fn may_join_at_once(&mut self, now: Time) -> bool {
@@ -429,7 +430,7 @@ impl Classic {
         *count <= JOINS_AT_ONCE_MAX
     }
 
-    /// The beginning of `onJoinComplete`: what is not assigned any more is given up first.
+    /// The start of `onJoinComplete`: revokes the partitions that are no longer assigned.
     fn begin_completing(
         &mut self,
         assigned: Vec<TopicPartition>,
@@ -473,7 +474,7 @@ impl Classic {
         }
     }
 
-    /// The rest of `onJoinComplete`, as far as callbacks have returned. False if they have not.
+    /// Continues `onJoinComplete`. Returns false while a callback is pending.
     fn complete_join(
         &mut self,
         subscriptions: &mut SubscriptionState,

@@ -123,7 +123,7 @@ impl Classic {
         }
     }
 
-    /// A generation has begun: the leader assigns, the others ask.
+    /// Starts a generation. The leader computes the assignment, and followers send SyncGroup immediately.
     fn joined(
         &mut self,
         joined: &Joined,
@@ -139,7 +139,7 @@ impl Classic {
         let leads = self.member == joined.leader;
         self.enable_heartbeats(outbox.now(), thread);
         if leads {
-            // What was waited for before the join is no response about topics of other members.
+            // Metadata requested before the join does not cover the other members' topics.
             self.awaited_version = None;
             self.join = Join::Leading(Rc::new(joined.clone()));
             self.assign_group(client, subscriptions, coordinator, outbox);
@@ -285,7 +285,7 @@ impl Classic {
     }
 }
 
-/// Errors after which a join is tried again (`RetriableException`).
+/// Whether a join is retried after this error (`RetriableException`).
 fn is_retriable(error: &KafkaError) -> bool {
     matches!(
         error.error.as_str(),

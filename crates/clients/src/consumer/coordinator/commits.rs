@@ -29,7 +29,7 @@ pub(crate) type Offsets = Vec<(TopicPartition, u64)>;
 pub(crate) struct Commits {
     /// In flight, by request.
     sent: BTreeMap<u64, Sent>,
-    /// What came of those that somebody waits for.
+    /// The results of the commits that a caller is waiting for.
     results: BTreeMap<u64, Result<(), Failure>>,
     /// `commitAsync` calls whose callback has not run yet.
     returned: VecDeque<Returned>,
@@ -37,7 +37,7 @@ pub(crate) struct Commits {
     waiting: VecDeque<(Offsets, Option<u64>)>,
     /// When the next automatic commit is due.
     next_auto: Option<Time>,
-    /// A commit that nobody waited for was fenced: every `poll` throws from then on (`asyncCommitFenced`).
+    /// An asynchronous commit was fenced, so every later `poll` throws (`asyncCommitFenced`).
     pub is_fenced: bool,
     /// The last committed offsets that it knows of.
     pub known: BTreeMap<TopicPartition, u64>,
@@ -60,10 +60,10 @@ pub(crate) struct Sent {
     pub identity: Identity,
 }
 
-/// Who committed.
+/// What triggered a commit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Origin {
-    /// Somebody waits for the result.
+    /// A caller waits for the result.
     Waited,
     Async(Option<u64>),
     Auto,
@@ -76,22 +76,22 @@ struct Returned {
     error: Option<Failure>,
 }
 
-/// A commit failed.
+/// The error of a failed commit.
 #[derive(Clone, Debug)]
 pub(crate) struct Failure {
     pub error: KafkaError,
-    /// A commit that waits is sent again.
+    /// Whether a blocking commit retries.
     pub is_retriable: bool,
 }
 
 impl Commits {
-    /// When it has to be looked at.
+    /// When the next request timeout or auto-commit is due.
     pub fn due(&self, commits_automatically: bool) -> Option<Time> {
         let auto = self.next_auto.filter(|_| commits_automatically);
         self.oldest().map(|sent| sent.deadline).into_iter().chain(auto).min()
     }
 
-    /// A broker that owes a response for too long.
+    /// The broker whose response is overdue.
     pub fn late(&self, now: Time) -> Option<u32> {
         self.oldest().filter(|sent| sent.deadline <= now).map(|sent| sent.broker)
     }
@@ -112,7 +112,7 @@ impl Commits {
         !self.waiting.is_empty() || self.sent.values().any(is_async)
     }
 
-    /// What came of a commit that is waited for.
+    /// Takes the result of a blocking commit.
     pub fn take_result(&mut self, request: u64) -> Option<Result<(), Failure>> {
         self.results.remove(&request)
     }
@@ -136,7 +136,7 @@ impl Failure {
 }
 
 impl ConsumerCoordinator {
-    /// Commits that wait for a coordinator look for it.
+    /// Looks up the coordinator if asynchronous commits need it.
     pub fn find_for_async_commits(
         &mut self,
         client: &mut NetworkClient,
@@ -148,7 +148,7 @@ impl ConsumerCoordinator {
         }
     }
 
-    /// What `commit()` commits: offsets behind records that the application has got, unless they are committed.
+    /// The offsets for librdkafka's `commit()`: the stored offsets that are not committed yet.
     fn stored(&self, subscriptions: &SubscriptionState) -> Offsets {
         if !self.plan.settings.member.stores_offsets {
             return Offsets::new();
@@ -170,8 +170,8 @@ impl ConsumerCoordinator {
         subscriptions.owned().into_iter().map(|partition| (partition.clone(), position(&partition))).collect()
     }
 
-    /// `SubscriptionState.allConsumed`: the positions of all that it owns. Of librdkafka what was stored and is not
-    /// committed yet.
+    /// `SubscriptionState.allConsumed`: the positions of all assigned partitions. For librdkafka, the stored offsets
+    /// that are not committed yet.
     pub fn consumed(&self, subscriptions: &SubscriptionState) -> Offsets {
         if self.plan.is_librdkafka() {
             return self.stored(subscriptions);
@@ -291,7 +291,7 @@ impl ConsumerCoordinator {
         }
     }
 
-    /// Commits all positions without waiting, as before partitions are given up by `assign`.
+    /// Commits all positions asynchronously, for example before `assign` replaces the partitions.
     pub fn auto_commit_async(
         &mut self,
         client: &mut NetworkClient,
@@ -303,7 +303,7 @@ impl ConsumerCoordinator {
         self.auto_commit_of(offsets, client, subscriptions, membership, outbox);
     }
 
-    /// Commits these without waiting, if commits are automatic.
+    /// Commits these offsets asynchronously, if auto-commit is enabled.
     pub fn auto_commit_of(
         &mut self,
         offsets: Offsets,
@@ -320,8 +320,8 @@ impl ConsumerCoordinator {
         }
     }
 
-    /// Commits all positions and gives back the request; its result is waited for with `take_result`. Nothing if
-    /// there is nothing to commit, or nobody to commit to.
+    /// Commits all positions and returns the request id for `take_result`. Returns `None` if there is nothing to commit
+    /// or no coordinator.
     pub fn auto_commit_waited(
         &mut self,
         client: &mut NetworkClient,
@@ -338,7 +338,7 @@ impl ConsumerCoordinator {
         Some(self.send_commit(offsets, Origin::Waited, client, subscriptions, membership, outbox))
     }
 
-    /// The next automatic commit is a whole interval away.
+    /// Restarts the auto-commit interval.
     pub fn reschedule_auto_commit(&mut self, now: Time) {
         let interval = self.plan.settings.member.auto_commit;
         self.commits.next_auto = interval.map(|interval| now + interval);
@@ -410,7 +410,7 @@ impl ConsumerCoordinator {
         }
     }
 
-    /// Records the offsets that were committed, and returns the request, unless it was given up.
+    /// Records the committed offsets and returns the request, unless the response is stale.
     pub fn take_commit(
         &mut self,
         request: u64,

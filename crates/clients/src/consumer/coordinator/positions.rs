@@ -23,14 +23,14 @@ pub(crate) struct Lookup {
 }
 
 impl Lookup {
-    /// When it is given up, or tried again.
+    /// When the backoff ends or the request times out.
     pub fn due(&self) -> Time {
         self.deadline
     }
 }
 
 impl ConsumerCoordinator {
-    /// `updateFetchPositions`: partitions without a position get the committed one, or one by the policy.
+    /// `updateFetchPositions`: a partition without a position uses its committed offset, or else the reset policy.
     pub fn find_positions(
         &mut self,
         client: &mut NetworkClient,
@@ -39,7 +39,7 @@ impl ConsumerCoordinator {
         thread: &mut ApplicationThread,
         outbox: &mut Outbox,
     ) -> Result<(), KafkaError> {
-        // librdkafka does not look up offsets of partitions that it is about to give up.
+        // librdkafka does not fetch offsets for partitions that it is about to revoke.
         let is_held = |state: &PartitionState| state.is_held && self.plan.is_librdkafka();
         let is_missing = |state: &PartitionState| {
             state.position.is_none() && state.reset.is_none() && !state.is_stopped && !is_held(state)
@@ -142,7 +142,7 @@ impl ConsumerCoordinator {
         self.pause_lookup(outbox.now());
     }
 
-    /// It asks again after `retry.backoff.ms`.
+    /// Retries OffsetFetch after `retry.backoff.ms`.
     fn pause_lookup(&mut self, now: Time) {
         let deadline = now + self.plan.settings.member.retry_backoff.first();
         self.lookup = Some(Lookup { request: None, broker: 0, deadline });

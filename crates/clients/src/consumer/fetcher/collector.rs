@@ -24,14 +24,14 @@ use crate::consumer::thread::{ApplicationThread, emit};
 #[derive(Clone, Debug)]
 pub(crate) struct CompletedFetch {
     pub partition: TopicPartition,
-    /// The position that it goes on from; stale if the consumer is somewhere else.
+    /// The offset at which it continues. The fetch is stale if the consumer's position differs.
     from: u64,
     pieces: VecDeque<Piece>,
-    /// The position when all of it was polled.
+    /// The position after all of its records have been polled.
     end: u64,
 }
 
-/// What one `poll` returns of a partition.
+/// The records that one `poll` returns for a partition.
 #[derive(Debug, Default)]
 struct Polled {
     records: Vec<(u64, Rc<Record>)>,
@@ -41,7 +41,7 @@ struct Polled {
 }
 
 impl CompletedFetch {
-    /// The heap bytes of a copy, with records that were rebuilt for it.
+    /// The heap bytes of a clone, with records that were rebuilt for it.
     pub fn own_bytes(&self) -> u64 {
         (size_of::<CompletedFetch>() + self.pieces.len() * (size_of::<Piece>() + size_of::<Record>())) as u64
     }
@@ -55,7 +55,7 @@ impl CompletedFetch {
         self.pieces.iter().map(count).sum()
     }
 
-    /// Takes up to `room` records; returns how many they were.
+    /// Takes up to `room` records and returns their number.
     fn take(&mut self, room: u64, polled: &mut Polled) -> u64 {
         let mut taken = 0;
         let is_new = polled.count == 0;
@@ -104,7 +104,7 @@ impl Fetcher {
         let Some(position) = state.position else { return };
         state.failures = 0;
         if state.watched.take().is_some() {
-            // The log has grown, so the next fetch reads on from the position.
+            // The log has grown, so the next fetch continues from the position.
             return;
         }
         let sifted = self.sift(fetched, position, subscriptions);
@@ -123,7 +123,7 @@ impl Fetcher {
         }
     }
 
-    /// Partitions that have something in the buffer, and brokers that are not asked for more until it is polled.
+    /// The partitions with buffered records, and the brokers that get no fetch until those are polled.
     pub(super) fn buffered(
         &self,
         client: &NetworkClient,
@@ -149,7 +149,7 @@ impl Fetcher {
         thread: &mut ApplicationThread,
         outbox: &mut Outbox,
     ) -> Vec<(TopicPartition, u64, u64, u64)> {
-        // A poll of librdkafka returns one message: that matters once the application works on it.
+        // A librdkafka poll returns one message, which only matters if processing takes time.
         let is_single = self.plan.is_librdkafka() && thread.processing > Duration::ZERO;
         let mut room = if is_single { 1 } else { u64::from(self.plan.settings.records_max) };
         let mut polled: BTreeMap<TopicPartition, Polled> = BTreeMap::new();
@@ -168,7 +168,7 @@ impl Fetcher {
                 }
                 room -= completed.take(room, part);
                 state.position = Some(completed.from);
-                // Also without a record for the application: markers and aborted records count as consumed.
+                // Markers and aborted records count as consumed, even though the application gets no record.
                 state.stored = state.position;
             }
             if !completed.pieces.is_empty() {
@@ -179,7 +179,7 @@ impl Fetcher {
         self.return_records(&order, polled, thread, outbox)
     }
 
-    /// Tells what `poll` returned, partition by partition.
+    /// Emits the records that `poll` returns, partition by partition.
     fn return_records(
         &mut self,
         order: &[TopicPartition],
@@ -212,7 +212,7 @@ impl Fetcher {
         returned
     }
 
-    /// A copier sends on what it read.
+    /// Forwards the records to the `copy_to` producer.
     /// Simplified: a consumer that copies records to another topic sends them as soon as it has polled them, regardless
     /// of its processing time. It skips preloaded filler records.
     fn copy(&self, records: &[(u64, Rc<Record>)], outbox: &mut Outbox) {

@@ -1,4 +1,4 @@
-//! Fetch requests: which broker gets them, and what is kept of a response.
+//! Sends Fetch requests and filters their responses.
 //!
 //! Follows `AbstractFetch` of Kafka 4.3.1. A consumer has at most one fetch at each broker. It waits there until there
 //! is something to return, and a fetch for other offsets replaces it.
@@ -22,22 +22,22 @@ use crate::connections::REQUEST_TIMEOUT;
 use crate::consumer::network_client::NetworkClient;
 use crate::consumer::subscriptions::SubscriptionState;
 
-/// Records that a consumer remembers for the picture.
+/// The number of recent records kept for snapshots.
 const RECENT_MAX: usize = 64;
 
-/// A fetch that a broker has.
+/// A Fetch request in flight.
 #[derive(Clone, Debug)]
 pub(crate) struct Fetching {
     pub request: u64,
     from: Vec<(TopicPartition, u64)>,
-    /// When the broker counts as lost; only while it is known not to answer.
+    /// When the request times out. Only set while the broker is known to be unresponsive.
     pub deadline: Option<Time>,
     /// The network may have dropped the request or its response, so the deadline stays.
     pub may_be_lost: bool,
 }
 
 impl Fetcher {
-    /// Sends a fetch to every broker that has none, or one for something else.
+    /// Sends a fetch to every broker that has none in flight, or has one for different offsets.
     pub fn fetch(&mut self, client: &mut NetworkClient, subscriptions: &mut SubscriptionState, outbox: &mut Outbox) {
         let wanted = self.wanted(outbox.now(), client, subscriptions);
         self.fetching.retain(|broker, fetching| wanted.get(broker) == Some(&fetching.from));
@@ -63,7 +63,7 @@ impl Fetcher {
         }
     }
 
-    /// What is to be asked of each broker.
+    /// The partitions and offsets to fetch from each broker.
     fn wanted(
         &self,
         now: Time,
@@ -96,7 +96,8 @@ impl Fetcher {
         wanted
     }
 
-    /// An error goes back to the leader first; the leader's own calls for fresh metadata or a new position.
+    /// After a follower's error, the consumer falls back to the leader. A leader's error triggers a metadata refresh or
+    /// an offset reset.
     pub fn fetch_failed(
         &self,
         partition: &TopicPartition,
@@ -121,7 +122,7 @@ impl Fetcher {
         Ok(())
     }
 
-    /// Reads what came, as far as the consumer may.
+    /// Consumes the visible records of a response immediately.
     pub fn take(
         &mut self,
         fetched: &FetchedPartition,
@@ -134,14 +135,14 @@ impl Fetcher {
         let Some(position) = state.position else { return };
         state.failures = 0;
         if state.watched.take().is_some() {
-            // Something came behind what was known: the next fetch reads on from the position.
+            // The log has grown, so the next fetch continues from the position.
             return;
         }
         let sifted = self.sift(fetched, position, subscriptions);
         let Some(state) = subscriptions.partitions.get_mut(&fetched.partition) else { return };
         state.position = Some(sifted.end);
         if sifted.is_cut {
-            // The broker would answer at once with the same records.
+            // Another fetch would immediately return the same records.
             state.watched = Some(sifted.bound);
         }
         let mut records: Vec<(u64, Rc<Record>)> = Vec::new();
@@ -155,7 +156,7 @@ impl Fetcher {
         self.show(&fetched.partition, records, outbox);
     }
 
-    /// What of a response the application may see, and how far the position may go.
+    /// Selects the records that the application may see, and computes the next position.
     pub(super) fn sift(
         &mut self,
         fetched: &FetchedPartition,
@@ -173,7 +174,7 @@ impl Fetcher {
             let end = batch.end().min(until).max(at);
             let is_due = |(offset, _): &(u64, Rc<Record>)| *offset >= at && *offset < end;
             let due = batch.entries().filter(is_due);
-            // The position moves over markers and what was aborted, but the application sees nothing of them.
+            // The position advances past markers and aborted records, which the application never sees.
             if aborted.drops(batch) {
                 self.skipped_count += due.count() as u64;
             } else if batch.control.is_none() {
@@ -217,7 +218,7 @@ impl Fetcher {
         }
     }
 
-    /// Counts records that the application got, and keeps the last ones for the picture.
+    /// Counts the returned records and keeps the latest for snapshots.
     pub(super) fn remember_records(
         &mut self,
         partition: &TopicPartition,
@@ -250,7 +251,7 @@ pub(crate) enum Piece {
     },
 }
 
-/// A response without what the application may not see.
+/// The part of a response that the application may see.
 pub(crate) struct Sifted {
     pub pieces: Vec<Piece>,
     /// The position after it.
@@ -258,7 +259,7 @@ pub(crate) struct Sifted {
     pub bytes: u64,
     /// The high watermark, or the last stable offset.
     pub bound: u64,
-    /// The last batch may not be read to its end yet.
+    /// Only part of the last batch is visible so far.
     pub is_cut: bool,
 }
 

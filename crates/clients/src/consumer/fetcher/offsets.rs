@@ -53,7 +53,7 @@ impl Fetcher {
         Ok(true)
     }
 
-    /// Asks leaders for the positions that are missing.
+    /// Sends ListOffsets for the partitions that need a reset.
     pub fn request_offsets(
         &mut self,
         client: &mut NetworkClient,
@@ -92,7 +92,7 @@ impl Fetcher {
         }
     }
 
-    /// Sets positions from a ListOffsets response. Returns false if the request was given up.
+    /// Sets positions from a ListOffsets response. Returns false if the response is stale.
     pub fn offsets_listed(
         &mut self,
         request: u64,
@@ -130,7 +130,7 @@ impl Fetcher {
         true
     }
 
-    /// The leader has nothing at the position: the reset policy decides.
+    /// Applies the reset policy after OFFSET_OUT_OF_RANGE from the leader.
     pub(super) fn out_of_range(
         &self,
         partition: &TopicPartition,

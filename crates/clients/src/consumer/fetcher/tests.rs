@@ -1,6 +1,6 @@
-//! A consumer among brokers that fail: where it begins, whom it reads from, and what ends it.
+//! Tests the fetcher: initial positions, replica selection and errors.
 //!
-//! What brokers answer is played by the tests.
+//! The tests mock the brokers.
 
 use protocol::batch::Batch;
 use protocol::event::EventKind;
@@ -87,7 +87,8 @@ fn failed(name: &str) -> FetchedPartition {
     FetchedPartition { error: Some(error(name)), ..fetched(0, Vec::new()) }
 }
 
-/// Answers with broker 1 as leader of a log from 5 to 8; fetches are the test's: offset and broker.
+/// Responds as a cluster in which broker 1 leads a log with offsets 5 to 8. `fetch` gets each fetch's offset and
+/// broker.
 fn healthy(asked: &Asked, fetch: impl FnOnce(u64, u32) -> Option<FetchedPartition>) -> Reply {
     let request = asked.request;
     match asked.payload {

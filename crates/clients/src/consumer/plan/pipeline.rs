@@ -26,7 +26,7 @@ pub struct PipelinePlan {
     pub producer: Rc<ProducerPlan>,
 }
 
-/// The configs that the client library gets. An application commits by itself unless it is told otherwise.
+/// The configs for the client library. A pipeline disables auto-commit by default.
 pub(super) fn library_configs(spec: &ConsumerSpec) -> BTreeMap<String, String> {
     let mut configs = spec.configs.clone();
     configs.retain(|name, _| !is_config(name));
@@ -111,7 +111,7 @@ fn producer(spec: &ConsumerSpec, path: &str) -> Result<ProducerPlan, InputError>
         random_start: None,
         only: Vec::new(),
     };
-    // An error names the config as it stands among the consumer's.
+    // Report an error under the config's name in the consumer's configs.
     ProducerPlan::new(&producer, "").map_err(|error| {
         let name = error.path.strip_prefix(".configs.\"").and_then(|rest| rest.strip_suffix('"'));
         let at = match name {

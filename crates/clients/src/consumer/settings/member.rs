@@ -1,4 +1,4 @@
-//! Settings of a consumer as a member of a group: Kafka's defaults, and what a scenario sets.
+//! The group membership configs of a consumer.
 //!
 //! Which values are allowed is defined in the crate `config`.
 
@@ -13,12 +13,10 @@ use crate::backoff::{Backoff, SHORTEST_PAUSE};
 use crate::consumer_call::Topics;
 use protocol::pattern::Pattern;
 
-/// What a member goes by.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MemberConfig {
-    /// Whose client it is.
     pub library: Library,
-    /// `group.id`; absent without a group.
+    /// `group.id`; `None` without a group.
     pub group: Option<Name>,
     /// `group.protocol`.
     pub protocol: GroupType,
@@ -51,7 +49,7 @@ pub struct MemberConfig {
 }
 
 impl MemberConfig {
-    /// Reads them from values that go together.
+    /// Reads the Java consumer's validated configs.
     pub fn new(values: &ConsumerValues) -> Result<MemberConfig, ConfigRefusal> {
         let protocol = if values.is_consumer_protocol() { GroupType::Consumer } else { GroupType::Classic };
         let group = values.text("group.id").map(Name::from);
@@ -77,7 +75,7 @@ impl MemberConfig {
         })
     }
 
-    /// The same of a consumer of librdkafka.
+    /// Reads librdkafka's validated configs.
     pub fn librdkafka(values: &ConsumerValues) -> MemberConfig {
         let protocol = if values.is_consumer_protocol() { GroupType::Consumer } else { GroupType::Classic };
         let strategy = values.shown("partition.assignment.strategy");
@@ -108,7 +106,7 @@ impl MemberConfig {
         }
     }
 
-    /// Whether it is a member by the consumer protocol.
+    /// Whether it uses the consumer protocol (KIP-848).
     pub fn is_consumer_protocol(&self) -> bool {
         self.group.is_some() && self.protocol == GroupType::Consumer
     }
@@ -119,7 +117,7 @@ impl MemberConfig {
             return Err(no_group_id());
         }
         if self.library == Library::Librdkafka {
-            // What is wrong with a topic turns up later, in poll().
+            // librdkafka reports topic errors later, from `poll()`.
             return Ok(());
         }
         let is_classic = self.protocol == GroupType::Classic;
@@ -149,7 +147,7 @@ impl MemberConfig {
     }
 }
 
-/// What `subscribe` and commits throw without a `group.id` (text of the source).
+/// What `subscribe` and commits throw without a `group.id`. The message is from Kafka's source.
 pub(crate) fn no_group_id() -> KafkaError {
     let text = "To use the group management or offset commit APIs, you must provide a valid group.id in the consumer configuration.";
     KafkaError::new("INVALID_GROUP_ID", "InvalidGroupIdException", text)

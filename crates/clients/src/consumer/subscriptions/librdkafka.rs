@@ -96,7 +96,7 @@ impl SubscriptionState {
         Ok(())
     }
 
-    /// Topics of the subscription that exist; the application of a classic member is told once of each that does not.
+    /// Finds the subscribed topics that exist. A classic member reports each missing topic once.
     pub fn find_topics(&mut self, client: &mut NetworkClient, thread: &mut ApplicationThread, outbox: &mut Outbox) {
         let Some(Topics::Named(names)) = self.subscription.clone() else { return };
         if !self.plan.is_librdkafka() || client.metadata_version == 0 {
@@ -123,7 +123,7 @@ impl SubscriptionState {
         self.topics = found;
     }
 
-    /// Topics that a pattern finds: it need not match to the end.
+    /// The topics that match a pattern. A prefix match is enough.
     fn matching(&self, pattern: &str, client: &NetworkClient) -> Vec<Name> {
         let Ok(pattern) = Pattern::new(&format!("(?:{pattern}).*")) else { return Vec::new() };
         client.all_topics().into_keys().filter(|name| pattern.matches(name)).collect()

@@ -1,6 +1,4 @@
-//! A member of librdkafka on the same stand: what its application sees otherwise than Java's.
-//!
-//! Deliberately not here: who gets what, which is the assignors' business.
+//! Tests where a librdkafka member behaves differently from a Java one.
 
 use super::*;
 
@@ -25,7 +23,7 @@ fn refused(harness: &mut Harness<Member>, command: u64) -> String {
 #[test]
 fn callbacks_come_as_recorded() {
     check(&[&[0, 1], &[1]], &["REBALANCE_IN_PROGRESS"], &["assigned 0+1 @1", "revoked 0+1 @1", "assigned 1 @2"]);
-    // Whoever has nothing gives up nothing, and is told so.
+    // An empty assignment gets a revoke callback too.
     check(&[&[], &[1]], &["REBALANCE_IN_PROGRESS"], &["assigned  @1", "revoked  @1", "assigned 1 @2"]);
     check(&[&[0, 1], &[0]], &["UNKNOWN_MEMBER_ID"], &["assigned 0+1 @1", "lost 0+1 @1", "assigned 0 @2"]);
 }

@@ -1,4 +1,4 @@
-//! Connections to brokers: which are up, which broke, and what went over a connection that is gone.
+//! The state of each broker connection, and which messages were lost when one closed.
 //!
 //! Simplified: librdkafka's connections are established from the start. After a disconnect it sends a Metadata request
 //! and waits for the response; the real library sends ApiVersions first.
@@ -22,18 +22,18 @@ const READ_FROM_CLOSED: usize = 2;
 pub(super) enum Link {
     #[default]
     Up,
-    /// Broken; not tried again before.
+    /// Disconnected, and backing off until this time.
     Down(Time),
-    /// Tried again with the request of this id.
+    /// Reconnecting, with the request that has this id.
     Probing(u64),
 }
 
 #[derive(Clone, Copy, Debug, Default)]
 struct Broker {
     link: Link,
-    /// Messages with a smaller id went over an older connection.
+    /// Messages with a smaller id were sent on an earlier connection.
     since: u64,
-    /// Breaks in a row.
+    /// The number of consecutive disconnects.
     failures: u32,
     is_used: bool,
 }
@@ -43,7 +43,7 @@ struct Broker {
 pub(super) struct Brokers {
     bootstrap: Rc<[u32]>,
     known: BTreeMap<u32, Broker>,
-    /// Requests of closed connections that brokers still read.
+    /// Requests that a broker still reads although their connection has closed.
     readable: BTreeSet<u64>,
     backoff: Backoff,
     jitter: Stream,
@@ -55,12 +55,12 @@ impl Brokers {
         Brokers { bootstrap, known: BTreeMap::new(), readable: BTreeSet::new(), backoff, jitter, current: 0 }
     }
 
-    /// Whether requests may leave for the broker.
+    /// Whether requests can be sent to the broker.
     pub fn is_up(&self, broker: u32) -> bool {
         self.known.get(&broker).is_none_or(|known| known.link == Link::Up)
     }
 
-    /// A broker that is up: the one asked last, else the next id.
+    /// A broker that is up: the last one chosen, or else the next id.
     pub fn choose(&mut self) -> Option<u32> {
         let up = self.bootstrap.iter().copied().filter(|broker| self.is_up(*broker));
         let chosen = up.min_by_key(|broker| (*broker < self.current, *broker))?;
@@ -68,13 +68,13 @@ impl Brokers {
         Some(chosen)
     }
 
-    /// Brokers whose connection is to be tried again.
+    /// The brokers that are due for a reconnection attempt.
     pub fn to_probe(&self, now: Time) -> Vec<u32> {
         let is_due = |known: &Broker| matches!(known.link, Link::Down(at) if at <= now);
         self.known.iter().filter(|(_, known)| is_due(known)).map(|(broker, _)| *broker).collect()
     }
 
-    /// When the next broken connection is tried again.
+    /// When the next reconnection attempt is due.
     pub fn next_probe(&self) -> Option<Time> {
         let due = self.known.values().filter_map(|known| match known.link {
             Link::Down(at) => Some(at),
@@ -83,37 +83,35 @@ impl Brokers {
         due.min()
     }
 
-    /// Whether the connection could break.
+    /// Whether a request has been sent since the last disconnect.
     pub fn is_used(&self, broker: u32) -> bool {
         self.known.get(&broker).is_some_and(|known| known.is_used)
     }
 
-    /// Brokers whose connection could break.
+    /// The brokers with an open connection.
     pub fn used(&self) -> Vec<u32> {
         self.known.iter().filter(|(_, known)| known.is_used).map(|(broker, _)| *broker).collect()
     }
 
-    /// A request left.
     pub fn sent(&mut self, broker: u32) {
         self.known.entry(broker).or_default().is_used = true;
     }
 
-    /// A request left that shall show whether the broker is there again.
+    /// Records the request that tests whether the broker is back.
     pub fn probed(&mut self, broker: u32, request: u64) {
         let known = self.known.entry(broker).or_default();
         known.link = Link::Probing(request);
         known.is_used = true;
     }
 
-    /// The broker answered.
     pub fn answered(&mut self, broker: u32) {
         let known = self.known.entry(broker).or_default();
         known.link = Link::Up;
         known.failures = 0;
     }
 
-    /// The connection broke. `unread` are the requests that the broker's process may still find in its socket,
-    /// oldest first; `next` is the id of the next message.
+    /// Records a disconnect. `unread` are the requests that may still be in the broker's socket buffer, oldest first.
+    /// `next` is the next message id.
     pub fn broke(&mut self, broker: u32, unread: &[u64], next: u64, now: Time) {
         let pause = self.backoff.pause(self.known.get(&broker).map_or(0, |known| known.failures), &mut self.jitter);
         let known = self.known.entry(broker).or_default();
@@ -124,12 +122,12 @@ impl Brokers {
         self.readable.extend(unread.iter().take(READ_FROM_CLOSED));
     }
 
-    /// Fault: the connection is broken for messages with a smaller id, and nobody has noticed yet.
+    /// Injects a disconnect that the client has not noticed yet. Messages with an id below `next` are lost.
     pub fn cut(&mut self, broker: u32, next: u64) {
         self.known.entry(broker).or_default().since = next;
     }
 
-    /// Whether a message of this client went over a connection that is gone.
+    /// Whether a message was sent on a connection that has since closed.
     pub fn has_lost(&self, message: &MessageView) -> bool {
         let broker = match (&message.from, &message.to) {
             (NodeId::Broker { id }, _) | (_, NodeId::Broker { id }) => *id,

@@ -1,8 +1,7 @@
-//! Requests to the coordinators of the transaction and of a group, and their answers.
+//! Requests to the transaction and group coordinators, and their responses.
 //!
-//! Follows `rdkafka_txnmgr.c` of librdkafka 2.16.0, which speaks the versions before transaction version 2:
-//! partitions and groups are added by requests of their own, and an end does not change the epoch. Deliberately
-//! not here: which call wants what.
+//! Follows `rdkafka_txnmgr.c` of librdkafka 2.16.0, which does not support transaction version 2: partitions and groups
+//! are added with separate requests, and EndTxn does not bump the epoch.
 
 use std::rc::Rc;
 
@@ -21,15 +20,15 @@ use super::message::Key;
 use super::transactions::{ClientPhase, Offsets, Step};
 use crate::librdkafka::errors;
 
-/// Pause before a coordinator is looked up again (`rd_kafka_txn_coord_query`).
+/// The backoff before a coordinator is looked up again (`rd_kafka_txn_coord_query`).
 const LOOK_UP_AGAIN: Duration = Duration::from_millis(500);
-/// Pause after CONCURRENT_TRANSACTIONS.
+/// The backoff after CONCURRENT_TRANSACTIONS.
 const CONCURRENT: Duration = Duration::from_millis(20);
 const ADD_VERSION: u16 = 0;
 const END_VERSION: u16 = 1;
 const OFFSET_COMMIT_VERSION: u16 = 3;
 
-/// A request on its way.
+/// A request in flight.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Asked {
     what: What,
@@ -48,7 +47,7 @@ enum What {
 }
 
 impl Librdkafka {
-    /// The coordinator, if it is known and up; otherwise it is looked up.
+    /// The coordinator, if it is known and up. Starts a lookup if it is unknown.
     pub(super) fn coordinator(&mut self, outbox: &mut Outbox) -> Option<u32> {
         let txn = self.txn.as_ref()?;
         if let Some(known) = txn.coordinator {
@@ -80,7 +79,7 @@ impl Librdkafka {
         self.txn.as_ref().is_some_and(|txn| txn.asked.values().any(|asked| asked.what == what))
     }
 
-    /// Takes note of an answer; `None` if nobody waits for it.
+    /// Completes a request. Returns `None` if the response is stale.
     fn answered(&mut self, request: u64, outbox: &Outbox) -> Option<What> {
         let txn = self.txn.as_mut()?;
         let asked = txn.asked.remove(&request)?;
@@ -96,7 +95,7 @@ impl Librdkafka {
         }
     }
 
-    /// The connection to a broker broke.
+    /// Drops the requests in flight to a disconnected broker, and forgets it as a coordinator.
     pub(super) fn coordinator_lost(&mut self, broker: u32) {
         let Some(txn) = &mut self.txn else { return };
         txn.asked.retain(|_, asked| asked.broker != broker);
@@ -114,7 +113,7 @@ impl Librdkafka {
         }
     }
 
-    /// Sends what the transaction needs now.
+    /// Sends the transactional requests that are due.
     pub(super) fn look_after_transaction(&mut self, outbox: &mut Outbox) {
         let Some(txn) = &self.txn else { return };
         let is_over = self.fatal.is_some() || txn.not_before > outbox.now();
@@ -176,7 +175,7 @@ impl Librdkafka {
         }
     }
 
-    /// A coordinator was named, or not.
+    /// Handles a FindCoordinator response.
     pub fn coordinator_response(&mut self, request: u64, result: &Result<u32, KafkaError>, outbox: &mut Outbox) {
         let Some(what) = self.answered(request, outbox) else { return };
         let Some(txn) = &mut self.txn else { return };
@@ -186,7 +185,7 @@ impl Librdkafka {
                 if let Some(offsets) = &mut txn.offsets {
                     offsets.coordinator = Some(*broker);
                 }
-                // One that cannot be reached is asked for again, but not at once.
+                // If the coordinator is unreachable, look it up again after a backoff.
                 if !self.brokers.is_up(*broker) {
                     txn.not_before = outbox.now() + LOOK_UP_AGAIN;
                 }
@@ -196,7 +195,7 @@ impl Librdkafka {
         self.run(outbox);
     }
 
-    /// Whether partitions were added.
+    /// Handles an AddPartitionsToTxn response.
     pub fn add_partitions_response(&mut self, request: u64, results: &PartitionResults, outbox: &mut Outbox) {
         if self.answered(request, outbox).is_none() {
             return;
@@ -220,7 +219,7 @@ impl Librdkafka {
         self.run(outbox);
     }
 
-    /// Whether the end is decided.
+    /// Handles an EndTxn response.
     pub fn end_response(&mut self, request: u64, result: &Result<ProducerIdentity, KafkaError>, outbox: &mut Outbox) {
         if self.answered(request, outbox).is_none() {
             return;
@@ -237,7 +236,7 @@ impl Librdkafka {
         self.run(outbox);
     }
 
-    /// Whether the group became part of the transaction.
+    /// Handles an AddOffsetsToTxn response.
     pub fn add_offsets_response(&mut self, request: u64, result: &Result<(), KafkaError>, outbox: &mut Outbox) {
         if self.answered(request, outbox).is_none() {
             return;
@@ -259,7 +258,7 @@ impl Librdkafka {
         self.run(outbox);
     }
 
-    /// Whether the offsets were taken.
+    /// Handles a TxnOffsetCommit response.
     pub fn offsets_response(&mut self, request: u64, results: &PartitionResults, outbox: &mut Outbox) {
         if self.answered(request, outbox).is_none() {
             return;
@@ -300,7 +299,7 @@ impl Librdkafka {
         self.refusal_as(error, what, None, outbox)
     }
 
-    /// What an error of a coordinator leads to; true if the request is made again.
+    /// Handles a coordinator's error. Returns true if the request will be retried.
     fn refusal_as(&mut self, error: &KafkaError, what: &str, text: Option<String>, outbox: &Outbox) -> bool {
         let backoff = self.plan.settings.retry_backoff().first();
         let told = errors::of_broker(error);

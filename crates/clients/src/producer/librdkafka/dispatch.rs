@@ -8,14 +8,14 @@ use super::{Librdkafka, Offsets};
 use crate::producer::calls::Calling;
 
 impl Librdkafka {
-    /// The application makes a call. `timeout_ms` is its argument, where the function has one.
+    /// Makes a call. `timeout_ms` applies to the functions that take a timeout.
     pub fn obey(&mut self, calling: Calling, command: Option<u64>, timeout_ms: Option<u32>, outbox: &mut Outbox) {
         match calling {
             Calling::Send(outgoing) => self.produce(outgoing, outbox),
             Calling::Flush => self.flush(command, timeout_ms, outbox),
             Calling::Close(timeout) => self.close(command, timeout, outbox),
             Calling::PartitionsFor(_) => {
-                // It is a call of the Java client; librdkafka's `metadata()` tells the whole cluster.
+                // Only the Java client has this call. librdkafka's `metadata()` describes the whole cluster.
                 let error = crate::librdkafka::errors::worded("_NOT_IMPLEMENTED", "Local: Not implemented");
                 command.into_iter().for_each(|command| outbox.throw(command, error.clone()));
             }
@@ -31,7 +31,6 @@ impl Librdkafka {
         }
     }
 
-    /// An answer of a broker.
     pub fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
         match answer {
             Payload::MetadataResponse { request, image } => self.metadata_response(*request, image, outbox),

@@ -1,8 +1,8 @@
-//! The idempotent producer of librdkafka: producer id and epoch, and what makes it take the next epoch.
+//! librdkafka's idempotent producer: the producer id, the epoch, and epoch bumps.
 //!
-//! Follows `rdkafka_idempotence.c` of librdkafka 2.16.0: a producer that lost a message waits until nothing is
-//! in flight (it drains) and takes the next epoch by itself; with transactions it asks the coordinator, once the
-//! transaction is aborted. Deliberately not here: which errors lead there.
+//! Follows `rdkafka_idempotence.c` of librdkafka 2.16.0. After a message fails, the producer drains its requests in
+//! flight and bumps the epoch locally. A transactional producer gets the new epoch from the coordinator after it
+//! aborts.
 
 use protocol::batch::ProducerStamp;
 use protocol::error::{ErrorFlags, KafkaError};
@@ -24,32 +24,34 @@ const RETRY: Duration = Duration::from_millis(500);
 /// librdkafka's version of InitProducerId.
 const INIT_PRODUCER_ID_VERSION: u16 = 4;
 
-/// How far the producer id is.
+/// The state of acquiring a producer id.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) enum IdState {
-    /// Nobody wants one yet.
+    /// No id is needed yet.
     #[default]
     Idle,
-    /// It is asked for at that time.
+    /// InitProducerId is due at this time.
     AskAt(Time),
-    /// A broker owes it.
-    Asked { request: u64, broker: u32, deadline: Time },
-    /// There is one.
+    /// InitProducerId is in flight.
+    Asked {
+        request: u64,
+        broker: u32,
+        deadline: Time,
+    },
     Assigned,
-    /// Nothing leaves until nothing is in flight; then comes the next epoch.
+    /// Sending is paused until nothing is in flight. Then the epoch is bumped.
     Draining,
-    /// Drained inside a transaction: the abort asks for the next epoch.
+    /// Drained inside a transaction. The abort requests the next epoch.
     Drained,
 }
 
-/// The producer's identity.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Identity {
     pub state: IdState,
     pub current: Option<ProducerIdentity>,
 }
 
-/// Sequences of one partition: those of message `base + n` are `n`.
+/// The sequences of one partition: message `base + n` has sequence `n`.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Numbering {
     pub identity: ProducerIdentity,
@@ -60,17 +62,17 @@ pub(super) struct Numbering {
 }
 
 impl Identity {
-    /// Asks in the background, when a connection is up.
+    /// Schedules InitProducerId in the background.
     pub fn ask_soon(&mut self, now: Time) {
         self.state = IdState::AskAt(now + RETRY);
     }
 
-    /// The identity, if messages may leave under it.
+    /// The producer id and epoch, if messages may be sent with them.
     pub fn usable(&self) -> Option<ProducerIdentity> {
         self.current.filter(|_| self.state == IdState::Assigned)
     }
 
-    /// When something is due.
+    /// When InitProducerId is due or times out.
     pub fn due(&self) -> Option<Time> {
         match self.state {
             IdState::AskAt(at) => Some(at),
@@ -81,7 +83,7 @@ impl Identity {
 }
 
 impl Numbering {
-    /// The stamp of a batch whose first message has this number. Sequences go on at 0 after the largest.
+    /// The stamp of a batch that starts with message `first`. Sequences wrap to 0.
     pub fn stamp(&self, first: u64) -> ProducerStamp {
         let ProducerIdentity { producer_id, epoch } = self.identity;
         let base_sequence = ((first - self.base) % (1 << 31)) as i32;
@@ -90,7 +92,7 @@ impl Numbering {
 }
 
 impl Librdkafka {
-    /// Asks for a producer id when it is time, and ends a drain when nothing is in flight.
+    /// Sends InitProducerId if it is due, and ends a drain once nothing is in flight.
     pub(super) fn look_after_identity(&mut self, outbox: &mut Outbox) {
         self.end_drain(outbox);
         let Some(own) = &self.identity else { return };
@@ -124,7 +126,7 @@ impl Librdkafka {
         }
     }
 
-    /// A producer id arrived, or did not.
+    /// Handles an InitProducerId response.
     pub fn producer_id_response(
         &mut self,
         request: u64,
@@ -183,8 +185,7 @@ impl Librdkafka {
         }
     }
 
-    /// A message is lost, so the sequences of its partition have a gap: nothing leaves until nothing is in
-    /// flight, then the next epoch begins.
+    /// Starts a drain and an epoch bump, because a failed message has left a gap in its partition's sequences.
     pub(super) fn drain(&mut self, error: &str, text: String) {
         let Some(own) = self.identity.as_mut().filter(|own| own.state == IdState::Assigned) else { return };
         own.state = IdState::Draining;
@@ -201,7 +202,7 @@ impl Librdkafka {
             return;
         }
         let Some(current) = &mut own.current else { return };
-        // rd_kafka_pid_bump: without asking a broker; after the largest epoch comes 0.
+        // `rd_kafka_pid_bump` needs no request, and the epoch wraps to 0.
         current.epoch = (current.epoch + 1) & (i16::MAX as u16);
         own.state = IdState::Assigned;
         let ProducerIdentity { producer_id, epoch } = *current;
@@ -209,7 +210,7 @@ impl Librdkafka {
         outbox.emit(EventKind::Transaction(TransactionEvent::ProducerEpochRaised { producer, producer_id, epoch }));
     }
 
-    /// The producer cannot go on: queued messages are given up, those in flight still get their answers.
+    /// Raises a fatal error. Queued messages are purged, but those in flight still get their responses.
     pub(super) fn raise_fatal(&mut self, error: KafkaError) {
         if self.fatal.is_some() {
             return;

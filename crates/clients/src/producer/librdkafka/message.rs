@@ -1,6 +1,6 @@
 //! A message of the application, from `produce()` to its delivery report.
 //!
-//! Follows `rd_kafka_msg_t` of librdkafka 2.16.0. Deliberately not here: who holds it.
+//! Follows `rd_kafka_msg_t` of librdkafka 2.16.0.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -12,10 +12,9 @@ use protocol::time::Time;
 
 use super::settings::RECORD_OVERHEAD_MAX;
 
-/// A topic and a partition.
 pub(super) type Key = (Name, u32);
 
-/// A message that is not reported yet.
+/// A message that has no delivery report yet.
 #[derive(Clone, Debug)]
 pub(super) struct Message {
     pub record: Rc<Record>,
@@ -28,28 +27,27 @@ pub(super) struct Message {
     pub expires: Option<Time>,
     /// Whether it has been in a request.
     pub was_sent: bool,
-    /// How often it was tried again.
+    /// The number of retries so far.
     pub retries: u32,
-    /// It is not tried again before.
+    /// The end of the retry backoff.
     pub not_before: Time,
-    /// The last number of the batch that it was sent in first: an idempotent producer sends the same batch again.
+    /// The number of the last message in its original batch. An idempotent producer must retry the identical batch.
     pub batch_end: Option<u64>,
-    /// Its size in the batch that waits.
+    /// Its encoded size in the pending batch.
     pub stored_bytes: u32,
 }
 
 impl Message {
-    /// What counts for `queue.buffering.max.kbytes`: the value alone.
+    /// Only the value counts toward `queue.buffering.max.kbytes`.
     pub fn queue_bytes(&self) -> u64 {
         value_bytes(&self.record)
     }
 
-    /// What counts for the size of a batch that waits: key and value.
+    /// The key and the value count toward the size of a pending batch.
     pub fn payload_bytes(&self) -> u64 {
         value_bytes(&self.record) + key_bytes(&self.record)
     }
 
-    /// Whether it is too old.
     pub fn is_expired(&self, now: Time) -> bool {
         self.expires.is_some_and(|at| at <= now)
     }
@@ -63,7 +61,7 @@ fn value_bytes(record: &Record) -> u64 {
     record.value.as_ref().map_or(0, |_| u64::from(record.value_size))
 }
 
-/// `rd_kafka_msg_max_wire_size`: the most that a record can take in a request.
+/// `rd_kafka_msg_max_wire_size`: an upper bound on a record's size in a request.
 pub(super) fn wire_size_max(record: &Record) -> u64 {
     let headers = record.headers.as_deref().unwrap_or_default();
     let headers: usize = headers.iter().map(|(name, value)| name.len() + value.len() + 2).sum();
@@ -91,7 +89,7 @@ impl MessageQueue {
         Some(message)
     }
 
-    /// Puts messages back to where their numbers belong.
+    /// Re-enqueues messages in the order of their numbers.
     pub fn put_back(&mut self, messages: Vec<Message>) {
         for message in messages {
             self.count(&message, true);
@@ -104,19 +102,19 @@ impl MessageQueue {
         std::mem::take(self).list.into()
     }
 
-    /// Takes the messages that are too old.
+    /// Removes the messages that have timed out.
     pub fn take_expired(&mut self, now: Time) -> Vec<Message> {
         if !self.list.iter().any(|message| message.is_expired(now)) {
             return Vec::new();
         }
         let (late, rest): (Vec<_>, Vec<_>) = self.take_all().into_iter().partition(|message| message.is_expired(now));
-        // Messages that wait for metadata have no numbers yet, so only their places keep their order.
+        // Messages that wait for metadata have no numbers yet, so keep them in queue order.
         rest.iter().for_each(|message| self.count(message, true));
         self.list = rest.into();
         late
     }
 
-    /// Batches may be cut anew.
+    /// Clears the batch boundaries, so that the messages can be batched differently.
     pub fn forget_batches(&mut self) {
         self.list.iter_mut().for_each(|message| message.batch_end = None);
     }
@@ -138,12 +136,12 @@ impl MessageQueue {
         self.list.is_empty()
     }
 
-    /// Keys and values.
+    /// The total size of the keys and values.
     pub fn payload_bytes(&self) -> u64 {
         self.payload_bytes
     }
 
-    /// The records as they would lie in one batch.
+    /// The encoded size of the records, as if they were one batch.
     pub fn stored_bytes(&self) -> u32 {
         u32::try_from(self.stored_bytes).unwrap_or(u32::MAX)
     }

@@ -1,6 +1,6 @@
-//! From a message to its partition.
+//! Assigns messages to partitions.
 //!
-//! Follows `rd_kafka_msg_partitioner` of librdkafka 2.16.0. The rules themselves are the `partitioner` crate's.
+//! Follows `rd_kafka_msg_partitioner` of librdkafka 2.16.0. The algorithms are in the `partitioner` crate.
 
 use std::rc::Rc;
 
@@ -27,8 +27,8 @@ struct Choice {
 }
 
 impl Librdkafka {
-    /// Puts a message into the queue of its partition, or of those that wait for metadata. The error is the one
-    /// that `produce()` returns, or that the delivery report holds if the message has waited.
+    /// Queues a message on its partition, or as unassigned until metadata arrives. `produce()` returns the error, or
+    /// the delivery report has it if the message had to wait.
     #[expect(clippy::result_large_err, reason = "a refused message goes back as it is, and rarely")]
     pub(super) fn assign(
         &mut self,
@@ -103,7 +103,8 @@ impl Librdkafka {
             topic.sticky.take().unwrap_or_else(|| Sticky::new(rules.keyless(&self.plan.settings.keyless())));
         let view = View { now_us: outbox.now().0, partitions: count, available: &topic.available, queue_sizes: None };
         let before = sticky.keyless.current();
-        // With `random` a key does not decide, but a record that has one is drawn for on its own.
+        // The `random` partitioner ignores keys, but a keyed record bypasses the sticky partition and gets its own
+        // draw.
         let ignores_keys = rules.partition(Some(b"key"), count).is_none();
         let partition = match &message.record.key {
             Some(_) if ignores_keys => sticky.keyless.choose_keyed(&view, &mut self.random),

@@ -1,7 +1,7 @@
-//! Delivery reports: what they say, and when the application gets them.
+//! Delivery reports, and when the application receives them.
 //!
-//! A message counts for the limits of the queue until its report is served by `poll()`. The application polls all
-//! the time unless it is told to stop. Deliberately not here: what led to a report.
+//! A message counts toward the queue limits until `poll()` serves its report. The application polls continuously unless
+//! a command stops it.
 
 use std::rc::Rc;
 
@@ -17,9 +17,9 @@ use super::sending::InFlight;
 /// The reports of one batch: one event for `poll()`.
 #[derive(Clone, Debug)]
 pub(super) struct Report {
-    /// The number of a `send` command, if there is one, for each message.
+    /// The command and the offset delta of each message that a command sent.
     commands: Vec<(u64, u64)>,
-    /// Messages and bytes that leave the queue.
+    /// The messages and bytes that serving the report frees in the queue.
     count: u64,
     bytes: u64,
     topic: protocol::ids::Name,
@@ -29,14 +29,14 @@ pub(super) struct Report {
 }
 
 impl Report {
-    /// The commands that it answers.
+    /// The commands that the report completes.
     pub fn commands(&self) -> Vec<u64> {
         self.commands.iter().map(|(command, _)| *command).collect()
     }
 }
 
 impl Librdkafka {
-    /// Reports that a batch is written. Messages that were given up before are not reported again.
+    /// Reports a successful batch. Messages that have already failed are not reported again.
     pub(super) fn report_written(&mut self, request: InFlight, base_offset: Option<u64>, outbox: &mut Outbox) {
         let count = request.messages.len() as u64;
         if count == 0 {
@@ -61,7 +61,7 @@ impl Librdkafka {
         self.serve_if_polled(outbox);
     }
 
-    /// Reports that messages are lost.
+    /// Reports failed messages.
     pub(super) fn report_failed(
         &mut self,
         messages: Vec<Message>,
@@ -100,13 +100,13 @@ impl Librdkafka {
         }
     }
 
-    /// `poll()`: all reports that wait are served.
+    /// `poll()` serves all queued reports.
     pub fn poll(&mut self, outbox: &mut Outbox) {
         self.serve_reports(outbox);
         self.wake_soon(outbox);
     }
 
-    /// The application polls from now on, or does not.
+    /// Sets whether the application polls continuously.
     pub fn set_polling(&mut self, is_polling: bool, outbox: &mut Outbox) {
         self.is_polling = is_polling;
         self.serve_if_polled(outbox);
@@ -133,8 +133,7 @@ impl Librdkafka {
         }
     }
 
-    /// `purge()`: queued messages are given up, and those in flight if that is wanted. What is in flight may
-    /// still get into the log.
+    /// `purge()` fails the queued messages, and optionally those in flight, which may still reach the log.
     pub(super) fn purge(&mut self, queued: bool, in_flight: bool, outbox: &mut Outbox) {
         if queued {
             let error = crate::librdkafka::errors::plain("_PURGE_QUEUE");
@@ -151,7 +150,7 @@ impl Librdkafka {
                 }
             }
         }
-        // With idempotence the answer decides.
+        // An idempotent producer waits for the responses.
         if in_flight && self.identity.is_none() {
             let error = crate::librdkafka::errors::plain("_PURGE_INFLIGHT");
             let taken = |request: &mut InFlight| (request.key.clone(), std::mem::take(&mut request.messages));

@@ -1,7 +1,7 @@
-//! What becomes of Produce requests: answers, errors and what each leads to.
+//! Handles Produce responses and their errors.
 //!
-//! Follows `rd_kafka_handle_Produce_error` and `rd_kafka_handle_idempotent_Produce_error` of librdkafka 2.16.0.
-//! A batch that is too large is not split. Deliberately not here: time that has run out.
+//! Follows `rd_kafka_handle_Produce_error` and `rd_kafka_handle_idempotent_Produce_error` of librdkafka 2.16.0. A batch
+//! that is too large is not split. Timeouts are in `timeouts.rs`.
 
 use std::rc::Rc;
 
@@ -27,7 +27,7 @@ const REFRESHES: [&str; 8] = [
     "FENCED_LEADER_EPOCH",
     "UNKNOWN_LEADER_EPOCH",
 ];
-/// Other errors after which the messages are tried again.
+/// The other retriable errors.
 const RETRIES: [&str; 6] = [
     "_TIMED_OUT",
     "REQUEST_TIMED_OUT",
@@ -38,7 +38,6 @@ const RETRIES: [&str; 6] = [
 ];
 
 impl Librdkafka {
-    /// A Produce answer arrived.
     pub fn produce_response(&mut self, request: u64, results: &[ProduceResult], outbox: &mut Outbox) {
         let Some(in_flight) = self.requests.remove(request) else { return };
         self.brokers.answered(in_flight.broker);
@@ -48,14 +47,14 @@ impl Librdkafka {
         self.run(outbox);
     }
 
-    /// A request is over.
+    /// Completes a request.
     pub(super) fn settle(&mut self, request: InFlight, result: ProduceResult, outbox: &mut Outbox) {
         if let Some(partition) = self.partition_mut(&request.key) {
             partition.in_flight -= 1;
         }
         match result {
             Ok(base_offset) => self.written(request, base_offset, outbox),
-            // The broker has the batch, but has forgotten where.
+            // The batch is in the log, but the broker no longer knows its offset.
             Err(failed) if failed.error.error == "DUPLICATE_SEQUENCE_NUMBER" => self.written(request, None, outbox),
             Err(failed) => self.refused(request, &failed, outbox),
         }
@@ -87,7 +86,7 @@ impl Librdkafka {
         }
     }
 
-    /// The messages go back in front of their queue; those whose retries are used up are reported.
+    /// Re-enqueues the messages, and fails those that have no retries left.
     fn retry(&mut self, request: InFlight, error: KafkaError, outbox: &mut Outbox) {
         let settings = &self.plan.settings;
         let backoff = settings.retry_backoff();
@@ -132,7 +131,7 @@ impl Librdkafka {
         }
     }
 
-    /// Messages of an idempotent producer failed, so their sequences will never come.
+    /// Handles the sequence gap that an idempotent producer's failed messages leave.
     fn gap(
         &mut self,
         key: &Key,
@@ -164,8 +163,8 @@ impl Librdkafka {
         }
     }
 
-    /// A batch after a gap is tried again under the next epoch. For the batch that should have been next, client
-    /// and broker do not agree any more.
+    /// A batch after a gap is retried with the next epoch. If the broker should have expected this batch, the client
+    /// and the broker are out of sync, which is fatal.
     fn out_of_order(&mut self, request: InFlight, error: KafkaError, outbox: &mut Outbox) {
         let next_ack = self.partition_mut(&request.key).and_then(|partition| partition.numbering).map(|it| it.next_ack);
         if next_ack.is_none_or(|next| request.first > next) {

@@ -1,8 +1,7 @@
 //! Batches that are ready, and the requests that carry them.
 //!
-//! Follows `rd_kafka_toppar_producer_serve` and `rd_kafka_msgset_writer` of librdkafka 2.16.0: one request for
-//! each partition, a batch when enough has gathered or the first message has waited for `linger.ms`. Deliberately
-//! not here: what becomes of a request.
+//! Follows `rd_kafka_toppar_producer_serve` and `rd_kafka_msgset_writer` of librdkafka 2.16.0. Each request has one
+//! partition. A batch is sent when it is full or its first message has waited for `linger.ms`.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -23,12 +22,12 @@ use super::settings::Settings;
 /// librdkafka's version of Produce.
 const PRODUCE_VERSION: u16 = 10;
 
-/// A request that waits for its answer.
+/// A Produce request in flight.
 #[derive(Clone, Debug)]
 pub(super) struct InFlight {
     pub key: Key,
     pub broker: u32,
-    /// Empty once the messages were given up.
+    /// Empty if the messages have already failed.
     pub messages: Vec<Message>,
     pub view: BatchView,
     pub stamp: Option<ProducerStamp>,
@@ -70,8 +69,8 @@ impl Librdkafka {
         }
     }
 
-    /// Partitions with messages that wait for a broker that is up, with that broker. Its partitions take turns
-    /// (`rkb_active_toppar_next`).
+    /// The partitions that have queued messages and a leader that is up, with that leader. A broker's partitions are
+    /// served round-robin (`rkb_active_toppar_next`).
     /// Simplified: librdkafka's next send pass starts at the first partition that the in-flight limit skipped. The real
     /// library advances by one partition each time its broker thread wakes up.
     fn waiting_keys(&mut self, identity: Option<ProducerIdentity>, now: Time) -> Vec<(u32, Key)> {
@@ -80,7 +79,7 @@ impl Librdkafka {
             for (number, first) in topic.firsts() {
                 let partition = &topic.partitions[number as usize];
                 let is_numbered = partition.numbering.map(|numbering| numbering.identity) == identity;
-                // Turns rotate all partitions that wait, ready or not.
+                // The rotation includes every partition with queued messages, ready or not.
                 if (!is_numbered || !self.turns.is_empty() || self.has_batch(&partition.queue, first, now))
                     && let Some(leader) = partition.leader.filter(|leader| self.brokers.is_up(*leader))
                 {
@@ -98,8 +97,8 @@ impl Librdkafka {
         waiting
     }
 
-    /// Gives the messages of a partition their sequences under a new identity, once nothing of the one before
-    /// is in flight; false while something is.
+    /// Restarts a partition's sequences for a new producer id or epoch. Returns false while older requests are in
+    /// flight.
     fn renumber(&mut self, key: &Key, identity: Option<ProducerIdentity>) -> bool {
         let Some(identity) = identity else { return true };
         let Some(partition) = self.partition_mut(key) else { return false };
@@ -115,7 +114,7 @@ impl Librdkafka {
         true
     }
 
-    /// Whether linger is over at once: the application waits for everything to leave.
+    /// Whether `linger.ms` is ignored because the application is flushing.
     pub(super) fn is_hurried(&self) -> bool {
         let is_ending = self.txn.as_ref().is_some_and(|txn| txn.is_flushing());
         !self.flushes.is_empty() || self.state == ProducerState::Closing || is_ending
@@ -143,7 +142,7 @@ impl Librdkafka {
             || queue.payload_bytes() >= u64::from(settings.batch_size)
     }
 
-    /// When the first message of a partition has waited for long enough.
+    /// When the first message's `linger.ms` or retry backoff ends.
     #[inline(always)]
     pub(super) fn lingered(&self, first: &Message) -> Time {
         if first.retries > 0 { first.not_before } else { first.enqueued + self.settings.linger }
@@ -180,7 +179,7 @@ impl Librdkafka {
         if std::mem::take(&mut self.breaks_next) {
             self.brokers.cut(broker, id + 1);
         }
-        // rd_kafka_ProduceRequest: it is given up with its first message, or after `socket.timeout.ms`.
+        // `rd_kafka_ProduceRequest`: the request times out with its first message, or after `socket.timeout.ms`.
         let expires = messages.first().and_then(|message| message.expires);
         let deadline = expires.map_or(now + settings.socket_timeout, |at| at.min(now + settings.socket_timeout));
         let request = InFlight { key: key.clone(), broker, messages, view, stamp, first, deadline };
@@ -192,8 +191,8 @@ impl Librdkafka {
     }
 }
 
-/// Takes as many messages as a batch may hold, at least one; returns them with the size of the batch. The size
-/// that counts for the limit is that of the request, with the most that the next record could take.
+/// Takes as many messages as fit in a batch, at least one, and returns them with the batch's size. The limit applies to
+/// the request's size plus an upper bound on the next record.
 fn take_batch(queue: &mut MessageQueue, settings: &Settings, key: &Key, is_idempotent: bool) -> (Vec<Message>, u32) {
     let limit = u64::from(settings.batch_size.min(settings.record_size_max));
     let overhead = settings.request_overhead + key.0.len() as u32;

@@ -1,6 +1,4 @@
-//! Settings that only librdkafka has, and its defaults that depend on others.
-//!
-//! Deliberately not here: settings that it shares with the Java client. Those are in `producer/settings.rs`.
+//! The configs that only librdkafka has, and its derived defaults. Shared configs are in `producer/settings.rs`.
 
 use std::collections::BTreeMap;
 
@@ -9,15 +7,14 @@ use protocol::time::Duration;
 
 use crate::producer::settings::Settings as Shared;
 
-/// `RD_KAFKA_IDEMP_MAX_INFLIGHT`: a broker remembers that many batches.
+/// `RD_KAFKA_IDEMP_MAX_INFLIGHT`: the number of batches that a broker keeps for deduplication.
 const IDEMPOTENT_IN_FLIGHT_MAX: u32 = 5;
-/// Fixed parts of a Produce request before its batch, and of the batch's header. They count for `batch.size`;
-/// the names of client, topic and transaction are added.
+/// The fixed overhead of a Produce request and its batch header. It counts toward `batch.size`, as do the client id,
+/// the topic name and the transactional id.
 const REQUEST_OVERHEAD: u32 = 94;
-/// `RD_KAFKAP_MESSAGE_V2_MAX_OVERHEAD`: what a record may take besides its key, value and headers.
+/// `RD_KAFKAP_MESSAGE_V2_MAX_OVERHEAD`: a record's maximum size without its key, value and headers.
 pub(super) const RECORD_OVERHEAD_MAX: u32 = 36;
 
-/// What the producer goes by.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Settings {
     pub linger: Duration,
@@ -29,7 +26,7 @@ pub(super) struct Settings {
     pub queue_records_max: u64,
     /// `queue.buffering.max.kbytes`, in bytes.
     pub queue_bytes_max: u64,
-    /// `message.timeout.ms`; absent for never.
+    /// `message.timeout.ms`; `None` if messages never time out.
     pub message_timeout: Option<Duration>,
     pub socket_timeout: Duration,
     pub in_flight_max: u32,
@@ -41,14 +38,14 @@ pub(super) struct Settings {
     pub propagation_max: Duration,
     /// `topic.metadata.refresh.fast.interval.ms`.
     pub refresh_fast: Duration,
-    /// `topic.metadata.refresh.interval.ms`; absent for never.
+    /// `topic.metadata.refresh.interval.ms`; `None` if disabled.
     pub refresh_interval: Option<Duration>,
     /// Bytes of a request besides records and the topic's name.
     pub request_overhead: u32,
 }
 
 impl Settings {
-    /// Defaults with the given configs on top. The configs are valid.
+    /// Applies validated configs to the library's defaults.
     pub fn new(shared: &Shared, configs: &BTreeMap<Name, Name>) -> Settings {
         let given = |names: &[&str]| names.iter().find_map(|name| configs.get(*name)).map(|value| value.trim());
         let number = |names: &[&str]| given(names).and_then(|value| value.parse::<u64>().ok());
@@ -57,7 +54,7 @@ impl Settings {
         let transactional_id = configs.get("transactional.id").filter(|id| !id.is_empty()).cloned();
         let is_idempotent = shared.is_idempotent || transactional_id.is_some();
         let transaction_timeout = millis(&["transaction.timeout.ms"]).unwrap_or(Duration::from_secs(60));
-        // rd_kafka_conf_finalize: a request has to end before its transaction does.
+        // `rd_kafka_conf_finalize`: a request must time out before its transaction does.
         let default_timeout = match &transactional_id {
             Some(_) => transaction_timeout,
             None => Duration::from_secs(300),

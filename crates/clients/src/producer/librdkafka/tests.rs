@@ -1,4 +1,4 @@
-//! librdkafka's producer among brokers that the test plays.
+//! Tests librdkafka's producer against mock brokers.
 //!
 //! Whole clusters are tested with recordings.
 
@@ -36,7 +36,7 @@ fn producer(configs: &[(&str, &str)]) -> Harness<Librdkafka> {
     harness
 }
 
-/// Hands over a value of that many bytes for a partition, as a command of that number.
+/// Produces a value of `value_size` bytes to a partition.
 fn produce(harness: &mut Harness<Librdkafka>, command: u64, value_size: u32, partition: i32) {
     let outgoing = Outgoing {
         topic: "t".into(),
@@ -52,7 +52,7 @@ fn produce(harness: &mut Harness<Librdkafka>, command: u64, value_size: u32, par
     harness.act(|producer, outbox| producer.produce(outgoing, outbox));
 }
 
-/// What came of a command: nothing yet, `written`, or the error's name.
+/// A command's outcome: empty while pending, `written`, or the error's name.
 fn outcome(harness: &Harness<Librdkafka>, command: u64) -> String {
     match harness.outcome(command) {
         None => String::new(),
@@ -62,7 +62,7 @@ fn outcome(harness: &Harness<Librdkafka>, command: u64) -> String {
 
 type Batch = (Option<ProducerStamp>, usize);
 
-/// Answers as healthy brokers would, with broker 1 as the leader of the only partition; batches are the test's.
+/// Responds as a healthy cluster in which broker 1 is the leader. The closure decides each batch's result.
 fn healthy(asked: &Asked, mut take: impl FnMut(Batch) -> Result<Option<u64>, KafkaError>) -> Reply {
     let request = asked.request;
     Reply::Response(match asked.payload {
@@ -123,7 +123,7 @@ fn full_batches_leave_at_once_and_the_last_one_lingers() {
         });
         assert_eq!(batches, expected, "{configs:?}");
     };
-    // Batches that librdkafka 2.16.0 made of the same messages.
+    // The batches that librdkafka 2.16.0 built from the same messages.
     let by_size = [("linger.ms", "200"), ("batch.size", "16384")];
     check(&by_size, 60, 1_000, &[(0, 16), (0, 16), (0, 16), (200, 12)]);
     check(&[("linger.ms", "50"), ("batch.size", "1000")], 35, 100, &[(0, 7), (0, 7), (0, 7), (0, 7), (50, 7)]);

@@ -1,7 +1,7 @@
-//! Time that has run out: messages, requests and calls.
+//! Message timeouts, request timeouts and disconnects.
 //!
-//! Follows the scans of librdkafka 2.16.0, once a second (`rd_kafka_broker_producer_serve`,
-//! `rd_kafka_broker_timeout_scan`, `rd_kafka_topic_scan_all`): what is too old is found at the next second.
+//! Follows `rd_kafka_broker_producer_serve`, `rd_kafka_broker_timeout_scan` and `rd_kafka_topic_scan_all` of librdkafka
+//! 2.16.0. They scan once a second, so a timeout is only noticed at the next scan.
 
 use std::rc::Rc;
 
@@ -16,20 +16,20 @@ use super::identity::IdState;
 use super::message::{Key, Message};
 use crate::librdkafka::errors;
 
-/// How often the library looks.
+/// The interval between timeout scans.
 const SCAN: Duration = Duration::from_secs(1);
 /// Simplified: librdkafka's scan for timeouts runs 100 ms before each full second of the producer's life, a value tuned
 /// to the recordings. In the real library the phase depends on when its threads started.
 const HEAD_START: Duration = Duration::from_millis(100);
 
 impl Librdkafka {
-    /// The first look at or after a time. They happen at whole seconds after the start.
+    /// The first scan at or after `time`.
     fn scan_at(&self, time: Time) -> Time {
         let passed = (time + HEAD_START).since(self.started).0.div_ceil(SCAN.0);
         Time((self.started.0 + passed * SCAN.0).saturating_sub(HEAD_START.0))
     }
 
-    /// Looks for what is too old, once a second.
+    /// Expires requests and messages, at most once a second.
     pub(super) fn scan(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
         if self.scanned.is_some_and(|last| self.scan_at(Time(last.0 + 1)) > now) {
@@ -40,7 +40,7 @@ impl Librdkafka {
         self.scan_messages(outbox);
     }
 
-    /// A broker that does not answer in time loses its connection, with everything that it was asked.
+    /// A request timeout closes the connection, which fails every request in flight to that broker.
     fn scan_requests(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
         let late = |(broker, deadline): (u32, Time)| (deadline <= now).then_some(broker);
@@ -53,7 +53,7 @@ impl Librdkafka {
         }
     }
 
-    /// What brokers owe besides answers to Produce, with the time when it is given up.
+    /// The broker and deadline of each request in flight other than Produce.
     fn owed(&self) -> Vec<(u32, Time)> {
         let probes = self.probes.values().copied();
         let identity = self.identity.as_ref().and_then(|own| match own.state {
@@ -88,7 +88,7 @@ impl Librdkafka {
         }
     }
 
-    /// What is in flight to a broker will not be answered. `is_read`: its process may still find some of it.
+    /// Fails the requests in flight to a broker. `is_read` means that the broker may still read some of them.
     pub(super) fn lose_connection(&mut self, broker: u32, reason: &str, is_read: bool, outbox: &mut Outbox) {
         let lost = self.requests.ids_at(broker);
         let unread: &[u64] = if is_read { &lost } else { &[] };
@@ -109,7 +109,7 @@ impl Librdkafka {
         }
     }
 
-    /// The connection to a broker broke, or could not be made: the broker is down.
+    /// Handles a closed connection or a failed connection attempt.
     pub fn broker_disconnected(&mut self, broker: u32, outbox: &mut Outbox) {
         if self.brokers.is_used(broker) {
             self.lose_connection(broker, "_TRANSPORT", false, outbox);
@@ -117,12 +117,12 @@ impl Librdkafka {
         }
     }
 
-    /// Whether a message went over a connection that is gone.
+    /// Whether a message was sent on a connection that has since closed.
     pub fn has_lost(&self, message: &MessageView) -> bool {
         self.brokers.has_lost(message)
     }
 
-    /// A message of this producer went over a connection that is gone.
+    /// Drops a message that was sent on a closed connection.
     pub fn lose(&mut self, message: &Rc<MessageView>, outbox: &mut Outbox) {
         outbox.emit_cause(EventKind::MessageLost { message: Rc::clone(message) });
         if let Some(broker) = self.requests.get(message.id).map(|request| request.broker) {
@@ -131,7 +131,7 @@ impl Librdkafka {
         }
     }
 
-    /// Fault: the connections break. What is on its way is lost; if nothing is, the next Produce request.
+    /// Injects a disconnect. The requests in flight are lost; if there are none, the next Produce request is.
     pub fn disconnect(&mut self, outbox: &mut Outbox) {
         if self.requests.is_empty() {
             self.breaks_next = true;
@@ -143,7 +143,7 @@ impl Librdkafka {
         self.run(outbox);
     }
 
-    /// When the next look finds something.
+    /// The time of the next scan that will find a timeout.
     pub(super) fn next_scan(&self) -> Option<Time> {
         let queued = self.topics.values().flat_map(|topic| {
             let waiting = topic.firsts().map(|(_, first)| first);

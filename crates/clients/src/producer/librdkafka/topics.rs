@@ -1,7 +1,6 @@
-//! Topics as the client knows them: unknown, there, gone; and the messages that wait for a partition.
+//! The client's topic metadata, and the messages that have no partition yet.
 //!
-//! Follows `rd_kafka_topic_metadata_update` and `rd_kafka_topic_assign_uas` of librdkafka 2.16.0. Deliberately
-//! not here: how a partition is chosen.
+//! Follows `rd_kafka_topic_metadata_update` and `rd_kafka_topic_assign_uas` of librdkafka 2.16.0.
 
 use std::rc::Rc;
 
@@ -20,16 +19,15 @@ use crate::librdkafka::errors;
 use crate::producer::partition_set::PartitionSet;
 use crate::producer::partitioning::Sticky;
 
-/// What is known of a topic.
+/// Whether a topic is known to exist.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Existence {
-    /// No answer yet, or none that counts.
+    /// There has been no conclusive response yet.
     Unknown,
-    /// It has partitions.
     Exists,
     /// It has not appeared within `topic.metadata.propagation.max.ms`.
     Missing,
-    /// It cannot exist.
+    /// Its name is invalid.
     Illegal(KafkaError),
 }
 
@@ -49,7 +47,6 @@ pub(super) struct Topic {
     pub sticky: Option<Sticky>,
 }
 
-/// A partition.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Partition {
     pub leader: Option<u32>,
@@ -62,7 +59,7 @@ pub(super) struct Partition {
     pub in_flight: u32,
 }
 
-/// When metadata is asked for.
+/// Schedules Metadata requests.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Query {
     asked: Option<Asked>,
@@ -87,7 +84,7 @@ impl Query {
         Query { age_at_start, ..Query::default() }
     }
 
-    /// Asks as soon as the pauses allow it.
+    /// Requests a refresh as soon as the backoff allows.
     pub fn want(&mut self, reason: RefreshReason) {
         self.wanted.get_or_insert(reason);
     }
@@ -101,12 +98,11 @@ impl Query {
         self.wanted.map(|reason| (self.not_before, reason)).or(by_age)
     }
 
-    /// The broker that owes an answer, and when it is given up.
+    /// The broker and deadline of the request in flight.
     pub fn owed(&self) -> Option<(u32, Time)> {
         self.asked.map(|asked| (asked.broker, asked.deadline))
     }
 
-    /// The connection to a broker broke.
     pub fn lost(&mut self, broker: u32) {
         if let Some(asked) = self.asked.take_if(|asked| asked.broker == broker) {
             self.want(asked.reason);
@@ -148,7 +144,7 @@ impl Topic {
 }
 
 impl Librdkafka {
-    /// Asks a broker that is up for metadata, if that is due, and brokers that were lost whether they are back.
+    /// Probes disconnected brokers, and sends a Metadata request if one is due.
     pub(super) fn refresh_metadata(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
         for broker in self.brokers.to_probe(now) {
@@ -166,7 +162,7 @@ impl Librdkafka {
         let query = &mut self.query;
         query.asked = Some(Asked { request, broker, reason, deadline });
         query.wanted = None;
-        // The pauses double while answers do not bring what is missing, and start anew after a quiet second.
+        // The backoff doubles while the metadata stays incomplete, and resets after an idle second.
         if now >= query.not_before + Duration::from_secs(1) {
             query.tries = 0;
         }
@@ -181,7 +177,6 @@ impl Librdkafka {
         self.request(protocol::event::Api::Metadata, broker, None, payload, outbox)
     }
 
-    /// Sends a request to a broker.
     pub(super) fn request(
         &mut self,
         api: protocol::event::Api,
@@ -197,7 +192,6 @@ impl Librdkafka {
         outbox.send(OutgoingMessage { version, ..outgoing })
     }
 
-    /// A metadata answer arrived.
     pub fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
         let reason = match self.query.asked.take_if(|asked| asked.request == request) {
             Some(asked) => {
@@ -246,7 +240,7 @@ impl Librdkafka {
                 topic.available = led.map(|(number, _)| number).collect();
             }
             None => match check_name(name) {
-                // The broker says INVALID_TOPIC_EXCEPTION.
+                // The broker returns INVALID_TOPIC_EXCEPTION.
                 Err(_) => {
                     let error = errors::plain("TOPIC_EXCEPTION");
                     topic.existence = Existence::Illegal(error.clone());
@@ -261,8 +255,7 @@ impl Librdkafka {
         }
     }
 
-    /// A topic is not there: messages that wait for a partition fail for that reason, those of partitions
-    /// because the partition is gone.
+    /// Fails the messages of a missing topic: unassigned ones with `error`, the others with `_UNKNOWN_PARTITION`.
     fn lose_topic(&mut self, name: &Name, error: KafkaError, outbox: &mut Outbox) {
         let topic = self.topics.get_mut(name).expect("it is one of the topics");
         topic.available.clear();
@@ -277,7 +270,7 @@ impl Librdkafka {
         }
     }
 
-    /// Gives the messages that waited for metadata their partitions.
+    /// Partitions the messages that were waiting for metadata.
     fn assign_all(&mut self, outbox: &mut Outbox) {
         for name in self.topics.keys().cloned().collect::<Vec<_>>() {
             let topic = self.topics.get_mut(&name).expect("it is one of the topics");
@@ -292,7 +285,7 @@ impl Librdkafka {
         }
     }
 
-    /// A partition that is known. Messages get into its queue only this way.
+    /// Also marks the partition as busy, so every enqueue must go through this method.
     pub(super) fn partition_mut(&mut self, key: &Key) -> Option<&mut Partition> {
         let topic = self.topics.get_mut(&key.0)?;
         topic.busy.insert(key.1);

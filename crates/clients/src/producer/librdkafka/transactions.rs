@@ -1,7 +1,7 @@
-//! Transactional calls: which may be made when, what they wait for, and how they end.
+//! Transactional calls: when each is allowed, what it waits for, and its result.
 //!
-//! Follows `rdkafka_txnmgr.c` of librdkafka 2.16.0. A call that gives up keeps its place: it has to be made again,
-//! and any other call is refused. Deliberately not here: the requests themselves.
+//! Follows `rdkafka_txnmgr.c` of librdkafka 2.16.0. A call that times out stays in progress: it must be retried, and
+//! any other call is rejected. The requests are in `coordinator.rs`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -20,7 +20,7 @@ use super::identity::IdState;
 use super::message::Key;
 use crate::librdkafka::errors;
 
-/// What the transaction is in the eyes of the client (`rd_kafka_txn_state_t`, the states that calls meet).
+/// The states of `rd_kafka_txn_state_t` that a call can observe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ClientPhase {
     Init,
@@ -30,36 +30,36 @@ pub(super) enum ClientPhase {
     FatalError,
 }
 
-/// A call that has begun.
+/// The call in progress.
 #[derive(Clone, Debug)]
 pub(super) struct Running {
     pub call: Call,
-    /// Absent when the client calls it itself, and after it gave up.
+    /// `None` for an internal call, and after a timeout.
     pub command: Option<u64>,
-    /// Whether somebody waits for it.
+    /// Whether the application is blocked in the call.
     pub is_awaited: bool,
     pub begun: Time,
     pub deadline: Option<Time>,
     pub step: Step,
 }
 
-/// How far a call is.
+/// The progress of a call.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Step {
-    /// Messages are on their way; linger does not count. Only an awaited call goes on from here.
+    /// Flushing messages, ignoring `linger.ms`. Only an awaited call advances from here.
     Flushing,
-    /// EndTxn has to be sent, or is.
+    /// EndTxn is due or in flight.
     Ending,
-    /// A new epoch has to come.
+    /// Waiting for a new epoch.
     Renewing,
     /// Offsets: AddOffsetsToTxn, then TxnOffsetCommit.
     AddingOffsets,
     CommittingOffsets,
-    /// It is over, and nobody has asked since.
+    /// Finished, but the application has not collected the result.
     Done(Option<KafkaError>),
 }
 
-/// Offsets of a group on their way into the transaction.
+/// The arguments of `send_offsets_to_transaction`.
 #[derive(Clone, Debug)]
 pub(super) struct Offsets {
     pub group: Name,
@@ -75,24 +75,24 @@ pub(super) struct Transactions {
     pub phase: ClientPhase,
     /// The first error of this transaction, or the fatal one.
     pub error: Option<KafkaError>,
-    /// The abort has to bring a new epoch.
+    /// The abort must bump the epoch.
     pub needs_epoch: bool,
     pub running: Option<Running>,
     pub coordinator: Option<u32>,
-    /// Requests on their way, by id.
+    /// The requests in flight, by id.
     pub asked: BTreeMap<u64, Asked>,
-    /// Nothing is asked again before.
+    /// The end of the retry backoff.
     pub not_before: Time,
-    /// Partitions that have to be added, those of the request on its way, and those that are in.
+    /// The partitions that must be added, are being added, and have been added.
     pub pending: BTreeSet<Key>,
     pub adding: BTreeSet<Key>,
     pub added: BTreeSet<Key>,
-    /// Whether the coordinator knows of anything to end.
+    /// Whether a partition or group was added, so that EndTxn is needed.
     pub is_registered: bool,
     pub offsets: Option<Offsets>,
     /// Messages of this transaction that failed.
     pub failed: u64,
-    /// What was told of the state last.
+    /// The state in the last event.
     told: ClientState,
 }
 
@@ -117,7 +117,7 @@ impl Transactions {
         }
     }
 
-    /// Whether a call waits until everything has left.
+    /// Whether a call is blocked until all messages are delivered.
     pub fn is_flushing(&self) -> bool {
         self.running.as_ref().is_some_and(|running| running.is_awaited && running.step == Step::Flushing)
     }
@@ -128,12 +128,12 @@ impl Transactions {
         self.running.as_ref().is_some_and(|running| is_end(running.call))
     }
 
-    /// What brokers owe, and when it is given up.
+    /// The broker and deadline of each request in flight.
     pub fn owed(&self) -> impl Iterator<Item = (u32, Time)> + '_ {
         self.asked.values().map(|asked| (asked.broker, asked.deadline))
     }
 
-    /// The state in the words of the Java client, for the picture.
+    /// The equivalent state of the Java client, for snapshots and events.
     pub fn state(&self) -> ClientState {
         let call = self.running.as_ref().filter(|running| !matches!(running.step, Step::Done(_)));
         match (self.phase, call.map(|running| running.call)) {
@@ -191,7 +191,7 @@ impl Librdkafka {
         let now = outbox.now();
         let deadline = timeout_ms.map(|millis| now + Duration::from_millis(u64::from(millis)));
         if command.is_some() && self.state != ProducerState::Ready {
-            // A program that calls after `close()`: the abort that comes with the end is no call of its own.
+            // Reject a call after `close()`. The abort that closing makes has no command, so it is allowed.
             return self.end_command(command, Some(errors::plain("_STATE")), outbox);
         }
         match self.admit(call) {
@@ -218,7 +218,8 @@ impl Librdkafka {
         self.wake_soon(outbox);
     }
 
-    /// Whether the call may be made now (`rd_kafka_txn_curr_api_begin`); true if it goes on with one that gave up.
+    /// Checks that the call is allowed (`rd_kafka_txn_curr_api_begin`). Returns true if it resumes a call that timed
+    /// out.
     fn admit(&self, call: Call) -> Result<bool, KafkaError> {
         let Some(txn) = &self.txn else {
             let text = "The Transactional API requires transactional.id to be configured";
@@ -282,7 +283,7 @@ impl Librdkafka {
         }
     }
 
-    /// Moves the call that is running on, as far as it can go now.
+    /// Advances the current call as far as possible.
     pub(super) fn move_on(&mut self, outbox: &mut Outbox) {
         for _ in 0..4 {
             let Some(running) = self.txn.as_ref().and_then(|txn| txn.running.clone()) else { break };
@@ -310,7 +311,7 @@ impl Librdkafka {
         self.tell_state(outbox);
     }
 
-    /// Everything has its report: the transaction can end.
+    /// Continues a commit or abort once every message has a delivery report.
     fn flushed(&mut self, call: Call, outbox: &mut Outbox) -> bool {
         if call == Call::CommitTransaction {
             let failed = self.txn.as_ref().filter(|txn| txn.phase == ClientPhase::InTransaction).map(|txn| txn.failed);
@@ -326,7 +327,7 @@ impl Librdkafka {
                 return false;
             }
         }
-        // What has not been added yet is not part of the transaction any more.
+        // An abort does not wait for partitions whose AddPartitionsToTxn has not been sent.
         let Some(txn) = &mut self.txn else { return false };
         if !txn.adding.is_empty() || !txn.pending.is_empty() && call == Call::CommitTransaction {
             return false;
@@ -339,7 +340,7 @@ impl Librdkafka {
         true
     }
 
-    /// The coordinator has the decision, or there was nothing to decide.
+    /// Continues after EndTxn has succeeded or was not needed.
     pub(super) fn ended(&mut self, outbox: &mut Outbox) {
         let needs_epoch = self.txn.as_ref().is_some_and(|txn| txn.needs_epoch);
         if needs_epoch && let Some(own) = &mut self.identity {
@@ -356,7 +357,7 @@ impl Librdkafka {
         }
     }
 
-    /// Which end the running call asks the coordinator for.
+    /// The result to send in EndTxn, if that request is due.
     pub(super) fn wanted_end(&self) -> Option<MarkerKind> {
         let running = self.txn.as_ref()?.running.as_ref()?;
         match (running.call, &running.step) {
@@ -366,7 +367,7 @@ impl Librdkafka {
         }
     }
 
-    /// The running call is over. If nobody waits for it any more, its result is kept until it is called again.
+    /// Finishes the current call. If it has timed out, the result is kept for its retry.
     pub(super) fn end_call(&mut self, error: Option<KafkaError>, outbox: &mut Outbox) {
         let Some(txn) = &mut self.txn else { return };
         let Some(running) = txn.running.take() else { return };
@@ -410,7 +411,7 @@ impl Librdkafka {
         }
     }
 
-    /// The `timeout` of the running call has passed.
+    /// Fails the current call if its timeout has passed.
     fn give_up_call(&mut self, outbox: &mut Outbox) {
         let remaining = self.queued_records;
         let Some(txn) = &mut self.txn else { return };
@@ -439,7 +440,7 @@ impl Librdkafka {
         self.end_command(command, Some(retriable(errors::worded("_TIMED_OUT", text))), outbox);
     }
 
-    /// The transaction cannot be committed any more. The first reason stays; what is queued is given up.
+    /// Raises an abortable error and purges the queues. Only the first error is kept.
     pub(super) fn raise_abortable(&mut self, error: KafkaError, needs_epoch: bool) {
         let Some(txn) = &mut self.txn else { return };
         txn.needs_epoch |= needs_epoch;
@@ -451,7 +452,7 @@ impl Librdkafka {
         self.purge_wanted = true;
     }
 
-    /// A message has its partition, which becomes part of the transaction.
+    /// Schedules a message's partition to be added to the transaction.
     pub(super) fn enter_transaction(&mut self, key: &Key) {
         let Some(txn) = &mut self.txn else { return };
         if !txn.added.contains(key) && !txn.adding.contains(key) {

@@ -1,6 +1,4 @@
-//! The producer in a snapshot.
-//!
-//! Reading changes nothing.
+//! Snapshots of the librdkafka producer.
 
 use std::rc::Rc;
 
@@ -13,13 +11,13 @@ use super::Librdkafka;
 use super::topics::Existence;
 
 impl Librdkafka {
-    /// Size of the batch that waits in a partition, as if it left now.
+    /// The size of a partition's pending batch if it were sent now.
     pub(super) fn waiting_bytes(&self, (topic, number): &super::message::Key) -> u32 {
         let partition = self.topics.get(topic).and_then(|topic| topic.partitions.get(*number as usize));
         BATCH_OVERHEAD + partition.map_or(0, |partition| partition.queue.stored_bytes())
     }
 
-    /// What the picture shows besides the counters.
+    /// Fills in the snapshot, except for the counters.
     pub fn show(&self, snapshot: &mut ProducerSnapshot) {
         let identity = self.identity.as_ref().and_then(|own| own.current);
         snapshot.producer_id = identity.map(|identity| identity.producer_id);

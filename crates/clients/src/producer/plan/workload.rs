@@ -1,6 +1,6 @@
-//! A workload after validation: keys as bytes, values as text, and how often.
+//! A validated workload: encoded keys, values and pacing.
 //!
-//! Drawing the next record is in `producer/workload.rs`.
+//! `producer/workload.rs` generates the records.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use protocol::limits::{BURST_MAX, KEY_BYTES_MAX, KEYS_MAX, RATE_MAX, RECORDS_PER
 use protocol::spec::{WhenFull, Workload};
 use protocol::time::Duration;
 
-/// Patterns up to this size are spelled out once, so that equal keys share their bytes.
+/// Patterns up to this size are expanded once, so that equal keys share their bytes.
 const SPELLED_OUT_MAX: u64 = 4_096;
 
 /// A validated workload.
@@ -34,17 +34,17 @@ pub struct WorkloadPlan {
     pub(crate) when_full: WhenFull,
 }
 
-/// How bursts follow each other.
+/// The pacing of bursts.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Pace {
-    /// Time between two.
+    /// A fixed interval.
     Every(Duration),
-    /// So many a second.
+    /// Bursts per second.
     Rate(u32),
 }
 
 impl Pace {
-    /// From the first burst to one that comes that many later.
+    /// The time from the first burst to burst number `bursts`.
     pub fn after(self, bursts: u64) -> Duration {
         match self {
             Pace::Every(every) => Duration(every.0.saturating_mul(bursts)),
@@ -55,7 +55,7 @@ impl Pace {
         }
     }
 
-    /// From this burst to the next one: what [`Pace::after`] grows by, without its bounds.
+    /// The time from this burst to the next: the increment of [`Pace::after`], without saturation.
     pub fn pause(self, bursts: u64) -> Duration {
         match self {
             Pace::Every(every) => every,
@@ -73,14 +73,14 @@ impl Pace {
 pub enum KeySource {
     /// Records without a key.
     None,
-    /// Bytes, and text to show.
+    /// Each key's bytes and display text.
     List(Vec<(Rc<[u8]>, Name)>),
-    /// Prefix, first number and how many.
+    /// A prefix followed by a number from a range.
     Pattern { prefix: String, first: u64, count: u64, encoding: Encoding },
 }
 
 impl KeySource {
-    /// How many different keys.
+    /// The number of distinct keys.
     pub fn count(&self) -> u64 {
         match self {
             KeySource::None => 1,
@@ -91,7 +91,7 @@ impl KeySource {
 }
 
 impl WorkloadPlan {
-    /// Validates a workload; `path` is where it stands in the input.
+    /// Validates a workload. `path` is its location in the input.
     pub fn new(workload: &Workload, path: &str) -> Result<WorkloadPlan, InputError> {
         let wrong =
             |field: &str, text: String| Err(InputError::new("scenario.workload", text).at(format!("{path}.{field}")));
@@ -163,7 +163,7 @@ impl WorkloadPlan {
         })
     }
 
-    /// Transactions need a producer that can have them.
+    /// Checks that a transactional workload has a transactional producer.
     pub fn check_producer(&self, is_transactional: bool, path: &str) -> Result<(), InputError> {
         if self.records_per_transaction.is_none() || is_transactional {
             return Ok(());
@@ -190,7 +190,7 @@ impl WorkloadPlan {
     }
 }
 
-/// Refuses the workload at `path` if it brings all workloads together to too many records a second.
+/// Rejects the workload at `path` if the combined rate of all workloads exceeds the limit.
 pub fn check_total_rate(records_per_second: u64, path: &str) -> Result<(), InputError> {
     if records_per_second <= RECORDS_PER_SECOND_MAX {
         return Ok(());
@@ -264,7 +264,7 @@ fn encoding(name: Option<&str>, path: &str) -> Result<Encoding, InputError> {
     })
 }
 
-/// The part of a value that is kept for showing.
+/// Truncates a value for display.
 pub fn shown(value: &str) -> Name {
     let mut end = value.len().min(VALUE_TEXT_BYTES_MAX);
     while !value.is_char_boundary(end) {

@@ -1,4 +1,4 @@
-//! What happens to batches after they were sent: answers, retries, broken connections and timeouts.
+//! Completes batches: responses, retries, disconnects and timeouts.
 //!
 //! Follows `Sender.completeBatch` and `NetworkClient` of Kafka 4.3.1.
 //! Simplified: after a disconnect, the producer sends its next request directly; Kafka's client first reconnects and
@@ -49,7 +49,7 @@ impl Sender {
     ) {
         let AppendError { error, records } = match result {
             Ok(base_offset) => return self.succeed((&key, &batch), &view, base_offset, accumulator, reporter, outbox),
-            // The broker has the batch, but has forgotten where.
+            // The batch is in the log, but the broker no longer knows its offset.
             Err(failed) if failed.error.error == "DUPLICATE_SEQUENCE_NUMBER" => {
                 return self.succeed((&key, &batch), &view, None, accumulator, reporter, outbox);
             }
@@ -68,7 +68,7 @@ impl Sender {
         } else if self.may_retry(&key, &batch, &error, outbox.now()) {
             self.retry((key, batch, view), error, accumulator, reporter, outbox);
         } else {
-            // With its retries used up, nobody knows whether the broker has taken the sequence.
+            // If the retries are exhausted, the broker may or may not have accepted the sequence.
             let is_gap = batch.attempts < self.plan.settings.retries;
             self.give_up((&key, &batch), &AppendError { error, records }, is_gap, accumulator, reporter, outbox);
         }
@@ -115,7 +115,7 @@ impl Sender {
         accumulator.put_back(&key, batch);
     }
 
-    /// A batch that the broker finds too large goes back in parts; that is no retry.
+    /// Splits and re-enqueues a batch after MESSAGE_TOO_LARGE. This does not count as a retry.
     fn split(
         &mut self,
         (key, batch, view): SentBatch,
@@ -126,7 +126,7 @@ impl Sender {
     ) {
         outbox.emit(EventKind::BatchRetried { producer: Rc::clone(&self.plan.name), batch: view, error: error.into() });
         reporter.metrics.split(outbox.now());
-        // Its parts live outside of the pool.
+        // Split batches are allocated outside the pool.
         accumulator.deallocate(Some(batch.memory));
         let stamp = batch.stamp;
         let parts = batch.split(self.plan.settings.batch_size);
@@ -138,8 +138,8 @@ impl Sender {
         }
     }
 
-    /// `Sender.failBatch`: the application learns of it, unless it already has. A batch that expired on its way
-    /// has kept its memory until now (KAFKA-19012).
+    /// `Sender.failBatch`. A batch that expired in flight has already been reported, but has kept its buffer until now
+    /// (KAFKA-19012).
     fn give_up(
         &mut self,
         (key, batch): (&Key, &Batch),
@@ -157,7 +157,7 @@ impl Sender {
         self.manager.handle_failed_batch((key, batch), &failed.error, is_gap, &mut self.in_flight, accumulator, outbox);
     }
 
-    /// What is in flight to a broker will not be answered.
+    /// Fails or retries the requests in flight to a broker.
     pub fn lose_connection(
         &mut self,
         broker: u32,
@@ -175,7 +175,7 @@ impl Sender {
             None => KafkaError::new("NETWORK_EXCEPTION", "NetworkException", text),
         };
         let lost: Vec<u64> = self.in_flight.sent_to(broker).collect();
-        // The newest first: each goes back in front of the ones after it.
+        // Newest first, because each batch is re-enqueued at the front.
         for id in lost.into_iter().rev() {
             let request = self.in_flight.remove(id).expect("it was just listed");
             for sent in request.batches {
@@ -192,14 +192,14 @@ impl Sender {
         reporter: &mut Reporter,
         outbox: &mut Outbox,
     ) {
-        // What was sent behind the request that found the break has gone the same way.
+        // Messages sent after the request that detected the disconnect are lost too.
         self.client.drop_sent_messages(outbox);
         for broker in self.client.connections.open() {
             self.lose_connection(broker, None, accumulator, reporter, outbox);
         }
     }
 
-    /// Gives up on what has taken too long.
+    /// Expires batches and requests.
     pub fn expire(&mut self, accumulator: &mut Accumulator, reporter: &mut Reporter, outbox: &mut Outbox) {
         let now = outbox.now();
         for (key, batch) in self.in_flight.take_expired(self.plan.settings.delivery_timeout, now) {
@@ -209,7 +209,7 @@ impl Sender {
         self.expire_requests(accumulator, reporter, outbox);
     }
 
-    /// A broker that does not answer in time counts as lost, with everything that it was asked.
+    /// A request timeout closes the connection, which fails every request in flight to that broker.
     fn expire_requests(&mut self, accumulator: &mut Accumulator, reporter: &mut Reporter, outbox: &mut Outbox) {
         let now = outbox.now();
         let metadata = self.client.metadata.asked().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker);
@@ -248,7 +248,7 @@ impl Sender {
         reporter: &mut Reporter,
         outbox: &mut Outbox,
     ) {
-        // It is a gap only when a batch that was tried again is left unresolved.
+        // Expiry alone is not a gap. A retried batch is marked as unresolved below.
         self.give_up((key, batch), &expiry(key, batch, now).into(), false, accumulator, reporter, outbox);
         if let (Some(own), Some(stamp)) = (&mut self.manager.idempotence, batch.stamp)
             && batch.is_in_retry()

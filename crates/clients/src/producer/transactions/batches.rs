@@ -1,7 +1,7 @@
-//! Batches of a transactional producer: the partitions that they add, and what their failures do to it.
+//! How batches affect the transaction: the partitions that they add, and their failures.
 //!
-//! Follows `TransactionManager.maybeAddPartition`, `handleFailedBatch` and the batches that `Sender` aborts in
-//! Kafka 4.3.1. What is tried again is decided in `retries.rs`.
+//! Follows `TransactionManager.maybeAddPartition`, `handleFailedBatch` and the batches that `Sender` aborts in Kafka
+//! 4.3.1. Retries are in `sender/completion.rs`.
 
 use protocol::error::KafkaError;
 use protocol::record::RecordId;

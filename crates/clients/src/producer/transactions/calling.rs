@@ -1,7 +1,6 @@
 //! The transactional calls of an application: what each does at once, what it waits for, and what it throws.
 //!
-//! Follows the methods of `KafkaProducer` and `TransactionManager` of Kafka 4.3.1. Requests leave in
-//! `requests.rs`.
+//! Follows the methods of `KafkaProducer` and `TransactionManager` of Kafka 4.3.1. `requests.rs` sends the requests.
 
 use protocol::error::KafkaError;
 use protocol::message::ProducerIdentity;
@@ -13,8 +12,8 @@ use super::requests::{Ask, Request, Waiter};
 use super::{Awaited, Thread, Transactions, illegal_state, must_be_retried};
 use crate::producer::calls::{Calling, OffsetsToSend, Progress, Wait};
 
-/// `ProducerIdAndEpoch.NONE`, -1 and -1. After an `initTransactions` that failed as abortable an application may
-/// abort, and then begin again, without an id: coordinators refuse what it asks for.
+/// `ProducerIdAndEpoch.NONE` (-1, -1). After `initTransactions` fails with an abortable error, an application can abort
+/// and begin a transaction without an id. The coordinator rejects its requests.
 const NO_IDENTITY: ProducerIdentity = ProducerIdentity { producer_id: u64::MAX, epoch: u16::MAX };
 
 impl Transactions {
@@ -41,7 +40,7 @@ impl Transactions {
         Ok(true)
     }
 
-    /// Looks whether the call that is being made has its result.
+    /// Checks whether the current call can return.
     pub(crate) fn poll_call(&mut self, call: Call, has_batches: bool, version: u16, outbox: &mut Outbox) -> Progress {
         let block_max = self.plan.settings.block_max;
         let deadline = self.deadline;
@@ -62,7 +61,7 @@ impl Transactions {
         Progress::Waits(Wait { reason, deadline })
     }
 
-    /// What happens in the application's thread once a call has its result.
+    /// Records a successful call's duration. `initTransactions` also reads the transaction version.
     fn has_returned(&mut self, call: Call, version: u16, outbox: &mut Outbox) {
         let block_max = self.plan.settings.block_max;
         let began = self.deadline.map_or(outbox.now(), |deadline| Time(deadline.0.saturating_sub(block_max.0)));
@@ -90,7 +89,7 @@ impl Transactions {
         Ok(())
     }
 
-    /// Nothing is sent.
+    /// Sends no request.
     fn begin_transaction(&mut self, identity: Option<ProducerIdentity>, outbox: &mut Outbox) -> Result<(), KafkaError> {
         self.check_pending("beginTransaction")?;
         self.check_error(identity)?;
@@ -158,8 +157,8 @@ impl Transactions {
         Ok(())
     }
 
-    /// `handleCachedTransactionRequestResult`: whether the same call is made again after it has timed out.
-    /// Then it waits for the result that is on its way.
+    /// `handleCachedTransactionRequestResult`: whether this retries a call that timed out. A retry waits for the
+    /// original result.
     fn is_repeated(&mut self, state: ClientState, method: &str) -> Result<bool, KafkaError> {
         let Some(awaited) = &self.transition else { return Ok(false) };
         if awaited.is_acknowledged {

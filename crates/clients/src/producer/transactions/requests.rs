@@ -1,7 +1,7 @@
-//! The requests of a transactional producer: which comes next, where it goes, and when it is sent again.
+//! The queue of transactional requests: priorities, coordinators and retries.
 //!
-//! Follows `TransactionManager.nextRequest` and `Sender.maybeSendAndPollTransactionalRequest` of Kafka 4.3.1:
-//! one request at a time, and no batch leaves meanwhile. Responses are handled in `responses.rs`.
+//! Follows `TransactionManager.nextRequest` and `Sender.maybeSendAndPollTransactionalRequest` of Kafka 4.3.1. One
+//! request is in flight at a time, and no batch is sent meanwhile. Responses are handled in `responses.rs`.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -20,18 +20,18 @@ use super::Transactions;
 use crate::producer::calls::OffsetsToSend;
 use crate::producer::network_client::NetworkClient;
 
-/// `ADD_PARTITIONS_RETRY_BACKOFF_MS`: before the first partition of a transaction is added once more, while
-/// the one before is being completed.
+/// `ADD_PARTITIONS_RETRY_BACKOFF_MS`: the backoff for adding a transaction's first partitions while the previous
+/// transaction is completing.
 const FIRST_PARTITIONS_BACKOFF: Duration = Duration::from_millis(20);
 
-/// What is asked for.
+/// A request's type and arguments.
 #[derive(Clone, Debug)]
 pub(super) enum Ask {
     FindCoordinator {
         kind: CoordinatorKind,
         key: Name,
     },
-    /// With the present identity if the epoch is to be raised.
+    /// `expected` is the current id and epoch if this is an epoch bump.
     InitProducerId {
         expected: Option<ProducerIdentity>,
     },
@@ -55,25 +55,24 @@ pub(super) enum Ask {
     },
 }
 
-/// Which call of the application waits for the answer.
+/// Which call of the application waits for the response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Waiter {
     Transition,
     Offsets,
 }
 
-/// A request of the queue.
 #[derive(Clone, Debug)]
 pub(super) struct Request {
     pub ask: Ask,
     pub waiter: Option<Waiter>,
-    /// It was sent before, so it waits a moment.
+    /// A retry waits for a backoff first.
     pub is_retry: bool,
-    /// It waits for a shorter moment than `retry.backoff.ms`.
+    /// The backoff is capped at [`FIRST_PARTITIONS_BACKOFF`].
     pub is_hasty: bool,
 }
 
-/// A request on its way.
+/// A request in flight.
 #[derive(Clone, Debug)]
 pub(super) struct Sent {
     pub id: u64,
@@ -82,12 +81,12 @@ pub(super) struct Sent {
     pub request: Request,
 }
 
-/// Everything that is asked for or about to be.
+/// The queued requests and the one in flight.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Requests {
     /// By priority, then in order.
     queue: VecDeque<Request>,
-    /// A request that is sent again once its pause is over. The sender sleeps until then.
+    /// A retry and the end of its backoff. The sender sleeps until then.
     asleep: Option<(Time, Request)>,
     pub sent: Option<Sent>,
     pub transaction_coordinator: Option<u32>,
@@ -120,7 +119,7 @@ impl Request {
         }
     }
 
-    /// Who has to be asked; any broker can tell who coordinates.
+    /// The coordinator to send to; `None` for FindCoordinator, which any broker can handle.
     pub fn coordinator(&self, transactional_id: &Name) -> Option<(CoordinatorKind, Name)> {
         match &self.ask {
             Ask::FindCoordinator { .. } => None,
@@ -135,17 +134,16 @@ impl Request {
 }
 
 impl Requests {
-    /// Whether nothing is asked for.
     pub fn is_empty(&self) -> bool {
         self.queue.is_empty() && self.asleep.is_none() && self.sent.is_none()
     }
 
-    /// Whether something waits until the request on its way is answered.
+    /// Whether a request is waiting to be sent.
     pub fn has_more(&self) -> bool {
         !self.queue.is_empty() || self.asleep.is_some()
     }
 
-    /// Puts a request behind those that are as urgent.
+    /// Queues a request behind those with the same or a higher priority.
     pub fn add(&mut self, request: Request) {
         let place = self.queue.iter().take_while(|other| other.priority() <= request.priority()).count();
         self.queue.insert(place, request);
@@ -165,13 +163,13 @@ impl Requests {
         self.add(Request::new(Ask::FindCoordinator { kind, key }, None));
     }
 
-    /// When the sender wakes up, or gives up on an answer.
+    /// When the backoff ends or the request in flight times out.
     pub fn due(&self) -> Option<Time> {
         let wakes = self.asleep.as_ref().map(|(until, _)| *until);
         wakes.into_iter().chain(self.sent.as_ref().map(|sent| sent.deadline)).min()
     }
 
-    /// Everything that was asked for, given up.
+    /// Drops the requests that have not been sent.
     pub fn abandon(&mut self) {
         self.queue.clear();
         self.asleep = None;
@@ -179,7 +177,7 @@ impl Requests {
 }
 
 impl Transactions {
-    /// Tells the coordinator of the partitions that were written to (transaction version 1).
+    /// Queues AddPartitionsToTxn for the new partitions (transaction version 1).
     pub(super) fn add_new_partitions(&mut self, identity: ProducerIdentity) {
         if self.new_partitions.is_empty() {
             return;
@@ -193,7 +191,7 @@ impl Transactions {
         self.requests.add(Request::new(ask, None));
     }
 
-    /// `nextRequest`, without a word about what is not sent at all.
+    /// `nextRequest`. Requests that need not or cannot be sent are completed and skipped.
     fn next_request(&mut self, has_incomplete_batches: bool, outbox: &mut Outbox) -> Option<Request> {
         loop {
             if self.requests.queue.front()?.is_end() && has_incomplete_batches {
@@ -218,7 +216,7 @@ impl Transactions {
         }
     }
 
-    /// The call that waits gets its result.
+    /// Sets the result of the blocked call.
     pub(super) fn settle(&mut self, waiter: Option<Waiter>, result: Result<(), protocol::error::KafkaError>) {
         let awaited = match waiter {
             Some(Waiter::Transition) => &mut self.transition,
@@ -289,7 +287,7 @@ impl Transactions {
         self.requests.asleep = Some((outbox.now() + pause, request));
     }
 
-    /// Sends a request to its coordinator, or asks first who that is. False: no broker can be asked now.
+    /// Sends a request to its coordinator, or queues a lookup first. Returns false if no broker is available.
     ///
     /// Simplified: a transactional request is sent as soon as its coordinator is found. Kafka's client first waits
     /// `retry.backoff.ms`, as it does before any retry.

@@ -1,7 +1,6 @@
-//! What the answers of coordinators do to a transactional producer.
+//! Handles the responses to transactional requests.
 //!
-//! Follows the request handlers inside `TransactionManager` of Kafka 4.3.1. Answers to Produce are in
-//! `batches.rs`.
+//! Follows the request handlers inside `TransactionManager` of Kafka 4.3.1. Failed batches are handled in `batches.rs`.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -51,7 +50,7 @@ impl Transactions {
         Some(sent.broker)
     }
 
-    /// The request of the transaction that was on its way to a broker will not be answered.
+    /// Re-enqueues the request in flight to the broker, and looks up its coordinator again.
     pub(crate) fn disconnected(&mut self, broker: u32) {
         let Some(sent) = self.requests.sent.take_if(|sent| sent.broker == broker) else { return };
         if let Some((kind, key)) = sent.request.coordinator(&self.id) {
@@ -99,7 +98,7 @@ impl Transactions {
         let error = match result {
             Ok(identity) => {
                 idempotence.take_identity(Some(*identity), outbox);
-                // If the state has no way to READY, the producer has ended and the call with it.
+                // An invalid transition to READY is fatal and fails the call.
                 let result = self.transition(ClientState::Ready, None, Thread::Sender, outbox);
                 self.settle(request.waiter, result);
                 if expected.is_some() {
@@ -121,7 +120,7 @@ impl Transactions {
     fn not_authorized(&mut self, request: &Request, error: &KafkaError, outbox: &mut Outbox) {
         self.fail_abortable(request, error.clone(), outbox);
         self.requests.abandon();
-        // From ABORTABLE_ERROR there is a way to UNINITIALIZED.
+        // The transition from ABORTABLE_ERROR to UNINITIALIZED is valid.
         self.transition(ClientState::Uninitialized, None, Thread::Sender, outbox).ok();
         self.settle(request.waiter, Err(error.clone()));
     }
@@ -142,7 +141,7 @@ impl Transactions {
             && !["TOPIC_AUTHORIZATION_FAILED", "OPERATION_NOT_ATTEMPTED"].contains(&error.error.as_str())
             && is_named(error)
         {
-            // KAFKA-5482: the transaction before is still being completed, which does not take long.
+            // KAFKA-5482: the previous transaction is still completing, which does not take long.
             let is_hasty = error.error == "CONCURRENT_TRANSACTIONS" && is_first;
             let error = (*error).clone();
             return self.refused(Request { is_hasty, ..request }, &error, "", outbox);
@@ -245,7 +244,7 @@ impl Transactions {
         }
     }
 
-    /// What the handlers of the transaction coordinator's answers have in common.
+    /// The error handling that the transaction coordinator's responses share.
     fn refused(&mut self, request: Request, error: &KafkaError, unexpected: &str, outbox: &mut Outbox) {
         match error.error.as_str() {
             "NOT_COORDINATOR" | "COORDINATOR_NOT_AVAILABLE" => {
@@ -256,7 +255,7 @@ impl Transactions {
             _ if failures::is_retriable(error) => self.requests.again(request),
             "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED" => self.fail_fatal(&request, fenced(), outbox),
             "TRANSACTION_ABORTABLE" => self.fail_abortable(&request, error.clone(), outbox),
-            // An identity is asked for before there is a transaction whose state could be wrong.
+            // InitProducerId precedes any transaction, so these errors are unexpected there.
             "TRANSACTIONAL_ID_AUTHORIZATION_FAILED" | "INVALID_TXN_STATE" | "INVALID_PRODUCER_ID_MAPPING"
                 if !matches!(request.ask, Ask::InitProducerId { .. }) =>
             {
@@ -270,14 +269,14 @@ impl Transactions {
         }
     }
 
-    /// `abortableError` of a handler. An abort that is refused as abortable would go round in circles.
+    /// A handler's `abortableError`. An abortable error during an abort is fatal, because aborting again would loop.
     fn fail_abortable(&mut self, request: &Request, error: KafkaError, outbox: &mut Outbox) {
         let aborts = self.state == ClientState::AbortingTransaction;
         if aborts && error.exception == "TransactionAbortableException" {
             return self.fail_fatal(request, kafka("Failed to abort transaction").caused_by(error), outbox);
         }
         self.settle(request.waiter, Err(error.clone()));
-        // The sender's own change of state: if there is no way to it, the producer has ended.
+        // On the sender thread, an invalid transition has already put the producer in the fatal state.
         self.abortable(error, Thread::Sender, outbox).ok();
     }
 
@@ -288,7 +287,7 @@ impl Transactions {
     }
 }
 
-/// Whether AddPartitionsToTxn ends with this error, whatever the other partitions say.
+/// Whether this error decides the whole AddPartitionsToTxn response, regardless of the other partitions.
 fn is_named(error: &KafkaError) -> bool {
     const NAMED: [&str; 9] = [
         "NOT_COORDINATOR",
@@ -304,7 +303,7 @@ fn is_named(error: &KafkaError) -> bool {
     NAMED.contains(&error.error.as_str()) || failures::is_retriable(error)
 }
 
-/// `Errors.PRODUCER_FENCED.exception()`: old coordinators say INVALID_PRODUCER_EPOCH and mean the same.
+/// `Errors.PRODUCER_FENCED.exception()`. Older coordinators return INVALID_PRODUCER_EPOCH instead.
 fn fenced() -> KafkaError {
     let text = "There is a newer producer with the same transactionalId which fences the current one.";
     KafkaError::new("PRODUCER_FENCED", "ProducerFencedException", text)

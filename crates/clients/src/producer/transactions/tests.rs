@@ -1,6 +1,6 @@
-//! A transactional producer and a coordinator that answers as the test likes: order, waits, and texts.
+//! Tests a transactional producer against a mock coordinator: request order, blocking, and error messages.
 //!
-//! What coordinators and leaders really answer is tested with whole clusters.
+//! The real coordinator and leaders are tested with whole clusters.
 
 mod closing;
 mod without_id;
@@ -50,10 +50,10 @@ fn send(harness: &mut Harness<Producer>, command: u64, partition: i32) {
     call(harness, command, Calling::Send(outgoing));
 }
 
-/// A cluster that agrees to everything and knows a producer by its last identity.
+/// A mock cluster that accepts every request and tracks the producer's latest id and epoch.
 struct Cluster {
     identity: ProducerIdentity,
-    /// What was asked for, in order, without metadata.
+    /// The requests received, in order, except Metadata.
     asked: Vec<String>,
     offset: u64,
     is_v2: bool,
@@ -150,7 +150,7 @@ fn state(harness: &Harness<Producer>) -> ClientState {
     harness.client.sender.manager.transactions.as_ref().unwrap().state
 }
 
-/// A producer after `initTransactions` and `beginTransaction`, and a cluster that heard the first.
+/// A producer after `initTransactions` and `beginTransaction`, and its mock cluster.
 fn begun(configs: &[(&str, &str)]) -> (Harness<Producer>, Cluster) {
     let mut harness = producer(configs);
     let mut cluster = Cluster::new(true);
@@ -245,7 +245,7 @@ fn a_commit_sends_what_lingers_and_an_abort_gives_it_up() {
     harness.run(2_000, |asked| cluster.answer(&asked));
     assert_eq!(told(&harness, 5), "fails TransactionAbortedException: Failing batch since transaction was aborted");
     assert_eq!(told(&harness, 6), "done");
-    // Version 2 ends what `send` has begun, even if nothing of it was written.
+    // In version 2, `send` starts the transaction, so EndTxn is needed even if nothing was written.
     assert_eq!(cluster.asked[2..], ["end Abort v5"]);
 }
 
@@ -355,7 +355,7 @@ fn the_first_partition_is_added_again_after_20_ms() {
     assert_eq!(refuse(&mut harness, &mut cluster, 2_000), [1_000, 1_100, 1_200], "later ones wait retry.backoff.ms");
 }
 
-/// A transaction with a record in partition 0, then the given answer to the next Produce.
+/// Runs until `until`, responding to Produce with the given error.
 fn produced(harness: &mut Harness<Producer>, cluster: &mut Cluster, result: &KafkaError, until: u64) {
     harness.run(until, |asked| match asked.payload {
         Payload::Produce(Produce { batches, .. }) => {
@@ -426,8 +426,7 @@ fn what_was_tried_to_the_end_is_wrapped() {
     assert!(
         told(&harness, 3).starts_with(&format!("{state_text} <- {wrapped} <- TimeoutException: Expiring 1 record"))
     );
-    // The batch was tried again before it expired, so nobody knows what became of it. The sender finds that
-    // with its next turn.
+    // The batch was retried before it expired, so it is unresolved. The sender notices in its next iteration.
     harness.act(|producer, outbox| producer.run(outbox));
     call(&mut harness, 4, Calling::CommitTransaction);
     let text = "KafkaException: The client hasn't received acknowledgment for some previously sent messages and can no \
@@ -570,7 +569,7 @@ fn an_application_writes_in_transactions_and_begins_anew_when_it_is_fenced() {
     ];
     assert_eq!(cluster.asked, expected);
     cluster.asked.clear();
-    // Somebody else has the id now: the third transaction fails, and a new producer takes it back.
+    // Another producer takes the transactional id. The third transaction fails, and a new instance takes the id back.
     let mut has_failed = false;
     harness.run(10_000, |asked| match asked.payload {
         Payload::EndTxn(_) if !has_failed => {

@@ -1,7 +1,6 @@
-//! An application that writes in transactions: begin, some records, commit, and what it does after errors.
+//! A transactional workload: begin, send, commit, and recover from errors.
 //!
-//! It is the loop of Kafka's own examples: a fenced producer is given up, everything else is aborted. Which
-//! records there are is in `producer/workload.rs`.
+//! Follows the loop in Kafka's examples: close a fenced producer, and abort after any other error.
 
 use protocol::error::KafkaError;
 use protocol::time::{Duration, Time};
@@ -28,7 +27,7 @@ enum Step {
     Abort,
 }
 
-/// How far the application is with its transaction.
+/// The application's progress in its transaction.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct TransactionLoop {
     step: Step,
@@ -85,7 +84,7 @@ impl RunningWorkload {
             let calling = match own.step {
                 Step::Init => {
                     own.step = Step::Begin;
-                    // Somebody else may have made the call by hand.
+                    // A command may already have made the call.
                     match state {
                         Some(ClientState::Uninitialized | ClientState::Initializing) => Calling::InitTransactions,
                         _ => continue,

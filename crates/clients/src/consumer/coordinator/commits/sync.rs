@@ -24,12 +24,12 @@ pub(crate) struct SyncCommit {
     request: Option<u64>,
     attempts: u32,
     not_before: Time,
-    /// In whose name librdkafka commits: as it was when the application called.
+    /// librdkafka commits with the generation and member id from the time of the call.
     identity: Option<Identity>,
 }
 
 impl SyncCommit {
-    /// When it goes on by itself.
+    /// When the backoff ends or the request times out.
     pub fn due(&self) -> Time {
         if self.not_before > Time::ZERO && self.request.is_none() { self.not_before } else { self.deadline }
     }
@@ -42,7 +42,7 @@ impl ApplicationThread {
         self.commit_sync_until(offsets, how, command, deadline);
     }
 
-    /// The same with another timeout.
+    /// `commitSync` with an explicit deadline.
     pub fn commit_sync_until(&mut self, offsets: Offsets, how: CommitKind, command: Option<u64>, deadline: Time) {
         let commit = SyncCommit {
             offsets,
@@ -59,7 +59,7 @@ impl ApplicationThread {
 }
 
 impl ConsumerCoordinator {
-    /// Whether the commit got on.
+    /// Returns whether it made progress.
     pub fn step_commit(
         &mut self,
         mut commit: SyncCommit,
@@ -119,7 +119,7 @@ impl ConsumerCoordinator {
             return librdkafka::timed_out();
         }
         if self.plan.settings.member.is_consumer_protocol() {
-            // It has waited for a future of the network thread, whose exception has no text.
+            // The call timed out on a future of the network thread, and that exception has no message.
             let cause = "java.util.concurrent.TimeoutException";
             return KafkaError::new("", "TimeoutException", cause).caused_by(KafkaError::new("", cause, ""));
         }

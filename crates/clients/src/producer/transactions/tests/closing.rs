@@ -14,8 +14,8 @@ fn close_aborts_what_is_open() {
     assert_eq!((told(&harness, 2).as_str(), told(&harness, 3).as_str()), ("done", "done"));
 }
 
-/// How the producer ends when it is closed for 500 ms, in a transaction of one record that brokers answer or not:
-/// what becomes of the record, the client's state, and what the brokers are asked.
+/// Closes a producer with a 500 ms timeout during a one-record transaction. Checks the record's result, the client's
+/// state and the requests sent.
 fn check(what: &str, configs: &[(&str, &str)], mut reply: impl FnMut(&Asked) -> bool, expected: [&str; 3]) {
     let (mut harness, mut cluster) = begun(configs);
     send(&mut harness, 2, 0);
@@ -63,7 +63,7 @@ fn what_was_still_to_be_asked_for_ends_with_a_fatal_error() {
     let (mut harness, mut cluster) = begun(&[("max.block.ms", "1000")]);
     send(&mut harness, 2, 0);
     call(&mut harness, 3, Calling::CommitTransaction);
-    // The leader does not answer, so the commit stays behind the record.
+    // The leader does not respond, so the commit waits for the record.
     harness.run(1_100, |asked| match asked.payload {
         Payload::Produce(_) => Reply::Silence,
         _ => cluster.answer(&asked),

@@ -1,10 +1,10 @@
-//! What an application can do that never got a producer id.
+//! Tests transactional calls of a producer that never got a producer id.
 //!
-//! Deliberately not here: calls in the wrong order with an id (`tests.rs`).
+//! Calls in the wrong order are tested in `tests.rs`.
 
 use super::*;
 
-/// The coordinator is busy; whatever else is asked for, the cluster agrees to.
+/// Responds as a busy coordinator, and accepts all other requests.
 fn busy(asked: &Asked, cluster: &mut Cluster) -> Reply {
     let request = asked.request;
     match asked.payload {
