@@ -38,7 +38,7 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// A call that has neither completed nor timed out.
 #[derive(Clone, Debug)]
 struct Call {
-    request: Asked,
+    request: CallKind,
     deadline: Time,
     /// The request in flight: its id, destination and deadline.
     sent: Option<(u64, Sent, Time)>,
@@ -49,7 +49,7 @@ struct Call {
 
 /// A call's type and arguments.
 #[derive(Clone, Debug)]
-enum Asked {
+enum CallKind {
     /// A call of the Admin client.
     Admin(AdminRequest),
     /// A single protocol request.
@@ -106,10 +106,10 @@ impl Admin {
 
     /// Makes a call for a command.
     pub fn request(&mut self, request: AdminRequest, command: u64, outbox: &mut Outbox) {
-        self.call(Asked::Admin(request), command, outbox);
+        self.call(CallKind::Admin(request), command, outbox);
     }
 
-    fn call(&mut self, request: Asked, command: u64, outbox: &mut Outbox) {
+    fn call(&mut self, request: CallKind, command: u64, outbox: &mut Outbox) {
         let (deadline, not_before) = (outbox.now() + API_TIMEOUT, outbox.now());
         self.calls.insert(command, Call { request, deadline, sent: None, not_before, tries: 0 });
         self.run(outbox);
@@ -148,21 +148,21 @@ impl Admin {
             return;
         }
         match &call.request {
-            Asked::Admin(AdminRequest::DeleteRecords { .. }) => {
+            CallKind::Admin(AdminRequest::DeleteRecords { .. }) => {
                 let payload = Payload::Metadata { creates: Vec::new(), sender: Target::Admin };
-                self.ask_any(command, Sent::Metadata, Api::Metadata, payload, outbox);
+                self.send_to_any(command, Sent::Metadata, Api::Metadata, payload, outbox);
             }
-            Asked::Admin(request) => {
+            CallKind::Admin(request) => {
                 let (api, payload) = (api(request), Payload::Admin(request.clone()));
                 self.send(command, Sent::Controller, api, payload, outbox);
             }
-            Asked::Raw(_) => self.advance_raw(command, outbox),
-            Asked::Group(_) => self.advance_group(command, outbox),
+            CallKind::Raw(_) => self.advance_raw(command, outbox),
+            CallKind::Group(_) => self.advance_group(command, outbox),
         }
     }
 
     /// Sends a request to any reachable broker. If there is none, the call waits.
-    fn ask_any(&mut self, command: u64, sent: fn(u32) -> Sent, api: Api, payload: Payload, outbox: &mut Outbox) {
+    fn send_to_any(&mut self, command: u64, sent: fn(u32) -> Sent, api: Api, payload: Payload, outbox: &mut Outbox) {
         match self.connections.choose(outbox.now()) {
             Some(broker) => self.send(command, sent(broker), api, payload, outbox),
             None => {
@@ -197,10 +197,10 @@ impl Admin {
         outbox: &mut Outbox,
     ) {
         let Some((command, sent)) = self.take(request) else { return };
-        self.heard(sent);
+        self.responded(sent);
         let refused = partitions.iter().filter_map(|partition| partition.error.clone()).collect::<Vec<_>>();
         let by_leader = refused.iter().filter(|_| matches!(sent, Sent::Leader(_)));
-        if by_leader.chain(result.as_ref().err()).any(is_tried_again) {
+        if by_leader.chain(result.as_ref().err()).any(is_retriable) {
             self.try_later(command, outbox);
             return;
         }
@@ -217,32 +217,32 @@ impl Admin {
     /// Sends the call's request to the leader that the metadata names.
     pub fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
         let Some((command, sent)) = self.take(request) else { return };
-        self.heard(sent);
+        self.responded(sent);
         let call = &self.calls[&command];
         let partition = match &call.request {
-            Asked::Admin(AdminRequest::DeleteRecords { partition, .. }) => partition.clone(),
-            Asked::Admin(_) | Asked::Group(_) => return,
-            Asked::Raw(request) => match raw_leader::leader_wanted(request) {
+            CallKind::Admin(AdminRequest::DeleteRecords { partition, .. }) => partition.clone(),
+            CallKind::Admin(_) | CallKind::Group(_) => return,
+            CallKind::Raw(request) => match raw_leader::leader_wanted(request) {
                 Some(partition) => partition,
                 None => return,
             },
         };
         match leader(image, &partition).filter(|leader| self.connections.may_send(*leader, outbox.now())) {
             Some(leader) => match &call.request {
-                Asked::Admin(request) => {
+                CallKind::Admin(request) => {
                     let (api, payload) = (api(request), Payload::Admin(request.clone()));
                     self.send(command, Sent::Leader(leader), api, payload, outbox);
                 }
-                Asked::Raw(_) | Asked::Group(_) => self.send_to_leader(command, leader, outbox),
+                CallKind::Raw(_) | CallKind::Group(_) => self.send_to_leader(command, leader, outbox),
             },
             // `PartitionLeaderStrategy` waits for topics and leaders to appear.
             None => self.try_later(command, outbox),
         }
     }
 
-    fn heard(&mut self, sent: Sent) {
+    fn responded(&mut self, sent: Sent) {
         if let Some(broker) = sent.broker() {
-            self.connections.answered(broker);
+            self.connections.responded(broker);
         }
     }
 
@@ -282,7 +282,7 @@ impl Admin {
 }
 
 /// Whether the error means that the request should go to another node.
-fn is_tried_again(error: &KafkaError) -> bool {
+fn is_retriable(error: &KafkaError) -> bool {
     let names = ["NOT_CONTROLLER", "NOT_LEADER_OR_FOLLOWER", "LEADER_NOT_AVAILABLE", "UNKNOWN_LEADER_EPOCH"];
     names.contains(&error.error.as_str())
 }
@@ -304,11 +304,11 @@ fn api(request: &AdminRequest) -> Api {
 }
 
 /// `Call.callName`, as it appears in timeout messages.
-fn call_name(request: &Asked) -> &'static str {
+fn call_name(request: &CallKind) -> &'static str {
     let request = match request {
-        Asked::Admin(request) => request,
-        Asked::Raw(request) => return raw::call_name(request),
-        Asked::Group(_) => return "findCoordinator(api=FIND_COORDINATOR)",
+        CallKind::Admin(request) => request,
+        CallKind::Raw(request) => return raw::call_name(request),
+        CallKind::Group(_) => return "findCoordinator(api=FIND_COORDINATOR)",
     };
     match request {
         AdminRequest::CreateTopic(_) => "createTopics",

@@ -24,7 +24,7 @@ impl Alarm {
     }
 
     /// Removes the wake-ups that are due. After a freeze, several are due at once.
-    pub fn rang(&mut self, now: Time) {
+    pub fn fired(&mut self, now: Time) {
         while self.ahead.first().is_some_and(|first| *first <= now) {
             self.ahead.pop_first();
         }

@@ -133,7 +133,7 @@ impl Connections {
     }
 
     /// Resets the broker's reconnect backoff.
-    pub fn answered(&mut self, broker: u32) {
+    pub fn responded(&mut self, broker: u32) {
         self.broken.remove(&broker);
     }
 
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn a_broker_that_fails_again_is_left_alone_for_longer() {
+    fn the_reconnect_backoff_grows_with_each_failure() {
         let mut connections = connections();
         let mut pauses = Vec::new();
         let mut now = Time::ZERO;
@@ -186,7 +186,7 @@ mod tests {
         let expected = [50, 100, 200, 400, 800, 1_000, 1_000, 1_000];
         let is_near = |(pause, middle): (&u64, &u64)| *pause >= middle * 8 / 10 && *pause <= middle * 12 / 10;
         assert!(pauses.iter().zip(&expected).all(is_near), "{pauses:?}");
-        connections.answered(7);
+        connections.responded(7);
         assert!(connections.may_send(7, now));
         connections.broke(7, now);
         assert!(connections.next_attempt(now).unwrap().since(now) <= Duration::from_millis(60), "it begins anew");

@@ -114,7 +114,7 @@ impl Consumer {
         match timer {
             Timer::Start if self.thread.has_poll_loop => self.start_poll_loop(outbox),
             Timer::Start => self.subscriptions.want_assigned(outbox.now(), &mut self.client),
-            _ => self.alarm.rang(outbox.now()),
+            _ => self.alarm.fired(outbox.now()),
         }
         self.run(outbox);
     }

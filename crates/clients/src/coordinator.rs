@@ -13,7 +13,7 @@ pub(crate) struct Coordinator {
     /// The number of failed lookups.
     pub failures: u32,
     /// The FindCoordinator request in flight: its id, broker and deadline.
-    asked: Option<(u64, u32, Time)>,
+    requested: Option<(u64, u32, Time)>,
     /// When it was found.
     found: Time,
     not_before: Time,
@@ -22,7 +22,7 @@ pub(crate) struct Coordinator {
 impl Coordinator {
     /// When the backoff ends or the request times out.
     pub fn due(&self) -> Option<Time> {
-        match (self.broker, self.asked) {
+        match (self.broker, self.requested) {
             (None, Some((.., deadline))) => Some(deadline),
             (None, None) => Some(self.not_before),
             _ => None,
@@ -31,22 +31,22 @@ impl Coordinator {
 
     /// The broker whose response is overdue.
     pub fn late(&self, now: Time) -> Option<u32> {
-        self.asked.filter(|(.., deadline)| *deadline <= now).map(|(_, broker, _)| broker)
+        self.requested.filter(|(.., deadline)| *deadline <= now).map(|(_, broker, _)| broker)
     }
 
     /// Whether FindCoordinator may be sent now.
-    pub fn may_ask(&self, now: Time) -> bool {
-        self.asked.is_none() && self.not_before <= now
+    pub fn may_request(&self, now: Time) -> bool {
+        self.requested.is_none() && self.not_before <= now
     }
 
     /// Records a FindCoordinator request.
-    pub fn asked(&mut self, request: u64, broker: u32, deadline: Time) {
-        self.asked = Some((request, broker, deadline));
+    pub fn requested(&mut self, request: u64, broker: u32, deadline: Time) {
+        self.requested = Some((request, broker, deadline));
     }
 
     /// Completes the request and returns its broker, unless the response is stale.
-    pub fn answered(&mut self, request: u64) -> Option<u32> {
-        self.asked.take_if(|asked| asked.0 == request).map(|(_, broker, _)| broker)
+    pub fn responded(&mut self, request: u64) -> Option<u32> {
+        self.requested.take_if(|requested| requested.0 == request).map(|(_, broker, _)| broker)
     }
 
     pub fn found(&mut self, broker: u32, now: Time) {
@@ -69,7 +69,7 @@ impl Coordinator {
 
     /// Handles a disconnect.
     pub fn disconnected(&mut self, broker: u32, backoff: Backoff) {
-        self.asked.take_if(|asked| asked.1 == broker);
+        self.requested.take_if(|requested| requested.1 == broker);
         if self.broker == Some(broker) {
             self.forget(backoff);
         }

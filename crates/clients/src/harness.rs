@@ -36,12 +36,12 @@ pub(super) fn bootstrap() -> crate::Bootstrap {
 /// A client under test.
 pub(super) trait Client {
     fn wake(&mut self, timer: Timer, outbox: &mut Outbox);
-    fn receive(&mut self, answer: &Payload, outbox: &mut Outbox);
+    fn receive(&mut self, response: &Payload, outbox: &mut Outbox);
     fn refused(&mut self, broker: u32, outbox: &mut Outbox);
 }
 
 /// A request of the client.
-pub(super) struct Asked<'a> {
+pub(super) struct Received<'a> {
     /// The broker; 0 is the controller.
     pub broker: u32,
     pub request: u64,
@@ -81,7 +81,7 @@ impl<C: Client> Harness<C> {
     }
 
     /// Runs up to and including a time in milliseconds.
-    pub fn run(&mut self, until: u64, mut reply: impl FnMut(Asked) -> Reply) {
+    pub fn run(&mut self, until: u64, mut reply: impl FnMut(Received) -> Reply) {
         let until = Time::from_millis(until);
         while self.runtime.queue.peek().is_some_and(|entry| entry.time <= until) {
             let entry = self.runtime.queue.pop().unwrap();
@@ -93,9 +93,9 @@ impl<C: Client> Harness<C> {
                         NodeId::Broker { id } => id,
                         _ => 0,
                     };
-                    let asked = Asked { broker, request: view.id, payload: &payload, now: self.moment.time };
-                    match reply(asked) {
-                        Reply::Response(answer) => self.act(|client, outbox| client.receive(&answer, outbox)),
+                    let received = Received { broker, request: view.id, payload: &payload, now: self.moment.time };
+                    match reply(received) {
+                        Reply::Response(response) => self.act(|client, outbox| client.receive(&response, outbox)),
                         Reply::Refuse => self.act(|client, outbox| client.refused(broker, outbox)),
                         Reply::Silence => {}
                     }

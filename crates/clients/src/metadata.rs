@@ -40,7 +40,7 @@ pub(crate) fn invalid_topics(names: &str) -> KafkaError {
 
 /// A request in flight.
 #[derive(Clone, Copy, Debug)]
-struct Asked {
+struct PendingRequest {
     request: u64,
     reason: RefreshReason,
     broker: u32,
@@ -63,7 +63,7 @@ pub struct Metadata {
     pub refreshed: Option<Time>,
     /// Racks of the brokers.
     pub racks: BTreeMap<u32, Option<Name>>,
-    in_flight: Option<Asked>,
+    in_flight: Option<PendingRequest>,
     requested: Option<RefreshReason>,
     not_before: Time,
     tries: u32,
@@ -180,19 +180,19 @@ impl Metadata {
     /// Records a request in flight.
     pub fn sent(&mut self, request: u64, reason: RefreshReason, broker: u32, now: Time, timeout: Duration) {
         let (deadline, is_partial) = (now + timeout, self.is_partial(now));
-        self.in_flight = Some(Asked { request, reason, broker, deadline, is_partial });
+        self.in_flight = Some(PendingRequest { request, reason, broker, deadline, is_partial });
         (self.requested, self.needs_full_update) = (None, false);
     }
 
     /// The broker and deadline of the request in flight.
-    pub fn asked(&self) -> Option<(u32, Time)> {
-        self.in_flight.map(|asked| (asked.broker, asked.deadline))
+    pub fn pending(&self) -> Option<(u32, Time)> {
+        self.in_flight.map(|pending| (pending.broker, pending.deadline))
     }
 
     /// Retries a request to a disconnected broker without a backoff.
     pub fn lost(&mut self, broker: u32, now: Time) {
-        if let Some(asked) = self.in_flight.take_if(|asked| asked.broker == broker) {
-            self.request(asked.reason);
+        if let Some(pending) = self.in_flight.take_if(|pending| pending.broker == broker) {
+            self.request(pending.reason);
             self.needs_full_update = true;
             self.not_before = self.not_before.min(now);
         }
@@ -200,36 +200,36 @@ impl Metadata {
 
     /// Applies a response. Returns its broker and the reason for the refresh, or `None` if the response is stale.
     pub fn update(&mut self, request: u64, image: &ClusterImage, now: Time) -> Option<(u32, RefreshReason)> {
-        let asked = self.in_flight.take_if(|asked| asked.request == request)?;
+        let pending = self.in_flight.take_if(|pending| pending.request == request)?;
         // `ProducerMetadata.retainTopic`.
         self.wanted.retain(|_, used| *used + self.idle_max > now);
         let mut topics = Named::default();
         for topic in self.wanted.keys() {
-            let kept = self.topics.get(topic).filter(|_| asked.is_partial).cloned();
+            let kept = self.topics.get(topic).filter(|_| pending.is_partial).cloned();
             if let Some(known) = kept.or_else(|| known(image, topic)) {
                 topics.insert(Rc::clone(topic), known);
             }
         }
         self.missing = order::set(self.wanted.keys().filter(|topic| !topics.contains_key(topic)).cloned());
         // `equivalentResponseCount`: responses without changes increase the backoff.
-        let is_news = topics != self.topics || asked.reason == RefreshReason::Age;
+        let is_new = topics != self.topics || pending.reason == RefreshReason::Age;
         if topics != self.topics {
             self.topics = topics;
             self.led = led(&self.topics);
         }
         self.racks = order::map(image.brokers.iter().map(|(id, broker)| (*id, broker.rack.clone())));
-        if !asked.is_partial {
+        if !pending.is_partial {
             self.refreshed = Some(now);
             self.due_by_age = Some(now + self.age_max - std::mem::take(&mut self.age_at_start));
         }
         let is_complete = self.topics.len() == self.wanted.len();
-        self.tries = if is_complete && is_news { 0 } else { self.tries + 1 };
+        self.tries = if is_complete && is_new { 0 } else { self.tries + 1 };
         self.not_before = now + self.wait();
         if !is_complete && self.tries_missing {
             self.request(RefreshReason::FirstUse);
             self.needs_full_update = true;
         }
-        Some((asked.broker, asked.reason))
+        Some((pending.broker, pending.reason))
     }
 
     /// The heap bytes of the topics, unless it shares them with an earlier clone.

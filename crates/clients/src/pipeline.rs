@@ -179,7 +179,7 @@ impl Pipeline {
         let text = format!("The application stops because its producer cannot continue. {error}");
         outbox.emit_cause(EventKind::Warned { client: consumer.node(), text: text.into() });
         consumer.rewind(&std::mem::take(&mut self.poll));
-        consumer.give_up(error, outbox);
+        consumer.stop(error, outbox);
         self.call(Calling::Close(None), Step::Ended, producer, outbox);
     }
 

@@ -149,7 +149,7 @@ impl Producer {
             self.accumulator.abandon().chain(self.sender.in_flight.take_batches()).flat_map(|batch| batch.records);
         let mut commands: Vec<u64> = waiting.chain(batches).filter_map(|record| record.command).collect();
         commands.extend(self.calls.abandon());
-        commands.extend(self.with_librdkafka(Librdkafka::vanish).unwrap_or_default());
+        commands.extend(self.with_librdkafka(Librdkafka::abandon).unwrap_or_default());
         let text = "The process died before the call had come to an end.";
         for command in commands {
             outbox.finish(command, Err(KafkaError::new("CLIENT_CRASHED", "", text)));
@@ -170,10 +170,10 @@ impl Producer {
                     return;
                 }
             }
-            Timer::Wake => self.alarm.rang(outbox.now()),
+            Timer::Wake => self.alarm.fired(outbox.now()),
             Timer::ConnectionClosed { broker } => {
                 // The connection was established, so the reconnect backoff starts again from its minimum.
-                self.sender.client.connections.answered(broker);
+                self.sender.client.connections.responded(broker);
                 return self.broker_disconnected(broker, outbox);
             }
             _ => return,
@@ -246,7 +246,7 @@ impl Producer {
         let Some(idempotence) = &mut self.sender.manager.idempotence else { return };
         let backoff = self.plan.settings.retry_backoff().first();
         if let Some(broker) = idempotence.producer_id_response(request, result, backoff, outbox) {
-            self.sender.client.connections.answered(broker);
+            self.sender.client.connections.responded(broker);
             self.run(outbox);
         }
     }
@@ -254,7 +254,7 @@ impl Producer {
     /// Handles the response to a transactional request or a coordinator lookup.
     pub fn transaction_response(&mut self, response: &Payload, outbox: &mut Outbox) {
         if let Some(broker) = self.sender.manager.handle_response(response, outbox) {
-            self.sender.client.connections.answered(broker);
+            self.sender.client.connections.responded(broker);
             self.run(outbox);
         }
     }
@@ -314,8 +314,8 @@ impl Producer {
     }
 
     /// Passes a response to librdkafka. Returns false for other libraries.
-    pub fn answer_librdkafka(&mut self, answer: &Payload, outbox: &mut Outbox) -> bool {
-        self.with_librdkafka(|own| own.receive(answer, outbox)).is_some()
+    pub fn answer_librdkafka(&mut self, response: &Payload, outbox: &mut Outbox) -> bool {
+        self.with_librdkafka(|own| own.receive(response, outbox)).is_some()
     }
 
     /// Passes a timer to librdkafka. Returns false if librdkafka does not handle it.
@@ -325,7 +325,7 @@ impl Producer {
                 while let Some((calling, command)) = self.calls.pop() {
                     self.call_librdkafka(&calling, command, None, outbox);
                 }
-                self.with_librdkafka(|own| own.rang(outbox))
+                self.with_librdkafka(|own| own.fired(outbox))
             }
             Timer::Disconnected { broker } | Timer::ConnectionClosed { broker } => {
                 self.with_librdkafka(|own| own.broker_disconnected(broker, outbox))

@@ -76,7 +76,7 @@ pub struct ShareConsumer {
     member: Member,
     /// The heartbeat in flight: its id, broker and deadline.
     heartbeat: Option<(u64, u32, Time)>,
-    has_told_id: bool,
+    has_emitted_id: bool,
     coordinator: Coordinator,
     topics: Vec<Name>,
     assigned: BTreeSet<TopicPartition>,
@@ -111,7 +111,7 @@ struct Held {
     /// Where it came from, and where its acknowledgement goes.
     broker: u32,
     record: DeliveredRecord,
-    said: Option<AcknowledgeType>,
+    ack: Option<AcknowledgeType>,
     /// Its acknowledgement is queued or in flight.
     is_sent: bool,
     /// Its lock was renewed: `poll` returns it again.
@@ -139,7 +139,7 @@ impl ShareConsumer {
             silent: BTreeSet::new(),
             member: base.member(number),
             heartbeat: None,
-            has_told_id: false,
+            has_emitted_id: false,
             coordinator: Coordinator::default(),
             topics: Vec::new(),
             assigned: BTreeSet::new(),
@@ -189,7 +189,7 @@ impl ShareConsumer {
                 self.has_started = true;
                 self.subscribe(self.plan.topics.clone(), outbox.now());
             }
-            _ => self.alarm.rang(outbox.now()),
+            _ => self.alarm.fired(outbox.now()),
         }
         self.run(outbox);
     }
@@ -207,9 +207,9 @@ impl ShareConsumer {
         }
         if self.has_started {
             self.expire(outbox);
-            self.tend_membership(outbox);
+            self.run_membership(outbox);
             self.advance(outbox);
-            self.tend_membership(outbox);
+            self.run_membership(outbox);
             self.send_requests(outbox);
             self.refresh_metadata(outbox);
         }
@@ -225,7 +225,7 @@ impl ShareConsumer {
         let partitions = self.not_before.values().map(|(at, _)| *at);
         let due = [
             self.metadata.due().map(|(at, _)| at),
-            self.metadata.asked().map(|(_, deadline)| deadline),
+            self.metadata.pending().map(|(_, deadline)| deadline),
             self.connections.next_attempt(now),
             self.heartbeat.map(|(.., deadline)| deadline),
             self.coordinator.due(),
@@ -242,7 +242,7 @@ impl ShareConsumer {
     /// Closes the connections to brokers whose response is overdue.
     fn expire(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
-        let metadata = self.metadata.asked().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker);
+        let metadata = self.metadata.pending().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker);
         let heartbeat = self.heartbeat.filter(|(.., deadline)| *deadline <= now).map(|(_, broker, _)| broker);
         let late = self.sessions.iter().filter(|(_, session)| session.due().is_some_and(|due| due <= now));
         let sessions: Vec<u32> = late.map(|(broker, _)| *broker).collect();
@@ -271,25 +271,25 @@ impl ShareConsumer {
         outbox.send(OutgoingMessage::request(api, self.node(), to, target, payload, true))
     }
 
-    pub fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
-        match answer {
-            Payload::MetadataResponse { request, image } => self.metadata_answered(*request, image, outbox),
+    pub fn receive(&mut self, response: &Payload, outbox: &mut Outbox) {
+        match response {
+            Payload::MetadataResponse { request, image } => self.metadata_response(*request, image, outbox),
             Payload::FindCoordinatorResponse { request, result } => self.coordinator_found(*request, result, outbox),
             Payload::ShareGroupHeartbeatResponse { request, result } => {
-                self.heartbeat_answered(*request, result, outbox)
+                self.heartbeat_response(*request, result, outbox)
             }
-            Payload::ShareFetchResponse { request, result } => self.fetch_answered(*request, result, outbox),
+            Payload::ShareFetchResponse { request, result } => self.fetch_response(*request, result, outbox),
             Payload::ShareAcknowledgeResponse { request, result } => {
-                self.acknowledge_answered(*request, result, outbox);
+                self.acknowledge_response(*request, result, outbox);
             }
             _ => panic!("a share consumer does not handle this message"),
         }
         self.run(outbox);
     }
 
-    fn metadata_answered(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
+    fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
         let Some((broker, reason)) = self.metadata.update(request, image, outbox.now()) else { return };
-        self.connections.answered(broker);
+        self.connections.responded(broker);
         self.not_before.clear();
         let counts = self.metadata.topics.iter().map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32));
         let topics = counts.collect();
@@ -316,7 +316,7 @@ impl ShareConsumer {
     pub fn responses_stopped(&mut self, broker: u32, outbox: &mut Outbox) {
         self.silent.insert(broker);
         if let Some(session) = self.sessions.get_mut(&broker) {
-            session.give_up_at(outbox.now() + REQUEST_TIMEOUT);
+            session.set_deadline(outbox.now() + REQUEST_TIMEOUT);
         }
         self.run(outbox);
     }
@@ -325,7 +325,7 @@ impl ShareConsumer {
     pub fn responses_resumed(&mut self, broker: u32, keeps_requests: bool) {
         self.silent.remove(&broker);
         if let Some(session) = self.sessions.get_mut(&broker).filter(|_| keeps_requests) {
-            session.wait_on();
+            session.clear_deadline();
         }
     }
 
@@ -369,11 +369,11 @@ impl ShareConsumer {
         }
     }
 
-    fn tell(&self, event: ShareEvent, outbox: &mut Outbox) {
+    fn emit(&self, event: ShareEvent, outbox: &mut Outbox) {
         outbox.emit(EventKind::Share(event));
     }
 
-    fn tell_group(&self, event: GroupEvent, outbox: &mut Outbox) {
+    fn emit_group(&self, event: GroupEvent, outbox: &mut Outbox) {
         outbox.emit(EventKind::Group(event));
     }
 }

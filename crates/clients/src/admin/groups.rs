@@ -17,26 +17,26 @@ use protocol::message::{
 };
 use runtime::outbox::Outbox;
 
-use super::{Admin, Asked, Sent};
+use super::{Admin, CallKind, Sent};
 use protocol::ids::TopicPartition;
 
 impl Admin {
     /// Makes a call for a command.
-    pub fn group_request(&mut self, asked: GroupAct, command: u64, outbox: &mut Outbox) {
-        self.call(Asked::Group(asked), command, outbox);
+    pub fn group_request(&mut self, requested: GroupAct, command: u64, outbox: &mut Outbox) {
+        self.call(CallKind::Group(requested), command, outbox);
     }
 
     /// Looks up the call's coordinator.
     pub(super) fn advance_group(&mut self, command: u64, outbox: &mut Outbox) {
-        let Asked::Group(asked) = &self.calls[&command].request else { return };
-        let key = Rc::clone(group_of(asked));
-        let asked = FindCoordinator { kind: CoordinatorKind::Group, key, sender: Target::Admin };
-        self.ask_any(command, Sent::Finding, Api::FindCoordinator, Payload::FindCoordinator(asked), outbox);
+        let CallKind::Group(requested) = &self.calls[&command].request else { return };
+        let key = Rc::clone(group_of(requested));
+        let requested = FindCoordinator { kind: CoordinatorKind::Group, key, sender: Target::Admin };
+        self.send_to_any(command, Sent::Finding, Api::FindCoordinator, Payload::FindCoordinator(requested), outbox);
     }
 
     /// Handles a group coordinator's response.
-    pub fn group_response(&mut self, answer: &Payload, outbox: &mut Outbox) {
-        let (request, result) = match answer {
+    pub fn group_response(&mut self, response: &Payload, outbox: &mut Outbox) {
+        let (request, result) = match response {
             Payload::OffsetCommitResponse { request, results } => (*request, Ok(results.clone())),
             Payload::OffsetDeleteResponse { request, result } => (*request, result.clone()),
             Payload::DeleteGroupResponse { request, result } => (*request, result.clone().map(|()| Vec::new())),
@@ -45,9 +45,9 @@ impl Admin {
             _ => panic!("a coordinator does not send this response"),
         };
         let Some((command, sent)) = self.take(request) else { return };
-        self.heard(sent);
+        self.responded(sent);
         let partition_errors = result.iter().flatten().filter_map(|(_, result)| result.as_ref().err());
-        if partition_errors.chain(result.as_ref().err()).any(is_tried_again) {
+        if partition_errors.chain(result.as_ref().err()).any(is_retriable) {
             return self.try_later(command, outbox);
         }
         self.calls.remove(&command);
@@ -75,8 +75,8 @@ fn left(result: &Result<Vec<Result<(), KafkaError>>, KafkaError>) -> Result<Part
     result.clone().and_then(|members| members.into_iter().collect::<Result<Vec<()>, _>>()).map(|_| Vec::new())
 }
 
-fn group_of(asked: &GroupAct) -> &Name {
-    match asked {
+fn group_of(requested: &GroupAct) -> &Name {
+    match requested {
         GroupAct::AlterOffsets { group, .. }
         | GroupAct::DeleteOffsets { group, .. }
         | GroupAct::Delete { group }
@@ -87,13 +87,13 @@ fn group_of(asked: &GroupAct) -> &Name {
 }
 
 /// The request as it is sent to the coordinator.
-pub(super) fn wire(asked: &GroupAct) -> (Api, Payload) {
+pub(super) fn wire(requested: &GroupAct) -> (Api, Payload) {
     let sender = Target::Admin;
-    match asked {
+    match requested {
         GroupAct::AlterOffsets { group, offsets } => {
             // Commit as a non-member.
             let (group, offsets, member) = (Rc::clone(group), offsets.clone(), "".into());
-            let asked = OffsetCommit {
+            let requested = OffsetCommit {
                 group,
                 generation: -1,
                 member,
@@ -102,19 +102,19 @@ pub(super) fn wire(asked: &GroupAct) -> (Api, Payload) {
                 leader_epochs: Default::default(),
                 sender,
             };
-            (Api::OffsetCommit, Payload::OffsetCommit(asked))
+            (Api::OffsetCommit, Payload::OffsetCommit(requested))
         }
         GroupAct::DeleteOffsets { group, partitions } => {
-            let asked = OffsetDelete { group: Rc::clone(group), partitions: partitions.clone(), sender };
-            (Api::OffsetDelete, Payload::OffsetDelete(asked))
+            let requested = OffsetDelete { group: Rc::clone(group), partitions: partitions.clone(), sender };
+            (Api::OffsetDelete, Payload::OffsetDelete(requested))
         }
         GroupAct::AlterShareOffsets { group, offsets } => {
-            let asked = AlterShareOffsets { group: Rc::clone(group), offsets: offsets.clone(), sender };
-            (Api::AlterShareGroupOffsets, Payload::AlterShareOffsets(asked))
+            let requested = AlterShareOffsets { group: Rc::clone(group), offsets: offsets.clone(), sender };
+            (Api::AlterShareGroupOffsets, Payload::AlterShareOffsets(requested))
         }
         GroupAct::DeleteShareOffsets { group, topics } => {
-            let asked = DeleteShareOffsets { group: Rc::clone(group), topics: topics.clone(), sender };
-            (Api::DeleteShareGroupOffsets, Payload::DeleteShareOffsets(asked))
+            let requested = DeleteShareOffsets { group: Rc::clone(group), topics: topics.clone(), sender };
+            (Api::DeleteShareGroupOffsets, Payload::DeleteShareOffsets(requested))
         }
         GroupAct::Delete { group } => {
             (Api::DeleteGroups, Payload::DeleteGroup(DeleteGroup { group: Rc::clone(group), sender }))
@@ -128,7 +128,7 @@ pub(super) fn wire(asked: &GroupAct) -> (Api, Payload) {
 }
 
 /// Errors after which the coordinator is looked up again; a commit also waits for the end of a rebalance.
-fn is_tried_again(error: &KafkaError) -> bool {
+fn is_retriable(error: &KafkaError) -> bool {
     let names =
         ["NOT_COORDINATOR", "COORDINATOR_NOT_AVAILABLE", "COORDINATOR_LOAD_IN_PROGRESS", "REBALANCE_IN_PROGRESS"];
     names.contains(&error.error.as_str())

@@ -17,7 +17,7 @@ use protocol::time::Duration;
 use runtime::outbox::Outbox;
 
 use super::raw_leader::leader_wanted;
-use super::{Admin, Asked, Sent};
+use super::{Admin, CallKind, Sent};
 
 /// `transaction.timeout.ms`.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -25,26 +25,26 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 impl Admin {
     /// Sends a request for a command.
     pub fn raw_request(&mut self, request: RawRequest, command: u64, outbox: &mut Outbox) {
-        self.call(Asked::Raw(request), command, outbox);
+        self.call(CallKind::Raw(request), command, outbox);
     }
 
     /// Looks up the request's leader or coordinator.
     pub(super) fn advance_raw(&mut self, command: u64, outbox: &mut Outbox) {
-        let Asked::Raw(request) = &self.calls[&command].request else { return };
+        let CallKind::Raw(request) = &self.calls[&command].request else { return };
         if leader_wanted(request).is_some() {
             let payload = Payload::Metadata { creates: Vec::new(), sender: Target::Admin };
-            return self.ask_any(command, Sent::Metadata, Api::Metadata, payload, outbox);
+            return self.send_to_any(command, Sent::Metadata, Api::Metadata, payload, outbox);
         }
         match transactional_id(request) {
             Some(id) => {
                 let key = Name::from(id);
-                let asked = FindCoordinator { kind: CoordinatorKind::Transaction, key, sender: Target::Admin };
-                let payload = Payload::FindCoordinator(asked);
-                self.ask_any(command, Sent::Finding, Api::FindCoordinator, payload, outbox);
+                let requested = FindCoordinator { kind: CoordinatorKind::Transaction, key, sender: Target::Admin };
+                let payload = Payload::FindCoordinator(requested);
+                self.send_to_any(command, Sent::Finding, Api::FindCoordinator, payload, outbox);
             }
             None => {
                 let (api, payload) = wire(request);
-                self.ask_any(command, Sent::Coordinator, api, payload, outbox);
+                self.send_to_any(command, Sent::Coordinator, api, payload, outbox);
             }
         }
     }
@@ -52,11 +52,11 @@ impl Admin {
     /// Handles a FindCoordinator response.
     pub fn coordinator_response(&mut self, request: u64, result: &Result<u32, KafkaError>, outbox: &mut Outbox) {
         let Some((command, sent)) = self.take(request) else { return };
-        self.heard(sent);
+        self.responded(sent);
         let (api, payload) = match &self.calls[&command].request {
-            Asked::Raw(raw) => wire(raw),
-            Asked::Group(asked) => super::groups::wire(asked),
-            Asked::Admin(_) => return,
+            CallKind::Raw(raw) => wire(raw),
+            CallKind::Group(requested) => super::groups::wire(requested),
+            CallKind::Admin(_) => return,
         };
         let coordinator = result.as_ref().ok().copied();
         match coordinator.filter(|id| self.connections.may_send(*id, outbox.now())) {
@@ -75,7 +75,7 @@ impl Admin {
         outbox: &mut Outbox,
     ) {
         let Some((command, sent)) = self.take(request) else { return };
-        self.heard(sent);
+        self.responded(sent);
         if result.as_ref().err().is_some_and(is_elsewhere) {
             self.try_later(command, outbox);
             return;
@@ -123,7 +123,7 @@ fn wire(request: &RawRequest) -> (Api, Payload) {
         } => {
             let millis = |millis: i32| Duration::from_millis(u64::try_from(millis).unwrap_or(0));
             let expected = producer_id.as_ref().zip(epoch.as_ref()).map(|(id, epoch)| identity(id, epoch));
-            let asked = InitProducerId {
+            let requested = InitProducerId {
                 transactional_id: transactional_id.as_deref().map(Name::from),
                 timeout: timeout_ms.map_or(TIMEOUT, millis),
                 expected,
@@ -131,11 +131,11 @@ fn wire(request: &RawRequest) -> (Api, Payload) {
                 enable_two_phase_commit: *enable_2pc,
                 sender,
             };
-            (Api::InitProducerId, Payload::InitProducerId(asked))
+            (Api::InitProducerId, Payload::InitProducerId(requested))
         }
         RawRequest::AddPartitionsToTxn { transactional_id, producer_id, epoch, partition, api_version } => {
             let partition = TopicPartition { topic: partition.topic.as_str().into(), partition: partition.partition };
-            let asked = AddPartitionsToTxn {
+            let requested = AddPartitionsToTxn {
                 transactional_id: transactional_id.as_str().into(),
                 identity: identity(producer_id, epoch),
                 partitions: vec![partition],
@@ -143,17 +143,17 @@ fn wire(request: &RawRequest) -> (Api, Payload) {
                 version: *api_version,
                 sender,
             };
-            (Api::AddPartitionsToTxn, Payload::AddPartitionsToTxn(asked))
+            (Api::AddPartitionsToTxn, Payload::AddPartitionsToTxn(requested))
         }
         RawRequest::EndTxn { transactional_id, producer_id, epoch, end, api_version } => {
-            let asked = EndTxn {
+            let requested = EndTxn {
                 transactional_id: Rc::from(transactional_id.as_str()),
                 identity: identity(producer_id, epoch),
                 end: *end,
                 version: *api_version,
                 sender,
             };
-            (Api::EndTxn, Payload::EndTxn(asked))
+            (Api::EndTxn, Payload::EndTxn(requested))
         }
         _ => unreachable!("any other request goes to a partition's leader"),
     }

@@ -17,10 +17,10 @@ use protocol::time::{Duration, Time};
 use protocol::transaction::MarkerKind;
 use runtime::outbox::Outbox;
 
-use super::{Admin, Asked, Sent};
+use super::{Admin, CallKind, Sent};
 
 /// The producer number in the ids of records that no producer sent.
-const BY_HAND: u32 = u32::MAX - 2;
+const NO_PRODUCER: u32 = u32::MAX - 2;
 /// The number of record ids reserved for each request.
 const RECORDS_MAX: u64 = 1 << 20;
 /// The base sequence of a batch without a producer id.
@@ -108,7 +108,7 @@ fn batch(request: &RawRequest, command: u64, now: Time) -> ProduceBatch {
         let value = format!("{value_prefix}{}", (*base_sequence).max(0).wrapping_add(index as i32));
         let key = format!("k{index}");
         Rc::new(Record {
-            id: RecordId { producer: BY_HAND, number: command * RECORDS_MAX + u64::from(index) },
+            id: RecordId { producer: NO_PRODUCER, number: command * RECORDS_MAX + u64::from(index) },
             producer: "".into(),
             key: Some(key.as_bytes().into()),
             key_text: Some(key.as_str().into()),
@@ -133,11 +133,11 @@ fn batch(request: &RawRequest, command: u64, now: Time) -> ProduceBatch {
 impl Admin {
     /// Sends the request to the leader. With acks=0 there is no response.
     pub(super) fn send_to_leader(&mut self, command: u64, leader: u32, outbox: &mut Outbox) {
-        let Asked::Raw(request) = &self.calls[&command].request else { return };
+        let CallKind::Raw(request) = &self.calls[&command].request else { return };
         let (api, payload) = wire_to_leader(request, command, outbox.now());
-        let is_answered = !matches!(&payload, Payload::Produce(produce) if produce.acks == Acks::None);
+        let has_response = !matches!(&payload, Payload::Produce(produce) if produce.acks == Acks::None);
         self.send(command, Sent::Leader(leader), api, payload, outbox);
-        if !is_answered {
+        if !has_response {
             self.finish_produce(command, Ok(None), outbox);
         }
     }
@@ -145,14 +145,14 @@ impl Admin {
     /// Handles a Produce response.
     pub fn produce_response(&mut self, request: u64, results: &[ProduceResult], outbox: &mut Outbox) {
         let Some((command, sent)) = self.take(request) else { return };
-        self.heard(sent);
+        self.responded(sent);
         let result = results.first().cloned().unwrap_or(Ok(None)).map_err(|failed| failed.summary());
         self.finish_produce(command, result, outbox);
     }
 
     fn finish_produce(&mut self, command: u64, result: Result<Option<u64>, KafkaError>, outbox: &mut Outbox) {
         let Some(call) = self.calls.remove(&command) else { return };
-        let Asked::Raw(request) = &call.request else { return };
+        let CallKind::Raw(request) = &call.request else { return };
         let partition = leader_wanted(request).expect("it went to a leader");
         let metadata = |offset| RecordMetadata { topic: partition.topic, partition: partition.partition, offset };
         outbox.finish(command, result.map(|offset| Some(metadata(offset))));
@@ -161,7 +161,7 @@ impl Admin {
     /// Handles a WriteTxnMarkers response.
     pub fn markers_response(&mut self, request: u64, results: &[PartitionResults], outbox: &mut Outbox) {
         let Some((command, sent)) = self.take(request) else { return };
-        self.heard(sent);
+        self.responded(sent);
         self.calls.remove(&command);
         let error = results.iter().flatten().find_map(|(_, result)| result.as_ref().err().cloned());
         outbox.finish(command, error.map_or(Ok(None), Err));

@@ -12,8 +12,8 @@ impl Client for Admin {
         Admin::wake(self, outbox);
     }
 
-    fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
-        match answer {
+    fn receive(&mut self, response: &Payload, outbox: &mut Outbox) {
+        match response {
             Payload::MetadataResponse { request, image } => self.metadata_response(*request, image, outbox),
             Payload::AdminResponse { request, result, partitions } => self.answer(*request, result, partitions, outbox),
             other => panic!("{other:?}"),
@@ -55,21 +55,21 @@ fn records_are_deleted_by_the_leader_once_there_is_one() {
     let mut harness = Harness::new(Admin::new(&crate::harness::bootstrap()));
     harness.act(|admin, outbox| admin.request(delete_records(), 0, outbox));
     let mut leaders = vec![None, Some(2), Some(3)].into_iter();
-    let mut asked_leaders = Vec::new();
-    harness.run(5_000, |asked| match asked.payload {
-        Payload::Metadata { .. } if asked.broker == 1 => Reply::Refuse,
+    let mut contacted_leaders = Vec::new();
+    harness.run(5_000, |received| match received.payload {
+        Payload::Metadata { .. } if received.broker == 1 => Reply::Refuse,
         Payload::Metadata { .. } => {
             let leader = leaders.next().flatten();
-            Reply::Response(Payload::MetadataResponse { request: asked.request, image: image(&[(leader, 0)]) })
+            Reply::Response(Payload::MetadataResponse { request: received.request, image: image(&[(leader, 0)]) })
         }
         _ => {
-            asked_leaders.push(asked.broker);
-            let stale = (asked.broker == 2).then_some("NOT_LEADER_OR_FOLLOWER");
+            contacted_leaders.push(received.broker);
+            let stale = (received.broker == 2).then_some("NOT_LEADER_OR_FOLLOWER");
             let partitions = vec![outcome_of(stale)];
-            Reply::Response(Payload::AdminResponse { request: asked.request, result: Ok(()), partitions })
+            Reply::Response(Payload::AdminResponse { request: received.request, result: Ok(()), partitions })
         }
     });
-    assert_eq!(asked_leaders, [2, 3]);
+    assert_eq!(contacted_leaders, [2, 3]);
     let outcome = harness.outcome(0).unwrap();
     assert_eq!((outcome.status, outcome.partitions[0].low_watermark), (Status::Done, Some(3)));
 }
@@ -82,9 +82,9 @@ fn a_request_fails_if_all_its_partitions_do() {
             AdminRequest::ElectLeaders { election: protocol::command::ElectionKind::Preferred, partitions: None };
         harness.act(|admin, outbox| admin.request(request, 0, outbox));
         let partitions: Vec<_> = refused.iter().map(|name| outcome_of(*name)).collect();
-        harness.run(10, |asked| {
+        harness.run(10, |received| {
             let partitions = partitions.clone();
-            Reply::Response(Payload::AdminResponse { request: asked.request, result: Ok(()), partitions })
+            Reply::Response(Payload::AdminResponse { request: received.request, result: Ok(()), partitions })
         });
         let outcome = harness.outcome(0).unwrap();
         assert_eq!((outcome.status, outcome.partitions.len()), (status, refused.len()));

@@ -109,7 +109,7 @@ impl BackgroundThread {
             let polled = thread.polled;
             self.member.poll_ended(polled);
         }
-        self.go_on_committing(client, subscriptions, coordinator, thread, outbox);
+        self.resume_commit(client, subscriptions, coordinator, thread, outbox);
         let (has_coordinator, known) =
             (coordinator.ensure_ready(client, self, outbox).is_some(), client.known_topics());
         self.member.background(now, has_coordinator, &|topic| known.contains(topic));
@@ -208,7 +208,7 @@ impl BackgroundThread {
                 let deadline = outbox.now() + time;
                 let commit = Commit { request: None, deadline, not_before: Time::ZERO, attempts: 0 };
                 self.commit = Some(commit);
-                self.go_on_committing(client, subscriptions, coordinator, thread, outbox);
+                self.resume_commit(client, subscriptions, coordinator, thread, outbox);
             }
             // During `close`, the application thread ignores the background thread's events.
             Step::Call(..) if thread.is_closing() => {}
@@ -264,7 +264,7 @@ impl BackgroundThread {
         let Payload::ConsumerGroupHeartbeatResponse { request, result } = response else { return };
         let is_ours = |sent: &mut (u64, u32, Time)| sent.0 == *request;
         if let Some((_, broker, _)) = self.sent.take_if(is_ours) {
-            client.connections.answered(broker);
+            client.connections.responded(broker);
             self.member.handle_response(*request, result, outbox.now());
             self.take_steps(client, subscriptions, coordinator, thread, outbox);
         }
@@ -298,7 +298,7 @@ impl BackgroundThread {
     }
 
     /// Sends the commit before a reconciliation, or sends it again.
-    fn go_on_committing(
+    fn resume_commit(
         &mut self,
         client: &mut NetworkClient,
         subscriptions: &mut SubscriptionState,

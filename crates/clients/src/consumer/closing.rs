@@ -21,11 +21,11 @@ pub(crate) struct Leaving {
     operation: Operation,
     command: Option<u64>,
     deadline: Time,
-    stage: Stage,
+    step: LeaveStep,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Stage {
+enum LeaveStep {
     /// Commit the positions, if auto-commit is enabled.
     Commit,
     /// Wait for pending `commitAsync` calls.
@@ -55,7 +55,7 @@ impl Consumer {
         if let Some(command) = command.take_if(|_| self.plan.is_librdkafka()) {
             outbox.finish(command, Ok(None));
         }
-        let leaving = Leaving { is_close, operation, command, deadline, stage: Stage::Callbacks };
+        let leaving = Leaving { is_close, operation, command, deadline, step: LeaveStep::Callbacks };
         self.thread.frames.push(Frame::Leave(leaving));
     }
 
@@ -63,35 +63,35 @@ impl Consumer {
     pub(super) fn close(&mut self, operation: Operation, command: Option<u64>, outbox: &mut Outbox) {
         let deadline = outbox.now() + CLOSE_TIMEOUT;
         self.membership.begin_close(&mut self.thread);
-        let leaving = Leaving { is_close: true, operation, command, deadline, stage: Stage::Commit };
+        let leaving = Leaving { is_close: true, operation, command, deadline, step: LeaveStep::Commit };
         self.thread.frames.push(Frame::Leave(leaving));
     }
 
     /// Returns whether it made progress.
     pub(super) fn step_leaving(&mut self, mut leaving: Leaving, outbox: &mut Outbox) -> bool {
         let is_late = leaving.deadline <= outbox.now();
-        let next = match leaving.stage {
-            Stage::Commit => Stage::Async,
-            Stage::Async if self.coordinator.commits.has_async() && !is_late => Stage::Async,
-            Stage::Async => Stage::Callbacks,
-            Stage::Callbacks => Stage::Leave,
-            Stage::Leave => Stage::Wait,
-            Stage::Wait if !self.membership.has_left(leaving.is_close) && !is_late => Stage::Wait,
-            Stage::Wait => return self.finish_leaving(&leaving, outbox),
+        let next = match leaving.step {
+            LeaveStep::Commit => LeaveStep::Async,
+            LeaveStep::Async if self.coordinator.commits.has_async() && !is_late => LeaveStep::Async,
+            LeaveStep::Async => LeaveStep::Callbacks,
+            LeaveStep::Callbacks => LeaveStep::Leave,
+            LeaveStep::Leave => LeaveStep::Wait,
+            LeaveStep::Wait if !self.membership.has_left(leaving.is_close) && !is_late => LeaveStep::Wait,
+            LeaveStep::Wait => return self.finish_leaving(&leaving, outbox),
         };
-        let (stage, is_new) = (leaving.stage, next != leaving.stage);
-        leaving.stage = next;
+        let (step, is_new) = (leaving.step, next != leaving.step);
+        leaving.step = next;
         let (deadline, is_close, operation) = (leaving.deadline, leaving.is_close, leaving.operation);
         self.thread.frames.push(Frame::Leave(leaving));
-        match stage {
+        match step {
             // librdkafka commits when it revokes.
-            Stage::Commit if self.plan.settings.member.auto_commit.is_some() && !self.plan.is_librdkafka() => {
+            LeaveStep::Commit if self.plan.settings.member.auto_commit.is_some() && !self.plan.is_librdkafka() => {
                 let offsets = self.coordinator.consumed(&self.subscriptions);
                 if !offsets.is_empty() {
                     self.thread.commit_sync_until(offsets, CommitKind::Auto, None, deadline);
                 }
             }
-            Stage::Async => {
+            LeaveStep::Async => {
                 self.coordinator.find_for_async_commits(&mut self.client, &mut self.membership, outbox);
                 self.coordinator.send_waiting_commits(
                     &mut self.client,
@@ -100,8 +100,8 @@ impl Consumer {
                     outbox,
                 );
             }
-            Stage::Callbacks => self.prepare_leave(is_close, outbox),
-            Stage::Leave => self.leave(operation, is_close, outbox),
+            LeaveStep::Callbacks => self.prepare_leave(is_close, outbox),
+            LeaveStep::Leave => self.leave(operation, is_close, outbox),
             _ => {}
         }
         is_new

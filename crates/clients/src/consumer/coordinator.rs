@@ -109,7 +109,7 @@ impl ConsumerCoordinator {
 
     fn find_coordinator(&mut self, client: &mut NetworkClient, outbox: &mut Outbox) {
         let now = outbox.now();
-        if !self.discovery.may_ask(now) {
+        if !self.discovery.may_request(now) {
             return;
         }
         let Some(broker) = client.connections.choose(now) else { return };
@@ -117,7 +117,7 @@ impl ConsumerCoordinator {
         let payload = Payload::FindCoordinator(FindCoordinator { kind, key, sender });
         let request = client.send(Api::FindCoordinator, broker, payload, true, outbox);
         let deadline = now + self.plan.settings.member.request_timeout;
-        self.discovery.asked(request, broker, deadline);
+        self.discovery.requested(request, broker, deadline);
     }
 
     /// Handles a FindCoordinator response.
@@ -130,8 +130,8 @@ impl ConsumerCoordinator {
         thread: &mut ApplicationThread,
         outbox: &mut Outbox,
     ) {
-        let Some(broker) = self.discovery.answered(request) else { return };
-        client.connections.answered(broker);
+        let Some(broker) = self.discovery.responded(request) else { return };
+        client.connections.responded(broker);
         match result {
             Ok(found) => {
                 let coordinator = &mut self.discovery;

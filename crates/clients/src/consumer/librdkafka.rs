@@ -90,13 +90,13 @@ impl ApplicationThread {
         }
         let error = errors::of_broker(error);
         let text = format!("JoinGroup failed: {}", error.message);
-        self.failures.push_back(errors::worded(&error.error, text));
+        self.failures.push_back(errors::with_message(&error.error, text));
     }
 
     /// Reports a fatal error once and stops the member.
     pub fn library_failed(&mut self, error: &KafkaError, reason: &str) {
         let text = errors::of_broker(error).message;
-        let error = errors::worded("_FATAL", format!("Fatal error: {text}: {reason}: {text}"));
+        let error = errors::with_message("_FATAL", format!("Fatal error: {text}: {reason}: {text}"));
         self.library.has_failed = true;
         self.failures.push_back(error);
     }
@@ -127,7 +127,7 @@ impl ApplicationThread {
         let exceeded = now.since(self.poll_limit()).millis();
         let text = format!("Application maximum poll interval ({limit}ms) exceeded by {exceeded}ms");
         self.library.is_late = true;
-        self.failures.push_back(errors::worded("_MAX_POLL_EXCEEDED", text.as_str()));
+        self.failures.push_back(errors::with_message("_MAX_POLL_EXCEEDED", text.as_str()));
         Some(text)
     }
 }

@@ -56,13 +56,13 @@ impl NetworkClient {
     /// When metadata is due, when its request times out, and when a broker may be tried again.
     pub fn deadlines(&self, now: Time) -> impl Iterator<Item = Time> {
         let refresh = self.metadata.due().map(|(at, _)| at);
-        let timeout = self.metadata.asked().map(|(_, deadline)| deadline);
+        let timeout = self.metadata.pending().map(|(_, deadline)| deadline);
         [refresh, timeout, self.connections.next_attempt(now)].into_iter().flatten()
     }
 
     /// The broker whose Metadata response is overdue.
     pub fn timed_out(&self, now: Time) -> Option<u32> {
-        self.metadata.asked().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker)
+        self.metadata.pending().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker)
     }
 
     /// The connection to a broker broke, so the metadata may be stale.

@@ -99,7 +99,7 @@ impl Consumer {
     }
 
     /// Closes the consumer after an unrecoverable application error.
-    pub(crate) fn give_up(&mut self, error: KafkaError, outbox: &mut Outbox) {
+    pub(crate) fn stop(&mut self, error: KafkaError, outbox: &mut Outbox) {
         self.thread.error = Some(error);
         self.close(Default::default(), None, outbox);
         self.poll_again(outbox);

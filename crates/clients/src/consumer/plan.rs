@@ -308,7 +308,7 @@ mod tests {
     }
 
     #[test]
-    fn what_makes_no_sense_is_refused() {
+    fn invalid_specs_are_rejected() {
         let check = |text: String, part: &str| assert!(text.contains(part), "{text}");
         check(refused(|spec| spec.pattern = Some("o.*".into())), "only one of");
         check(refused(|spec| spec.assign = vec!["orders".into()]), "only one of");

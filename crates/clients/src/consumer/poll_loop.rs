@@ -78,12 +78,12 @@ impl Consumer {
             if self.is_network_polled(outbox.now()) {
                 self.take_inbox(outbox);
             }
-            let goes = self.step(outbox);
+            let has_progressed = self.step(outbox);
             let is_called_back = matches!(self.thread.frames.last(), Some(Frame::Callback(_) | Frame::Commit(_)));
             if !is_called_back && self.thread.callbacks.is_empty() {
                 self.subscriptions.emit_assignment(outbox);
             }
-            if !goes {
+            if !has_progressed {
                 return;
             }
         }
@@ -219,7 +219,7 @@ impl Consumer {
             // librdkafka returns the error as a message, and the application continues.
             return;
         }
-        if !self.thread.rest_after_error(outbox.now()) {
+        if !self.thread.pause_after_error(outbox.now()) {
             self.thread.error = Some(error);
             self.close(Default::default(), None, outbox);
         }

@@ -53,7 +53,7 @@ impl Consumer {
     }
 
     /// Matches patterns against new metadata and reports invalid topic names.
-    fn see_topics(&mut self, image: &Rc<ClusterImage>, outbox: &mut Outbox) {
+    fn update_topics(&mut self, image: &Rc<ClusterImage>, outbox: &mut Outbox) {
         self.client.image = Rc::clone(image);
         self.client.metadata_version += 1;
         self.subscriptions.match_pattern(&mut self.client, outbox);
@@ -85,7 +85,7 @@ impl Consumer {
         outbox: &mut Outbox,
     ) {
         let Some(broker) = self.coordinator.complete_lookup(request) else { return };
-        self.client.connections.answered(broker);
+        self.client.connections.responded(broker);
         match result {
             Ok(offsets) => {
                 for (partition, found) in offsets {
@@ -106,11 +106,11 @@ impl Consumer {
     /// Handles a Metadata response. New partitions get positions, and new leaders are contacted without a backoff.
     pub fn metadata_response(&mut self, request: u64, image: &Rc<ClusterImage>, outbox: &mut Outbox) {
         if self.thread.has_poll_loop {
-            self.see_topics(image, outbox);
+            self.update_topics(image, outbox);
         }
         let before = self.client.metadata.topics.clone();
         let Some((broker, reason)) = self.client.metadata.update(request, image, outbox.now()) else { return };
-        self.client.connections.answered(broker);
+        self.client.connections.responded(broker);
         let counts =
             self.client.metadata.topics.iter().map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32));
         let topics: Vec<(Name, u32)> = counts.collect();
@@ -197,7 +197,7 @@ impl Consumer {
     /// A Fetch response arrived.
     pub fn fetch_response(&mut self, request: u64, partitions: &[FetchedPartition], outbox: &mut Outbox) {
         let Some(broker) = self.fetcher.complete_fetch(request) else { return };
-        self.client.connections.answered(broker);
+        self.client.connections.responded(broker);
         if !self.thread.has_poll_loop && (self.thread.is_paused || self.thread.error.is_some()) {
             return;
         }

@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn settings_that_matter_to_a_reader_are_read() {
+    fn settings_that_matter_to_a_consumer_are_read() {
         assert_eq!(settings("auto.offset.reset", "none").unwrap().reset, Reset::None);
         assert_eq!(settings("client.rack", "a").unwrap().rack.as_deref(), Some("a"));
         assert_eq!(settings("client.rack", "").unwrap().rack, None);
@@ -143,7 +143,7 @@ mod tests {
     #[test]
     fn a_group_id_brings_the_defaults_of_kafka() {
         let settings = member(&[]).unwrap();
-        assert_eq!(settings.reset, Reset::Latest, "a reader without a group begins at the earliest offset");
+        assert_eq!(settings.reset, Reset::Latest, "a consumer without a group begins at the earliest offset");
         let group = settings.member;
         assert_eq!(group.group.as_deref(), Some("g"));
         assert_eq!(group.protocol, GroupType::Classic);
@@ -152,8 +152,8 @@ mod tests {
         assert_eq!(group.heartbeat_interval, Duration::from_secs(3));
         assert_eq!(group.poll_interval_max, Duration::from_secs(300));
         assert_eq!(group.auto_commit, Some(Duration::from_secs(5)));
-        let reader = ConsumerConfig::default().member;
-        assert_eq!((reader.group, reader.auto_commit), (None, None));
+        let consumer = ConsumerConfig::default().member;
+        assert_eq!((consumer.group, consumer.auto_commit), (None, None));
     }
 
     #[test]

@@ -153,7 +153,7 @@ impl SubscriptionState {
         self.partitions.retain(|partition, _| owned.contains(partition));
         for partition in &owned {
             if !before.contains(partition) {
-                let state = self.new_reading(partition);
+                let state = self.new_partition_state(partition);
                 self.partitions.insert(partition.clone(), state);
             }
         }
@@ -321,7 +321,7 @@ impl SubscriptionState {
                 let partition = TopicPartition { topic: Rc::clone(topic), partition };
                 if self.is_manually_assigned(&partition) && !self.partitions.contains_key(&partition) {
                     let state = match has_poll_loop {
-                        true => self.new_reading(&partition),
+                        true => self.new_partition_state(&partition),
                         false => PartitionState::new(self.plan.settings.reset, now),
                     };
                     self.partitions.insert(partition, state);

@@ -17,7 +17,7 @@ use runtime::queue::Timer;
 use crate::consumer::Consumer;
 use crate::consumer::plan::ConsumerPlan;
 use crate::consumer_call::ConsumerCall;
-use crate::harness::{Asked, Client, Harness, Reply, error, image};
+use crate::harness::{Client, Harness, Received, Reply, error, image};
 
 /// The consumer under test.
 struct Member(Consumer);
@@ -27,8 +27,8 @@ impl Client for Member {
         self.0.wake(timer, outbox);
     }
 
-    fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
-        match answer {
+    fn receive(&mut self, response: &Payload, outbox: &mut Outbox) {
+        match response {
             Payload::MetadataResponse { request, image } => self.0.metadata_response(*request, image, outbox),
             Payload::ListOffsetsResponse { request, offsets } => self.0.offsets_response(*request, offsets, outbox),
             Payload::FetchResponse { request, partitions } => self.0.fetch_response(*request, partitions, outbox),
@@ -75,9 +75,9 @@ impl Coordinator {
         Coordinator { assignments, generation: 0, heartbeats: VecDeque::new() }
     }
 
-    fn answer(&mut self, asked: &Asked) -> Reply {
-        let request = asked.request;
-        Reply::Response(match asked.payload {
+    fn respond(&mut self, received: &Received) -> Reply {
+        let request = received.request;
+        Reply::Response(match received.payload {
             Payload::Metadata { .. } => {
                 Payload::MetadataResponse { request, image: image(&[(Some(1), 0), (Some(1), 0)]) }
             }
@@ -125,8 +125,8 @@ impl Coordinator {
 }
 
 /// The member's events: callbacks with their partitions and generations, and other reports.
-fn told(harness: &Harness<Member>) -> Vec<String> {
-    let told = |event: &EventKind| match event {
+fn reported(harness: &Harness<Member>) -> Vec<String> {
+    let reported = |event: &EventKind| match event {
         EventKind::Group(GroupEvent::CallbackStarted { callback, partitions, generation, .. }) => {
             let numbers: Vec<String> = partitions.iter().map(|one| one.partition.to_string()).collect();
             let name = match callback {
@@ -146,7 +146,7 @@ fn told(harness: &Harness<Member>) -> Vec<String> {
         EventKind::Group(GroupEvent::ConsumerClosed { .. }) => Some("closed".to_string()),
         _ => None,
     };
-    harness.trace.iter().filter_map(|event| told(&event.kind)).collect()
+    harness.trace.iter().filter_map(|event| reported(&event.kind)).collect()
 }
 
 fn call(harness: &mut Harness<Member>, command: u64, call: ConsumerCall) {
@@ -157,8 +157,8 @@ fn call(harness: &mut Harness<Member>, command: u64, call: ConsumerCall) {
 fn a_member_joins_and_reads_from_committed_offsets() {
     let mut harness = member("");
     let mut coordinator = Coordinator::new(&[&[0, 1]]);
-    harness.run(1_000, |asked| coordinator.answer(&asked));
-    assert_eq!(told(&harness), ["assigned 0+1 @1"]);
+    harness.run(1_000, |received| coordinator.respond(&received));
+    assert_eq!(reported(&harness), ["assigned 0+1 @1"]);
     let snapshot = harness.client.0.snapshot();
     let membership = snapshot.membership.unwrap();
     assert_eq!((membership.state, &*membership.member), (ClientMemberState::Stable, "c-1"));
@@ -167,12 +167,12 @@ fn a_member_joins_and_reads_from_committed_offsets() {
 }
 
 #[test]
-fn an_eager_member_gives_everything_up_before_it_joins_again() {
+fn an_eager_member_revokes_everything_before_it_rejoins() {
     let mut harness = member("");
     let mut coordinator = Coordinator::new(&[&[0, 1], &[1]]);
     coordinator.heartbeats = VecDeque::from(["", "REBALANCE_IN_PROGRESS"]);
-    harness.run(10_000, |asked| coordinator.answer(&asked));
-    assert_eq!(told(&harness), ["assigned 0+1 @1", "revoked 0+1 @1", "assigned 1 @2"]);
+    harness.run(10_000, |received| coordinator.respond(&received));
+    assert_eq!(reported(&harness), ["assigned 0+1 @1", "revoked 0+1 @1", "assigned 1 @2"]);
 }
 
 #[test]
@@ -180,22 +180,22 @@ fn a_member_that_is_unknown_has_lost_everything() {
     let mut harness = member("");
     let mut coordinator = Coordinator::new(&[&[0, 1], &[0]]);
     coordinator.heartbeats = VecDeque::from(["UNKNOWN_MEMBER_ID"]);
-    harness.run(10_000, |asked| coordinator.answer(&asked));
-    assert_eq!(told(&harness), ["assigned 0+1 @1", "lost 0+1 @1", "assigned 0 @2"]);
+    harness.run(10_000, |received| coordinator.respond(&received));
+    assert_eq!(reported(&harness), ["assigned 0+1 @1", "lost 0+1 @1", "assigned 0 @2"]);
 }
 
 #[test]
 fn closing_revokes_and_leaves() {
     let mut harness = member("listener = { commit_in_revoked = true }");
     let mut coordinator = Coordinator::new(&[&[0, 1]]);
-    harness.run(1_000, |asked| coordinator.answer(&asked));
+    harness.run(1_000, |received| coordinator.respond(&received));
     call(&mut harness, 5, ConsumerCall::Close(Default::default()));
     let mut left = 0;
-    harness.run(2_000, |asked| {
-        left += u32::from(matches!(asked.payload, Payload::LeaveGroup(_)));
-        coordinator.answer(&asked)
+    harness.run(2_000, |received| {
+        left += u32::from(matches!(received.payload, Payload::LeaveGroup(_)));
+        coordinator.respond(&received)
     });
-    assert_eq!(told(&harness), ["assigned 0+1 @1", "revoked 0+1 @1", "committed", "closed"]);
+    assert_eq!(reported(&harness), ["assigned 0+1 @1", "revoked 0+1 @1", "committed", "closed"]);
     assert_eq!(left, 1);
     assert!(harness.outcome(5).is_some_and(|outcome| outcome.error.is_none()));
     call(&mut harness, 6, ConsumerCall::CommitSync(None));
@@ -207,16 +207,16 @@ fn closing_revokes_and_leaves() {
 fn an_application_that_does_not_poll_leaves_the_group() {
     let mut harness = member("");
     let mut coordinator = Coordinator::new(&[&[0, 1], &[1]]);
-    harness.run(1_000, |asked| coordinator.answer(&asked));
+    harness.run(1_000, |received| coordinator.respond(&received));
     harness.act(|member, outbox| member.0.stop_poll(outbox.now()));
     let mut left = 0;
-    harness.run(400_000, |asked| {
-        left += u32::from(matches!(asked.payload, Payload::LeaveGroup(_)));
-        coordinator.answer(&asked)
+    harness.run(400_000, |received| {
+        left += u32::from(matches!(received.payload, Payload::LeaveGroup(_)));
+        coordinator.respond(&received)
     });
-    assert_eq!((left, told(&harness).len()), (1, 1), "nothing of the user thread runs");
+    assert_eq!((left, reported(&harness).len()), (1, 1), "nothing of the user thread runs");
     assert!(harness.trace.iter().any(|event| matches!(&event.kind, EventKind::Warned { .. })));
     harness.act(|member, outbox| member.0.resume_poll(outbox));
-    harness.run(401_000, |asked| coordinator.answer(&asked));
-    assert_eq!(told(&harness), ["assigned 0+1 @1", "lost 0+1 @1", "assigned 1 @2"]);
+    harness.run(401_000, |received| coordinator.respond(&received));
+    assert_eq!(reported(&harness), ["assigned 0+1 @1", "lost 0+1 @1", "assigned 1 @2"]);
 }

@@ -22,7 +22,7 @@ use super::plan::ConsumerPlan;
 use crate::consumer_call::ConsumerCall;
 
 /// How long the application waits before it polls again after an exception.
-const REST: Duration = Duration::from_millis(200);
+const ERROR_PAUSE: Duration = Duration::from_millis(200);
 
 /// The application's thread.
 #[derive(Clone, Debug)]
@@ -53,7 +53,7 @@ pub(crate) struct ApplicationThread {
     pub inputs: Vec<Input>,
     pub has_started: bool,
     /// The end of the pause after an exception.
-    rests_until: Time,
+    paused_until: Time,
     /// It has unsubscribed, and does not poll.
     pub is_idle: bool,
     /// Injected delays for upcoming callbacks.
@@ -113,7 +113,7 @@ impl ApplicationThread {
             is_producing: plan.pipeline.is_some(),
             inputs: Vec::new(),
             has_started: false,
-            rests_until: Time::ZERO,
+            paused_until: Time::ZERO,
             is_idle: false,
             slow: Vec::new(),
             processing: plan.processing,
@@ -132,7 +132,7 @@ impl ApplicationThread {
             Frame::Leave(leaving) => leaving.due(),
         });
         let work = self.work.as_ref().map(|work| work.until);
-        [frame, work, Some(self.rests_until)].into_iter().flatten().filter(|at| *at > now).min()
+        [frame, work, Some(self.paused_until)].into_iter().flatten().filter(|at| *at > now).min()
     }
 
     /// Keeps records of the current `poll` for the application's producer.
@@ -155,7 +155,7 @@ impl ApplicationThread {
 
     /// Whether the application is in `poll`, and not in a callback.
     pub fn is_in_poll(&self, now: Time) -> bool {
-        let is_busy = self.work.is_some() || self.rests_until > now || self.is_idle || self.is_paused;
+        let is_busy = self.work.is_some() || self.paused_until > now || self.is_idle || self.is_paused;
         self.frames.is_empty() && (self.is_polling || !(is_busy || self.is_producing))
     }
 
@@ -219,13 +219,13 @@ impl ApplicationThread {
     }
 
     /// Waits before the next `poll`. Returns false if the application tolerates no more exceptions.
-    pub fn rest_after_error(&mut self, now: Time) -> bool {
-        let goes_on = self.errors_left > 0;
-        if goes_on {
+    pub fn pause_after_error(&mut self, now: Time) -> bool {
+        let continues = self.errors_left > 0;
+        if continues {
             self.errors_left -= 1;
-            self.rests_until = now + REST;
+            self.paused_until = now + ERROR_PAUSE;
         }
-        goes_on
+        continues
     }
 
     /// Whether `close` runs.

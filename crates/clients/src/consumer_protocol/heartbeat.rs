@@ -130,8 +130,8 @@ impl Member {
             return;
         }
         // Kafka's client does not pause here either, but its requests take time.
-        let may_hurry = !self.timing.waits() && self.timing.failed_at != Some(now);
-        let is_urgent = matches!(self.state, Acknowledging | Joining) && may_hurry;
+        let may_send_early = !self.timing.waits() && self.timing.failed_at != Some(now);
+        let is_urgent = matches!(self.state, Acknowledging | Joining) && may_send_early;
         if self.state == Leaving || is_urgent || self.timing.is_due(now) {
             self.make_heartbeat(now);
         }

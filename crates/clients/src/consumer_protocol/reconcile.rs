@@ -53,8 +53,8 @@ impl Member {
             return;
         }
         // librdkafka runs no callback if nothing changes. Java reports the first assignment even if it is empty.
-        let is_told = self.current.number >= 0 || self.settings.library == Library::Librdkafka;
-        if is_told && self.current.partitions == resolved.partitions {
+        let is_reported = self.current.number >= 0 || self.settings.library == Library::Librdkafka;
+        if is_reported && self.current.partitions == resolved.partitions {
             self.current = resolved;
             return self.enter(ClientMemberState::Acknowledging);
         }

@@ -90,11 +90,11 @@ pub fn error_code(name: &str) -> Option<i32> {
 
 /// An error with its default message.
 pub(crate) fn plain(name: &str) -> KafkaError {
-    worded(name, text(name))
+    with_message(name, text(name))
 }
 
 /// An error with a custom message.
-pub(crate) fn worded(name: &str, text: impl Into<String>) -> KafkaError {
+pub(crate) fn with_message(name: &str, text: impl Into<String>) -> KafkaError {
     KafkaError::new(name, "", text).flagged(ErrorFlags::default())
 }
 
@@ -108,7 +108,7 @@ pub(crate) fn of_broker(error: &KafkaError) -> KafkaError {
     let name = error.error.as_str();
     match ERRORS.iter().find(|(_, own, _, protocol)| *own == name || *protocol == name) {
         Some((_, own, ..)) => plain(own),
-        None => worded(name, error.message.as_str()),
+        None => with_message(name, error.message.as_str()),
     }
 }
 

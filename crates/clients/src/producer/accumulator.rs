@@ -21,7 +21,7 @@ use super::queues::{Queue, Queues, Slot, TopicQueues};
 pub(crate) type Key = (Name, u32);
 
 /// The largest initial capacity of a batch, in records.
-const ROOM_AT_FIRST: u32 = 16;
+const INITIAL_RECORDS_MAX: u32 = 16;
 
 /// A batch that is being filled or waits to be sent.
 #[derive(Clone, Debug)]
@@ -62,7 +62,7 @@ impl Batch {
         let write_limit = batch_size.max(bound);
         Batch {
             // Assume that later records are the size of the first one.
-            records: Vec::with_capacity((write_limit / bound).min(ROOM_AT_FIRST) as usize),
+            records: Vec::with_capacity((write_limit / bound).min(INITIAL_RECORDS_MAX) as usize),
             size_bytes: BATCH_OVERHEAD,
             plain_bytes: 0,
             estimate: None,
@@ -93,7 +93,7 @@ impl Batch {
     }
 
     /// Updates the known leader epoch.
-    pub fn see_leader(&mut self, epoch: u32) {
+    pub fn update_leader_epoch(&mut self, epoch: u32) {
         if self.leader_epoch.is_none_or(|(known, _)| known < epoch) {
             self.leader_epoch = Some((epoch, self.attempts));
         }
@@ -357,13 +357,13 @@ impl Accumulator {
 
     /// Updates the leader epoch of each queue's first batch. This only matters for retries: a new batch gets the epoch
     /// when it is drained.
-    pub fn see_leaders(&mut self, epoch: impl Fn(&Key) -> Option<u32>) {
+    pub fn update_leader_epochs(&mut self, epoch: impl Fn(&Key) -> Option<u32>) {
         if self.retried == 0 {
             return;
         }
         self.queues.change_firsts(|key, first| {
             if let Some(epoch) = epoch(key) {
-                Rc::make_mut(first).see_leader(epoch);
+                Rc::make_mut(first).update_leader_epoch(epoch);
             }
         });
     }

@@ -294,7 +294,7 @@ impl Appender {
     ) -> KafkaError {
         let pool = accumulator.pool.as_mut().expect("only the Java client waits for memory");
         let available = pool.available();
-        pool.give_up(memory.ticket);
+        pool.cancel(memory.ticket);
         reporter.metrics.exhausted(now);
         reporter.metrics.waited(now.since(memory.since), now);
 

@@ -66,12 +66,12 @@ impl Producer {
         if matches!(calling, Calling::Close(_)) {
             self.end_workload();
         }
-        self.with_librdkafka(|own| own.obey(calling.clone(), command, timeout_ms, outbox)).is_some()
+        self.with_librdkafka(|own| own.dispatch(calling.clone(), command, timeout_ms, outbox)).is_some()
     }
 
     /// librdkafka's `purge()`. Does nothing for other libraries.
     pub fn purge(&mut self, in_flight: bool, outbox: &mut Outbox) {
-        self.with_librdkafka(|own| own.purge_by_hand(in_flight, outbox));
+        self.with_librdkafka(|own| own.call_purge(in_flight, outbox));
     }
 
     /// librdkafka's `poll()`. Does nothing for other libraries.
@@ -239,7 +239,7 @@ impl Producer {
         let is_in_call = self.calls.is_busy();
         let send = |record, outbox: &mut Outbox| {
             self.call_send(record, outbox);
-            let is_queue_full = self.librdkafka.as_ref().is_some_and(|own| own.found_no_room());
+            let is_queue_full = self.librdkafka.as_ref().is_some_and(|own| own.was_queue_full());
             SendOutcome { is_blocked: self.calls.is_busy(), is_queue_full }
         };
         workload.send_burst(is_in_call, send, outbox);

@@ -26,7 +26,7 @@ const COMPRESSED_PERCENT: u32 = 50;
 
 /// The state for one broker that persists between drains.
 #[derive(Clone, Copy, Debug, Default)]
-struct Lane {
+struct NodeState {
     /// The index among the broker's partitions at which the next drain starts (`drainIndex`).
     begin: u32,
     /// When a batch was last ready for the broker, and when one could last be drained (`NodeLatencyStats`).
@@ -47,31 +47,31 @@ pub(super) struct DrainOptions<'a> {
 #[derive(Clone, Debug)]
 pub(super) struct Drainer {
     plan: Rc<ProducerPlan>,
-    lanes: BTreeMap<u32, Lane>,
+    nodes: BTreeMap<u32, NodeState>,
 }
 
 impl Drainer {
     pub fn new(plan: &Rc<ProducerPlan>) -> Drainer {
-        Drainer { plan: Rc::clone(plan), lanes: BTreeMap::new() }
+        Drainer { plan: Rc::clone(plan), nodes: BTreeMap::new() }
     }
 
     /// The heap bytes of a clone.
     pub fn own_bytes(&self) -> u64 {
-        heap::tree::<(u32, Lane)>(self.lanes.len())
+        heap::tree::<(u32, NodeState)>(self.nodes.len())
     }
 
     /// `updateNodeLatencyStats`: a batch is ready for the broker.
     pub fn update_latency_stats(&mut self, broker: u32, can_drain: bool, now: Time) {
-        let lane = self.lanes.entry(broker).or_default();
-        lane.ready = now;
+        let node = self.nodes.entry(broker).or_default();
+        node.ready = now;
         if can_drain {
-            lane.drained = now;
+            node.drained = now;
         }
     }
 
     /// Whether ready batches have waited for the broker for longer than `timeout`.
     pub fn is_stalled(&self, broker: u32, timeout: Duration) -> bool {
-        self.lanes.get(&broker).is_some_and(|lane| lane.ready.since(lane.drained) > timeout)
+        self.nodes.get(&broker).is_some_and(|node| node.ready.since(node.drained) > timeout)
     }
 
     /// The leaders of the partitions that have a ready batch, in order.
@@ -84,15 +84,15 @@ impl Drainer {
         now: Time,
     ) -> Vec<u32> {
         let is_exhausted = accumulator.pool.as_ref().is_some_and(|pool| pool.waiting() > 0);
-        let is_hurried = is_exhausted || is_flushing;
+        let ignores_linger = is_exhausted || is_flushing;
         let mut brokers = Vec::new();
-        if !is_hurried && self.all_linger_until(accumulator).is_some_and(|until| until > now) {
+        if !ignores_linger && self.all_linger_until(accumulator).is_some_and(|until| until > now) {
             return brokers;
         }
         for (topic, slots) in accumulator.topics() {
             let Some(known) = metadata.topics.get(topic) else { continue };
             for slot in slots.filled() {
-                if self.is_ready(&slot.key, &slot.queue, is_hurried, in_flight, now)
+                if self.is_ready(&slot.key, &slot.queue, ignores_linger, in_flight, now)
                     && let Some(leader) = known.leader(slot.key.1)
                     && let Err(place) = brokers.binary_search(&leader)
                 {
@@ -119,7 +119,7 @@ impl Drainer {
         if places.is_empty() {
             return Vec::new();
         }
-        let begin = self.lanes.get(&broker).map_or(0, |lane| lane.begin as usize % places.len());
+        let begin = self.nodes.get(&broker).map_or(0, |node| node.begin as usize % places.len());
         // A full round ends one index before its start.
         let mut stopped = (begin + places.len() - 1) % places.len();
         let mut waiting = waiting_at(&places, accumulator);
@@ -136,8 +136,8 @@ impl Drainer {
             if first.is_backing_off(now) {
                 continue;
             }
-            let is_in_turn = idempotence.as_ref().is_none_or(|own| own.may_send(key, first));
-            if !is_in_turn || (size > 0 && size + first.size_bytes > size_max) {
+            let is_in_sequence = idempotence.as_ref().is_none_or(|own| own.may_send(key, first));
+            if !is_in_sequence || (size > 0 && size + first.size_bytes > size_max) {
                 stopped = place;
                 break;
             }
@@ -146,7 +146,7 @@ impl Drainer {
             if let Some(ratio) = ratio.filter(|_| !batch.is_in_retry()) {
                 accumulator.learn_ratio(&key.0, ratio);
             }
-            batch.see_leader(metadata.epoch(&key.0, key.1).unwrap_or(0));
+            batch.update_leader_epoch(metadata.epoch(&key.0, key.1).unwrap_or(0));
             // A batch gets its sequence when it is drained, not when it is filled.
             if let Some(idempotence) = idempotence {
                 idempotence.number(key, &mut batch);
@@ -156,7 +156,7 @@ impl Drainer {
             size += batch.size_bytes;
             batches.push((key.clone(), batch));
         }
-        self.lanes.entry(broker).or_default().begin = stopped as u32;
+        self.nodes.entry(broker).or_default().begin = stopped as u32;
         batches
     }
 
@@ -168,12 +168,19 @@ impl Drainer {
     }
 
     /// `batchReady`.
-    fn is_ready(&self, key: &Key, queue: &Queue, is_hurried: bool, in_flight: &InFlightRequests, now: Time) -> bool {
+    fn is_ready(
+        &self,
+        key: &Key,
+        queue: &Queue,
+        ignores_linger: bool,
+        in_flight: &InFlightRequests,
+        now: Time,
+    ) -> bool {
         let Some(first) = queue.front() else { return false };
         if first.is_backing_off(now) || self.is_muted(key, in_flight) {
             return false;
         }
-        queue.len() > 1 || first.is_full() || is_hurried || first.is_in_retry() || self.lingered(first) <= now
+        queue.len() > 1 || first.is_full() || ignores_linger || first.is_in_retry() || self.lingered(first) <= now
     }
 
     pub fn lingered(&self, batch: &Batch) -> Time {
@@ -189,7 +196,7 @@ impl Drainer {
 
 /// Updates the leader epochs of the queued batches, and requests metadata if a batch has no leader.
 pub(super) fn check_leaders(accumulator: &mut Accumulator, metadata: &mut Metadata, now: Time) {
-    accumulator.see_leaders(|(topic, partition)| metadata.epoch(topic, *partition));
+    accumulator.update_leader_epochs(|(topic, partition)| metadata.epoch(topic, *partition));
     let mut leaderless: Vec<Name> = Vec::new();
     for (topic, slots) in accumulator.topics() {
         let known = metadata.topics.get(topic);

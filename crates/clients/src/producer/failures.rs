@@ -50,7 +50,7 @@ fn is_timeout(error: &KafkaError) -> bool {
 /// The error as this library reports it to the application. librdkafka has a separate implementation.
 /// Simplified: libraries other than the Java client and librdkafka report errors with the protocol's error name and the
 /// Java client's message.
-fn as_told_by(dialect: Dialect, error: KafkaError) -> KafkaError {
+fn as_reported_by(dialect: Dialect, error: KafkaError) -> KafkaError {
     match dialect {
         Dialect::Java => error,
         Dialect::Librdkafka | Dialect::Other => KafkaError { exception: String::new(), ..error },
@@ -62,7 +62,7 @@ fn as_told_by(dialect: Dialect, error: KafkaError) -> KafkaError {
 /// Some of them report invalid records separately.
 pub(super) fn of_record(dialect: Dialect, failed: &AppendError, index: u32) -> KafkaError {
     if dialect != Dialect::Java || failed.records.is_empty() {
-        return as_told_by(dialect, failed.summary());
+        return as_reported_by(dialect, failed.summary());
     }
     // The typo "more more" is in Kafka's message.
     let text = "Failed to append record because it was part of a batch which had one more more invalid records";
@@ -105,8 +105,8 @@ mod tests {
     #[test]
     fn each_library_has_its_own_words() {
         let error = KafkaError::new("UNKNOWN_TOPIC_OR_PARTITION", "UnknownTopicOrPartitionException", "This server …");
-        assert_eq!(as_told_by(Dialect::Java, error.clone()), error);
-        let told = as_told_by(Dialect::Other, error);
-        assert_eq!(told.to_string(), "UNKNOWN_TOPIC_OR_PARTITION: This server …");
+        assert_eq!(as_reported_by(Dialect::Java, error.clone()), error);
+        let reported = as_reported_by(Dialect::Other, error);
+        assert_eq!(reported.to_string(), "UNKNOWN_TOPIC_OR_PARTITION: This server …");
     }
 }

@@ -37,14 +37,14 @@ struct IdRequest {
 pub(crate) struct Idempotence {
     producer: Name,
     pub identity: Option<ProducerIdentity>,
-    asked: Option<IdRequest>,
+    requested: Option<IdRequest>,
     partitions: BTreeMap<TopicPartition, Sequences>,
     /// Partitions where a batch expired after it may have reached the broker, and the sequence after it.
     unresolved: BTreeMap<Key, i32>,
     /// Partitions that need an epoch bump because of a gap in their sequences.
     bumped: BTreeSet<Key>,
     /// The partitions in the transaction, which are the only ones that may be written to. `None` unless transactional.
-    pub taking_part: Option<BTreeSet<Key>>,
+    pub added_partitions: Option<BTreeSet<Key>>,
     /// A transactional producer could not determine whether an expired batch was written.
     is_unresolvable: bool,
     /// The end of the backoff after a failed InitProducerId.
@@ -74,20 +74,20 @@ impl Sequences {
 
 impl Idempotence {
     pub fn new(producer: Name, is_transactional: bool) -> Idempotence {
-        Idempotence { producer, taking_part: is_transactional.then(BTreeSet::new), ..Idempotence::default() }
+        Idempotence { producer, added_partitions: is_transactional.then(BTreeSet::new), ..Idempotence::default() }
     }
 
     /// The heap bytes of a clone.
     pub fn own_bytes(&self) -> u64 {
-        let taking_part = self.taking_part.as_ref().map_or(0, BTreeSet::len);
-        heap::tree::<(TopicPartition, Sequences)>(self.partitions.len()) + heap::tree::<Key>(taking_part)
+        let added_partitions = self.added_partitions.as_ref().map_or(0, BTreeSet::len);
+        heap::tree::<(TopicPartition, Sequences)>(self.partitions.len()) + heap::tree::<Key>(added_partitions)
     }
 
     /// Whether a partition's first batch may be sent. A retry waits until it has the lowest sequence. A new batch waits
     /// while earlier batches have an old epoch or are unresolved.
     pub fn may_send(&self, key: &Key, batch: &Batch) -> bool {
         let Some(identity) = self.identity else { return false };
-        if self.taking_part.as_ref().is_some_and(|partitions| !partitions.contains(key)) {
+        if self.added_partitions.as_ref().is_some_and(|partitions| !partitions.contains(key)) {
             return false;
         }
         let Some(known) = self.partitions.get(&partition(key)) else { return true };
@@ -130,17 +130,17 @@ impl Idempotence {
     }
 
     /// Whether no partition has been added to the transaction yet.
-    pub fn has_nothing_taking_part(&self) -> bool {
-        self.taking_part.as_ref().is_some_and(BTreeSet::is_empty)
+    pub fn has_no_added_partitions(&self) -> bool {
+        self.added_partitions.as_ref().is_some_and(BTreeSet::is_empty)
     }
 
     /// If so, only the coordinator can bump the epoch.
     pub fn is_transactional(&self) -> bool {
-        self.taking_part.is_some()
+        self.added_partitions.is_some()
     }
 
     /// Resets every partition to sequence 0 (`resetSequenceNumbers`).
-    pub fn begin_again(&mut self) {
+    pub fn reset_sequences(&mut self) {
         self.partitions.clear();
         self.unresolved.clear();
     }
@@ -239,21 +239,21 @@ impl Idempotence {
 
     /// When the InitProducerId request times out.
     pub fn deadline(&self) -> Option<Time> {
-        self.asked.map(|asked| asked.deadline)
+        self.requested.map(|requested| requested.deadline)
     }
 
     /// When InitProducerId may be retried, if it is backing off.
-    pub fn asks_again(&self, now: Time) -> Option<Time> {
+    pub fn retry_at(&self, now: Time) -> Option<Time> {
         (self.identity.is_none() && self.not_before > now).then_some(self.not_before)
     }
 
     /// The broker to which InitProducerId is in flight.
-    pub fn asked(&self) -> Option<u32> {
-        self.asked.map(|asked| asked.broker)
+    pub fn requested(&self) -> Option<u32> {
+        self.requested.map(|requested| requested.broker)
     }
 
     pub fn lost(&mut self, broker: u32) {
-        self.asked.take_if(|asked| asked.broker == broker);
+        self.requested.take_if(|requested| requested.broker == broker);
     }
 
     /// Resolves sequences and bumps the epoch if a partition needs it. `Sender.runOnce` does this first, so a batch
@@ -278,7 +278,7 @@ impl Idempotence {
         let Some(identity) = &mut self.identity else { return };
         identity.epoch += 1;
         let identity = *identity;
-        self.tell_epoch(identity, outbox);
+        self.emit_epoch(identity, outbox);
         for key in keys {
             self.unresolved.remove(&key);
             let before = self.partitions.remove(&partition(&key)).map(|known| known.in_flight).unwrap_or_default();
@@ -311,7 +311,7 @@ impl Idempotence {
         self.identity = identity;
         let Some(now) = identity.filter(|_| identity != before) else { return };
         if before.is_some_and(|before| before.producer_id == now.producer_id) {
-            self.tell_epoch(now, outbox);
+            self.emit_epoch(now, outbox);
         } else {
             let ProducerIdentity { producer_id, epoch } = now;
             let producer = Rc::clone(&self.producer);
@@ -320,7 +320,7 @@ impl Idempotence {
         }
     }
 
-    fn tell_epoch(&self, identity: ProducerIdentity, outbox: &mut Outbox) {
+    fn emit_epoch(&self, identity: ProducerIdentity, outbox: &mut Outbox) {
         let ProducerIdentity { producer_id, epoch } = identity;
         let producer = Rc::clone(&self.producer);
         let event = TransactionEvent::ProducerEpochRaised { producer, producer_id, epoch };
@@ -330,7 +330,7 @@ impl Idempotence {
     /// Sends InitProducerId if the producer has no id, no request is in flight and the backoff has passed.
     pub fn request_producer_id(&mut self, client: &mut NetworkClient, outbox: &mut Outbox) {
         let now = outbox.now();
-        if self.identity.is_some() || self.asked.is_some() || self.not_before > now {
+        if self.identity.is_some() || self.requested.is_some() || self.not_before > now {
             return;
         }
         let Some(broker) = client.connections.choose(now) else { return };
@@ -343,7 +343,7 @@ impl Idempotence {
             sender: client.target(),
         });
         let request = client.send(broker, Api::InitProducerId, payload, Vec::new(), outbox);
-        self.asked = Some(IdRequest { request, broker, deadline: client.request_deadline(now) });
+        self.requested = Some(IdRequest { request, broker, deadline: client.request_deadline(now) });
     }
 
     /// Returns the broker that responded, or `None` if the response is stale.
@@ -354,14 +354,14 @@ impl Idempotence {
         backoff: Duration,
         outbox: &mut Outbox,
     ) -> Option<u32> {
-        let asked = self.asked.take_if(|asked| asked.request == request)?;
+        let requested = self.requested.take_if(|requested| requested.request == request)?;
         // Simplified: an idempotent producer retries InitProducerId after any error. Kafka's client gives up on
         // non-retriable errors, but brokers return none of those without a transactional id.
         self.not_before = outbox.now() + backoff;
         if let Ok(identity) = *result {
             self.take_identity(Some(identity), outbox);
         }
-        Some(asked.broker)
+        Some(requested.broker)
     }
 }
 
@@ -417,7 +417,7 @@ mod tests {
     }
 
     #[test]
-    fn sequences_go_on_at_zero_after_the_largest() {
+    fn sequences_wrap_to_zero() {
         assert_eq!(after(i32::MAX - 1, 1), i32::MAX);
         assert_eq!(after(i32::MAX, 1), 0);
         assert_eq!(after(i32::MAX - 2, 5), 2);

@@ -81,7 +81,7 @@ pub struct Librdkafka {
     queued_records: u64,
     queued_bytes: u64,
     /// The last message was rejected because the queue is full.
-    found_no_room: bool,
+    was_queue_full: bool,
     /// The blocked `flush()` calls, with their commands and deadlines.
     flushes: Vec<(Option<u64>, Option<Time>)>,
     /// The error of the last transactional call that had no command.
@@ -130,7 +130,7 @@ impl Librdkafka {
             is_polling: true,
             queued_records: 0,
             queued_bytes: 0,
-            found_no_room: false,
+            was_queue_full: false,
             flushes: Vec::new(),
             thrown: None,
             closing: None,
@@ -157,7 +157,7 @@ impl Librdkafka {
     pub fn start(&mut self, outbox: &mut Outbox) {
         self.started = outbox.now();
         if let Some(own) = self.identity.as_mut().filter(|_| self.txn.is_none()) {
-            own.ask_soon(outbox.now());
+            own.request_soon(outbox.now());
         }
         self.wake_soon(outbox);
     }
@@ -181,7 +181,7 @@ impl Librdkafka {
             record,
         };
         let refused = self.enqueue(&topic, message, outbox).err();
-        self.found_no_room = refused.as_ref().is_some_and(|(_, error)| error.error == "_QUEUE_FULL");
+        self.was_queue_full = refused.as_ref().is_some_and(|(_, error)| error.error == "_QUEUE_FULL");
         if let Some((message, error)) = refused {
             self.failed_count += 1;
             outbox.emit(EventKind::SendFailed {
@@ -237,7 +237,7 @@ impl Librdkafka {
     }
 
     /// The application calls `purge()`.
-    pub fn purge_by_hand(&mut self, in_flight: bool, outbox: &mut Outbox) {
+    pub fn call_purge(&mut self, in_flight: bool, outbox: &mut Outbox) {
         self.purge(true, in_flight, outbox);
         self.wake_soon(outbox);
     }
@@ -255,7 +255,7 @@ impl Librdkafka {
     }
 
     /// Drops all state without delivery reports or requests. Returns the unfinished commands.
-    pub fn vanish(&mut self) -> Vec<u64> {
+    pub fn abandon(&mut self) -> Vec<u64> {
         let mut commands = self.forget_messages();
         commands.extend(self.txn.take().and_then(|txn| txn.running).and_then(|running| running.command));
         commands.extend(self.closing.take());
@@ -284,8 +284,8 @@ impl Librdkafka {
         }
     }
 
-    pub fn rang(&mut self, outbox: &mut Outbox) {
-        self.alarm.rang(outbox.now());
+    pub fn fired(&mut self, outbox: &mut Outbox) {
+        self.alarm.fired(outbox.now());
         self.run(outbox);
     }
 
@@ -298,15 +298,15 @@ impl Librdkafka {
         if std::mem::take(&mut self.purge_wanted) {
             self.purge_for_abort(outbox);
         }
-        self.look_after_identity(outbox);
-        self.look_after_transaction(outbox);
+        self.ensure_producer_id(outbox);
+        self.drive_transaction(outbox);
         self.send_ready_batches(outbox);
         self.refresh_metadata(outbox);
-        if !self.flushes.is_empty() || self.state == ProducerState::Closing || self.is_hurried() {
+        if !self.flushes.is_empty() || self.state == ProducerState::Closing || self.ignores_linger() {
             self.serve_reports(outbox);
         }
         let before = self.txn.as_ref().and_then(|txn| txn.running.clone()).map(|running| running.step);
-        self.move_on(outbox);
+        self.advance_call(outbox);
         let after = self.txn.as_ref().and_then(|txn| txn.running.clone()).map(|running| running.step);
         if before != after || self.purge_wanted {
             self.wake_soon(outbox);
@@ -398,8 +398,8 @@ impl Librdkafka {
     }
 
     /// Whether the last message was rejected because the queue is full.
-    pub fn found_no_room(&self) -> bool {
-        self.found_no_room
+    pub fn was_queue_full(&self) -> bool {
+        self.was_queue_full
     }
 
     /// Messages that are neither written nor failed.

@@ -110,7 +110,7 @@ impl Metrics {
         self.records_per_request.record(records, now);
     }
 
-    pub fn answered(&mut self, latency: Duration, now: Time) {
+    pub fn responded(&mut self, latency: Duration, now: Time) {
         self.latency.record(latency.0, now);
     }
 

@@ -103,7 +103,7 @@ impl NetworkClient {
     /// Returns false if the response is stale.
     pub fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) -> bool {
         let Some((broker, reason)) = self.metadata.update(request, image, outbox.now()) else { return false };
-        self.connections.answered(broker);
+        self.connections.responded(broker);
         let topics =
             self.metadata.topics.iter().map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32)).collect();
         outbox.emit_cause(EventKind::MetadataRefreshed { client: self.node(), reason, topics });

@@ -157,7 +157,7 @@ impl Partitioner {
         let before = chosen.as_ref().map_or(sticky.keyless.current(), |choice| choice.sticky_before);
         let chosen = chosen.map(|choice| choice.partition);
         let (partition, attempt) =
-            self.append_where_it_sticks(&mut sticky.keyless, send, &view, chosen, accumulator, outbox.now());
+            self.append_sticky(&mut sticky.keyless, send, &view, chosen, accumulator, outbox.now());
         let mut choice = Choice { partition, decision: None, moved_from: None, sticky_before: before };
         if let Attempt::Appended(appended) = &attempt {
             if let Some(before) = before.filter(|before| *before != partition) {
@@ -184,7 +184,7 @@ impl Partitioner {
     }
 
     /// Appends to the sticky partition. This loops because opening a new batch may switch the partition.
-    fn append_where_it_sticks(
+    fn append_sticky(
         &mut self,
         keyless: &mut Keyless,
         send: &Unassigned,

@@ -79,7 +79,7 @@ impl BufferPool {
     }
 
     /// Cancels a wait. The memory it had accumulated goes to the next waiters.
-    pub fn give_up(&mut self, ticket: u64) {
+    pub fn cancel(&mut self, ticket: u64) {
         let Some(place) = self.waiters.iter().position(|waiter| waiter.ticket == ticket) else { return };
         let gone = self.waiters.remove(place).expect("it was just found");
         self.unpooled += gone.collected;
@@ -178,13 +178,13 @@ mod tests {
     }
 
     #[test]
-    fn who_gives_up_leaves_what_was_collected_to_the_next() {
+    fn a_canceled_wait_passes_its_memory_to_the_next_waiter() {
         let mut pool = BufferPool::new(200, 100);
         pool.allocate(100);
         pool.allocate(100);
         assert_eq!([pool.allocate(150), pool.allocate(60)], [Waits(0), Waits(1)]);
         pool.release(100);
-        pool.give_up(0);
+        pool.cancel(0);
         assert_eq!([pool.waiting(), pool.is_waiting(1) as u32], [0, 0]);
         assert_eq!(pool.available(), 40);
     }

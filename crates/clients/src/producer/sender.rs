@@ -218,13 +218,13 @@ impl Sender {
         }
         self.in_flight.deadlines(timeout).for_each(&mut due);
         let metadata = self.client.metadata.due().map(|(at, _)| at).filter(|at| *at > now);
-        let asked = self.client.metadata.asked().map(|(_, deadline)| deadline);
+        let requested = self.client.metadata.pending().map(|(_, deadline)| deadline);
         let identity = self.manager.idempotence.as_ref().and_then(|own| own.deadline());
         let needs_id = self.manager.idempotence.as_ref().is_some_and(|own| own.identity.is_none());
         let wants_broker = needs_id || !accumulator.is_empty() || self.client.metadata.due().is_some();
         let broker = self.client.connections.next_attempt(now).filter(|_| wants_broker);
-        let retry = self.manager.idempotence.as_ref().and_then(|own| own.asks_again(now));
-        [metadata, asked, identity, broker, retry].into_iter().flatten().for_each(due);
+        let retry = self.manager.idempotence.as_ref().and_then(|own| own.retry_at(now));
+        [metadata, requested, identity, broker, retry].into_iter().flatten().for_each(due);
         (next < Time::MAX).then_some(next)
     }
 

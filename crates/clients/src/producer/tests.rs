@@ -10,7 +10,7 @@ use protocol::time::Duration;
 
 use super::calls::Calling;
 use super::*;
-use crate::harness::{Asked, Client, Harness, Reply, error, image, producer_plan};
+use crate::harness::{Client, Harness, Received, Reply, error, image, producer_plan};
 
 type Produced = Result<Option<u64>, KafkaError>;
 
@@ -21,13 +21,13 @@ impl Client for Producer {
         }
     }
 
-    fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
-        match answer {
-            answer if self.answer_librdkafka(answer, outbox) => {}
+    fn receive(&mut self, response: &Payload, outbox: &mut Outbox) {
+        match response {
+            response if self.answer_librdkafka(response, outbox) => {}
             Payload::MetadataResponse { request, image } => self.metadata_response(*request, image, outbox),
             Payload::InitProducerIdResponse { request, result } => {
                 self.producer_id_response(*request, result, outbox);
-                self.transaction_response(answer, outbox);
+                self.transaction_response(response, outbox);
             }
             Payload::ProduceResponse { request, results } => self.produce_response(*request, results, outbox),
             other => self.transaction_response(other, outbox),
@@ -76,18 +76,18 @@ fn numbered(stamp: Option<ProducerStamp>, records: usize) -> Numbered {
 }
 
 /// Responds as a healthy cluster in which broker 1 is the leader. The closure decides each batch's result.
-fn healthy(asked: &Asked, produce: impl FnMut(Numbered, u32) -> Produced) -> Reply {
-    with_leader(asked, Some(1), 0, produce)
+fn healthy(received: &Received, produce: impl FnMut(Numbered, u32) -> Produced) -> Reply {
+    with_leader(received, Some(1), 0, produce)
 }
 
 fn with_leader(
-    asked: &Asked,
+    received: &Received,
     leader: Option<u32>,
     epoch: u32,
     mut produce: impl FnMut(Numbered, u32) -> Produced,
 ) -> Reply {
-    let request = asked.request;
-    Reply::Response(match asked.payload {
+    let request = received.request;
+    Reply::Response(match received.payload {
         Payload::Metadata { .. } => Payload::MetadataResponse { request, image: image(&[(leader, epoch)]) },
         Payload::InitProducerId { .. } => {
             Payload::InitProducerIdResponse { request, result: Ok(ProducerIdentity { producer_id: 7, epoch: 0 }) }
@@ -113,28 +113,28 @@ fn batches_wait_for_a_producer_id_and_count_their_records() {
     send(&mut harness, 0, 10);
     let mut ids = 0;
     let mut batches = Vec::new();
-    harness.run(100, |asked| {
-        if matches!(asked.payload, Payload::InitProducerId { .. }) {
+    harness.run(100, |received| {
+        if matches!(received.payload, Payload::InitProducerId { .. }) {
             ids += 1;
             return Reply::Silence;
         }
-        healthy(&asked, |batch, _| {
+        healthy(&received, |batch, _| {
             batches.push(batch);
             Ok(Some(0))
         })
     });
     assert_eq!((ids, batches.len()), (1, 0), "nothing is sent without an id");
     // The request to the silent broker times out, and the next broker returns an id.
-    harness.run(31_000, |asked| {
-        healthy(&asked, |batch, _| {
+    harness.run(31_000, |received| {
+        healthy(&received, |batch, _| {
             batches.push(batch);
             Ok(Some(0))
         })
     });
     send(&mut harness, 1, 10);
     send(&mut harness, 2, 10);
-    harness.run(32_000, |asked| {
-        healthy(&asked, |batch, _| {
+    harness.run(32_000, |received| {
+        healthy(&received, |batch, _| {
             batches.push(batch);
             Ok(Some(1))
         })
@@ -147,14 +147,14 @@ fn batches_wait_for_a_producer_id_and_count_their_records() {
 fn retried_batches_stay_in_the_order_of_their_sequences() {
     let mut harness = producer("java", &[("linger.ms", "0")]);
     send(&mut harness, 0, 10);
-    harness.run(10, |asked| healthy(&asked, |_, _| Ok(Some(0))));
+    harness.run(10, |received| healthy(&received, |_, _| Ok(Some(0))));
     for command in 1..4 {
         send(&mut harness, command, 10);
     }
     // The log accepts only the next sequence, and rejects the first attempt for lack of replicas.
     let (mut log, mut tries): (Vec<i32>, Vec<i32>) = (vec![0], Vec::new());
-    harness.run(5_000, |asked| {
-        healthy(&asked, |(_, sequence, _), _| {
+    harness.run(5_000, |received| {
+        healthy(&received, |(_, sequence, _), _| {
             tries.push(sequence);
             if tries.len() == 1 {
                 return Err(error("NOT_ENOUGH_REPLICAS"));
@@ -177,9 +177,9 @@ fn a_batch_that_expires_after_retries_raises_the_epoch() {
     let mut harness = producer("java", &[("delivery.timeout.ms", "3000"), ("request.timeout.ms", "1500")]);
     send(&mut harness, 0, 10);
     let mut tries = Vec::new();
-    harness.run(4_000, |asked| {
-        let now = asked.now;
-        healthy(&asked, |batch, _| {
+    harness.run(4_000, |received| {
+        let now = received.now;
+        healthy(&received, |batch, _| {
             tries.push((now, batch));
             Err(error("NOT_ENOUGH_REPLICAS"))
         })
@@ -193,8 +193,8 @@ fn a_batch_that_expires_after_retries_raises_the_epoch() {
     assert!(pauses.iter().zip(&expected).all(is_near) && pauses.len() >= 4, "{pauses:?}");
     send(&mut harness, 1, 10);
     let mut next = Vec::new();
-    harness.run(5_000, |asked| {
-        healthy(&asked, |batch, _| {
+    harness.run(5_000, |received| {
+        healthy(&received, |batch, _| {
             next.push(batch);
             Ok(Some(0))
         })
@@ -204,18 +204,18 @@ fn a_batch_that_expires_after_retries_raises_the_epoch() {
 }
 
 #[test]
-fn the_application_is_told_the_last_error_or_that_time_is_over() {
-    let check = |client: &str, configs: &[(&str, &str)], name: &str, told: &str| {
+fn a_send_fails_with_the_last_error_or_a_timeout() {
+    let check = |client: &str, configs: &[(&str, &str)], name: &str, reported: &str| {
         let mut harness = producer(client, configs);
         send(&mut harness, 0, 10);
-        harness.run(10_000, |asked| match asked.payload {
+        harness.run(10_000, |received| match received.payload {
             Payload::Produce(Produce { batches, .. }) => Reply::Response(Payload::ProduceResponse {
-                request: asked.request,
+                request: received.request,
                 results: batches.iter().map(|_| Err(error(name).into())).collect(),
             }),
-            _ => healthy(&asked, |_, _| Ok(None)),
+            _ => healthy(&received, |_, _| Ok(None)),
         });
-        assert!(refusal(&harness, 0).starts_with(told), "{client}, {name}: {}", refusal(&harness, 0));
+        assert!(refusal(&harness, 0).starts_with(reported), "{client}, {name}: {}", refusal(&harness, 0));
     };
     let once = [("retries", "0"), ("enable.idempotence", "false")];
     check("java", &once, "NOT_ENOUGH_REPLICAS", "NOT_ENOUGH_REPLICAS exception: NOT_ENOUGH_REPLICAS");
@@ -229,21 +229,21 @@ fn the_application_is_told_the_last_error_or_that_time_is_over() {
 #[test]
 fn a_batch_without_a_leader_waits_and_leaves_when_there_is_one() {
     let mut harness = producer("java", &[]);
-    harness.run(10, |asked| healthy(&asked, |_, _| Ok(None)));
+    harness.run(10, |received| healthy(&received, |_, _| Ok(None)));
     send(&mut harness, 0, 10);
     let mut refreshes = 0;
-    harness.run(20_000, |asked| {
-        refreshes += u32::from(matches!(asked.payload, Payload::Metadata { .. }));
-        with_leader(&asked, None, 1, |batch, _| panic!("{batch:?} was sent to nobody"))
+    harness.run(20_000, |received| {
+        refreshes += u32::from(matches!(received.payload, Payload::Metadata { .. }));
+        with_leader(&received, None, 1, |batch, _| panic!("{batch:?} was sent to nobody"))
     });
     assert!((20..=30).contains(&refreshes), "about one a second: {refreshes}");
     assert_eq!(harness.outcome(0), None, "waiting is not a failure");
     let mut sent_to = Vec::new();
-    harness.run(22_000, |asked| {
-        if matches!(asked.payload, Payload::Produce { .. }) {
-            sent_to.push(asked.broker);
+    harness.run(22_000, |received| {
+        if matches!(received.payload, Payload::Produce { .. }) {
+            sent_to.push(received.broker);
         }
-        with_leader(&asked, Some(3), 2, |_, _| Ok(Some(5)))
+        with_leader(&received, Some(3), 2, |_, _| Ok(Some(5)))
     });
     assert_eq!(sent_to, [3]);
     assert_eq!(harness.outcome(0).unwrap().record.unwrap().offset, Some(5));
@@ -254,17 +254,17 @@ fn a_new_leader_is_tried_without_waiting_for_the_backoff() {
     let mut harness = producer("java", &[("retry.backoff.ms", "5000"), ("retry.backoff.max.ms", "5000")]);
     send(&mut harness, 1, 10);
     // Metadata uses the same backoff, so let it pass first.
-    harness.run(6_000, |asked| healthy(&asked, |_, _| Ok(None)));
+    harness.run(6_000, |received| healthy(&received, |_, _| Ok(None)));
     send(&mut harness, 0, 10);
     let mut tries = Vec::new();
-    harness.run(20_000, |asked| {
-        let (broker, now) = (asked.broker, asked.now);
-        if matches!(asked.payload, Payload::Produce { .. }) {
+    harness.run(20_000, |received| {
+        let (broker, now) = (received.broker, received.now);
+        if matches!(received.payload, Payload::Produce { .. }) {
             tries.push((broker, now.millis()));
         }
         let is_stale = tries.is_empty();
         let leader = if is_stale { 1 } else { 2 };
-        with_leader(&asked, Some(leader), leader, |_, _| match broker {
+        with_leader(&received, Some(leader), leader, |_, _| match broker {
             1 => Err(error("NOT_LEADER_OR_FOLLOWER")),
             _ => Ok(Some(0)),
         })
@@ -277,17 +277,17 @@ fn a_new_leader_is_tried_without_waiting_for_the_backoff() {
 fn brokers_that_are_down_are_passed_over() {
     let mut harness = producer("java", &[]);
     send(&mut harness, 0, 10);
-    let mut asked_in_vain = Vec::new();
-    harness.run(3_000, |asked| match asked.broker {
+    let mut failed_requests = Vec::new();
+    harness.run(3_000, |received| match received.broker {
         1 => {
-            asked_in_vain.push(asked.now.millis());
+            failed_requests.push(received.now.millis());
             Reply::Refuse
         }
-        _ => with_leader(&asked, Some(2), 0, |_, _| Ok(Some(0))),
+        _ => with_leader(&received, Some(2), 0, |_, _| Ok(Some(0))),
     });
     assert_eq!(harness.outcome(0).unwrap().status, protocol::command::Status::Done);
-    assert_eq!(asked_in_vain.first(), Some(&0));
-    assert!(asked_in_vain.len() <= 2, "a client stays with a broker that answers: {asked_in_vain:?}");
+    assert_eq!(failed_requests.first(), Some(&0));
+    assert!(failed_requests.len() <= 2, "a client stays with a broker that answers: {failed_requests:?}");
 }
 
 #[test]
@@ -295,12 +295,12 @@ fn a_silent_broker_counts_as_lost_after_the_request_timeout() {
     let configs = [("retries", "0"), ("enable.idempotence", "false"), ("request.timeout.ms", "1500")];
     let mut harness = producer("java", &configs);
     send(&mut harness, 0, 10);
-    harness.run(1_499, |asked| match asked.payload {
+    harness.run(1_499, |received| match received.payload {
         Payload::Produce { .. } => Reply::Silence,
-        _ => healthy(&asked, |_, _| Ok(None)),
+        _ => healthy(&received, |_, _| Ok(None)),
     });
     assert_eq!(harness.outcome(0), None);
-    harness.run(2_000, |asked| healthy(&asked, |_, _| Ok(None)));
+    harness.run(2_000, |received| healthy(&received, |_, _| Ok(None)));
     assert_eq!(refusal(&harness, 0), "TimeoutException: Disconnected from node 1 due to timeout");
 }
 
@@ -308,17 +308,17 @@ fn a_silent_broker_counts_as_lost_after_the_request_timeout() {
 fn a_first_attempt_that_expires_keeps_the_epoch() {
     let configs = [("delivery.timeout.ms", "1500"), ("request.timeout.ms", "1500"), ("linger.ms", "0")];
     let mut harness = producer("java", &configs);
-    harness.run(10, |asked| healthy(&asked, |_, _| Ok(Some(0))));
+    harness.run(10, |received| healthy(&received, |_, _| Ok(Some(0))));
     send(&mut harness, 0, 10);
-    harness.run(2_000, |asked| match asked.payload {
+    harness.run(2_000, |received| match received.payload {
         Payload::Produce { .. } => Reply::Silence,
-        _ => healthy(&asked, |_, _| Ok(None)),
+        _ => healthy(&received, |_, _| Ok(None)),
     });
     assert!(refusal(&harness, 0).starts_with("TimeoutException: Expiring 1 record(s) for t-0:1500 ms"));
     send(&mut harness, 1, 10);
     let mut next = Vec::new();
-    harness.run(4_000, |asked| {
-        healthy(&asked, |batch, _| {
+    harness.run(4_000, |received| {
+        healthy(&received, |batch, _| {
             next.push(batch);
             Ok(Some(1))
         })
@@ -329,13 +329,13 @@ fn a_first_attempt_that_expires_keeps_the_epoch() {
 #[test]
 fn a_batch_that_is_too_large_is_sent_in_parts_with_the_same_sequences() {
     let mut harness = producer("java", &[("linger.ms", "100")]);
-    harness.run(10, |asked| healthy(&asked, |_, _| Ok(None)));
+    harness.run(10, |received| healthy(&received, |_, _| Ok(None)));
     for command in 0..20 {
         send(&mut harness, command, 100);
     }
     let mut taken = Vec::new();
-    harness.run(5_000, |asked| {
-        healthy(&asked, |(_, sequence, records), size| {
+    harness.run(5_000, |received| {
+        healthy(&received, |(_, sequence, records), size| {
             if size > 1_000 {
                 return Err(error("MESSAGE_TOO_LARGE"));
             }
@@ -357,26 +357,26 @@ fn a_record_that_waited_for_memory_goes_on_although_its_topic_was_forgotten() {
     let mut harness = producer("java", &[&configs[..], &more[..]].concat());
     send(&mut harness, 0, 10);
     let mut is_known = true;
-    let answer = |asked: &Asked, is_known: bool| match (asked.payload, is_known) {
+    let respond = |received: &Received, is_known: bool| match (received.payload, is_known) {
         (Payload::Metadata { .. }, false) => {
             let image = Rc::new(protocol::message::ClusterImage::default());
-            Reply::Response(Payload::MetadataResponse { request: asked.request, image })
+            Reply::Response(Payload::MetadataResponse { request: received.request, image })
         }
         (Payload::Produce(_), _) => Reply::Silence,
-        _ => healthy(asked, |_, _| Ok(Some(0))),
+        _ => healthy(received, |_, _| Ok(Some(0))),
     };
-    harness.run(100, |asked| answer(&asked, is_known));
+    harness.run(100, |received| respond(&received, is_known));
     send(&mut harness, 1, 10);
     let waits = |harness: &Harness<Producer>| harness.client.appender.send_waits().map(|(reason, _)| reason);
     assert_eq!(waits(&harness), Some(protocol::transaction::WaitReason::Buffer));
     is_known = false;
-    harness.run(2_900, |asked| answer(&asked, is_known));
+    harness.run(2_900, |received| respond(&received, is_known));
     assert_eq!(waits(&harness), Some(protocol::transaction::WaitReason::Buffer));
     // The first batch expires and frees its buffer. The second record keeps its partition.
-    harness.run(3_500, |asked| answer(&asked, is_known));
+    harness.run(3_500, |received| respond(&received, is_known));
     assert!(refusal(&harness, 0).contains("Expiring 1 record(s) for t-0"), "{}", refusal(&harness, 0));
     assert_eq!((waits(&harness), harness.client.accumulator.record_count()), (None, 1));
-    harness.run(20_000, |asked| answer(&asked, is_known));
+    harness.run(20_000, |received| respond(&received, is_known));
     assert!(refusal(&harness, 1).contains("Expiring 1 record(s) for t-0"), "{}", refusal(&harness, 1));
 }
 
@@ -385,9 +385,9 @@ fn close_waits_as_long_as_it_may_and_then_gives_up() {
     let mut harness = producer("java", &[("linger.ms", "0")]);
     send(&mut harness, 0, 10);
     let mut appended = 0;
-    harness.run(10, |asked| match asked.payload {
+    harness.run(10, |received| match received.payload {
         Payload::Produce(_) => Reply::Silence,
-        _ => healthy(&asked, |_, _| Ok(Some(0))),
+        _ => healthy(&received, |_, _| Ok(Some(0))),
     });
     send(&mut harness, 1, 10);
     harness.act(|producer, outbox| {

@@ -25,7 +25,7 @@ use super::reporter::Reporter;
 use super::transactions::{Transactions, illegal_state};
 
 /// These are not an `ApiException`, so `send` throws them instead of returning a failed future.
-const NOT_OF_THE_API: [&str; 4] =
+const NON_API_EXCEPTIONS: [&str; 4] =
     ["KafkaException", "IllegalStateException", "IllegalArgumentException", "SerializationException"];
 
 #[derive(Clone, Debug)]
@@ -56,11 +56,11 @@ impl TransactionManager {
 
     /// Partitions of the transaction, as far as this client knows.
     pub fn partitions(&self) -> Vec<TopicPartition> {
-        let Some(taking_part) = self.idempotence.as_ref().and_then(|own| own.taking_part.as_ref()) else {
+        let Some(added_partitions) = self.idempotence.as_ref().and_then(|own| own.added_partitions.as_ref()) else {
             return Vec::new();
         };
         let partition = |(topic, partition): &Key| TopicPartition { topic: Rc::clone(topic), partition: *partition };
-        taking_part.iter().map(partition).collect()
+        added_partitions.iter().map(partition).collect()
     }
 
     /// The estimated heap bytes of a clone.
@@ -120,7 +120,7 @@ impl TransactionManager {
 
     /// The catch blocks of `doSend`: an `ApiException` fails the future, and any other exception is thrown.
     pub fn reject_send(&mut self, record: Rc<Record>, error: KafkaError, reporter: &mut Reporter, outbox: &mut Outbox) {
-        if NOT_OF_THE_API.contains(&error.exception.as_str()) {
+        if NON_API_EXCEPTIONS.contains(&error.exception.as_str()) {
             return reporter.throw(record, error, outbox);
         }
         let result = match &mut self.transactions {
@@ -143,11 +143,11 @@ impl TransactionManager {
         outbox: &mut Outbox,
     ) {
         let mut own = self.transactions.as_mut();
-        let mut is_news = |record: &Record| own.as_mut().is_none_or(|own| !own.take_rejected(record.id));
-        let news: Vec<_> = records.iter().filter(|record| is_news(record)).cloned().collect();
-        reporter.failed_count += (records.len() - news.len()) as u64;
-        if !news.is_empty() {
-            reporter.fail(&news, reason.clone(), outbox);
+        let mut is_new = |record: &Record| own.as_mut().is_none_or(|own| !own.take_rejected(record.id));
+        let unreported: Vec<_> = records.iter().filter(|record| is_new(record)).cloned().collect();
+        reporter.failed_count += (records.len() - unreported.len()) as u64;
+        if !unreported.is_empty() {
+            reporter.fail(&unreported, reason.clone(), outbox);
         }
     }
 
@@ -218,7 +218,7 @@ impl TransactionManager {
     pub fn timed_out_broker(&self, now: Time) -> Option<u32> {
         match &self.transactions {
             Some(transactions) => transactions.timed_out_broker(now),
-            None => self.idempotence.as_ref().filter(|it| it.deadline().is_some_and(|at| at <= now))?.asked(),
+            None => self.idempotence.as_ref().filter(|it| it.deadline().is_some_and(|at| at <= now))?.requested(),
         }
     }
 }

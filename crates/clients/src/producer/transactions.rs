@@ -166,7 +166,7 @@ impl Transactions {
     }
 
     /// `needToTriggerEpochBumpFromClient`.
-    fn bumps_by_itself(&self) -> bool {
+    fn needs_client_epoch_bump(&self) -> bool {
         self.has_met_coordinator && !self.is_v2
     }
 
@@ -243,18 +243,18 @@ impl Transactions {
         } else {
             error.clone()
         };
-        if self.bumps_by_itself() && !self.is_completing() {
+        if self.needs_client_epoch_bump() && !self.is_completing() {
             self.needs_bump = true;
         }
         self.abortable(error, thread, outbox)
     }
 
     /// Fails the transaction because an unacknowledged batch can no longer be retried.
-    fn lost_track(&mut self, outbox: &mut Outbox) {
+    fn fail_unresolved(&mut self, outbox: &mut Outbox) {
         let text = "The client hasn't received acknowledgment for some previously sent messages and can no longer \
                     retry them. ";
         if self.has_met_coordinator || self.is_v2 {
-            self.needs_bump |= self.bumps_by_itself();
+            self.needs_bump |= self.needs_client_epoch_bump();
             let error = kafka(format!("{text}It is safe to abort the transaction and continue."));
             // On the sender thread, an invalid transition has already put the producer in the fatal state.
             self.abortable(error, Thread::Sender, outbox).ok();

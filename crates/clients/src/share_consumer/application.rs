@@ -78,13 +78,13 @@ impl Application {
     }
 
     /// Drops all pending work.
-    pub fn give_up(&mut self) {
+    pub fn stop(&mut self) {
         self.ahead.clear();
         self.work = None;
     }
 
     /// Chooses the acknowledgement type for the next processed record.
-    fn judge(&mut self) -> AcknowledgeType {
+    fn choose_acknowledgement(&mut self) -> AcknowledgeType {
         self.done_count += 1;
         let is_nth = |every: Option<u32>| every.is_some_and(|every| self.done_count.is_multiple_of(u64::from(every)));
         if is_nth(self.rules.reject_every) {
@@ -117,7 +117,7 @@ impl ShareConsumer {
         let renews = self.application.rules.renew_after.map(|after| now + after).filter(|at| *at < until);
         if processing > Duration::ZERO {
             let (consumer, partition) = (Rc::clone(self.name()), partition.clone());
-            self.tell(ShareEvent::RecordWorkStarted { consumer, partition, offset, until }, outbox);
+            self.emit(ShareEvent::RecordWorkStarted { consumer, partition, offset, until }, outbox);
         }
         self.application.work = Some(Work { partition, offset, since: now, until, renews });
     }
@@ -126,8 +126,8 @@ impl ShareConsumer {
     fn next_record(&mut self) -> Option<(TopicPartition, u64)> {
         while let Some((partition, offset)) = self.application.ahead.pop_front() {
             let held = self.held.iter().find(|held| held.is_at(&partition, offset));
-            let is_said = held.is_none_or(|held| held.said.is_some());
-            if !self.application.is_explicit || !is_said {
+            let is_acknowledged = held.is_none_or(|held| held.ack.is_some());
+            if !self.application.is_explicit || !is_acknowledged {
                 return Some((partition, offset));
             }
         }
@@ -135,25 +135,25 @@ impl ShareConsumer {
     }
 
     /// Continues processing the current record. Returns whether it made progress.
-    pub(super) fn go_on_working(&mut self, outbox: &mut Outbox) -> bool {
+    pub(super) fn resume_work(&mut self, outbox: &mut Outbox) -> bool {
         let now = outbox.now();
         let Some(work) = self.application.work.clone() else { return false };
-        let is_on_its_way = self.held.iter().any(|held| held.is_sent && held.is_at(&work.partition, work.offset));
-        if work.until <= now && !is_on_its_way {
+        let is_in_flight = self.held.iter().any(|held| held.is_sent && held.is_at(&work.partition, work.offset));
+        if work.until <= now && !is_in_flight {
             self.application.work = None;
             self.take_back_renewed(&work);
             if self.application.is_explicit {
-                let said = self.application.judge();
+                let ack = self.application.choose_acknowledgement();
                 // The lock may have expired, which the commit will report.
-                let _ = self.acknowledge(&work.partition, work.offset, said, outbox);
+                let _ = self.acknowledge(&work.partition, work.offset, ack, outbox);
                 self.application.uncommitted_count += 1;
             }
             return true;
         }
-        if work.renews.is_some_and(|at| at <= now) && work.until > now && !is_on_its_way {
+        if work.renews.is_some_and(|at| at <= now) && work.until > now && !is_in_flight {
             self.take_back_renewed(&work);
-            let said = self.acknowledge(&work.partition, work.offset, AcknowledgeType::Renew, outbox);
-            self.hand_over_renewal(&work, said.is_ok());
+            let ack = self.acknowledge(&work.partition, work.offset, AcknowledgeType::Renew, outbox);
+            self.queue_renewal(&work, ack.is_ok());
             return true;
         }
         false
@@ -167,14 +167,14 @@ impl ShareConsumer {
     }
 
     /// Sends the renewal immediately with any other acknowledgements, and schedules the next one.
-    fn hand_over_renewal(&mut self, work: &Work, is_said: bool) {
-        if is_said {
-            self.hand_over();
+    fn queue_renewal(&mut self, work: &Work, is_acknowledged: bool) {
+        if is_acknowledged {
+            self.queue_acknowledgements();
         }
         let after = self.application.rules.renew_after;
         if let Some(own) = &mut self.application.work {
             let next = work.renews.zip(after).map(|(at, after)| at + after);
-            own.renews = next.filter(|at| is_said && *at < own.until);
+            own.renews = next.filter(|at| is_acknowledged && *at < own.until);
         }
     }
 }

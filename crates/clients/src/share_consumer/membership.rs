@@ -22,7 +22,7 @@ use crate::coordinator::is_fatal;
 
 impl ShareConsumer {
     /// One iteration of the background thread.
-    pub(super) fn tend_membership(&mut self, outbox: &mut Outbox) {
+    pub(super) fn run_membership(&mut self, outbox: &mut Outbox) {
         if self.is_closed {
             return;
         }
@@ -61,11 +61,11 @@ impl ShareConsumer {
         let consumer = Rc::clone(self.name());
         match step {
             Step::State(before, state) => {
-                if !std::mem::replace(&mut self.has_told_id, true) {
+                if !std::mem::replace(&mut self.has_emitted_id, true) {
                     let (consumer, member) = (Rc::clone(&consumer), Rc::clone(self.member.id()));
-                    self.tell_group(GroupEvent::MemberIdAssigned { consumer, member }, outbox);
+                    self.emit_group(GroupEvent::MemberIdAssigned { consumer, member }, outbox);
                 }
-                self.tell_group(GroupEvent::ClientMemberStateChanged { consumer, before, state }, outbox);
+                self.emit_group(GroupEvent::ClientMemberStateChanged { consumer, before, state }, outbox);
             }
             Step::Heartbeat(heartbeat) => self.send_heartbeat(*heartbeat, outbox),
             Step::Call(_, _, assigned) => {
@@ -93,7 +93,7 @@ impl ShareConsumer {
         if self.assigned != assigned {
             self.assigned = assigned;
             let owned = self.assigned.iter().cloned().collect();
-            self.tell_group(GroupEvent::AssignmentChanged { consumer: Rc::clone(self.name()), owned }, outbox);
+            self.emit_group(GroupEvent::AssignmentChanged { consumer: Rc::clone(self.name()), owned }, outbox);
         }
     }
 
@@ -101,22 +101,22 @@ impl ShareConsumer {
         let Some(broker) = self.coordinator.broker else { return };
         let ConsumerGroupHeartbeat { group, member, epoch, client_id, rack, topics, .. } = heartbeat;
         let sender = self.target();
-        let asked = ShareGroupHeartbeat { group, member, epoch, client_id, rack, topics, sender };
-        let request = self.send(Api::ShareGroupHeartbeat, broker, Payload::ShareGroupHeartbeat(asked), outbox);
+        let requested = ShareGroupHeartbeat { group, member, epoch, client_id, rack, topics, sender };
+        let request = self.send(Api::ShareGroupHeartbeat, broker, Payload::ShareGroupHeartbeat(requested), outbox);
         let deadline = outbox.now() + self.plan.member.settings.member.request_timeout;
         if self.member.heartbeat_sent(request) {
             self.heartbeat = Some((request, broker, deadline));
         }
     }
 
-    pub(super) fn heartbeat_answered(
+    pub(super) fn heartbeat_response(
         &mut self,
         request: u64,
         result: &Result<MemberHeartbeat, KafkaError>,
         outbox: &mut Outbox,
     ) {
         if let Some((_, broker, _)) = self.heartbeat.take_if(|sent| sent.0 == request) {
-            self.connections.answered(broker);
+            self.connections.responded(broker);
             self.coordinator.failures = 0;
             self.member.handle_response(request, result, outbox.now());
             self.take_steps(outbox);
@@ -141,21 +141,21 @@ impl ShareConsumer {
             }
             None => {}
         }
-        if !self.coordinator.may_ask(now) || self.topics.is_empty() {
+        if !self.coordinator.may_request(now) || self.topics.is_empty() {
             return false;
         }
         let Some(broker) = self.connections.choose(now) else { return false };
         let key = self.plan.member.settings.member.group.clone().unwrap_or_default();
-        let asked = FindCoordinator { kind: CoordinatorKind::Group, key, sender: self.target() };
-        let request = self.send(Api::FindCoordinator, broker, Payload::FindCoordinator(asked), outbox);
+        let requested = FindCoordinator { kind: CoordinatorKind::Group, key, sender: self.target() };
+        let request = self.send(Api::FindCoordinator, broker, Payload::FindCoordinator(requested), outbox);
         let deadline = now + self.plan.member.settings.member.request_timeout;
-        self.coordinator.asked(request, broker, deadline);
+        self.coordinator.requested(request, broker, deadline);
         false
     }
 
     pub(super) fn coordinator_found(&mut self, request: u64, result: &Result<u32, KafkaError>, outbox: &mut Outbox) {
-        let Some(broker) = self.coordinator.answered(request) else { return };
-        self.connections.answered(broker);
+        let Some(broker) = self.coordinator.responded(request) else { return };
+        self.connections.responded(broker);
         match result {
             Ok(found) => self.coordinator.found(*found, outbox.now()),
             Err(error) if is_fatal(error) => self.failures.push_back(error.clone()),

@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn what_makes_no_sense_is_refused() {
+    fn invalid_specs_are_rejected() {
         let check = |result: Result<ShareConsumerPlan, String>, part: &str| {
             let text = result.map(|_| ()).unwrap_err();
             assert!(text.contains(part), "{text}");

@@ -51,14 +51,14 @@ impl Session {
     }
 
     /// Sets a deadline, because the broker has stopped responding.
-    pub fn give_up_at(&mut self, deadline: Time) {
+    pub fn set_deadline(&mut self, deadline: Time) {
         if let Some(sent) = &mut self.sent {
             sent.deadline.get_or_insert(deadline);
         }
     }
 
     /// Clears a fetch's deadline, because the broker responds again.
-    pub fn wait_on(&mut self) {
+    pub fn clear_deadline(&mut self) {
         if let Some(sent) = self.sent.as_mut().filter(|sent| sent.is_fetch && !sent.may_be_lost) {
             sent.deadline = None;
         }
@@ -66,7 +66,7 @@ impl Session {
 
     /// The link to the broker is cut. Whatever happens next, the request times out.
     pub fn link_cut(&mut self, deadline: Time) {
-        self.give_up_at(deadline);
+        self.set_deadline(deadline);
         if let Some(sent) = &mut self.sent {
             sent.may_be_lost = true;
         }
@@ -74,20 +74,20 @@ impl Session {
 
     fn take_waiting(&mut self) -> Vec<(TopicPartition, Acknowledgements)> {
         let waiting = std::mem::take(&mut self.waiting);
-        waiting.into_iter().map(|(partition, said)| (partition, said.into_iter().collect())).collect()
+        waiting.into_iter().map(|(partition, ack)| (partition, ack.into_iter().collect())).collect()
     }
 }
 
 impl ShareConsumer {
     /// Queues the application's acknowledgements for the next requests.
-    pub(super) fn hand_over(&mut self) -> Vec<(TopicPartition, u64)> {
+    pub(super) fn queue_acknowledgements(&mut self) -> Vec<(TopicPartition, u64)> {
         let mut handed = Vec::new();
         for held in self.held.iter_mut().filter(|held| !held.is_sent) {
-            let Some(said) = held.said else { continue };
+            let Some(ack) = held.ack else { continue };
             held.is_sent = true;
             let session = self.sessions.entry(held.broker).or_default();
             let partition = &held.record.partition;
-            session.waiting.entry(partition.clone()).or_default().insert(held.record.offset, said);
+            session.waiting.entry(partition.clone()).or_default().insert(held.record.offset, ack);
             handed.push((partition.clone(), held.record.offset));
         }
         handed
@@ -138,7 +138,7 @@ impl ShareConsumer {
         let settings = &self.plan.member.settings;
         let session = self.sessions.entry(broker).or_default();
         let acknowledgements = session.take_waiting();
-        let asked = ShareFetch {
+        let requested = ShareFetch {
             group: settings.member.group.clone().unwrap_or_default(),
             member: Rc::clone(self.member.id()),
             epoch: session.epoch,
@@ -149,7 +149,7 @@ impl ShareConsumer {
             wait_max: settings.limits.wait_max,
             sender: self.target(),
         };
-        let request = self.send(Api::ShareFetch, broker, Payload::ShareFetch(asked), outbox);
+        let request = self.send(Api::ShareFetch, broker, Payload::ShareFetch(requested), outbox);
         let deadline = self.silent.contains(&broker).then(|| outbox.now() + REQUEST_TIMEOUT);
         let sent = Sent { request, is_fetch: true, is_final: false, acknowledgements, deadline, may_be_lost: false };
         self.sessions.entry(broker).or_default().sent = Some(sent);
@@ -161,14 +161,14 @@ impl ShareConsumer {
             return;
         }
         let acknowledgements = session.take_waiting();
-        let asked = ShareAcknowledge {
+        let requested = ShareAcknowledge {
             group: self.plan.member.settings.member.group.clone().unwrap_or_default(),
             member: Rc::clone(self.member.id()),
             epoch: if is_final { FINAL_EPOCH } else { session.epoch },
             acknowledgements: acknowledgements.clone(),
             sender: self.target(),
         };
-        let request = self.send(Api::ShareAcknowledge, broker, Payload::ShareAcknowledge(asked), outbox);
+        let request = self.send(Api::ShareAcknowledge, broker, Payload::ShareAcknowledge(requested), outbox);
         let deadline = Some(outbox.now() + REQUEST_TIMEOUT);
         let sent = Sent { request, is_fetch: false, is_final, acknowledgements, deadline, may_be_lost: false };
         self.sessions.entry(broker).or_default().sent = Some(sent);
@@ -199,21 +199,21 @@ impl ShareConsumer {
     }
 
     /// Completes a request and returns it with its broker.
-    fn answered(&mut self, request: u64) -> Option<(u32, Sent)> {
+    fn responded(&mut self, request: u64) -> Option<(u32, Sent)> {
         let is_it = |session: &Session| session.sent.as_ref().is_some_and(|sent| sent.request == request);
         let broker = self.sessions.iter().find(|(_, session)| is_it(session)).map(|(broker, _)| *broker)?;
         let sent = self.sessions.get_mut(&broker)?.sent.take()?;
-        self.connections.answered(broker);
+        self.connections.responded(broker);
         Some((broker, sent))
     }
 
-    pub(super) fn fetch_answered(
+    pub(super) fn fetch_response(
         &mut self,
         request: u64,
         result: &Result<ShareFetched, KafkaError>,
         outbox: &mut Outbox,
     ) {
-        let Some((broker, sent)) = self.answered(request) else { return };
+        let Some((broker, sent)) = self.responded(request) else { return };
         let fetched = match result {
             Ok(fetched) => fetched,
             Err(error) => return self.session_failed(broker, sent.acknowledgements, error, outbox),
@@ -236,13 +236,13 @@ impl ShareConsumer {
         }
     }
 
-    pub(super) fn acknowledge_answered(
+    pub(super) fn acknowledge_response(
         &mut self,
         request: u64,
         result: &Result<PartitionResults, KafkaError>,
         outbox: &mut Outbox,
     ) {
-        let Some((broker, sent)) = self.answered(request) else { return };
+        let Some((broker, sent)) = self.responded(request) else { return };
         match result {
             Err(error) => self.session_failed(broker, sent.acknowledgements, error, outbox),
             Ok(results) => {
@@ -284,46 +284,46 @@ impl ShareConsumer {
         self.settle_all(lost, &disconnected(), outbox);
     }
 
-    fn settle_all(&mut self, said: Vec<(TopicPartition, Acknowledgements)>, error: &KafkaError, outbox: &mut Outbox) {
+    fn settle_all(&mut self, ack: Vec<(TopicPartition, Acknowledgements)>, error: &KafkaError, outbox: &mut Outbox) {
         let results: PartitionResults =
-            said.iter().map(|(partition, _)| (partition.clone(), Err(error.clone()))).collect();
-        self.settle(said, &results, outbox);
+            ack.iter().map(|(partition, _)| (partition.clone(), Err(error.clone()))).collect();
+        self.settle(ack, &results, outbox);
     }
 
     /// Applies the results of acknowledgements.
     fn settle(
         &mut self,
-        said: Vec<(TopicPartition, Acknowledgements)>,
+        ack: Vec<(TopicPartition, Acknowledgements)>,
         results: &PartitionResults,
         outbox: &mut Outbox,
     ) {
-        let mut told = Vec::new();
-        for (partition, said) in said {
+        let mut reported = Vec::new();
+        for (partition, ack) in ack {
             let result = results.iter().find(|(other, _)| *other == partition).map(|(_, result)| result.clone());
             let error = result.unwrap_or_else(|| Err(disconnected())).err();
-            for (offset, said) in &said {
-                self.settle_one(&partition, *offset, *said, error.is_none());
+            for (offset, ack) in &ack {
+                self.settle_one(&partition, *offset, *ack, error.is_none());
             }
-            let offsets: Vec<u64> = said.into_iter().map(|(offset, _)| offset).collect();
+            let offsets: Vec<u64> = ack.into_iter().map(|(offset, _)| offset).collect();
             self.note_result(&partition, &offsets, error.as_ref());
-            told.push(AcknowledgementResult { partition, offsets, error });
+            reported.push(AcknowledgementResult { partition, offsets, error });
         }
-        if !told.is_empty() {
+        if !reported.is_empty() {
             let consumer = Rc::clone(self.name());
-            self.tell(ShareEvent::AcknowledgementsReturned { consumer, results: told }, outbox);
+            self.emit(ShareEvent::AcknowledgementsReturned { consumer, results: reported }, outbox);
         }
     }
 
-    fn settle_one(&mut self, partition: &TopicPartition, offset: u64, said: AcknowledgeType, is_taken: bool) {
+    fn settle_one(&mut self, partition: &TopicPartition, offset: u64, ack: AcknowledgeType, is_taken: bool) {
         let place = self.held.iter().position(|held| held.is_sent && held.is_at(partition, offset));
         let Some(place) = place else { return };
-        if said == AcknowledgeType::Renew && is_taken {
+        if ack == AcknowledgeType::Renew && is_taken {
             let held = &mut self.held[place];
-            (held.said, held.is_sent, held.is_renewed) = (None, false, true);
+            (held.ack, held.is_sent, held.is_renewed) = (None, false, true);
             return;
         }
         self.held.remove(place);
-        let kind = match said {
+        let kind = match ack {
             AcknowledgeType::Accept => 0,
             AcknowledgeType::Release => 1,
             AcknowledgeType::Reject => 2,

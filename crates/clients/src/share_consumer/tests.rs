@@ -12,7 +12,7 @@ use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
 use super::{ShareCall, ShareConsumer};
-use crate::harness::{Asked, Client, Harness, Reply, image};
+use crate::harness::{Client, Harness, Received, Reply, image};
 use crate::share_consumer::plan::ShareConsumerPlan;
 
 struct Member(ShareConsumer);
@@ -22,8 +22,8 @@ impl Client for Member {
         self.0.wake(timer, outbox);
     }
 
-    fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
-        self.0.receive(answer, outbox);
+    fn receive(&mut self, response: &Payload, outbox: &mut Outbox) {
+        self.0.receive(response, outbox);
     }
 
     fn refused(&mut self, broker: u32, outbox: &mut Outbox) {
@@ -58,23 +58,20 @@ fn started(mode: &str, line: &str) -> Harness<Member> {
 struct Brokers {
     /// The offsets that each fetch finds; the last one finds nothing and waits.
     fetches: Vec<Vec<u64>>,
-    asked: Vec<String>,
+    received: Vec<String>,
 }
 
 impl Brokers {
-    fn reply(&mut self, asked: &Asked) -> Reply {
-        let request = asked.request;
-        let said = |list: &[(TopicPartition, protocol::message::Acknowledgements)]| {
-            list.iter()
-                .flat_map(|(_, said)| said)
-                .map(|(offset, said)| format!(" {offset}{}", &said.name()[..2]))
-                .collect()
+    fn reply(&mut self, received: &Received) -> Reply {
+        let request = received.request;
+        let ack = |list: &[(TopicPartition, protocol::message::Acknowledgements)]| {
+            list.iter().flat_map(|(_, ack)| ack).map(|(offset, ack)| format!(" {offset}{}", &ack.name()[..2])).collect()
         };
         let taken = |list: &[(TopicPartition, protocol::message::Acknowledgements)]| {
             list.iter().map(|(partition, _)| (partition.clone(), Ok(()))).collect()
         };
-        let mut note = |name: &str, epoch: i32, said: String| self.asked.push(format!("{name} {epoch}{said}"));
-        Reply::Response(match asked.payload {
+        let mut note = |name: &str, epoch: i32, ack: String| self.received.push(format!("{name} {epoch}{ack}"));
+        Reply::Response(match received.payload {
             Payload::Metadata { .. } => Payload::MetadataResponse { request, image: image(&[(Some(1), 0)]) },
             Payload::FindCoordinator(_) => Payload::FindCoordinatorResponse { request, result: Ok(1) },
             Payload::ShareGroupHeartbeat(heartbeat) => {
@@ -90,7 +87,7 @@ impl Brokers {
                 Payload::ShareGroupHeartbeatResponse { request, result }
             }
             Payload::ShareFetch(fetch) => {
-                note("fetch", fetch.epoch, said(&fetch.acknowledgements));
+                note("fetch", fetch.epoch, ack(&fetch.acknowledgements));
                 if self.fetches.is_empty() {
                     return Reply::Silence;
                 }
@@ -101,9 +98,9 @@ impl Brokers {
                 let result = Ok(ShareFetched { acknowledged, records: vec![(partition(), Ok(records))] });
                 Payload::ShareFetchResponse { request, result }
             }
-            Payload::ShareAcknowledge(asked) => {
-                note("acknowledge", asked.epoch, said(&asked.acknowledgements));
-                Payload::ShareAcknowledgeResponse { request, result: Ok(taken(&asked.acknowledgements)) }
+            Payload::ShareAcknowledge(received) => {
+                note("acknowledge", received.epoch, ack(&received.acknowledgements));
+                Payload::ShareAcknowledgeResponse { request, result: Ok(taken(&received.acknowledgements)) }
             }
             other => panic!("{other:?}"),
         })
@@ -118,7 +115,7 @@ fn call(
     until: u64,
 ) -> Option<String> {
     harness.act(|member, outbox| member.0.call(call, command, outbox));
-    harness.run(until, |asked| brokers.reply(&asked));
+    harness.run(until, |received| brokers.reply(&received));
     harness.outcome(command).and_then(|outcome| outcome.error).map(|error| error.message)
 }
 
@@ -130,23 +127,23 @@ fn poll() -> ShareCall {
 fn acknowledgements_leave_with_the_next_fetch() {
     let mut harness = member("implicit");
     let mut brokers = Brokers { fetches: vec![vec![0, 1], vec![2]], ..Brokers::default() };
-    harness.run(500, |asked| brokers.reply(&asked));
-    assert!(brokers.asked.is_empty(), "it joins with its first poll: {:?}", brokers.asked);
+    harness.run(500, |received| brokers.reply(&received));
+    assert!(brokers.received.is_empty(), "it joins with its first poll: {:?}", brokers.received);
     call(&mut harness, &mut brokers, poll(), 1, 1_000);
     call(&mut harness, &mut brokers, poll(), 2, 2_000);
-    assert_eq!(brokers.asked, ["heartbeat 0", "heartbeat 2", "fetch 0", "fetch 1 0AC 1AC"]);
+    assert_eq!(brokers.received, ["heartbeat 0", "heartbeat 2", "fetch 0", "fetch 1 0AC 1AC"]);
     call(&mut harness, &mut brokers, ShareCall::Close, 3, 3_000);
     // The records of the last poll are released, not accepted.
-    assert_eq!(brokers.asked[4..], ["acknowledge -1", "heartbeat -1"]);
+    assert_eq!(brokers.received[4..], ["acknowledge -1", "heartbeat -1"]);
     assert!(harness.client.0.has_ended());
 }
 
 #[test]
-fn an_explicit_member_has_to_say_something_of_every_record() {
+fn an_explicit_member_must_acknowledge_every_record() {
     let mut harness = member("explicit");
     let mut brokers = Brokers { fetches: vec![vec![0, 1]], ..Brokers::default() };
     call(&mut harness, &mut brokers, poll(), 1, 1_000);
-    let say = |offset, said| ShareCall::Acknowledge(partition(), offset, said);
+    let say = |offset, ack| ShareCall::Acknowledge(partition(), offset, ack);
     assert_eq!(call(&mut harness, &mut brokers, say(0, AcknowledgeType::Accept), 2, 1_000), None);
     let all = "All records must be acknowledged in explicit acknowledgement mode.";
     assert_eq!(call(&mut harness, &mut brokers, poll(), 3, 1_000).as_deref(), Some(all));
@@ -155,7 +152,7 @@ fn an_explicit_member_has_to_say_something_of_every_record() {
     let unknown = "The record cannot be acknowledged.";
     assert_eq!(call(&mut harness, &mut brokers, say(7, AcknowledgeType::Accept), 6, 1_000).as_deref(), Some(unknown));
     assert_eq!(call(&mut harness, &mut brokers, ShareCall::CommitSync, 7, 1_000), None);
-    assert_eq!(brokers.asked.last().map(String::as_str), Some("acknowledge 1 0AC 1RE"));
+    assert_eq!(brokers.received.last().map(String::as_str), Some("acknowledge 1 0AC 1RE"));
     assert_eq!(call(&mut harness, &mut brokers, say(1, AcknowledgeType::Accept), 8, 1_000).as_deref(), Some(unknown));
 }
 
@@ -165,16 +162,16 @@ fn an_application_that_goes_on_leaves_out_what_was_acknowledged_by_hand() {
     let mut brokers = Brokers { fetches: vec![vec![0, 1]], ..Brokers::default() };
     harness.act(|member, outbox| member.0.stop_poll(outbox));
     call(&mut harness, &mut brokers, poll(), 1, 1_000);
-    let said = ShareCall::Acknowledge(partition(), 0, AcknowledgeType::Release);
-    assert_eq!(call(&mut harness, &mut brokers, said, 2, 1_000), None);
+    let ack = ShareCall::Acknowledge(partition(), 0, AcknowledgeType::Release);
+    assert_eq!(call(&mut harness, &mut brokers, ack, 2, 1_000), None);
     harness.act(|member, outbox| member.0.resume_poll(outbox));
-    harness.run(3_000, |asked| brokers.reply(&asked));
+    harness.run(3_000, |received| brokers.reply(&received));
     let worked = harness.trace.iter().filter_map(|event| match &event.kind {
         EventKind::Share(ShareEvent::RecordWorkStarted { offset, .. }) => Some(*offset),
         _ => None,
     });
     assert_eq!(worked.collect::<Vec<u64>>(), [1]);
-    assert_eq!(brokers.asked.last().map(String::as_str), Some("fetch 1 0RE 1AC"));
+    assert_eq!(brokers.received.last().map(String::as_str), Some("fetch 1 0RE 1AC"));
 }
 
 #[test]
@@ -182,9 +179,9 @@ fn heartbeats_keep_the_pace_of_the_coordinator() {
     let mut harness = member("implicit");
     let mut brokers = Brokers::default();
     call(&mut harness, &mut brokers, poll(), 1, 21_000);
-    let beats = brokers.asked.iter().filter(|asked| asked.starts_with("heartbeat")).count();
+    let beats = brokers.received.iter().filter(|received| received.starts_with("heartbeat")).count();
     // One heartbeat joins, one acknowledges the assignment, and then there is one every five seconds.
-    assert_eq!(beats, 2 + 4, "{:?}", brokers.asked);
+    assert_eq!(beats, 2 + 4, "{:?}", brokers.received);
 }
 
 #[test]
@@ -193,8 +190,8 @@ fn a_session_that_the_broker_does_not_know_is_opened_anew() {
     let mut brokers = Brokers { fetches: vec![vec![0]], ..Brokers::default() };
     call(&mut harness, &mut brokers, poll(), 1, 1_000);
     harness.act(|member, outbox| member.0.broker_disconnected(1, outbox));
-    let said = ShareCall::Acknowledge(partition(), 0, AcknowledgeType::Accept);
-    assert_eq!(call(&mut harness, &mut brokers, said, 2, 3_000), None);
+    let ack = ShareCall::Acknowledge(partition(), 0, AcknowledgeType::Accept);
+    assert_eq!(call(&mut harness, &mut brokers, ack, 2, 3_000), None);
     call(&mut harness, &mut brokers, ShareCall::CommitSync, 3, 4_000);
     let results = harness.trace.iter().filter_map(|event| match &event.kind {
         EventKind::Share(ShareEvent::AcknowledgementsReturned { results, .. }) => results[0].error.clone(),
@@ -202,5 +199,5 @@ fn a_session_that_the_broker_does_not_know_is_opened_anew() {
     });
     assert_eq!(results.map(|error| error.error).collect::<Vec<_>>(), ["SHARE_SESSION_NOT_FOUND"]);
     call(&mut harness, &mut brokers, poll(), 4, 4_500);
-    assert_eq!(brokers.asked.last().map(String::as_str), Some("fetch 0"));
+    assert_eq!(brokers.received.last().map(String::as_str), Some("fetch 0"));
 }

@@ -56,8 +56,8 @@ impl Frame {
 }
 
 /// Whether the thread can continue.
-enum Turn {
-    GoesOn,
+enum Progress {
+    Continues,
     Waits,
 }
 
@@ -69,45 +69,45 @@ impl ShareConsumer {
 
     /// Runs the user thread until it waits for something.
     pub(super) fn advance(&mut self, outbox: &mut Outbox) {
-        while let Turn::GoesOn = self.turn(outbox) {}
+        while let Progress::Continues = self.turn(outbox) {}
     }
 
-    fn turn(&mut self, outbox: &mut Outbox) -> Turn {
+    fn turn(&mut self, outbox: &mut Outbox) -> Progress {
         match self.frame.clone() {
-            Some(Frame::Poll { deadline, command }) => self.go_on_polling(deadline, command, outbox),
+            Some(Frame::Poll { deadline, command }) => self.resume_poll_call(deadline, command, outbox),
             Some(Frame::Commit { left, results, deadline, command }) => {
                 if !left.is_empty() && deadline > outbox.now() {
-                    return Turn::Waits;
+                    return Progress::Waits;
                 }
                 self.frame = None;
                 self.end_commit(left, results, command, outbox);
-                Turn::GoesOn
+                Progress::Continues
             }
             Some(Frame::Leave { is_close, is_leaving, deadline, command }) => {
-                self.go_on_leaving(is_close, is_leaving, deadline, command, outbox)
+                self.resume_leave(is_close, is_leaving, deadline, command, outbox)
             }
             None if self.application.is_working() => self.work(outbox),
             None => match self.calls.pop_front() {
                 Some((call, command)) => {
                     self.begin(call, command, outbox);
-                    Turn::GoesOn
+                    Progress::Continues
                 }
                 None => self.act_by_itself(outbox),
             },
         }
     }
 
-    fn work(&mut self, outbox: &mut Outbox) -> Turn {
-        if self.go_on_working(outbox) { Turn::GoesOn } else { Turn::Waits }
+    fn work(&mut self, outbox: &mut Outbox) -> Progress {
+        if self.resume_work(outbox) { Progress::Continues } else { Progress::Waits }
     }
 
-    fn act_by_itself(&mut self, outbox: &mut Outbox) -> Turn {
+    fn act_by_itself(&mut self, outbox: &mut Outbox) -> Progress {
         let rests = self.plan.is_manual || self.is_paused || self.is_closed || self.topics.is_empty();
         if rests || self.process != ClientProcess::Running {
-            return Turn::Waits;
+            return Progress::Waits;
         }
         self.take_next(outbox);
-        Turn::GoesOn
+        Progress::Continues
     }
 
     fn begin(&mut self, call: ShareCall, command: u64, outbox: &mut Outbox) {
@@ -130,16 +130,14 @@ impl ShareConsumer {
                     outbox.throw(command, error);
                 }
             }
-            ShareCall::Acknowledge(partition, offset, said) => {
-                match self.acknowledge(&partition, offset, said, outbox) {
-                    Ok(()) => outbox.finish(command, Ok(None)),
-                    Err(error) => outbox.throw(command, error),
-                }
-            }
+            ShareCall::Acknowledge(partition, offset, ack) => match self.acknowledge(&partition, offset, ack, outbox) {
+                Ok(()) => outbox.finish(command, Ok(None)),
+                Err(error) => outbox.throw(command, error),
+            },
             ShareCall::CommitSync => self.commit(Some(command), outbox),
             ShareCall::CommitAsync => {
                 self.accept_implicitly(outbox);
-                self.hand_over();
+                self.queue_acknowledgements();
                 outbox.finish(command, Ok(None));
             }
             ShareCall::Close => self.leave(true, Some(command), outbox),
@@ -171,22 +169,22 @@ impl ShareConsumer {
             return Err(illegal_state("Consumer is not subscribed to any topics."));
         }
         self.accept_implicitly(outbox);
-        let is_open = |held: &Held| held.said.is_none() && !held.is_sent && !held.is_renewed;
+        let is_open = |held: &Held| held.ack.is_none() && !held.is_sent && !held.is_renewed;
         if self.plan.is_explicit && self.held.iter().any(is_open) {
             return Err(illegal_state("All records must be acknowledged in explicit acknowledgement mode."));
         }
-        self.hand_over();
+        self.queue_acknowledgements();
         self.frame = Some(Frame::Poll { deadline, command });
         self.poll_membership(outbox);
         Ok(())
     }
 
-    fn go_on_polling(&mut self, deadline: Option<Time>, command: Option<u64>, outbox: &mut Outbox) -> Turn {
+    fn resume_poll_call(&mut self, deadline: Option<Time>, command: Option<u64>, outbox: &mut Outbox) -> Progress {
         if let Some(error) = self.failures.pop_front() {
             self.frame = None;
             self.poll_returned(outbox);
             self.throw_from_poll(error, command, outbox);
-            return Turn::GoesOn;
+            return Progress::Continues;
         }
         let renewed: Vec<DeliveredRecord> = self.take_renewed();
         let records = if renewed.is_empty() { self.take_fetched(outbox) } else { renewed };
@@ -194,26 +192,26 @@ impl ShareConsumer {
         // A command can interrupt the application's own poll loop.
         let is_interrupted = command.is_none() && !self.calls.is_empty();
         if records.is_empty() && !is_over && !is_interrupted {
-            return Turn::Waits;
+            return Progress::Waits;
         }
         self.frame = None;
         self.poll_returned(outbox);
         if !records.is_empty() {
             self.application.take_in(&records);
             let (consumer, records) = (Rc::clone(self.name()), records.clone());
-            self.tell(ShareEvent::RecordsPolled { consumer, records }, outbox);
+            self.emit(ShareEvent::RecordsPolled { consumer, records }, outbox);
         }
         if let Some(command) = command {
             let outcome = Outcome { status: Status::Done, delivered: records, ..Outcome::pending(command) };
             outbox.finish_with(outcome);
         }
-        Turn::GoesOn
+        Progress::Continues
     }
 
     pub(super) fn throw_from_poll(&mut self, error: KafkaError, command: Option<u64>, outbox: &mut Outbox) {
         let consumer = Rc::clone(self.name());
         let failed = GroupEvent::PollFailed { consumer, error: error.clone().into(), is_librdkafka: false };
-        self.tell_group(failed, outbox);
+        self.emit_group(failed, outbox);
         match command {
             Some(command) => outbox.throw(command, error),
             None => {
@@ -226,7 +224,7 @@ impl ShareConsumer {
 
     /// Records whose locks were renewed are returned again, and nothing else with them (KIP-1222).
     fn take_renewed(&mut self) -> Vec<DeliveredRecord> {
-        let renewed = self.held.iter_mut().filter(|held| held.is_renewed && !held.is_sent && held.said.is_none());
+        let renewed = self.held.iter_mut().filter(|held| held.is_renewed && !held.is_sent && held.ack.is_none());
         let take = |held: &mut Held| {
             held.is_renewed = false;
             held.record.clone()
@@ -256,7 +254,7 @@ impl ShareConsumer {
                 });
             }
             records.push(record.clone());
-            self.held.push(Held { broker, record, said: None, is_sent: false, is_renewed: false });
+            self.held.push(Held { broker, record, ack: None, is_sent: false, is_renewed: false });
         }
         self.read_count += records.len() as u64;
         let surplus = self.recent.len().saturating_sub(RECENT_MAX);
@@ -270,12 +268,12 @@ impl ShareConsumer {
             return;
         }
         let mut chosen = Vec::new();
-        for held in self.held.iter_mut().filter(|held| held.said.is_none() && !held.is_sent) {
-            held.said = Some(AcknowledgeType::Accept);
+        for held in self.held.iter_mut().filter(|held| held.ack.is_none() && !held.is_sent) {
+            held.ack = Some(AcknowledgeType::Accept);
             chosen.push((held.record.partition.clone(), held.record.offset));
         }
         for (partition, offset) in chosen {
-            self.tell_chosen(partition, offset, AcknowledgeType::Accept, outbox);
+            self.emit_chosen(partition, offset, AcknowledgeType::Accept, outbox);
         }
     }
 
@@ -284,7 +282,7 @@ impl ShareConsumer {
         &mut self,
         partition: &TopicPartition,
         offset: u64,
-        said: AcknowledgeType,
+        ack: AcknowledgeType,
         outbox: &mut Outbox,
     ) -> Result<(), KafkaError> {
         if !self.plan.is_explicit {
@@ -293,12 +291,12 @@ impl ShareConsumer {
         // A renewed record can only be acknowledged again once `poll` has returned it again.
         let held = self.held.iter_mut().find(|held| !held.is_sent && !held.is_renewed && held.is_at(partition, offset));
         let Some(held) = held else { return Err(illegal_state("The record cannot be acknowledged.")) };
-        held.said = Some(said);
-        self.tell_chosen(partition.clone(), offset, said, outbox);
+        held.ack = Some(ack);
+        self.emit_chosen(partition.clone(), offset, ack, outbox);
         Ok(())
     }
 
-    fn tell_chosen(
+    fn emit_chosen(
         &self,
         partition: TopicPartition,
         offset: u64,
@@ -306,13 +304,13 @@ impl ShareConsumer {
         outbox: &mut Outbox,
     ) {
         let consumer = Rc::clone(self.name());
-        self.tell(ShareEvent::AcknowledgementChosen { consumer, partition, offset, acknowledgement }, outbox);
+        self.emit(ShareEvent::AcknowledgementChosen { consumer, partition, offset, acknowledgement }, outbox);
     }
 
     /// `commitSync` waits for the results of all acknowledgements.
     pub(super) fn commit(&mut self, command: Option<u64>, outbox: &mut Outbox) {
         self.accept_implicitly(outbox);
-        let left = order::set(self.hand_over());
+        let left = order::set(self.queue_acknowledgements());
         let deadline = outbox.now() + self.plan.member.settings.member.api_timeout;
         self.frame = Some(Frame::Commit { left, results: Vec::new(), deadline, command });
     }
@@ -353,25 +351,25 @@ impl ShareConsumer {
 
     /// `close` or `unsubscribe`: sends the acknowledgements, closes the sessions and leaves the group.
     pub(super) fn leave(&mut self, is_close: bool, command: Option<u64>, outbox: &mut Outbox) {
-        self.hand_over();
+        self.queue_acknowledgements();
         self.end_sessions(outbox);
-        self.application.give_up();
+        self.application.stop();
         let deadline = outbox.now() + CLOSE_TIMEOUT;
         self.frame = Some(Frame::Leave { is_close, is_leaving: false, deadline, command });
     }
 
-    fn go_on_leaving(
+    fn resume_leave(
         &mut self,
         is_close: bool,
         is_leaving: bool,
         deadline: Time,
         command: Option<u64>,
         outbox: &mut Outbox,
-    ) -> Turn {
+    ) -> Progress {
         let is_late = deadline <= outbox.now();
         if !is_leaving {
             if !self.have_sessions_ended() && !is_late {
-                return Turn::Waits;
+                return Progress::Waits;
             }
             self.frame = Some(Frame::Leave { is_close, is_leaving: true, deadline, command });
             match is_close {
@@ -379,11 +377,11 @@ impl ShareConsumer {
                 false => self.member.unsubscribe(),
             }
             self.take_steps(outbox);
-            self.tend_membership(outbox);
-            return Turn::GoesOn;
+            self.run_membership(outbox);
+            return Progress::Continues;
         }
         if !self.has_left() && !is_late {
-            return Turn::Waits;
+            return Progress::Waits;
         }
         self.frame = None;
         self.held.clear();
@@ -391,12 +389,12 @@ impl ShareConsumer {
         if is_close {
             self.is_closed = true;
             let consumer = Rc::clone(self.name());
-            self.tell_group(GroupEvent::ConsumerClosed { consumer }, outbox);
+            self.emit_group(GroupEvent::ConsumerClosed { consumer }, outbox);
         }
         if let Some(command) = command {
             outbox.finish(command, Ok(None));
         }
-        Turn::GoesOn
+        Progress::Continues
     }
 }
 

@@ -12,7 +12,7 @@ impl ShareConsumer {
             partition: held.record.partition.clone(),
             offset: held.record.offset,
             delivery_count: held.record.delivery_count,
-            acknowledgement: held.said,
+            acknowledgement: held.ack,
         };
         let work = self.application.work().map(|work| WorkSnapshot {
             partition: work.partition.clone(),

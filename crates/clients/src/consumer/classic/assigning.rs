@@ -43,7 +43,7 @@ impl Classic {
             // Include the topics that only other members subscribe to.
             self.metadata_snapshot = self.watched_topics(client, subscriptions);
         }
-        self.look_at_metadata(client, subscriptions);
+        self.check_metadata(client, subscriptions);
         let assigned = if joined.skip_assignment { Ok(Vec::new()) } else { self.assign(&joined, client) };
         match assigned {
             Ok(assignments) => {
@@ -66,25 +66,25 @@ impl Classic {
         outbox: &mut Outbox,
     ) -> bool {
         let version = client.metadata_version;
-        let is_answered = self.awaited_version.is_some_and(|awaited| version > awaited);
+        let has_response = self.awaited_version.is_some_and(|awaited| version > awaited);
         let metadata = &mut client.metadata;
         if self.awaited_version.is_some() && !self.awaits_stale_metadata {
             let is_known = |topic: &Name| metadata.topics.get(topic).is_some() || metadata.is_missing(topic);
-            return is_answered && topics.iter().all(is_known);
+            return has_response && topics.iter().all(is_known);
         }
         let strange: Vec<&Name> = topics.iter().filter(|topic| metadata.topics.get(topic).is_none()).collect();
         let is_new = strange.iter().any(|topic| !subscriptions.topics.contains(*topic));
         if is_new && self.awaited_version.is_none() {
             self.awaited_version = Some(version);
-            self.awaits_stale_metadata = metadata.asked().is_some() && !self.plan.is_librdkafka();
+            self.awaits_stale_metadata = metadata.pending().is_some() && !self.plan.is_librdkafka();
         }
-        if is_new && self.awaits_stale_metadata && !is_answered {
+        if is_new && self.awaits_stale_metadata && !has_response {
             return false;
         }
         for topic in strange {
             metadata.want(topic, outbox.now());
         }
-        !is_new || is_answered
+        !is_new || has_response
     }
 
     /// Runs the assignor and returns each member's partitions.
@@ -132,7 +132,7 @@ impl Classic {
     /// `maybeUpdateSubscriptionMetadata`: the snapshot only changes with new metadata. A topic that has lost its last
     /// subscriber therefore stays in the next assignment's snapshot. It disappears at the next refresh, and the leader
     /// triggers one more rebalance.
-    pub(super) fn look_at_metadata(&mut self, client: &NetworkClient, subscriptions: &SubscriptionState) {
+    pub(super) fn check_metadata(&mut self, client: &NetworkClient, subscriptions: &SubscriptionState) {
         let version = client.metadata_version;
         if self.checked_version != version {
             self.metadata_snapshot = self.watched_topics(client, subscriptions);

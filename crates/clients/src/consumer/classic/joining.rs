@@ -123,7 +123,7 @@ impl Classic {
 
     /// `rejoinNeededOrPending`.
     fn rejoin_needed(&mut self, client: &NetworkClient, subscriptions: &SubscriptionState) -> bool {
-        self.look_at_metadata(client, subscriptions);
+        self.check_metadata(client, subscriptions);
         if self.has_metadata_changed() {
             self.request_rejoin_if_necessary("cached metadata has changed");
             if self.plan.is_librdkafka() {

@@ -41,7 +41,7 @@ impl Classic {
             }
             Payload::HeartbeatResponse { request, result } => {
                 if let Some(sent) = self.heartbeats.sent.remove(request) {
-                    client.connections.answered(sent.broker);
+                    client.connections.responded(sent.broker);
                     self.heartbeat_response(&sent, result, subscriptions, coordinator, thread, outbox);
                 }
             }
@@ -57,7 +57,7 @@ impl Classic {
         match &self.join {
             Join::Sent(sent) if sent.request == request => {
                 let sent = sent.clone();
-                client.connections.answered(sent.broker);
+                client.connections.responded(sent.broker);
                 Some(sent)
             }
             _ => None,

@@ -418,7 +418,7 @@ impl ConsumerCoordinator {
         client: &mut NetworkClient,
     ) -> Option<Sent> {
         let sent = self.commits.sent.remove(&request)?;
-        client.connections.answered(sent.broker);
+        client.connections.responded(sent.broker);
         for (partition, _) in results.iter().filter(|(_, result)| result.is_ok()) {
             if let Some((_, offset)) = sent.offsets.iter().find(|(other, _)| other == partition) {
                 self.commits.known.insert(partition.clone(), *offset);

@@ -50,7 +50,7 @@ impl CompletedFetch {
     pub fn count(&self) -> u64 {
         let count = |piece: &Piece| match piece {
             Piece::Record(..) => 1,
-            Piece::Bare { from, until } => until - from,
+            Piece::Filler { from, until } => until - from,
         };
         self.pieces.iter().map(count).sum()
     }
@@ -68,10 +68,10 @@ impl CompletedFetch {
                     taken += 1;
                     (offset, offset + 1)
                 }
-                Piece::Bare { from, until } => {
+                Piece::Filler { from, until } => {
                     let end = until.min(from + (room - taken));
                     if end < until {
-                        self.pieces.push_front(Piece::Bare { from: end, until });
+                        self.pieces.push_front(Piece::Filler { from: end, until });
                     }
                     taken += end - from;
                     (from, end)
@@ -107,17 +107,17 @@ impl Fetcher {
             // The log has grown, so the next fetch continues from the position.
             return;
         }
-        let sifted = self.sift(fetched, position, subscriptions);
-        if let Some(state) = subscriptions.partitions.get_mut(&fetched.partition).filter(|_| sifted.is_cut) {
-            state.watched = Some(sifted.bound);
+        let filtered = self.filter_visible(fetched, position, subscriptions);
+        if let Some(state) = subscriptions.partitions.get_mut(&fetched.partition).filter(|_| filtered.is_cut) {
+            state.watched = Some(filtered.bound);
         }
-        self.count_bytes(broker, sifted.bytes, client);
-        if sifted.end > position {
+        self.count_bytes(broker, filtered.bytes, client);
+        if filtered.end > position {
             let completed = CompletedFetch {
                 partition: fetched.partition.clone(),
                 from: position,
-                pieces: sifted.pieces.into(),
-                end: sifted.end,
+                pieces: filtered.pieces.into(),
+                end: filtered.end,
             };
             subscriptions.buffer.push_back(completed);
         }

@@ -138,39 +138,39 @@ impl Fetcher {
             // The log has grown, so the next fetch continues from the position.
             return;
         }
-        let sifted = self.sift(fetched, position, subscriptions);
+        let filtered = self.filter_visible(fetched, position, subscriptions);
         let Some(state) = subscriptions.partitions.get_mut(&fetched.partition) else { return };
-        state.position = Some(sifted.end);
-        if sifted.is_cut {
+        state.position = Some(filtered.end);
+        if filtered.is_cut {
             // Another fetch would immediately return the same records.
-            state.watched = Some(sifted.bound);
+            state.watched = Some(filtered.bound);
         }
         let mut records: Vec<(u64, Rc<Record>)> = Vec::new();
-        for piece in sifted.pieces {
+        for piece in filtered.pieces {
             match piece {
                 Piece::Record(offset, record) => records.push((offset, record)),
-                Piece::Bare { from, until } => self.read_count += until - from,
+                Piece::Filler { from, until } => self.read_count += until - from,
             }
         }
-        self.count_bytes(broker, sifted.bytes, client);
+        self.count_bytes(broker, filtered.bytes, client);
         self.show(&fetched.partition, records, outbox);
     }
 
     /// Selects the records that the application may see, and computes the next position.
-    pub(super) fn sift(
+    pub(super) fn filter_visible(
         &mut self,
         fetched: &FetchedPartition,
         position: u64,
         subscriptions: &mut SubscriptionState,
-    ) -> Sifted {
+    ) -> Filtered {
         let bound =
             if self.plan.settings.is_committed_only { fetched.last_stable_offset } else { fetched.high_watermark };
         let until = bound.saturating_sub(self.plan.behind);
         let mut aborted = AbortedFilter::new(&fetched.aborted);
-        let mut sifted = Sifted { pieces: Vec::new(), end: position, bytes: 0, bound, is_cut: false };
+        let mut filtered = Filtered { pieces: Vec::new(), end: position, bytes: 0, bound, is_cut: false };
         for batch in fetched.batches.iter().filter(|batch| batch.end() > position) {
-            sifted.bytes += u64::from(batch.size_bytes);
-            let at = sifted.end;
+            filtered.bytes += u64::from(batch.size_bytes);
+            let at = filtered.end;
             let end = batch.end().min(until).max(at);
             let is_due = |(offset, _): &(u64, Rc<Record>)| *offset >= at && *offset < end;
             let due = batch.entries().filter(is_due);
@@ -178,22 +178,22 @@ impl Fetcher {
             if aborted.drops(batch) {
                 self.skipped_count += due.count() as u64;
             } else if batch.control.is_none() {
-                sifted.pieces.extend(due.map(|(offset, record)| Piece::Record(offset, record)));
-                let bare = without_content(batch, at, end);
-                if bare > 0 {
-                    sifted.pieces.push(Piece::Bare { from: at, until: at + bare });
+                filtered.pieces.extend(due.map(|(offset, record)| Piece::Record(offset, record)));
+                let filler = without_content(batch, at, end);
+                if filler > 0 {
+                    filtered.pieces.push(Piece::Filler { from: at, until: at + filler });
                 }
             }
-            sifted.end = end;
+            filtered.end = end;
             if let Some(state) = subscriptions.partitions.get_mut(&fetched.partition) {
                 state.epoch = Some(batch.leader_epoch);
             }
             if end < batch.end() {
-                sifted.is_cut = true;
+                filtered.is_cut = true;
                 break;
             }
         }
-        sifted
+        filtered
     }
 
     pub(super) fn count_bytes(&mut self, broker: u32, bytes: u64, client: &NetworkClient) {
@@ -245,14 +245,14 @@ impl Fetcher {
 pub(crate) enum Piece {
     Record(u64, Rc<Record>),
     /// Records without content.
-    Bare {
+    Filler {
         from: u64,
         until: u64,
     },
 }
 
 /// The part of a response that the application may see.
-pub(crate) struct Sifted {
+pub(crate) struct Filtered {
     pub pieces: Vec<Piece>,
     /// The position after it.
     pub end: u64,

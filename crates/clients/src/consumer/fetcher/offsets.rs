@@ -33,8 +33,9 @@ impl Fetcher {
         subscriptions: &mut SubscriptionState,
     ) -> Result<bool, KafkaError> {
         let partitions = if partitions.is_empty() { subscriptions.owned() } else { partitions };
-        if let Some(stranger) = partitions.iter().find(|partition| !subscriptions.partitions.contains_key(partition)) {
-            return Err(not_assigned(stranger));
+        if let Some(unassigned) = partitions.iter().find(|partition| !subscriptions.partitions.contains_key(partition))
+        {
+            return Err(not_assigned(unassigned));
         }
         // librdkafka's `OFFSET_BEGINNING` and `OFFSET_END`.
         let logical = if at == OffsetSpec::Earliest { -2 } else { -1 };
@@ -102,7 +103,7 @@ impl Fetcher {
         outbox: &mut Outbox,
     ) -> bool {
         let Some(listing) = self.listing.remove(&request) else { return false };
-        client.connections.answered(listing.broker);
+        client.connections.responded(listing.broker);
         for (partition, result) in offsets {
             let Some(state) = subscriptions.partitions.get_mut(partition) else { continue };
             match result {

@@ -14,15 +14,15 @@ use runtime::queue::Timer;
 use super::*;
 use crate::consumer::Consumer;
 use crate::consumer::plan::ConsumerPlan;
-use crate::harness::{Asked, Client, Harness, Reply, error, image};
+use crate::harness::{Client, Harness, Received, Reply, error, image};
 
 impl Client for Consumer {
     fn wake(&mut self, timer: Timer, outbox: &mut Outbox) {
         Consumer::wake(self, timer, outbox);
     }
 
-    fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
-        match answer {
+    fn receive(&mut self, response: &Payload, outbox: &mut Outbox) {
+        match response {
             Payload::MetadataResponse { request, image } => self.metadata_response(*request, image, outbox),
             Payload::ListOffsetsResponse { request, offsets } => self.offsets_response(*request, offsets, outbox),
             Payload::FetchResponse { request, partitions } => self.fetch_response(*request, partitions, outbox),
@@ -89,9 +89,9 @@ fn failed(name: &str) -> FetchedPartition {
 
 /// Responds as a cluster in which broker 1 leads a log with offsets 5 to 8. `fetch` gets each fetch's offset and
 /// broker.
-fn healthy(asked: &Asked, fetch: impl FnOnce(u64, u32) -> Option<FetchedPartition>) -> Reply {
-    let request = asked.request;
-    match asked.payload {
+fn healthy(received: &Received, fetch: impl FnOnce(u64, u32) -> Option<FetchedPartition>) -> Reply {
+    let request = received.request;
+    match received.payload {
         Payload::Metadata { .. } => {
             Reply::Response(Payload::MetadataResponse { request, image: image(&[(Some(1), 4)]) })
         }
@@ -99,7 +99,7 @@ fn healthy(asked: &Asked, fetch: impl FnOnce(u64, u32) -> Option<FetchedPartitio
             let offset = if *at == OffsetSpec::Earliest { 5 } else { 8 };
             Reply::Response(Payload::ListOffsetsResponse { request, offsets: vec![(partition(), Ok(offset))] })
         }
-        Payload::Fetch { from, .. } => match fetch(from[0].1, asked.broker) {
+        Payload::Fetch { from, .. } => match fetch(from[0].1, received.broker) {
             Some(fetched) => Reply::Response(Payload::FetchResponse { request, partitions: vec![fetched] }),
             None => Reply::Silence,
         },
@@ -112,10 +112,10 @@ fn position(harness: &Harness<Consumer>) -> u64 {
 }
 
 #[test]
-fn a_reader_begins_where_its_policy_says() {
+fn a_consumer_begins_where_its_policy_says() {
     let check = |configs: &str, begins: u64| {
         let mut harness = consumer(configs);
-        harness.run(100, |asked| healthy(&asked, |_, _| None));
+        harness.run(100, |received| healthy(&received, |_, _| None));
         assert_eq!(position(&harness), begins, "{configs}");
     };
     check("", 5);
@@ -124,14 +124,14 @@ fn a_reader_begins_where_its_policy_says() {
 }
 
 #[test]
-fn without_a_policy_a_reader_fails_until_the_application_seeks() {
+fn without_a_policy_a_consumer_fails_until_the_application_seeks() {
     let mut harness = consumer("configs = { \"auto.offset.reset\" = \"none\" }");
-    harness.run(100, |asked| healthy(&asked, |_, _| None));
+    harness.run(100, |received| healthy(&received, |_, _| None));
     let text = "NoOffsetForPartitionException: Undefined offset with no reset policy for partitions: [t-0]";
     assert_eq!(harness.client.snapshot().error.unwrap().to_string(), text);
     harness.act(|consumer, outbox| consumer.seek(&partition(), 2, outbox));
     assert_eq!(harness.client.snapshot().error, None);
-    harness.run(200, |asked| healthy(&asked, |_, _| Some(failed("OFFSET_OUT_OF_RANGE"))));
+    harness.run(200, |received| healthy(&received, |_, _| Some(failed("OFFSET_OUT_OF_RANGE"))));
     let text = "OffsetOutOfRangeException: Fetch position FetchPosition{offset=2, offsetEpoch=Optional.empty, \
                 currentLeader=LeaderAndEpoch{leader=Optional[broker1:9092 (id: 1 rack: null isFenced: false)], \
                 epoch=4}} is out of range for partition t-0";
@@ -139,11 +139,11 @@ fn without_a_policy_a_reader_fails_until_the_application_seeks() {
 }
 
 #[test]
-fn a_position_that_is_gone_is_reset_and_told() {
+fn an_out_of_range_position_is_reset_and_reported() {
     let mut harness = consumer("");
-    harness.run(10, |asked| healthy(&asked, |_, _| None));
+    harness.run(10, |received| healthy(&received, |_, _| None));
     harness.act(|consumer, outbox| consumer.seek(&partition(), 2, outbox));
-    harness.run(100, |asked| healthy(&asked, |offset, _| (offset < 5).then(|| failed("OFFSET_OUT_OF_RANGE"))));
+    harness.run(100, |received| healthy(&received, |offset, _| (offset < 5).then(|| failed("OFFSET_OUT_OF_RANGE"))));
     let resets: Vec<_> = harness
         .trace
         .iter()
@@ -158,19 +158,19 @@ fn a_position_that_is_gone_is_reset_and_told() {
 #[test]
 fn batches_without_content_move_the_position_and_count() {
     let mut harness = consumer("");
-    harness.run(100, |asked| {
-        healthy(&asked, |offset, _| (offset == 5).then(|| fetched(8, vec![batch(4, 3), batch(7, 1)])))
+    harness.run(100, |received| {
+        healthy(&received, |offset, _| (offset == 5).then(|| fetched(8, vec![batch(4, 3), batch(7, 1)])))
     });
     let snapshot = harness.client.snapshot();
     assert_eq!((position(&harness), snapshot.read_count, snapshot.read_bytes), (8, 3, (0, 200)));
 }
 
 #[test]
-fn an_idle_reader_leaves_its_fetch_where_it_is() {
+fn an_idle_consumer_leaves_its_fetch_where_it_is() {
     let mut harness = consumer("");
     let mut fetches = 0;
-    harness.run(8 * 86_400_000, |asked| {
-        healthy(&asked, |_, _| {
+    harness.run(8 * 86_400_000, |received| {
+        healthy(&received, |_, _| {
             fetches += 1;
             None
         })
@@ -180,16 +180,16 @@ fn an_idle_reader_leaves_its_fetch_where_it_is() {
 }
 
 #[test]
-fn a_reader_that_stays_behind_asks_again_when_there_is_more() {
+fn a_consumer_that_stays_behind_asks_again_when_there_is_more() {
     let mut harness = consumer("behind = 1");
-    let mut asked_for = Vec::new();
-    harness.run(60_000, |asked| {
-        healthy(&asked, |offset, _| {
-            asked_for.push(offset);
+    let mut requested_for = Vec::new();
+    harness.run(60_000, |received| {
+        healthy(&received, |offset, _| {
+            requested_for.push(offset);
             (offset < 8).then(|| fetched(8, vec![batch(5, 3)]))
         })
     });
-    assert_eq!(asked_for, [5, 8], "at 7, one behind the high watermark, it waits for what comes after 8");
+    assert_eq!(requested_for, [5, 8], "at 7, one behind the high watermark, it waits for what comes after 8");
     assert_eq!(position(&harness), 7);
 }
 
@@ -198,8 +198,8 @@ fn a_preferred_replica_is_kept_until_it_fails_or_its_time_is_over() {
     let mut harness = consumer("configs = { \"client.rack\" = \"a\", \"metadata.max.age.ms\" = \"10000\" }");
     let mut brokers = Vec::new();
     let mut fetch = |from_follower: Option<FetchedPartition>, until: u64, harness: &mut Harness<Consumer>| {
-        harness.run(until, |asked| {
-            healthy(&asked, |_, broker| {
+        harness.run(until, |received| {
+            healthy(&received, |_, broker| {
                 brokers.push(broker);
                 let redirect = FetchedPartition { preferred_read_replica: Some(3), ..fetched(5, Vec::new()) };
                 if broker == 1 { Some(redirect) } else { from_follower.clone() }
@@ -215,19 +215,19 @@ fn a_preferred_replica_is_kept_until_it_fails_or_its_time_is_over() {
 }
 
 #[test]
-fn a_broker_that_stops_answering_is_given_up_after_the_request_timeout() {
+fn a_fetch_to_an_unresponsive_broker_times_out() {
     let mut harness = consumer("");
-    harness.run(1_000, |asked| healthy(&asked, |_, _| None));
+    harness.run(1_000, |received| healthy(&received, |_, _| None));
     harness.act(|consumer, outbox| consumer.responses_stopped(1, outbox));
     let mut fetches = Vec::new();
-    harness.run(40_000, |asked| {
-        let now = asked.now.millis();
-        match (asked.payload, asked.broker) {
+    harness.run(40_000, |received| {
+        let now = received.now.millis();
+        match (received.payload, received.broker) {
             (Payload::Metadata { .. }, 1) => Reply::Silence,
             (Payload::Metadata { .. }, _) => {
-                Reply::Response(Payload::MetadataResponse { request: asked.request, image: image(&[(Some(2), 5)]) })
+                Reply::Response(Payload::MetadataResponse { request: received.request, image: image(&[(Some(2), 5)]) })
             }
-            _ => healthy(&asked, |_, broker| {
+            _ => healthy(&received, |_, broker| {
                 fetches.push((now, broker));
                 None
             }),
@@ -237,15 +237,15 @@ fn a_broker_that_stops_answering_is_given_up_after_the_request_timeout() {
 }
 
 #[test]
-fn a_reader_that_does_not_poll_reads_nothing() {
+fn a_consumer_that_does_not_poll_reads_nothing() {
     let mut harness = consumer("");
-    harness.run(10, |asked| healthy(&asked, |_, _| None));
+    harness.run(10, |received| healthy(&received, |_, _| None));
     harness.act(|consumer, _| consumer.stop_poll(Time::ZERO));
     let request = harness.client.fetcher.fetching[&1].request;
     let late = Payload::FetchResponse { request, partitions: vec![fetched(8, vec![batch(5, 3)])] };
     harness.act(|consumer, outbox| consumer.receive(&late, outbox));
     assert_eq!((position(&harness), harness.client.snapshot().is_paused), (5, true));
     harness.act(Consumer::resume_poll);
-    harness.run(20, |asked| healthy(&asked, |offset, _| (offset < 8).then(|| fetched(8, vec![batch(5, 3)]))));
+    harness.run(20, |received| healthy(&received, |offset, _| (offset < 8).then(|| fetched(8, vec![batch(5, 3)]))));
     assert_eq!(position(&harness), 8);
 }

@@ -36,7 +36,7 @@ impl SubscriptionState {
     }
 
     /// The state of a partition that was just assigned.
-    pub(super) fn new_reading(&self, partition: &TopicPartition) -> PartitionState {
+    pub(super) fn new_partition_state(&self, partition: &TopicPartition) -> PartitionState {
         PartitionState { is_paused: self.paused.contains(partition), ..PartitionState::default() }
     }
 
@@ -77,7 +77,7 @@ impl SubscriptionState {
         if let Some(state) = self.partitions.get_mut(partition) {
             state.is_stopped = true;
         }
-        errors::worded("_AUTO_OFFSET_RESET", text)
+        errors::with_message("_AUTO_OFFSET_RESET", text)
     }
 
     /// `assign` starts stopped partitions again, from their committed offsets.
@@ -91,7 +91,7 @@ impl SubscriptionState {
     pub fn check_seek(&self, partition: &TopicPartition, offset: i128) -> Result<(), KafkaError> {
         if self.partitions.get(partition).is_some_and(|state| state.is_stopped) {
             let text = format!("Failed to seek to offset {offset}: {}", errors::text("_STATE"));
-            return Err(errors::worded("_STATE", text));
+            return Err(errors::with_message("_STATE", text));
         }
         Ok(())
     }
@@ -118,7 +118,7 @@ impl SubscriptionState {
         for topic in missing.difference(&reported) {
             let unknown = errors::plain("UNKNOWN_TOPIC_OR_PART");
             let text = format!("Subscribed topic not available: {topic}: {}", unknown.message);
-            thread.failures.push_back(errors::worded(&unknown.error, text));
+            thread.failures.push_back(errors::with_message(&unknown.error, text));
         }
         self.topics = found;
     }

@@ -9,8 +9,8 @@ fn check(assignments: &[&[u32]], heartbeats: &[&'static str], expected: &[&str])
     let mut harness = member(LIBRARY);
     let mut coordinator = Coordinator::new(assignments);
     coordinator.heartbeats = heartbeats.iter().copied().collect();
-    harness.run(10_000, |asked| coordinator.answer(&asked));
-    assert_eq!(told(&harness), expected);
+    harness.run(10_000, |received| coordinator.respond(&received));
+    assert_eq!(reported(&harness), expected);
     assert!(harness.ahead() < 6, "it does not spin");
     harness
 }
@@ -29,7 +29,7 @@ fn callbacks_come_as_recorded() {
 }
 
 #[test]
-fn a_fenced_member_tells_once_and_does_nothing_any_more() {
+fn a_fenced_member_reports_one_error_and_stops() {
     let text = "Broker: Static consumer fenced by other consumer with same group.instance.id";
     let failed = format!("poll _FATAL: Fatal error: {text}: Fatal consumer error: {text}");
     let mut harness = check(&[&[0]], &["FENCED_INSTANCE_ID"], &["assigned 0 @1", &failed]);
@@ -42,66 +42,66 @@ fn it_joins_without_a_poll_and_only_callbacks_wait() {
     harness.act(|member, outbox| member.0.stop_poll(outbox.now()));
     let mut coordinator = Coordinator::new(&[&[0, 1]]);
     let mut joined = 0;
-    harness.run(1_000, |asked| {
-        joined += u32::from(matches!(asked.payload, Payload::SyncGroup(_)));
-        coordinator.answer(&asked)
+    harness.run(1_000, |received| {
+        joined += u32::from(matches!(received.payload, Payload::SyncGroup(_)));
+        coordinator.respond(&received)
     });
-    assert_eq!((joined, told(&harness).len()), (1, 0));
+    assert_eq!((joined, reported(&harness).len()), (1, 0));
     harness.act(|member, outbox| member.0.resume_poll(outbox));
-    harness.run(2_000, |asked| coordinator.answer(&asked));
-    assert_eq!(told(&harness), ["assigned 0+1 @1"]);
+    harness.run(2_000, |received| coordinator.respond(&received));
+    assert_eq!(reported(&harness), ["assigned 0+1 @1"]);
     assert_eq!(refused(&mut harness, 5), "_NO_OFFSET: Local: No offset stored");
 }
 
 #[test]
-fn an_application_that_does_not_poll_hears_of_it_when_it_does() {
+fn the_next_poll_reports_a_poll_timeout() {
     let mut harness = member(LIBRARY);
     let mut coordinator = Coordinator::new(&[&[0, 1], &[1]]);
-    harness.run(1_000, |asked| coordinator.answer(&asked));
+    harness.run(1_000, |received| coordinator.respond(&received));
     harness.act(|member, outbox| member.0.stop_poll(outbox.now()));
     let mut requests = (0, 0);
-    harness.run(400_000, |asked| {
-        requests.0 += u32::from(matches!(asked.payload, Payload::LeaveGroup(_)));
-        requests.1 += u32::from(matches!(asked.payload, Payload::JoinGroup(_)));
-        coordinator.answer(&asked)
+    harness.run(400_000, |received| {
+        requests.0 += u32::from(matches!(received.payload, Payload::LeaveGroup(_)));
+        requests.1 += u32::from(matches!(received.payload, Payload::JoinGroup(_)));
+        coordinator.respond(&received)
     });
-    assert_eq!((requests, told(&harness).len()), ((1, 0), 1), "it leaves, and joins again when it is polled");
+    assert_eq!((requests, reported(&harness).len()), ((1, 0), 1), "it leaves, and joins again when it is polled");
     harness.act(|member, outbox| member.0.resume_poll(outbox));
-    harness.run(401_000, |asked| coordinator.answer(&asked));
+    harness.run(401_000, |received| coordinator.respond(&received));
     let exceeded = "poll _MAX_POLL_EXCEEDED: Application maximum poll interval (300000ms) exceeded by 500ms";
-    assert_eq!(told(&harness), ["assigned 0+1 @1", exceeded, "lost 0+1 @1", "assigned 1 @2"]);
+    assert_eq!(reported(&harness), ["assigned 0+1 @1", exceeded, "lost 0+1 @1", "assigned 1 @2"]);
 }
 
 #[test]
-fn a_group_that_does_not_take_it_is_asked_again_and_again() {
+fn a_rejected_join_is_retried() {
     let mut harness = member(LIBRARY);
     let mut coordinator = Coordinator::new(&[]);
-    harness.run(5_000, |asked| match asked.payload {
+    harness.run(5_000, |received| match received.payload {
         Payload::JoinGroup(_) => Reply::Response(Payload::JoinGroupResponse(JoinGroupResponse {
-            request: asked.request,
+            request: received.request,
             member: "".into(),
             result: Err(error("INCONSISTENT_GROUP_PROTOCOL")),
         })),
-        _ => coordinator.answer(&asked),
+        _ => coordinator.respond(&received),
     });
-    let told = told(&harness);
+    let reported = reported(&harness);
     let text = "poll INCONSISTENT_GROUP_PROTOCOL: JoinGroup failed: Broker: Inconsistent group protocol";
-    assert_eq!(told, [text; 3], "every two seconds");
+    assert_eq!(reported, [text; 3], "every two seconds");
 }
 
 #[test]
-fn a_topic_that_does_not_exist_is_told_and_nobody_joins_for_it() {
+fn a_missing_topic_is_reported_and_triggers_no_join() {
     let mut harness = member_of("x", LIBRARY);
     let mut coordinator = Coordinator::new(&[&[0]]);
     let mut joins = 0;
-    harness.run(10_000, |asked| {
-        joins += u32::from(matches!(asked.payload, Payload::JoinGroup(_)));
-        coordinator.answer(&asked)
+    harness.run(10_000, |received| {
+        joins += u32::from(matches!(received.payload, Payload::JoinGroup(_)));
+        coordinator.respond(&received)
     });
     let text = "poll UNKNOWN_TOPIC_OR_PART: Subscribed topic not available: x: Broker: Unknown topic or partition";
-    assert_eq!((joins, told(&harness)), (0, vec![text.to_string()]));
+    assert_eq!((joins, reported(&harness)), (0, vec![text.to_string()]));
     // A topic that begins with ^ is a pattern.
     let mut harness = member_of("^t", LIBRARY);
-    harness.run(1_000, |asked| coordinator.answer(&asked));
-    assert_eq!(told(&harness), ["assigned 0 @1"]);
+    harness.run(1_000, |received| coordinator.respond(&received));
+    assert_eq!(reported(&harness), ["assigned 0 @1"]);
 }

@@ -104,7 +104,7 @@ impl Brokers {
         known.is_used = true;
     }
 
-    pub fn answered(&mut self, broker: u32) {
+    pub fn responded(&mut self, broker: u32) {
         let known = self.known.entry(broker).or_default();
         known.link = Link::Up;
         known.failures = 0;

@@ -30,14 +30,14 @@ const OFFSET_COMMIT_VERSION: u16 = 3;
 
 /// A request in flight.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Asked {
-    what: What,
+pub(super) struct PendingRequest {
+    what: RequestKind,
     pub broker: u32,
     pub deadline: Time,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum What {
+enum RequestKind {
     TransactionCoordinator,
     GroupCoordinator,
     Partitions,
@@ -54,38 +54,46 @@ impl Librdkafka {
             return Some(known).filter(|known| self.brokers.is_up(*known));
         }
         let key = Rc::clone(&txn.id);
-        self.look_up(What::TransactionCoordinator, CoordinatorKind::Transaction, key, outbox);
+        self.look_up(RequestKind::TransactionCoordinator, CoordinatorKind::Transaction, key, outbox);
         None
     }
 
-    fn look_up(&mut self, what: What, kind: CoordinatorKind, key: Name, outbox: &mut Outbox) {
-        if self.is_asked(what) || self.txn.as_ref().is_some_and(|txn| txn.not_before > outbox.now()) {
+    fn look_up(&mut self, what: RequestKind, kind: CoordinatorKind, key: Name, outbox: &mut Outbox) {
+        if self.is_requested(what) || self.txn.as_ref().is_some_and(|txn| txn.not_before > outbox.now()) {
             return;
         }
         let Some(broker) = self.brokers.choose() else { return };
         let payload = Payload::FindCoordinator(FindCoordinator { kind, key, sender: Target::Producer(self.number) });
-        self.ask(what, Api::FindCoordinator, broker, None, payload, outbox);
+        self.send_request(what, Api::FindCoordinator, broker, None, payload, outbox);
     }
 
-    fn ask(&mut self, what: What, api: Api, broker: u32, version: Option<u16>, payload: Payload, outbox: &mut Outbox) {
+    fn send_request(
+        &mut self,
+        what: RequestKind,
+        api: Api,
+        broker: u32,
+        version: Option<u16>,
+        payload: Payload,
+        outbox: &mut Outbox,
+    ) {
         let request = self.request(api, broker, version, payload, outbox);
         let deadline = outbox.now() + self.settings.socket_timeout;
         if let Some(txn) = &mut self.txn {
-            txn.asked.insert(request, Asked { what, broker, deadline });
+            txn.requested.insert(request, PendingRequest { what, broker, deadline });
         }
     }
 
-    fn is_asked(&self, what: What) -> bool {
-        self.txn.as_ref().is_some_and(|txn| txn.asked.values().any(|asked| asked.what == what))
+    fn is_requested(&self, what: RequestKind) -> bool {
+        self.txn.as_ref().is_some_and(|txn| txn.requested.values().any(|requested| requested.what == what))
     }
 
     /// Completes a request. Returns `None` if the response is stale.
-    fn answered(&mut self, request: u64, outbox: &Outbox) -> Option<What> {
+    fn responded(&mut self, request: u64, outbox: &Outbox) -> Option<RequestKind> {
         let txn = self.txn.as_mut()?;
-        let asked = txn.asked.remove(&request)?;
+        let requested = txn.requested.remove(&request)?;
         txn.not_before = txn.not_before.min(outbox.now());
-        self.brokers.answered(asked.broker);
-        Some(asked.what)
+        self.brokers.responded(requested.broker);
+        Some(requested.what)
     }
 
     /// The coordinator has to be looked up again.
@@ -98,14 +106,14 @@ impl Librdkafka {
     /// Drops the requests in flight to a disconnected broker, and forgets it as a coordinator.
     pub(super) fn coordinator_lost(&mut self, broker: u32) {
         let Some(txn) = &mut self.txn else { return };
-        txn.asked.retain(|_, asked| asked.broker != broker);
+        txn.requested.retain(|_, requested| requested.broker != broker);
         if txn.coordinator == Some(broker) {
             txn.coordinator = None;
         }
         if let Some(offsets) = txn.offsets.as_mut().filter(|offsets| offsets.coordinator == Some(broker)) {
             offsets.coordinator = None;
         }
-        if !self.is_asked(What::Partitions)
+        if !self.is_requested(RequestKind::Partitions)
             && let Some(txn) = &mut self.txn
         {
             let again = std::mem::take(&mut txn.adding);
@@ -114,7 +122,7 @@ impl Librdkafka {
     }
 
     /// Sends the transactional requests that are due.
-    pub(super) fn look_after_transaction(&mut self, outbox: &mut Outbox) {
+    pub(super) fn drive_transaction(&mut self, outbox: &mut Outbox) {
         let Some(txn) = &self.txn else { return };
         let is_over = self.fatal.is_some() || txn.not_before > outbox.now();
         let Some(identity) = self.identity.as_ref().and_then(|own| own.current).filter(|_| !is_over) else { return };
@@ -122,14 +130,14 @@ impl Librdkafka {
         if txn.phase == ClientPhase::InTransaction && !txn.pending.is_empty() && txn.adding.is_empty() {
             self.add_partitions(&id, identity, outbox);
         }
-        if let Some(end) = self.wanted_end().filter(|_| !self.is_asked(What::End))
+        if let Some(end) = self.wanted_end().filter(|_| !self.is_requested(RequestKind::End))
             && let Some(broker) = self.coordinator(outbox)
         {
             let sender = Target::Producer(self.number);
             let end = EndTxn { transactional_id: Rc::clone(&id), identity, end, version: END_VERSION, sender };
-            self.ask(What::End, Api::EndTxn, broker, None, Payload::EndTxn(end), outbox);
+            self.send_request(RequestKind::End, Api::EndTxn, broker, None, Payload::EndTxn(end), outbox);
         }
-        self.look_after_offsets(&id, identity, outbox);
+        self.drive_offsets(&id, identity, outbox);
     }
 
     fn add_partitions(&mut self, id: &Name, identity: ProducerIdentity, outbox: &mut Outbox) {
@@ -146,30 +154,37 @@ impl Librdkafka {
             version: ADD_VERSION,
             sender: Target::Producer(self.number),
         });
-        self.ask(What::Partitions, Api::AddPartitionsToTxn, broker, None, payload, outbox);
+        self.send_request(RequestKind::Partitions, Api::AddPartitionsToTxn, broker, None, payload, outbox);
     }
 
-    fn look_after_offsets(&mut self, id: &Name, identity: ProducerIdentity, outbox: &mut Outbox) {
+    fn drive_offsets(&mut self, id: &Name, identity: ProducerIdentity, outbox: &mut Outbox) {
         let Some(txn) = &self.txn else { return };
         let Some(running) = &txn.running else { return };
         let Some(Offsets { group, member, offsets, coordinator }) = txn.offsets.clone() else { return };
         let sender = Target::Producer(self.number);
         let transactional_id = Rc::clone(id);
         match running.step {
-            Step::AddingOffsets if !self.is_asked(What::AddOffsets) => {
+            Step::AddingOffsets if !self.is_requested(RequestKind::AddOffsets) => {
                 let Some(broker) = self.coordinator(outbox) else { return };
                 let payload = Payload::AddOffsetsToTxn(AddOffsetsToTxn { transactional_id, identity, group, sender });
-                self.ask(What::AddOffsets, Api::AddOffsetsToTxn, broker, Some(ADD_VERSION), payload, outbox);
+                self.send_request(
+                    RequestKind::AddOffsets,
+                    Api::AddOffsetsToTxn,
+                    broker,
+                    Some(ADD_VERSION),
+                    payload,
+                    outbox,
+                );
             }
-            Step::CommittingOffsets if !self.is_asked(What::CommitOffsets) => {
+            Step::CommittingOffsets if !self.is_requested(RequestKind::CommitOffsets) => {
                 let Some(broker) = coordinator.filter(|broker| self.brokers.is_up(*broker)) else {
-                    self.look_up(What::GroupCoordinator, CoordinatorKind::Group, group, outbox);
+                    self.look_up(RequestKind::GroupCoordinator, CoordinatorKind::Group, group, outbox);
                     return;
                 };
                 let version = OFFSET_COMMIT_VERSION;
                 let commit = TxnOffsetCommit { transactional_id, identity, group, member, offsets, version, sender };
                 let payload = Payload::TxnOffsetCommit(commit);
-                self.ask(What::CommitOffsets, Api::TxnOffsetCommit, broker, None, payload, outbox);
+                self.send_request(RequestKind::CommitOffsets, Api::TxnOffsetCommit, broker, None, payload, outbox);
             }
             _ => {}
         }
@@ -177,10 +192,10 @@ impl Librdkafka {
 
     /// Handles a FindCoordinator response.
     pub fn coordinator_response(&mut self, request: u64, result: &Result<u32, KafkaError>, outbox: &mut Outbox) {
-        let Some(what) = self.answered(request, outbox) else { return };
+        let Some(what) = self.responded(request, outbox) else { return };
         let Some(txn) = &mut self.txn else { return };
         match (what, result) {
-            (What::TransactionCoordinator, Ok(broker)) => txn.coordinator = Some(*broker),
+            (RequestKind::TransactionCoordinator, Ok(broker)) => txn.coordinator = Some(*broker),
             (_, Ok(broker)) => {
                 if let Some(offsets) = &mut txn.offsets {
                     offsets.coordinator = Some(*broker);
@@ -197,7 +212,7 @@ impl Librdkafka {
 
     /// Handles an AddPartitionsToTxn response.
     pub fn add_partitions_response(&mut self, request: u64, results: &PartitionResults, outbox: &mut Outbox) {
-        if self.answered(request, outbox).is_none() {
+        if self.responded(request, outbox).is_none() {
             return;
         }
         let refused = results.iter().find_map(|(_, result)| result.as_ref().err().cloned());
@@ -221,7 +236,7 @@ impl Librdkafka {
 
     /// Handles an EndTxn response.
     pub fn end_response(&mut self, request: u64, result: &Result<ProducerIdentity, KafkaError>, outbox: &mut Outbox) {
-        if self.answered(request, outbox).is_none() {
+        if self.responded(request, outbox).is_none() {
             return;
         }
         match result {
@@ -238,7 +253,7 @@ impl Librdkafka {
 
     /// Handles an AddOffsetsToTxn response.
     pub fn add_offsets_response(&mut self, request: u64, result: &Result<(), KafkaError>, outbox: &mut Outbox) {
-        if self.answered(request, outbox).is_none() {
+        if self.responded(request, outbox).is_none() {
             return;
         }
         match result {
@@ -260,7 +275,7 @@ impl Librdkafka {
 
     /// Handles a TxnOffsetCommit response.
     pub fn offsets_response(&mut self, request: u64, results: &PartitionResults, outbox: &mut Outbox) {
-        if self.answered(request, outbox).is_none() {
+        if self.responded(request, outbox).is_none() {
             return;
         }
         let refused = |(partition, result): &(TopicPartition, Result<(), KafkaError>)| {
@@ -302,7 +317,7 @@ impl Librdkafka {
     /// Handles a coordinator's error. Returns true if the request will be retried.
     fn refusal_as(&mut self, error: &KafkaError, what: &str, text: Option<String>, outbox: &Outbox) -> bool {
         let backoff = self.plan.settings.retry_backoff().first();
-        let told = errors::of_broker(error);
+        let reported = errors::of_broker(error);
         let wait = match error.error.as_str() {
             "NOT_COORDINATOR" | "COORDINATOR_NOT_AVAILABLE" => {
                 self.forget_coordinator();
@@ -324,15 +339,15 @@ impl Librdkafka {
         }
         match error.error.as_str() {
             "PRODUCER_FENCED" | "INVALID_PRODUCER_EPOCH" => {
-                self.raise_fatal(errors::worded("_FENCED", format!("{what}: {}", errors::text("_FENCED"))));
+                self.raise_fatal(errors::with_message("_FENCED", format!("{what}: {}", errors::text("_FENCED"))));
             }
             "TRANSACTIONAL_ID_AUTHORIZATION_FAILED" | "CLUSTER_AUTHORIZATION_FAILED" | "INVALID_TXN_STATE" => {
-                self.raise_fatal(errors::worded(&told.error, format!("{what}: {}", told.message)));
+                self.raise_fatal(errors::with_message(&reported.error, format!("{what}: {}", reported.message)));
             }
             name => {
                 let needs_epoch = matches!(name, "UNKNOWN_PRODUCER_ID" | "INVALID_PRODUCER_ID_MAPPING");
-                let text = text.unwrap_or_else(|| format!("{what}: {}", told.message));
-                self.raise_abortable(errors::worded(&told.error, text), needs_epoch);
+                let text = text.unwrap_or_else(|| format!("{what}: {}", reported.message));
+                self.raise_abortable(errors::with_message(&reported.error, text), needs_epoch);
             }
         }
         false

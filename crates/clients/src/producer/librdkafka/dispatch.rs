@@ -9,14 +9,14 @@ use crate::producer::calls::Calling;
 
 impl Librdkafka {
     /// Makes a call. `timeout_ms` applies to the functions that take a timeout.
-    pub fn obey(&mut self, calling: Calling, command: Option<u64>, timeout_ms: Option<u32>, outbox: &mut Outbox) {
+    pub fn dispatch(&mut self, calling: Calling, command: Option<u64>, timeout_ms: Option<u32>, outbox: &mut Outbox) {
         match calling {
             Calling::Send(outgoing) => self.produce(outgoing, outbox),
             Calling::Flush => self.flush(command, timeout_ms, outbox),
             Calling::Close(timeout) => self.close(command, timeout, outbox),
             Calling::PartitionsFor(_) => {
                 // Only the Java client has this call. librdkafka's `metadata()` describes the whole cluster.
-                let error = crate::librdkafka::errors::worded("_NOT_IMPLEMENTED", "Local: Not implemented");
+                let error = crate::librdkafka::errors::with_message("_NOT_IMPLEMENTED", "Local: Not implemented");
                 command.into_iter().for_each(|command| outbox.throw(command, error.clone()));
             }
             Calling::InitTransactions => self.call(Call::InitTransactions, command, timeout_ms, None, outbox),
@@ -31,8 +31,8 @@ impl Librdkafka {
         }
     }
 
-    pub fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
-        match answer {
+    pub fn receive(&mut self, response: &Payload, outbox: &mut Outbox) {
+        match response {
             Payload::MetadataResponse { request, image } => self.metadata_response(*request, image, outbox),
             Payload::ProduceResponse { request, results } => self.produce_response(*request, results, outbox),
             Payload::InitProducerIdResponse { request, result } => self.producer_id_response(*request, result, outbox),

@@ -31,9 +31,9 @@ pub(super) enum IdState {
     #[default]
     Idle,
     /// InitProducerId is due at this time.
-    AskAt(Time),
+    RequestAt(Time),
     /// InitProducerId is in flight.
-    Asked {
+    Requested {
         request: u64,
         broker: u32,
         deadline: Time,
@@ -63,8 +63,8 @@ pub(super) struct Numbering {
 
 impl Identity {
     /// Schedules InitProducerId in the background.
-    pub fn ask_soon(&mut self, now: Time) {
-        self.state = IdState::AskAt(now + RETRY);
+    pub fn request_soon(&mut self, now: Time) {
+        self.state = IdState::RequestAt(now + RETRY);
     }
 
     /// The producer id and epoch, if messages may be sent with them.
@@ -75,8 +75,8 @@ impl Identity {
     /// When InitProducerId is due or times out.
     pub fn due(&self) -> Option<Time> {
         match self.state {
-            IdState::AskAt(at) => Some(at),
-            IdState::Asked { deadline, .. } => Some(deadline),
+            IdState::RequestAt(at) => Some(at),
+            IdState::Requested { deadline, .. } => Some(deadline),
             _ => None,
         }
     }
@@ -93,10 +93,10 @@ impl Numbering {
 
 impl Librdkafka {
     /// Sends InitProducerId if it is due, and ends a drain once nothing is in flight.
-    pub(super) fn look_after_identity(&mut self, outbox: &mut Outbox) {
+    pub(super) fn ensure_producer_id(&mut self, outbox: &mut Outbox) {
         self.end_drain(outbox);
         let Some(own) = &self.identity else { return };
-        if self.fatal.is_some() || !matches!(own.state, IdState::AskAt(at) if at <= outbox.now()) {
+        if self.fatal.is_some() || !matches!(own.state, IdState::RequestAt(at) if at <= outbox.now()) {
             return;
         }
         let transactional_id = self.settings.transactional_id.clone();
@@ -122,7 +122,7 @@ impl Librdkafka {
         let request = self.request(Api::InitProducerId, broker, version, payload, outbox);
         let deadline = outbox.now() + self.settings.socket_timeout;
         if let Some(own) = &mut self.identity {
-            own.state = IdState::Asked { request, broker, deadline };
+            own.state = IdState::Requested { request, broker, deadline };
         }
     }
 
@@ -134,12 +134,12 @@ impl Librdkafka {
         outbox: &mut Outbox,
     ) {
         let Some(own) = &mut self.identity else { return };
-        let IdState::Asked { request: asked, broker, .. } = own.state else { return };
-        if asked != request {
+        let IdState::Requested { request: requested, broker, .. } = own.state else { return };
+        if requested != request {
             return;
         }
-        own.state = IdState::AskAt(outbox.now() + RETRY);
-        self.brokers.answered(broker);
+        own.state = IdState::RequestAt(outbox.now() + RETRY);
+        self.brokers.responded(broker);
         match result {
             Ok(identity) => self.adopt(*identity, outbox),
             Err(error) => self.id_refused(broker, error),
@@ -158,7 +158,7 @@ impl Librdkafka {
 
     /// `rd_kafka_idemp_check_error`.
     fn id_refused(&mut self, broker: u32, error: &KafkaError) {
-        let told = errors::of_broker(error);
+        let reported = errors::of_broker(error);
         let is_transactional = self.txn.is_some();
         match error.error.as_str() {
             "NOT_COORDINATOR" | "COORDINATOR_NOT_AVAILABLE" => self.forget_coordinator(),
@@ -167,7 +167,7 @@ impl Librdkafka {
                     "Failed to acquire transactional PID from broker TxnCoordinator/{broker}: {}",
                     errors::text("_FENCED")
                 );
-                self.raise_fatal(errors::worded("_FENCED", text));
+                self.raise_fatal(errors::with_message("_FENCED", text));
             }
             "INVALID_TRANSACTION_TIMEOUT"
             | "TRANSACTIONAL_ID_AUTHORIZATION_FAILED"
@@ -177,9 +177,9 @@ impl Librdkafka {
             {
                 let text = format!(
                     "Failed to acquire transactional PID from broker TxnCoordinator/{broker}: {}",
-                    told.message
+                    reported.message
                 );
-                self.raise_fatal(errors::worded(&told.error, text));
+                self.raise_fatal(errors::with_message(&reported.error, text));
             }
             _ => {}
         }
@@ -190,7 +190,7 @@ impl Librdkafka {
         let Some(own) = self.identity.as_mut().filter(|own| own.state == IdState::Assigned) else { return };
         own.state = IdState::Draining;
         if self.txn.is_some() {
-            self.raise_abortable(errors::worded(error, text), true);
+            self.raise_abortable(errors::with_message(error, text), true);
         }
     }
 

@@ -40,7 +40,7 @@ const RETRIES: [&str; 6] = [
 impl Librdkafka {
     pub fn produce_response(&mut self, request: u64, results: &[ProduceResult], outbox: &mut Outbox) {
         let Some(in_flight) = self.requests.remove(request) else { return };
-        self.brokers.answered(in_flight.broker);
+        self.brokers.responded(in_flight.broker);
         if let Some(result) = results.first() {
             self.settle(in_flight, result.clone(), outbox);
         }
@@ -110,9 +110,9 @@ impl Librdkafka {
             }
         }
         if !over.is_empty() {
-            let told = if error.error == "_TIMED_OUT" { errors::plain("_MSG_TIMED_OUT") } else { error };
-            self.gap(&request.key, over.len(), request.broker, request.stamp, &told);
-            self.report_failed(over, Some(&request.key), &told, outbox);
+            let reported = if error.error == "_TIMED_OUT" { errors::plain("_MSG_TIMED_OUT") } else { error };
+            self.gap(&request.key, over.len(), request.broker, request.stamp, &reported);
+            self.report_failed(over, Some(&request.key), &reported, outbox);
         }
     }
 
@@ -149,15 +149,15 @@ impl Librdkafka {
         let is_fenced = matches!(error.error.as_str(), "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED");
         if self.txn.is_some() && is_fenced {
             let text = format!("{what}: transactional producer fenced by newer producer instance");
-            self.raise_fatal(errors::worded("_FENCED", text));
+            self.raise_fatal(errors::with_message("_FENCED", text));
         } else if self.txn.is_some() {
             self.raise_abortable(
-                errors::worded(&error.error, format!("{what}: current transaction must be aborted")),
+                errors::with_message(&error.error, format!("{what}: current transaction must be aborted")),
                 false,
             );
         } else if self.settings.is_gapless {
             let text = format!("{what}: unable to satisfy gap-less guarantee");
-            self.raise_fatal(errors::worded("_GAPLESS_GUARANTEE", text));
+            self.raise_fatal(errors::with_message("_GAPLESS_GUARANTEE", text));
         } else {
             self.drain(&error.error, "message sequence gap".to_string());
         }
@@ -191,7 +191,7 @@ impl Librdkafka {
             request.messages.len(),
             request.broker
         );
-        self.raise_fatal(errors::worded(&error.error, text));
+        self.raise_fatal(errors::with_message(&error.error, text));
         self.report_failed(request.messages, Some(&request.key), &error, outbox);
     }
 }

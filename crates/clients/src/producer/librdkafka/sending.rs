@@ -115,7 +115,7 @@ impl Librdkafka {
     }
 
     /// Whether `linger.ms` is ignored because the application is flushing.
-    pub(super) fn is_hurried(&self) -> bool {
+    pub(super) fn ignores_linger(&self) -> bool {
         let is_ending = self.txn.as_ref().is_some_and(|txn| txn.is_flushing());
         !self.flushes.is_empty() || self.state == ProducerState::Closing || is_ending
     }
@@ -136,7 +136,7 @@ impl Librdkafka {
         let settings = &self.settings;
         first.retries > 0
             || first.batch_end.is_some()
-            || self.is_hurried()
+            || self.ignores_linger()
             || first.enqueued + settings.linger <= now
             || queue.len() >= u64::from(settings.batch_records_max)
             || queue.payload_bytes() >= u64::from(settings.batch_size)

@@ -11,17 +11,17 @@ use protocol::message::{Payload, Produce, ProducerIdentity};
 use runtime::queue::Timer;
 
 use super::*;
-use crate::harness::{Asked, Client, Harness, Reply, error, image, producer_plan};
+use crate::harness::{Client, Harness, Received, Reply, error, image, producer_plan};
 use crate::producer::calls::{Calling, OffsetsToSend};
 
 impl Client for Librdkafka {
     fn wake(&mut self, timer: Timer, outbox: &mut Outbox) {
         assert_eq!(timer, Timer::Wake);
-        self.rang(outbox);
+        self.fired(outbox);
     }
 
-    fn receive(&mut self, answer: &Payload, outbox: &mut Outbox) {
-        Librdkafka::receive(self, answer, outbox);
+    fn receive(&mut self, response: &Payload, outbox: &mut Outbox) {
+        Librdkafka::receive(self, response, outbox);
     }
 
     fn refused(&mut self, broker: u32, outbox: &mut Outbox) {
@@ -63,9 +63,9 @@ fn outcome(harness: &Harness<Librdkafka>, command: u64) -> String {
 type Batch = (Option<ProducerStamp>, usize);
 
 /// Responds as a healthy cluster in which broker 1 is the leader. The closure decides each batch's result.
-fn healthy(asked: &Asked, mut take: impl FnMut(Batch) -> Result<Option<u64>, KafkaError>) -> Reply {
-    let request = asked.request;
-    Reply::Response(match asked.payload {
+fn healthy(received: &Received, mut take: impl FnMut(Batch) -> Result<Option<u64>, KafkaError>) -> Reply {
+    let request = received.request;
+    Reply::Response(match received.payload {
         Payload::Metadata { .. } => Payload::MetadataResponse { request, image: image(&[(Some(1), 0)]) },
         Payload::InitProducerId { .. } => {
             Payload::InitProducerIdResponse { request, result: Ok(ProducerIdentity { producer_id: 7, epoch: 0 }) }
@@ -84,7 +84,7 @@ fn a_message_takes_its_place_until_its_report_is_served() {
     harness.act(|producer, outbox| producer.set_polling(false, outbox));
     (0..3).for_each(|command| produce(&mut harness, command, 10, 0));
     assert_eq!(outcome(&harness, 2), "_QUEUE_FULL", "at once, before anything is known of the topic");
-    harness.run(100, |asked| healthy(&asked, |_| Ok(Some(0))));
+    harness.run(100, |received| healthy(&received, |_| Ok(Some(0))));
     produce(&mut harness, 3, 10, 0);
     assert_eq!([0, 3].map(|command| outcome(&harness, command)), ["", "_QUEUE_FULL"], "written, not reported");
     assert_eq!(harness.client.outq_len(), 3, "two messages, and one batch of reports");
@@ -111,12 +111,12 @@ fn full_batches_leave_at_once_and_the_last_one_lingers() {
     let check = |configs: &[(&str, &str)], count: u64, size: u32, expected: &[(u64, usize)]| {
         let mut harness = producer(configs);
         produce(&mut harness, 999, 10, 0);
-        harness.run(1_000, |asked| healthy(&asked, |_| Ok(Some(0))));
+        harness.run(1_000, |received| healthy(&received, |_| Ok(Some(0))));
         (0..count).for_each(|command| produce(&mut harness, command, size, 0));
         let mut batches = Vec::new();
-        harness.run(2_000, |asked| {
-            let now = asked.now.millis() - 1_000;
-            healthy(&asked, |(_, count)| {
+        harness.run(2_000, |received| {
+            let now = received.now.millis() - 1_000;
+            healthy(&received, |(_, count)| {
                 batches.push((now, count));
                 Ok(Some(0))
             })
@@ -136,16 +136,16 @@ fn partitions_take_turns_when_the_limit_of_requests_in_flight_stops_a_pass() {
     let mut harness = producer(&[("max.in.flight", "1"), ("batch.num.messages", "1")]);
     (0..6).for_each(|command| produce(&mut harness, command, 10, command as i32 % 3));
     let mut order = Vec::new();
-    harness.run(5_000, |asked| match asked.payload {
+    harness.run(5_000, |received| match received.payload {
         Payload::Metadata { .. } => {
             let partitions = [(Some(1), 0), (Some(1), 0), (Some(1), 0)];
-            Reply::Response(Payload::MetadataResponse { request: asked.request, image: image(&partitions) })
+            Reply::Response(Payload::MetadataResponse { request: received.request, image: image(&partitions) })
         }
         Payload::Produce(Produce { batches, .. }) => {
             order.extend(batches.iter().map(|batch| batch.view.partition.partition));
-            healthy(&asked, |_| Ok(Some(0)))
+            healthy(&received, |_| Ok(Some(0)))
         }
-        _ => healthy(&asked, |_| Ok(Some(0))),
+        _ => healthy(&received, |_| Ok(Some(0))),
     });
     assert_eq!(order, [0, 1, 2, 0, 1, 2]);
 }
@@ -155,7 +155,7 @@ fn unknown_partitions_fail_at_once_when_the_topic_is_known_and_by_report_before(
     let mut harness = producer(&[]);
     produce(&mut harness, 0, 10, 2);
     assert_eq!(outcome(&harness, 0), "", "nothing is known yet");
-    harness.run(100, |asked| healthy(&asked, |_| Ok(Some(0))));
+    harness.run(100, |received| healthy(&received, |_| Ok(Some(0))));
     produce(&mut harness, 1, 10, 2);
     produce(&mut harness, 2, 10, -5);
     assert_eq!([0, 1, 2].map(|command| outcome(&harness, command)), ["_UNKNOWN_PARTITION"; 3]);
@@ -165,9 +165,9 @@ fn unknown_partitions_fail_at_once_when_the_topic_is_known_and_by_report_before(
 fn a_topic_that_does_not_appear_is_given_up_after_the_propagation_time() {
     let mut harness = producer(&[("topic.metadata.propagation.max.ms", "2000")]);
     produce(&mut harness, 0, 10, 0);
-    let nothing = |asked: Asked| match asked.payload {
+    let nothing = |received: Received| match received.payload {
         Payload::Metadata { .. } => {
-            Reply::Response(Payload::MetadataResponse { request: asked.request, image: Rc::default() })
+            Reply::Response(Payload::MetadataResponse { request: received.request, image: Rc::default() })
         }
         other => panic!("{other:?}"),
     };
@@ -179,11 +179,11 @@ fn a_topic_that_does_not_appear_is_given_up_after_the_propagation_time() {
 }
 
 #[test]
-fn what_is_too_old_is_found_once_a_second() {
+fn timeouts_are_scanned_once_a_second() {
     let mut harness = producer(&[("message.timeout.ms", "1500")]);
-    let silent = |asked: Asked| match asked.payload {
+    let silent = |received: Received| match received.payload {
         Payload::Produce { .. } => Reply::Silence,
-        _ => healthy(&asked, |_| Ok(None)),
+        _ => healthy(&received, |_| Ok(None)),
     };
     produce(&mut harness, 0, 10, 0);
     harness.run(1_899, silent);
@@ -200,7 +200,7 @@ fn messages_that_wait_for_metadata_keep_their_order_when_one_times_out() {
     (1..4).for_each(|command| produce(&mut harness, command, 10, 0));
     harness.run(31_000, |_| Reply::Refuse);
     assert_eq!(outcome(&harness, 0), "_MSG_TIMED_OUT");
-    harness.run(55_000, |asked| healthy(&asked, |_| Ok(Some(0))));
+    harness.run(55_000, |received| healthy(&received, |_| Ok(Some(0))));
     let offsets = [1, 2, 3].map(|command| harness.outcome(command).and_then(|outcome| outcome.record?.offset));
     assert_eq!(offsets, [Some(0), Some(1), Some(2)]);
 }
@@ -211,8 +211,8 @@ fn any_failed_batch_leads_to_the_next_epoch() {
     let mut stamps = Vec::new();
     for command in 0..3 {
         produce(&mut harness, command, 10, 0);
-        harness.run(1_000 * (command + 1), |asked| {
-            healthy(&asked, |(stamp, _)| {
+        harness.run(1_000 * (command + 1), |received| {
+            healthy(&received, |(stamp, _)| {
                 stamps.extend(stamp.map(|stamp| (stamp.epoch, stamp.base_sequence)));
                 if command == 1 { Err(error("MESSAGE_TOO_LARGE")) } else { Ok(Some(command)) }
             })
@@ -227,7 +227,7 @@ fn a_gap_is_fatal_where_none_is_allowed() {
     let configs = [("enable.idempotence", "true"), ("enable.gapless.guarantee", "true")];
     let mut harness = producer(&configs);
     produce(&mut harness, 0, 10, 0);
-    harness.run(2_000, |asked| healthy(&asked, |_| Err(error("MESSAGE_TOO_LARGE"))));
+    harness.run(2_000, |received| healthy(&received, |_| Err(error("MESSAGE_TOO_LARGE"))));
     produce(&mut harness, 1, 10, 0);
     assert_eq!([0, 1].map(|command| outcome(&harness, command)), ["MSG_SIZE_TOO_LARGE", "_FATAL"]);
     assert_eq!(harness.client.fatal.as_ref().map(|error| error.error.as_str()), Some("_GAPLESS_GUARANTEE"));
@@ -238,15 +238,15 @@ fn batches_are_sent_again_as_they_were() {
     let mut harness = producer(&[("enable.idempotence", "true"), ("linger.ms", "0")]);
     (0..3).for_each(|command| produce(&mut harness, command, 10, 0));
     let mut tries = Vec::new();
-    harness.run(600, |asked| {
-        healthy(&asked, |batch| {
+    harness.run(600, |received| {
+        healthy(&received, |batch| {
             tries.push(batch.1);
             Err(error("NOT_ENOUGH_REPLICAS"))
         })
     });
     (3..5).for_each(|command| produce(&mut harness, command, 10, 0));
-    harness.run(5_000, |asked| {
-        healthy(&asked, |batch| {
+    harness.run(5_000, |received| {
+        healthy(&received, |batch| {
             tries.push(batch.1);
             Ok(Some(0))
         })
@@ -280,7 +280,7 @@ fn transactional_calls_are_refused_in_the_wrong_order() {
 fn no_call_outlives_the_producer() {
     let mut harness = producer(&[("transactional.id", "x")]);
     let call = |harness: &mut Harness<Librdkafka>, calling: Calling, command| {
-        harness.act(|producer, outbox| producer.obey(calling, Some(command), Some(9_000), outbox));
+        harness.act(|producer, outbox| producer.dispatch(calling, Some(command), Some(9_000), outbox));
         harness.run(command * 10, |_| Reply::Silence);
     };
     call(&mut harness, Calling::InitTransactions, 1);
@@ -292,17 +292,17 @@ fn no_call_outlives_the_producer() {
 }
 
 #[test]
-fn a_group_coordinator_that_cannot_be_reached_is_not_asked_for_without_a_pause() {
+fn lookups_of_an_unreachable_group_coordinator_back_off() {
     let mut harness = producer(&[("transactional.id", "x")]);
     let mut lookups = 0;
-    let mut answer = |asked: Asked| {
-        let request = asked.request;
-        Reply::Response(match asked.payload {
+    let mut respond = |received: Received| {
+        let request = received.request;
+        Reply::Response(match received.payload {
             Payload::InitProducerId(_) => {
                 let identity = ProducerIdentity { producer_id: 1, epoch: 0 };
                 Payload::InitProducerIdResponse { request, result: Ok(identity) }
             }
-            Payload::FindCoordinator(asked) if &*asked.key == "g" => {
+            Payload::FindCoordinator(received) if &*received.key == "g" => {
                 lookups += 1;
                 Payload::FindCoordinatorResponse { request, result: Ok(3) }
             }
@@ -313,8 +313,8 @@ fn a_group_coordinator_that_cannot_be_reached_is_not_asked_for_without_a_pause()
         })
     };
     let mut call = |harness: &mut Harness<Librdkafka>, calling: Calling, command: u64, until: u64| {
-        harness.act(|producer, outbox| producer.obey(calling, Some(command), Some(60_000), outbox));
-        harness.run(until, &mut answer);
+        harness.act(|producer, outbox| producer.dispatch(calling, Some(command), Some(60_000), outbox));
+        harness.run(until, &mut respond);
     };
     call(&mut harness, Calling::InitTransactions, 1, 2_000);
     call(&mut harness, Calling::BeginTransaction, 2, 2_100);
@@ -329,11 +329,11 @@ fn a_group_coordinator_that_cannot_be_reached_is_not_asked_for_without_a_pause()
 fn flush_returns_after_its_timeout_and_destroy_loses_what_is_left() {
     let mut harness = producer(&[]);
     produce(&mut harness, 0, 10, 0);
-    let silent = |asked: Asked| match asked.payload {
+    let silent = |received: Received| match received.payload {
         Payload::Produce(_) => Reply::Silence,
-        _ => healthy(&asked, |_| Ok(Some(0))),
+        _ => healthy(&received, |_| Ok(Some(0))),
     };
-    harness.act(|producer, outbox| producer.obey(Calling::Flush, Some(1), Some(400), outbox));
+    harness.act(|producer, outbox| producer.dispatch(Calling::Flush, Some(1), Some(400), outbox));
     harness.run(399, silent);
     assert_eq!(outcome(&harness, 1), "");
     harness.run(400, silent);
@@ -341,7 +341,7 @@ fn flush_returns_after_its_timeout_and_destroy_loses_what_is_left() {
     assert_eq!(harness.client.outq_len(), 1, "the message is still on its way");
     harness.act(|producer, outbox| {
         let timeout = protocol::time::Duration::from_millis(600);
-        producer.obey(Calling::Close(Some(timeout)), Some(2), None, outbox);
+        producer.dispatch(Calling::Close(Some(timeout)), Some(2), None, outbox);
     });
     harness.run(999, silent);
     assert_eq!(outcome(&harness, 2), "");

@@ -45,7 +45,7 @@ impl Librdkafka {
         let now = outbox.now();
         let late = |(broker, deadline): (u32, Time)| (deadline <= now).then_some(broker);
         let produce = self.requests.values().map(|request| (request.broker, request.deadline));
-        let mut brokers: Vec<u32> = produce.chain(self.owed()).filter_map(late).collect();
+        let mut brokers: Vec<u32> = produce.chain(self.request_deadlines()).filter_map(late).collect();
         brokers.order();
         brokers.dedup();
         for broker in brokers {
@@ -54,14 +54,14 @@ impl Librdkafka {
     }
 
     /// The broker and deadline of each request in flight other than Produce.
-    fn owed(&self) -> Vec<(u32, Time)> {
+    fn request_deadlines(&self) -> Vec<(u32, Time)> {
         let probes = self.probes.values().copied();
         let identity = self.identity.as_ref().and_then(|own| match own.state {
-            IdState::Asked { broker, deadline, .. } => Some((broker, deadline)),
+            IdState::Requested { broker, deadline, .. } => Some((broker, deadline)),
             _ => None,
         });
-        let txn = self.txn.iter().flat_map(|txn| txn.owed());
-        probes.chain(identity).chain(self.query.owed()).chain(txn).collect()
+        let txn = self.txn.iter().flat_map(|txn| txn.request_deadlines());
+        probes.chain(identity).chain(self.query.request_deadlines()).chain(txn).collect()
     }
 
     fn scan_messages(&mut self, outbox: &mut Outbox) {
@@ -97,9 +97,9 @@ impl Librdkafka {
         self.query.want(RefreshReason::Error);
         self.probes.retain(|_, (other, _)| *other != broker);
         if let Some(own) = &mut self.identity
-            && matches!(own.state, IdState::Asked { broker: asked, .. } if asked == broker)
+            && matches!(own.state, IdState::Requested { broker: requested, .. } if requested == broker)
         {
-            own.state = IdState::AskAt(outbox.now());
+            own.state = IdState::RequestAt(outbox.now());
         }
         self.coordinator_lost(broker);
         let error = KafkaError::new(reason, "", errors::text(reason));
@@ -149,7 +149,7 @@ impl Librdkafka {
             let waiting = topic.firsts().map(|(_, first)| first);
             topic.unassigned.front().into_iter().chain(waiting).filter_map(|message| message.expires)
         });
-        let owed = self.owed().into_iter().map(|(_, deadline)| deadline);
-        queued.chain(owed).chain(self.requests.next_deadline()).min().map(|at| self.scan_at(at))
+        let request_deadlines = self.request_deadlines().into_iter().map(|(_, deadline)| deadline);
+        queued.chain(request_deadlines).chain(self.requests.next_deadline()).min().map(|at| self.scan_at(at))
     }
 }

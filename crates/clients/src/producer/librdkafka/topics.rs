@@ -62,7 +62,7 @@ pub(super) struct Partition {
 /// Schedules Metadata requests.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Query {
-    asked: Option<Asked>,
+    requested: Option<PendingRequest>,
     wanted: Option<RefreshReason>,
     tries: u32,
     not_before: Time,
@@ -72,7 +72,7 @@ pub(super) struct Query {
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Asked {
+struct PendingRequest {
     request: u64,
     broker: u32,
     reason: RefreshReason,
@@ -91,7 +91,7 @@ impl Query {
 
     /// When the next request is due.
     pub fn due(&self) -> Option<(Time, RefreshReason)> {
-        if self.asked.is_some() {
+        if self.requested.is_some() {
             return None;
         }
         let by_age = self.due_by_age.map(|at| (at, RefreshReason::Age));
@@ -99,13 +99,13 @@ impl Query {
     }
 
     /// The broker and deadline of the request in flight.
-    pub fn owed(&self) -> Option<(u32, Time)> {
-        self.asked.map(|asked| (asked.broker, asked.deadline))
+    pub fn request_deadlines(&self) -> Option<(u32, Time)> {
+        self.requested.map(|requested| (requested.broker, requested.deadline))
     }
 
     pub fn lost(&mut self, broker: u32) {
-        if let Some(asked) = self.asked.take_if(|asked| asked.broker == broker) {
-            self.want(asked.reason);
+        if let Some(requested) = self.requested.take_if(|requested| requested.broker == broker) {
+            self.want(requested.reason);
         }
     }
 }
@@ -160,7 +160,7 @@ impl Librdkafka {
         let request = self.send_metadata(broker, outbox);
         let deadline = now + self.settings.socket_timeout;
         let query = &mut self.query;
-        query.asked = Some(Asked { request, broker, reason, deadline });
+        query.requested = Some(PendingRequest { request, broker, reason, deadline });
         query.wanted = None;
         // The backoff doubles while the metadata stays incomplete, and resets after an idle second.
         if now >= query.not_before + Duration::from_secs(1) {
@@ -193,14 +193,14 @@ impl Librdkafka {
     }
 
     pub fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
-        let reason = match self.query.asked.take_if(|asked| asked.request == request) {
-            Some(asked) => {
-                self.brokers.answered(asked.broker);
-                asked.reason
+        let reason = match self.query.requested.take_if(|requested| requested.request == request) {
+            Some(requested) => {
+                self.brokers.responded(requested.broker);
+                requested.reason
             }
             None => match self.probes.remove(&request) {
                 Some((broker, _)) => {
-                    self.brokers.answered(broker);
+                    self.brokers.responded(broker);
                     RefreshReason::Error
                 }
                 None => return,

@@ -15,7 +15,7 @@ use protocol::transaction::{Call, ClientState, MarkerKind, TransactionEvent, Wai
 use runtime::outbox::Outbox;
 
 use super::Librdkafka;
-use super::coordinator::Asked;
+use super::coordinator::PendingRequest;
 use super::identity::IdState;
 use super::message::Key;
 use crate::librdkafka::errors;
@@ -80,7 +80,7 @@ pub(super) struct Transactions {
     pub running: Option<Running>,
     pub coordinator: Option<u32>,
     /// The requests in flight, by id.
-    pub asked: BTreeMap<u64, Asked>,
+    pub requested: BTreeMap<u64, PendingRequest>,
     /// The end of the retry backoff.
     pub not_before: Time,
     /// The partitions that must be added, are being added, and have been added.
@@ -93,7 +93,7 @@ pub(super) struct Transactions {
     /// Messages of this transaction that failed.
     pub failed: u64,
     /// The state in the last event.
-    told: ClientState,
+    reported: ClientState,
 }
 
 impl Transactions {
@@ -105,7 +105,7 @@ impl Transactions {
             needs_epoch: false,
             running: None,
             coordinator: None,
-            asked: BTreeMap::new(),
+            requested: BTreeMap::new(),
             not_before: Time::ZERO,
             pending: BTreeSet::new(),
             adding: BTreeSet::new(),
@@ -113,7 +113,7 @@ impl Transactions {
             is_registered: false,
             offsets: None,
             failed: 0,
-            told: ClientState::Uninitialized,
+            reported: ClientState::Uninitialized,
         }
     }
 
@@ -129,8 +129,8 @@ impl Transactions {
     }
 
     /// The broker and deadline of each request in flight.
-    pub fn owed(&self) -> impl Iterator<Item = (u32, Time)> + '_ {
-        self.asked.values().map(|asked| (asked.broker, asked.deadline))
+    pub fn request_deadlines(&self) -> impl Iterator<Item = (u32, Time)> + '_ {
+        self.requested.values().map(|requested| (requested.broker, requested.deadline))
     }
 
     /// The equivalent state of the Java client, for snapshots and events.
@@ -223,7 +223,7 @@ impl Librdkafka {
     fn admit(&self, call: Call) -> Result<bool, KafkaError> {
         let Some(txn) = &self.txn else {
             let text = "The Transactional API requires transactional.id to be configured";
-            return Err(errors::worded("_NOT_CONFIGURED", text));
+            return Err(errors::with_message("_NOT_CONFIGURED", text));
         };
         if let Some(error) = &self.fatal {
             return Err(error.clone());
@@ -233,7 +233,7 @@ impl Librdkafka {
                 return Ok(true);
             }
             let text = format!("Conflicting {} API call is already in progress", function(running.call));
-            return Err(retriable(errors::worded("_CONFLICT", text)));
+            return Err(retriable(errors::with_message("_CONFLICT", text)));
         }
         let is_allowed = match call {
             Call::InitTransactions => txn.phase == ClientPhase::Init,
@@ -246,7 +246,7 @@ impl Librdkafka {
             Some(error) if txn.phase == ClientPhase::AbortableError => Err(error.clone()),
             _ => {
                 let text = format!("Operation not valid in state {}", phase_name(txn.phase));
-                Err(errors::worded("_STATE", text))
+                Err(errors::with_message("_STATE", text))
             }
         }
     }
@@ -256,7 +256,7 @@ impl Librdkafka {
         match call {
             Call::InitTransactions => {
                 if let Some(own) = &mut self.identity {
-                    own.state = IdState::AskAt(outbox.now());
+                    own.state = IdState::RequestAt(outbox.now());
                 }
             }
             Call::BeginTransaction => {
@@ -284,7 +284,7 @@ impl Librdkafka {
     }
 
     /// Advances the current call as far as possible.
-    pub(super) fn move_on(&mut self, outbox: &mut Outbox) {
+    pub(super) fn advance_call(&mut self, outbox: &mut Outbox) {
         for _ in 0..4 {
             let Some(running) = self.txn.as_ref().and_then(|txn| txn.running.clone()) else { break };
             if let Some(error) = self.fatal.clone().filter(|_| !matches!(running.step, Step::Done(_))) {
@@ -307,8 +307,8 @@ impl Librdkafka {
                 break;
             }
         }
-        self.give_up_call(outbox);
-        self.tell_state(outbox);
+        self.expire_call(outbox);
+        self.emit_state(outbox);
     }
 
     /// Continues a commit or abort once every message has a delivery report.
@@ -317,7 +317,7 @@ impl Librdkafka {
             let failed = self.txn.as_ref().filter(|txn| txn.phase == ClientPhase::InTransaction).map(|txn| txn.failed);
             if let Some(failed) = failed.filter(|failed| *failed > 0) {
                 let text = format!("{failed} message(s) failed delivery (see individual delivery reports)");
-                self.raise_abortable(errors::worded("_INCONSISTENT", text), false);
+                self.raise_abortable(errors::with_message("_INCONSISTENT", text), false);
             }
             let txn = self.txn.as_ref();
             if let Some(error) =
@@ -344,7 +344,7 @@ impl Librdkafka {
     pub(super) fn ended(&mut self, outbox: &mut Outbox) {
         let needs_epoch = self.txn.as_ref().is_some_and(|txn| txn.needs_epoch);
         if needs_epoch && let Some(own) = &mut self.identity {
-            own.state = IdState::AskAt(outbox.now());
+            own.state = IdState::RequestAt(outbox.now());
             self.set_step(Step::Renewing);
             return;
         }
@@ -412,7 +412,7 @@ impl Librdkafka {
     }
 
     /// Fails the current call if its timeout has passed.
-    fn give_up_call(&mut self, outbox: &mut Outbox) {
+    fn expire_call(&mut self, outbox: &mut Outbox) {
         let remaining = self.queued_records;
         let Some(txn) = &mut self.txn else { return };
         let Some(running) = txn.running.as_mut().filter(|running| running.is_awaited) else { return };
@@ -437,7 +437,7 @@ impl Librdkafka {
         };
         running.is_awaited = false;
         let command = running.command.take();
-        self.end_command(command, Some(retriable(errors::worded("_TIMED_OUT", text))), outbox);
+        self.end_command(command, Some(retriable(errors::with_message("_TIMED_OUT", text))), outbox);
     }
 
     /// Raises an abortable error and purges the queues. Only the first error is kept.
@@ -481,13 +481,13 @@ impl Librdkafka {
         }
     }
 
-    fn tell_state(&mut self, outbox: &mut Outbox) {
+    fn emit_state(&mut self, outbox: &mut Outbox) {
         let Some(txn) = &mut self.txn else { return };
         let state = txn.state();
-        if state == txn.told {
+        if state == txn.reported {
             return;
         }
-        let before = std::mem::replace(&mut txn.told, state);
+        let before = std::mem::replace(&mut txn.reported, state);
         let error = txn.error.clone().map(Box::new);
         let producer = Rc::clone(&self.plan.name);
         outbox.emit(EventKind::Transaction(TransactionEvent::ClientStateChanged { producer, before, state, error }));

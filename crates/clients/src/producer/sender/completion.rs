@@ -30,8 +30,8 @@ impl Sender {
         outbox: &mut Outbox,
     ) -> bool {
         let Some(in_flight) = self.in_flight.remove(request) else { return false };
-        self.client.connections.answered(in_flight.broker);
-        reporter.metrics.answered(outbox.now().since(in_flight.sent), outbox.now());
+        self.client.connections.responded(in_flight.broker);
+        reporter.metrics.responded(outbox.now().since(in_flight.sent), outbox.now());
         for (sent, result) in in_flight.batches.into_iter().zip(results) {
             self.complete(sent, result.clone(), accumulator, reporter, outbox);
         }
@@ -70,7 +70,7 @@ impl Sender {
         } else {
             // If the retries are exhausted, the broker may or may not have accepted the sequence.
             let is_gap = batch.attempts < self.plan.settings.retries;
-            self.give_up((&key, &batch), &AppendError { error, records }, is_gap, accumulator, reporter, outbox);
+            self.fail_batch((&key, &batch), &AppendError { error, records }, is_gap, accumulator, reporter, outbox);
         }
     }
 
@@ -140,7 +140,7 @@ impl Sender {
 
     /// `Sender.failBatch`. A batch that expired in flight has already been reported, but has kept its buffer until now
     /// (KAFKA-19012).
-    fn give_up(
+    fn fail_batch(
         &mut self,
         (key, batch): (&Key, &Batch),
         failed: &AppendError,
@@ -212,7 +212,8 @@ impl Sender {
     /// A request timeout closes the connection, which fails every request in flight to that broker.
     fn expire_requests(&mut self, accumulator: &mut Accumulator, reporter: &mut Reporter, outbox: &mut Outbox) {
         let now = outbox.now();
-        let metadata = self.client.metadata.asked().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker);
+        let metadata =
+            self.client.metadata.pending().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker);
         let late = self.in_flight.values().filter(|request| request.deadline <= now).map(|request| request.broker);
         let transaction = self.manager.timed_out_broker(now);
         let mut brokers: Vec<u32> = late.chain(metadata).chain(transaction).collect();
@@ -249,7 +250,7 @@ impl Sender {
         outbox: &mut Outbox,
     ) {
         // Expiry alone is not a gap. A retried batch is marked as unresolved below.
-        self.give_up((key, batch), &expiry(key, batch, now).into(), false, accumulator, reporter, outbox);
+        self.fail_batch((key, batch), &expiry(key, batch, now).into(), false, accumulator, reporter, outbox);
         if let (Some(own), Some(stamp)) = (&mut self.manager.idempotence, batch.stamp)
             && batch.is_in_retry()
         {

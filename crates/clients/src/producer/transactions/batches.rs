@@ -34,15 +34,15 @@ impl Transactions {
                 format!("Cannot add partition {} to transaction while in state  {}", partition(), self.state.name());
             return Err(illegal_state(text));
         }
-        let Some(taking_part) = idempotence.and_then(|it| it.taking_part.as_mut()) else {
+        let Some(added_partitions) = idempotence.and_then(|it| it.added_partitions.as_mut()) else {
             return Ok(());
         };
         if self.is_v2 {
             self.is_started = true;
-            if !taking_part.contains(key) {
-                taking_part.insert(key.clone());
+            if !added_partitions.contains(key) {
+                added_partitions.insert(key.clone());
             }
-        } else if !taking_part.contains(key) && !self.pending_partitions.contains(key) {
+        } else if !added_partitions.contains(key) && !self.pending_partitions.contains(key) {
             self.new_partitions.insert(key.clone());
         }
         Ok(())
@@ -74,7 +74,7 @@ impl Transactions {
     /// this in its next iteration.
     pub(crate) fn check_unresolved(&mut self, idempotence: &mut Idempotence, outbox: &mut Outbox) {
         if self.failed_at != Some(outbox.now()) && idempotence.take_unresolvable() {
-            self.lost_track(outbox);
+            self.fail_unresolved(outbox);
         }
     }
 

@@ -8,7 +8,7 @@ use protocol::time::{Duration, Time};
 use protocol::transaction::{Call, ClientState, MarkerKind, WaitReason};
 use runtime::outbox::Outbox;
 
-use super::requests::{Ask, Request, Waiter};
+use super::requests::{Request, RequestKind, Waiter};
 use super::{Awaited, Thread, Transactions, illegal_state, must_be_retried};
 use crate::producer::calls::{Calling, OffsetsToSend, Progress, Wait};
 
@@ -84,7 +84,7 @@ impl Transactions {
             return Ok(());
         }
         self.transition(ClientState::Initializing, None, Thread::Application, outbox)?;
-        self.requests.add(Request::new(Ask::InitProducerId { expected: None }, Some(Waiter::Transition)));
+        self.requests.add(Request::new(RequestKind::InitProducerId { expected: None }, Some(Waiter::Transition)));
         self.transition = Some(Awaited::new("InitProducerId", "initTransactions", ClientState::Initializing));
         Ok(())
     }
@@ -105,13 +105,13 @@ impl Transactions {
             return Err(illegal_state(text));
         }
         let identity = identity.unwrap_or(NO_IDENTITY);
-        let (operation, ask) = if self.is_v2 {
+        let (operation, kind) = if self.is_v2 {
             self.is_started = true;
-            ("TxnOffsetCommitHandler", Ask::CommitOffsets { offsets, identity })
+            ("TxnOffsetCommitHandler", RequestKind::CommitOffsets { offsets, identity })
         } else {
-            ("AddOffsetsToTxn", Ask::AddOffsets { offsets, identity })
+            ("AddOffsetsToTxn", RequestKind::AddOffsets { offsets, identity })
         };
-        self.requests.add(Request::new(ask, Some(Waiter::Offsets)));
+        self.requests.add(Request::new(kind, Some(Waiter::Offsets)));
         self.offsets = Some(Awaited::new(operation, "sendOffsetsToTransaction", ClientState::InTransaction));
         Ok(())
     }
@@ -140,17 +140,17 @@ impl Transactions {
         }
         let named = identity.unwrap_or(NO_IDENTITY);
         self.add_new_partitions(named);
-        let ask = Ask::EndTxn { end, identity: named, is_v2: self.is_v2 };
+        let kind = RequestKind::EndTxn { end, identity: named, is_v2: self.is_v2 };
         self.learn_version(version, false);
         let waiter = (!self.needs_bump).then_some(Waiter::Transition);
-        self.requests.add(Request::new(ask, waiter));
+        self.requests.add(Request::new(kind, waiter));
         let mut operation = match end {
             MarkerKind::Commit => "EndTxn(true)",
             MarkerKind::Abort => "EndTxn(false)",
         };
         if self.needs_bump {
-            let ask = Ask::InitProducerId { expected: identity };
-            self.requests.add(Request::new(ask, Some(Waiter::Transition)));
+            let kind = RequestKind::InitProducerId { expected: identity };
+            self.requests.add(Request::new(kind, Some(Waiter::Transition)));
             operation = "InitProducerId";
         }
         self.transition = Some(Awaited::new(operation, method, state));

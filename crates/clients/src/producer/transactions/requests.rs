@@ -26,7 +26,7 @@ const FIRST_PARTITIONS_BACKOFF: Duration = Duration::from_millis(20);
 
 /// A request's type and arguments.
 #[derive(Clone, Debug)]
-pub(super) enum Ask {
+pub(super) enum RequestKind {
     FindCoordinator {
         kind: CoordinatorKind,
         key: Name,
@@ -64,12 +64,12 @@ pub(super) enum Waiter {
 
 #[derive(Clone, Debug)]
 pub(super) struct Request {
-    pub ask: Ask,
+    pub kind: RequestKind,
     pub waiter: Option<Waiter>,
     /// A retry waits for a backoff first.
     pub is_retry: bool,
     /// The backoff is capped at [`FIRST_PARTITIONS_BACKOFF`].
-    pub is_hasty: bool,
+    pub has_short_backoff: bool,
 }
 
 /// A request in flight.
@@ -87,7 +87,7 @@ pub(super) struct Requests {
     /// By priority, then in order.
     queue: VecDeque<Request>,
     /// A retry and the end of its backoff. The sender sleeps until then.
-    asleep: Option<(Time, Request)>,
+    backing_off: Option<(Time, Request)>,
     pub sent: Option<Sent>,
     pub transaction_coordinator: Option<u32>,
     pub group_coordinator: Option<u32>,
@@ -104,43 +104,43 @@ pub(crate) enum Polled {
 }
 
 impl Request {
-    pub fn new(ask: Ask, waiter: Option<Waiter>) -> Request {
-        Request { ask, waiter, is_retry: false, is_hasty: false }
+    pub fn new(kind: RequestKind, waiter: Option<Waiter>) -> Request {
+        Request { kind, waiter, is_retry: false, has_short_backoff: false }
     }
 
     /// Epoch bumps come after the end of the transaction that they belong to.
     fn priority(&self) -> u8 {
-        match self.ask {
-            Ask::FindCoordinator { .. } => 0,
-            Ask::InitProducerId { expected: None } => 1,
-            Ask::AddPartitions { .. } | Ask::AddOffsets { .. } | Ask::CommitOffsets { .. } => 2,
-            Ask::EndTxn { .. } => 3,
-            Ask::InitProducerId { expected: Some(_) } => 4,
+        match self.kind {
+            RequestKind::FindCoordinator { .. } => 0,
+            RequestKind::InitProducerId { expected: None } => 1,
+            RequestKind::AddPartitions { .. } | RequestKind::AddOffsets { .. } | RequestKind::CommitOffsets { .. } => 2,
+            RequestKind::EndTxn { .. } => 3,
+            RequestKind::InitProducerId { expected: Some(_) } => 4,
         }
     }
 
     /// The coordinator to send to; `None` for FindCoordinator, which any broker can handle.
     pub fn coordinator(&self, transactional_id: &Name) -> Option<(CoordinatorKind, Name)> {
-        match &self.ask {
-            Ask::FindCoordinator { .. } => None,
-            Ask::CommitOffsets { offsets, .. } => Some((CoordinatorKind::Group, Rc::clone(&offsets.group))),
+        match &self.kind {
+            RequestKind::FindCoordinator { .. } => None,
+            RequestKind::CommitOffsets { offsets, .. } => Some((CoordinatorKind::Group, Rc::clone(&offsets.group))),
             _ => Some((CoordinatorKind::Transaction, Rc::clone(transactional_id))),
         }
     }
 
     fn is_end(&self) -> bool {
-        matches!(self.ask, Ask::EndTxn { .. })
+        matches!(self.kind, RequestKind::EndTxn { .. })
     }
 }
 
 impl Requests {
     pub fn is_empty(&self) -> bool {
-        self.queue.is_empty() && self.asleep.is_none() && self.sent.is_none()
+        self.queue.is_empty() && self.backing_off.is_none() && self.sent.is_none()
     }
 
     /// Whether a request is waiting to be sent.
     pub fn has_more(&self) -> bool {
-        !self.queue.is_empty() || self.asleep.is_some()
+        !self.queue.is_empty() || self.backing_off.is_some()
     }
 
     /// Queues a request behind those with the same or a higher priority.
@@ -160,19 +160,19 @@ impl Requests {
             CoordinatorKind::Transaction => self.transaction_coordinator = None,
             CoordinatorKind::Group => self.group_coordinator = None,
         }
-        self.add(Request::new(Ask::FindCoordinator { kind, key }, None));
+        self.add(Request::new(RequestKind::FindCoordinator { kind, key }, None));
     }
 
     /// When the backoff ends or the request in flight times out.
     pub fn due(&self) -> Option<Time> {
-        let wakes = self.asleep.as_ref().map(|(until, _)| *until);
+        let wakes = self.backing_off.as_ref().map(|(until, _)| *until);
         wakes.into_iter().chain(self.sent.as_ref().map(|sent| sent.deadline)).min()
     }
 
     /// Drops the requests that have not been sent.
     pub fn abandon(&mut self) {
         self.queue.clear();
-        self.asleep = None;
+        self.backing_off = None;
     }
 }
 
@@ -187,8 +187,8 @@ impl Transactions {
             .pending_partitions
             .iter()
             .map(|(topic, partition)| TopicPartition { topic: Rc::clone(topic), partition: *partition });
-        let ask = Ask::AddPartitions { partitions: partitions.collect(), identity };
-        self.requests.add(Request::new(ask, None));
+        let kind = RequestKind::AddPartitions { partitions: partitions.collect(), identity };
+        self.requests.add(Request::new(kind, None));
     }
 
     /// `nextRequest`. Requests that need not or cannot be sent are completed and skipped.
@@ -199,8 +199,8 @@ impl Transactions {
             }
             let request = self.requests.queue.pop_front()?;
             if self.has_error() {
-                let is_harmless =
-                    matches!(request.ask, Ask::FindCoordinator { .. }) && self.state == ClientState::AbortableError;
+                let is_harmless = matches!(request.kind, RequestKind::FindCoordinator { .. })
+                    && self.state == ClientState::AbortableError;
                 if !is_harmless {
                     let error = self.error.clone();
                     self.settle(request.waiter, error.map_or(Ok(()), Err));
@@ -257,9 +257,9 @@ impl Transactions {
         if self.requests.sent.is_some() {
             return Polled::Blocked;
         }
-        let request = match self.requests.asleep.take() {
+        let request = match self.requests.backing_off.take() {
             Some((until, request)) if until > outbox.now() => {
-                self.requests.asleep = Some((until, request));
+                self.requests.backing_off = Some((until, request));
                 return Polled::Blocked;
             }
             Some((_, request)) => request,
@@ -283,8 +283,8 @@ impl Transactions {
     /// `time.sleep` before a request is sent again.
     fn sleep(&mut self, request: Request, outbox: &mut Outbox) {
         let backoff = self.plan.settings.retry_backoff().first();
-        let pause = if request.is_hasty { backoff.min(FIRST_PARTITIONS_BACKOFF) } else { backoff };
-        self.requests.asleep = Some((outbox.now() + pause, request));
+        let pause = if request.has_short_backoff { backoff.min(FIRST_PARTITIONS_BACKOFF) } else { backoff };
+        self.requests.backing_off = Some((outbox.now() + pause, request));
     }
 
     /// Sends a request to its coordinator, or queues a lookup first. Returns false if no broker is available.
@@ -316,21 +316,21 @@ impl Transactions {
                 }
             },
         };
-        let (api, payload) = self.payload(&request.ask, client.target());
+        let (api, payload) = self.payload(&request.kind, client.target());
         let id = client.send(broker, api, payload, Vec::new(), outbox);
         let deadline = client.request_deadline(now);
         self.requests.sent = Some(Sent { id, broker, deadline, request: Request { is_retry: false, ..request } });
         true
     }
 
-    fn payload(&self, ask: &Ask, sender: Target) -> (Api, Payload) {
+    fn payload(&self, kind: &RequestKind, sender: Target) -> (Api, Payload) {
         let (transactional_id, is_v2) = (Rc::clone(&self.id), self.is_v2);
-        match ask.clone() {
-            Ask::FindCoordinator { kind, key } => {
+        match kind.clone() {
+            RequestKind::FindCoordinator { kind, key } => {
                 (Api::FindCoordinator, Payload::FindCoordinator(FindCoordinator { kind, key, sender }))
             }
-            Ask::InitProducerId { expected } => {
-                let asked = InitProducerId {
+            RequestKind::InitProducerId { expected } => {
+                let requested = InitProducerId {
                     transactional_id: Some(transactional_id),
                     timeout: self.plan.settings.transaction_timeout,
                     expected,
@@ -338,25 +338,25 @@ impl Transactions {
                     enable_two_phase_commit: self.plan.settings.is_two_phase,
                     sender,
                 };
-                (Api::InitProducerId, Payload::InitProducerId(asked))
+                (Api::InitProducerId, Payload::InitProducerId(requested))
             }
-            Ask::AddPartitions { partitions, identity } => {
+            RequestKind::AddPartitions { partitions, identity } => {
                 let is_verify_only = false;
                 let version = 3;
-                let asked =
+                let requested =
                     AddPartitionsToTxn { transactional_id, identity, partitions, is_verify_only, version, sender };
-                (Api::AddPartitionsToTxn, Payload::AddPartitionsToTxn(asked))
+                (Api::AddPartitionsToTxn, Payload::AddPartitionsToTxn(requested))
             }
-            Ask::AddOffsets { offsets, identity } => {
-                let asked = AddOffsetsToTxn { transactional_id, identity, group: offsets.group, sender };
-                (Api::AddOffsetsToTxn, Payload::AddOffsetsToTxn(asked))
+            RequestKind::AddOffsets { offsets, identity } => {
+                let requested = AddOffsetsToTxn { transactional_id, identity, group: offsets.group, sender };
+                (Api::AddOffsetsToTxn, Payload::AddOffsetsToTxn(requested))
             }
-            Ask::CommitOffsets { offsets: OffsetsToSend { group, offsets, member }, identity } => {
+            RequestKind::CommitOffsets { offsets: OffsetsToSend { group, offsets, member }, identity } => {
                 let version = if is_v2 { 5 } else { 4 };
-                let asked = TxnOffsetCommit { transactional_id, identity, group, member, offsets, version, sender };
-                (Api::TxnOffsetCommit, Payload::TxnOffsetCommit(asked))
+                let requested = TxnOffsetCommit { transactional_id, identity, group, member, offsets, version, sender };
+                (Api::TxnOffsetCommit, Payload::TxnOffsetCommit(requested))
             }
-            Ask::EndTxn { end, identity, is_v2 } => {
+            RequestKind::EndTxn { end, identity, is_v2 } => {
                 let version = if is_v2 { 5 } else { 4 };
                 (Api::EndTxn, Payload::EndTxn(EndTxn { transactional_id, identity, end, version, sender }))
             }

@@ -11,7 +11,7 @@ use protocol::order;
 use protocol::transaction::ClientState;
 use runtime::outbox::Outbox;
 
-use super::requests::{Ask, Request};
+use super::requests::{Request, RequestKind};
 use super::{Thread, Transactions, kafka};
 use crate::producer::accumulator::Key;
 use crate::producer::failures;
@@ -21,11 +21,11 @@ impl Transactions {
     /// Returns the broker that responded, or `None` if the response is stale.
     pub(crate) fn handle_response(
         &mut self,
-        answer: &Payload,
+        response: &Payload,
         idempotence: &mut Idempotence,
         outbox: &mut Outbox,
     ) -> Option<u32> {
-        let request = match answer {
+        let request = match response {
             Payload::FindCoordinatorResponse { request, .. }
             | Payload::InitProducerIdResponse { request, .. }
             | Payload::AddPartitionsToTxnResponse { request, .. }
@@ -36,9 +36,11 @@ impl Transactions {
         };
         let sent = self.requests.sent.take_if(|sent| sent.id == request)?;
         let request = sent.request;
-        match answer {
+        match response {
             Payload::FindCoordinatorResponse { result, .. } => self.coordinator_found(request, result, outbox),
-            Payload::InitProducerIdResponse { result, .. } => self.identity_came(request, result, idempotence, outbox),
+            Payload::InitProducerIdResponse { result, .. } => {
+                self.producer_id_received(request, result, idempotence, outbox)
+            }
             Payload::AddPartitionsToTxnResponse { results, .. } => {
                 self.partitions_added(request, results, idempotence, outbox)
             }
@@ -60,7 +62,7 @@ impl Transactions {
     }
 
     fn coordinator_found(&mut self, request: Request, result: &Result<u32, KafkaError>, outbox: &mut Outbox) {
-        let Ask::FindCoordinator { kind, key } = &request.ask else { return };
+        let RequestKind::FindCoordinator { kind, key } = &request.kind else { return };
         match result {
             Ok(broker) => match kind {
                 CoordinatorKind::Transaction => self.requests.transaction_coordinator = Some(*broker),
@@ -87,14 +89,14 @@ impl Transactions {
         }
     }
 
-    fn identity_came(
+    fn producer_id_received(
         &mut self,
         request: Request,
         result: &Result<ProducerIdentity, KafkaError>,
         idempotence: &mut Idempotence,
         outbox: &mut Outbox,
     ) {
-        let Ask::InitProducerId { expected } = request.ask else { return };
+        let RequestKind::InitProducerId { expected } = request.kind else { return };
         let error = match result {
             Ok(identity) => {
                 idempotence.take_identity(Some(*identity), outbox);
@@ -102,7 +104,7 @@ impl Transactions {
                 let result = self.transition(ClientState::Ready, None, Thread::Sender, outbox);
                 self.settle(request.waiter, result);
                 if expected.is_some() {
-                    idempotence.begin_again();
+                    idempotence.reset_sequences();
                 }
                 return;
             }
@@ -136,15 +138,15 @@ impl Transactions {
         let named = |names: &[&str]| {
             errors.iter().map(|(_, error)| *error).find(|error| names.contains(&error.error.as_str())).cloned()
         };
-        let is_first = idempotence.has_nothing_taking_part();
+        let is_first = idempotence.has_no_added_partitions();
         if let Some((_, error)) = errors.first()
             && !["TOPIC_AUTHORIZATION_FAILED", "OPERATION_NOT_ATTEMPTED"].contains(&error.error.as_str())
             && is_named(error)
         {
             // KAFKA-5482: the previous transaction is still completing, which does not take long.
-            let is_hasty = error.error == "CONCURRENT_TRANSACTIONS" && is_first;
+            let has_short_backoff = error.error == "CONCURRENT_TRANSACTIONS" && is_first;
             let error = (*error).clone();
-            return self.refused(Request { is_hasty, ..request }, &error, "", outbox);
+            return self.refused(Request { has_short_backoff, ..request }, &error, "", outbox);
         }
         let keys: BTreeSet<Key> = order::set(results.iter().map(|(at, _)| (Rc::clone(&at.topic), at.partition)));
         self.pending_partitions.retain(|key| !keys.contains(key));
@@ -161,17 +163,17 @@ impl Transactions {
             return self.fail_abortable(&request, kafka(text), outbox);
         }
         self.is_started = true;
-        if let Some(taking_part) = &mut idempotence.taking_part {
-            taking_part.extend(keys);
+        if let Some(added_partitions) = &mut idempotence.added_partitions {
+            added_partitions.extend(keys);
         }
     }
 
     fn offsets_added(&mut self, request: Request, result: &Result<(), KafkaError>, outbox: &mut Outbox) {
         match result {
             Ok(()) => {
-                let Ask::AddOffsets { offsets, identity } = request.ask else { return };
+                let RequestKind::AddOffsets { offsets, identity } = request.kind else { return };
                 self.is_started = true;
-                self.requests.add(Request::new(Ask::CommitOffsets { offsets, identity }, request.waiter));
+                self.requests.add(Request::new(RequestKind::CommitOffsets { offsets, identity }, request.waiter));
             }
             Err(error) if error.error == "GROUP_AUTHORIZATION_FAILED" => {
                 self.fail_abortable(&request, error.clone(), outbox);
@@ -189,12 +191,12 @@ impl Transactions {
     ) {
         match result {
             Ok(identity) => {
-                if matches!(request.ask, Ask::EndTxn { is_v2: true, .. }) {
+                if matches!(request.kind, RequestKind::EndTxn { is_v2: true, .. }) {
                     idempotence.take_identity(Some(*identity), outbox);
-                    idempotence.begin_again();
+                    idempotence.reset_sequences();
                 }
-                if let Some(taking_part) = &mut idempotence.taking_part {
-                    taking_part.clear();
+                if let Some(added_partitions) = &mut idempotence.added_partitions {
+                    added_partitions.clear();
                 }
                 self.complete(outbox);
                 self.settle(request.waiter, Ok(()));
@@ -204,7 +206,9 @@ impl Transactions {
     }
 
     fn offsets_committed(&mut self, request: Request, results: &PartitionResults, outbox: &mut Outbox) {
-        let Request { ask: Ask::CommitOffsets { mut offsets, identity }, waiter, .. } = request.clone() else { return };
+        let Request { kind: RequestKind::CommitOffsets { mut offsets, identity }, waiter, .. } = request.clone() else {
+            return;
+        };
         let mut looks_up = false;
         for (partition, result) in results {
             let Err(error) = result else {
@@ -240,7 +244,7 @@ impl Transactions {
         if offsets.offsets.is_empty() {
             self.settle(waiter, Ok(()));
         } else {
-            self.requests.again(Request { ask: Ask::CommitOffsets { offsets, identity }, ..request });
+            self.requests.again(Request { kind: RequestKind::CommitOffsets { offsets, identity }, ..request });
         }
     }
 
@@ -257,12 +261,12 @@ impl Transactions {
             "TRANSACTION_ABORTABLE" => self.fail_abortable(&request, error.clone(), outbox),
             // InitProducerId precedes any transaction, so these errors are unexpected there.
             "TRANSACTIONAL_ID_AUTHORIZATION_FAILED" | "INVALID_TXN_STATE" | "INVALID_PRODUCER_ID_MAPPING"
-                if !matches!(request.ask, Ask::InitProducerId { .. }) =>
+                if !matches!(request.kind, RequestKind::InitProducerId { .. }) =>
             {
                 self.fail_fatal(&request, error.clone(), outbox);
             }
-            "UNKNOWN_PRODUCER_ID" if !matches!(request.ask, Ask::InitProducerId { .. }) => {
-                self.needs_bump |= self.bumps_by_itself();
+            "UNKNOWN_PRODUCER_ID" if !matches!(request.kind, RequestKind::InitProducerId { .. }) => {
+                self.needs_bump |= self.needs_client_epoch_bump();
                 self.fail_abortable(&request, error.clone(), outbox);
             }
             _ => self.fail_fatal(&request, kafka(format!("{unexpected}{}", error.message)), outbox),
