@@ -219,7 +219,8 @@ impl Accumulator {
         std::mem::replace(self, empty).queues.into_batches().map(Rc::unwrap_or_clone)
     }
 
-    /// Appends to a new batch if there is memory for it. `granted` is the size of a buffer that the caller already holds.
+    /// Appends to a new batch if there is memory for it. `granted` is the size of a buffer that the caller already
+    /// holds.
     pub(super) fn allocate_and_append(
         &mut self,
         key: &Key,

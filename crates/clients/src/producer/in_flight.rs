@@ -65,8 +65,8 @@ impl InFlightRequests {
         std::mem::take(&mut self.by_id).into_values().flat_map(|request| request.batches).map(|(_, batch, _)| batch)
     }
 
-    /// Takes the records of the batches that are older than `timeout`. Each batch stays in its request, empty, and keeps
-    /// its buffer until the request completes (KAFKA-19012).
+    /// Takes the records of the batches that are older than `timeout`. Each batch stays in its request, empty, and
+    /// keeps its buffer until the request completes (KAFKA-19012).
     pub fn take_expired(&mut self, timeout: Duration, now: Time) -> Vec<(Key, Batch)> {
         let mut expired = Vec::new();
         for (key, batch, _) in self.batches_mut() {

@@ -1,7 +1,7 @@
 //! The transaction manager: idempotence and transactions, either of which may be disabled.
 //!
-//! Follows `TransactionManager` of Kafka 4.3.1. Sequences are in `idempotence.rs`, and the transaction's state machine is
-//! in `transactions.rs`. This file has the operations that involve both.
+//! Follows `TransactionManager` of Kafka 4.3.1. Sequences are in `idempotence.rs`, and the transaction's state machine
+//! is in `transactions.rs`. This file has the operations that involve both.
 
 use std::rc::Rc;
 
@@ -36,8 +36,8 @@ pub struct TransactionManager {
     pub transactions: Option<Box<Transactions>>,
     /// The cluster's `transaction.version`.
     pub(super) version: u16,
-    /// Set while a command makes a call. A call that throws does not wake Kafka's sender, so unresolved sequences are not
-    /// checked meanwhile.
+    /// Set while a command makes a call. A call that throws does not wake Kafka's sender, so unresolved sequences are
+    /// not checked meanwhile.
     pub(super) is_in_command: bool,
 }
 
@@ -68,8 +68,8 @@ impl TransactionManager {
         self.transactions.as_ref().map_or(0, |_| 2_048) + self.idempotence.as_ref().map_or(0, Idempotence::own_bytes)
     }
 
-    /// Starts a transactional call, after `throwIfNoTransactionManager` and `throwIfProducerClosed`. Returns whether the
-    /// call must wait for a result.
+    /// Starts a transactional call, after `throwIfNoTransactionManager` and `throwIfProducerClosed`. Returns whether
+    /// the call must wait for a result.
     pub fn begin_call(
         &mut self,
         calling: Calling,
