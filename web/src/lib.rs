@@ -1,6 +1,6 @@
 //! The browser's side of Logarium: the app, the widget and the JavaScript API.
 //!
-//! Nothing of Kafka lives here. Rules, clusters and pictures come from the crates below; this one shows them.
+//! The library crates hold the Kafka logic and build the pictures. This crate displays them.
 //!
 //! Data files are fetched when they are opened. All typed text goes through one deserializer in `course`, because each
 //! further one costs tens of kilobytes of wasm.

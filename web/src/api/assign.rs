@@ -1,6 +1,6 @@
-//! `assign` for scripts: any assignor as a pure function, in the words of the recorded assignments.
+//! `assign` for scripts: any assignor as a pure function, in the format of the recorded assignments.
 //!
-//! Who gets what is the assignor crate's; only names and shapes of the API are here.
+//! The `assignor` crate computes the assignment. This module converts its input and output.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -36,7 +36,7 @@ struct TopicFields {
     assignable: Option<Vec<u32>>,
 }
 
-/// A number of partitions, or an object with more.
+/// A partition count, or an object with further fields.
 #[derive(Default)]
 struct TopicInput(TopicFields);
 
@@ -137,7 +137,7 @@ fn group(input: &str) -> Result<Group, InputError> {
     Ok(Group { topics: topics.listed, members })
 }
 
-/// Topics with a number for each name; a name that only a member knows is a topic without metadata.
+/// Topics, indexed by name. A name that appears only in a member is a topic without metadata.
 #[derive(Default)]
 struct Topics {
     listed: Vec<GroupTopic>,
@@ -196,7 +196,7 @@ impl Topics {
             let topic = self.place(name);
             owned.extend(partitions.iter().map(|&partition| TopicPartition { topic, partition }));
         }
-        // Without a generation what a member owns counts as of one and the same rebalance.
+        // Members without a generation are treated as having the same one.
         let generation = member.generation.unwrap_or(if owned.is_empty() { -1 } else { 1 });
         Ok(GroupMember {
             topics: member.topics.iter().map(|name| self.place(name)).collect(),

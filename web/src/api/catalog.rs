@@ -1,6 +1,6 @@
 //! The scenarios and lessons that a script can name, read once when the API is opened.
 //!
-//! Texts only: what a scenario means is read when a simulation is made from it. Nothing is fetched here.
+//! Scenarios are kept as text and parsed when a simulation is created.
 
 use std::cell::RefCell;
 

@@ -1,4 +1,4 @@
-//! Errors on their way to JavaScript: `Error` objects with `code`, `path` and `hint`.
+//! Converts errors to JavaScript `Error` objects with `code`, `path` and `hint`.
 //!
 //! Kafka's own errors are not here: they are values inside outcomes and events.
 
@@ -8,7 +8,7 @@ use engine::InputError;
 use js_sys::{Error, Reflect};
 use wasm_bindgen::JsValue;
 
-/// The error object of wrong input. `logarium.js` turns it into a `LogariumError`.
+/// The error object for invalid input. `logarium.js` turns it into a `LogariumError`.
 pub fn to_js(error: &InputError) -> JsValue {
     let object = Error::new(&error.to_string());
     let fields = [("code", error.code), ("path", &error.path), ("hint", &error.hint)];
@@ -18,7 +18,7 @@ pub fn to_js(error: &InputError) -> JsValue {
     object.into()
 }
 
-/// What is wrong with a link, as an input error.
+/// Converts a link error to an input error.
 pub fn from_link(error: &LinkError) -> InputError {
     let path = match error {
         LinkError::Scenario { path, .. } => path.as_str(),
@@ -27,9 +27,9 @@ pub fn from_link(error: &LinkError) -> InputError {
     InputError::new(error.code(), error.to_string()).at(path)
 }
 
-/// What is wrong with JSON that should have been a command.
+/// The input error for JSON that is not a valid command.
 pub fn from_command_json(refused: &Refused) -> InputError {
-    // The line is left out: the caller never saw the text.
+    // Omit the line number, because the caller never saw the JSON text.
     let text = refused.message.as_str();
     let named = text.split('`').nth(1).unwrap_or_default();
     let known: Vec<&str> = text.split('`').skip(3).step_by(2).collect();

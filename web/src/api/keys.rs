@@ -1,6 +1,6 @@
 //! Keys and partitions for scripts: the catalogue of clients, one key, many keys, and the explanation.
 //!
-//! The arithmetic is the partitioner crate's; only names and shapes of the API are here.
+//! The `partitioner` crate does the hashing. This module converts its input and output.
 
 use engine::InputError;
 use js_sys::{Array, Int32Array, Object, Reflect, Uint8Array};
@@ -27,7 +27,6 @@ struct ClientInfo {
     family: &'static str,
 }
 
-/// The catalogue.
 pub fn clients() -> JsValue {
     let infos: Vec<ClientInfo> = partitioner::clients().iter().map(info).collect();
     value::to_js(&infos)
@@ -105,7 +104,7 @@ fn fields(explanation: &Explanation) -> Vec<(&'static str, JsValue)> {
 }
 
 fn hashed_fields(hashed: &Hashed) -> [(&'static str, JsValue); 7] {
-    // A word is a number as the client reads it; a digest of 160 bits stays hex.
+    // A word-sized hash becomes a number, as the client interprets it. A 160-bit digest stays hex.
     let raw = match hashed.value {
         HashValue::Word(bits) if hashed.sign.reads_signed() => (bits as i32).into(),
         HashValue::Word(bits) => bits.into(),

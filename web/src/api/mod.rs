@@ -1,6 +1,7 @@
-//! The JavaScript API: what `logarium.js` calls, a second client of the crates below beside the app.
+//! The JavaScript API that `logarium.js` calls. Like the app, it is a client of the library crates.
 //!
-//! Reading order: [`value`], [`error`], [`keys`], [`assign`], [`catalog`], [`simulation`]. No rule of Kafka is here, and no DOM.
+//! Reading order: [`value`], [`error`], [`keys`], [`assign`], [`catalog`], [`simulation`]. There is no Kafka logic or
+//! DOM access here.
 
 pub mod assign;
 pub mod catalog;

@@ -1,6 +1,6 @@
-//! What is left to do when an invariant of ours broke: tell the message to the page's side of the door.
+//! The panic hook, which passes the message to JavaScript.
 //!
-//! Nothing is repaired here. The instance traps right after; `instance.js` starts a fresh one.
+//! The instance traps right afterwards, and `instance.js` starts a new one.
 
 use std::cell::RefCell;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -19,9 +19,9 @@ thread_local! {
 #[wasm_bindgen]
 pub fn on_panic(listener: Function) {
     LISTENER.with_borrow_mut(|slot| *slot = Some(listener));
-    // Yew puts a hook of its own in place when it first renders, unless it was given one.
+    // Yew installs its own hook on the first render unless it is given one.
     yew::set_custom_panic_hook(Box::new(|info| {
-        // One panic is told. What still calls into a dead instance panics again and is no news.
+        // Report only the first panic. Later calls into a dead instance panic again.
         if DEAD.swap(true, Ordering::Relaxed) {
             return;
         }
@@ -29,14 +29,14 @@ pub fn on_panic(listener: Function) {
         LISTENER.with(|slot| {
             let listener = slot.try_borrow().ok().and_then(|slot| slot.clone());
             if let Some(listener) = listener {
-                // The page's side catches its own errors; there is nobody left here to tell.
+                // The JavaScript side handles its own errors.
                 let _ = listener.call1(&JsValue::NULL, &info.to_string().into());
             }
         });
     }));
 }
 
-/// Whether this instance has panicked: callbacks that are still to come must do nothing.
+/// Whether this instance has panicked, in which case pending callbacks must do nothing.
 pub fn is_dead() -> bool {
     DEAD.load(Ordering::Relaxed)
 }

@@ -37,7 +37,7 @@ pub fn views() -> JsValue {
     value::to_js(&View::ALL.map(|view| ViewInfo { id: view.id(), title: view.title() })[..])
 }
 
-/// The present moment. The simulation itself does not move: views look ahead on a copy.
+/// Draws the current moment. The simulation does not advance, because views look ahead on a copy.
 pub fn svg(timeline: &Timeline<RunStats>, options: &str) -> Result<String, InputError> {
     let mut player = Player::of_timelines(vec![timeline.clone()]);
     player.set_view(View::Cluster);

@@ -1,6 +1,6 @@
-//! A simulation in a script's hands: one timeline, moved by calls only.
+//! A simulation for scripts: one timeline that advances only when called.
 //!
-//! Every method is one call of the engine; `Simulation` in `logarium.js` checks the shapes of arguments.
+//! Each method wraps one engine call. `Simulation` in `logarium.js` checks the argument types.
 
 use course::{LinkScenario, LinkWriter, Settings, Shared};
 use engine::{Command, Event, InputError, Scenario, Time, Timeline, limits};
@@ -12,7 +12,7 @@ use wasm_bindgen::JsValue;
 use super::{catalog, error, picture, value};
 use course::event_query::Query;
 
-/// Events of one answer, unless the query says how many.
+/// The default limit on the events that a query returns.
 const EVENTS_DEFAULT: usize = 10_000;
 
 /// An event with its sentence.
@@ -24,7 +24,7 @@ pub struct Told<'a> {
 }
 
 impl<'a> Told<'a> {
-    /// An event as the API gives it.
+    /// The event as the API returns it.
     pub fn new(event: &'a Event) -> Told<'a> {
         Told { event, sentence: event.to_string() }
     }
@@ -83,12 +83,12 @@ impl Simulation {
         millis(self.timeline.end().time)
     }
 
-    /// Gives a command, written as JSON, now.
+    /// Applies a JSON command at the current time.
     pub fn act(&mut self, json: &str) -> Result<JsValue, JsValue> {
         self.try_act(json).map_err(|error| error::to_js(&error))
     }
 
-    /// Runs on; the number of events.
+    /// Advances the simulation and returns the number of events.
     pub fn advance(&mut self, millis: f64) -> Result<f64, JsValue> {
         let before = self.timeline.observer().event_count();
         let target = self.time(self.timeline.now().0 as f64 / 1_000.0 + millis)?;
@@ -97,12 +97,12 @@ impl Simulation {
         Ok((self.timeline.observer().event_count() - before) as f64)
     }
 
-    /// Goes on until something has happened; that event, or null.
+    /// Advances to the next event and returns it, or null.
     pub fn step(&mut self) -> JsValue {
         self.timeline.step().map_or(JsValue::NULL, |event| told(&event))
     }
 
-    /// Goes back to before the last thing that happened; that event, or null.
+    /// Rewinds to before the last event and returns it, or null.
     pub fn step_back(&mut self) -> JsValue {
         self.timeline.step_back().map_or(JsValue::NULL, |event| told(&event))
     }
@@ -141,12 +141,12 @@ impl Simulation {
         self.timeline.undo()
     }
 
-    /// Futures that were set aside.
+    /// The branches left behind by commands in the past.
     pub fn branches(&self) -> JsValue {
         value::to_js(&self.timeline.branches())
     }
 
-    /// Goes on with one of them.
+    /// Switches to a branch.
     pub fn open_branch(&mut self, id: f64) -> Result<(), JsValue> {
         if self.timeline.open_branch(id as u64) {
             return Ok(());
@@ -173,7 +173,7 @@ impl Simulation {
         value::to_js(&Printed { exit, stdout, stderr })
     }
 
-    /// The picture of now as an SVG document, with options written as JSON.
+    /// The current picture as an SVG document. `options` is JSON.
     pub fn svg(&self, options: &str) -> Result<String, JsValue> {
         picture::svg(&self.timeline, options).map_err(|error| error::to_js(&error))
     }
@@ -186,7 +186,7 @@ impl Simulation {
 
 impl Simulation {
     fn new(scenario: Scenario, named: LinkScenario, seed: Option<f64>) -> Result<Simulation, InputError> {
-        // The door has checked that it is a whole number below 2^53.
+        // The JavaScript wrapper has checked that this is an integer below 2^53.
         let settings = Settings { seed: seed.map(|seed| seed as u64), ..Settings::default() };
         let scenario = settings.apply(&scenario)?;
         let origin = Shared { settings, ..Shared::new(named) };

@@ -1,6 +1,6 @@
-//! Values on their way to JavaScript: plain objects, never `Map`s; absent is `null`.
+//! Converts values to JavaScript: plain objects instead of `Map`s, and `null` for `None`.
 //!
-//! The way in is not here: plain data arrives as JSON text, so that unknown fields are noticed.
+//! Input arrives as JSON text instead, so that unknown fields are detected.
 
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;

@@ -15,7 +15,7 @@ pub struct Mount {
     pub host: Host,
     pub root: Element,
     pub options: Options,
-    /// False once the widget is gone or has other attributes. Ask after loading and before rendering.
+    /// False once the widget is removed or its attributes change. Check it between loading and rendering.
     pub is_wanted: Box<dyn Fn() -> bool>,
 }
 
@@ -26,7 +26,7 @@ pub type Mounted = Result<Option<Rc<dyn Content>>, InputError>;
 pub trait Content {
     /// Back to the start.
     fn reset(&self) -> Result<(), InputError>;
-    /// Takes over changed attributes; `None` if they name something else.
+    /// Applies changed attributes. Returns `None` if they name different content.
     fn set_options(&self, options: &Options) -> Option<Result<(), InputError>>;
     /// Its simulation, if it has one now.
     fn simulation(&self) -> Option<Box<dyn Simulation>>;

@@ -1,4 +1,4 @@
-//! The calls that `element.js` makes: mounting, the element's methods, changed attributes and the end.
+//! The calls that `element.js` makes: mounting, the element's methods, attribute changes and teardown.
 //!
 //! Loading is asynchronous; `element.js` holds back the calls that come before it is done.
 
@@ -50,7 +50,6 @@ impl WidgetHandle {
         self.simulation().iter().for_each(|simulation| simulation.play());
     }
 
-    /// Stops playing.
     pub fn pause(&self) {
         self.simulation().iter().for_each(|simulation| simulation.pause());
     }
@@ -82,7 +81,7 @@ impl WidgetHandle {
         self.content().map_or(Ok(()), |content| content.reset()).map_err(|error| error::to_js(&error))
     }
 
-    /// Gives a command, written as JSON, on every side. Returns the outcome on the first.
+    /// Applies a JSON command on every side. Returns the outcome on the first.
     pub fn act(&self, json: &str) -> Result<JsValue, JsValue> {
         self.simulation()
             .map_or(Ok(JsValue::NULL), |simulation| simulation.act(json))

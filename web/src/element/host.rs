@@ -1,6 +1,6 @@
-//! The page's side of a widget: where its news and its last link go.
+//! The widget's host object, which receives its events and its latest share link.
 //!
-//! The object is made in `element.js`, which dispatches events after the call stack has unwound. Nothing is drawn here.
+//! `element.js` creates the object, and dispatches events after the call stack has unwound.
 
 use std::rc::Rc;
 
@@ -27,7 +27,7 @@ impl std::fmt::Debug for Host {
     }
 }
 
-/// What goes wrong, and whether the widget can show anything at all.
+/// An error, and whether the widget can still show anything.
 #[derive(Serialize)]
 struct Problem<'a> {
     code: &'a str,
@@ -38,17 +38,17 @@ struct Problem<'a> {
 }
 
 impl Host {
-    /// Around the object that `element.js` made.
+    /// Wraps the object that `element.js` created.
     pub fn new(object: JsValue) -> Host {
         Host(Rc::new(object))
     }
 
-    /// Tells an event of the widget; `kind` is its name without `logarium-`.
+    /// Emits a widget event. `kind` is its name without `logarium-`.
     pub fn emit<T: Serialize>(&self, kind: &str, detail: &T) {
         self.call("emit", &kind.into(), &value::to_js(detail));
     }
 
-    /// Tells a problem; the widget shows it.
+    /// Reports an error, which the widget displays.
     pub fn problem(&self, error: &InputError, fatal: bool) {
         let some = |text: &'_ str| !text.is_empty();
         let problem = Problem {
@@ -61,7 +61,7 @@ impl Host {
         self.emit("error", &problem);
     }
 
-    /// Keeps the link of what is shown, for the case that this instance is lost.
+    /// Saves the current share link for crash recovery.
     pub fn saved(&self, link: &str) {
         self.call("saved", &link.into(), &JsValue::UNDEFINED);
     }
@@ -69,7 +69,7 @@ impl Host {
     fn call(&self, name: &str, first: &JsValue, second: &JsValue) {
         let method = Reflect::get(&self.0, &name.into()).ok().and_then(|method| method.dyn_into::<Function>().ok());
         let method = method.expect("element.js gives the host both methods");
-        // What a page does with it is the page's affair; `element.js` dispatches later.
+        // `element.js` dispatches later, and errors in listeners are the page's responsibility.
         let _ = method.call2(&self.0, first, second);
     }
 }

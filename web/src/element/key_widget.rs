@@ -73,7 +73,7 @@ impl Keys {
         Ok(())
     }
 
-    /// Takes over changed attributes. Keys move as if a user had changed the same settings.
+    /// Applies changed attributes. Keys move as if a user had changed the same settings.
     pub fn set_options(&self, options: Options) -> Result<(), InputError> {
         let before = std::mem::replace(&mut self.0.borrow_mut().options, options.clone());
         let (mut map, previous) = (KeyMap::clone(&self.map()), self.map().mapping);
@@ -139,10 +139,8 @@ fn refused(error: SettingError) -> InputError {
     InputError::new("widget.attribute", error.message).at(error.setting)
 }
 
-/// Which widget.
 #[derive(Clone, PartialEq, Properties)]
 pub struct KeyWidgetProps {
-    /// Its state.
     pub keys: Keys,
 }
 

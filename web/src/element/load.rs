@@ -133,7 +133,7 @@ impl Loaded {
             link.step.clone().filter(|id| link.act().is_some_and(|act| act.steps.iter().any(|step| step.id == *id)));
         start.view = start.view.or(link.view.as_deref().and_then(View::from_id));
         start.focus = start.focus.take().or(link.focus.clone());
-        // Under other settings the entries are numbered differently, so only the time still holds.
+        // With different settings the queue entries are numbered differently, so only the time is still valid.
         let is_same_run = start.settings == link.settings || link.moment == Moment::default();
         let moment = if is_same_run { link.moment } else { Moment { sequence: u64::MAX, ..link.moment } };
         start.saved = link.sides(&start.settings)?.into_iter().next().map(|(_, commands)| (commands, moment));

@@ -29,7 +29,7 @@ struct Inner {
     loaded: Loaded,
     options: RefCell<Rc<Options>>,
     guide: RefCell<Guide>,
-    /// Counts the guides so far.
+    /// Incremented whenever the lesson handle is replaced.
     generation: Cell<u32>,
     clip: RefCell<Option<Rc<Clip>>>,
     subscriptions: RefCell<Vec<Subscription>>,
@@ -76,12 +76,10 @@ impl Model {
         Ok(Some(model))
     }
 
-    /// The page's side.
     pub fn host(&self) -> &Host {
         &self.0.host
     }
 
-    /// What was loaded.
     pub fn loaded(&self) -> &Loaded {
         &self.0.loaded
     }
@@ -91,7 +89,7 @@ impl Model {
         self.0.guide.borrow().clone()
     }
 
-    /// The attributes in force.
+    /// The current attributes.
     pub fn options(&self) -> Rc<Options> {
         Rc::clone(&self.0.options.borrow())
     }
@@ -115,7 +113,7 @@ impl Model {
     pub fn link(&self) -> String {
         self.guide().read(|runner, player| {
             let (lesson, scenario) = self.0.loaded.link_names(&runner.act().scenario);
-            // With a teacher's file, only this widget can use the place, to go on after a crash.
+            // With a teacher's file, only this widget can use the position, to resume after a crash.
             let has_place = lesson.is_some() || runner.lesson().is_own;
             let head = Shared {
                 act: has_place.then(|| runner.act().id.clone()),
@@ -138,7 +136,6 @@ impl Model {
         }
     }
 
-    /// Stops playing.
     pub fn pause(&self) {
         match self.clip() {
             Some(clip) => clip.pause(),
@@ -168,7 +165,7 @@ impl Model {
         Ok(())
     }
 
-    /// Takes over changed attributes that need nothing loaded again.
+    /// Applies attribute changes that need no reload.
     pub fn set_options(&self, options: Options) -> Result<(), InputError> {
         self.guide().session().finish_work();
         let before = self.0.options.replace(Rc::new(options));
@@ -214,7 +211,7 @@ impl Model {
         !self.0.loaded.is_link() && self.options().time.is_none()
     }
 
-    /// Applies the attributes about time to a guide that has just been opened.
+    /// Applies the time attributes to a newly opened lesson.
     fn start(&self) {
         let (guide, options) = (self.guide(), self.options());
         // A loop without `until` ends where the lesson has opened, so this comes before the seek.
@@ -232,7 +229,7 @@ impl Model {
         }
     }
 
-    /// Goes on with the same run in a guide that has the view, the focus and the controls of the current attributes.
+    /// Reopens the same run with the view, focus and controls of the current attributes.
     fn reframe(&self, before: &Options) -> Result<(), InputError> {
         let options = self.options();
         let mut opening =
@@ -246,7 +243,7 @@ impl Model {
             (player.transport.speed(), player.is_playing())
         });
         self.replace(Guide::open(checked(self.host(), opening, &options))?);
-        // What the new guide reports about its opening step is no news to the page.
+        // The page already knows about the opening step, so it is not reported again.
         self.guide().apply(|_, player| player.transport.set_speed(speed));
         let end = self.clip().map(|clip| clip.end());
         self.0.clip.replace(Clip::new(self.guide().session(), &Options { until: end, ..Options::clone(&options) }));
@@ -290,7 +287,7 @@ fn checked(host: &Host, mut opening: Opening, options: &Options) -> Opening {
     opening
 }
 
-/// Renders the component again when the model has another guide or other options. Returns a key for the guide.
+/// Re-renders the component when the model's lesson handle or options change. Returns a key for the handle.
 #[hook]
 pub fn use_model(model: &Model) -> u32 {
     let update = use_force_update();

@@ -80,10 +80,8 @@ pub fn reporter(host: Host) -> Callback<(String, Report)> {
     })
 }
 
-/// Which widget.
 #[derive(Clone, PartialEq, Properties)]
 pub struct PracticeWidgetProps {
-    /// Its item.
     pub desk: Desk,
 }
 

@@ -33,7 +33,7 @@ struct CompleteDetail<'a> {
     lesson: &'a str,
 }
 
-/// Reports until the subscription is dropped and the guide is closed.
+/// Reports until the subscription is dropped and the lesson is closed.
 pub fn follow(host: &Host, guide: &Guide) -> Subscription {
     let listener = host.clone();
     guide.on_event(move |guide, event| report_lesson_event(&listener, guide, event));

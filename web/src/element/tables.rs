@@ -1,4 +1,4 @@
-//! The ways into the widget's code that is in a [part](crate::loading::parts) of its own.
+//! Entry points to the widget code that is in a separate [part](crate::loading::parts).
 
 use embedding::options::Options;
 use engine::InputError;

@@ -32,10 +32,8 @@ use crate::ui::statistics;
 /// More view tabs than this do not fit a phone, and become a drop-down list.
 const TABS_MAX: usize = 3;
 
-/// Which widget.
 #[derive(Clone, PartialEq, Properties)]
 pub struct WidgetProps {
-    /// Its state.
     pub model: Model,
 }
 

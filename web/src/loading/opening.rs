@@ -98,7 +98,7 @@ pub async fn own(name: &str, bytes: &[u8]) -> Result<(OwnLesson, Opening), FileE
     Ok((own, opening))
 }
 
-/// An act of a lesson, by its place.
+/// An act of a lesson, by index.
 pub async fn act(lesson: Rc<Lesson>, place: usize) -> Result<Opened, InputError> {
     let act = &lesson.acts[place];
     let scenario = scenario(&act.scenario).await?;

@@ -10,7 +10,7 @@ use super::parts::{Part, tables};
 /// The CSS class of a name that the picture shows.
 type ClassOf<'a> = &'a dyn Fn(&str) -> Option<String>;
 
-/// The ways into the code that reads TOML, Markdown and share links. A shipped lesson opens without it.
+/// Entry points to the code that reads TOML, Markdown and share links. A shipped lesson opens without it.
 pub struct Parsers {
     pub lesson: fn(&str) -> Result<Lesson, InputError>,
     pub scenario: fn(&str) -> Result<Scenario, InputError>,

@@ -58,12 +58,12 @@ pub type Installer = fn(Part) -> Task<Result<(), Failed>>;
 /// A download has failed.
 pub struct Failed;
 
-/// Defines the places that an [`Installer`] fills, and a function that reads each.
+/// Defines the slots that an [`Installer`] fills, and a function that reads each.
 macro_rules! tables {
     ($($name:ident, $PLACE:ident: $type:ty;)*) => {$(
         pub(crate) static $PLACE: std::sync::OnceLock<$type> = std::sync::OnceLock::new();
 
-        /// The way into the part of this name, which must be loaded.
+        /// The entry point to the part of this name, which must be loaded.
         pub(crate) fn $name() -> $type {
             *$PLACE.get().expect("the part is loaded")
         }

@@ -1,4 +1,4 @@
-//! The HTML that prepared lessons bring for their texts, so that they need no Markdown parser.
+//! Pre-rendered HTML for the texts of prepared lessons, so that they need no Markdown parser.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -14,7 +14,7 @@ pub fn remember(html: BTreeMap<String, String>) {
     RENDERED.with_borrow_mut(|known| known.extend(html));
 }
 
-/// The HTML of a text with its values, if a prepared lesson has brought it.
+/// The HTML of a text with its values, if a prepared lesson included it.
 pub fn fill(template: &Template, classes: &[(&str, String)]) -> Option<String> {
     RENDERED.with_borrow(|known| Some(template.fill(known.get(&template.markdown)?, classes)))
 }

@@ -17,7 +17,6 @@ use self::figure::AssignmentFigure;
 use self::lab::Lab;
 use crate::ui::router::{AddressBar, Location, Route, Watch};
 
-/// The page.
 #[component]
 pub fn AssignPage() -> Html {
     let redraw = use_force_update();

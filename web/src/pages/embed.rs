@@ -1,4 +1,4 @@
-//! The embed builder: pick, lock, preview, copy. The preview is the real element; it defines no widget itself.
+//! The embed builder: pick, lock, preview and copy. The preview is the real custom element.
 //!
 //! Reading order: [`choices`] (what was picked), then the form below.
 
@@ -56,7 +56,6 @@ impl Draft {
     }
 }
 
-/// The page.
 #[component]
 pub fn EmbedPage() -> Html {
     let index = use_state(|| None::<Result<Rc<Index>, AttrValue>>);
@@ -129,7 +128,7 @@ fn use_offer(slug: &str) -> Offer {
             move || is_wanted.set(false)
         });
     }
-    // What came for another lesson does not count.
+    // Ignore a result for another lesson.
     (*loaded).clone().filter(|(of, _)| of == slug).map(|(_, offered)| offered)
 }
 
@@ -147,7 +146,7 @@ fn want_widget() {
     let root =
         web_sys::window().and_then(|window| window.document()).and_then(|document| document.get_element_by_id("app"));
     if let (Some(root), Ok(event)) = (root, web_sys::Event::new("logarium-define-widget")) {
-        // It answers only whether somebody prevented something.
+        // The result only says whether the event was canceled.
         let _ = root.dispatch_event(&event);
     }
 }
@@ -157,7 +156,7 @@ fn preview(choices: &Choices) -> Html {
     for (name, value) in choices.attributes() {
         tag.add_attribute(name, value);
     }
-    // Another lesson is another widget.
+    // The key recreates the widget when the lesson changes.
     html! { <div key={choices.lesson.clone()}>{ Html::from(tag) }</div> }
 }
 

@@ -8,14 +8,12 @@ use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_sta
 use crate::ui::glossary::load;
 use crate::ui::prose;
 
-/// Where the page starts.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct GlossaryProps {
     /// A term's slug, or nothing.
     pub term: AttrValue,
 }
 
-/// Every term.
 #[component]
 pub fn GlossaryPage(props: &GlossaryProps) -> Html {
     let loaded = use_state(|| None::<Result<Rc<Glossary>, String>>);

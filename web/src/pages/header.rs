@@ -17,7 +17,6 @@ use crate::ui::theme::Theme;
 const LABS: [(Route, &str); 3] =
     [(Route::Keys, "Key lab"), (Route::Assign, "Assignment lab"), (Route::Size, "Sizing lab")];
 
-/// Properties of [`Header`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct HeaderProps {
     /// The page that is open.

@@ -1,4 +1,4 @@
-//! The key lab: your keys, any clients, any counts. Runs no simulation, and does no arithmetic of its own.
+//! The key lab page, which compares the user's keys across clients and partition counts without a simulation.
 
 mod agreement;
 mod figure;
@@ -67,7 +67,6 @@ impl Drop for OpenLab {
     }
 }
 
-/// The page.
 #[component]
 pub fn KeysPage() -> Html {
     let redraw = use_force_update();
@@ -163,14 +162,13 @@ fn results(lab: &Lab, view: &View) -> Html {
     }
 }
 
-/// What the charts show.
 #[derive(Clone, PartialEq, Properties)]
 struct ChartsProps {
     lab: Lab,
     outcome: Shared<Outcome>,
 }
 
-/// Do shares count keys, or the records behind them?
+/// Whether percentages count keys or records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Measure {
     Keys,
@@ -208,7 +206,7 @@ fn Charts(props: &ChartsProps) -> Html {
     }
 }
 
-/// An error as a sentence: a capital at its beginning, a full stop at its end.
+/// Capitalizes an error and ends it with a period.
 fn sentence(error: &str) -> String {
     let mut letters = error.chars();
     let first = letters.next().map_or_else(String::new, |first| first.to_uppercase().collect());

@@ -39,10 +39,9 @@ impl Place {
     }
 }
 
-/// Properties of [`LessonPage`]. Give the page a new `key` when they change.
+/// Give [`LessonPage`] a new `key` when these change.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct LessonProps {
-    /// The lesson's slug.
     pub slug: AttrValue,
     /// Where to open it.
     #[prop_or_default]

@@ -85,17 +85,16 @@ const TOLERANCES: &[(&str, &str)] = &[
     ),
 ];
 
-/// One sentence out of the code that says what was left out.
+/// A simplification, extracted from a source comment.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 struct Simplified {
-    /// Where it stands.
+    /// The source file.
     #[serde(default)]
     file: String,
     /// What is simpler than in Kafka, and what Kafka does.
     text: String,
 }
 
-/// The page.
 #[component]
 pub fn ModelPage() -> Html {
     let simplified = use_state(|| None::<Result<Vec<Simplified>, String>>);

@@ -1,15 +1,13 @@
-//! What a wrong address shows: the address and the way back. Guesses nothing.
+//! The page for an unknown route, with the address and a link back.
 
 use yew::{AttrValue, Html, Properties, component, html};
 
-/// What was asked for.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct NotFoundProps {
     /// The address after the `#`.
     pub address: AttrValue,
 }
 
-/// The page.
 #[component]
 pub fn NotFoundPage(props: &NotFoundProps) -> Html {
     html! {

@@ -18,7 +18,7 @@ use crate::ui::lesson::guide::Guide;
 use crate::ui::notices::Notices;
 use crate::ui::router::{Location, Route};
 
-/// Properties of [`OpenPage`]. Give the page a new `key` for each file.
+/// Give [`OpenPage`] a new `key` for each file.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct OpenProps {
     /// The file to open. Without one the page asks for a file.

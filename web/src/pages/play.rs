@@ -32,7 +32,6 @@ use handle::Playground;
 use progress::ProgressDialog;
 use screen::Screen;
 
-/// Properties of [`PlayPage`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct PlayProps {
     /// A share link. Without one, the address says what to open.

@@ -15,10 +15,9 @@ use crate::ui::practice::desk::{Desk, use_desk};
 use crate::ui::router::{AddressBar, Location, Route};
 pub use list::PracticeList;
 
-/// Properties of [`PracticePage`]. Give the page a new `key` when they change.
+/// Give [`PracticePage`] a new `key` when these change.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct PracticePageProps {
-    /// The item's id.
     pub id: AttrValue,
 }
 

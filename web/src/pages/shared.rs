@@ -1,4 +1,4 @@
-//! A share link: read first, then shown by the lesson that it belongs to, or by the playground.
+//! Parses a share link and opens it in its lesson or in the playground.
 
 use yew::{AttrValue, Html, Properties, component, html};
 
@@ -7,14 +7,11 @@ use crate::loading::parsers::parsers;
 use crate::loading::parts::{Part, lazy};
 use crate::pages::tables;
 
-/// The link.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SharedProps {
-    /// Its text.
     pub link: AttrValue,
 }
 
-/// The page.
 #[component]
 pub fn SharedPage(props: &SharedProps) -> Html {
     let link = props.link.clone();

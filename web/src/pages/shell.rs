@@ -20,7 +20,6 @@ pub fn start(root: web_sys::Element) {
     yew::Renderer::<App>::with_root(root).render();
 }
 
-/// The app.
 #[component]
 pub fn App() -> Html {
     let location = use_state(Location::current);
@@ -43,7 +42,7 @@ pub fn App() -> Html {
     }
 }
 
-/// On another page: its title, its beginning, and the focus on its content.
+/// After navigation, sets the title, scrolls to the top and focuses the content.
 #[hook]
 fn use_arrival(route: &Route) {
     let is_first = use_mut_ref(|| true);
@@ -51,7 +50,7 @@ fn use_arrival(route: &Route) {
         let Some(window) = web_sys::window() else { return };
         let Some(document) = window.document() else { return };
         document.set_title(&title(route));
-        // The first page keeps the place that the browser restored.
+        // The first page keeps the scroll position that the browser restored.
         if !is_first.replace(false) {
             window.scroll_to_with_x_and_y(0.0, 0.0);
             focus_content();

@@ -1,7 +1,7 @@
 //! The sizing lab: turns measured rates into a partition count, and shows what that count costs.
 //!
-//! The arithmetic is `sizelab`; the page asks, shows, and keeps the numbers in the address. A lesson shows the
-//! same calculator without an address.
+//! `sizelab` does the computation. The page keeps its inputs in the URL, while a lesson shows the same
+//! calculator without touching the URL.
 
 mod cost;
 
@@ -46,10 +46,9 @@ pub fn SizePanel() -> Html {
     html! { <section class="lab size size-panel" aria-label="Sizing calculator"><Calculator keeps_address=false /></section> }
 }
 
-/// Where the numbers come from and go to.
 #[derive(Clone, Debug, PartialEq, Properties)]
 struct CalculatorProps {
-    /// Whether they are those of the page's address.
+    /// Whether the inputs are kept in the URL.
     keeps_address: bool,
 }
 

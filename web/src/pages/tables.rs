@@ -1,4 +1,4 @@
-//! The ways into the site's code that is in a [part](crate::loading::parts) of its own.
+//! Entry points to the site code that is in a separate [part](crate::loading::parts).
 
 pub(crate) mod course;
 pub(crate) mod lesson_page;

@@ -1,6 +1,6 @@
-//! Small controls that pages share: a choice of few, a text field with its error beside it.
+//! Shared form controls: segmented buttons, a select, and a text field with an inline error.
 //!
-//! They hold what was typed and nothing else; what it means is decided by the page.
+//! They hold only the typed text. The page interprets it.
 
 use std::rc::Rc;
 
@@ -10,17 +10,16 @@ use yew::{
     use_state, use_state_eq,
 };
 
-/// One value of a choice.
+/// One option.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Choice {
-    /// What is reported.
+    /// Passed to the callback.
     pub value: AttrValue,
-    /// What is read.
+    /// Shown to the user.
     pub label: AttrValue,
 }
 
 impl Choice {
-    /// A value with its label.
     pub fn new(value: impl Into<AttrValue>, label: impl Into<AttrValue>) -> Choice {
         Choice { value: value.into(), label: label.into() }
     }
@@ -29,20 +28,18 @@ impl Choice {
 /// A choice of few values, shown side by side.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SegmentsProps {
-    /// What is chosen.
+    /// The label of the whole control.
     pub legend: AttrValue,
-    /// The values.
     pub choices: Rc<[Choice]>,
-    /// The chosen value.
     pub selected: AttrValue,
-    /// Told the value when it changes.
+    /// Called with the new value.
     pub onselect: Callback<AttrValue>,
     /// Whether the legend is for screen readers only.
     #[prop_or_default]
     pub quiet: bool,
 }
 
-/// Radio buttons drawn as one piece.
+/// Radio buttons styled as a segmented control.
 #[component]
 pub fn Segments(props: &SegmentsProps) -> Html {
     let name = use_state(unique_name);
@@ -67,7 +64,7 @@ pub fn Segments(props: &SegmentsProps) -> Html {
     }
 }
 
-/// A choice of many values.
+/// A drop-down list.
 #[component]
 pub fn Select(props: &SegmentsProps) -> Html {
     let onchange = props
@@ -94,14 +91,13 @@ pub fn Select(props: &SegmentsProps) -> Html {
     }
 }
 
-/// A text that is taken over on Enter or when the field is left.
+/// A text field that commits on Enter or blur.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct TextFieldProps {
-    /// Its label.
     pub label: AttrValue,
-    /// The value in force.
+    /// The committed value.
     pub value: AttrValue,
-    /// Checks and takes over a text; an error is shown beside the field and the text stays.
+    /// Validates and commits the text. On error the text stays, and the message is shown beside it.
     pub accept: Callback<AttrValue, Result<(), String>>,
     /// An example of what is expected.
     #[prop_or_default]
@@ -117,7 +113,7 @@ pub fn TextField(props: &TextFieldProps) -> Html {
     let typed = use_state(|| None::<AttrValue>);
     let error = use_state_eq(|| None::<String>);
     let id = use_state(unique_name);
-    // The value in force. It is unknown from an accepted change until the render that follows it.
+    // The committed value. It is unknown from an accepted change until the render that follows it.
     let current = use_mut_ref(|| None);
     current.replace(Some(props.value.clone()));
     let commit = {
@@ -143,7 +139,7 @@ pub fn TextField(props: &TextFieldProps) -> Html {
     };
     let onchange = commit.reform(|_: Event| ());
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        // Keys of the time bar must not act while somebody types; Escape still closes what the field is in.
+        // Typing must not trigger the time bar's shortcuts. Escape still closes the field's container.
         if event.key() != "Escape" {
             event.stop_propagation();
         }
@@ -175,7 +171,7 @@ pub fn unique_name() -> String {
     NEXT.with(|next| format!("control-{}", next.replace(next.get() + 1)))
 }
 
-/// Copies a text to the clipboard; `done` hears whether the browser allowed it.
+/// Copies a text to the clipboard; `done` receives whether the browser allowed it.
 pub fn copy(text: &str, done: impl FnOnce(bool) + 'static) {
     let clipboard = web_sys::window().map(|window| window.navigator().clipboard());
     // Insecure pages have no clipboard object at all.
@@ -208,6 +204,6 @@ pub fn save_blob(name: &str, mime: &str, parts: &js_sys::Array) {
         link.set_download(name);
         link.click();
     }
-    // The download has its own hold on the data.
+    // The download keeps its own reference to the data.
     let _ = web_sys::Url::revoke_object_url(&url);
 }

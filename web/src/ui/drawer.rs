@@ -39,7 +39,7 @@ pub enum Tab {
     Inspector,
     /// The output of `kafka-topics.sh --describe`.
     Describe,
-    /// The configs in force.
+    /// The effective configs.
     Configs,
     /// The playground's commands and branches.
     History,
@@ -50,7 +50,6 @@ pub enum Tab {
 }
 
 impl Tab {
-    /// The text on it.
     pub fn name(self) -> &'static str {
         self.title().0
     }
@@ -122,14 +121,12 @@ impl Reducible for DrawerState {
     }
 }
 
-/// Properties of [`Dock`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct DockProps {
-    /// In their order.
     pub tabs: Rc<[Tab]>,
     /// Which is open.
     pub state: UseReducerHandle<DrawerState>,
-    /// Stands beside the tabs.
+    /// Shown beside the tabs.
     #[prop_or_default]
     pub aside: Html,
     /// The panel of the open tab.
@@ -212,10 +209,8 @@ pub fn use_inspector_for_selection(session: &Session, drawer: UseReducerDispatch
     });
 }
 
-/// Properties of [`SessionPanel`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SessionPanelProps {
-    /// The session of the figure.
     pub session: Session,
     /// The open tab.
     pub tab: Tab,

@@ -22,7 +22,6 @@ use save::Format;
 /// The attributes of a widget, by name.
 pub type Attributes = Vec<(&'static str, String)>;
 
-/// Properties of [`ExportMenu`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ExportMenuProps {
     /// The name of the file, without its extension.

@@ -1,6 +1,6 @@
-//! The one `requestAnimationFrame` loop of the page, shared by every stage on it.
+//! The page's single `requestAnimationFrame` loop, shared by all figures.
 //!
-//! It asks each member for a frame and stops as soon as none wants one. It knows no engine and no picture.
+//! It calls each member once per frame, and stops when none needs another frame.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -22,7 +22,7 @@ pub trait Animated {
     fn frame(self: Rc<Self>, now_ms: f64);
 }
 
-/// A place in the loop; dropping it leaves.
+/// A registration with the loop. Dropping it unregisters.
 pub struct Membership {
     id: u32,
 }
@@ -71,7 +71,7 @@ pub fn join(member: Rc<dyn Animated>) -> Membership {
     Membership { id }
 }
 
-/// Asks for a frame if a member wants one and the page can be seen.
+/// Requests a frame if a member needs one and the page is visible.
 pub fn wake() {
     LOOP.with(Rc::clone).request();
 }
@@ -93,7 +93,7 @@ pub async fn in_slices<T>(mut slices: Slices<'_, T>) -> T {
             return result;
         }
         let timer = js_sys::Promise::new(&mut |resolve, _| {
-            // A window always takes a timer.
+            // Setting a timer on a window does not fail.
             let _ = window.as_ref().map(|window| window.set_timeout_with_callback(&resolve));
         });
         // The promise is never rejected.
@@ -103,7 +103,7 @@ pub async fn in_slices<T>(mut slices: Slices<'_, T>) -> T {
 
 impl Drop for Membership {
     fn drop(&mut self) {
-        // During the page's own end the loop may be gone already.
+        // The loop may already be destroyed while the page unloads.
         let _ = LOOP.try_with(|frames| {
             let left = frames.members.borrow_mut().remove(&self.id);
             if frames.members.borrow().is_empty() {
@@ -135,7 +135,7 @@ impl Loop {
     fn run(self: Rc<Self>, now_ms: f64) {
         self.pending.set(None);
         self.now_ms.set(now_ms);
-        // A frame may make members come and go, so the loop walks a copy.
+        // Iterate over a copy, because a frame may add or remove members.
         let members: Vec<_> = self.members.borrow().values().cloned().collect();
         for member in members {
             if member.wants_frame() {

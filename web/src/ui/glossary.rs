@@ -8,7 +8,6 @@ use yew::{Html, component, html, use_effect_with, use_node_ref, use_state};
 use crate::loading::data;
 use crate::loading::parsers::load_parsers;
 
-/// Loads the glossary.
 pub async fn load() -> Result<Glossary, String> {
     data::prefetch("glossary.toml".to_owned());
     let parsers = load_parsers().await.map_err(|error| error.to_string())?;
@@ -65,7 +64,7 @@ pub fn TermDialog() -> Html {
     }
 }
 
-/// The term of a link into the glossary that was clicked plainly.
+/// The term of a glossary link that was clicked without modifier keys.
 fn clicked_term(event: &web_sys::MouseEvent) -> Option<String> {
     if event.ctrl_key() || event.meta_key() || event.shift_key() || event.button() != 0 {
         return None;

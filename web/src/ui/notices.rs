@@ -6,7 +6,6 @@ use yew::{Callback, Html, Properties, component, html};
 pub const TRADEMARK: &str =
     "Apache Kafka is a trademark of the Apache Software Foundation (ASF). Logarium is not affiliated with the ASF.";
 
-/// The notices to show.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct NoticesProps {
     /// One or two sentences each.

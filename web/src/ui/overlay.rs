@@ -1,4 +1,4 @@
-//! Counters in a corner, for those who build this page: `?debug` in the address, or the key `d`.
+//! Debug counters in a corner of the page, enabled by `?debug` in the URL or the `d` key.
 
 use gloo_timers::callback::Interval;
 use wasm_bindgen::JsCast;
@@ -10,10 +10,9 @@ use super::statistics::{self, Statistics};
 /// Milliseconds between two readings.
 const PERIOD_MS: u32 = 500;
 
-/// Whether the address asked for it.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct OverlayProps {
-    /// It did.
+    /// Whether the URL has `?debug`.
     pub is_asked: bool,
 }
 

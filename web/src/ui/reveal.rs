@@ -1,10 +1,10 @@
-//! Brings an element onto the screen. When that is wanted is decided by `session.rs`.
+//! Scrolls an element into view. `session.rs` decides when.
 
 use web_sys::{Element, ScrollBehavior, ScrollToOptions};
 
 use super::theme;
 
-/// Scrolls until the upper part of an element stands in the lower half of the window: what is read stays above it.
+/// Scrolls the top of an element into the lower half of the window, so that the text above it stays visible.
 pub fn reveal(element: &Element) {
     let Some(window) = web_sys::window() else { return };
     let Some(height) = window.inner_height().ok().and_then(|height| height.as_f64()) else { return };

@@ -37,7 +37,7 @@ impl AddressBar for Location {
     }
 }
 
-/// Tells `changed` about every new address until it is dropped.
+/// Calls `changed` on every URL change until it is dropped.
 pub struct Watch {
     listener: Closure<dyn FnMut()>,
 }

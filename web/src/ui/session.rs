@@ -35,7 +35,7 @@ const FRAME_MS_MAX: f64 = 100.0;
 const RECORDS_SHOWN: usize = 200;
 /// The same on a cluster with many partitions.
 const RECORDS_SHOWN_OF_MANY: usize = 24;
-/// From this many partitions on a cluster has many.
+/// The partition count from which a cluster counts as large.
 const MANY_PARTITIONS: u64 = 64;
 /// Longer than any blend between two pictures.
 const BLEND_US_MAX: u64 = 10_000_000;
@@ -91,7 +91,7 @@ impl std::fmt::Debug for Session {
     }
 }
 
-/// Ends what it was given for when it is dropped.
+/// Unsubscribes when it is dropped.
 pub struct Subscription {
     end: Option<Box<dyn FnOnce()>>,
 }
@@ -161,9 +161,9 @@ impl Session {
         frame_loop::wake();
     }
 
-    /// Does something to the player now and returns its answer; listeners hear of it in the next frame.
-    /// What was begun or queued before is done first, so that acts keep their order however late the next frame is.
-    /// The job may replace the player by another, with any number of sides.
+    /// Runs a job on the player now and returns its result. Listeners are notified in the next frame. Pending and
+    /// queued work runs first, so actions keep their order however late that frame is. The job may replace the player
+    /// with one that has any number of sides.
     pub fn apply<R>(&self, job: impl FnOnce(&mut Player) -> R) -> R {
         self.finish_work();
         let queued = self.0.jobs.take();
@@ -292,7 +292,7 @@ impl Session {
         });
     }
 
-    /// `tell` hears of changes at a rate, with the revision.
+    /// Registers a listener that receives the revision after each change, at most at `rate`.
     pub fn listen(&self, rate: Rate, tell: impl Fn(u64) + 'static) -> Subscription {
         let id = self.0.take_id();
         self.0.listeners.add(id, rate, Box::new(tell));
@@ -309,13 +309,13 @@ impl Session {
         Subscription { end: Some(Box::new(move || drop(inner.painters.borrow_mut().remove(&id)))) }
     }
 
-    /// A view of this session, to tell whether it can be seen; a session that nobody sees does not play on.
+    /// Registers an element that shows this session. Playback continues only while the session is visible.
     pub fn view(&self, element: Option<Element>) -> View {
         self.0.places.add(self.0.take_id(), element)
     }
 
-    /// Brings the stage onto the screen if it is off it, now or as soon as it is there: what a reader has started
-    /// would wait for ever below the edge of a small window.
+    /// Scrolls the figure into view, now or once it is mounted. In a small window, playback that the user has started
+    /// would otherwise wait off screen forever.
     pub fn show(&self) {
         self.0.places.show();
     }
@@ -335,7 +335,7 @@ impl Inner {
         frame_loop::wake();
     }
 
-    /// Applies what was queued, then advances the clock. Whether anything has to be painted.
+    /// Applies what was queued, then advances the clock. Returns whether anything has to be painted.
     fn advance(&self, elapsed_ms: f64) -> bool {
         let jobs = self.jobs.take();
         let mut has_moved = self.is_dirty.replace(false);
@@ -416,5 +416,5 @@ impl Animated for Inner {
     }
 }
 
-/// A queued job's answer comes too late for anybody.
+/// Nobody is left to receive a queued job's result.
 fn drop_answer<R>(_answer: R) {}

@@ -1,6 +1,6 @@
-//! Share links on the page: whole addresses, and the last one kept for the case of a crash.
+//! Share links on the page: absolute URLs, and the latest link for crash recovery.
 //!
-//! What a link holds is `course`'s business.
+//! The `course` crate defines the link format.
 
 use course::link::without_secrets;
 
@@ -12,7 +12,7 @@ use crate::loading::parsers::load_parsers;
 /// The name under which the last state of the playground is stored, as a link.
 pub const REMEMBERED: &str = "play";
 
-/// The whole address of a link.
+/// The absolute URL of a link.
 pub fn absolute(link: &str) -> String {
     let hash = Location::new(Route::Shared(link.to_owned())).to_string();
     let href = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! Counters of the debug overlay: renders of Yew, frames and their cost. They decide nothing.
+//! Counters for the debug overlay: Yew renders, frames and frame time. They do not affect behavior.
 
 use std::cell::Cell;
 
@@ -38,7 +38,6 @@ pub fn frame_ended(began_ms: f64) {
     });
 }
 
-/// The counters.
 pub fn read() -> Statistics {
     COUNTED.get()
 }

@@ -1,4 +1,4 @@
-//! What the browser remembers for the reader: theme, progress and the playground. A picture never depends on it.
+//! Local storage for the theme, progress and the playground. A picture never depends on it.
 //!
 //! All tabs share the storage without a lock, so read a value just before you replace it. Storage can be full, and in
 //! a sandboxed frame it throws. Pass the result of each save to [`super::unsaved::report`].
@@ -14,12 +14,12 @@ pub enum Refused {
     Blocked,
 }
 
-/// A remembered text.
+/// Reads a stored value.
 pub fn get(name: &str) -> Option<String> {
     storage()?.get_item(&format!("{PREFIX}{name}")).ok().flatten()
 }
 
-/// Remembers a text, or forgets it.
+/// Stores or removes a value.
 ///
 /// # Errors
 /// The browser refused, and has kept the old value.

@@ -1,4 +1,4 @@
-//! Light, dark or as the system says, and whether motion is welcome. Colors themselves are in the style sheets.
+//! The theme choice and the reduced-motion preference. The colors are in the style sheets.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
@@ -6,15 +6,13 @@ use wasm_bindgen::prelude::Closure;
 use super::store;
 use super::unsaved::{self, Work};
 
-/// What the reader chose.
+/// The user's choice.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
-    /// As the system says.
+    /// Follows the system.
     #[default]
     Auto,
-    /// Always light.
     Light,
-    /// Always dark.
     Dark,
 }
 
@@ -61,19 +59,18 @@ impl Theme {
     }
 }
 
-/// Whether the reader asked the system for less motion.
+/// Whether the user prefers reduced motion.
 pub fn reduced_motion() -> bool {
     media("(prefers-reduced-motion: reduce)").is_some_and(|query| query.matches())
 }
 
-/// Tells `changed` when the system's theme or contrast changes, until it is dropped.
+/// Calls `changed` when the system's theme or contrast changes, until it is dropped.
 pub struct Watch {
     queries: Vec<web_sys::MediaQueryList>,
     listener: Closure<dyn FnMut()>,
 }
 
 impl Watch {
-    /// Starts to watch.
     pub fn new(changed: impl Fn() + 'static) -> Watch {
         let listener = Closure::new(changed);
         let names = ["(prefers-color-scheme: dark)", "(forced-colors: active)", "(prefers-reduced-motion: reduce)"];

@@ -69,7 +69,6 @@ impl Failure {
     }
 }
 
-/// Properties of [`Unsaved`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct UnsavedProps {
     /// Shows only this work's failure, which then cannot be dismissed.

@@ -11,7 +11,6 @@ use super::history::step_title;
 use crate::ui::controls::{Choice, Segments};
 use crate::ui::figure::SavableFigure;
 
-/// What is drawn.
 #[derive(Clone, PartialEq, Properties)]
 pub struct FigureProps {
     /// The history and the assignors to compare.

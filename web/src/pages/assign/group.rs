@@ -1,7 +1,7 @@
-//! The group and its topics: who is in it, with instance id, rack and subscription; how many partitions there are.
+//! Edits the group's members (instance id, rack and subscription) and the topics' partition counts.
 //!
-//! A subscription and a count change as something that happens. An instance id and a rack are how a program was
-//! started, so they change from the start of the history on.
+//! Changing a subscription or a partition count adds a step. An instance id and a rack are startup configs, so changing
+//! one applies to the whole history.
 
 use assignlab::{Change, Member, Plan, Subscription, Topic};
 use yew::{AttrValue, Callback, Html, html};
@@ -9,10 +9,9 @@ use yew::{AttrValue, Callback, Html, html};
 use super::lab::{Lab, View};
 use crate::ui::controls::TextField;
 
-/// Names for topics to come.
+/// Names for new topics.
 const TOPICS: [&str; 8] = ["orders", "payments", "shipments", "refunds", "customers", "prices", "stock", "invoices"];
 
-/// The two panels.
 pub fn group(lab: &Lab, view: &View) -> Html {
     let plan = &view.settings.history.step().plan;
     let joins = accepting(lab, |lab, text| lab.act(Change::Join(Member::new(text.trim()))));
@@ -75,7 +74,7 @@ fn member_row(lab: &Lab, plan: &Plan, member: &Member) -> Html {
     }
 }
 
-/// A button for each topic; all of them mean those to come as well.
+/// A toggle for each topic. Selecting all of them also subscribes to future topics.
 fn subscription(lab: &Lab, plan: &Plan, member: &Member) -> Html {
     let button = |topic: &Topic| {
         let is_subscribed = member.subscribes_to(&topic.name);
@@ -150,7 +149,7 @@ fn whole(text: &str) -> Result<u32, String> {
     text.trim().parse().map_err(|_| format!("\"{}\" is not a number of partitions, such as 6.", text.trim()))
 }
 
-/// Partitions are divided by spaces or commas, racks of one partition by a plus.
+/// Partitions are separated by spaces or commas, and the racks of one partition by `+`.
 fn racks(text: &str) -> Vec<Vec<String>> {
     let partitions = text.split([' ', ',']).filter(|part| !part.is_empty());
     partitions.map(|part| part.split('+').map(str::to_owned).collect()).collect()

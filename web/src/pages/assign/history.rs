@@ -128,7 +128,7 @@ struct CopyLinkProps {
     lab: Lab,
 }
 
-/// What became of the link: copied, or shown to be copied by hand where the browser refuses.
+/// Copies the link, or shows it for manual copying if the browser denies clipboard access.
 #[component]
 fn CopyLink(props: &CopyLinkProps) -> Html {
     let copied = use_state_eq(|| None::<Option<String>>);

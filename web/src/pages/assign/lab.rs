@@ -1,6 +1,6 @@
-//! The lab behind the page: the history, what is shown of it, and the way back.
+//! The assignment lab's state: the history, the display settings and the undo stack.
 //!
-//! No markup here, and no arithmetic: that is `assignlab`.
+//! `assignlab` computes the assignments.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -10,7 +10,7 @@ use yew::{AttrValue, Callback, MouseEvent};
 
 use crate::ui::router::{Location, Route};
 
-/// How many edits can be taken back.
+/// The maximum undo depth.
 const UNDO_MAX: usize = 50;
 
 /// All that the page shows, cheap to clone.
@@ -18,9 +18,8 @@ const UNDO_MAX: usize = 50;
 pub struct View {
     /// The history, and what is shown of it.
     pub settings: Rc<Settings>,
-    /// Whether an edit can be taken back.
     pub can_undo: bool,
-    /// What was wrong with a link or an act.
+    /// The error from the last link or action.
     pub error: Option<AttrValue>,
 }
 
@@ -47,12 +46,11 @@ impl Lab {
         Self(Rc::new(RefCell::new(Inner { view, past: Vec::new(), changed: Callback::noop() })))
     }
 
-    /// Tells `changed` whenever the view changes; only the last listener is told.
+    /// Calls `changed` whenever the view changes. Replaces the previous listener.
     pub fn listen(&self, changed: Callback<()>) {
         self.0.borrow_mut().changed = changed;
     }
 
-    /// What there is to see.
     pub fn view(&self) -> View {
         self.0.borrow().view.clone()
     }
@@ -63,7 +61,7 @@ impl Lab {
         Callback::from(move |_| act(&lab))
     }
 
-    /// Takes the history of an address; without options the lab stays as it is.
+    /// Loads the history from a URL. A URL without options changes nothing.
     pub fn open(&self, location: &Location) {
         if location.query.is_empty() {
             return;
@@ -75,14 +73,14 @@ impl Lab {
         }
     }
 
-    /// Begins with a sample.
+    /// Loads a sample.
     pub fn open_sample(&self, link: &str) {
         let settings = Settings::from_link(link).expect("a test checks the samples");
         self.show(settings, true);
         self.keep();
     }
 
-    /// The sample whose history this is, whatever step is looked at.
+    /// The sample that this history matches, regardless of the selected step.
     pub fn sample(&self) -> Option<usize> {
         let fields = self.view().settings.fields();
         let own: Vec<String> = fields.into_iter().map(|(name, value)| format!("{name}={value}")).collect();
@@ -91,18 +89,18 @@ impl Lab {
         SAMPLES.iter().position(|(_, link)| is_own(link))
     }
 
-    /// Lets something happen.
+    /// Adds a change to the history.
     ///
     /// # Errors
-    /// The sentence that Kafka or the lab refuses it with.
+    /// The reason why Kafka or the lab rejects it.
     pub fn act(&self, change: Change) -> Result<(), String> {
         self.edit(move |history| history.act(change))
     }
 
-    /// Does something to the history that can be taken back.
+    /// Applies an undoable edit to the history.
     ///
     /// # Errors
-    /// The sentence that Kafka or the lab refuses it with.
+    /// The reason why Kafka or the lab rejects it.
     pub fn edit(&self, edit: impl FnOnce(&mut History) -> Result<(), Refused>) -> Result<(), String> {
         let mut settings = (*self.view().settings).clone();
         edit(&mut settings.history).map_err(|error| error.to_string())?;
@@ -138,7 +136,7 @@ impl Lab {
         self.look(|settings| settings.history.go(settings.history.at().saturating_add_signed(steps)));
     }
 
-    /// Looks at another step.
+    /// Selects a step.
     pub fn go(&self, at: usize) {
         self.look(|settings| settings.history.go(at));
     }
@@ -151,12 +149,12 @@ impl Lab {
         });
     }
 
-    /// Draws partitions of one number together, or topic by topic.
+    /// Switches between grouping partitions by number and by topic.
     pub fn toggle_links(&self) {
         self.look(|settings| settings.has_links = !settings.has_links);
     }
 
-    /// Takes back the last edit.
+    /// Undoes the last edit.
     pub fn undo(&self) {
         let past = self.0.borrow_mut().past.pop();
         if let Some(settings) = past {
@@ -165,7 +163,7 @@ impl Lab {
         }
     }
 
-    /// The options of the address that shows this.
+    /// The location that restores this state.
     pub fn location(&self) -> Location {
         let fields = self.view().settings.fields();
         fields.into_iter().fold(Location::new(Route::Assign), |location, (name, value)| location.with(name, value))
@@ -208,7 +206,7 @@ impl Lab {
     fn keep(&self) {
         if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
             let address = self.location().to_string();
-            // A page opened from a file may not rewrite its address; the history stays on the page then.
+            // A page opened from a file may not be allowed to change its URL. The history is then kept only in memory.
             let _ = history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&address));
         }
     }

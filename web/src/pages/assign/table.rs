@@ -1,4 +1,4 @@
-//! The owner of every partition as a table, with a column for each assignor. It has room where the picture only counts.
+//! The owner of every partition as a table, with a column for each assignor. The picture may show only counts.
 
 use assignlab::{Assignor, Step, TopicPartition};
 use yew::{Html, html};

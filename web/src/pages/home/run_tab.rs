@@ -12,7 +12,7 @@ use crate::loading::opening;
 use crate::ui::figure::{Figure, icon};
 use crate::ui::session::{Rate, Session, use_selector};
 
-/// A stretch of a lesson's first act. Its words are true from its start to its end.
+/// An excerpt of a lesson's first act. Its text is accurate throughout.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Clip {
     /// The lesson's slug.
@@ -53,7 +53,7 @@ pub const REBALANCE: Clip = Clip {
 };
 
 impl Clip {
-    /// The runner only sets the stage: the view, its time axis and its pace. The tab then plays without steps.
+    /// The runner only sets up the view, its time axis and its pace. The tab then plays without steps.
     async fn load(&self) -> Result<Player, InputError> {
         let opened = opening::lesson(self.lesson).await?;
         let lesson = opened.lesson.expect("a lesson was asked for");
@@ -79,7 +79,6 @@ impl Clip {
     }
 }
 
-/// Properties of [`RunTab`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct RunTabProps {
     /// Give the tab another `key` with another clip.

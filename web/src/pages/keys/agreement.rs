@@ -1,6 +1,6 @@
-//! Agreement between clients as a matrix: the share of keys that two clients place alike.
+//! Agreement between clients as a matrix: the share of keys that two clients send to the same partition.
 //!
-//! Deliberately not here: a picture without numbers. The shade of a cell repeats the number in it.
+//! A cell's shade only repeats the number in it.
 
 use std::rc::Rc;
 
@@ -10,12 +10,10 @@ use super::Measure;
 use super::lab::{Outcome, Shared};
 use crate::ui::controls::{Choice, Segments};
 
-/// Whose agreement.
 #[derive(Clone, PartialEq, Properties)]
 pub struct AgreementProps {
-    /// Keys and placements.
     pub outcome: Shared<Outcome>,
-    /// What shares count.
+    /// Whether to count keys or records.
     pub measure: Measure,
 }
 

@@ -13,7 +13,6 @@ use crate::ui::figure::SavableFigure;
 /// Choices whose labels are longer than this together are offered as a menu.
 const SEGMENT_LETTERS_MAX: usize = 22;
 
-/// Whose keys are drawn.
 #[derive(Clone, PartialEq, Properties)]
 pub struct KeyFigureProps {
     /// It has at least one key.

@@ -1,6 +1,6 @@
 //! Which keys the table shows: those that contain something, disagree, move, or share a partition with a key.
 //!
-//! Deliberately not here: filtering. A change asks the lab, which sorts in slices.
+//! The lab does the filtering and sorting, in time slices.
 
 use keylab::{Filter, Order, Place};
 use web_sys::{HtmlInputElement, SubmitEvent};
@@ -54,7 +54,7 @@ pub fn place_text(outcome: &Outcome, place: Place, partition: u32) -> String {
     format!("{}: partition {partition} of {}", plan.clients()[place.client].name, plan.counts()[place.count])
 }
 
-/// The bytes that a text means in the notation of the keys.
+/// Decodes text with the same notation as the keys.
 fn bytes_of(outcome: &Outcome, text: &str) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     if !text.is_empty() {

@@ -10,18 +10,15 @@ use yew::{
 use super::lab::{Lab, TYPED_BYTES_MAX, sample};
 use crate::pages::dropped;
 
-/// What is in the lab.
 #[derive(Clone, PartialEq, Properties)]
 pub struct InputProps {
-    /// The lab.
     pub lab: Lab,
-    /// What stands in the text field.
+    /// The content of the text field.
     pub text: AttrValue,
-    /// Name and size of an input that does not.
+    /// The name and size of an input that is not in the text field.
     pub input_name: Option<AttrValue>,
 }
 
-/// The panel of the input.
 #[component]
 pub fn InputPanel(props: &InputProps) -> Html {
     let is_over = use_state_eq(|| false);

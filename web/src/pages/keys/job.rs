@@ -1,6 +1,6 @@
-//! The lab's jobs: read, place, sort, write. Each runs in slices and stops when another one was started.
+//! The lab's jobs: parse, partition, sort and export. Each runs in time slices and stops when another starts.
 //!
-//! Nothing is decided here: a job feeds `keylab` and puts what comes out into the lab.
+//! A job feeds `keylab` and stores the result in the lab.
 
 use js_sys::{Array, Promise, Uint8Array};
 use keylab::{Analysis, Export, ExportOptions, Order, Parsed, Parser, Plan, Progress, Selection, Settings};
@@ -11,25 +11,25 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use super::lab::{Lab, Outcome, Phase, Rows, Shared, Source, Step, View};
 use crate::ui::controls::save_blob;
 
-/// How long the page may be busy at a time. Input stays responsive; shorter slices cost a tenth of the time in turns.
+/// The length of a time slice. Input stays responsive, and shorter slices lose a tenth of the time to yielding.
 const SLICE_MS: f64 = 32.0;
-/// The same in a tab that nobody sees: there browsers wake a page only once a second.
+/// The slice length in a hidden tab, which browsers wake only once a second.
 const HIDDEN_SLICE_MS: f64 = 400.0;
 /// How often progress is shown.
 const TELL_MS: f64 = 200.0;
-/// How long a pause in typing is, before the keys are read.
+/// The debounce delay between typing and parsing.
 const TYPING_MS: i32 = 200;
-/// Bytes of a file that are asked for at a time.
+/// The size of one file read.
 const BLOCK_BYTES: f64 = 1_048_576.0;
-/// Bytes that are parsed between two looks at the clock.
+/// Bytes parsed between clock checks.
 const PIECE_BYTES: usize = 8 << 10;
-/// Keys that are placed, sorted or written between two looks at the clock.
+/// Keys partitioned, sorted or written between clock checks.
 const PIECE_KEYS: usize = 1_024;
 
-/// The other job has taken over: whoever meets this ends without a trace.
+/// A newer job has started, so this one must end without changing anything.
 struct Superseded;
 
-/// The time that a job takes.
+/// Divides a job into time slices.
 struct Slices {
     lab: Lab,
     job: u32,
@@ -49,7 +49,7 @@ impl Slices {
         self.clock.as_ref().map_or(0.0, web_sys::Performance::now)
     }
 
-    /// Lets the page breathe if this slice is used up.
+    /// Yields to the browser if this slice is used up.
     async fn breathe(&mut self, step: Step, progress: Progress) -> Result<(), Superseded> {
         let now = self.now();
         if now < self.slice_ends {
@@ -64,7 +64,7 @@ impl Slices {
         self.check()
     }
 
-    /// Waits for something of the browser's; that time is not ours.
+    /// Awaits a promise without counting the wait as work.
     async fn wait(&mut self, promise: Promise) -> Result<Result<JsValue, JsValue>, Superseded> {
         let result = JsFuture::from(promise).await;
         self.slice_ends = self.now() + slice_ms();
@@ -89,7 +89,7 @@ pub fn read(lab: Lab, source: Source, input: u32) {
         }
         match parse(&mut slices, &settings, &source).await {
             Ok(Ok(parsed)) => {
-                // Settings may change while a file is read: the plan is the one in force when the reading ends.
+                // Settings may change while a file is read, so use the plan that is current at the end.
                 let settings = lab.view().settings;
                 let _superseded = analyse(&lab, &mut slices, Shared::new(parsed), &settings, input).await;
             }
@@ -247,7 +247,7 @@ async fn sort(slices: &mut Slices, outcome: &Outcome) -> Result<Rows, Superseded
             }
             slices.breathe(Step::Sorting, progress).await?;
         }
-        // The reader may have asked for something else while the keys were placed and sorted.
+        // The user may have changed the filter or order in the meantime.
         let view = slices.lab.view();
         if view.filter == filter && view.order == order {
             return Ok(selection.into_positions());
@@ -281,7 +281,7 @@ async fn write(
     Ok(parts)
 }
 
-/// A part of the file, handed to the browser at once: all of a large file at its end would stop the page.
+/// Hands one chunk to the browser right away. Passing a whole large file at the end would block the page.
 fn part(bytes: &[u8]) -> JsValue {
     let bytes = Uint8Array::from(bytes);
     match web_sys::Blob::new_with_u8_array_sequence(&Array::of1(&bytes)) {
@@ -314,7 +314,7 @@ extern "C" {
     fn close(this: &MessagePort);
 }
 
-/// Gives the browser a turn. A timer would do that too, but nested timers wait at least 4 ms each.
+/// Yields to the browser. A timer would do that too, but nested timers wait at least 4 ms each.
 async fn next_task() {
     let channel = MessageChannel::new();
     let received = Promise::new(&mut |resolve, _| channel.port1().set_onmessage(&resolve));
@@ -328,7 +328,7 @@ async fn next_task() {
 async fn sleep(milliseconds: i32) {
     let promise = Promise::new(&mut |resolve, _| {
         if let Some(window) = web_sys::window() {
-            // A timer can be refused only by a document that is being closed; then nobody waits either.
+            // This fails only in a document that is being closed.
             let _ = window.set_timeout_with_callback_and_timeout_and_arguments_0(resolve.unchecked_ref(), milliseconds);
         }
     });

@@ -1,7 +1,7 @@
-//! The lab behind the page: the input, the settings, what was found, and the one job that is running.
+//! The key lab's state: the input, the settings, the results and the running job.
 //!
-//! Work is done in slices of a few milliseconds between which the page can paint and answer, so no worker is needed
-//! and the single-file page works alike. No markup here, and no arithmetic: that is `keylab`.
+//! Work runs in short time slices, so the page stays responsive without a worker, in the single-file build too.
+//! `keylab` does the computation.
 
 use std::cell::{Cell, RefCell};
 use std::ops::Deref;
@@ -17,7 +17,6 @@ use super::job;
 pub struct Shared<T>(Rc<T>);
 
 impl<T> Shared<T> {
-    /// Shares a value.
     pub fn new(value: T) -> Self {
         Self(Rc::new(value))
     }
@@ -46,22 +45,20 @@ impl<T> Deref for Shared<T> {
 /// Where keys come from.
 #[derive(Clone, Debug)]
 pub enum Source {
-    /// What stands in the text field.
+    /// The content of the text field.
     Typed(AttrValue),
     /// A text that is too long for the field.
     Pasted(Rc<[u8]>),
-    /// A file.
     File(web_sys::File),
 }
 
-/// What was found for the keys of an input.
+/// The results for one input.
 #[derive(Debug)]
 pub struct Outcome {
-    /// The keys.
     pub parsed: Shared<Parsed>,
     /// How they were read.
     pub parse: ParseOptions,
-    /// Which input they are from; each change of the input or of how it is read gives the next number.
+    /// The input's revision, which increases when the input or its parse options change.
     pub input: u32,
     /// Where they land.
     pub report: Report,
@@ -70,46 +67,44 @@ pub struct Outcome {
 /// Positions of the keys that the table shows, in its order.
 pub type Rows = Vec<u32>;
 
-/// The parts of the work.
+/// The stages of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// Bytes into keys.
+    /// Parsing keys.
     Reading,
-    /// Keys into partitions.
+    /// Computing partitions.
     Placing,
-    /// Keys into the order of the table.
+    /// Sorting the table.
     Sorting,
-    /// Rows into a file.
+    /// Exporting rows.
     Writing,
 }
 
 /// What the lab is doing.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Phase {
-    /// Nothing was put in yet.
+    /// There is no input yet.
     Empty,
     /// A job runs.
     Working(Step, Progress),
     /// Everything shown is up to date.
     Ready,
-    /// The reader stopped a job; what is shown is from before.
+    /// The user canceled a job. The previous results are shown.
     Cancelled(Step),
-    /// The input or the settings cannot be worked with; what is shown is from before.
+    /// The input or the settings are invalid. The previous results are shown.
     Failed(String),
 }
 
 /// All that the page shows, cheap to clone.
 #[derive(Clone, Debug, PartialEq)]
 pub struct View {
-    /// Clients, counts and how to read.
+    /// Clients, partition counts and parse options.
     pub settings: Rc<Settings>,
-    /// What stands in the text field.
+    /// The content of the text field.
     pub text: AttrValue,
     /// Name and size of an input that is not in the text field.
     pub input_name: Option<AttrValue>,
-    /// What is going on.
     pub phase: Phase,
-    /// What was found.
     pub outcome: Option<Shared<Outcome>>,
     /// What the table shows.
     pub rows: Option<Shared<Rows>>,
@@ -169,18 +164,16 @@ impl Lab {
         }))
     }
 
-    /// Tells `changed` whenever the view changes; only the last listener is told.
+    /// Calls `changed` whenever the view changes. Replaces the previous listener.
     pub fn listen(&self, changed: Callback<()>) {
         *self.0.changed.borrow_mut() = changed;
     }
 
-    /// What there is to see.
     pub fn view(&self) -> View {
         self.0.view.borrow().clone()
     }
 
-    /// Takes settings from the text of a link, and the keys that it carries. A link that cannot be worked with changes
-    /// nothing but the phase.
+    /// Loads the settings and keys in a link. An invalid link changes only the phase.
     pub fn open_link(&self, text: &str) {
         let checked = Settings::from_link(text).map_err(|error| error.to_string()).and_then(|settings| {
             Plan::new(&settings.clients, &settings.counts)
@@ -217,7 +210,7 @@ impl Lab {
         self.put(Source::File(file), AttrValue::default(), Some(name.into()));
     }
 
-    /// Takes the input away, and all that was found.
+    /// Clears the input and the results.
     pub fn clear(&self) {
         self.stop_job();
         *self.0.source.borrow_mut() = None;
@@ -249,10 +242,10 @@ impl Lab {
         self.reread();
     }
 
-    /// Changes clients and counts, and places the keys again. Settings that cannot be worked with change nothing.
+    /// Changes clients and counts, and places the keys again. Invalid settings change nothing.
     ///
     /// # Errors
-    /// A sentence that says what cannot be.
+    /// A message that says what is invalid.
     pub fn set_plan(&self, change: impl FnOnce(&mut Settings)) -> Result<(), String> {
         let mut settings = (*self.0.view.borrow().settings).clone();
         change(&mut settings);
@@ -322,7 +315,7 @@ impl Lab {
         matches!(self.0.running.get(), Some(Step::Reading | Step::Placing))
     }
 
-    /// Stops what is running. What was found before stays.
+    /// Cancels the running job and keeps the previous results.
     pub fn cancel(&self) {
         let phase = self.0.view.borrow().phase.clone();
         if let Phase::Working(step, _) = phase {
@@ -342,14 +335,14 @@ impl Lab {
         self.0.job.set(self.0.job.get().wrapping_add(1));
     }
 
-    /// Starts a job in place of the one that runs, and answers its number.
+    /// Supersedes the running job and returns the new job's number.
     pub(super) fn start_job(&self, step: Step) -> u32 {
         self.stop_job();
         self.0.running.set(Some(step));
         self.0.job.get()
     }
 
-    /// Is this still the job to do?
+    /// Whether this job has not been superseded.
     pub(super) fn is_current(&self, job: u32) -> bool {
         self.0.job.get() == job
     }
@@ -368,7 +361,7 @@ impl Lab {
         });
     }
 
-    /// Changes the view and tells the listener.
+    /// Changes the view and notifies the listener.
     pub(super) fn edit(&self, change: impl FnOnce(&mut View)) {
         change(&mut self.0.view.borrow_mut());
         let changed = self.0.changed.borrow().clone();

@@ -1,6 +1,6 @@
-//! How even the load is: a bar for each partition of one client and count, and the busiest partition of all of them.
+//! Partition skew: a bar per partition for one client and count, and the busiest partition of every combination.
 //!
-//! Deliberately not here: time. The load is of the keys as a whole, not per second.
+//! Load is a total over all keys, not a rate.
 
 use std::rc::Rc;
 
@@ -12,23 +12,19 @@ use super::moves::bar;
 use super::{Measure, grouped};
 use crate::ui::controls::{Choice, Select};
 
-/// Up to so many partitions each get a row of their own.
+/// Up to this many partitions get a row each.
 const ROWS_MAX: usize = 48;
-/// Of more, the busiest ones are listed below the picture.
+/// With more partitions, this many of the busiest are listed below the chart.
 const BUSIEST: usize = 10;
 
-/// Whose load.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LoadProps {
-    /// The lab.
     pub lab: Lab,
-    /// Keys and placements.
     pub outcome: Shared<Outcome>,
-    /// What loads count.
+    /// Whether to count keys or records.
     pub measure: Measure,
 }
 
-/// The chart.
 #[component]
 pub fn LoadChart(props: &LoadProps) -> Html {
     let wanted = use_state_eq(|| Place { client: 0, count: 0 });
@@ -55,7 +51,7 @@ pub fn chosen_place(plan: &Plan, wanted: Place) -> Place {
     if plan.has(wanted) { wanted } else { Place { client: 0, count: 0 } }
 }
 
-/// Two menus, a client's and a count's.
+/// The menus for the client and the partition count.
 pub fn place_choice(plan: &Plan, wanted: &UseStateHandle<Place>) -> Html {
     let place = chosen_place(plan, **wanted);
     let choice = |(index, label): (usize, String)| Choice::new(index.to_string(), label);

@@ -1,6 +1,6 @@
 //! What moves when a topic grows, client by client: a number and a bar for each step.
 //!
-//! Deliberately not here: shrinking. Kafka never takes partitions away.
+//! Kafka cannot reduce a partition count, so only growth is shown.
 
 use keylab::Report;
 use yew::{Html, html};
@@ -50,7 +50,7 @@ fn row(report: &Report, measure: Measure, client: usize, from: usize, to: usize)
     }
 }
 
-/// A bar over its track; the number stands beside it.
+/// A bar on its track, shown next to the number.
 pub fn bar(basis_points: u64) -> Html {
     let width = format!("{}.{:02}%", basis_points.min(10_000) / 100, basis_points.min(10_000) % 100);
     html! {

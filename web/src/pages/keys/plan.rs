@@ -1,6 +1,6 @@
-//! The clients and partition counts that are compared: chips to take away, a list and a field to add.
+//! Selects the clients and partition counts to compare.
 //!
-//! Deliberately not here: what a client does. Names and rules are read from the catalogue.
+//! Client names and rules come from the catalogue.
 
 use std::rc::Rc;
 
@@ -16,16 +16,12 @@ use super::lab::Lab;
 use super::sentence;
 use crate::ui::controls::TextField;
 
-/// What is compared.
 #[derive(Clone, PartialEq, Properties)]
 pub struct PlanProps {
-    /// The lab.
     pub lab: Lab,
-    /// Its settings.
     pub settings: Rc<Settings>,
 }
 
-/// The panel of clients and counts.
 #[component]
 pub fn PlanPanel(props: &PlanProps) -> Html {
     let refused = use_state_eq(|| None::<String>);

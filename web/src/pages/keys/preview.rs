@@ -10,7 +10,6 @@ use super::lab::{Lab, Shared};
 /// The list of skipped lines starts open if it has at most this many.
 const OPEN_LINES_MAX: u32 = 20;
 
-/// The input to report on.
 #[derive(Clone, PartialEq, Properties)]
 pub struct InputReportProps {
     /// Receives the choice of columns.
@@ -19,7 +18,6 @@ pub struct InputReportProps {
     pub parsed: Shared<Parsed>,
 }
 
-/// The whole report.
 #[component]
 pub fn InputReport(props: &InputReportProps) -> Html {
     let parsed = &props.parsed;

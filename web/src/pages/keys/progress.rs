@@ -1,6 +1,6 @@
 //! What the lab is doing: a bar that can be cancelled, or one sentence about the last job.
 //!
-//! Deliberately not here: the job. The button only asks the lab to stop.
+//! The button only asks the lab to cancel the job.
 
 use yew::{Callback, Html, html};
 

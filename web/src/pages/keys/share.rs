@@ -1,6 +1,6 @@
-//! What leaves the lab: a CSV file, and a link with the settings. Keys go into a link only if the reader says so.
+//! Exports a CSV file, or a link with the settings. A link includes the keys only if the user opts in.
 //!
-//! Deliberately not here: sending. A link is copied, a file is saved, and nothing else happens.
+//! Nothing is uploaded.
 
 use keylab::Settings;
 use web_sys::HtmlInputElement;
@@ -12,18 +12,15 @@ use yew::{
 use super::lab::{Lab, View};
 use crate::ui::controls::copy;
 
-/// What can leave.
 #[derive(Clone, PartialEq, Properties)]
 pub struct ShareProps {
-    /// The lab.
     pub lab: Lab,
     /// Keys in the table.
     pub rows: usize,
-    /// Is a job running?
+    /// Whether a job is running.
     pub busy: bool,
 }
 
-/// The panel of export and link.
 #[component]
 pub fn SharePanel(props: &ShareProps) -> Html {
     let guard = use_state_eq(|| true);
@@ -54,7 +51,7 @@ pub fn SharePanel(props: &ShareProps) -> Html {
     }
 }
 
-/// What became of the link.
+/// The result of copying the link.
 #[derive(Clone, Debug, PartialEq)]
 enum Copied {
     Yes,

@@ -1,6 +1,6 @@
-//! The table of keys: only the rows in sight exist, however many keys there are.
+//! The virtualized table of keys. Only the visible rows are in the DOM.
 //!
-//! Deliberately not here: a copy of the keys. A row is made from its position when it is drawn.
+//! Rows are built from their indexes at render time, so the keys are not copied.
 
 use keylab::{Filter, Order, Place};
 use partitioner::Decision;
@@ -15,22 +15,19 @@ use yew::{
 use super::lab::{Lab, Outcome, Rows, Shared};
 use super::{filters, grouped};
 
-/// Rows in sight. The style sheet gives the region room for them.
+/// The number of visible rows, which the style sheet makes room for.
 const ROWS: usize = 14;
 /// Height of a row and of the two header rows, as in the style sheet.
 const ROW_PX: f64 = 34.0;
 const HEAD_PX: f64 = 64.0;
-/// Browsers stop at some height; above this one the scroll bar moves more than a row per row.
+/// Browsers limit an element's height. Above this height, scrolling is scaled.
 const HEIGHT_PX_MAX: f64 = 8_000_000.0;
-/// A key is cut in its cell after so many characters; its whole text is in the details.
+/// Longer keys are truncated in the table and shown in full in the details.
 const KEY_CHARACTERS: usize = 48;
 
-/// What the table shows.
 #[derive(Clone, PartialEq, Properties)]
 pub struct TableProps {
-    /// The lab.
     pub lab: Lab,
-    /// Keys and placements.
     pub outcome: Shared<Outcome>,
     /// Which keys, in which order.
     pub rows: Shared<Rows>,
@@ -64,7 +61,7 @@ pub fn KeyTable(props: &TableProps) -> Html {
     let onkeydown = {
         let region = region.clone();
         Callback::from(move |event: KeyboardEvent| {
-            // Not the row of the last drawing: keys can come faster than drawings.
+            // Read the scroll position, because key presses can arrive faster than renders.
             let now = (scrolled(&region) * last_first as f64).round() as usize;
             if let Some(next) = moved(&event.key(), now, last_first) {
                 event.prevent_default();
@@ -100,7 +97,7 @@ pub fn KeyTable(props: &TableProps) -> Html {
     }
 }
 
-/// Where a key of the keyboard leads.
+/// The first visible row after a navigation key.
 fn moved(key: &str, first: usize, last: usize) -> Option<usize> {
     let next = match key {
         "ArrowDown" => first + 1,

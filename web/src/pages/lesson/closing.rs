@@ -13,12 +13,9 @@ use crate::ui::lesson::step::Onward;
 use crate::ui::prose;
 use crate::ui::router::{AddressBar, Location, Route};
 
-/// Properties of [`Closing`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ClosingProps {
-    /// The lesson.
     pub guide: Guide,
-    /// The list of lessons.
     pub index: Rc<Index>,
     /// Called to show the fine print.
     pub onfineprint: Callback<()>,

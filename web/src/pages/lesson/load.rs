@@ -16,9 +16,7 @@ use crate::ui::lesson::progress;
 /// A lesson that is ready to show.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Loaded {
-    /// The running lesson.
     pub guide: Guide,
-    /// The list of lessons.
     pub index: Rc<Index>,
     /// How what is shown may differ from what a link saved.
     pub notices: Vec<String>,

@@ -21,10 +21,9 @@ use crate::ui::lesson::progress;
 use crate::ui::lesson::step::StepCard;
 use crate::ui::notices::Notices;
 
-/// Properties of [`LessonView`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct LessonViewProps {
-    /// The lesson. The view closes its guide when it is removed.
+    /// The view closes the lesson when it unmounts.
     pub loaded: Loaded,
 }
 
@@ -79,7 +78,7 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
     }
 }
 
-/// Sets the window's title, stores progress, keeps the crash card's link current and closes the guide in the end.
+/// Sets the window's title, stores progress, keeps the crash card's link current and closes the lesson on unmount.
 #[hook]
 fn use_page_effects(guide: &Guide) {
     use_effect_with(guide.clone(), |guide| {

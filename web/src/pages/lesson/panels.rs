@@ -1,4 +1,4 @@
-//! From the name of a panel in a lesson's data to the panel. Shows nothing of its own.
+//! Maps a panel's name in a lesson file to its component.
 
 use course::{Panel, Settings};
 use yew::{Html, html};

@@ -61,10 +61,8 @@ pub fn keep_for_crash(guide: &Guide) -> Subscription {
     guide.session().listen(Rate::Speech, move |_| keep())
 }
 
-/// Properties of the components of this module.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SharingProps {
-    /// The lesson.
     pub guide: Guide,
 }
 

@@ -25,7 +25,6 @@ const VISIBLE_MAX: usize = 2;
 /// Whether "More settings" is open. The action `None` toggles it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Expansion {
-    /// Whether it is open.
     pub is_open: bool,
 }
 
@@ -37,10 +36,8 @@ impl Reducible for Expansion {
     }
 }
 
-/// Properties of [`Sidebar`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SidebarProps {
-    /// The lesson.
     pub guide: Guide,
     /// Whether everything is shown.
     pub expansion: UseReducerHandle<Expansion>,

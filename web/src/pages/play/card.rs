@@ -20,10 +20,8 @@ use crate::ui::figure::place_beside;
 use crate::ui::icons::Icon;
 use crate::ui::session::{Rate, use_selector};
 
-/// Properties of [`Cards`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct CardsProps {
-    /// The playground.
     pub playground: Playground,
     /// The box of the figure, which the card stays inside.
     pub stage: NodeRef,
@@ -205,7 +203,7 @@ fn use_place(props: &ActionCardProps, node: &NodeRef) {
     });
 }
 
-/// Where the item is within the stage. The cluster view has no picture, only its elements.
+/// Where the item is within the figure's box. The cluster view has no picture, only its elements.
 fn anchor(props: &ActionCardProps) -> Option<Area> {
     if let Some(picture) = props.outer.playground.session().picture() {
         return Some(picture.item(&props.id).map(picture::Item::bounds).unwrap_or_default());

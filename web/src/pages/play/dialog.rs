@@ -4,20 +4,17 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::{AttrValue, Callback, Html, MouseEvent, Properties, classes, component, html, use_effect_with, use_node_ref};
 
-/// Properties of [`Dialog`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct DialogProps {
-    /// Its heading.
     pub title: AttrValue,
     /// A class for its size and place.
     #[prop_or_default]
     pub class: &'static str,
     /// Asks for it to be unmounted.
     pub onclose: Callback<()>,
-    /// The text of the button that does.
+    /// The label of the close button.
     #[prop_or("Close")]
     pub close_label: &'static str,
-    /// Its content.
     pub children: Html,
 }
 

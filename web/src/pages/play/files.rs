@@ -15,9 +15,7 @@ use crate::ui::controls::save_file;
 /// The format of a saved scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// TOML.
     Toml,
-    /// JSON.
     Json,
 }
 

@@ -32,7 +32,6 @@ pub struct Playground(Rc<Inner>);
 /// The properties of a part that needs nothing else.
 #[derive(Clone, PartialEq, Properties)]
 pub struct PlaygroundProps {
-    /// The playground.
     pub playground: Playground,
 }
 
@@ -91,7 +90,6 @@ impl Playground {
         self.0.session.close();
     }
 
-    /// The session of the figure.
     pub fn session(&self) -> Session {
         self.0.session.clone()
     }
@@ -101,7 +99,7 @@ impl Playground {
         self.0.session.read(|player| look(&self.0.bench.borrow(), player))
     }
 
-    /// Changes them, and does the work that this leaves.
+    /// Changes the workbench and the player, and starts any resulting work.
     pub fn update<R>(&self, job: impl FnOnce(&mut Workbench, &mut Player) -> R) -> R {
         let result = self.0.session.apply(|player| job(&mut self.0.bench.borrow_mut(), player));
         self.0.last_run.borrow_mut().note_change();
@@ -125,7 +123,7 @@ impl Playground {
         unsaved::report(Work::Recording, store::set(RECORDING, None));
     }
 
-    /// Takes over what another tab has recorded.
+    /// Loads what another tab has recorded.
     fn load_recording(&self) {
         let (stored, text) = (&self.0.stored_recording, store::get(RECORDING));
         if !stored.borrow().is_current(text.as_deref()) {
@@ -172,7 +170,7 @@ impl Playground {
         self.0.session.apply(|_| self.0.bench.borrow_mut().say(result));
     }
 
-    /// Drops the work in hand. If nothing was open before it, the default example opens.
+    /// Cancels the pending work. If nothing was open before it, the default example opens.
     pub fn cancel(&self) {
         self.update(Workbench::cancel);
         self.open_default();

@@ -11,10 +11,8 @@ use crate::ui::session::{Rate, Session, use_selector};
 /// Commands that are listed. Older ones are in the event log.
 const COMMANDS_MAX: usize = 40;
 
-/// Properties of [`History`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct HistoryProps {
-    /// The session of the figure.
     pub session: Session,
     /// Goes back to a branch.
     pub on_branch: Callback<u64>,

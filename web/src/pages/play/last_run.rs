@@ -23,7 +23,7 @@ pub struct LastRun {
 }
 
 impl LastRun {
-    /// The link to go on from: the tab's own if another has taken its place, or else the last one.
+    /// The link to resume from: this tab's own if another tab has replaced it, otherwise the latest.
     pub fn find() -> Option<String> {
         let own = session().and_then(|session| session.get_item(OWN).ok()?);
         own.filter(|own| earlier().contains(own)).or_else(|| store::get(REMEMBERED))

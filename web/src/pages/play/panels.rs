@@ -22,10 +22,8 @@ pub fn first_state() -> DrawerState {
     DrawerState::with(query.is_some_and(|query| query.matches()).then_some(TERMINAL))
 }
 
-/// Properties of [`Panels`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PanelsProps {
-    /// The playground.
     pub playground: Playground,
     /// Which tab is open.
     pub state: UseReducerHandle<DrawerState>,

@@ -29,10 +29,8 @@ const SHOWN_BYTES_MAX: usize = 100_000;
 /// Takes a scenario and the notices to show with it. An error is shown in the dialog, which then stays open.
 pub type Accept = Callback<(Scenario, Vec<String>), Result<(), InputError>>;
 
-/// Properties of [`PasteDialog`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PasteDialogProps {
-    /// Whether the dialog is shown.
     pub is_open: bool,
     /// The last file that was opened, which replaces the text.
     pub file: Option<Rc<FileText>>,

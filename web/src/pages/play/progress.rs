@@ -6,7 +6,7 @@ use super::dialog::Dialog;
 use super::handle::PlaygroundProps;
 use crate::ui::session::{Rate, use_selector};
 
-/// A modal dialog for as long as there is work in hand.
+/// A modal dialog that is shown while work is pending.
 #[component]
 pub fn ProgressDialog(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let progress = use_selector(playground, Rate::Frame, |playground| playground.read(|bench, _| bench.progress()));

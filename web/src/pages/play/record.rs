@@ -21,16 +21,13 @@ use crate::ui::unsaved::{self, Unsaved, Work};
 use finish::Finish;
 use steps::Steps;
 
-/// Properties of [`Recorder`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct RecorderProps {
-    /// The playground.
     pub playground: Playground,
     /// Closes the dialog.
     pub onclose: Callback<()>,
 }
 
-/// The dialog's content.
 #[component]
 pub fn Recorder(props: &RecorderProps) -> Html {
     let playground = &props.playground;

@@ -9,7 +9,6 @@ use yew::{Html, InputEvent, NodeRef, TargetCast, component, html, use_memo, use_
 use super::handle::Playground;
 use super::sheets::{Sheet, SheetAction, SheetsProps};
 
-/// The dialog's content.
 #[component]
 pub fn ScenarioText(SheetsProps { playground, state }: &SheetsProps) -> Html {
     let area = use_node_ref();

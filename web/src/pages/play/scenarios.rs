@@ -21,7 +21,6 @@ use crate::loading::data;
 use crate::ui::controls::{Choice, Select};
 use crate::ui::notices::TRADEMARK;
 
-/// The dialog's content.
 #[component]
 pub fn Scenarios(SheetsProps { playground, state }: &SheetsProps) -> Html {
     let close = {

@@ -16,7 +16,6 @@ use super::scenarios::Scenarios;
 use crate::pages::play::editor::{CommandPicker, ConfigEditor};
 use crate::pages::play::paste::PasteDialog;
 
-/// A dialog.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Sheet {
     /// Examples, and ways to bring or save a scenario.
@@ -79,7 +78,6 @@ impl Reducible for SheetState {
 /// Properties of [`Sheets`] and of the dialogs that open others.
 #[derive(Clone, PartialEq, Properties)]
 pub struct SheetsProps {
-    /// The playground.
     pub playground: Playground,
     /// What is open.
     pub state: UseReducerHandle<SheetState>,

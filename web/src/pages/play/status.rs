@@ -1,4 +1,4 @@
-//! What came of the last action: a line under the picture, or a message over it if something went wrong.
+//! The result of the last action: a line under the picture, or a message over it if something went wrong.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ use crate::ui::figure::Legend;
 use crate::ui::icons::Icon;
 use crate::ui::session::{Rate, use_selector};
 
-/// Names that the list of foci holds.
+/// The maximum number of names in the focus picker.
 const FOCI_MAX: usize = 200;
 
 fn report(playground: &Playground) -> Report {
@@ -63,7 +63,7 @@ fn FocusPicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
         })
     });
     let mut names: Vec<&String> = names.iter().filter(|name| !name.starts_with("__") && **name != focus).collect();
-    // On a large cluster, the partitions give way to the rest.
+    // On a large cluster, leave out the partitions.
     if names.len() > FOCI_MAX {
         names.retain(|name| name.rsplit_once('-').is_none_or(|(_, number)| number.parse::<u32>().is_err()));
         names.truncate(FOCI_MAX);

@@ -18,10 +18,8 @@ use crate::ui::share;
 /// Below this width the view tabs become a drop-down list.
 const TABS_WIDTH_MIN: u32 = 1_170;
 
-/// Properties of [`Toolbar`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ToolbarProps {
-    /// The playground.
     pub playground: Playground,
     /// Opens a dialog.
     pub onsheet: Callback<Sheet>,

@@ -10,7 +10,6 @@ use crate::ui::lesson::progress;
 use crate::ui::practice::desk::catalog;
 use crate::ui::router::{Location, Route};
 
-/// The list.
 #[component]
 pub fn PracticeList() -> Html {
     let loaded = use_state(|| None::<Result<Catalog, InputError>>);

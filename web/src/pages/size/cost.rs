@@ -4,10 +4,9 @@ use sizelab::{BATCH_SIZE, BUFFER_MEMORY, Plan, Sizing};
 use units::grouped;
 use yew::{Html, html};
 
-/// The other count of the comparison: the one that is often asked for.
+/// The partition count to compare with, which is a common request.
 const MANY: u32 = 1_000;
 
-/// The section.
 pub fn cost(sizing: &Sizing, plan: &Plan) -> Html {
     let many = Sizing { chosen: Some(MANY), ..*sizing }.plan();
     let Ok(many) = many else { return Html::default() };
@@ -64,7 +63,7 @@ fn meter(count: u32, bytes: u64) -> Html {
     }
 }
 
-/// Elections are whole; the average is rounded to the nearest.
+/// The average number of elections, rounded to the nearest integer.
 fn rounded(plan: &Plan) -> u64 {
     (plan.leaders_per_broker.0 + 500) / 1_000
 }

@@ -7,7 +7,7 @@ use crate::ui::glossary::TermDialog;
 use crate::ui::overlay::Overlay;
 use crate::ui::router::Location;
 
-/// The ways into the simulator.
+/// Entry points to the simulator.
 pub struct Simulator {
     /// A tab of the home page that plays a lesson.
     pub run_tab: fn(&'static Clip) -> Html,

@@ -19,7 +19,7 @@ use crate::ui::panels::strip::HashStrip;
 use crate::ui::router::{Location, Route};
 use crate::ui::tables::Panels;
 
-/// The ways into everything that a lesson does not need.
+/// Entry points to everything that a lesson does not need.
 pub struct Tools {
     /// The playground, a lab, or another page that the simulator does not have.
     pub page: fn(&Location) -> Html,

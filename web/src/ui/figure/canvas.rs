@@ -13,7 +13,7 @@ use web_sys::{Blob, BlobPropertyBag, CssStyleDeclaration, Element, HtmlCanvasEle
 use super::fonts;
 
 const WORKER: &str = include_str!("canvas_worker.js");
-/// More pixels than this for one of CSS cost memory and are not seen.
+/// A higher device pixel ratio costs memory with no visible gain.
 const PIXEL_RATIO_MAX: f64 = 3.0;
 
 /// A canvas just before an `<svg>`, and its worker. Both go when it is dropped.
@@ -23,7 +23,7 @@ pub struct Canvas {
     mirror: Mirror,
     /// For each of the mirror's colors, the style of an element that is filled with it.
     probes: Vec<CssStyleDeclaration>,
-    /// What the worker was last told.
+    /// The colors last sent to the worker.
     colors: Vec<String>,
     scale: (Size, f64),
     progress: Rc<Progress>,

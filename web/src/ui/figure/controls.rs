@@ -11,16 +11,13 @@ use super::{OnAction, aria, icon};
 const MINUS: &str = "M3.5 8h9";
 const PLUS: &str = "M3.5 8h9M8 3.5v9";
 
-/// One control and where its actions go.
 #[derive(Clone, PartialEq, Properties)]
 pub struct ControlBoxProps {
     /// What is rendered. Handlers look the control up again in the current frame.
     pub control: Control,
     /// Whether its last action was refused.
     pub is_invalid: bool,
-    /// The figure that it lies on.
     pub surface: Surface,
-    /// Carries out its actions.
     pub on_action: OnAction,
 }
 

@@ -53,7 +53,7 @@ struct State {
     is_held: Cell<bool>,
     /// Whether the last press was on a handle. The click that ends such a press is no click.
     was_grabbed: Cell<bool>,
-    /// Where the pointer has got to. Only the last place before a frame is sought.
+    /// The latest pointer position. There is at most one seek per frame.
     wanted: Cell<Option<f32>>,
 }
 

@@ -10,10 +10,8 @@ use crate::ui::statistics;
 /// The swatch, the space after it and the space between two entries, as in `figure.css`.
 const ENTRY_PADDING: f32 = 22.0 + 6.0 + 16.0;
 
-/// Whose legend.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LegendProps {
-    /// The session of the figure.
     pub session: Session,
 }
 

@@ -7,13 +7,11 @@ use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_sta
 
 use crate::ui::session::{Rate, Session};
 
-/// Key moments that are read out at once; of more, only the latest.
+/// At most this many of the latest key moments are announced at once.
 const MOMENTS_MAX: usize = 3;
 
-/// Whose moments.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LiveProps {
-    /// The session of the figure.
     pub session: Session,
 }
 

@@ -11,14 +11,11 @@ use super::OnAction;
 use super::placed::use_popup;
 use super::surface::{OpenMenu, Problem, Surface};
 
-/// An open menu.
 #[derive(Clone, PartialEq, Properties)]
 pub struct MenuProps {
     /// What is rendered. Handlers look the item up again in the current frame.
     pub menu: OpenMenu,
-    /// The figure that it lies on.
     pub surface: Surface,
-    /// Carries out its actions.
     pub on_action: OnAction,
     /// Takes the focus when the menu closes.
     pub opener: NodeRef,
@@ -97,12 +94,10 @@ fn focus(element: Option<Element>) {
     }
 }
 
-/// A refused action.
 #[derive(Clone, PartialEq, Properties)]
 pub struct RefusalProps {
     /// What was wrong, and where.
     pub problem: Problem,
-    /// The figure that it lies on.
     pub surface: Surface,
 }
 

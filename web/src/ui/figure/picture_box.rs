@@ -16,12 +16,11 @@ use super::surface::Surface;
 use super::tree::Tree;
 use crate::ui::statistics;
 
-/// A surface and its connections.
 #[derive(Clone, PartialEq, Properties)]
 pub struct PictureBoxProps {
     /// What is painted here.
     pub surface: Surface,
-    /// Hears the size that the picture must have.
+    /// Receives the size that the picture must have.
     pub on_size: Callback<Size>,
     /// Carries out clicks and the actions of controls.
     pub on_action: OnAction,
@@ -123,7 +122,7 @@ fn on_drag(props: &PictureBoxProps, svg: &NodeRef) -> Option<Callback<PointerEve
                     _ => None,
                 };
                 if handle.is_some() {
-                    // Without capture a drag ends at the edge of the picture, which is no harm.
+                    // Without capture a drag ends at the edge of the picture, which is harmless.
                     let _ = svg.set_pointer_capture(event.pointer_id());
                 }
                 dragging.press(handle, picture.size);

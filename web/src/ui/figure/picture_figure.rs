@@ -16,10 +16,9 @@ use crate::ui::{statistics, theme};
 
 /// How long items travel.
 const TRAVEL_MS: f64 = 700.0;
-/// A longer gap between two frames counts as this long, so that a busy machine still shows the way.
+/// Longer frame gaps are clamped to this, so that a busy machine still shows the motion.
 const FRAME_MS_MAX: f64 = 100.0;
 
-/// What is drawn and where its actions go.
 #[derive(Clone, PartialEq, Properties)]
 pub struct PictureFigureProps {
     /// Draws the picture for a size. Another callback means another picture, so make it with `use_callback`.
@@ -107,7 +106,7 @@ impl Motion {
         }
     }
 
-    /// Heads for another picture from wherever the items are now. Returns its summary, unless it is the first.
+    /// Animates to another picture from wherever the items are now. Returns its summary, unless it is the first.
     fn change(&self, draw: Callback<Size, Picture>) -> Option<String> {
         let is_first = self.draw.replace(Some(draw)).is_none();
         let (from, to) = (self.surface.picture(), self.drawn()?);

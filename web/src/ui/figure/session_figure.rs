@@ -15,7 +15,6 @@ use crate::loading::parts::{Part, lazy};
 use crate::ui::session::{Rate, Session, use_selector};
 use crate::ui::tables;
 
-/// What is shown and where its actions go.
 #[derive(Clone, PartialEq, Properties)]
 pub struct FigureProps {
     /// A session has at most one figure at a time.

@@ -1,4 +1,4 @@
-//! The current frame of a figure: it is painted at once, and Yew hears only when the overlay has to change.
+//! The current frame of a figure: it is painted at once, and Yew is notified only when the overlay has to change.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -79,7 +79,7 @@ impl PartialEq for Surface {
 }
 
 impl Surface {
-    /// Starts painting into an `<svg>`. `on_overlay` hears of every change of [`Surface::overlay`].
+    /// Starts painting into an `<svg>`. `on_overlay` is called on every change of [`Surface::overlay`].
     pub fn attach(&self, svg: web_sys::Element, on_overlay: Callback<()>) {
         let mut state = self.0.borrow_mut();
         state.display = Display::new(svg);
@@ -139,14 +139,14 @@ impl Surface {
         state.paint();
     }
 
-    /// Says which item is selected.
+    /// Sets the selected item.
     pub fn set_selected(&self, id: Option<&str>) {
         if self.0.borrow().overlay.selected.as_deref() != id {
             self.update(|state| state.overlay.selected = id.map(|id| id.to_owned().into()));
         }
     }
 
-    /// Says that the page shows a card for a selected broker, client or the like, in place of its menu.
+    /// Sets whether the page shows a card for a selected broker, client or the like, in place of its menu.
     pub fn set_has_cards(&self, has_cards: bool) {
         self.0.borrow_mut().has_cards = has_cards;
     }
@@ -212,7 +212,7 @@ impl Surface {
 }
 
 impl Overlay {
-    /// Lists are replaced only when they differ, so their pointers tell.
+    /// Lists are replaced only when they differ, so comparing pointers is enough.
     fn is_same(&self, other: &Overlay) -> bool {
         Rc::ptr_eq(&self.controls, &other.controls)
             && Rc::ptr_eq(&self.rows, &other.rows)

@@ -13,7 +13,6 @@ use crate::ui::session::{Rate, Session, use_selector};
 /// Which views get a tab.
 #[derive(Clone, Default, PartialEq)]
 pub enum Offered {
-    /// Every view.
     #[default]
     All,
     /// These, and no others are offered.
@@ -22,12 +21,9 @@ pub enum Offered {
     First(Rc<[View]>),
 }
 
-/// Whose views, and in which form.
 #[derive(Clone, PartialEq, Properties)]
 pub struct ViewTabsProps {
-    /// The session of the figure.
     pub session: Session,
-    /// Which views.
     #[prop_or_default]
     pub offered: Offered,
     /// One drop-down list instead of a row of buttons.

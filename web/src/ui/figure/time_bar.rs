@@ -32,23 +32,19 @@ pub struct BarParts {
     pub step: bool,
     /// The speed.
     pub speed: bool,
-    /// The way back to the future that was set aside by acting in the past.
+    /// The button that returns to the branch left behind by a command in the past.
     pub branches: bool,
     /// The button that lists the keyboard shortcuts.
     pub help: bool,
 }
 
 impl BarParts {
-    /// Everything.
     pub const ALL: BarParts = BarParts { play: true, step: true, speed: true, branches: true, help: true };
 }
 
-/// Whose time, and which parts.
 #[derive(Clone, PartialEq, Properties)]
 pub struct TimeBarProps {
-    /// The session of the figure.
     pub session: Session,
-    /// What is shown.
     #[prop_or(BarParts::ALL)]
     pub parts: BarParts,
     /// Whether the shortcuts work on the whole page, not just inside the enclosing `.figure-card`.

@@ -18,13 +18,11 @@ use crate::ui::session::{Rate, Session, use_selector};
 const DOT_PITCH_MIN: f32 = 0.012;
 /// While playing, the playhead and the time follow in the same frames as tables and lists.
 const INTERVAL_MS: f64 = 100.0;
-/// A pointer this many pixels from a dot means that dot.
+/// A pointer within this many pixels of a dot snaps to it.
 const REACH: f64 = 8.0;
 
-/// Whose track.
 #[derive(Clone, PartialEq, Properties)]
 pub struct TrackProps {
-    /// The session of the figure.
     pub session: Session,
 }
 
@@ -101,7 +99,7 @@ struct Slider {
     throttle: Throttle,
     /// While the playhead is held: whether it was playing before.
     held: Cell<Option<bool>>,
-    /// Where the drag has got to. Only the last place before a frame is sought.
+    /// The latest drag position. There is at most one seek per frame.
     wanted: Rc<Cell<Option<f32>>>,
 }
 
@@ -144,7 +142,7 @@ impl Slider {
         // A second finger finds it paused, but not by the user.
         self.held.set(self.held.get().or(Some(session.read(Player::is_playing))));
         if let Some(track) = self.track.cast::<Element>() {
-            // Without capture a drag ends at the edge of the track, which is no harm.
+            // Without capture a drag ends at the edge of the track, which is harmless.
             let _ = track.set_pointer_capture(event.pointer_id());
         }
         session.queue(Player::pause);

@@ -21,7 +21,6 @@ thread_local! {
     static TREE_COUNT: Cell<u32> = const { Cell::new(0) };
 }
 
-/// The rows of a picture and where their actions go.
 #[derive(Clone, PartialEq, Properties)]
 pub struct TreeProps {
     /// What is rendered. Handlers read the rows of the current frame.
@@ -30,7 +29,6 @@ pub struct TreeProps {
     pub selected: Option<AttrValue>,
     /// The name of the whole.
     pub label: AttrValue,
-    /// The figure that it describes.
     pub surface: Surface,
     /// Carries out what Enter asks for.
     pub on_action: OnAction,
@@ -88,7 +86,7 @@ fn place(rows: &[Row], active: &RefCell<Option<AttrValue>>) -> usize {
 }
 
 impl TreeProps {
-    /// True if the key was the tree's.
+    /// Returns whether the tree handled the key.
     fn on_key(&self, active: &RefCell<Option<AttrValue>>, event: &KeyboardEvent) -> bool {
         if event.shift_key() || event.alt_key() || event.ctrl_key() || event.meta_key() {
             return false;

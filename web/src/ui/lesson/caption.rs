@@ -11,7 +11,6 @@ use yew::{AttrValue, Callback, FocusEvent, Html, MouseEvent, Properties, compone
 use crate::ui::figure::tone_class;
 use crate::ui::markdown;
 
-/// Properties of [`Caption`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct CaptionProps {
     /// Markdown.
@@ -24,7 +23,6 @@ pub struct CaptionProps {
     pub onhighlight: Callback<Option<AttrValue>>,
 }
 
-/// The text.
 #[component]
 pub fn Caption(props: &CaptionProps) -> Html {
     let CaptionProps { text, template, tones, onhighlight } = props;

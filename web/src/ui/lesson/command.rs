@@ -8,10 +8,8 @@ use super::guide::{Guide, use_guide};
 use crate::ui::panels::printed::Printed;
 use crate::ui::session::{Rate, Session, use_selector};
 
-/// Properties of [`StepCommand`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct StepCommandProps {
-    /// The lesson.
     pub guide: Guide,
 }
 

@@ -51,7 +51,7 @@ pub enum Move {
 pub struct GuideState {
     /// The current step.
     pub page: Rc<Page>,
-    /// The settings in force.
+    /// The current settings.
     pub settings: Settings,
     /// The panels that the act and its steps have opened so far, without the names that stand for a view.
     pub panels: BTreeSet<Panel>,
@@ -348,7 +348,7 @@ fn state_of(runner: &LessonRunner, player: &Player) -> GuideState {
     }
 }
 
-/// The state of a guide. The component renders again when it changes.
+/// The lesson's state. The component re-renders when it changes.
 #[hook]
 pub fn use_guide(guide: &Guide) -> Rc<GuideState> {
     let update = use_force_update();

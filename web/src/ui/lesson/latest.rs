@@ -8,13 +8,11 @@ use crate::ui::panels::log::sentence;
 use crate::ui::session::{Rate, Session, use_selector};
 use player::event_filter::is_notable;
 
-/// Events that are looked through for one worth telling.
+/// How many events are searched for one worth showing.
 const SEARCHED_MAX: u64 = 200;
 
-/// Properties of [`Latest`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct LatestProps {
-    /// The session of the figure.
     pub session: Session,
 }
 

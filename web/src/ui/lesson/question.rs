@@ -13,7 +13,6 @@ use course::guess::{Edit, Guess, outcome};
 /// Numbers up to this one get a button each; a larger range gets a text field.
 const NUMBER_BUTTONS_MAX: u64 = 12;
 
-/// Properties of [`Question`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct QuestionProps {
     /// The question, in Markdown.

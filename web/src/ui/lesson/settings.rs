@@ -18,12 +18,9 @@ const FIELD_SIZES: (usize, usize) = (6, 18);
 /// The width of a row in pixels. Choices that do not fit beside their label go into a menu.
 const ROW_WIDTH: f32 = 292.0;
 
-/// Properties of [`SettingFields`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SettingFieldsProps {
-    /// The lesson.
     pub guide: Guide,
-    /// The controls to show.
     pub controls: Rc<[Control]>,
     /// Shows the values as text that cannot be changed.
     #[prop_or_default]
@@ -106,7 +103,7 @@ pub(crate) fn choices(control: &Control, current: &str) -> Rc<[Choice]> {
     choices.into()
 }
 
-/// The words for a value that the lesson did not list: sizes in the units in which people name them.
+/// The label of a value that the lesson does not list. Sizes use their customary units.
 fn label(setting: &str, value: &str) -> String {
     if value.is_empty() {
         return "none".to_owned();
@@ -115,7 +112,7 @@ fn label(setting: &str, value: &str) -> String {
     bytes.filter(|bytes| bytes.is_multiple_of(1 << 20)).map_or_else(|| value.to_owned(), units::memory)
 }
 
-/// Whether a setting meets anything on a stage: the producer or reader that it names has to be there.
+/// Whether a setting applies to the scenario, which must have the producer or consumer that it names.
 pub fn meets(name: &str, scenario: &Scenario) -> bool {
     match name.split_once('.') {
         Some(("client" | "metadata_age", of)) => scenario.producers.iter().any(|producer| producer.name == of),
@@ -136,7 +133,7 @@ fn any_workload(scenario: &Scenario, has: impl Fn(&engine::scenario::Workload) -
     scenario.producers.iter().filter_map(|producer| producer.workload.as_ref()).any(has)
 }
 
-/// The value in force: as set, else as the scenario has it.
+/// The effective value: the setting's, or else the scenario's.
 pub fn effective(name: &str, settings: &Settings, scenario: &Scenario) -> String {
     if let Some(value) = settings.get(name) {
         return value;
@@ -158,7 +155,7 @@ pub fn effective(name: &str, settings: &Settings, scenario: &Scenario) -> String
         }),
         ("topic" | "cluster" | "producer" | "consumer", config) => config_in_force(name, config, scenario),
         ("seed", _) => Some(scenario.seed.to_string()),
-        // Through a setting, so that it reads as the same keys when it is taken over.
+        // Format it as a setting, so that it parses back to the same keys.
         ("keys", _) => workload
             .and_then(|workload| Settings { keys: Some(workload.keys.clone()), ..Settings::default() }.get("keys")),
         ("key", _) => Some("keyed".to_owned()),
@@ -195,13 +192,13 @@ pub fn effective(name: &str, settings: &Settings, scenario: &Scenario) -> String
     found.unwrap_or_default()
 }
 
-/// A setting under Kafka's name: as the scenario has it, else its default. Absent if the scenario has nobody to set it.
+/// A Kafka config's value in the scenario, or else its default. `None` if nothing in the scenario has that config.
 fn config_in_force(setting: &str, config: &str, scenario: &Scenario) -> Option<String> {
     let cluster = &scenario.cluster.configs;
     let (given, definitions) = match setting.split('.').next() {
         Some("topic") => {
             let configs = &scenario.topics.first()?.configs;
-            // A broker's setting of the same name is the topic's default; with another name it is rarely set.
+            // A broker config with the same name is the topic's default. Those with a different name are rarely set.
             (configs.get(config).or_else(|| cluster.get(config)), topic_definitions())
         }
         Some("cluster") => (cluster.get(config), broker_definitions()),
@@ -266,7 +263,7 @@ mod tests {
         check("topic.segment.bytes", "1073741824");
         check("cluster.auto.leader.rebalance.enable", "true");
         check("producer.acks", "all");
-        // Nobody reads here.
+        // This scenario has no consumer.
         check("consumer.client.rack", "");
     }
 

@@ -20,16 +20,13 @@ use course::guess::{Edit, Guess};
 /// What the button does when the lesson is over.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Onward {
-    /// Its label.
     pub label: AttrValue,
-    /// Called when it is pressed.
     pub onclick: Callback<()>,
 }
 
-/// Properties of [`StepCard`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct StepCardProps {
-    /// The lesson. Give the card a new `key` along with a new guide.
+    /// Give the card a new `key` when this changes.
     pub guide: Guide,
     /// Receives the `show:` name under the pointer or the focus.
     #[prop_or_default]
@@ -50,7 +47,7 @@ pub struct StepCardProps {
 
 /// What a [`StepCard`] reacts to.
 pub enum Message {
-    /// The guide's state changed.
+    /// The lesson's state changed.
     Changed,
     /// The main button was pressed.
     Next,

@@ -4,10 +4,8 @@ use yew::{Html, Properties, component, html};
 
 use super::guide::{Guide, Wait, use_guide};
 
-/// Properties of [`Waiting`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct WaitingProps {
-    /// The lesson.
     pub guide: Guide,
 }
 

@@ -8,7 +8,6 @@ use crate::ui::session::{Rate, Session, use_session};
 /// Sentences that are listed; the rest are counted.
 const LISTED_MAX: usize = 24;
 
-/// Of what.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct BreaksProps {
     /// In a comparison, its last run is looked at.

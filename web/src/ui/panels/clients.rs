@@ -1,6 +1,6 @@
 //! The same key with every client of the catalogue: where it would land, and how.
 //!
-//! Every row is computed by the partitioner when it is shown; nothing is looked up.
+//! The partitioner computes each row at render time.
 
 use std::rc::Rc;
 
@@ -8,16 +8,13 @@ use partitioner::{Client, Decision};
 use units::count;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html, use_memo, use_state};
 
-/// Which key, and over how many partitions.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ClientsTableProps {
     /// The key's bytes.
     pub bytes: Rc<[u8]>,
-    /// How many partitions.
     pub partitions: u32,
 }
 
-/// The table.
 #[component]
 pub fn ClientsTable(props: &ClientsTableProps) -> Html {
     let shows_all = use_state(|| false);

@@ -1,4 +1,4 @@
-//! What a producer's program looks like, by language, with the running line lit. The programs are `scene`'s.
+//! A producer's code in each language, with the current line highlighted. The code comes from `snippets`.
 
 use std::rc::Rc;
 
@@ -8,10 +8,8 @@ use yew::{AttrValue, Callback, Html, Properties, component, html, use_state};
 use crate::ui::controls::{Choice, Segments, Select};
 use crate::ui::session::{Rate, Session, use_session};
 
-/// Of what.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct CodeProps {
-    /// The session.
     pub session: Session,
     /// The side of a comparison.
     #[prop_or_default]
@@ -21,7 +19,6 @@ pub struct CodeProps {
     pub preferred: Rc<[Language]>,
 }
 
-/// The code panel.
 #[component]
 pub fn Code(props: &CodeProps) -> Html {
     let CodeProps { session, side, preferred } = props;

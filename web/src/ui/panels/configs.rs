@@ -1,6 +1,6 @@
-//! Settings under Kafka's own names: what is in force and where it comes from, and what was given to producers.
+//! The Configs tab: effective values with their sources, and the producers' configs.
 //!
-//! Values and sources are the engine's; nothing is changed here.
+//! It is read-only. Values and sources come from the engine.
 
 use std::rc::Rc;
 
@@ -13,17 +13,15 @@ use yew::{
 use crate::ui::controls::{Choice, Select};
 use crate::ui::session::{Rate, Session, use_session};
 
-/// Of what.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ConfigsProps {
-    /// The session.
     pub session: Session,
     /// The side of a comparison.
     #[prop_or_default]
     pub side: usize,
 }
 
-/// One line of the table: whose it is, name, value, source.
+/// A table row: resource, name, value and source.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Row {
     of: String,
@@ -147,7 +145,7 @@ fn is_set(entry: &ConfigEntry) -> bool {
     entry.source != ConfigSource::DefaultConfig
 }
 
-/// Whether somebody set it for this resource itself; what a broker passes on is listed at the broker.
+/// Whether the config is set on this resource itself. Inherited values are listed under the broker.
 fn is_own(of: &str, entry: &ConfigEntry) -> bool {
     match entry.source {
         ConfigSource::DynamicTopicConfig => of.starts_with("topic"),
@@ -187,7 +185,7 @@ fn table(rows: &[Row], is_filtered: bool) -> Html {
     }
 }
 
-/// Settings of a topic or a broker that are not at their defaults, each with its source.
+/// The non-default configs of a topic or broker, each with its source.
 pub fn in_force(session: &Session, side: usize, of: &ConfigsOf) -> Vec<String> {
     let entries = session.read(|player| player.timeline(side).configs(of)).unwrap_or_default();
     let set = entries.into_iter().filter(is_set);

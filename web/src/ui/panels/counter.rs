@@ -1,6 +1,6 @@
-//! Records by what came of them, and the offsets that records and markers take.
+//! Record counts by outcome, and the offsets used by records and markers.
 //!
-//! Counts of the snapshot, compared with nothing.
+//! All counts come from the snapshot.
 
 use engine::snapshot::{PartitionSnapshot, ProducerSnapshot, TopicSnapshot};
 use units::count;
@@ -8,13 +8,11 @@ use yew::{Html, Properties, component, html};
 
 use crate::ui::session::{Rate, Session, use_session};
 
-/// Partitions that are listed: those that hold anything.
+/// The maximum number of partitions listed. Empty ones are skipped.
 const PARTITIONS_MAX: usize = 24;
 
-/// Of what.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct CounterProps {
-    /// The session.
     pub session: Session,
 }
 
@@ -56,7 +54,7 @@ pub fn Counter(props: &CounterProps) -> Html {
     }
 }
 
-/// The heads of a table whose first column names its rows and whose others count.
+/// The header of a table with one label column followed by numeric columns.
 fn heads(names: &[&'static str]) -> Html {
     let head = |(place, name): (usize, &&'static str)| {
         html! { <th key={*name} scope="col" class={(place > 0).then_some("number")}>{ *name }</th> }
@@ -87,7 +85,7 @@ fn partition(topic: &TopicSnapshot, log: &PartitionSnapshot) -> Html {
     }
 }
 
-/// Records of a log by the fate of their transaction; records outside of transactions count as committed.
+/// A log's record counts by transaction outcome. Non-transactional records count as committed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Fates {
     committed: u64,

@@ -1,14 +1,12 @@
-//! Topics as `kafka-topics.sh --describe` prints them. The text is the console's, to the letter.
+//! Topics as `kafka-topics.sh --describe` prints them. The text comes unchanged from `console`.
 
 use yew::{Html, Properties, component, html};
 
 use super::printed::Printed;
 use crate::ui::session::{Rate, Session, use_session};
 
-/// Of what.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct DescribeProps {
-    /// The session.
     pub session: Session,
     /// The side of a comparison.
     #[prop_or_default]
@@ -38,7 +36,7 @@ pub fn Describe(props: &DescribeProps) -> Html {
     }
 }
 
-/// Kafka's own topics have 50 partitions each: they are only named here.
+/// Internal topics have 50 partitions each, so only their names are listed.
 fn internal(topic: &engine::snapshot::TopicSnapshot) -> Html {
     html! { <p key={topic.name.to_string()} class="empty">{ format!("The internal topic {} has {} partitions. To list them, describe it in the terminal.", topic.name, topic.partitions.len()) }</p> }
 }

@@ -20,7 +20,7 @@ pub fn Differences(DifferencesProps { session }: &DifferencesProps) -> Html {
         paused_sentence(&runs, player.now())
     });
     let keys = (sides == 2).then(|| Comparison::of(&session.snapshot(0), &session.snapshot(1)));
-    // When groups are compared, it is no news that their keys land in the same partitions.
+    // When groups are compared, matching key placement is not worth mentioning.
     let keys = keys.filter(|keys| paused.is_none() || keys.differing > 0);
     html! {
         <div class="differences">

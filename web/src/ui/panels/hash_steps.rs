@@ -1,4 +1,4 @@
-//! Every step of the hash of one key, as the partitioner's explanation lists them. Computes nothing.
+//! Each step of hashing one key, from the partitioner's explanation.
 
 use std::rc::Rc;
 
@@ -8,10 +8,8 @@ use yew::{Html, Properties, component, html};
 
 use crate::ui::session::{Rate, Session, use_session};
 
-/// Of what.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct HashStepsProps {
-    /// The session.
     pub session: Session,
 }
 

@@ -1,4 +1,4 @@
-//! The same key as other bytes: what serializers make of it, and where each lands. Serializers are the partitioner's.
+//! One key under each of the partitioner's encodings, with the resulting bytes and partition.
 
 use partitioner::encoding::Encoding;
 use partitioner::{Client, Decision};
@@ -8,10 +8,8 @@ use super::inspector::hex;
 use crate::ui::session::{Rate, Session, use_session};
 use course::query::keys::first_key;
 
-/// Of what.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct KeyBytesProps {
-    /// The session.
     pub session: Session,
 }
 
@@ -27,7 +25,6 @@ const ENCODINGS: [Encoding; 8] = [
     Encoding::AvroString { schema_id: 2 },
 ];
 
-/// The table.
 #[component]
 pub fn KeyBytes(props: &KeyBytesProps) -> Html {
     let session = &props.session;

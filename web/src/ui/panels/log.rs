@@ -17,17 +17,15 @@ use player::event_filter::{KindGroup, concerns, is_replication_traffic, nodes};
 
 /// Rows that are in the document at once; older ones are a click away.
 const WINDOW: usize = 120;
-/// The same while it plays: nobody reads what is pushed out ten times a second.
+/// Fewer rows during playback, when they scroll by too fast to read.
 const WINDOW_PLAYING: usize = 24;
 /// Events that the log shows, at most.
 const EVENTS_MAX: usize = 20_000;
 /// Events that are looked through, shown or not.
 const SEARCHED_MAX: u64 = 100_000;
 
-/// Of what.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct LogProps {
-    /// The session.
     pub session: Session,
     /// The side of a comparison.
     #[prop_or_default]
@@ -48,7 +46,7 @@ pub fn Log(props: &LogProps) -> Html {
     let shows_traffic = use_state_eq(|| false);
     let asked = use_state(|| None::<(Event, Vec<Event>)>);
     let list = use_node_ref();
-    // Whoever asks for replication gets all of it.
+    // Filtering by replication shows all of its traffic.
     let hides_traffic = !*shows_traffic && *group != KindGroup::Replication;
     let accept = |event: &Event| {
         group.holds(event)
@@ -102,7 +100,7 @@ fn window(
     let is_running = pages_back == 0 && session.read(player::Player::is_playing);
     let wanted = if is_running { WINDOW_PLAYING } else { ((pages_back + 1) * WINDOW).min(EVENTS_MAX) };
     let first = session.event_count(side).saturating_sub(SEARCHED_MAX);
-    // One more than is shown tells whether there are earlier ones.
+    // Fetch one extra event to detect whether there are earlier ones.
     let mut events = session.recent_from(side, first, wanted + 1, accept);
     let has_earlier = events.len() > wanted;
     if has_earlier {
@@ -113,7 +111,7 @@ fn window(
     (events, has_earlier, first > 0 && !has_earlier)
 }
 
-/// Replication can be shown where anything is replicated.
+/// The switch for replication traffic, if anything is replicated.
 fn traffic_switch(session: &Session, side: usize, shows: &UseStateHandle<bool>) -> Html {
     let snapshot = session.snapshot(side);
     let mut partitions = snapshot.topics.iter().flat_map(|topic| &topic.partitions);
@@ -160,7 +158,7 @@ fn row(session: &Session, side: usize, event: &Event, snapshot: &Snapshot, is_no
     }
 }
 
-/// The sentence of an event. A broker knows members by ids that are random; here they have their names.
+/// Describes an event, with consumer names in place of random member ids.
 pub fn sentence(event: &Event, snapshot: &Snapshot) -> String {
     let mut words = views::describe(&event.kind);
     let names_members = match &event.kind {
@@ -210,11 +208,11 @@ fn kind_filter(group: &UseStateHandle<KindGroup>) -> Html {
     html! { <Select legend="Kind of event" quiet=true {choices} {selected} {onselect} /> }
 }
 
-/// Keeps the newest row in view, unless the reader has scrolled up; what is to be called when the list scrolls.
-/// `rows` are the number of the newest one and how many there are.
+/// Keeps the newest row in view unless the user has scrolled up, and returns the scroll handler. `rows` is the newest
+/// row's number and the row count.
 #[hook]
 fn use_following(list: &NodeRef, rows: (Option<u64>, usize), is_wanted: bool) -> Callback<yew::Event> {
-    /// Pixels from the end within which the reader counts as being there.
+    /// Within this many pixels of the end, the list counts as scrolled to the bottom.
     const NEAR_END: i32 = 40;
     let is_at_end = use_mut_ref(|| true);
     {
@@ -231,7 +229,7 @@ fn use_following(list: &NodeRef, rows: (Option<u64>, usize), is_wanted: bool) ->
         if let Some(list) = list.cast::<web_sys::Element>() {
             let top = list.scroll_top();
             let is_near = list.scroll_height() - top - list.client_height() < NEAR_END;
-            // Rows that came since the list was scrolled are no sign that its reader went up.
+            // Rows added since the last scroll do not mean that the user scrolled up.
             let has_gone_up = top < last_top.replace(top);
             let mut is_at_end = is_at_end.borrow_mut();
             *is_at_end = is_near || *is_at_end && !has_gone_up;

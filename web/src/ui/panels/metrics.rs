@@ -9,10 +9,8 @@ use yew::{AttrValue, Callback, Html, Properties, component, html, use_mut_ref, u
 use crate::ui::controls::{Choice, Segments};
 use crate::ui::session::{Rate, Session, use_session};
 
-/// Of which run.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct MetricsProps {
-    /// The session.
     pub session: Session,
     /// The side of a comparison.
     #[prop_or_default]

@@ -1,18 +1,17 @@
-//! What a tool printed, line by line. The text is the console's.
+//! Renders a tool's output line by line.
 
 use yew::{Html, Properties, component, html};
 
-/// The text of one of a tool's two streams.
+/// A tool's stdout or stderr.
 #[derive(PartialEq, Properties)]
 pub struct PrintedProps {
-    /// The text.
     pub text: String,
-    /// It went to the stream of errors.
+    /// Whether this is stderr.
     #[prop_or_default]
     pub is_error: bool,
 }
 
-/// Its lines are made again only when the text has changed.
+/// Re-renders only when the text changes.
 #[component]
 pub fn Printed(props: &PrintedProps) -> Html {
     html! { <pre class={props.is_error.then_some("stderr")}>{ printed_lines(&props.text) }</pre> }

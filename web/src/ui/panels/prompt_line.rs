@@ -23,7 +23,6 @@ const EDITED_BYTES_MAX: usize = 100_000;
 const INCOMPLETE: &str = "The command continues: a quote, a loop or a here-document is open. Ctrl+C discards it.";
 const REFUSED: &str = "A command is still running in this tab. Stop it, or open a new tab.";
 
-/// Properties of [`PromptLine`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PromptLineProps {
     /// The session whose terminal runs what is typed.

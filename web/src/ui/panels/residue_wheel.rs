@@ -1,6 +1,6 @@
-//! Why a key stays or moves when a topic grows: its hash on a wheel of lcm(old, new) places.
+//! Why a key stays or moves when a topic grows: its hash on a wheel of lcm(old, new) residues.
 //!
-//! The wheel is geometry of remainders; hashes and partitions come from the partitioner.
+//! Hashes and partitions come from the partitioner.
 
 use partitioner::Decision;
 use yew::{Html, Properties, component, html};
@@ -9,13 +9,11 @@ use super::key_text_chip;
 use crate::ui::session::{Rate, Session, use_session};
 use course::query::keys::{EncodedKey, encoded_keys};
 
-/// Places of a wheel that can be drawn; a larger one is only counted.
+/// The most residues that are drawn. A larger wheel shows only counts.
 const PLACES_MAX: u64 = 240;
 
-/// From how many to how many partitions.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ResidueWheelProps {
-    /// The session.
     pub session: Session,
     /// The count that the topic grows to, if a setting names one.
     #[prop_or_default]
@@ -97,7 +95,7 @@ fn sector_path(place: u64, places: u64) -> String {
 }
 
 fn point(place: f64, places: u64, radius: f64) -> (f64, f64) {
-    // One place alone would begin and end at the same point, which draws nothing.
+    // A full circle would begin and end at the same point, which draws nothing.
     let turn = (place / places as f64).min(0.999_9) * std::f64::consts::TAU;
     (turn.sin() * radius, -turn.cos() * radius)
 }

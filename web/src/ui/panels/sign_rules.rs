@@ -1,6 +1,6 @@
-//! The same hash under every treatment of its sign: the keys of the stage, rule by rule.
+//! The partitions of the run's keys under each way of handling the hash's sign.
 //!
-//! Rules and arithmetic are the partitioner's.
+//! The rules come from the `partitioner` crate.
 
 use partitioner::{HashFunction, HashValue, SignRule};
 use yew::{Html, Properties, component, html};
@@ -9,14 +9,12 @@ use super::key_text_chip;
 use crate::ui::session::{Rate, Session, use_session};
 use course::query::keys::encoded_keys;
 
-/// Of what.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SignRulesProps {
-    /// The session.
     pub session: Session,
 }
 
-/// The rules that clients were seen with, and the one that breaks.
+/// The rules found in real clients, and the broken one.
 const RULES: [(SignRule, &str); 4] = [
     (SignRule::Mask, "mask (Java)"),
     (SignRule::Unsigned, "unsigned"),
@@ -24,7 +22,6 @@ const RULES: [(SignRule, &str); 4] = [
     (SignRule::Signed, "signed"),
 ];
 
-/// The table.
 #[component]
 pub fn SignRules(props: &SignRulesProps) -> Html {
     let session = &props.session;

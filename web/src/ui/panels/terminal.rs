@@ -15,7 +15,6 @@ use crate::ui::figure::icon;
 use crate::ui::icons::Icon;
 use crate::ui::session::{Rate, Session, use_selector};
 
-/// Properties of [`Terminal`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct TerminalProps {
     /// The session whose terminal is shown.

@@ -13,7 +13,6 @@ use yew::{
 use crate::ui::controls::{Choice, Select, TextField};
 use crate::ui::session::{Rate, Session, use_selector};
 
-/// Properties of [`FilesEditor`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct FilesEditorProps {
     /// The session whose terminal has the files.

@@ -1,4 +1,4 @@
-//! What the sides of a comparison are called: by the one thing in which their scenarios differ.
+//! Names the sides of a comparison by how their scenarios differ.
 
 use std::rc::Rc;
 
@@ -30,7 +30,7 @@ fn protocol(scenario: &Scenario) -> &'static str {
     Protocol::of(scenario).map_or("without a group", Protocol::title)
 }
 
-/// What is special about a scenario beside another.
+/// What distinguishes one scenario from another.
 fn name(own: &Scenario, other: &Scenario) -> String {
     let client = |scenario: &Scenario| scenario.producers.first().map(|producer| producer.client.clone());
     let partitions = |scenario: &Scenario| scenario.topics.first().and_then(|topic| topic.partitions);

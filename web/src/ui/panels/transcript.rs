@@ -12,7 +12,6 @@ const COMMAND_BYTES_MAX: usize = 10_000;
 /// The screen follows new output while it is scrolled to within this many pixels of its end.
 const FOLLOW_PX: i32 = 24;
 
-/// Properties of [`Transcript`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct TranscriptProps {
     /// Oldest first.

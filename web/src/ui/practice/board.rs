@@ -19,9 +19,8 @@ use crate::ui::lesson::step::Onward;
 /// Properties of [`Board`] and of the cards.
 #[derive(Clone, PartialEq, Properties)]
 pub struct BoardProps {
-    /// The item.
     pub desk: Desk,
-    /// Changes when the desk does.
+    /// Changes when the item's state does.
     pub revision: u32,
     /// Where the button leads at the end. A widget has none, and starts again instead.
     #[prop_or_default]

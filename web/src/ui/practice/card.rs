@@ -9,7 +9,6 @@ use crate::ui::lesson::step::Onward;
 use crate::ui::router::{Location, Route};
 use crate::ui::unsaved::{Unsaved, Work};
 
-/// Properties of [`Card`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct CardProps {
     /// How far the learner is.

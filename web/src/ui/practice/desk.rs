@@ -142,7 +142,6 @@ impl Desk {
         self.0.next.as_ref()
     }
 
-    /// Its data.
     pub fn item(&self) -> &Item {
         &self.0.item
     }
@@ -297,12 +296,12 @@ impl Desk {
     }
 }
 
-/// Renders the component again when the desk changes, and returns a revision for its children. Use it once per desk.
+/// Re-renders the component when the item changes, and returns a revision for its children. Use it once per handle.
 #[hook]
 pub fn use_desk(desk: &Desk) -> u32 {
     let update = use_force_update();
     use_effect_with(desk.clone(), move |desk| {
-        // The desk may have changed between the render and this effect.
+        // The item may have changed between the render and this effect.
         update.force_update();
         desk.0.on_change.replace(Callback::from(move |()| update.force_update()));
         let desk = desk.clone();

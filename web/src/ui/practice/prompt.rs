@@ -14,7 +14,6 @@ enum Phase {
     Rated(bool),
 }
 
-/// The prompt.
 #[component]
 pub fn PromptCard(props: &BoardProps) -> Html {
     let phase = use_state_eq(|| Phase::Asking);

@@ -4,14 +4,14 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// How often a listener wants to hear of changes.
+/// How often a listener is notified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rate {
     /// In every frame that changed something.
     Frame,
     /// At most ten times a second while playing: tables and lists.
     Table,
-    /// At most every two seconds while playing: what is spoken.
+    /// At most every two seconds while playing: screen reader announcements.
     Speech,
 }
 

@@ -56,7 +56,7 @@ pub struct View {
 }
 
 impl View {
-    /// Says whether it is on the screen.
+    /// Sets whether it is on screen.
     pub fn set_seen(&self, is_seen: bool) {
         if let Some(place) = self.places.all.borrow_mut().get_mut(&self.id) {
             place.is_seen = is_seen;

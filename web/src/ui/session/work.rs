@@ -1,6 +1,6 @@
 //! Long changes of a session's player, made in slices so that the page stays responsive.
 //!
-//! The work is done on a copy, which replaces the player at the end. Meanwhile the player stands still and can be read.
+//! The work is done on a copy, which replaces the player at the end. Meanwhile the player is paused and can be read.
 //! Any other change finishes the work first, so changes keep their order and their results.
 
 use course::slices::Slices;
@@ -48,7 +48,7 @@ impl Session {
 
     /// Completes a change that is under way, for a caller that needs its result now.
     pub fn finish_work(&self) {
-        // Whoever hears of the change may start another.
+        // A listener may start another change.
         while self.0.is_changing() {
             self.0.work_while(&|| true);
         }
@@ -102,7 +102,7 @@ impl Inner {
             Some(None) => {}
             Some(Some((player, then))) => {
                 self.player.replace(player);
-                // The time that the work took is no playing time.
+                // Time spent on the work does not count as playback time.
                 self.last_frame_ms.set(None);
                 self.changed();
                 then();

@@ -11,14 +11,13 @@ use crate::ui::controls::{Choice, unique_name};
 use crate::ui::icons::Icon;
 use crate::ui::session::Session;
 
-/// The run that gets the command.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct CommandPickerProps {
     /// Its first side is read.
     pub session: Session,
     /// Its commands come first, and forms are filled in with it.
     pub entity: Option<Entity>,
-    /// Gives the command.
+    /// Applies the command.
     pub on_change: OnChange,
     /// Called after a command was accepted.
     pub ondone: Callback<()>,
@@ -32,7 +31,7 @@ struct Picker {
     /// The last form stays while the list is shown, in case its command is chosen again.
     draft: Option<Draft>,
     shows_form: bool,
-    /// How often the focus had to move.
+    /// Incremented to request a focus change.
     focus_moves: u32,
 }
 
@@ -44,11 +43,11 @@ struct Draft {
     problem: Option<Problem>,
 }
 
-/// Why the command was not given.
+/// Why the command was not applied.
 struct Problem {
     field: Option<usize>,
     text: String,
-    /// Whether the command is valid and Kafka refuses it. Submitting it again gives it all the same.
+    /// Whether the command is valid but Kafka rejects it. Submitting it again applies it anyway.
     is_kafkas: bool,
 }
 

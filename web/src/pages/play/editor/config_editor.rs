@@ -14,7 +14,6 @@ use super::store::{Store, use_store};
 use crate::ui::controls::{Choice, Segments, Select, unique_name};
 use crate::ui::session::{Rate, Session, use_selector};
 
-/// The run whose configs are edited.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ConfigEditorProps {
     /// Its first side is read.
@@ -43,7 +42,7 @@ struct Editor {
     /// A config's name and why its edit was refused.
     error: Option<(String, String)>,
     is_applied: bool,
-    /// How often the focus had to move, and the selector of where to.
+    /// A counter of focus requests, and the selector of the element to focus.
     focus: (u32, String),
 }
 
@@ -144,7 +143,7 @@ pub fn ConfigEditor(props: &ConfigEditorProps) -> Html {
     let store = use_store(|| Editor::new(&props.session, props.entity.as_ref()));
     let root = use_node_ref();
     use_effect_with((root.clone(), store.get().focus.clone()), |(root, (_, selector))| focus(root, &[selector]));
-    // A new initial state is in force only once the run has been replayed.
+    // A new initial state takes effect only once the run has been replayed.
     let scenario = use_selector(&props.session, Rate::Table, |session| session.scenario(0));
     let refresh = store.handler(|editor, ()| editor.read_sheet());
     use_effect_with(scenario, move |_| refresh.emit(()));

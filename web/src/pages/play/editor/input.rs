@@ -17,7 +17,7 @@ pub struct Input<'a> {
     pub label: &'a str,
     pub value: &'a str,
     pub placeholder: &'a str,
-    /// With any, it is a select.
+    /// If there are any, the input is a `<select>`.
     pub choices: Vec<Choice>,
     /// Offered while typing.
     pub suggestions: &'a [&'static str],
@@ -25,7 +25,7 @@ pub struct Input<'a> {
     pub lines: usize,
     pub hint: &'a str,
     pub error: Option<&'a str>,
-    /// Hears every keystroke.
+    /// Called on every keystroke.
     pub oninput: Callback<String>,
 }
 

@@ -11,7 +11,7 @@ use crate::ui::controls::{copy, save_file};
 use crate::ui::session::{Rate, use_selector};
 use crate::ui::share;
 
-/// What came of the last button.
+/// The result of the last button press.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Outcome {
     sentence: String,
