@@ -16,7 +16,6 @@ pub use producers::{LIBRARY, Sender, switch_library};
 /// What opens next to the selected thing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Card {
-    /// Its name.
     pub title: String,
     /// Its state in a few words.
     pub detail: String,
@@ -24,7 +23,6 @@ pub struct Card {
     pub entity: Entity,
     /// A field for a key, if it can send records.
     pub sender: Option<Sender>,
-    /// Its buttons.
     pub rows: Vec<Row>,
 }
 
@@ -33,23 +31,20 @@ pub struct Card {
 pub struct Row {
     /// Empty for the general actions.
     pub label: &'static str,
-    /// In their order.
     pub offers: Vec<Offer>,
 }
 
 /// A button.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Offer {
-    /// The text on it.
     pub label: String,
-    /// What it does.
     pub effect: Effect,
 }
 
 /// What a button does.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Effect {
-    /// Gives these commands.
+    /// Applies these commands.
     Commands(Vec<Command>),
     /// Changes what the view shows.
     View(Action),

@@ -5,7 +5,7 @@ use engine::{Command, Scenario};
 /// One step that Undo takes back as a whole.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Change {
-    /// Give these commands at the playhead, in order. If one is refused, none is given.
+    /// Applies these commands at the playhead, in order. If one is rejected, none is applied.
     Commands(Vec<Command>),
     /// Replace the initial state. The commands, the branches and the time stay.
     Scenario(Box<Scenario>),

@@ -7,7 +7,7 @@ use engine::snapshot::{ClientProcess, ConsumerSnapshot};
 use engine::timeline::Observer;
 use engine::{Command, Timeline};
 
-/// What has started a client or changed a workload up to the playhead, the latest first.
+/// The commands up to the playhead that started a client or changed a workload, latest first.
 fn given<O: Observer>(timeline: &Timeline<O>) -> Vec<Command> {
     let scenario = timeline.scenario().chosen();
     let starts = scenario.producers.into_iter().map(Command::Producer);

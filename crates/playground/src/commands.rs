@@ -32,7 +32,6 @@ pub struct Entry {
 /// Entries under a heading.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Section {
-    /// The heading.
     pub title: String,
     /// Never empty.
     pub entries: Vec<&'static Entry>,

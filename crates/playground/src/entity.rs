@@ -5,9 +5,7 @@ use engine::NodeId;
 /// Something that has actions and, mostly, configs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Entity {
-    /// By its id.
     Broker(u32),
-    /// By its name.
     Topic(String),
     /// By its topic and number.
     Partition(String, u32),

@@ -40,7 +40,6 @@ pub struct Caption {
 pub struct RecordedStep {
     /// Stays the same when other steps are added or removed.
     pub id: u32,
-    /// Its words.
     pub caption: Caption,
     view: String,
     focus: Option<String>,

@@ -92,7 +92,7 @@ impl Workbench {
         self.status = Some(Status::Said(result));
     }
 
-    /// What came of the last thing that the user did.
+    /// The result of the user's last action.
     pub fn report(&self, player: &Player) -> Option<Report> {
         self.status.as_ref()?.report(player)
     }
@@ -120,7 +120,7 @@ impl Workbench {
         Ok(())
     }
 
-    /// Gives commands, or starts replacing the initial state.
+    /// Applies commands, or starts replacing the initial state.
     ///
     /// # Errors
     /// The engine's own. Nothing is changed then.
@@ -140,7 +140,7 @@ impl Workbench {
         }
     }
 
-    /// Gives commands on all runs and plays. `headline` is reported in place of several commands.
+    /// Applies commands to all runs and plays. `headline` is reported in place of several commands.
     ///
     /// # Errors
     /// The first refusal. No command is given then.
@@ -243,12 +243,12 @@ impl Workbench {
         self.work = Some(Work { stage, purpose, was_playing, plays: was_playing, done: 0 });
     }
 
-    /// How far the work in hand is; `None` if there is none.
+    /// The progress of the pending work, if there is any.
     pub fn progress(&self) -> Option<Progress> {
         self.work.as_ref().map(Work::progress)
     }
 
-    /// Drops the work in hand. The run is as it was.
+    /// Cancels the pending work and leaves the run unchanged.
     pub fn cancel(&mut self, player: &mut Player) {
         if self.work.take().is_some_and(|work| work.was_playing) {
             player.play();

@@ -134,7 +134,7 @@ fn kafka_go(facts: &Facts) -> Program {
     program
 }
 
-/// Libraries without named settings keep them in fields; the names of this product's settings stand as comments.
+/// These libraries are configured through struct fields, so the scenario's configs appear as comments.
 fn settings(program: &mut Program, facts: &Facts) {
     for (name, value) in &facts.configs {
         program.lines(&format!("// {name} = {value}"));

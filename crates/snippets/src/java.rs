@@ -1,6 +1,6 @@
 //! Programs with the Java client of Apache Kafka.
 //!
-//! Frameworks over it (Streams, Connect) are not shown as programs.
+//! Frameworks built on it (Streams, Connect) are not shown as programs.
 
 use super::program::{Facts, Program, Step, quoted};
 

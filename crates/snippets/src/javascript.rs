@@ -143,7 +143,7 @@ fn message(facts: &Facts, value: &str) -> String {
     format!("{key}{value}: {}{partition}", quoted(&facts.value))
 }
 
-/// Libraries whose settings have other names: those of this product stand as comments.
+/// These libraries use different config names, so the scenario's configs appear as comments.
 fn settings(program: &mut Program, facts: &Facts) {
     for (name, value) in &facts.configs {
         program.lines(&format!("// {name} = {value}"));

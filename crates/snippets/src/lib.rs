@@ -1,6 +1,6 @@
-//! What a client's program looks like: short programs in five languages, with the running line lit.
+//! Short client programs in five languages, with the current line highlighted.
 //!
-//! Nothing here runs. The programs use each library as its own documentation does.
+//! The programs are only displayed. They follow each library's documentation.
 
 mod go;
 mod java;
@@ -23,15 +23,10 @@ use transactions::Calls;
 /// A language of the code panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Language {
-    /// Java.
     Java,
-    /// Python.
     Python,
-    /// Go.
     Go,
-    /// JavaScript.
     JavaScript,
-    /// Rust.
     Rust,
 }
 
@@ -40,11 +35,11 @@ pub enum Language {
 pub struct CodeLine {
     /// The line, indented by spaces.
     pub text: String,
-    /// Whether the client stands here.
+    /// Whether the client is executing this line.
     pub is_running: bool,
 }
 
-/// A method as a client's library calls it: librdkafka's own names for all that are built on it, else Java's.
+/// A method's name in a client library: librdkafka's name for its bindings, otherwise Java's.
 ///
 /// ```
 /// use engine::transaction::Call;
@@ -69,11 +64,9 @@ pub fn method(client: &str, call: Call) -> &'static str {
 }
 
 impl Language {
-    /// All of them.
     pub const ALL: [Language; 5] =
         [Language::Java, Language::Python, Language::Go, Language::JavaScript, Language::Rust];
 
-    /// Its name.
     pub fn name(self) -> &'static str {
         match self {
             Language::Java => "Java",
@@ -85,8 +78,8 @@ impl Language {
     }
 }
 
-/// The languages in which a client (an id of the catalogue) can be shown, the usual one first. Empty for a client
-/// of none of the five; its settings are shown instead.
+/// The languages in which a client (an id of the catalogue) can be shown, the usual one first. Empty for a client in
+/// any other language, whose configs are shown instead.
 ///
 /// ```
 /// use snippets::{Language, languages};

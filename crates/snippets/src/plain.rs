@@ -1,6 +1,6 @@
-//! What is shown for clients of other languages: their settings and what they send, as a list.
+//! The fallback for clients in other languages: a list of their configs and what they send.
 //!
-//! Not a program; the first line says so.
+//! The first line says that it is not a program.
 
 use super::program::{Facts, Program, Step, quoted};
 

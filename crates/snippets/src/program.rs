@@ -1,6 +1,6 @@
-//! What all programs share: the facts they show and the step at which a client stands.
+//! What all programs share: the producer's details and its current step.
 //!
-//! No language here.
+//! This module is language-independent.
 
 use engine::Scenario;
 use engine::scenario::Workload;
@@ -14,42 +14,42 @@ use super::{CodeLine, client_of};
 /// A step of a program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Step {
-    /// The client is made.
+    /// Creates the client.
     Start,
-    /// A producer id is asked for.
+    /// Requests a producer id.
     Init,
-    /// A transaction begins.
+    /// Begins a transaction.
     Begin,
-    /// A record is handed over.
+    /// Sends a record.
     Send,
     /// The program waits for its next record, or serves delivery reports.
     Wait,
-    /// A transaction ends well.
+    /// Commits the transaction.
     Commit,
-    /// A transaction ends.
+    /// Aborts the transaction.
     Abort,
-    /// The last batches go out.
+    /// Flushes the last batches.
     Close,
 }
 
-/// Lines and the steps that some of them are.
+/// Lines of code, some tagged with a step.
 #[derive(Default)]
 pub(super) struct Program(Vec<(String, Option<Step>)>);
 
 impl Program {
-    /// Adds lines that are no step.
+    /// Adds untagged lines.
     pub(super) fn lines(&mut self, text: &str) -> &mut Program {
         self.0.extend(text.lines().map(|line| (line.to_string(), None)));
         self
     }
 
-    /// Adds one line that is a step.
+    /// Adds a line tagged with a step.
     pub(super) fn step(&mut self, step: Step, line: impl Into<String>) -> &mut Program {
         self.0.push((line.into(), Some(step)));
         self
     }
 
-    /// The same program, with each of its records in a transaction of its own.
+    /// Wraps each send in its own transaction.
     pub(super) fn transact(&mut self, calls: &Calls) {
         let is_loop = |line: &str| ["for ", "for(", "while ", "loop "].iter().any(|word| line.starts_with(word));
         let at = |program: &Program, wanted: Step| program.0.iter().position(|(_, step)| *step == Some(wanted));
@@ -58,7 +58,7 @@ impl Program {
         self.0.insert(head, (calls.init.to_string(), Some(Step::Init)));
         self.0.insert(head + 2, (format!("{}{}", calls.indent, calls.begin), Some(Step::Begin)));
         let Some(send) = at(self, Step::Send) else { return };
-        // The statement of the record ends before the pause, the end of the loop, or in Python the line after it.
+        // The send statement ends before the pause, the end of the loop, or in Python the line after it.
         let ends = |(line, step): &(String, Option<Step>)| {
             matches!(step, Some(Step::Wait | Step::Close)) || line.starts_with('}')
         };
@@ -71,8 +71,8 @@ impl Program {
         }
     }
 
-    /// The lines with the first one of a step lit. Where a program has no line for it, the nearest step is lit: a
-    /// program that does not wait stands at its next record.
+    /// The lines, with the step's first line highlighted. If the program lacks that step, the nearest one is used: a
+    /// program that never waits highlights its send.
     pub(super) fn lit(self, step: Option<Step>) -> Vec<CodeLine> {
         let has = |wanted: Step| self.0.iter().position(|(_, step)| *step == Some(wanted));
         let at = step.and_then(|step| match step {
@@ -86,7 +86,7 @@ impl Program {
     }
 }
 
-/// Where a producer stands; none once it is gone.
+/// The producer's current step, or `None` once it has stopped.
 pub(super) fn running(producer: &ProducerSnapshot) -> Option<Step> {
     if producer.process == ClientProcess::Crashed {
         return None;
@@ -104,7 +104,7 @@ pub(super) fn running(producer: &ProducerSnapshot) -> Option<Step> {
     }
 }
 
-/// The step of a call that waits; the place of a flush is that of the record before it.
+/// The step of a blocking call. A flush maps to the preceding send.
 fn step_of(call: Call) -> Option<Step> {
     Some(match call {
         Call::Send | Call::Flush => Step::Send,
@@ -117,7 +117,7 @@ fn step_of(call: Call) -> Option<Step> {
     })
 }
 
-/// Where a transactional producer stands that waits for nothing.
+/// The step of a transactional producer that is not blocked in a call.
 fn in_state(state: ClientState, producer: &ProducerSnapshot) -> Option<Step> {
     Some(match state {
         ClientState::Uninitialized => Step::Start,
@@ -135,10 +135,10 @@ fn in_state(state: ClientState, producer: &ProducerSnapshot) -> Option<Step> {
 /// What a program shows of a producer.
 pub(super) struct Facts {
     pub(super) client: Option<&'static Client>,
-    /// Settings that were given, under the library's own names.
+    /// Explicit configs, under the library's own names.
     pub(super) configs: Vec<(String, String)>,
     pub(super) topic: String,
-    /// The keys of the workload, the first ones; empty for records without a key.
+    /// The workload's first keys. Empty for keyless records.
     pub(super) keys: Vec<String>,
     /// Whether there are more keys than those.
     pub(super) has_more_keys: bool,
@@ -197,7 +197,7 @@ impl Facts {
         !self.keys.is_empty()
     }
 
-    /// librdkafka's settings: those that were given, and the partitioner that the catalogue's entry stands for.
+    /// librdkafka's configs: the explicit ones, plus the partitioner of the catalogue entry.
     pub(super) fn rdkafka_configs(&self) -> Vec<(String, String)> {
         let mut configs = vec![("bootstrap.servers".to_string(), "localhost:9092".to_string())];
         let implied = self.id().strip_prefix("librdkafka-").map(|rest| rest.trim_start_matches("0.11.4-"));
@@ -248,7 +248,7 @@ fn first_value(workload: &Workload) -> String {
     value.map_or_else(|| "value".to_string(), |value| short(value))
 }
 
-/// Long texts would hide the program.
+/// Truncates long text, which would obscure the program.
 fn short(text: &str) -> String {
     if text.chars().count() <= 24 {
         return text.to_string();

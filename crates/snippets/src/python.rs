@@ -1,6 +1,6 @@
 //! Programs in Python: confluent-kafka (librdkafka), kafka-python, aiokafka and pykafka.
 //!
-//! Frameworks over them are not shown as programs.
+//! Frameworks built on them are not shown as programs.
 
 use super::program::{Facts, Program, Step, quoted};
 
@@ -113,7 +113,7 @@ fn seconds(facts: &Facts) -> Option<String> {
     Some(if millis % 1_000 == 0 { (millis / 1_000).to_string() } else { format!("{}", millis as f64 / 1_000.0) })
 }
 
-/// A number stays a number, a truth value becomes Python's.
+/// A config value as a Python literal.
 fn literal(value: &str) -> String {
     match value {
         "true" => "True".to_string(),

@@ -1,6 +1,6 @@
 //! The calls of a transaction in each language, for the libraries that have them.
 //!
-//! Where they stand in a program is decided by `program.rs`.
+//! `program.rs` decides where they go in a program.
 
 use super::Language;
 

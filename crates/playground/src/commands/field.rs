@@ -9,7 +9,6 @@ use serde_json::{Map, Value, json};
 pub struct Field {
     /// Its place in the command's JSON. The first dot leads into an object, as in `workload.topic`.
     pub path: &'static str,
-    /// What the user reads.
     pub label: &'static str,
     /// How it is entered and parsed.
     pub kind: Kind,
@@ -19,7 +18,7 @@ pub struct Field {
     pub is_optional: bool,
 }
 
-/// The things of a run that a field can choose from.
+/// The kinds of entity that a field can choose from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Names {
     /// By id.
@@ -49,7 +48,7 @@ pub enum Names {
 pub enum Kind {
     /// Not shown; always its default.
     Fixed,
-    /// One of the run's things.
+    /// An entity of the run.
     Pick(Names),
     /// One of these words.
     OneOf(&'static [&'static str]),

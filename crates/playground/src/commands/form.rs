@@ -10,7 +10,6 @@ const INVALID: &str = "command.invalid";
 /// An entry of the table with a text for each of its fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Form {
-    /// Which command.
     pub entry: &'static Entry,
     /// In the order of the entry's fields.
     pub texts: Vec<String>,

@@ -33,7 +33,6 @@ pub struct Prefill {
 }
 
 impl Prefill {
-    /// Reads a snapshot.
     pub fn new(snapshot: &Snapshot, entity: Option<&Entity>) -> Prefill {
         let (own, internal): (Vec<_>, Vec<_>) = snapshot.topics.iter().partition(|topic| !topic.is_internal);
         let (free, owned): (Vec<_>, Vec<_>) =

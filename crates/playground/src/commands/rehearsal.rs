@@ -11,7 +11,7 @@ pub const REFUSED_BY_KAFKA: &str = "command.refused_by_kafka";
 const WAIT_MAX: Duration = Duration::from_secs(5);
 /// A restart waits for `close()`, whose default timeout is 30 s.
 const CLOSE_WAIT_MAX: Duration = Duration::from_secs(31);
-/// Either wait in queue entries, which bounds the real time on a busy cluster.
+/// Limits both waits in queue entries, which bounds the real time on a busy cluster.
 const ENTRIES_MAX: usize = 100_000;
 
 /// Whether the command is valid now, and Kafka does not refuse it within a few seconds.

@@ -18,7 +18,6 @@ use crate::{Change, clients};
 /// A config's new value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Edit {
-    /// The config.
     pub name: String,
     /// As it was typed; a blank one resets the config.
     pub value: String,

@@ -18,11 +18,8 @@ const RACK: &str = "broker.rack";
 pub enum Owner {
     /// The defaults of all brokers.
     Brokers,
-    /// By its id.
     Broker(u32),
-    /// By its name.
     Topic(String),
-    /// By its id.
     Group(String),
     /// By its name in commands.
     Producer(String),

@@ -27,7 +27,7 @@ pub struct Row {
     pub own: Option<String>,
     /// The value without one of its own: an inherited one, or else the default.
     pub fallback: String,
-    /// Where the value in force comes from, and the default.
+    /// Where the effective value comes from, and the default.
     pub origin: String,
     /// What the config is for; may be empty.
     pub summary: &'static str,

@@ -10,7 +10,7 @@ use engine::{InputError, Observer, Scenario, Simulation, Time, Timeline};
 use super::change::running;
 use super::{Configs, Owner};
 
-/// Values that apply where the owner has none, with their source; the strongest first.
+/// Values that apply where the owner has none, with their source; highest precedence first.
 pub(super) type Inherited = Vec<(&'static str, Configs)>;
 
 /// The owner's own configs at the playhead, its library, and what it inherits.
@@ -52,7 +52,7 @@ pub(super) fn initially_inherited(scenario: &Scenario, owner: &Owner) -> Result<
         Owner::Group(id) => ConfigsOf::Group(id.clone()),
         _ => return Ok(Vec::new()),
     };
-    // The engine knows which broker config stands behind which topic or group config.
+    // The engine knows the broker synonym of each topic or group config.
     let topics = vec![TopicSpec { name: "blank".to_string(), ..TopicSpec::default() }];
     let mut simulation = Simulation::new(&Scenario { topics, ..brokers_only(scenario) })?;
     simulation.run_until(Time::ZERO, &mut Vec::new());

@@ -17,7 +17,7 @@ const RECORDS_COMPARED: usize = 200;
 pub struct Export {
     /// Plain text.
     pub title: String,
-    /// The lesson in TOML. It can stand inside a `<script>` element as it is.
+    /// The lesson in TOML. It can go inside a `<script>` element as it is.
     pub text: String,
     /// How the lesson differs from what was recorded.
     pub warnings: Vec<String>,

@@ -1,4 +1,4 @@
-//! Gives several commands as one action.
+//! Applies several commands as one action.
 
 use std::ops::Range;
 
@@ -11,7 +11,7 @@ const CLOSE_WAIT: Duration = Duration::from_secs(31);
 /// The queue entries that this wait may take.
 const CLOSE_ENTRIES_MAX: usize = 100_000;
 
-/// Gives the commands on all runs and plays, so that what follows can be watched. Returns their numbers.
+/// Applies the commands to all runs and plays, so that what follows can be watched. Returns their numbers.
 pub fn give(player: &mut Player, commands: &[Command]) -> Result<Range<u64>, InputError> {
     let (mut numbers, mut closing) = (None::<Range<u64>>, Vec::new());
     for command in commands {

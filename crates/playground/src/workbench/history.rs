@@ -63,11 +63,11 @@ impl History {
         }
     }
 
-    /// Records a step if the player's commands are no longer those of the last change; whether they were not.
+    /// Records a step if the player's commands have changed since the last one. Returns whether they have.
     pub fn follow(&mut self, player: &Player, setup: &Setup) -> bool {
         let Some(known) = &self.present else { return false };
         let (old, new) = (known.timelines[0].commands(), player.timeline(0).commands());
-        // Sequence numbers are filled in as a run reaches its commands, so they do not tell.
+        // Sequence numbers are filled in as a run reaches its commands, so they are not compared.
         let is_same = |(old, new): &(&TimedCommand, &TimedCommand)| {
             old.moment.time == new.moment.time && std::rc::Rc::ptr_eq(&old.command, &new.command)
         };

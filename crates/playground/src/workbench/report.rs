@@ -1,4 +1,4 @@
-//! What came of the user's last action, with Kafka's errors for each partition that a command named.
+//! The result of the user's last action, with Kafka's errors for each partition that a command named.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -55,7 +55,7 @@ impl Status {
     }
 }
 
-/// What came of a command in each run; `None` if the playhead is before it.
+/// The result of a command in each run; `None` if the playhead is before it.
 fn of_command(player: &Player, number: u64) -> Option<Report> {
     let first = player.timeline(0);
     let timed = first.commands().get(usize::try_from(number).ok()?).filter(|timed| timed.moment <= first.moment())?;
@@ -102,7 +102,7 @@ fn errors(outcome: Option<&Outcome>) -> usize {
 /// The protocol's name of an error and Kafka's text.
 pub fn error_text(error: &KafkaError) -> String {
     match (error.error.is_empty(), error.exception.is_empty()) {
-        // What a client throws by itself has no name in the protocol.
+        // Client-side exceptions have no protocol error name.
         (true, _) | (_, true) => error.to_string(),
         _ => format!("{} ({}): {}", error.error, error.exception, error.message),
     }
@@ -115,7 +115,7 @@ fn record(outcome: &Outcome) -> String {
 }
 
 fn details(outcome: &Outcome) -> Vec<String> {
-    // Refusals first: with many partitions the rest is only counted.
+    // List errors first, because a long list is truncated.
     let (refused, done): (Vec<_>, Vec<_>) = outcome.partitions.iter().partition(|one| one.error.is_some());
     let polled = outcome.delivered.iter().map(delivered);
     let mut lines: Vec<String> = refused.into_iter().chain(done).map(partition).chain(polled).collect();

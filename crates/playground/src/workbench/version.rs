@@ -30,7 +30,7 @@ pub struct Version {
 }
 
 impl Version {
-    /// The present of a player.
+    /// A player's current state.
     pub fn of(player: &Player, setup: &Setup) -> Version {
         Version { timelines: player.runs.timelines().to_vec(), position: player.runs.position(), setup: setup.clone() }
     }
@@ -45,7 +45,7 @@ impl Version {
         Ok(Version { timelines, position, setup })
     }
 
-    /// Puts its runs into a player. The picture travels to them.
+    /// Puts its runs into a player. The picture animates to them.
     pub fn show(self, player: &mut Player, plays: bool) {
         let mut next = Player::of_timelines(self.timelines);
         next.runs.go(self.position);

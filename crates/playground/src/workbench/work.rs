@@ -7,12 +7,12 @@ use player::Position;
 use super::opening::Opening;
 use super::version::Version;
 
-/// Queue entries between two looks at the clock. On a large cluster, one entry can take a millisecond.
+/// Queue entries between clock checks. On a large cluster, one entry can take a millisecond.
 const ENTRIES: usize = 16;
 /// Thousandths of a link's work that placing its commands takes. It keeps no checkpoints, so it is the faster part.
 const PLACING_SHARE: u64 = 400;
 
-/// How far long work has got.
+/// The progress of long-running work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// The simulated time that it has to reach.
