@@ -1,6 +1,6 @@
-//! The tools' Admin client: gives commands to the timeline and waits for their answers in simulated time.
+//! The tools' Admin client: submits commands to the timeline and waits for responses in simulated time.
 //!
-//! Also what the tools' producers and consumers share: a free name, room for their commands, and their events.
+//! It also has helpers for the tools' producers and consumers: unique names, command limits and event cursors.
 //!
 //! Simplified: the tools read cluster state directly. Kafka's tools send Metadata, DescribeConfigs and ListOffsets
 //! requests and see only what that broker knows.
@@ -17,19 +17,19 @@ use crate::stop::Stop;
 
 /// `default.api.timeout.ms` of the Admin client.
 pub(crate) const API_TIMEOUT: Duration = Duration::from_secs(60);
-/// What kafka-configs.sh and kafka-leader-election.sh wait.
+/// The timeout of kafka-configs.sh and kafka-leader-election.sh.
 pub(crate) const SHORT_TIMEOUT: Duration = Duration::from_secs(30);
 /// What one call of [`advance_toward`] covers at most.
 const STEP_ENTRIES_MAX: usize = 32;
 const STEP_TIME_MAX: Duration = Duration::from_secs(60);
 
-/// Gives a command without what must not be stored. [`crate::scrub::Scrubbed`] reports what that was.
+/// Submits a command after removing what must not be stored. [`crate::scrub::Scrubbed`] reports what that was.
 pub(crate) fn act<O: Observer>(timeline: &mut Timeline<O>, mut command: Command) -> Result<Outcome, InputError> {
     Dropped::default().scrub_command(&mut command);
     timeline.act(command)
 }
 
-/// Acts and runs simulated time until the answer is there; no answer within `patience` is none.
+/// Submits a command and advances simulated time until it completes. Returns `None` on timeout.
 pub(crate) fn ask<O: Observer>(
     timeline: &mut Timeline<O>,
     command: Command,
@@ -39,7 +39,7 @@ pub(crate) fn ask<O: Observer>(
     Ok(wait_for(timeline, outcome, patience))
 }
 
-/// Runs simulated time until a command has finished; none if it has not within `patience`.
+/// Advances simulated time until a command completes. Returns `None` on timeout.
 pub(crate) fn wait_for<O: Observer>(
     timeline: &mut Timeline<O>,
     mut outcome: Outcome,
@@ -57,7 +57,7 @@ pub(crate) fn wait_for<O: Observer>(
     Some(outcome)
 }
 
-/// The same, where no answer is the Admin client's timeout. What Kafka refuses is an inner error.
+/// Submits a command and waits for it. No response is an Admin client timeout. Kafka's errors are inner errors.
 pub(crate) fn send<O: Observer>(
     timeline: &mut Timeline<O>,
     command: Command,
@@ -80,7 +80,7 @@ pub fn advance_toward<O: Observer>(timeline: &mut Timeline<O>, until: Time) -> b
     timeline.approach(Moment { time, sequence: u64::MAX }, STEP_ENTRIES_MAX) && time >= until
 }
 
-/// The cluster as a tool sees it. When no broker answers, the tool's patience passes and `call` fails.
+/// The cluster as a tool sees it. If no broker responds, `call` fails after the timeout.
 pub(crate) fn read<O: Observer>(
     timeline: &mut Timeline<O>,
     call: &str,

@@ -1,6 +1,4 @@
-//! What may come next on a command line: tools, options that still fit, names of topics, settings, brokers.
-//!
-//! Nothing is run and nothing is changed.
+//! Tab completion for tools, applicable options, topics, configs and brokers.
 
 use std::collections::BTreeMap;
 

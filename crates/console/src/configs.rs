@@ -1,6 +1,6 @@
 //! kafka-configs.sh: describes and alters dynamic configs of topics, brokers and groups, and client quotas.
 //!
-//! Follows `ConfigCommand` of 4.3.1. Whether a value is taken is the controller's decision.
+//! Follows `ConfigCommand` of 4.3.1. The controller validates the values.
 
 mod arguments;
 mod pairs;
@@ -37,7 +37,7 @@ pub(crate) fn run<O: Observer>(timeline: &mut Timeline<O>, words: &[String], inp
     printed
 }
 
-/// Arguments that make no sense are told by their text, everything else with the whole trace.
+/// Invalid arguments print only their message. Other exceptions print the whole trace.
 fn told(exception: &Exception, words: &[String]) -> String {
     let is_argument = exception.class.ends_with(".IllegalArgumentException")
         || exception.class.ends_with(".InvalidConfigurationException")
@@ -91,7 +91,7 @@ fn describe<O: Observer>(
 }
 
 fn line(entry: &ConfigEntry) -> String {
-    // Java prints a value that is not there as null.
+    // Java prints a missing value as null.
     let shown = |value: &Option<String>| value.clone().unwrap_or_else(|| "null".to_string());
     let synonyms: Vec<String> = entry
         .synonyms
@@ -112,12 +112,12 @@ fn resource(kind: Kind, name: &str) -> ConfigsOf {
         Kind::Topic => ConfigsOf::Topic(name.to_string()),
         Kind::Group => ConfigsOf::Group(name.to_string()),
         Kind::Broker if name.is_empty() => ConfigsOf::Brokers,
-        // Numbers below 0 name no broker; the largest number stands for them.
+        // Negative ids match no broker, so they map to the largest id.
         Kind::Broker => ConfigsOf::Broker(name.parse().unwrap_or(u32::MAX)),
     }
 }
 
-/// Groups that are there, or have settings.
+/// Groups that exist or have configs.
 fn groups<O: Observer>(timeline: &Timeline<O>, snapshot: &Snapshot) -> Vec<String> {
     let mut ids: Vec<String> = snapshot.groups.iter().map(|group| group.group.to_string()).collect();
     ids.extend(timeline.configured_groups().iter().map(|id| id.to_string()));
@@ -181,7 +181,7 @@ fn alter<O: Observer>(
         return Err(Stop::Failed(Exception::timeout("incrementalAlterConfigs").in_future()));
     }
     let (set, mut delete) = (arguments.set.clone(), arguments.delete.clone());
-    // Kafka accepts a request without changes. A command needs one, and deleting a name that nothing has is none.
+    // Kafka accepts a request without changes, but a command needs one. Deleting an unknown name is a no-op.
     if set.is_empty() && delete.is_empty() {
         delete.push(String::new());
     }

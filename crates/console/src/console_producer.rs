@@ -1,7 +1,7 @@
 //! kafka-console-producer.sh: typed lines as records.
 //!
-//! Follows `ConsoleProducer` of 4.3.1. Reading a line is in `console_producer/lines.rs`; batching and
-//! sending are the engine's producer's.
+//! Follows `ConsoleProducer` of 4.3.1. `console_producer/lines.rs` parses lines, and the engine's producer batches and
+//! sends them.
 
 mod arguments;
 mod lines;
@@ -50,7 +50,7 @@ pub(crate) fn run<O: Observer>(timeline: &mut Timeline<O>, words: &[String], inp
     printed
 }
 
-/// Whether the tool takes these arguments, and so comes to read lines.
+/// Whether the tool accepts these arguments and goes on to read its input.
 pub(crate) fn takes(words: &[String], input: &Input) -> bool {
     Arguments::read(words, input).is_ok()
 }
@@ -123,7 +123,7 @@ impl ConsoleProducer {
             }
             None => None,
         };
-        // The tool closes its producer whatever happened, and that waits for the records on their way.
+        // The tool always closes its producer, which waits for in-flight records.
         let closed = self.producer.close(timeline, printed).map(|()| self.report(timeline, printed));
         match closed.err().or(failure) {
             Some(stop) => fail(stop, printed),

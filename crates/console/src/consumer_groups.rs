@@ -1,7 +1,6 @@
 //! kafka-consumer-groups.sh: lists, describes, deletes and resets consumer groups.
 //!
-//! Follows `ConsumerGroupCommand` of 4.3.1. Errors of its work are told on standard output and do not change the
-//! exit status.
+//! Follows `ConsumerGroupCommand` of 4.3.1. Execution errors go to standard output and do not change the exit status.
 
 mod arguments;
 mod delete;
@@ -33,7 +32,7 @@ pub(crate) fn run<O: Observer>(timeline: &mut Timeline<O>, words: &[String], inp
     let mut printed = Printed::default();
     let arguments = match Arguments::read(words, &mut printed) {
         Ok(arguments) => arguments,
-        // The parser's own objections are not caught by the tool.
+        // The tool does not catch the parser's exceptions.
         Err(stop) => {
             if let Some(exception) = stop.print(OPTIONS, &mut printed) {
                 printed.stderr.push_str(&format!("Exception in thread \"main\" {}", exception.trace()));

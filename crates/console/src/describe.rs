@@ -9,8 +9,8 @@ use engine::snapshot::{PartitionSnapshot, TopicSnapshot};
 
 use crate::settings;
 
-/// Everything about a topic: its line and a line for each partition, each ended by a line feed.
-/// Settings of the cluster count as left at their defaults, as a snapshot of a topic does not have them.
+/// Everything about a topic: its line and a line for each partition, each ended by a line feed. Cluster configs are
+/// assumed to have their defaults, because a topic snapshot lacks them.
 pub fn describe_topic(topic: &TopicSnapshot) -> String {
     let mut text = topic_line(topic, &settings::of_topic(topic));
     text.push('\n');
@@ -21,7 +21,7 @@ pub fn describe_topic(topic: &TopicSnapshot) -> String {
     text
 }
 
-/// The first line of a topic with its settings, without a line feed.
+/// The first line of a topic with its configs, without a line feed.
 pub(crate) fn topic_line(topic: &TopicSnapshot, settings: &BTreeMap<String, String>) -> String {
     let settings: Vec<String> = settings.iter().map(|(name, value)| format!("{name}={value}")).collect();
     format!(

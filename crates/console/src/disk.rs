@@ -1,6 +1,6 @@
 //! The brokers' disks as the tools read them: a replica's directory and the batches in its segments.
 //!
-//! The tools ask through this trait, so that each of them can be tested with a directory made by hand.
+//! The trait lets each tool be tested against a fixture directory.
 
 use engine::log_view::{BatchInSegment, LogView};
 use engine::{Observer, Timeline};

@@ -1,7 +1,7 @@
-//! kafka-dump-log.sh: the files of a log directory in words.
+//! kafka-dump-log.sh: prints the files of a log directory.
 //!
-//! Follows `DumpLogSegments` of 4.3.1 for data, index, producer and transaction files; what a file holds is told by
-//! the engine's log views. The tool runs where the file is, so it needs no broker.
+//! Follows `DumpLogSegments` of 4.3.1 for data, index, producer and transaction files; their contents come from the
+//! engine's log views. The tool runs where the file is, so it needs no broker.
 
 mod crc;
 mod file;

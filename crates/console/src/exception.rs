@@ -11,9 +11,8 @@ pub(crate) struct Exception {
     pub(crate) class: String,
     /// What `getMessage()` gives; absent for null.
     pub(crate) message: Option<String>,
-    /// What caused it.
     pub(crate) cause: Option<Box<Exception>>,
-    /// Others that were collected on the way.
+    /// What `getSuppressed()` returns.
     pub(crate) suppressed: Vec<Exception>,
 }
 
@@ -49,23 +48,23 @@ impl Exception {
         Exception { cause, ..Exception::new(&format!("{package}.{}", error.exception), error.message.as_str()) }
     }
 
-    /// An argument that makes no sense.
+    /// An invalid argument.
     pub(crate) fn of_argument(message: impl Into<String>) -> Exception {
         Exception::new("java.lang.IllegalArgumentException", message)
     }
 
-    /// The parser of the command line objects.
+    /// An error from the option parser.
     pub(crate) fn of_options(class: &str, message: impl Into<String>) -> Exception {
         Exception::new(&format!("joptsimple.{class}"), message)
     }
 
-    /// A request waited in vain.
+    /// A request that timed out.
     pub(crate) fn timeout(call: &str) -> Exception {
         let text = format!("Timed out waiting for a node assignment. Call: {call}");
         Exception::new("org.apache.kafka.common.errors.TimeoutException", text)
     }
 
-    /// The same inside an exception that has no text of its own: it repeats its cause.
+    /// Wraps it in an exception whose message repeats its cause.
     pub(crate) fn inside(self, class: &str) -> Exception {
         Exception { cause: Some(Box::new(self.clone())), ..Exception::new(class, self.line()) }
     }
@@ -74,7 +73,7 @@ impl Exception {
         Exception { cause: Some(Box::new(cause)), ..self }
     }
 
-    /// The same as a future throws it.
+    /// Wraps it as `Future.get` does.
     pub(crate) fn in_future(self) -> Exception {
         self.inside("java.util.concurrent.ExecutionException")
     }

@@ -45,7 +45,7 @@ enum Spec {
     EarliestLocal,
     LatestTiered,
     EarliestPendingUpload,
-    /// The first record that is not older, in Unix milliseconds.
+    /// The first record at or after this time, in Unix milliseconds.
     Timestamp(i64),
 }
 
@@ -130,7 +130,7 @@ fn spec(text: &str) -> Result<Spec, Stop> {
     })
 }
 
-/// The leader's answer; none where it knows no such offset.
+/// The leader's response, or `None` if there is no such offset.
 fn offset(disk: &impl Disk, topic: &str, partition: &PartitionSnapshot, spec: Spec) -> Result<Option<u64>, Exception> {
     let Some(leader) = partition.leader else {
         let text = "There is no leader for this topic-partition as we are in the middle of a leadership election.";
@@ -161,7 +161,7 @@ fn offset(disk: &impl Disk, topic: &str, partition: &PartitionSnapshot, spec: Sp
     })
 }
 
-/// The first record of the leader that is not older than a time in Unix milliseconds.
+/// The leader's first record at or after a time in Unix milliseconds.
 pub(crate) fn first_not_older(disk: &impl Disk, topic: &str, partition: &PartitionSnapshot, time: i64) -> Option<u64> {
     let not_older = stamped(disk, partition.leader?, topic, partition)
         .filter(|(stamp, offset)| stamp.saturating_add(RUN_START) >= time && *offset >= partition.log_start_offset)

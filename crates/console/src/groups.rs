@@ -14,7 +14,7 @@ use crate::stop::{Stop, help_or_version};
 
 const PURPOSE: &str = "This tool helps to list groups of all types.";
 
-/// What the tool waits for the list.
+/// The timeout for listing groups.
 const PATIENCE: Duration = Duration::from_secs(30);
 
 /// Every option, in name order.

@@ -1,13 +1,13 @@
 //! What a command reads besides its arguments: typed lines and named files.
 //!
-//! There is no file system; whoever runs a command hands over the files that it may name.
+//! There is no file system. The caller supplies the files that a command may name.
 
 use std::collections::BTreeMap;
 
 use crate::exception::Exception;
 use crate::properties::{Entry, entries};
 
-/// Lines and files at hand.
+/// A command's standard input and files.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Input {
     /// Lines for a tool that reads its standard input, without line feeds.
@@ -17,7 +17,7 @@ pub struct Input {
 }
 
 impl Input {
-    /// The content of a file argument. JSON may stand in the place of a file's name.
+    /// The content of a file argument. Inline JSON may replace the file name.
     pub(crate) fn file(&self, name: &str) -> Result<&str, Exception> {
         if let Some((_, content)) = self.files.get_key_value(name) {
             return Ok(content);

@@ -1,4 +1,4 @@
-//! The order in which Java's hash tables give their entries out, for messages that list partitions.
+//! The iteration order of Java's hash tables, for messages that list partitions.
 //!
 //! Follows `HashMap` with its default capacity and load factor.
 //! Simplified: where a tool lists partitions in Java's `HashMap` order, entries in one bucket stay in insertion order.

@@ -1,6 +1,6 @@
-//! kafka-leader-election.sh: preferred and unclean elections by hand.
+//! kafka-leader-election.sh: triggers preferred and unclean leader elections.
 //!
-//! Follows `LeaderElectionCommand` of 4.3.1: same checks, same order, same texts.
+//! Follows `LeaderElectionCommand` of 4.3.1: same checks, same order, same messages.
 
 mod arguments;
 
@@ -50,7 +50,7 @@ fn elect<O: Observer>(timeline: &mut Timeline<O>, arguments: Arguments, printed:
     report(election, outcome.partitions, printed)
 }
 
-/// Tells what became of each partition; failures end the tool.
+/// Prints each partition's result. Any failure makes the tool fail.
 fn report(election: ElectionKind, outcomes: Vec<PartitionOutcome>, printed: &mut Printed) -> Result<(), Stop> {
     let election = election_name(election);
     let outcomes = hash_order(outcomes, |outcome| partition_hash(&outcome.partition));

@@ -1,6 +1,6 @@
 //! Options of a tool, read as its own parser (jopt-simple, without abbreviations) reads them.
 //!
-//! Which options go together is the business of each tool.
+//! Each tool validates its own option combinations.
 
 use std::collections::BTreeMap;
 
@@ -31,8 +31,8 @@ pub(crate) struct Options {
 }
 
 impl Options {
-    /// Reads arguments. The error is the parser's text. Words that are no options are ignored, as
-    /// the tools ignore them.
+    /// Reads arguments. The error is the parser's text. Words that are not options are ignored, as the tools ignore
+    /// them.
     pub(crate) fn read(specs: &'static [OptionSpec], arguments: &[String]) -> Result<Options, String> {
         let mut options = Options::default();
         let mut rest = arguments.iter().peekable();
@@ -40,7 +40,7 @@ impl Options {
             if word == "--" {
                 break;
             }
-            // One dash does as well, as long as the name is known.
+            // A single dash also works for a known name.
             let Some(token) = word.strip_prefix("--").or(word.strip_prefix('-')).filter(|token| !token.is_empty())
             else {
                 continue;
@@ -107,8 +107,8 @@ impl Options {
         self.order.iter().copied()
     }
 
-    /// Pairs from arguments such as `name=value`, as `CommandLineUtils.parseKeyValueArgs` reads them.
-    /// The error is the argument that is none.
+    /// Pairs from arguments such as `name=value`, as `CommandLineUtils.parseKeyValueArgs` reads them. The error is the
+    /// argument that is not a pair.
     pub(crate) fn pairs(&self, name: &str) -> Result<BTreeMap<String, String>, String> {
         let mut pairs = BTreeMap::new();
         for text in self.all(name) {
@@ -118,7 +118,7 @@ impl Options {
         Ok(pairs)
     }
 
-    /// `CommandLineUtils.checkRequiredArgs`: every one of these. The error is its text.
+    /// `CommandLineUtils.checkRequiredArgs`: all of these are required. The error is its message.
     pub(crate) fn require(&self, names: &[&str]) -> Result<(), String> {
         match names.iter().find(|name| !self.has(name)) {
             Some(name) => Err(format!("Missing required argument \"[{name}]\"")),
@@ -126,7 +126,7 @@ impl Options {
         }
     }
 
-    /// `CommandLineUtils.checkInvalidArgs`: not this one together with one of those. The error is its text.
+    /// `CommandLineUtils.checkInvalidArgs`: `name` conflicts with `others`. The error is its message.
     pub(crate) fn exclude(&self, name: &str, others: &[&str]) -> Result<(), String> {
         match others.iter().find(|other| self.has(name) && self.has(other)) {
             Some(other) => Err(format!("Option \"[{name}]\" can't be used with option \"[{other}]\"")),
@@ -154,7 +154,7 @@ pub(crate) fn parser_error(text: &str) -> Exception {
     Exception::of_options(class, text)
 }
 
-/// argparse4j's error for an argument that is no number of a Java type.
+/// argparse4j's error for an argument that is not a number of a Java type.
 pub(crate) fn not_a_number(option: &str, value: &str, kind: &str) -> String {
     let reason = match value.parse::<i32>() {
         Ok(_) if kind == "Short" => format!("Value out of range. Value:\"{value}\" Radix:10"),

@@ -19,7 +19,7 @@ impl TopicPattern {
         let quotes: &[char] = &['"', '\''];
         let pattern = given.trim().replace(',', "|").replace(' ', "");
         let pattern = pattern.trim_start_matches(quotes).trim_end_matches(quotes);
-        // The parts have to be good by themselves: "a)(b" must not become one by the added group.
+        // Validate the pattern alone first, because the added group would make "a)(b" valid.
         let whole = Regex::new(pattern).and_then(|_| Regex::new(&format!("^(?:{pattern})$")));
         whole.map(|whole| TopicPattern { whole }).map_err(|_| format!("{pattern} is an invalid regex."))
     }
@@ -30,7 +30,7 @@ impl TopicPattern {
     }
 }
 
-/// Whether the topic is one of Kafka's own.
+/// Whether the topic is internal.
 pub(crate) fn is_internal(topic: &str) -> bool {
     INTERNAL_TOPICS.contains(&topic)
 }

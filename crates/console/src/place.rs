@@ -1,6 +1,6 @@
-//! Where and when the simulated cluster is: hosts, directories, and the moment at which a run begins.
+//! The simulated cluster's host names, directories and start time.
 //!
-//! Every tool that prints one of these asks here, so that a reader of its output can tell them.
+//! All tools use these, so that they can be recognized in any output.
 
 use engine::Time;
 
@@ -29,7 +29,7 @@ pub fn unix_millis(millis: i64) -> i64 {
     RUN_START.saturating_add(millis)
 }
 
-/// A time of the day as the brokers' and tools' log lines begin with: `[2026-01-01 00:00:01,500]`.
+/// The timestamp that starts a log line: `[2026-01-01 00:00:01,500]`.
 pub fn log_stamp(time: Time) -> String {
     let millis = time.millis();
     let (day, of_day) = (millis / 86_400_000, millis % 86_400_000);

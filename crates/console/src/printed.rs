@@ -9,8 +9,8 @@ pub struct Printed {
     pub stdout: String,
     /// Standard error, each line ended by a line feed. Log lines of the tools are left out.
     pub stderr: String,
-    /// Where both streams took turns: a piece of standard error that ends at the second number of bytes was
-    /// written when standard output had the first number of bytes. Without turns standard output came first.
+    /// How the streams interleave. Each pair is the length of standard output when a piece of standard error was
+    /// written, and the end offset of that piece, in bytes. If empty, standard output came first.
     pub turns: Vec<(usize, usize)>,
 }
 

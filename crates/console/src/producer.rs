@@ -85,7 +85,7 @@ impl Producer {
         act(timeline, command).map_err(Stop::Refused)
     }
 
-    /// Closes it, which waits for the records on their way.
+    /// Closes it, which waits for in-flight records.
     pub(crate) fn close<O: Observer>(&self, timeline: &mut Timeline<O>, printed: &mut Printed) -> Result<(), Stop> {
         if ask(timeline, Command::Close { producer: self.name.clone(), timeout_ms: None }, DELIVERY_MAX)?.is_none() {
             printed.err(&format!("Note: the producer still has records to deliver after {DELIVERY_MAX}.\n"));

@@ -1,7 +1,7 @@
-//! kafka-reassign-partitions.sh: moves of replicas, planned, started, checked and taken back.
+//! kafka-reassign-partitions.sh: generates, executes, verifies and cancels reassignments.
 //!
-//! Follows `ReassignPartitionsCommand` of 4.3.1: same checks, same order, same texts. The moves
-//! themselves are the controller's.
+//! Follows `ReassignPartitionsCommand` of 4.3.1: same checks, same order, same messages. The controller carries out the
+//! reassignments.
 
 mod arguments;
 mod execute;
@@ -32,7 +32,7 @@ pub(crate) fn run<O: Observer>(timeline: &mut Timeline<O>, words: &[String], inp
     let mut printed = Printed::default();
     let stopped = match Arguments::read(words) {
         Ok(arguments) => act(timeline, &arguments, input, &mut printed),
-        // The parser's own objections are not caught by the tool.
+        // The tool does not catch the parser's exceptions.
         Err(stop) => {
             if let Some(exception) = stop.print(OPTIONS, &mut printed) {
                 printed.stderr.push_str(&format!("Exception in thread \"main\" {}", exception.trace()));

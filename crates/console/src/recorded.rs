@@ -13,13 +13,13 @@ use crate::harness::run_with;
 enum Step {
     /// A line (without the broker to connect to), its status, its standard output and its standard error.
     Line(&'static str, i32, String, String),
-    /// A command of the stage.
+    /// An engine command.
     Act(Box<Command>),
     /// Simulated seconds.
     Wait(u64),
 }
 
-/// Settings of the recorded cluster, so that faults are noticed within seconds.
+/// Configs of the recorded cluster, so that faults are noticed within seconds.
 const CLUSTER: [(&str, &str); 5] = [
     ("broker.heartbeat.interval.ms", "500"),
     ("broker.session.timeout.ms", "3000"),
@@ -44,7 +44,7 @@ fn check(files: &[(&str, &str)], steps: Vec<Step>) {
             }
             Step::Line(line, exit, stdout, stderr) => {
                 let (tool, arguments) = line.split_once(' ').expect("a tool and its arguments");
-                // Only this one works on files and asks nobody.
+                // Only this tool reads files instead of contacting a broker.
                 let server = if tool == "kafka-dump-log.sh" { "" } else { "--bootstrap-server b " };
                 let line = format!("{tool} {server}{arguments}");
                 let printed = run_with(&mut timeline, &line, &input);

@@ -1,6 +1,6 @@
-//! Settings of a topic as `kafka-topics.sh --describe` shows them: all that are not built-in defaults.
+//! A topic's non-default configs, as `kafka-topics.sh --describe` shows them.
 //!
-//! Which value is in force is the engine's knowledge.
+//! The engine resolves the effective values.
 
 use std::collections::BTreeMap;
 
@@ -8,23 +8,22 @@ use engine::config_view::{ConfigSource, ConfigsOf};
 use engine::snapshot::TopicSnapshot;
 use engine::{Observer, Timeline};
 
-/// Every setting whose source is not the built-in default, in name order. The real order is that of a
-/// hash table.
+/// Every config whose source is not the built-in default, in name order. The real order is that of a hash table.
 pub(crate) fn not_default<O: Observer>(timeline: &Timeline<O>, topic: &str) -> BTreeMap<String, String> {
     let entries = timeline.configs(&ConfigsOf::Topic(topic.to_string())).unwrap_or_default();
     let shown = entries.into_iter().filter(|entry| entry.source != ConfigSource::DefaultConfig);
     BTreeMap::from_iter(shown.map(|entry| (entry.name, entry.value.unwrap_or_default())))
 }
 
-/// The same from the topic alone, as if nothing but its own settings had been changed. A cluster that was
-/// formatted with 4.1 or later holds `min.insync.replicas=1` for all its brokers, so that entry is there.
+/// The same from the topic alone, as if nothing but its own configs had been changed. A cluster that was formatted with
+/// 4.1 or later holds `min.insync.replicas=1` for all its brokers, so that entry is there.
 pub(crate) fn of_topic(topic: &TopicSnapshot) -> BTreeMap<String, String> {
     let mut shown = BTreeMap::from([("min.insync.replicas".to_string(), "1".to_string())]);
     shown.extend(topic.configs.iter().map(|(name, value)| (name.to_string(), value.to_string())));
     shown
 }
 
-/// The setting that says how many in-sync replicas acks=all needs.
+/// The number of in-sync replicas that acks=all needs.
 pub(crate) fn min_insync_replicas<O: Observer>(timeline: &Timeline<O>, topic: &str) -> usize {
     let entries = timeline.configs(&ConfigsOf::Topic(topic.to_string())).unwrap_or_default();
     let entry = entries.into_iter().find(|entry| entry.name == "min.insync.replicas");

@@ -1,7 +1,7 @@
 //! kafka-share-groups.sh: lists, describes, resets and deletes share groups.
 //!
-//! Follows `ShareGroupCommand` of 4.3.1. Errors of its work are told on standard output and do not change the exit
-//! status, but for a reset of a group that has members.
+//! Follows `ShareGroupCommand` of 4.3.1. Execution errors go to standard output and do not change the exit status,
+//! except for a reset of a group that has members.
 
 mod arguments;
 mod delete;
@@ -22,7 +22,7 @@ use crate::options::Options;
 use crate::stop::{Stop, rejected};
 pub(crate) use arguments::OPTIONS;
 
-/// What a request may take.
+/// The request timeout.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// States of a share group, in the order in which the tool lists them.

@@ -11,15 +11,15 @@ use crate::options::{OptionSpec, parser_error, usage};
 /// The end of a tool's run, other than success.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Stop {
-    /// An exception that the tool tells in its own way.
+    /// An exception that the tool prints in its own way.
     Failed(Exception),
     /// A text and nothing else (`TerseException`).
     Terse(String),
-    /// The options do not fit together: a text and the list of options on standard error, status 1.
+    /// Invalid options: prints a message and the option list to standard error, with status 1.
     Usage(String),
-    /// `--help` or `--version` was answered: a text on standard output, status 0.
+    /// The output of `--help` or `--version`, on standard output with status 0.
     Answered(String),
-    /// The simulator objects, not Kafka.
+    /// An error of the simulator, not of Kafka.
     Refused(InputError),
 }
 
@@ -35,7 +35,7 @@ impl Stop {
         Stop::Failed(Exception::of_tools(class, message))
     }
 
-    /// What every tool prints alike; the exception of the rest.
+    /// Prints the cases that all tools handle alike. Otherwise returns the exception.
     pub(crate) fn print(self, options: &[OptionSpec], printed: &mut Printed) -> Option<Exception> {
         printed.exit = 1;
         match self {

@@ -1,7 +1,7 @@
-//! kafka-storage.sh and kafka-server-start.sh: how a node comes to life.
+//! kafka-storage.sh and kafka-server-start.sh: formatting and starting a node.
 //!
-//! There are no disks to format: a node of a scenario is formatted, unless nothing has happened on the
-//! timeline yet, in which case formatting and starting it only say what they would say.
+//! There are no disks. A scenario's nodes count as formatted unless nothing has happened on the timeline yet. In that
+//! case, formatting and starting a node only print the usual output.
 
 use engine::rng::Stream;
 use engine::snapshot::{BrokerSnapshot, BrokerState, Snapshot};
@@ -117,7 +117,7 @@ pub(crate) fn start_server<O: Observer>(timeline: &mut Timeline<O>, words: &[Str
             .push_str("USAGE: kafka-server-start.sh [-daemon] server.properties [--override property=value]*\n");
         return printed;
     };
-    // A node may be named in the place where Kafka takes properties over.
+    // A property override may name the node.
     let named = words.iter().find_map(|word| word.strip_prefix("node.id="));
     match node(timeline, named.unwrap_or(file)).and_then(|node| start(timeline, &node)) {
         Ok(id) => {

@@ -102,7 +102,7 @@ impl Task {
         })
     }
 
-    /// Whether the timeline stands before the start of its client.
+    /// Whether the timeline is before the start of its client.
     pub fn is_ahead<O: Observer>(&self, timeline: &Timeline<O>) -> bool {
         let start = self.origin.as_ref().and_then(|(number, _)| timeline.commands().get(*number));
         start.is_some_and(|start| timeline.moment() < start.moment)

@@ -114,7 +114,6 @@ impl Tool {
 /// What a command line asks for: a tool and its arguments, quotes removed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Invocation {
-    /// Which tool.
     pub tool: Tool,
     /// The words after its name.
     pub arguments: Vec<String>,

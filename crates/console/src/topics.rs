@@ -113,7 +113,7 @@ fn delete<O: Observer>(timeline: &mut Timeline<O>, arguments: &Arguments) -> Res
     all(timeline, commands.collect())
 }
 
-/// Sends every command and then tells the first error, as one request for many topics would.
+/// Sends every command and then reports the first error, as one request for many topics would.
 fn all<O: Observer>(timeline: &mut Timeline<O>, commands: Vec<Command>) -> Result<(), Stop> {
     let mut first: Option<KafkaError> = None;
     for command in commands {

@@ -1,6 +1,6 @@
-//! kafka-transactions.sh: transactional ids, producers of a partition, and transactions that nobody ends.
+//! kafka-transactions.sh: transactional ids, producers of a partition, and hanging transactions.
 //!
-//! Follows `TransactionsCommand` of 4.3.1: same checks, same order, same texts. How its words are read is in
+//! Follows `TransactionsCommand` of 4.3.1: same checks, same order, same messages. Its arguments are parsed in
 //! `transactions/arguments.rs`.
 
 pub(crate) mod arguments;
@@ -30,7 +30,7 @@ use table::print_table;
 
 /// `retry.backoff.ms` of the Admin client.
 const BACKOFF: Duration = Duration::from_millis(100);
-/// `request.timeout.ms`: the timeout that a forced end gives to the id.
+/// `request.timeout.ms`, which a forced termination uses as the transaction timeout.
 const REQUEST_TIMEOUT_MS: i32 = 30_000;
 
 /// Runs the tool.
@@ -214,7 +214,7 @@ fn describe_producers<O: Observer>(
     Ok(())
 }
 
-/// Writes an ABORT straight to the partition; the coordinator is not told.
+/// Writes an ABORT marker directly to the partition, bypassing the coordinator.
 fn abort<O: Observer>(
     timeline: &mut Timeline<O>,
     partition: &PartitionName,

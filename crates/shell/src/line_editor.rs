@@ -1,15 +1,15 @@
-//! The line of a terminal while it is typed: what each key does to it. Runs nothing and draws nothing.
+//! The terminal's line editor: what each key does. It neither runs nor renders anything.
 
 use console::Activity;
 
 use crate::session::Awaited;
 
-/// The line and what is offered for it.
+/// The input line and its completions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Prompt {
-    /// The line; several while a command goes on in the next one.
+    /// The input, which has several lines if the command is continued.
     pub line: String,
-    /// Words among which the reader has to choose.
+    /// The completions to choose from.
     pub choices: Vec<String>,
     /// A command that reads lines, and those that were typed for it so far.
     pub reading: Option<Reading>,
@@ -26,7 +26,6 @@ pub struct Prompt {
 /// A command that runs only once its input has ended, such as `cat > file`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reading {
-    /// The command.
     pub command: String,
     /// The lines so far.
     pub lines: Vec<String>,
@@ -42,7 +41,7 @@ impl Reading {
     }
 }
 
-/// A key with what is held down beside it.
+/// A key with its modifiers.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Key<'a> {
     /// Its name in the browser.
@@ -53,13 +52,13 @@ pub struct Key<'a> {
     pub is_control: bool,
 }
 
-/// What the terminal around a prompt knows.
+/// What the editor needs from its terminal.
 pub struct Surroundings<'a> {
     /// What the tab's command is doing.
     pub activity: Activity,
     /// The line that was run so many lines ago, from 1.
     pub recall: &'a dyn Fn(usize) -> Option<String>,
-    /// The words with which a line may go on.
+    /// The completions for a line.
     pub candidates: &'a dyn Fn(&str) -> Vec<String>,
     /// What a text still needs before it can run.
     pub awaits: &'a dyn Fn(&str) -> Awaited,
@@ -68,9 +67,9 @@ pub struct Surroundings<'a> {
 /// What a key does besides changing the line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Pressed {
-    /// Nothing: the browser does what it always does.
+    /// The browser's default action applies.
     Untouched,
-    /// The key is used up.
+    /// The editor consumed the key.
     Used,
     /// The text goes to the terminal: a command with the lines that it reads under it, or a line for a producer.
     Run(String),
@@ -109,7 +108,7 @@ impl Prompt {
             "ArrowUp" if recalls => (self.recalled(self.back + 1, around.recall), Pressed::Used),
             "ArrowDown" if recalls => (self.recalled(self.back.saturating_sub(1), around.recall), Pressed::Used),
             "Escape" => (Prompt { leaves: true, choices: Vec::new(), ..self.clone() }, Pressed::Untouched),
-            // A field that swallows every Tab is a trap: an empty line, Escape or nothing to offer lets it go.
+            // To avoid a keyboard trap, Tab leaves the field on an empty line, after Escape, or without completions.
             "Tab" if !key.is_shifted && !self.leaves && !self.line.is_empty() && self.reading.is_none() => {
                 match completed(&self.line, &(around.candidates)(&self.line)) {
                     Some(found) => (Prompt { choices: found.choices, ..self.typed(found.line) }, Pressed::Used),
@@ -158,12 +157,12 @@ impl Prompt {
     }
 }
 
-/// What Tab makes of a line.
+/// The result of tab completion.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Completion {
-    /// The line, as far as there is only one way.
+    /// The line, completed as far as it is unambiguous.
     line: String,
-    /// The words among which the reader has to choose; empty if one was taken.
+    /// The completions to choose from. Empty if one was applied.
     choices: Vec<String>,
 }
 
@@ -173,7 +172,7 @@ fn completed(line: &str, candidates: &[String]) -> Option<Completion> {
     let (before, typed) = line.split_at(start);
     let first = candidates.first()?;
     if let [only] = candidates {
-        // A setting goes on with its value.
+        // A config name is directly followed by its value.
         let blank = if only.ends_with('=') { "" } else { " " };
         return Some(Completion { line: format!("{before}{only}{blank}"), choices: Vec::new() });
     }
@@ -182,7 +181,7 @@ fn completed(line: &str, candidates: &[String]) -> Option<Completion> {
     Some(Completion { line: format!("{before}{word}"), choices: candidates.to_vec() })
 }
 
-/// How many bytes two words begin with alike, cut at a character.
+/// The length of the common prefix in bytes, at a character boundary.
 fn shared_start(left: &str, right: &str) -> usize {
     left.char_indices()
         .zip(right.chars())

@@ -79,7 +79,7 @@ impl Shell {
         printed
     }
 
-    /// Answers at most so many requests of a text, each at once.
+    /// Handles a limited number of a text's requests, each immediately.
     fn drive(&mut self, cluster: &mut dyn Cluster, mut script: Coroutine, requests_max: usize) -> Coroutine {
         let mut reply = Reply::Continue;
         for _ in 0..requests_max {
@@ -135,7 +135,7 @@ impl Shell {
     }
 }
 
-/// What answers the requests of a text that runs to its end.
+/// Handles the requests of a text that runs to its end.
 trait Cluster {
     fn invoke(&mut self, invocation: &Invocation) -> Printed;
     fn now(&self) -> Time;
@@ -167,7 +167,7 @@ impl<O: Observer> Cluster for Limited<'_, O> {
     }
 }
 
-/// The cluster of a dry run: every tool succeeds silently, and time stands still.
+/// The cluster of a dry run: every tool succeeds silently, and time does not advance.
 struct NoCluster;
 
 impl Cluster for NoCluster {

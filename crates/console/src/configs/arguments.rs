@@ -1,6 +1,6 @@
-//! The options of kafka-configs.sh, and which of them go together.
+//! The options of kafka-configs.sh and their valid combinations.
 //!
-//! Follows `ConfigCommandOptions` of 4.3.1: same checks, same order, same texts. Broker loggers and client
+//! Follows `ConfigCommandOptions` of 4.3.1: same checks, same order, same messages. Broker loggers and client
 //! metrics are not simulated.
 
 use std::collections::BTreeMap;
@@ -75,7 +75,7 @@ pub(super) enum Action {
     Alter,
 }
 
-/// What has settings in this console.
+/// The resource types whose configs are simulated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Topic,
@@ -101,7 +101,7 @@ pub(super) enum Subject {
     Quotas(Vec<EntityType>),
 }
 
-/// Options that were found to go together.
+/// Validated options.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Arguments {
     pub(super) action: Action,
@@ -116,7 +116,7 @@ pub(super) struct Arguments {
 }
 
 impl Arguments {
-    /// Reads the words after the tool's name.
+    /// Parses the arguments.
     pub(super) fn read(words: &[String], input: &Input) -> Result<Arguments, Stop> {
         let options = Options::read(OPTIONS, words).map_err(rejected)?;
         help_or_version(words, |name| options.has(name), PURPOSE)?;

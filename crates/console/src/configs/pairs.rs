@@ -1,14 +1,14 @@
-//! `a=1,b=[2,3]`: settings in one argument, where brackets keep commas together.
+//! Parses `a=1,b=[2,3]`: several configs in one argument, with brackets around values that contain commas.
 //!
 //! Follows `ConfigCommand.parseConfigsToBeAdded` of 4.3.1.
 
 use crate::exception::Exception;
 use crate::stop::Stop;
 
-/// The settings of `--add-config`.
+/// The configs of `--add-config`.
 pub(super) fn added(text: &str) -> Result<Vec<(String, String)>, Stop> {
     let mut pairs = Vec::new();
-    // As Java splits: empty parts at the end do not count.
+    // Like Java's `split`, drop trailing empty parts.
     let mut parts = split(text, ',');
     while !text.is_empty() && parts.last().is_some_and(|part| part.is_empty()) {
         parts.pop();

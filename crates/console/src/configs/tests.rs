@@ -1,6 +1,6 @@
-//! kafka-configs.sh: arguments and lines, in the words that were recorded from Kafka 4.3.1.
+//! kafka-configs.sh: arguments and lines, compared with output recorded from Kafka 4.3.1.
 //!
-//! What a setting does is tested in the engine.
+//! The configs' effects are tested in the engine.
 
 use engine::config_view::{ConfigEntry, ConfigSource, ConfigSynonym};
 use engine::{Scenario, Timeline};

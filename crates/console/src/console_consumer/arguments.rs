@@ -1,6 +1,6 @@
-//! The options of kafka-console-consumer.sh, and which of them go together.
+//! The options of kafka-console-consumer.sh and their valid combinations.
 //!
-//! Follows `ConsoleConsumerOptions` of 4.3.1: same checks, same order, same texts.
+//! Follows `ConsoleConsumerOptions` of 4.3.1: same checks, same order, same messages.
 
 use std::collections::BTreeMap;
 
@@ -44,7 +44,7 @@ pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("version", "", "Show Kafka's version."),
 ];
 
-/// Options that were found to go together.
+/// Validated options.
 #[derive(Clone, Debug)]
 pub(super) struct Arguments {
     pub(super) source: Source,
@@ -60,7 +60,7 @@ pub(super) struct Arguments {
 }
 
 impl Arguments {
-    /// Reads the words after the tool's name, and prints the tool's warnings about them.
+    /// Parses the arguments, and prints the tool's warnings about them.
     pub(super) fn read(words: &[String], input: &Input, printed: &mut Printed) -> Result<Arguments, Stop> {
         let options = Options::read(OPTIONS, words).map_err(Stop::Usage)?;
         help_or_version(words, |name| options.has(name), PURPOSE)?;

@@ -1,6 +1,6 @@
-//! The options of kafka-console-producer.sh, and the producer settings that they become.
+//! The options of kafka-console-producer.sh, and the producer configs that they set.
 //!
-//! Nothing is sent here. Defaults are the tool's, which differ from the client's.
+//! The tool's defaults differ from the client's.
 
 use std::collections::BTreeMap;
 
@@ -46,8 +46,7 @@ pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("version", "", "Show Kafka's version."),
 ];
 
-/// Options with a number, the setting that each becomes, and its default. Of two for one setting the
-/// later one wins.
+/// Numeric options, each with its config and default. If two set the same config, the later one wins.
 const SETTINGS: [(&str, &str, &str); 11] = [
     ("timeout", "linger.ms", "1000"),
     ("request-required-acks", "acks", "-1"),
@@ -72,14 +71,14 @@ pub(super) struct Arguments {
     pub(super) topic: String,
     pub(super) is_sync: bool,
     pub(super) reader: Reader,
-    /// Settings of the producer.
+    /// The producer's configs.
     pub(super) producer: BTreeMap<String, String>,
     /// Lines to print before anything happens.
     pub(super) warnings: Vec<String>,
 }
 
 impl Arguments {
-    /// Reads the words after the tool's name.
+    /// Parses the arguments.
     pub(super) fn read(words: &[String], input: &Input) -> Result<Arguments, Stop> {
         let options = Options::read(OPTIONS, words).map_err(Stop::Usage)?;
         help_or_version(words, |name| options.has(name), PURPOSE)?;

@@ -1,6 +1,6 @@
 //! A typed line as a record: headers, key and value, separated as the reader's properties say.
 //!
-//! Follows `LineMessageReader` of 4.3.1: same defaults, same texts.
+//! Follows `LineMessageReader` of 4.3.1: same defaults, same messages.
 //! Simplified: the console producer treats `headers.separator` as plain text, not as a regular expression, and sends a
 //! null header value as an empty one.
 
@@ -23,7 +23,7 @@ pub(super) struct Reader {
 }
 
 impl Reader {
-    /// Reads the properties; those that the reader does not know are nothing to it.
+    /// Reads the properties and ignores unknown ones.
     pub(super) fn new(properties: &BTreeMap<String, String>) -> Result<Reader, Exception> {
         let is_true = |name: &str| properties.get(name).is_some_and(|text| text.trim().eq_ignore_ascii_case("true"));
         let text = |name: &str, default: &str| properties.get(name).cloned().unwrap_or_else(|| default.to_string());

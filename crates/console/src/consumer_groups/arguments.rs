@@ -1,7 +1,7 @@
-//! The options of kafka-consumer-groups.sh, and which of them go together.
+//! The options of kafka-consumer-groups.sh and their valid combinations.
 //!
-//! Follows `ConsumerGroupCommandOptions` of 4.3.1: same checks, same order, same texts. Numbers are read when the
-//! tool begins its work, so a wrong one is told in another way than a wrong option.
+//! Follows `ConsumerGroupCommandOptions` of 4.3.1: same checks, same order, same messages. Numbers are parsed at
+//! execution time, so an invalid number is reported differently from an invalid option.
 
 use engine::Duration;
 
@@ -51,7 +51,7 @@ pub(crate) const OPTIONS: &[OptionSpec] = &[
 pub(super) const ACTIONS: [&str; 6] =
     ["list", "describe", "delete", "reset-offsets", "delete-offsets", "validate-regex"];
 
-/// What a reset may go by, in the order in which the tool lists it.
+/// The reset scenarios, in the order in which the tool lists them.
 pub(super) const SCENARIOS: [&str; 8] =
     ["shift-by", "to-offset", "to-earliest", "to-current", "to-latest", "by-duration", "to-datetime", "from-file"];
 
@@ -59,7 +59,7 @@ pub(super) const SCENARIOS: [&str; 8] =
 const CHECKED: [&str; 8] =
     ["to-offset", "to-datetime", "by-duration", "to-earliest", "to-latest", "to-current", "shift-by", "from-file"];
 
-/// Options that only go with others: option, one of these has to be there.
+/// Dependent options, each with the options of which it requires one.
 const AVAILABLE: [(&str, &[&str]); 5] = [
     ("members", &["describe"]),
     ("verbose", &["describe"]),
@@ -70,7 +70,7 @@ const AVAILABLE: [(&str, &[&str]); 5] = [
 
 const NO_EXECUTE: &str = "WARN: No action will be performed as the --execute option is missing. In version 5.0, this command will require either --dry-run or --execute to be specified. You should add the --dry-run option explicitly if you are scripting this command and want to keep the current default behavior without prompting.\n";
 
-/// Options that were found to go together.
+/// Validated options.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Arguments {
     pub(super) options: Options,
@@ -89,7 +89,7 @@ pub(super) struct Settings {
 }
 
 impl Arguments {
-    /// Reads the words after the tool's name. A warning is printed at once.
+    /// Parses the arguments. A warning is printed at once.
     pub(super) fn read(words: &[String], printed: &mut Printed) -> Result<Arguments, Stop> {
         let options = Options::read(OPTIONS, words).map_err(rejected)?;
         if !options.has("help") {
@@ -143,7 +143,7 @@ fn long(name: &str, text: &str) -> Result<i64, Stop> {
     })
 }
 
-/// Refuses options that only go with others which are not there.
+/// Rejects dependent options that lack the option they require.
 pub(crate) fn available(options: &Options) -> Result<(), Stop> {
     let is_alone =
         |(name, others): &(&str, &[&str])| options.has(name) && !others.iter().any(|other| options.has(other));

@@ -1,6 +1,6 @@
 //! `--delete` and `--delete-offsets`: what was deleted, and why the rest was not.
 //!
-//! The coordinator decides.
+//! The coordinator decides what may be deleted.
 
 use engine::event::TopicPartition;
 use engine::{Command, KafkaError, Observer};
@@ -14,10 +14,10 @@ use crate::java_order::{hash_order, string_hash};
 use crate::options::Options;
 use crate::stop::{Stop, rejected};
 
-/// Errors of a whole group that `--delete-offsets` tells by their text.
+/// Group-level errors, for which `--delete-offsets` prints the message.
 const OF_GROUP: [&str; 4] = ["INVALID_GROUP_ID", "GROUP_ID_NOT_FOUND", "GROUP_AUTHORIZATION_FAILED", "NON_EMPTY_GROUP"];
 
-/// Errors that are told for each partition.
+/// Errors that are reported for each partition.
 const OF_PARTITIONS: [&str; 3] =
     ["GROUP_SUBSCRIBED_TO_TOPIC", "TOPIC_AUTHORIZATION_FAILED", "UNKNOWN_TOPIC_OR_PARTITION"];
 
@@ -90,7 +90,7 @@ pub(super) fn offsets<O: Observer>(
     names.dedup();
     let partitions = names.iter().map(|name| format!("{}-{}", name.topic, name.partition)).collect();
     let command = Command::DeleteConsumerGroupOffsets { group: id.clone(), partitions };
-    // What concerns single partitions comes with them, what concerns the group comes alone.
+    // Partition errors come with their partitions, while a group error comes alone.
     let (whole, each) = match service.ask(command)? {
         Some(outcome) => (outcome.error.filter(|_| outcome.partitions.is_empty()), outcome.partitions),
         None => {

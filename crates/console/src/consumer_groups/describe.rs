@@ -17,7 +17,7 @@ use crate::options::Options;
 use crate::place::host;
 use crate::stop::Stop;
 
-/// What is printed where there is nothing to print.
+/// The placeholder for a missing value.
 pub(super) const MISSING: &str = "-";
 
 /// A row of offsets.
@@ -31,7 +31,7 @@ struct Row {
     client: String,
 }
 
-/// Prints what is known of groups.
+/// Prints the groups' descriptions.
 pub(super) fn describe<O: Observer>(
     service: &mut Service<'_, O>,
     options: &Options,
@@ -42,7 +42,7 @@ pub(super) fn describe<O: Observer>(
     show(&snapshot, ids, options, printed)
 }
 
-/// The same of a cluster that is at hand.
+/// The same for a given snapshot.
 pub(super) fn show(
     snapshot: &Snapshot,
     ids: Vec<String>,
@@ -63,7 +63,7 @@ pub(super) fn show(
     Ok(())
 }
 
-/// The groups of these ids, by id. The first in the order of the client's hash table that is unknown ends the tool.
+/// The groups with these ids, sorted by id. Fails on the first unknown id in the client's hash order.
 pub(super) fn described(snapshot: &Snapshot, mut ids: Vec<String>) -> Result<Vec<&GroupSnapshot>, Stop> {
     ids.sort();
     ids.dedup();
@@ -75,7 +75,7 @@ pub(super) fn described(snapshot: &Snapshot, mut ids: Vec<String>) -> Result<Vec
     Ok(ids.iter().filter_map(|id| group(snapshot, id)).collect())
 }
 
-/// What DescribeConsumerGroups throws for a group that is none of consumers.
+/// What DescribeConsumerGroups throws for a group that is not a consumer group.
 pub(super) fn unknown_group(snapshot: &Snapshot, id: &str) -> Option<Exception> {
     let text = match group(snapshot, id) {
         None => format!("Group {id} not found."),
@@ -85,7 +85,7 @@ pub(super) fn unknown_group(snapshot: &Snapshot, id: &str) -> Option<Exception> 
     Some(Exception::new("org.apache.kafka.common.errors.GroupIdNotFoundException", text))
 }
 
-/// Tells what is special about a group's state; whether a table follows.
+/// Prints any notice about a group's state. Returns whether a table follows.
 pub(super) fn tell_state(group: &GroupSnapshot, rows: usize, printed: &mut Printed) -> bool {
     let id = &group.group;
     match group.state {
@@ -144,7 +144,7 @@ fn print_offsets(group: &GroupSnapshot, rows: &[Row], is_verbose: bool, printed:
     let host_width = width(&|row| length(&row.host));
     let mut line = |cells: [&str; 9]| {
         let [id, topic, partition, offset, end, lag, member, host, client] = cells;
-        // The epoch of the leader is not part of what the simulated coordinator keeps.
+        // The simulated coordinator does not store leader epochs.
         let epoch = match (is_verbose, id) {
             (false, _) => String::new(),
             (true, "GROUP") => format!(" {:<15}", "LEADER-EPOCH"),

@@ -1,6 +1,6 @@
 //! `--list`: ids of groups, with types and states if asked for.
 //!
-//! The brokers filter; an unknown state or type is the tool's objection.
+//! The brokers filter the list. The tool rejects an unknown state or type.
 
 use engine::Observer;
 use engine::group::GroupType;
@@ -60,7 +60,7 @@ pub(super) fn ids<O: Observer>(service: &mut Service<'_, O>) -> Result<Vec<Strin
     Ok(groups.into_iter().map(|group| group.group.to_string()).collect())
 }
 
-/// Groups of both protocols of consumers, and those that have only offsets.
+/// Groups of both consumer protocols, and groups that have only offsets.
 fn consumer_groups<O: Observer>(service: &mut Service<'_, O>) -> Result<Vec<GroupSnapshot>, Exception> {
     let mut groups = service.listings()?;
     groups.retain(is_of_consumers);

@@ -1,6 +1,6 @@
-//! `--describe --members`: who is in a group, and what each of them has.
+//! `--describe --members`: a group's members and their assignments.
 //!
-//! The header is printed even if nobody is in it.
+//! The header is printed even for an empty group.
 
 use engine::event::TopicPartition;
 use engine::group::GroupType;
@@ -100,7 +100,7 @@ pub(crate) fn shown(partitions: &[TopicPartition]) -> String {
             None => topics.push((&name.topic, format!("{}:{}", name.topic, name.partition))),
         }
     }
-    // The tool sorts what it has put together, so "a-b:0" comes before "a:0".
+    // The tool sorts the formatted strings, so "a-b:0" comes before "a:0".
     let mut texts: Vec<String> = topics.into_iter().map(|(_, text)| text).collect();
     texts.sort();
     if texts.is_empty() { MISSING.to_string() } else { texts.join(";") }

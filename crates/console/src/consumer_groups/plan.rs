@@ -10,7 +10,7 @@ use engine::event::TopicPartition;
 use crate::exception::Exception;
 use crate::stop::Stop;
 
-/// Longer texts are quoted without a look at them, as Jackson does it.
+/// Like Jackson, always quote longer strings.
 const UNQUOTED_MAX: usize = 24;
 
 /// What `--topic` arguments name.

@@ -1,13 +1,13 @@
-//! `--validate-regex`: whether RE2/J takes an expression, and its reason if not.
+//! `--validate-regex`: whether RE2/J accepts an expression, and its reason if not.
 //!
-//! The tool asks the parser that the broker asks; nothing is matched here.
+//! The tool uses the same parser as the broker.
 
 use engine::re2j::check;
 
 use crate::Printed;
 use crate::stop::Stop;
 
-/// Prints the judgement about the only argument.
+/// Prints whether the single argument is valid.
 pub(super) fn validate(arguments: &[String], printed: &mut Printed) -> Result<(), Stop> {
     let [pattern] = arguments else {
         // The parser's exception is caught by the tool.

@@ -1,4 +1,4 @@
-//! `--reset-offsets`: which offsets a group gets, and whether they are really set.
+//! `--reset-offsets`: computes a group's new offsets and optionally commits them.
 //!
 //! Follows `ConsumerGroupCommand` and `GroupOffsetsResetter` of 4.3.1. What the tool only logs is left out.
 
@@ -25,7 +25,7 @@ use crate::{Input, Printed};
 /// Offsets to set, by partition.
 type Offsets = Vec<(TopicPartition, u64)>;
 
-/// A reset of one group, while it is worked out.
+/// The state for computing one group's reset.
 struct Reset<'a> {
     arguments: &'a Arguments,
     settings: &'a Settings,
@@ -39,7 +39,7 @@ pub(crate) struct Logs<'a> {
     pub(crate) snapshot: &'a Snapshot,
 }
 
-/// Works offsets out for each group and sets them.
+/// Computes and sets the offsets of each group.
 pub(super) fn reset<O: Observer>(
     service: &mut Service<'_, O>,
     arguments: &Arguments,
@@ -55,7 +55,7 @@ pub(super) fn reset<O: Observer>(
     let snapshot = found.map_err(|error| Stop::Failed(error.in_future().inside("java.lang.RuntimeException")))?;
     let mut plans = Vec::new();
     for id in hash_order(ids, |id| string_hash(id)) {
-        // A group that is none of consumers counts as one that is not there.
+        // A group of another type is treated as missing.
         let state = match describe::unknown_group(&snapshot, &id) {
             Some(_) => GroupState::Dead,
             None => group(&snapshot, &id).map_or(GroupState::Dead, |group| group.state),
@@ -188,7 +188,7 @@ impl Reset<'_> {
         Err(Stop::Usage("One of the reset scopes should be defined: --all-topics, --topic.".to_string()))
     }
 
-    /// Offsets outside of the log become its nearer end.
+    /// Clamps offsets to the log's range.
     fn in_range(&self, wanted: Vec<(TopicPartition, i64)>) -> Result<Offsets, Stop> {
         let names = wanted.iter().map(|(name, _)| name.clone()).collect();
         let ranges = self.logs.at(names, |found| found.log_start_offset)?;
@@ -261,7 +261,7 @@ impl Logs<'_> {
         self.not_older(service, names, when::datetime(text).map_err(Stop::Failed)?, printed)
     }
 
-    /// Every partition has to be there and to have a leader.
+    /// Every partition must exist and have a leader.
     pub(crate) fn check(&self, names: &[TopicPartition]) -> Result<(), Stop> {
         let has_topic = |name: &&TopicPartition| self.snapshot.topics.iter().any(|topic| *topic.name == *name.topic);
         if !names.iter().all(|name| has_topic(&name)) {
@@ -295,7 +295,7 @@ impl Logs<'_> {
         names.into_iter().map(|name| found(&name).map(|found| (name, offset(found)))).collect()
     }
 
-    /// The first record that is not older; without one the end of the log.
+    /// The first record at or after the timestamp, or else the log end.
     fn not_older<O: Observer>(
         &self,
         service: &Service<'_, O>,

@@ -1,6 +1,4 @@
-//! What the group tools ask of the cluster: groups, their offsets, and the ends of the logs they read.
-//!
-//! Nothing is printed here.
+//! The group tools' Admin calls: groups, committed offsets and log end offsets.
 
 use engine::command::Outcome;
 use engine::event::TopicPartition;
@@ -13,7 +11,7 @@ use crate::java_order::{hash_order, string_hash};
 use crate::place::unix_millis;
 use crate::stop::Stop;
 
-/// How often an Admin client asks again for a coordinator: `retry.backoff.max.ms`.
+/// The interval between coordinator lookups: `retry.backoff.max.ms`.
 const BACKOFF: Duration = Duration::from_millis(1_000);
 
 /// The Admin client of a tool for groups.
@@ -57,18 +55,18 @@ impl<'a, O: Observer> Service<'a, O> {
         }
     }
 
-    /// Asks for a change, and gives the outcome whatever it is; none if nobody answers.
+    /// Sends a request and returns its outcome, or `None` on timeout.
     pub(crate) fn ask(&mut self, command: Command) -> Result<Option<Outcome>, Stop> {
         ask(self.timeline, command, self.timeout)
     }
 
-    /// Asks for a change. What Kafka refuses is an inner error.
+    /// Sends a request. Kafka's errors are inner errors.
     pub(crate) fn send(&mut self, command: Command) -> Result<Result<Outcome, KafkaError>, Stop> {
         send(self.timeline, command, self.timeout)
     }
 }
 
-/// Whether the broker that has the group's partition of `__consumer_offsets`, or would have it, is there.
+/// Whether the broker that has the group's partition of `__consumer_offsets`, or would have it, is available.
 fn has_coordinator(snapshot: &Snapshot, group: &str) -> bool {
     let Some(topic) = snapshot.topics.iter().find(|topic| &*topic.name == "__consumer_offsets") else {
         // FindCoordinator creates it.
@@ -81,7 +79,7 @@ fn has_coordinator(snapshot: &Snapshot, group: &str) -> bool {
     snapshot.brokers.iter().any(is_running)
 }
 
-/// A call that was tried again and again until its time was up.
+/// The exception for a call that was retried until its deadline.
 /// Simplified: the number of attempts in a tool's timeout message ignores the jitter in the retry backoff.
 fn timed_out(call: &str, deadline: Time, tries: u32) -> Exception {
     let at = unix_millis(deadline.millis() as i64);
@@ -116,7 +114,7 @@ pub(crate) fn partition<'a>(snapshot: &'a Snapshot, name: &TopicPartition) -> Op
     topic.partitions.get(name.partition as usize)
 }
 
-/// DescribeTopics of a topic that is not there.
+/// The DescribeTopics error for a missing topic.
 pub(crate) fn unknown_topic() -> Exception {
     let class = "org.apache.kafka.common.errors.UnknownTopicOrPartitionException";
     Exception::new(class, "This server does not host this topic-partition.")

@@ -1,4 +1,4 @@
-//! kafka-consumer-groups.sh: tables and objections that were recorded from Kafka 4.3.1, over groups made by hand.
+//! kafka-consumer-groups.sh: tables and errors that were recorded from Kafka 4.3.1, on fixture groups.
 //!
 //! What a coordinator does is tested in the engine.
 

@@ -1,6 +1,4 @@
 //! A file of a log directory, found by its path.
-//!
-//! What is in it is not read here.
 
 use engine::event::TopicPartition;
 use engine::log_view::{BatchInSegment, LogView, SegmentView};
@@ -9,7 +7,7 @@ use crate::disk::Disk;
 use crate::exception::Exception;
 use crate::place::in_log_dir;
 
-/// What a file holds, by the end of its name.
+/// A file's type, by its extension.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Log,
@@ -45,8 +43,8 @@ impl Kind {
 }
 
 impl<'a> LogFile<'a> {
-    /// Opens `<log dir>/<topic>-<partition>/<offset>.<suffix>`; without a known log directory in front it
-    /// is looked for at home: on the partition's leader, or else its first replica.
+    /// Opens `<log dir>/<topic>-<partition>/<offset>.<suffix>`; without a known log directory in front it is looked for
+    /// on the partition's leader, or else its first replica.
     pub(super) fn open(
         disk: &impl Disk,
         path: &'a str,

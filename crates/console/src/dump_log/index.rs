@@ -1,7 +1,7 @@
 //! Index files: entries, and whether they agree with the log.
 //!
-//! The file of the active segment is as long as it may become, so after its entries it holds zeros,
-//! and the tool reads the first of them when there is nothing else.
+//! The active segment's index is preallocated, so zeros follow its entries. If it has no entries, the tool reads the
+//! first zeros as one.
 
 use engine::log_view::BatchInSegment;
 
@@ -11,7 +11,7 @@ use crate::disk::Disk;
 use crate::exception::Exception;
 use crate::place::unix_millis;
 
-/// What does not agree, told on standard error when all files are through.
+/// Mismatches, which are printed to standard error after the last file.
 #[derive(Debug, Default)]
 pub(super) struct Notes {
     mismatches: Vec<(String, Vec<(u64, u64)>)>,
@@ -86,7 +86,7 @@ pub(super) fn offsets(
     }
     for (offset, position) in entries {
         let Some(batch) = batches.iter().find(|batch| batch.position >= position) else {
-            // Nothing is written yet behind the zeros.
+            // The zero entry points to data that has not been written yet.
             return Err(Exception { message: None, ..Exception::new("java.util.NoSuchElementException", "") });
         };
         if batch.last_offset != offset {

@@ -47,7 +47,7 @@ pub(super) fn dump(disk: &impl Disk, file: &LogFile<'_>, style: Style, out: &mut
     }
 }
 
-/// What kind of time the batch's timestamps are.
+/// The batch's timestamp type.
 fn stamp(batch: &BatchInSegment) -> &'static str {
     if batch.is_log_append_time { "LogAppendTime" } else { "CreateTime" }
 }
@@ -138,7 +138,7 @@ fn contents(record: &Record, style: Style) -> (Option<String>, Option<String>) {
     }
 }
 
-/// Sequences go on at 0 behind the largest number of 31 bits; markers have none.
+/// Sequences wrap to 0 after `i32::MAX`. Markers have none.
 fn later_sequence(first: i32, delta: i32) -> i32 {
     if first < 0 {
         return -1;

@@ -1,4 +1,4 @@
-//! Files that tell of producers: snapshots of their state, and indexes of aborted transactions.
+//! Producer state snapshots and aborted transaction indexes.
 //!
 //! Follows `ProducerStateManager.readSnapshot` and `TransactionIndex` of 4.3.1. The records that they wrote are
 //! in `log.rs`.

@@ -1,6 +1,6 @@
-//! kafka-dump-log.sh over a directory made by hand, in the words that were recorded from Kafka 4.3.1.
+//! Tests kafka-dump-log.sh on a fixture directory against output recorded from Kafka 4.3.1.
 //!
-//! Positions and index entries are the engine's; here they are given.
+//! The fixture supplies the positions and index entries that the engine normally computes.
 
 use std::rc::Rc;
 
@@ -127,7 +127,7 @@ fn check(folder: &Folder, line: &str, stdout: &str, stderr: &str) {
     {
         printed.stderr.push_str(&format!("{}\n{}", exception.text(), exception.trace()));
     }
-    // Checksums are tested beside their arithmetic.
+    // Checksums are tested in `crc.rs`.
     let shown: Vec<String> = printed
         .stdout
         .lines()

@@ -1,4 +1,4 @@
-//! The words of kafka-features.sh, read as argparse4j reads them.
+//! The arguments of kafka-features.sh, read as argparse4j reads them.
 
 use crate::options::{not_a_number, unabbreviated};
 

@@ -1,6 +1,6 @@
 //! Which partitions kafka-get-offsets.sh asks about.
 //!
-//! Follows `TopicPartitionFilter` and its parser of 4.3.1: same forms, same texts.
+//! Follows `TopicPartitionFilter` and its parser of 4.3.1: same forms, same messages.
 
 use crate::exception::Exception;
 use crate::pattern::TopicPattern;
@@ -22,7 +22,7 @@ struct Rule {
 enum Partitions {
     /// These; none means all.
     Listed(Vec<i32>),
-    /// From the first number up to below the second.
+    /// A half-open range.
     Range(i32, i32),
 }
 

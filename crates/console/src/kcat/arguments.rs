@@ -1,4 +1,4 @@
-//! The options of kcat, read as GNU getopt reads them: flags may be clustered, and operands may stand anywhere.
+//! The options of kcat, read as GNU getopt reads them: flags may be clustered, and operands may appear anywhere.
 
 use std::collections::BTreeMap;
 

@@ -1,6 +1,4 @@
 //! The options of kafka-leader-election.sh and its JSON file.
-//!
-//! Nothing is elected here.
 
 use engine::command::{ElectionKind, PartitionName};
 
@@ -27,7 +25,6 @@ pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("version", "", "Show Kafka's version."),
 ];
 
-/// What is asked for.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Arguments {
     pub(super) election: ElectionKind,
@@ -38,7 +35,7 @@ pub(super) struct Arguments {
 }
 
 impl Arguments {
-    /// Reads the words after the tool's name.
+    /// Parses the arguments.
     pub(super) fn read(words: &[String], input: &Input) -> Result<Arguments, Stop> {
         let options = Options::read(OPTIONS, words).map_err(rejected)?;
         help_or_version(words, |name| options.has(name), PURPOSE)?;

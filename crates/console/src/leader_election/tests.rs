@@ -1,6 +1,6 @@
-//! kafka-leader-election.sh: arguments and reports, in the words that were recorded from Kafka 4.3.1.
+//! kafka-leader-election.sh: arguments and reports, compared with output recorded from Kafka 4.3.1.
 //!
-//! The elections themselves are the engine's.
+//! The engine runs the elections.
 
 use std::collections::BTreeMap;
 

@@ -29,7 +29,7 @@ const DURATION_MAX: Duration = Duration::from_secs(3_600);
 const STEP_MIN: Duration = Duration::from_millis(100);
 const STEPS: u64 = 200;
 
-/// What has become of the records so far.
+/// The results so far.
 struct Report {
     total: Latencies,
     interval: Latencies,

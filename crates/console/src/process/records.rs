@@ -30,7 +30,7 @@ pub(super) struct Records {
     starts_early: bool,
     /// Whether committed offsets decide where it starts.
     resumes: bool,
-    /// The consumer's positions and its record count at the last look.
+    /// The consumer's positions and its record count at the last update.
     positions: BTreeMap<TopicPartition, u64>,
     read_count: u64,
     /// Its last member id, which it forgets when it leaves the group.
@@ -38,7 +38,7 @@ pub(super) struct Records {
     script: Vec<Scripted>,
 }
 
-/// The timeline and its snapshot, at the moment of a look.
+/// The timeline and its snapshot, at the time of an update.
 struct View<'a, O: Observer> {
     timeline: &'a Timeline<O>,
     snapshot: &'a Snapshot,
@@ -59,7 +59,7 @@ impl Records {
         }
     }
 
-    /// The items for the events since the last look, with at most `room` preloaded records and one more for each
+    /// The items for the events since the last update, with at most `room` preloaded records and one more for each
     /// partition.
     pub(super) fn items<O: Observer>(
         &mut self,
@@ -200,7 +200,7 @@ impl Records {
         items
     }
 
-    /// Where the consumer was at the last look, or where it has started since. None if it started at the end.
+    /// Where the consumer was at the last update, or where it has started since. None if it started at the end.
     fn previous_position<O: Observer>(&self, view: &View<O>, partition: &TopicPartition) -> Option<u64> {
         let first = find_partition(view.snapshot, partition)?.log_start_offset;
         let committed = || {

@@ -1,6 +1,4 @@
-//! The options of kafka-reassign-partitions.sh, and which of them go together.
-//!
-//! Files are not opened here.
+//! The options of kafka-reassign-partitions.sh and their valid combinations.
 
 use crate::options::{OptionSpec, Options, option};
 use crate::stop::{Stop, help_or_version, rejected};
@@ -35,7 +33,6 @@ pub(crate) const OPTIONS: &[OptionSpec] = &[
     option("version", "", "Show Kafka's version."),
 ];
 
-/// What is to be done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
     Generate,
@@ -45,7 +42,7 @@ pub(super) enum Action {
     List,
 }
 
-/// Options that were found to go together. The tool reads their arguments only when it acts.
+/// Validated options. The tool reads their arguments only when it acts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Arguments {
     pub(super) action: Action,
@@ -66,7 +63,7 @@ const ACTIONS: [(&str, &[&str], &[&str]); 5] = [
 ];
 
 impl Arguments {
-    /// Reads the words after the tool's name.
+    /// Parses the arguments.
     pub(super) fn read(words: &[String]) -> Result<Arguments, Stop> {
         let options = Options::read(OPTIONS, words).map_err(rejected)?;
         help_or_version(words, |name| options.has(name), PURPOSE)?;

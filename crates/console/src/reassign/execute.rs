@@ -1,6 +1,6 @@
-//! `--execute`: the plan is checked, the present assignment told, the throttle set, the moves started.
+//! `--execute`: validates the plan, prints the current assignment, sets the throttle and starts the moves.
 //!
-//! Copying is the brokers' work and goes on afterwards.
+//! The brokers keep replicating after the tool exits.
 
 use engine::command::{PartitionName, Reassignment};
 use engine::{Command, Observer, Timeline};

@@ -1,6 +1,6 @@
-//! The JSON of plans: read with the tool's checks, written in its form.
+//! Reads and writes reassignment JSON with the tool's checks and format.
 //!
-//! Only the text is looked at; whether topics and brokers exist is asked later.
+//! Whether the topics and brokers exist is checked later.
 
 use engine::command::PartitionName;
 use serde::Serialize;
@@ -13,11 +13,11 @@ use crate::json;
 use crate::place::log_dir;
 use crate::stop::Stop;
 
-/// A partition with the replicas that it shall have.
+/// A partition with its target replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Target {
     pub(super) partition: PartitionName,
-    /// As they stand in the file, repeated and unknown ones included.
+    /// As listed in the file, repeated and unknown ones included.
     pub(super) replicas: Vec<i32>,
     /// A directory for each replica; none for "any".
     pub(super) directories: Vec<Option<String>>,

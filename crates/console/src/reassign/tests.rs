@@ -1,6 +1,6 @@
-//! kafka-reassign-partitions.sh: plans and refusals, in the words that were recorded from Kafka 4.3.1.
+//! kafka-reassign-partitions.sh: plans and refusals, compared with output recorded from Kafka 4.3.1.
 //!
-//! Moves that run are tested where the engine is.
+//! Running reassignments are tested in the engine.
 
 use engine::{Scenario, Timeline};
 

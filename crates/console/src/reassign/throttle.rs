@@ -1,6 +1,6 @@
-//! Throttles of moves: rates at the brokers, and lists of throttled replicas at the topics.
+//! Reassignment throttles: the brokers' rates and the topics' lists of throttled replicas.
 //!
-//! What a throttle does is the brokers' business.
+//! The brokers enforce them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -72,7 +72,7 @@ pub(super) fn limit_directories<O: Observer>(
     Ok(())
 }
 
-/// Takes every throttle away that a move may have set.
+/// Removes every throttle that a reassignment may have set.
 pub(super) fn clear<O: Observer>(
     timeline: &mut Timeline<O>,
     brokers: &BTreeSet<u32>,
@@ -113,7 +113,7 @@ fn alter<O: Observer>(
     }
 }
 
-/// The moves that are going on, with those of the plan in the place of the old ones.
+/// The ongoing reassignments, overridden by those in the plan.
 fn moves(snapshot: &Snapshot, targets: &[Target]) -> Moves {
     let mut moves = Moves::new();
     for topic in &snapshot.topics {

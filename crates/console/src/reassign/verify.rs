@@ -1,4 +1,4 @@
-//! `--verify` and `--cancel`: how far a plan has come, and the way back.
+//! `--verify` and `--cancel`: checks or cancels a plan's reassignments.
 //!
 //! Both remove throttles when they are done.
 
@@ -30,7 +30,7 @@ pub(super) fn verify<O: Observer>(
     targets.iter().try_for_each(|target| check_lookup(&snapshot, &target.partition))?;
     let in_file_order = targets.clone();
     targets.sort_by(|one, other| one.partition.cmp(&other.partition));
-    // Of an entry that is repeated the last one counts, as in a map.
+    // The last duplicate entry wins, as in a map.
     targets.reverse();
     targets.dedup_by(|later, earlier| later.partition == earlier.partition);
     targets.reverse();
@@ -168,7 +168,7 @@ pub(super) fn cancel<O: Observer>(
             names.join(",")
         ));
     }
-    // The tool ends this line without a line feed. Moves between directories there are none.
+    // The tool ends this line without a line feed. There are no moves between directories.
     printed.stdout.push_str("None of the specified partition moves are active.");
     if !preserves_throttles {
         clear(timeline, &snapshot, &targets, printed)?;

@@ -1,6 +1,6 @@
-//! The options of kafka-share-groups.sh, and which of them go together.
+//! The options of kafka-share-groups.sh and their valid combinations.
 //!
-//! Follows `ShareGroupCommandOptions` of 4.3.1. What they do is not here.
+//! Follows `ShareGroupCommandOptions` of 4.3.1.
 
 use crate::consumer_groups::available;
 use crate::options::{OptionSpec, Options, option};
@@ -42,10 +42,10 @@ pub(crate) const OPTIONS: &[OptionSpec] = &[
 /// What the tool does.
 const ACTIONS: [&str; 5] = ["list", "describe", "delete", "reset-offsets", "delete-offsets"];
 
-/// Where a reset goes.
+/// The reset scenarios.
 const SCENARIOS: [&str; 3] = ["to-datetime", "to-earliest", "to-latest"];
 
-/// Reads the words after the tool's name.
+/// Parses the arguments.
 pub(super) fn read(words: &[String]) -> Result<Options, Stop> {
     let options = Options::read(OPTIONS, words).map_err(rejected)?;
     if !options.has("help") {

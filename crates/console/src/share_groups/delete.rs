@@ -1,6 +1,6 @@
 //! `--delete` and `--delete-offsets`: what was deleted, and why the rest was not.
 //!
-//! The tool looks at the state of a group by itself before it asks the coordinator to delete it.
+//! The tool checks a group's state itself before it sends the delete request.
 
 use engine::{Command, KafkaError, Observer};
 
@@ -55,7 +55,7 @@ pub(super) fn groups<O: Observer>(
     Ok(())
 }
 
-/// Has a group forget topics.
+/// Deletes a group's offsets for some topics.
 pub(super) fn offsets<O: Observer>(
     service: &mut Service<'_, O>,
     options: &Options,
@@ -68,7 +68,7 @@ pub(super) fn offsets<O: Observer>(
     let found = service.coordinated(std::slice::from_ref(&id), "deleteShareGroupOffsets");
     found.map_err(|error| Stop::Failed(error.in_future()))?;
     let command = Command::DeleteShareGroupOffsets { group: id, topics: topics.clone() };
-    // What concerns single topics comes with them, what concerns the group comes alone.
+    // Topic errors come with their topics, while a group error comes alone.
     let Some(outcome) = service.ask(command)? else {
         return Err(Stop::Failed(Exception::timeout("deleteShareGroupOffsets")));
     };

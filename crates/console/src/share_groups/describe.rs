@@ -1,6 +1,4 @@
 //! `--describe`: start offsets and lag of a share group, its members, and its state.
-//!
-//! Nothing is changed.
 
 use engine::Observer;
 use engine::group::{GroupState, GroupType};
@@ -15,7 +13,7 @@ use crate::options::Options;
 use crate::place::host;
 use crate::stop::Stop;
 
-/// What is printed where there is nothing to print.
+/// The placeholder for a missing value.
 const MISSING: &str = "-";
 
 /// The groups that are named, or all; by id.
@@ -40,7 +38,7 @@ pub(super) fn known<'a>(snapshot: &'a Snapshot, id: &str) -> Result<&'a GroupSna
     Err(Exception::new(class, format!("Group {id} {why}")))
 }
 
-/// Prints what is known of groups.
+/// Prints the groups' descriptions.
 pub(super) fn describe<O: Observer>(
     service: &mut Service<'_, O>,
     options: &Options,
@@ -64,7 +62,7 @@ pub(super) fn describe<O: Observer>(
     Ok(())
 }
 
-/// What ListShareGroupOffsets tells: every partition that the group may use.
+/// What ListShareGroupOffsets returns: every partition that the group may use.
 pub(super) fn offsets<'a>(snapshot: &'a Snapshot, group: &str) -> Vec<&'a SharePartitionSnapshot> {
     let mut known: Vec<_> = snapshot.share_partitions.iter().filter(|known| *known.group == *group).collect();
     known.sort_by_key(|known| known.partition.clone());
@@ -99,7 +97,7 @@ fn print_offsets(group: &GroupSnapshot, offsets: &[&SharePartitionSnapshot], is_
     printed.out("\n");
 }
 
-/// Tells that nobody is in a group.
+/// Prints a notice if the group has no members.
 fn tell_state(group: &GroupSnapshot, printed: &mut Printed) {
     if group.state == GroupState::Empty {
         printed.err(&format!("\nShare group '{}' has no active members.\n", group.group));

@@ -1,6 +1,6 @@
-//! `--reset-offsets`: which start offsets a share group gets, and whether they are really set.
+//! `--reset-offsets`: computes a share group's new start offsets and optionally applies them.
 //!
-//! Only a group without members is reset; one that does not exist is made by it.
+//! Only an empty group can be reset. Resetting a missing group creates it.
 
 use engine::{Command, Observer};
 
@@ -11,7 +11,7 @@ use crate::java_order::hash_order;
 use crate::options::Options;
 use crate::stop::{Stop, rejected};
 
-/// Works start offsets out and sets them.
+/// Computes and sets the start offsets.
 pub(super) fn reset<O: Observer>(
     service: &mut Service<'_, O>,
     options: &Options,

@@ -1,6 +1,6 @@
-//! The options of kafka-topics.sh, and which of them go together.
+//! The options of kafka-topics.sh and their valid combinations.
 //!
-//! Follows `TopicCommandOptions` of 4.3.1: same checks, same order, same texts.
+//! Follows `TopicCommandOptions` of 4.3.1: same checks, same order, same messages.
 
 use super::details::Details;
 use super::failed;
@@ -41,7 +41,6 @@ pub(crate) const OPTIONS: &[OptionSpec] = &[
 const PARTITION_FILTERS: [&str; 4] =
     ["under-replicated-partitions", "under-min-isr-partitions", "at-min-isr-partitions", "unavailable-partitions"];
 
-/// What the tool is to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
     Create,
@@ -51,7 +50,7 @@ pub(super) enum Action {
     Delete,
 }
 
-/// Options that were found to go together. Arguments that the tool reads late are read late.
+/// Validated options. Arguments that Kafka's tool parses late are parsed late here too.
 #[derive(Clone, Debug)]
 pub(super) struct Arguments {
     pub(super) action: Action,
@@ -75,7 +74,7 @@ const ACTIONS: [(&str, Action); 5] = [
 ];
 
 impl Arguments {
-    /// Reads the words after the tool's name. Warnings go to `printed`.
+    /// Parses the arguments. Warnings go to `printed`.
     pub(super) fn read(words: &[String], printed: &mut Printed) -> Result<Arguments, Stop> {
         let options = Options::read(OPTIONS, words).map_err(rejected)?;
         if words.is_empty() {
@@ -119,7 +118,7 @@ impl Arguments {
         self.options.int("partition-size-limit-per-response").map(drop).map_err(failed)
     }
 
-    /// Numbers, assignment and settings, in the order in which the tool reads them.
+    /// Numbers, assignment and configs, in the order in which the tool reads them.
     pub(super) fn details(&self) -> Result<Details, Stop> {
         self.topic()?;
         Details::read(&self.options).map_err(failed)

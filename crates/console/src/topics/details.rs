@@ -1,6 +1,6 @@
-//! What `--create` and `--alter` say about a topic: numbers, assignment, settings.
+//! The topic arguments of `--create` and `--alter`: counts, replica assignment and configs.
 //!
-//! Checked as far as the tool checks before it sends anything; the controller's checks are the engine's.
+//! Only the tool's client-side checks are here. The engine has the controller's.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! kafka-topics.sh against a running timeline, in the words that were recorded from Kafka 4.3.1.
+//! kafka-topics.sh against a running timeline, compared with output recorded from Kafka 4.3.1.
 //!
 //! Options alone are tested beside their parser.
 

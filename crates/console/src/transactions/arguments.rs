@@ -1,4 +1,4 @@
-//! The words of kafka-transactions.sh, read as argparse4j reads them: options, a command, the command's options.
+//! Parses kafka-transactions.sh arguments like argparse4j: options, a command, the command's options.
 //!
 //! What the commands do is in `transactions.rs`.
 
@@ -47,13 +47,12 @@ pub(crate) const COMMANDS: [(&str, &[(&str, bool)]); 6] = [
     ("forceTerminateTransaction", &[("transactionalId", true)]),
 ];
 
-/// A line that makes sense.
+/// A valid command line.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Arguments {
     pub action: Action,
 }
 
-/// What is asked for.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Action {
     List { pattern: Option<String>, duration: Option<i64> },
@@ -80,7 +79,7 @@ pub(crate) struct Search {
     pub longest_minutes: i64,
 }
 
-/// Reads the words; the error is the answer to a line that asks for nothing.
+/// Parses the arguments. If there is nothing to run, the error is the output to print.
 pub(crate) fn read_words(words: &[String]) -> Result<Arguments, Printed> {
     let mut has_server = false;
     let mut rest = words.iter();
@@ -252,7 +251,7 @@ fn told(text: &str) -> Printed {
     Printed { exit: 1, stderr: format!("{text}\n"), ..Printed::default() }
 }
 
-/// An error of the parser, with words that may have been meant.
+/// A parser error with suggestions.
 fn wrong(command: Option<&str>, text: &str, close: &[&str]) -> Printed {
     let mut stderr = format!("{}{}\n", usage(command), wrapped(&format!("{PROGRAM}: error: {text}")));
     if !close.is_empty() {

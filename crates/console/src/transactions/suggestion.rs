@@ -1,4 +1,4 @@
-//! How argparse4j words errors: wrapped to a width, and with words that might have been meant.
+//! Formats errors like argparse4j: wrapped to a width, with suggestions.
 //!
 //! kafka-features.sh uses the same library and prints in its own way.
 
@@ -11,7 +11,7 @@ const WIDTH: usize = 75;
 /// A word is suggested up to this distance.
 const CLOSE: usize = 6;
 
-/// A text in lines that are filled up to their width with blanks, most of them in the middle.
+/// Wraps and justifies text, with most of the padding in the middle of each line.
 pub(super) fn wrapped(text: &str) -> String {
     let mut lines = Vec::new();
     let mut line = String::new();

@@ -131,7 +131,7 @@ impl Job {
         }
     }
 
-    /// A client that has not started yet cannot be told anything, so time goes forward to where it was last seen.
+    /// A client that has not started yet cannot receive commands, so time goes forward to where it was last seen.
     fn return_to_client<O: Observer>(&mut self, timeline: &mut Timeline<O>) {
         if matches!(&self.state, State::Running { task, .. } if task.is_ahead(timeline)) {
             timeline.seek(self.latest.max(timeline.now()));

@@ -50,7 +50,7 @@ pub fn without_secrets(text: &str) -> String {
             done = position(&snippet);
         }
     }
-    // Nothing tells where a value ends in text that could not be parsed.
+    // There is no way to know where a value ends in unparsed text.
     shown + &redact(&whole[done..]).unwrap_or_else(|| whole[done..].to_string())
 }
 

@@ -56,7 +56,7 @@ pub(super) struct Arguments {
 }
 
 impl Arguments {
-    /// Reads the words after the tool's name, and prints what the tool says about them.
+    /// Parses the arguments, and prints what the tool says about them.
     pub(super) fn read(words: &[String], input: &Input, printed: &mut Printed) -> Result<Arguments, Stop> {
         if words.is_empty() || words.iter().any(|word| word == "-h" || word == "--help") {
             return Err(Stop::Answered(format!(

@@ -15,7 +15,7 @@ const DOCKER_OPTIONS: &str = "-e --env --env-file -u --user -w --workdir --index
 /// Options of `kubectl` that take an argument.
 const KUBECTL_OPTIONS: &str = "-n --namespace -c --container --context --kubeconfig --cluster --user --image --env \
     --restart --overrides -l --labels --pod-running-timeout --request-timeout";
-/// The same for the programs that only stand before a command.
+/// The same for the programs that only prefix a command.
 const PREFIX_OPTIONS: [(&str, &str); 5] = [
     ("sudo", "-u --user -g --group"),
     ("env", "-u --unset"),
@@ -127,7 +127,7 @@ fn copy(call: &mut Call<'_, '_>, paths: &[String]) -> Status {
     file_system::copy_files(call, &paths)
 }
 
-/// `sudo`, `env`, `timeout` and others that only stand before a command.
+/// `sudo`, `env`, `timeout` and others that only prefix a command.
 pub(super) async fn prefix(call: &mut Call<'_, '_>) -> Status {
     let with_argument = PREFIX_OPTIONS.iter().find(|(name, _)| *name == call.name).map_or("", |(_, options)| options);
     let (options, words) = leading_options(call.arguments, with_argument);

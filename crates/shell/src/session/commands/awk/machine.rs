@@ -115,7 +115,7 @@ impl<'c, 'a, 'b> Machine<'c, 'a, 'b> {
         Ok(Rc::clone(&self.regexes[pattern]))
     }
 
-    /// The text of an expression that stands where a pattern is expected.
+    /// The text of an expression that is used where a pattern is expected.
     fn pattern(&mut self, expression: &Expression) -> Evaluated<String> {
         if let Expression::Regex(pattern) = expression { Ok(pattern.clone()) } else { self.text(expression) }
     }

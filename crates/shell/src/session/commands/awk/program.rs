@@ -1,4 +1,4 @@
-//! Parses an awk program into rules and statements. Expressions are parsed in `shell/expression.rs`.
+//! Parses an awk program into rules and statements. Expressions are parsed in `expression.rs`.
 
 use crate::expression::{Expression, Token, Tokens};
 use crate::interrupt::Interrupt;
