@@ -1,6 +1,6 @@
 //! Recorded partitions of `__consumer_offsets`: one line is one group id.
 //!
-//! Deliberately not here: the function itself. What is compared is the engine's own.
+//! The engine's own function is compared with the recordings.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,6 @@ use super::relaxed::Mode;
 /// Partitions of the topic on which a running broker was observed.
 const OBSERVED_OF: u32 = 50;
 
-/// A line.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Line {

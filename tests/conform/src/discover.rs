@@ -1,13 +1,13 @@
 //! Finds the recordings under a path, in the same order on every machine.
 //!
-//! Deliberately not here: what is in them. Only the ending of a name decides what is opened.
+//! Files are selected by extension only.
 
 use std::{
     io,
     path::{Path, PathBuf},
 };
 
-/// How deep folders may lie in one another; a link that leads back up ends here.
+/// The maximum folder depth, which also stops symlink cycles.
 const DEPTH_MAX: usize = 16;
 
 /// The `.json` and `.jsonl` files at or below `path`, sorted. `relaxed.json` and `draws.json` are not recordings.

@@ -1,6 +1,6 @@
 //! The families of recordings that the engine replays, each with its name and the function that runs one case.
 //!
-//! Deliberately not here: partitioner tables. They need no engine and hold many cases in one file.
+//! Partitioner tables are handled separately, because they need no engine and hold many cases per file.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -30,11 +30,11 @@ pub(super) struct Rules<'a> {
 
 struct Family {
     name: &'static str,
-    /// What cases say of themselves: the field `family` of a scenario, or the part of a line's `id` before its
-    /// last hyphen.
+    /// How cases identify their family: the field `family` of a scenario, or the part of a line's `id` before its last
+    /// hyphen.
     kinds: &'static [&'static str],
     run: Run,
-    /// A case that its own fields leave out of the count.
+    /// Excludes a case from the count based on its own fields.
     rule: fn(&Value) -> Option<Mode>,
 }
 

@@ -8,7 +8,6 @@ use std::path::{Path, PathBuf};
 use super::draw::Draw;
 use super::report::Report;
 
-/// The file's name.
 pub(super) const FILE: &str = "draws.json";
 
 /// The pins of one folder.

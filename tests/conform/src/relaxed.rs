@@ -1,12 +1,12 @@
-//! `relaxed.json`: the cases in which Kafka itself gave two answers, and how to treat them.
+//! `relaxed.json`: the cases in which Kafka itself is nondeterministic, and how to treat them.
 //!
-//! Deliberately not here: the comparison of shapes. A family that has such cases does that.
+//! Each family implements its own shape comparison.
 
 use std::{collections::BTreeMap, path::Path};
 
 use serde_json::Value;
 
-/// How a case is treated that Kafka itself does not always answer in the same way.
+/// How to treat a case in which Kafka is nondeterministic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Mode {
     /// Run it, show the difference, count it neither way; the text is the reason.

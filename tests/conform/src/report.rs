@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::draw::Match;
 
-/// What became of one case.
+/// The result of one case.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// Everything that is compared is equal.
@@ -26,7 +26,6 @@ pub struct Case {
     pub family: String,
     /// Its name inside the file; may be empty.
     pub id: String,
-    /// What became of it.
     pub verdict: Verdict,
     /// The draw that matched, unless that was the first try.
     pub searched: Option<Match>,
@@ -52,7 +51,6 @@ impl Report {
         self.cases.push(case);
     }
 
-    /// Every case.
     pub fn cases(&self) -> &[Case] {
         &self.cases
     }

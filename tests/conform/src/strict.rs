@@ -1,6 +1,4 @@
-//! Strict reading of recordings that are lists of steps: an unknown verb or field is a failure with its place.
-//!
-//! Deliberately not here: which verbs and fields a family has.
+//! Strict parsing of step lists: an unknown verb or field fails with its location.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +7,7 @@ use serde_json::Value;
 /// Verbs, and the fields that each may have besides `do` and `at_ms`.
 pub(super) type Verbs<'a> = &'a [(&'a str, &'a [&'a str])];
 
-/// Something that was done.
+/// One recorded action.
 #[derive(Debug)]
 pub(super) struct Step {
     pub at_ms: u64,
@@ -33,7 +31,7 @@ fn read_step(number: usize, step: &Value, verbs: Verbs<'_>) -> Result<Step, Stri
     Ok(Step { at_ms, verb: verb.to_owned(), arguments: step.clone() })
 }
 
-/// Refuses a field that nobody knows.
+/// Rejects unknown fields.
 pub(super) fn only(value: &Value, allowed: &[&str], place: &str) -> Result<(), String> {
     let unknown = value.as_object().into_iter().flatten().find(|(name, _)| !allowed.contains(&name.as_str()));
     unknown.map_or(Ok(()), |(name, _)| Err(format!("{place}unknown field {name:?}")))
@@ -54,7 +52,7 @@ pub(super) fn number(case: &Value, field: &str) -> Result<u64, String> {
     case[field].as_u64().ok_or_else(|| format!("{field} must be a number"))
 }
 
-/// Settings as text; one that is null is left out.
+/// Configs as text, without null values.
 pub(super) fn settings(map: &Value) -> BTreeMap<String, String> {
     let given = map.as_object().into_iter().flatten().filter(|(_, value)| !value.is_null());
     given.map(|(name, value)| (name.clone(), value.as_str().map_or_else(|| value.to_string(), str::to_owned))).collect()

@@ -1,4 +1,4 @@
-//! Lines of the assignors that run in the client.
+//! Replays recorded calls of client-side assignors.
 
 use std::collections::BTreeMap;
 

@@ -1,6 +1,6 @@
-//! Recorded assignments: one line is one call of an assignor of Kafka, with everything that it was given.
+//! Recorded assignments. Each line is one call of a Kafka assignor, with all of its input.
 //!
-//! Deliberately not here: an assignor. What is compared with the recordings is the crate `assignor`.
+//! The `assignor` crate is compared with the recordings.
 
 mod client;
 mod server;
@@ -28,7 +28,7 @@ pub(super) fn rule(line: &Value) -> Option<Mode> {
     is_gone.then(|| Mode::Report("a member owns a partition that no longer exists".into()))
 }
 
-/// What the crate gives for a line, and what is recorded.
+/// The crate's result for a line, and the recorded result.
 pub(super) fn both(line: &Value) -> Result<(Answer, Answer), String> {
     let id = line["id"].as_str().unwrap_or_default();
     let kind = id.rsplit_once('-').map_or(id, |(kind, _)| kind);
@@ -99,12 +99,12 @@ fn compare(found: &Answer, expected: &Answer) -> Result<(), String> {
     Ok(())
 }
 
-/// A line as a type, or a sentence about the field that is wrong.
+/// Deserializes a line. The error names the invalid field.
 fn read<'a, T: Deserialize<'a>>(line: &'a Value) -> Result<T, String> {
     T::deserialize(line).map_err(|error| format!("the line cannot be read: {error}"))
 }
 
-/// Names with a number for each.
+/// Maps names to indexes.
 #[derive(Default)]
 struct Names<'a> {
     numbers: BTreeMap<&'a str, u32>,
@@ -122,7 +122,7 @@ impl<'a> Names<'a> {
 
 /// The lines of a recording whose client lists have the recorded sets in another order, with the first such list.
 ///
-/// The format does not compare that order; the crate promises it all the same.
+/// The recording format ignores that order, but the crate guarantees it.
 ///
 /// # Errors
 /// If a line is no case of this family.

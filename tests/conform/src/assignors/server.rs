@@ -1,4 +1,4 @@
-//! Lines of the assignors that run in the coordinator, for consumer groups and for share groups.
+//! Replays recorded calls of server-side assignors, for consumer groups and share groups.
 
 use std::collections::BTreeMap;
 
@@ -48,7 +48,7 @@ struct LineMember {
 pub(super) fn run(kind: &str, line: &Value) -> Result<(Answer, Answer), String> {
     let line: Line = read(line)?;
     let mut names = Names::default();
-    // If any topic says what may be assigned, those that do not say it may not be assigned at all.
+    // If any topic lists its assignable partitions, topics without such a list have none.
     let is_limited = line.topics.values().any(|topic| topic.assignable.is_some());
     let mut topics = Vec::new();
     for (name, topic) in &line.topics {

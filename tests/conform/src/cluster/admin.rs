@@ -1,6 +1,6 @@
 //! Admin calls, and what the Admin client can see of topics, partitions and producers.
 //!
-//! Deliberately not here: command lines (`cli.rs`) and files on disk (`disk.rs`).
+//! Command lines are in `cli.rs`, and files on disk in `disk.rs`.
 
 use engine::command::{ElectionKind, PartitionName, Reassignment};
 use engine::error::KafkaError;
@@ -88,7 +88,7 @@ impl Replay {
         Ok(json!({ "same_topic_id": own(self)?.topic_id == before.topic_id }))
     }
 
-    /// Puts another replica first and lets it lead.
+    /// Makes another replica the preferred leader and elects it.
     fn move_leadership(&mut self, step: &Value) -> Result<Value, String> {
         let name = text(step, "partition")?;
         let (topic, partition) = partition_name(name)?;
@@ -149,7 +149,7 @@ fn refusal(outcome: &Outcome) -> Option<&KafkaError> {
     outcome.partitions.iter().find_map(|partition| partition.error.as_ref()).or(outcome.error.as_ref())
 }
 
-/// The answer of a call: what it returns, or its exception.
+/// A call's return value or exception.
 fn returned(outcome: &Outcome, success: Value) -> Value {
     match refusal(outcome) {
         Some(error) => json!({ "ok": false, "thrown": exception(error) }),
@@ -172,7 +172,7 @@ fn create_topic(step: &Value) -> Result<Command, String> {
 
 /// `{"0": [1, 2]}` as a list by partition.
 fn assignment(map: &Map<String, Value>) -> Result<Vec<Vec<u32>>, String> {
-    // Added partitions of a topic are numbered on from those it has.
+    // New partitions are numbered after the existing ones.
     let mut lists: Vec<(u32, Vec<u32>)> = Vec::new();
     for (partition, list) in map {
         let entry = partition.parse().ok().zip(brokers(list));

@@ -1,6 +1,6 @@
 //! Waiting until the cluster is in a state, at most two minutes of simulated time.
 //!
-//! Deliberately not here: waiting for the answer of a call; that is part of the call.
+//! Calls wait for their own responses.
 
 use engine::snapshot::{BrokerState, PartitionSnapshot};
 use engine::{Duration, Time};
@@ -8,10 +8,10 @@ use serde_json::{Value, json};
 
 use super::replay::{Replay, text};
 
-/// How long any state may take.
+/// The timeout for reaching a state.
 const PATIENCE: Duration = Duration::from_secs(120);
 
-/// How long files must stay the same: longer than cleaner and retention check sleep between two rounds.
+/// How long files must stay unchanged: longer than the intervals of the log cleaner and the retention check.
 const STILL: Duration = Duration::from_secs(5);
 
 /// A state of a partition in the controller's metadata.
@@ -21,11 +21,11 @@ enum Condition {
     IsrCount(usize),
     /// These in-sync replicas.
     Isr(Vec<u32>),
-    /// One of these leads; `None` is nobody.
+    /// One of these is the leader. `None` means no leader.
     Leader(Vec<Option<u32>>),
-    /// Somebody else leads.
+    /// The leader is another broker.
     LeaderIsNot(u32),
-    /// Another broker leads than before the last fault.
+    /// The leader has changed since the last fault.
     LeaderMoved,
 }
 
@@ -152,7 +152,7 @@ impl Replay {
         Ok(())
     }
 
-    /// Everything of the next time at which something happens; false if there is nothing up to `limit`.
+    /// Processes the next instant that has queue entries. Returns false if there is none up to `limit`.
     fn next_instant(&mut self, limit: Time) -> bool {
         let next = self.timeline.peek().map(|next| next.time).filter(|time| *time <= limit);
         next.map(|time| self.timeline.advance_to(time)).is_some()

@@ -1,7 +1,6 @@
-//! Many records at once: until the buffer refuses one, or to see where keyless ones go. And calls that send
-//! nothing.
+//! Bulk sends that fill the buffer or show where keyless records go, and calls that send nothing.
 //!
-//! Deliberately not here: single records and their Futures, which are `sends.rs`.
+//! Single records and their Futures are in `sends.rs`.
 
 use engine::error::KafkaError;
 use engine::event::EventKind;
@@ -20,12 +19,11 @@ use super::sends::{exception, failure, record};
 /// Simplified: the usual number is tuned to the recordings.
 const SENDS_BEFORE_THE_SENDER: [u32; 3] = [3, 1_000, 1];
 
-/// Nothing takes longer than that.
+/// The timeout for a burst.
 const PATIENCE: Duration = Duration::from_secs(300);
 
 impl Replay {
-    /// Records without waiting, until the Future of one fails. A workload makes them, because so many commands are
-    /// slow.
+    /// Sends without waiting until a Future fails. It uses a workload, because one command per record is slow.
     pub fn send_until_refused(&mut self, step: &Value) -> Result<(), String> {
         let name = text(step, "p")?.to_owned();
         let before = self.named(&name)?;
@@ -73,7 +71,7 @@ impl Replay {
         Ok(())
     }
 
-    /// What a step saw, had the recording accepted as many records before as the run did.
+    /// A step's expected result, adjusted for the extra records that the replay accepted earlier.
     pub fn with_surplus(&self, step: &Value) -> Value {
         let mut saw = step["saw"].clone();
         let place = format!("{}-{}", step["topic"].as_str().unwrap_or_default(), saw["partition"]);
@@ -103,7 +101,7 @@ impl Replay {
         self.timeline.recent(1, &|_| true).last().map_or(0, |event| event.index)
     }
 
-    /// Keyless records, each awaited or all at once; how many in a row went to the same partition.
+    /// Sends keyless records, one by one or all at once, and measures the runs that go to the same partition.
     pub fn send_keyless(&mut self, step: &Value) -> Result<(), String> {
         let count: u32 = number(step, "count")?;
         let awaits_each = step["await_each"] == true;
@@ -132,11 +130,11 @@ impl Replay {
         compare_runs(&step["saw"]["runs"], &runs, awaits_each)
     }
 
-    /// The constructor of a record; nobody sends it.
+    /// Constructs a `ProducerRecord` without sending it.
     pub fn new_producer_record(&mut self, step: &Value) -> Result<(), String> {
         let partition = step["partition"].as_i64();
         let got = match partition.filter(|partition| *partition < 0) {
-            // As the engine's `send` refuses it before any producer sees it.
+            // The engine's `send` rejects it before it reaches a producer.
             Some(_) => self.refused_record(step)?,
             // Commands of the engine always name a topic, so only the constructor can find it missing.
             None if step["topic"].is_null() => {
@@ -169,7 +167,7 @@ impl Replay {
         self.compare("saw", &step["saw"], &got)
     }
 
-    /// From the first `send_async` before to the last of their results.
+    /// The time from the first preceding `send_async` to the last result.
     pub fn elapsed(&mut self, step: &Value) -> Result<(), String> {
         let first: Time = self.pending.iter().map(|pending| pending.sent).min().ok_or("nothing was sent before")?;
         self.settle()?;
@@ -188,7 +186,7 @@ fn records_of_a_batch(producer: &ProducerSnapshot, value_bytes: u64) -> u64 {
     (batch_size / (value_bytes + 10)).max(1)
 }
 
-/// Lengths of runs are whole visits, since the same partition may be drawn again; the last one may be cut short.
+/// A run spans whole sticky periods, because the same partition may be chosen again. The last may be cut short.
 fn compare_runs(wanted: &Value, got: &[(u32, u64)], awaits_each: bool) -> Result<(), String> {
     let wanted: Vec<(u64, u64)> = wanted
         .as_array()

@@ -1,6 +1,6 @@
-//! Calls of a producer that are no sends, and the client's own view after a call.
+//! Producer calls other than `send`, and the client's state after a call.
 //!
-//! Deliberately not here: what a record came to (`sends.rs`), and the coordinator's side (`coordinator.rs`).
+//! Send results are in `sends.rs`, and the coordinator's state in `coordinator.rs`.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::replay::{Replay, number, text};
 use super::sends::failure;
 
-/// The recordings read a producer's view so long after a call that failed.
+/// The recorder reads a producer's state this long after a failed call.
 const AFTER_FAILURE: Duration = Duration::from_millis(60);
 
 /// Texts that an exception has while a call waits, and what they end in when it is asked for afterwards.
@@ -42,7 +42,7 @@ impl Replay {
         self.compare("saw", &expected, &got)
     }
 
-    /// Adds the producer's own view to what its call came to.
+    /// Adds the producer's state to the result of its call.
     pub fn add_view(&mut self, got: &mut Value, outcome: &Outcome, step: &Value) -> Result<(), String> {
         if !step["saw"]["client"].is_null() {
             let is_failed = outcome.status == Status::Failed;
@@ -74,7 +74,7 @@ impl Replay {
     }
 }
 
-/// The same of the recorded view.
+/// The same for the recorded state.
 fn expect_settled(saw: &mut Value) {
     let is_leaving = matches!(saw["client"]["state"].as_str(), Some("COMMITTING_TRANSACTION" | "ABORTING_TRANSACTION"));
     if is_leaving && saw["ok"] == true {
@@ -82,7 +82,7 @@ fn expect_settled(saw: &mut Value) {
     }
 }
 
-/// A call returns when its answer is there; the client's other thread changes the state just after.
+/// A call returns when its response arrives, and the sender thread updates the state just afterwards.
 fn settled(state: ClientState, is_failed: bool) -> ClientState {
     match state {
         ClientState::CommittingTransaction | ClientState::AbortingTransaction if !is_failed => ClientState::Ready,

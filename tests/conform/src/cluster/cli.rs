@@ -1,6 +1,6 @@
-//! The verb `cli`: a command line at the console, and its text against the recorded one.
+//! The verb `cli`: runs a command line and compares its output with the recording.
 //!
-//! Deliberately not here: how a tool parses and prints. That is the console's; this only compares.
+//! The `console` crate implements the tools.
 
 use std::collections::BTreeMap;
 
@@ -82,8 +82,8 @@ impl Replay {
         }
     }
 
-    /// Without what differs between two runs of Kafka: the order of settings, of in-sync replicas and of
-    /// partitions in a message, and brokers that the controller chose.
+    /// Removes what differs between two runs of Kafka: the order of configs, of in-sync replicas and of partitions in a
+    /// message, and brokers that the controller chose.
     fn comparable(&self, text: &str) -> String {
         let text = any_proposal(&entries_in_order(text));
         let text = tables::comparable(&text, &self.names);

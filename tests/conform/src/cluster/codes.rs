@@ -1,6 +1,4 @@
-//! Errors of Kafka's protocol: their numbers, and the texts that a client gives to those that come without one.
-//!
-//! Deliberately not here: which of them a request gets.
+//! Kafka's protocol error codes and their default messages.
 
 /// Names by number, from 0 on. `UNKNOWN_SERVER_ERROR` is -1.
 const NAMES: &[&str] = &[

@@ -1,6 +1,6 @@
-//! Expected against got: the first difference with its path, under the rules of normalization and tolerance.
+//! Finds the first difference between expected and actual values, with normalization and tolerances.
 //!
-//! Deliberately not here: the shape of an answer. Verbs build it like the recording's `saw`.
+//! Each verb builds its result in the shape of the recording's `saw`.
 
 use std::collections::BTreeMap;
 
@@ -8,10 +8,10 @@ use serde_json::Value;
 
 use super::text;
 
-/// Half-width of the band around times that the recordings call "about", in milliseconds.
+/// The tolerance for times that the recordings mark as "about", in milliseconds.
 const ABOUT: i64 = 100;
 
-/// Fields whose order says nothing.
+/// Fields that are compared as sets.
 const SETS: [&str; 5] = ["isr", "elr", "last_known_elr", "partitions", "members"];
 
 /// Fields that hold producer ids.
@@ -20,7 +20,7 @@ const PRODUCER_IDS: [&str; 3] = ["pid", "prev_pid", "next_pid"];
 /// Fields that are not the same in two runs of Kafka.
 const NOT_COMPARED: [&str; 2] = ["coordinator_epoch", "note"];
 
-/// Producer ids by the name that stands for them in the recording.
+/// Producer ids by their placeholder in the recording.
 #[derive(Debug, Default)]
 pub(super) struct Names(BTreeMap<String, u64>);
 
@@ -35,7 +35,7 @@ impl Names {
         self.0.iter().find(|(_, known)| **known == id).map(|(name, _)| name.as_str())
     }
 
-    /// What stands for `id` where the recording has `name`: the name itself unless one of the two is taken.
+    /// The placeholder for `id` where the recording has `name`. That is `name`, unless either is already bound.
     pub fn bind(&mut self, name: &str, id: u64) -> String {
         if let Some((taken, _)) = self.0.iter().find(|(_, known)| **known == id) {
             return taken.clone();
@@ -50,7 +50,7 @@ impl Names {
     }
 }
 
-/// Compares whatever `expected` has; what it leaves out was not looked at.
+/// Compares only the fields in `expected`. The recorder did not observe the others.
 pub(super) fn same(names: &mut Names, path: &str, expected: &Value, got: &Value) -> Result<(), String> {
     let field = path.rsplit('.').next().unwrap_or(path);
     if NOT_COMPARED.contains(&field) {
@@ -94,7 +94,7 @@ fn differ(path: &str, expected: &Value, got: &Value) -> Result<(), String> {
     if expected == got { Ok(()) } else { Err(format!("{path} expected {expected}, got {got}")) }
 }
 
-/// Of a text of many lines, only the first line that differs is told.
+/// For multi-line text, reports only the first line that differs.
 fn differ_in_text(path: &str, expected: &str, got: &str) -> Result<(), String> {
     if expected == got {
         return Ok(());

@@ -1,6 +1,6 @@
-//! What coordinators know: transactional ids, their log, and committed offsets of groups.
+//! Coordinator state: transactional ids, the transaction log and committed group offsets.
 //!
-//! Deliberately not here: producers. They know less than their coordinator (`calls.rs`).
+//! The producers' own state is in `calls.rs`.
 
 use std::collections::BTreeMap;
 
@@ -30,7 +30,7 @@ impl Replay {
         self.compare("saw", &step["saw"], &describe(self))
     }
 
-    /// Waits until the coordinator has nothing left to do, and names the state.
+    /// Waits until the coordinator is idle, and returns the state.
     pub fn await_complete(&mut self, step: &Value) -> Result<(), String> {
         let id = text(step, "transactional.id")?;
         self.settle_instant();
@@ -60,7 +60,7 @@ impl Replay {
         self.compare("saw", &step["saw"], &got)
     }
 
-    /// A producer for each id, which stays open; then where the coordinators wrote.
+    /// Starts a producer for each id and leaves it open, then finds where the coordinators wrote.
     pub fn find_records(&mut self, number: usize, step: &Value) -> Result<(), String> {
         let ids = step["ids"].as_array().ok_or("ids must be a list")?;
         let mut rows = Vec::new();
@@ -91,7 +91,7 @@ impl Replay {
         let asked = step["partitions"].as_array();
         let asked = asked.map(|list| list.iter().filter_map(Value::as_str).map(str::to_owned).collect::<Vec<_>>());
         for (field, is_stable_only) in [("plain", false), ("require_stable", true)] {
-            // confluent-kafka answers for every partition that was asked for; one without an offset is null.
+            // confluent-kafka returns every requested partition, with null for those without an offset.
             if let Some(bare) = step["saw"][field].as_object().filter(|answer| is_by_partition(answer)) {
                 let asked: Vec<String> = bare.keys().cloned().collect();
                 let listed = listed_offsets(&group, Some(&asked), is_stable_only);
@@ -104,7 +104,7 @@ impl Replay {
             let path = format!("saw.{field}.offsets");
             match expected {
                 Some(expected) => self.compare(&path, &pairs(expected), &pairs(&offsets))?,
-                // What is absent was not looked at.
+                // An absent field was not recorded.
                 None if step["saw"].get(field).is_none() => {}
                 None => self.compare(&format!("saw.{field}"), &step["saw"][field], &json!({ "offsets": offsets }))?,
             }
@@ -172,7 +172,7 @@ fn millis(time: Duration) -> u64 {
     time.0 / 1_000
 }
 
-/// Whether an answer is nothing but offsets by partition.
+/// Whether a result contains only offsets by partition.
 fn is_by_partition(answer: &Map<String, Value>) -> bool {
     !answer.is_empty() && answer.values().all(|offset| offset.is_null() || offset.is_u64())
 }

@@ -1,6 +1,6 @@
 //! Files of partitions: segments, directories, checkpoints, and kafka-dump-log.sh on one of them.
 //!
-//! Deliberately not here: the records inside (`logs.rs`).
+//! The records in them are in `logs.rs`.
 
 use console::{Input, Invocation, Printed, Tool};
 use engine::log_view::{BatchInSegment, LogView, SegmentView};
@@ -96,7 +96,7 @@ impl Replay {
         Ok(console::invoke(&mut self.timeline, &Invocation { tool: Tool::DumpLog, arguments, input: Input::default() }))
     }
 
-    /// The leader, or the first replica while nobody leads.
+    /// The leader, or the first replica if there is no leader.
     fn reading_broker(&self, name: &str) -> Result<u32, String> {
         let partition = self.partition(name)?;
         partition.leader.or(partition.replicas.first().copied()).ok_or_else(|| format!("{name} has no replica"))

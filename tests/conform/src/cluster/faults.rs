@@ -1,6 +1,6 @@
-//! Faults of brokers, and time that passes.
+//! Broker faults and delays.
 //!
-//! Deliberately not here: waiting for a state, which is `await_state.rs`.
+//! Waiting for a state is in `await_state.rs`.
 
 use engine::snapshot::BrokerState;
 use engine::{Command, Duration};
@@ -56,7 +56,7 @@ impl Replay {
         }
     }
 
-    /// Whether a broker asks another one for records of a topic that an application writes to.
+    /// Whether a broker is a follower for a topic that an application writes to.
     fn follows(&self, broker: u32) -> bool {
         let topics = self.snapshot().topics;
         let partitions = topics.iter().filter(|topic| !topic.is_internal).flat_map(|topic| &topic.partitions);

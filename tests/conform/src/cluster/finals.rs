@@ -1,13 +1,13 @@
-//! The part `final` of a recording: logs, offsets and what coordinators know after the last step.
+//! A recording's `final` section: logs, offsets and coordinator state after the last step.
 //!
-//! Deliberately not here: what happened on the way there; that is compared step by step.
+//! Intermediate results are compared step by step.
 
 use engine::log_view::BatchInSegment;
 use serde_json::{Map, Value, json};
 
 use super::replay::Replay;
 
-/// Compares what `final` has; a part that is absent was not looked at.
+/// Compares only the parts that `final` has.
 pub(super) fn compare(replay: &mut Replay, expected: &Value) -> Result<(), String> {
     let Some(parts) = expected.as_object() else { return Ok(()) };
     replay.settle_instant();
@@ -107,7 +107,7 @@ fn batch(batch: &BatchInSegment) -> Value {
     })
 }
 
-/// Where keyless records go is chance: their number in all is not.
+/// Keyless records go to random partitions, so only their total is compared.
 fn compare_counts(path: &str, wanted: &Value, got: &Value) -> Result<(), String> {
     let count = |parts: &Value| -> u64 {
         let batches = parts.as_object().into_iter().flat_map(|parts| parts.values()).filter_map(Value::as_array);
@@ -117,7 +117,7 @@ fn compare_counts(path: &str, wanted: &Value, got: &Value) -> Result<(), String>
     if wanted == got { Ok(()) } else { Err(format!("{path} expected {wanted} records, got {got}")) }
 }
 
-/// Sizes of compressed batches are not compared, nor are batches that ended by chance.
+/// Ignores the sizes of compressed batches, and batches whose boundaries depend on timing.
 fn comparable_batches(wanted: &Value, are_chance: bool) -> Value {
     if are_chance {
         return json!({});

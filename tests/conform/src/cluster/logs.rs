@@ -1,6 +1,6 @@
-//! Records in logs, as `final.logs` lists them, and what readers get of them.
+//! Records in logs, as `final.logs` lists them, and which of them consumers can read.
 //!
-//! Deliberately not here: the broker's decision what is stable and what was aborted; the picture has it.
+//! The broker decides what is stable or aborted, and the snapshot reports it.
 
 use std::rc::Rc;
 
@@ -24,7 +24,7 @@ impl Replay {
         self.compare_logs("saw", &step["saw"], &got)
     }
 
-    /// Compares records; where batches ended by chance, it leaves that out.
+    /// Compares records, ignoring batch boundaries that depend on timing.
     pub fn compare_logs(&mut self, path: &str, expected: &Value, got: &Value) -> Result<(), String> {
         let mut expected = expected.clone();
         if self.batches_are_chance {
@@ -42,8 +42,7 @@ impl Replay {
             .collect()
     }
 
-    /// What a reader gets from the start of the log on: everything below the high watermark, or only what
-    /// is committed.
+    /// What a consumer reads from the log start: all records below the high watermark, or only committed ones.
     pub fn readable(&self, partition: &PartitionSnapshot, directory: &LogView, is_committed_only: bool) -> Vec<Value> {
         let end = if is_committed_only { partition.last_stable_offset } else { partition.high_watermark };
         let is_aborted = |batch: &BatchInSegment| {
@@ -124,7 +123,7 @@ fn key(record: &Record) -> Value {
     Value::from(record.key.as_ref().and(record.key_text.as_deref()))
 }
 
-/// Filler bytes are not kept as text; they are as many as the value has.
+/// Filler bytes are not stored as text, so the value's size gives their count.
 fn value(record: &Record) -> Value {
     Value::from(record.value.as_deref())
 }

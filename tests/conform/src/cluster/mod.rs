@@ -1,6 +1,4 @@
-//! Families recorded from a whole cluster: one replay that knows every verb they share.
-//!
-//! Deliberately not here: what Kafka would have answered. The recording says it; this replays and compares.
+//! Replays the families recorded from a whole cluster, which share one set of verbs.
 
 mod admin;
 mod await_state;
@@ -56,7 +54,7 @@ fn replay(case: &Value, races: Rc<Races>) -> Result<(), String> {
     finals::compare(&mut replay, &case["final"])
 }
 
-/// A difference with its place.
+/// Prefixes a difference with its step.
 fn at_step(number: usize, verb: &str, difference: &str) -> String {
     format!("step {number} {verb}: {difference}")
 }

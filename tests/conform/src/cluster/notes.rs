@@ -1,6 +1,6 @@
 //! The verb `note`: what a recording says in words about the placement of coordinators.
 //!
-//! Deliberately not here: where partitions are; the steps that create topics say that themselves.
+//! Partition placement comes from the steps that create topics.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,7 +25,7 @@ pub(super) fn coordinators(case: &Value) -> BTreeMap<String, u32> {
             continue;
         };
         let named: Vec<&str> = words.iter().copied().filter(|word| known.contains(word)).collect();
-        // Without a name it is everybody's.
+        // A note that names no id applies to all ids.
         let ids = if named.is_empty() { known.iter().copied().collect() } else { named };
         found.extend(ids.into_iter().map(|id| (id.to_owned(), broker)));
     }

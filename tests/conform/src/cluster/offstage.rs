@@ -1,9 +1,8 @@
-//! What happened between the recorded steps: topics that were there before the first one, and topics that were
-//! deleted so that a later step could create them again.
+//! Infers unrecorded changes: topics that existed before the first step, and topics that were deleted so that a later
+//! step could create them again.
 //!
-//! A recording cannot say either, but its answers leave only one possibility: a topic that is described must
-//! exist, and a topic that is created must not. Deliberately not here: how internal topics are made. Kafka does
-//! that when the first transaction or group needs them, so somebody has to have had one.
+//! The recorded results imply both: a topic that is described must exist, and one that is created must not. Kafka
+//! creates internal topics on first use, so their presence implies an earlier transaction or group.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,12 +15,12 @@ use super::sends::java;
 /// The recorder backdates records by 20 minutes so that `find-hanging` lists them at once.
 const HANGING_AGE_MS: i64 = 20 * 60_000;
 
-/// Changes to topics that no step tells of.
+/// Topic changes that no step records.
 #[derive(Debug, Default)]
 pub(super) struct Offstage {
-    /// Assignment and settings of topics that exist at the first step.
+    /// Assignment and configs of topics that exist at the first step.
     present: BTreeMap<String, Present>,
-    /// Kafka's own topics that an answer shows.
+    /// Internal topics that appear in a result.
     internal: BTreeSet<String>,
     /// Topics that are gone before a step, by the step's number.
     deleted: BTreeMap<usize, String>,
@@ -36,7 +35,7 @@ struct Present {
 }
 
 impl Offstage {
-    /// Reads the answers of a case in order.
+    /// Scans a case's results in order.
     pub fn of(case: &Value) -> Offstage {
         let mut found = Offstage::default();
         // The differential recorder starts from an empty cluster and leaves no step out.
@@ -61,7 +60,7 @@ impl Offstage {
                 if is_known {
                     continue;
                 }
-                // A list came first, the description tells more.
+                // A description adds detail to an earlier listing.
                 let known = found.present.entry(topic).or_default();
                 if known.assignment.is_empty() {
                     *known = present;
@@ -87,7 +86,7 @@ impl Offstage {
         self.present.iter().map(create).chain(self.first_use_of_internal_topics()).collect()
     }
 
-    /// What somebody did before the first step so that Kafka made its own topics: a transaction with offsets.
+    /// A transaction with offsets that makes Kafka create its internal topics before the first step.
     fn first_use_of_internal_topics(&self) -> Vec<Command> {
         if self.internal.is_empty() {
             return Vec::new();
@@ -135,7 +134,7 @@ fn created(step: &Value) -> Option<&str> {
     }
 }
 
-/// The topics that an answer of kafka-topics.sh shows.
+/// The topics that the output of kafka-topics.sh shows.
 fn shown(step: &Value) -> Vec<(String, Present)> {
     let is_topics = step["tool"].as_str().is_some_and(|tool| tool.starts_with("kafka-topics"));
     let args: Vec<&str> = step["args"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
@@ -154,10 +153,10 @@ fn shown(step: &Value) -> Vec<(String, Present)> {
     if args.contains(&"--describe") { described(stdout) } else { Vec::new() }
 }
 
-/// The topics of a description, as whoever pastes it gets them.
+/// The topics in `--describe` output, as the importer reads them.
 fn described(text: &str) -> Vec<(String, Present)> {
     let present = |topic: TopicSpec| {
-        // That setting is shown of every topic: it comes from the cluster.
+        // Every topic shows this config, because it is a cluster default.
         let own = topic.configs.into_iter().filter(|(name, value)| (&**name, &**value) != ("min.insync.replicas", "1"));
         (topic.name, Present { assignment: topic.assignment.unwrap_or_default(), configs: own.collect() })
     };

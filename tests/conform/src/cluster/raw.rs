@@ -1,6 +1,6 @@
 //! Requests of one protocol version, straight to the coordinator or to a partition's leader.
 //!
-//! Deliberately not here: what the answers should be. Names and numbers of errors are Kafka's (`codes.rs`).
+//! Error names and codes are in `codes.rs`.
 
 use engine::command::{PartitionName, RawRequest};
 use engine::transaction::MarkerKind;
@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::codes;
 use super::replay::{Replay, number, partition_name, text};
 
-/// Names that no step has explained yet stand for ids from here on, which no broker hands out.
+/// Unbound placeholders map to ids from this one up, which no broker allocates.
 const UNKNOWN_IDS: u64 = 1_000_000_000;
 
 /// The time between repeated requests.
@@ -37,7 +37,7 @@ impl Replay {
     }
 
     fn init_producer_id(&self, step: &Value) -> Result<RawRequest, String> {
-        // The protocol says -1 where there is none.
+        // The protocol uses -1 for none.
         let given = |field: &str| !step[field].is_null() && step[field] != -1;
         Ok(RawRequest::InitProducerId {
             transactional_id: step["transactional.id"].as_str().map(str::to_owned),
@@ -121,7 +121,7 @@ fn answer(outcome: &Outcome) -> Result<Value, String> {
         "pid": outcome.identity.map(|(id, _)| id),
         "epoch": outcome.identity.map_or(-1, |(_, epoch)| i64::from(epoch)),
         "base_offset": offset.map_or(-1, |offset| offset as i64),
-        // Where the broker sends no text of its own, the client takes the one that belongs to the code.
+        // If the broker sends no message, the client uses the error code's default.
         "error_message": error.map(|error| error.message.as_str()).filter(|text| *text != default_text),
     }))
 }

@@ -1,6 +1,6 @@
 //! The verb `fetch`: a consumer without a reset policy, positioned at an offset.
 //!
-//! Deliberately not here: what can be read of a log as a whole (`logs.rs`).
+//! Reading a whole log is in `logs.rs`.
 
 use engine::snapshot::ConsumerSnapshot;
 use engine::{Command, Duration};
@@ -10,7 +10,7 @@ use super::replay::{Replay, number, partition_name, text};
 use super::sends::exception;
 use super::setup::reader_name;
 
-/// A poll that finds nothing returns after that.
+/// The poll timeout.
 const POLL: Duration = Duration::from_secs(2);
 
 impl Replay {

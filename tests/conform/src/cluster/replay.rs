@@ -1,6 +1,6 @@
-//! One case on its way: the cluster, what is known about it, and which verb is whose.
+//! The state of one replay, and the dispatch of its verbs.
 //!
-//! Deliberately not here: the verbs themselves. Each file beside this one has those of one kind.
+//! Each sibling module implements one kind of verb.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -16,8 +16,7 @@ use super::races::Races;
 use super::sends::Pending;
 use super::{at_step, setup};
 
-/// Calls of the clients give up within their own timeouts, two minutes at most by default, plus a minute for
-/// metadata; a call without an answer after that has none.
+/// Longer than any call should take: clients time out within two minutes by default, plus a minute for metadata.
 const CALL_PATIENCE: Duration = Duration::from_secs(300);
 
 /// A real call that waits for the broker takes time, so no two of them give their records the same timestamp.
@@ -29,26 +28,26 @@ pub(super) struct Replay {
     pub names: Names,
     /// Topics whose replicas the controller placed at random: which brokers they are is not compared.
     pub placed: BTreeSet<String>,
-    /// Results that their Futures bring later.
+    /// Sends whose Futures are checked later.
     pub pending: Vec<Pending>,
-    /// Who sends with a producer id in requests of a chosen version: the name in the step that first got it.
+    /// The sender of raw requests with each producer id, named by the step that first obtained the id.
     pub writers: BTreeMap<String, String>,
     /// The producer whose record failed in the step before, and in this one.
     pub failed_before: Option<String>,
     pub failed: Option<String>,
     /// Leaders before the last fault, by partition.
     pub leaders: BTreeMap<String, Option<u32>>,
-    /// How long the next look at the cluster waits before it sees anything.
+    /// The delay before the next observation of the cluster.
     pub settles_in: Duration,
     /// Transactional ids that were known before some fault.
     pub ids: BTreeSet<String>,
-    /// Many records were sent at once without linger, so where their batches end was chance.
+    /// Many records were sent at once without linger, so batch boundaries depend on timing.
     pub batches_are_chance: bool,
-    /// Keyless records went to partitions that were drawn.
+    /// Keyless records went to random partitions.
     pub partitions_are_chance: bool,
-    /// How many records more than in the recording a partition holds, where their number is chance.
+    /// How many records more than in the recording a partition holds, where the count depends on timing.
     pub surplus: BTreeMap<String, i64>,
-    /// Topics that a producer has looked for in vain.
+    /// Topics that a producer has failed to find.
     pub missed: BTreeSet<String>,
     pub offstage: Offstage,
     pub races: Rc<Races>,
@@ -165,7 +164,7 @@ impl Replay {
         }
     }
 
-    /// Compares what Futures brought since.
+    /// Compares the results of the pending Futures.
     pub fn settle(&mut self) -> Result<(), String> {
         for Pending { step, command, saw, .. } in std::mem::take(&mut self.pending) {
             let outcome = self.finish(command).map_err(|difference| at_step(step, "send_async", &difference))?;
@@ -175,12 +174,12 @@ impl Replay {
         Ok(())
     }
 
-    /// `expected` is all that is compared: what a recording leaves out was not looked at.
+    /// Compares only the fields in `expected`. The recorder did not observe the others.
     pub fn compare(&mut self, path: &str, expected: &Value, got: &Value) -> Result<(), String> {
         same(&mut self.names, path, expected, got)
     }
 
-    /// Gives a command and lets simulated time run until its answer is there.
+    /// Submits a command and advances simulated time until it completes.
     pub fn act(&mut self, command: Command) -> Result<Outcome, String> {
         let outcome = self.timeline.act(command).map_err(|error| error.to_string())?;
         self.finish(outcome.command)
@@ -205,8 +204,8 @@ impl Replay {
         self.timeline.peek().is_some_and(|next| next.time <= limit) && self.timeline.step_entry()
     }
 
-    /// Lets everything happen that the present instant still holds. Looking takes no time, but in the recorded
-    /// cluster what takes none here was over by then.
+    /// Processes the rest of the current instant. Work that is instantaneous here had finished in the real cluster by
+    /// the time it was observed.
     pub fn settle_instant(&mut self) {
         let settles_in = std::mem::take(&mut self.settles_in);
         self.pass(settles_in);

@@ -1,6 +1,6 @@
 //! Producers and what they send.
 //!
-//! Deliberately not here: their other calls (`calls.rs`) and requests of a chosen version (`raw.rs`).
+//! Other producer calls are in `calls.rs`, and raw requests in `raw.rs`.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ use super::setup::texts;
 /// `retry.backoff.max.ms` with the largest jitter.
 const LONGEST_PAUSE_MS: i64 = 1_200;
 
-/// A `send_async` whose Future is not looked at yet.
+/// A `send_async` whose Future has not been checked yet.
 #[derive(Debug)]
 pub(super) struct Pending {
     pub step: usize,
@@ -120,7 +120,7 @@ impl Replay {
         self.compare("saw", &step["saw"], &got)
     }
 
-    /// Without linger it is chance which of many records still get into a batch.
+    /// Without linger, batch boundaries depend on timing.
     pub(super) fn note_chance(&mut self, step: &Value) -> Result<(), String> {
         let name = text(step, "p")?;
         let lingers = self
@@ -149,7 +149,7 @@ impl Replay {
         self.compare("saw", &step["saw"], &got)
     }
 
-    /// What the Future of a record came to.
+    /// The result of a record's Future.
     pub fn sent(&self, outcome: &Outcome, saw: &Value) -> Value {
         if outcome.error.is_some() {
             return failure(outcome, saw);
@@ -164,8 +164,8 @@ impl Replay {
     }
 }
 
-/// A producer that looks for a topic in vain asks again after pauses of up to a second, give or take a fifth. How
-/// much of the last one is left when the topic is there at last depends on how long making it took.
+/// A producer retries metadata for a missing topic with a backoff of up to a second, plus or minus 20%. How much of the
+/// last backoff remains when the topic appears depends on how long its creation took.
 fn expect_any_pause(expected: &mut Value, got: &Value) {
     let is_short = |saw: &Value| saw["elapsed_ms_about"].as_i64().is_some_and(|millis| millis <= LONGEST_PAUSE_MS);
     if is_short(expected) && is_short(got) {
@@ -173,7 +173,7 @@ fn expect_any_pause(expected: &mut Value, got: &Value) {
     }
 }
 
-/// A producer with these settings, without a name.
+/// A producer with these configs, without a name.
 pub(super) fn java(configs: BTreeMap<String, String>) -> ProducerSpec {
     ProducerSpec {
         name: String::new(),
@@ -194,7 +194,7 @@ pub(super) fn failure(outcome: &Outcome, saw: &Value) -> Value {
     json!({ "ok": false, field: outcome.error.as_ref().map(exception) })
 }
 
-/// Class and text of an exception, and of the one inside it.
+/// The class and message of an exception and of its cause.
 pub(crate) fn exception(error: &KafkaError) -> Value {
     let package = match error.exception.as_str() {
         "BufferExhaustedException" => "org.apache.kafka.clients.producer",

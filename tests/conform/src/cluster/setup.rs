@@ -1,6 +1,6 @@
 //! The cluster that the recordings were made on, as a scenario.
 //!
-//! Deliberately not here: topics and producers. Steps make them.
+//! Steps create the topics and producers.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use engine::scenario::ConsumerSpec;
 use engine::{Scenario, Time, Timeline};
 use serde_json::Value;
 
-/// Settings that every recorded cluster had.
+/// Configs that every recorded cluster had.
 const CLUSTER: [(&str, &str); 10] = [
     ("auto.leader.rebalance.enable", "false"),
     ("broker.heartbeat.interval.ms", "500"),
@@ -51,7 +51,7 @@ pub(super) fn timeline(case: &Value) -> Result<Timeline, String> {
     Ok(timeline)
 }
 
-/// A scenario names its readers up front, so each `fetch` step has one that waits for it.
+/// A scenario declares its consumers up front, so each `fetch` step gets an idle one.
 fn readers(case: &Value) -> Vec<ConsumerSpec> {
     let steps = case["steps"].as_array().into_iter().flatten().enumerate();
     let fetches = steps.filter(|(_, step)| step["do"] == "fetch");
@@ -75,12 +75,12 @@ fn stop_readers(timeline: &mut Timeline) -> Result<(), String> {
     Ok(())
 }
 
-/// The reader of a `fetch` step.
+/// The consumer of a `fetch` step.
 pub(super) fn reader_name(step: usize) -> String {
     format!("fetch-{step}")
 }
 
-/// Settings as text; numbers and strings are the same there.
+/// Configs as text, whether they were recorded as numbers or strings.
 pub(super) fn texts(map: &Value) -> impl Iterator<Item = (String, String)> {
     map.as_object().into_iter().flatten().map(|(name, value)| {
         let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);

@@ -1,13 +1,13 @@
-//! Tables of kafka-transactions.sh, and usage texts: without what two runs of Kafka do not share.
+//! Normalizes kafka-transactions.sh tables and usage texts by removing what varies between runs.
 //!
-//! Deliberately not here: the table of kafka-topics.sh, whose cells have names in every line (`cli.rs`).
+//! The labeled rows of kafka-topics.sh are handled in `cli.rs`.
 
 use super::compare::Names;
 
-/// Columns of which only is compared whether they hold a number.
+/// Columns that are only checked for holding a number.
 const NUMBERS: [&str; 3] = ["Coordinator", "CoordinatorId", "TransactionDurationMs"];
 
-/// Columns in which -1 says that there is none, and any other number is as good as another.
+/// Columns in which -1 means none and all other numbers are equivalent.
 const EPOCHS: [&str; 2] = ["CoordinatorEpoch", "LatestCoordinatorEpoch"];
 
 /// A table with a column of producer ids, its cells made comparable; any other text is left as it is.
@@ -35,7 +35,7 @@ fn comparable_cell(column: &str, cell: &str) -> String {
     match column {
         _ if NUMBERS.contains(&column) && is_number => "a number".to_owned(),
         _ if EPOCHS.contains(&column) && is_number && value != "-1" => "an epoch".to_owned(),
-        // Numbers that stand for others do not fill their columns alike.
+        // An id and its placeholder are padded differently.
         "ProducerId" => value.to_owned(),
         _ if NUMBERS.contains(&column) || EPOCHS.contains(&column) => value.to_owned(),
         "TopicPartitions" => {
@@ -47,7 +47,7 @@ fn comparable_cell(column: &str, cell: &str) -> String {
     }
 }
 
-/// Of a usage text only the first line; the message behind it stays.
+/// Keeps only the first line of a usage text, and the message after it.
 fn first_of_usage(text: &str) -> String {
     let mut is_usage = false;
     let kept = text.split_inclusive('\n').filter(|line| {

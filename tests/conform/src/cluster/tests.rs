@@ -1,4 +1,4 @@
-//! What of an answer is compared, and how a difference is told with its place.
+//! Tests which parts of a result are compared, and how differences are reported.
 
 use serde_json::{Value, json};
 

@@ -1,6 +1,6 @@
-//! Texts of tools and exceptions: places and times get the recordings' names, and placeholders line up.
+//! Normalizes tool output and exception messages to the recordings' hosts, paths, times and placeholders.
 //!
-//! Deliberately not here: tables of kafka-topics.sh, whose cells are put in order in `cli.rs`.
+//! The tables of kafka-topics.sh are normalized in `cli.rs`.
 
 use super::compare::Names;
 
@@ -13,7 +13,7 @@ const AFTER_START: i64 = 400 * 86_400_000;
 pub(super) fn normalize(text: &str, brokers: &[u32]) -> String {
     let mut text = text.to_owned();
     for broker in brokers {
-        // Clients name brokers as inside the cluster, tools as from outside.
+        // Clients use the brokers' internal addresses, and tools their external ones.
         for host in [console::place::host(*broker), format!("broker{broker}:9092")] {
             text = text.replace(&host, &format!("broker:1909{broker}"));
         }
@@ -68,16 +68,16 @@ pub(super) fn hide_usage(text: &str) -> String {
     shown
 }
 
-/// Lines of a stack trace become one line; the playground prints none, so it has none to become one.
+/// Removes stack frames and their placeholder. The simulator prints none.
 fn hide_traces(text: &str) -> String {
     let is_frame = |line: &str| line.starts_with("\tat ") || line.starts_with("\t... ");
     text.split_inclusive('\n').filter(|line| !is_frame(line) && line.trim_end() != "<stack>").collect()
 }
 
-/// What stands before and after the age of a batch in the text of its expiry.
+/// The text before and after the batch's age in an expiry message.
 const AGE: (&str, &str) = ("Expiring ", " ms has passed since batch creation");
 
-/// A sender's thread finds an expired batch a little late: its age may be that many milliseconds off.
+/// The tolerance for that age in milliseconds. The sender thread notices an expired batch slightly late.
 const LATE: u64 = 100;
 
 /// `got` with the age of the expired batch that `expected` has, if the two are about the same.
@@ -91,8 +91,8 @@ fn age_alike(expected: &str, got: &str) -> Option<String> {
     (wanted.abs_diff(found) <= LATE).then(|| format!("{before}{wanted}{after}"))
 }
 
-/// `got` with the placeholders of `expected` wherever the two line up. From a line's first difference on it
-/// is left as it is, so that the difference can be told.
+/// `got` with the placeholders of `expected` wherever the two line up. From a line's first difference on it is left as
+/// it is, so that the difference can be reported.
 pub(super) fn align(expected: &str, got: &str, names: &mut Names) -> String {
     let mut lines = expected.split('\n');
     let aged = age_alike(expected, got);
@@ -134,8 +134,8 @@ fn is_value(letter: char) -> bool {
     letter.is_ascii_alphanumeric() || matches!(letter, '-' | '_' | '+')
 }
 
-/// A placeholder such as `<ms>` at the beginning of a text, and what follows it. Directories and hidden tables
-/// are named alike on both sides, so they are no placeholders.
+/// A placeholder such as `<ms>` at the beginning of a text, and what follows it. Directories and hidden tables are
+/// named alike on both sides, so they are not placeholders.
 fn placeholder(text: &str) -> Option<(&str, &str)> {
     let inner = text.strip_prefix('<')?;
     let end = inner.find('>')?;

@@ -1,4 +1,4 @@
-//! What was seen against what was recorded: each member by itself, the first difference in time.
+//! Compares each member's events with the recording, and reports the earliest difference.
 //!
 //! Not compared, because two runs of Kafka differ in them: whether an `assigned` without a partition appears, the
 //! generation inside a callback, how records are grouped into polls, and the order between members.
@@ -24,7 +24,7 @@ pub(super) type Difference = (u64, String);
 pub(super) struct Waits<'a> {
     /// For a heartbeat.
     pub heartbeat: u64,
-    /// For a look at the metadata, and the moments at which something changed that only such a look shows.
+    /// For a metadata refresh, and the times of changes that only a refresh reveals.
     pub metadata: u64,
     pub changes: &'a [u64],
 }
@@ -68,13 +68,13 @@ pub(super) fn names(seen: &[Seen]) -> Vec<String> {
     names
 }
 
-/// What is compared in its order.
+/// The events of a member that are compared in order.
 fn of_member(seen: &[Seen], member: &str) -> Vec<Seen> {
     let told = |seen: &&Seen| seen.member == member && seen.event != "records" && !is_empty_assigned(seen);
     seen.iter().filter(told).cloned().collect()
 }
 
-/// Of Java's alone, which tell a generation: librdkafka calls it in every run.
+/// Applies only to Java's callbacks, which report a generation. librdkafka makes this call in every run.
 fn is_empty_assigned(seen: &Seen) -> bool {
     seen.fields.contains_key("generation")
         && seen.event == "assigned"
@@ -106,10 +106,10 @@ fn one(wanted: &Seen, found: &Seen) -> Option<String> {
         return Some(format!("{} expected, got {}", told(wanted), told(found)));
     }
     let mut fields: Vec<&String> = wanted.fields.keys().chain(found.fields.keys()).collect();
-    // Recorded of the last callback of a poll only.
+    // Recorded for the last callback of a poll only.
     fields.retain(|field| *field != "owns_after" || wanted.fields.contains_key("owns_after"));
     fields.retain(|field| is_compared(wanted, field));
-    // What a callback is about comes before what followed from it.
+    // Compare a callback's partitions before its effects.
     fields.sort_by_key(|field| *field != "partitions");
     for field in fields {
         let [left, right] = [wanted, found].map(|seen| comparable(field, seen.fields.get(field)));
@@ -129,7 +129,7 @@ fn one(wanted: &Seen, found: &Seen) -> Option<String> {
 
 fn is_compared(seen: &Seen, field: &str) -> bool {
     match field {
-        // Inside of callbacks it may still be the one before.
+        // Inside a callback, the generation may still be the previous one.
         "generation" if seen.event == "join_response" => true,
         "generation" => {
             let how = seen.fields.get("how").and_then(Value::as_str);
@@ -164,7 +164,7 @@ fn place(seen: &Seen) -> String {
     format!("{} {} at {} ms", seen.member, seen.event, seen.at_ms)
 }
 
-/// An event with what it is about.
+/// Describes an event for an error message.
 fn told(seen: &Seen) -> String {
     let mut fields: Map<String, Value> = seen.fields.clone();
     fields.retain(|name, _| name != "generation" && name != "owns");
@@ -175,7 +175,7 @@ fn shown(value: &Value) -> String {
     if value.is_null() { "nothing".to_owned() } else { value.to_string() }
 }
 
-/// Compares the records that each member got of each partition. Most recordings did not look at them.
+/// Compares the records that each member consumed from each partition. Most recordings omit them.
 fn records(expected: &[Seen], got: &[Seen]) -> Option<Difference> {
     if !expected.iter().any(|seen| seen.event == "records") {
         return None;
@@ -202,7 +202,7 @@ fn records(expected: &[Seen], got: &[Seen]) -> Option<Difference> {
     failures.into_iter().min()
 }
 
-/// By member and partition: when they began to come, first offset, last offset. What goes on is one range.
+/// By member and partition: first arrival time, first offset and last offset. Contiguous offsets form one range.
 type Ranges = BTreeMap<(String, String), Vec<(u64, u64, u64)>>;
 
 fn ranges(seen: &[Seen]) -> Ranges {

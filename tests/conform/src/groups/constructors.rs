@@ -1,6 +1,4 @@
-//! Consumers of librdkafka that are only constructed, or not: one `consumer` step for each configuration.
-//!
-//! Deliberately not here: what a consumer does once it is there.
+//! librdkafka cases that only construct consumers, with one `consumer` step per configuration.
 
 use engine::event::EventKind;
 use engine::scenario::ConsumerSpec;
@@ -33,7 +31,7 @@ pub(super) fn run(case: &Value) -> Result<(), String> {
     Ok(())
 }
 
-/// What is compared: a process that ends has no exception.
+/// The expected result. A process that exits has no exception.
 fn expected(saw: &Value) -> Value {
     let mut expected = json!({ "ok": saw["ok"] });
     if let Some(text) = saw["stdout"].as_str().and_then(|text| text.strip_prefix("RAISED ValueError ")) {
@@ -64,7 +62,7 @@ fn constructed(step: &Value) -> Result<Value, String> {
     };
     let outcome = match timeline.act(Command::Consumer(spec)) {
         Ok(outcome) => outcome,
-        // What ends the process is refused before there is a client.
+        // A config that would terminate the process is rejected before a client exists.
         Err(_) => return Ok(json!({ "ok": false })),
     };
     if let Some(error) = outcome.error {

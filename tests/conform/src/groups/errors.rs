@@ -1,11 +1,11 @@
-//! Exceptions in the words of the recordings: class, text and cause.
+//! Exceptions in the recordings' format: class, message and cause.
 
 use engine::error::KafkaError;
 use serde_json::{Map, Value, json};
 
 use super::super::cluster::exception;
 
-/// Classes that the consumer has a package of its own for.
+/// Exception classes in the consumer's own package.
 const OF_CONSUMER: [&str; 3] =
     ["OffsetOutOfRangeException", "RetriableCommitFailedException", "InvalidOffsetException"];
 

@@ -1,6 +1,6 @@
-//! The end of a recording: who owns what, the group, and what the tool shows of it.
+//! A recording's final state: the assignment, the group and the tool's output.
 //!
-//! Deliberately not here: the way there (`compare.rs`, `states.rs`).
+//! Intermediate events are compared in `compare.rs` and `states.rs`.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use super::{shape, text};
 
 /// Compares `final` with the state of the run.
 ///
-/// Of a shape only numbers are compared where it matters who owns which partition.
+/// With `is_shape`, only counts are compared wherever partition ownership matters.
 pub(super) fn compare(play: &mut Play<'_>, is_shape: bool) -> Result<(), String> {
     let last = play.recording.last.clone();
     if play.recording.is_library {
@@ -63,7 +63,7 @@ pub(super) fn owned(seen: &[Seen]) -> BTreeMap<String, Vec<String>> {
     owned
 }
 
-/// What an event changes of who owns what.
+/// Applies an event to the ownership map.
 pub(super) fn follow(owned: &mut BTreeMap<String, Vec<String>>, seen: &Seen) {
     let listed = |field: &str| -> Vec<String> {
         let list = seen.fields.get(field).and_then(Value::as_array).into_iter().flatten();
@@ -84,7 +84,7 @@ pub(super) fn follow(owned: &mut BTreeMap<String, Vec<String>>, seen: &Seen) {
     }
 }
 
-/// The last generation that a member was told; -1 if none was.
+/// The last generation that a member received, or -1.
 fn last_generation(seen: &[Seen]) -> i64 {
     let callbacks = seen.iter().filter(|seen| matches!(seen.event.as_str(), "assigned" | "revoked" | "lost"));
     callbacks.filter_map(|seen| seen.fields.get("generation")?.as_i64()).max().unwrap_or(-1)

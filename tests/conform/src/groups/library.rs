@@ -1,7 +1,7 @@
-//! What recordings of librdkafka have of their own: answers to JoinGroup, errors as values, what a member owns after a
-//! callback, and an end as the broker describes it.
+//! What is specific to librdkafka recordings: JoinGroup responses, errors as values, ownership after a callback, and a
+//! final state described by the broker.
 //!
-//! Deliberately not here: constructors (`constructors.rs`), and what both clients have.
+//! Constructors are in `constructors.rs`.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +18,7 @@ use super::play::{Play, names, positions};
 use super::recording::{Recording, Seen};
 use super::shape;
 
-/// Whether a member of such a recording is of the Java client.
+/// Whether a member of such a recording uses the Java client.
 pub(super) fn is_java(join: &Value) -> bool {
     join["client"].as_str().is_some_and(|client| client.starts_with("Java"))
 }
@@ -58,7 +58,7 @@ pub(super) fn drop_unobserved_retries(recording: &Recording, got: &mut Vec<Seen>
     });
 }
 
-/// The assignor that the members agreed on, which is shown of a stable classic group, or that of the coordinator.
+/// Adds the assignor: the negotiated one for a stable classic group, or else the coordinator's.
 pub(super) fn add_assignor(fields: &mut Map<String, Value>, snapshot: &Snapshot, group: &str) {
     let Some(found) = snapshot.groups.iter().find(|found| *found.group == *group) else { return };
     if found.group_type == GroupType::Classic {
@@ -73,7 +73,7 @@ fn protocol(group: &GroupSnapshot) -> Value {
 }
 
 impl Play<'_> {
-    /// Whether an event is one of a member of librdkafka that is recorded in another way than Java's.
+    /// Whether this is an event of a librdkafka member that is recorded differently from Java's.
     pub(super) fn is_of_library(&mut self, event: &GroupEvent) -> bool {
         let consumer = match event {
             GroupEvent::CallbackStarted { consumer, .. }

@@ -1,29 +1,29 @@
-//! Ids of members with a random part, and what stands for them in a recording.
+//! Maps random member ids to their placeholders in a recording.
 //!
-//! A member is known by what comes before the random part: its `client.id` or `group.instance.id`. The numbers of the
-//! stand-ins hold within one text: another text of the same recording may count anew.
+//! A member is identified by the prefix before the random part: its `client.id` or `group.instance.id`. Placeholder
+//! numbers are valid only within one text.
 
 use std::collections::BTreeMap;
 
 use serde_json::{Map, Value};
 
-/// The letters of a uuid.
+/// The length of a UUID.
 const LENGTH: usize = 36;
 
 /// What the recordings' uuids begin with.
 const STAND_IN: &str = "00000000-0000-0000-0000-";
 
-/// Ids of a run by what stands for them in a recorded text.
+/// Maps a run's ids to the placeholders in a recorded text.
 #[derive(Debug, Default)]
 pub(super) struct Ids {
-    /// Stand-ins that were not met yet, by what comes before them, in their order.
+    /// Unused placeholders by prefix, in order.
     free: BTreeMap<String, Vec<String>>,
-    /// What stands for a random part.
+    /// The placeholder of each random part.
     known: BTreeMap<String, String>,
 }
 
 impl Ids {
-    /// The stand-ins of texts that belong together.
+    /// Collects the placeholders of related texts.
     pub fn of(texts: &[&str]) -> Ids {
         let mut ids = Ids::default();
         let mut met = Vec::new();
@@ -37,7 +37,7 @@ impl Ids {
         ids
     }
 
-    /// A text of a run with the recording's stand-ins.
+    /// Replaces the ids in a run's text with the recording's placeholders.
     pub fn in_text(&mut self, text: &str) -> String {
         let mut renamed = text.to_owned();
         for (name, uuid) in found(text).into_iter().filter(|(_, uuid)| !uuid.starts_with(STAND_IN)) {
@@ -63,12 +63,12 @@ impl Ids {
     }
 }
 
-/// A classic member of a consumer group gets 22 random letters from the coordinator. In a table, an id of that kind that
-/// no step has chosen becomes the `client.id` of its row and a stand-in.
+/// A classic member of a consumer group gets 22 random letters from the coordinator. In a table, an id of that kind
+/// that no step has chosen becomes the `client.id` of its row and a placeholder.
 pub(super) fn without_drawn(text: &str, chosen: &[&str]) -> String {
     let row = |line: &str| {
         let (before, after) = line.split_once(" /127.0.0.1 ")?;
-        // An instance id may stand between the id and the host.
+        // An instance id may appear between the id and the host.
         let id = before.split_whitespace().rev().take(2).find(|word| word.len() == 22)?;
         let client = after.split_whitespace().next().filter(|_| !chosen.contains(&id))?;
         Some(line.replace(id, &format!("{client}-{STAND_IN}000000000000")))
@@ -102,12 +102,12 @@ fn is_uuid(bytes: &[u8]) -> bool {
     })
 }
 
-/// Whether a text has an id with a stand-in.
+/// Whether a text has an id with a placeholder.
 pub(super) fn has_stand_in(text: &str) -> bool {
     found(text).iter().any(|(_, uuid)| uuid.starts_with(STAND_IN))
 }
 
-/// The first id with a stand-in in a text, with the name before it.
+/// The first id with a placeholder in a text, with the name before it.
 pub(super) fn first_id(text: &str) -> Option<(&str, &str)> {
     found(text).into_iter().find(|(_, uuid)| uuid.starts_with(STAND_IN))
 }

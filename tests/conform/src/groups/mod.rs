@@ -1,6 +1,4 @@
 //! Families recorded from groups: members with their callbacks, states of the group, and the group tools.
-//!
-//! Deliberately not here: what Kafka would have answered. The recording says it; this replays and compares.
 
 mod compare;
 mod constructors;
@@ -36,11 +34,11 @@ use search::Miss;
 /// How far events of a run may lag behind the recorded ones, in milliseconds, besides a heartbeat.
 const LAG: u64 = 1_000;
 
-/// How long the recorder waited before it looked at the end: longer than `auto.commit.interval.ms`, because what was
-/// assigned last is committed there in every recording.
+/// How long the recorder waited before reading the final state. It exceeds `auto.commit.interval.ms`, because every
+/// recording has commits for the last assignment.
 const AFTER: Duration = Duration::from_millis(5_500);
 
-/// Heartbeat of a member of the consumer protocol unless the group has its own, and of a classic one.
+/// The default heartbeat intervals of the consumer protocol and the classic protocol.
 const CONSUMER_HEARTBEAT: u64 = 5_000;
 const CLASSIC_HEARTBEAT: u64 = 3_000;
 
@@ -95,13 +93,13 @@ fn play_and_compare(play: &mut Play<'_>, is_shape: bool) -> Result<(), Differenc
     finals::compare(play, is_shape).map_err(|difference| (u64::MAX, difference))
 }
 
-/// When something changed that members learn by a look at the metadata.
+/// The times of changes that members discover through a metadata refresh.
 fn changes(recording: &Recording) -> Vec<u64> {
     let of_topics = |verb: &str| matches!(verb, "create_topic" | "delete_topic" | "add_partitions");
     recording.steps.iter().filter(|step| of_topics(&step.verb)).map(|step| step.at_ms).collect()
 }
 
-/// `metadata.max.age.ms` where a recording sets it; else nobody waits for it.
+/// `metadata.max.age.ms` if the recording sets it. Otherwise nothing waits for a refresh.
 fn metadata_age(recording: &Recording) -> u64 {
     let parts = [&recording.configs["member_defaults"], &recording.configs["member"]];
     let names = ["metadata.max.age.ms", "topic.metadata.refresh.interval.ms"];
@@ -111,7 +109,7 @@ fn metadata_age(recording: &Recording) -> u64 {
     ages.flatten().max().unwrap_or(0)
 }
 
-/// Runs to the end of a recording, and on as long as something that was recorded is still to come.
+/// Runs to the end of a recording, and further while recorded events are outstanding.
 fn play_out(play: &mut Play<'_>, heartbeat: u64) -> Result<(), String> {
     let end = play.recording.end_ms();
     play.run_to(Time::from_millis(end + LAG / 2))?;

@@ -1,6 +1,6 @@
-//! One recording on its way: steps at their times, what they came to, and what was seen meanwhile.
+//! Replays a group recording: runs each step at its time, and collects results and events.
 //!
-//! Deliberately not here: which command a verb is (`verbs.rs`), and what is compared.
+//! `verbs.rs` maps verbs to commands.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -15,17 +15,17 @@ use super::setup::Log;
 use super::{errors, library, setup, states};
 use crate::draw::Draw;
 
-/// Groups are looked at that often, in the middle between two full tenths of a second.
+/// The sampling interval for group state. Samples fall midway between tenths of a second.
 const SAMPLES: Duration = Duration::from_millis(100);
 const FIRST_SAMPLE: Time = Time::from_millis(50);
 
-/// How soon a call is tried again whose member is busy.
+/// The retry delay for a call whose member is busy.
 const AGAIN: Duration = Duration::from_millis(10);
 
 /// A topic that no recording has.
 const OTHER_TOPIC: &str = "elsewhere";
 
-/// What is planned.
+/// A scheduled action.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Plan {
     Sample,
@@ -36,7 +36,7 @@ enum Plan {
     Step(usize),
     /// A member whose first `poll` is late starts to poll.
     FirstPoll(String),
-    /// Somebody else on the cluster makes a topic.
+    /// Another client creates an unrelated topic.
     OtherTopic,
 }
 
@@ -45,25 +45,25 @@ enum Plan {
 pub(super) struct Application {
     /// Steps that wait until it is free.
     pub waiting: VecDeque<usize>,
-    /// Its process stands still.
+    /// Its process is frozen.
     pub is_frozen: bool,
     /// It makes no calls until then.
     pub pauses_until: Option<Time>,
     /// A call that has not returned.
     pub blocked_by: Option<u64>,
-    /// Its next callback of that kind takes long, and that is told.
+    /// Its next callback of that kind is slow, and is reported as such.
     pub slow_revoked: bool,
     /// It was closed or killed.
     pub is_gone: bool,
-    /// It is one of librdkafka.
+    /// It uses librdkafka.
     pub is_library: bool,
     /// It has a callback for commits.
     pub hears_commits: bool,
-    /// What it owns, as it was told last.
+    /// Its most recently reported assignment.
     pub owned: Vec<String>,
-    /// The offset behind the last record that it got of what it owns, since it owns it.
+    /// For each owned partition, the offset after the last record consumed since it was assigned.
     pub read: BTreeMap<String, u64>,
-    /// Commits of its own that have not returned, by the verb that asked.
+    /// Its pending commits, each with the verb that requested it.
     pub commits: VecDeque<(u64, String)>,
 }
 
@@ -196,7 +196,7 @@ impl<'a> Play<'a> {
         Ok(())
     }
 
-    /// Lets simulated time pass, and looks at everything that happens.
+    /// Advances simulated time and records all events.
     fn pass_to(&mut self, until: Time) {
         while self.timeline.peek().is_some_and(|next| next.time <= until) && self.timeline.step_entry() {
             self.look();
@@ -207,7 +207,7 @@ impl<'a> Play<'a> {
         }
     }
 
-    /// Does a step, or puts it behind those that its member has not come to yet.
+    /// Runs a step, or queues it behind its member's waiting steps.
     fn begin(&mut self, number: usize) -> Result<(), String> {
         let step = &self.recording.steps[number];
         let place = |difference: String| format!("step {number} {}: {difference}", step.verb);
@@ -221,7 +221,7 @@ impl<'a> Play<'a> {
         self.call_next(member)
     }
 
-    /// The next waiting calls of a member that is free.
+    /// Makes the queued calls of an idle member.
     fn call_next(&mut self, member: &str) -> Result<(), String> {
         while let Some(number) = self.application(member).waiting.front().copied() {
             if self.application(member).is_gone {
@@ -245,7 +245,7 @@ impl<'a> Play<'a> {
         Ok(())
     }
 
-    /// Whether a member's application can be told to call: it is in no other call, and not stopped.
+    /// Whether a member can make a call: it is neither in another call nor stopped.
     fn is_free(&mut self, member: &str) -> bool {
         let application = self.application(member);
         !application.is_frozen && application.pauses_until.is_none() && application.blocked_by.is_none()
@@ -273,13 +273,13 @@ impl<'a> Play<'a> {
         self.timeline.snapshot(0).consumers.into_iter().find(|consumer| *consumer.name == *name)
     }
 
-    /// Gives a command; its answer may come later.
+    /// Submits a command that may complete later.
     pub fn submit(&mut self, command: Command) -> Result<u64, String> {
         let number = self.timeline.submit(command).map_err(|error| error.to_string())?;
         Ok(number)
     }
 
-    /// Gives a command that is answered at once.
+    /// Submits a command that completes immediately.
     pub fn act(&mut self, command: Command) -> Result<Outcome, String> {
         self.timeline.act(command).map_err(|error| error.to_string())
     }
@@ -295,7 +295,7 @@ impl<'a> Play<'a> {
         self.seen.push(seen);
     }
 
-    /// Looks at the group as an Admin client would.
+    /// Samples the group as an Admin client would.
     fn sample(&mut self) {
         if !self.timeline.observer().has_news.take() {
             return;
@@ -385,7 +385,7 @@ impl<'a> Play<'a> {
         }
     }
 
-    /// `groupMetadata().generationId()`: a member that has left keeps the last one that it was told.
+    /// `groupMetadata().generationId()`: a member that has left keeps the last one that it received.
     fn generation(&self, member: &str) -> i64 {
         let membership = self.consumer(member).and_then(|consumer| consumer.membership);
         let present = membership.map_or(-1, |own| i64::from(own.generation));
@@ -396,7 +396,7 @@ impl<'a> Play<'a> {
         told.filter_map(|seen| seen.fields.get("generation")?.as_i64()).max().unwrap_or(-1)
     }
 
-    /// Who committed, in the words of the recordings; nobody hears of a commit that the client made by itself.
+    /// The origin of a commit, as the recordings name it. Automatic commits are not reported.
     pub(super) fn committer(&mut self, consumer: &str, how: CommitKind) -> Option<String> {
         let called = match how {
             CommitKind::Auto => return None,
@@ -420,7 +420,7 @@ impl<'a> Play<'a> {
         let is_commit = verb.starts_with("commit_");
         let is_told = !application.commits.iter().any(|(command, _)| *command == outcome.command);
         match &outcome.error {
-            // A commit that came to something has told of it already.
+            // A commit that produced a result has already been reported.
             Some(error) if is_commit && !is_told => {
                 application.commits.retain(|(command, _)| *command != outcome.command);
                 let mut fields = if application.is_library { library::raised(error) } else { errors::thrown(error) };

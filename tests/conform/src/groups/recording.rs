@@ -1,6 +1,6 @@
-//! A recording of a group as values: what was there, what was done, what was seen.
+//! A parsed group recording: its setup, steps and observations.
 //!
-//! Reads strictly: an unknown verb, event or field is a failure with its place.
+//! Parsing is strict: an unknown verb, event or field fails with its location.
 
 use std::collections::BTreeMap;
 
@@ -94,7 +94,7 @@ const EVENTS: [(&str, &[&str]); 20] = [
     ("cli", &["args", "text"]),
 ];
 
-/// Of librdkafka alone.
+/// librdkafka only.
 const JOIN_RESPONSE: [&str; 5] = ["generation", "protocol", "leader", "members_in_response", "error"];
 
 /// What `final` may have.
@@ -127,10 +127,9 @@ pub(super) struct Topic {
     pub topic_id: Option<String>,
 }
 
-/// A recording.
 #[derive(Debug)]
 pub(super) struct Recording {
-    /// Members are of librdkafka unless a step says otherwise.
+    /// Members use librdkafka unless a step says otherwise.
     pub is_library: bool,
     pub group: String,
     pub configs: Value,
@@ -146,7 +145,7 @@ impl Recording {
         only(&case["configs"], &CONFIGS, "configs: ")?;
         only(&case["final"], &FINAL, "final: ")?;
         let mut steps = steps(case, &VERBS)?;
-        // The restart is no step of these recordings; their format says when it was.
+        // These recordings have no restart step. Their format defines its time.
         let is_restart = case["id"].as_str().is_some_and(|id| id.starts_with("broker-restart-"));
         if is_restart && steps.iter().all(|step| step.verb != "broker_stop") {
             let step = |(at_ms, verb): (u64, &str)| Step { at_ms, verb: verb.to_owned(), arguments: Value::Null };
@@ -175,7 +174,7 @@ impl Recording {
         done.chain(self.saw.iter().map(|seen| seen.at_ms)).max().unwrap_or(0)
     }
 
-    /// Settings of one part of `configs` as text.
+    /// One section of `configs` as text.
     pub fn configs(&self, part: &str) -> BTreeMap<String, String> {
         settings(&self.configs[part])
     }

@@ -1,6 +1,6 @@
-//! The broker, topics and settings of a recorded group, as a scenario.
+//! The broker, topics and configs of a recorded group, as a scenario.
 //!
-//! Deliberately not here: members. Steps make them.
+//! Steps create the members.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -12,11 +12,11 @@ use engine::{Command, Duration, Event, Moment, Observer, Scenario, Time, Timelin
 use super::recording::{Recording, Topic};
 use crate::draw::Draw;
 
-/// Settings that the recorded broker had besides those that a recording names.
+/// Configs that the recorded broker had besides those that a recording names.
 const BROKER: [(&str, &str); 2] =
     [("group.consumer.min.heartbeat.interval.ms", "1000"), ("group.consumer.min.session.timeout.ms", "6000")];
 
-/// What has happened and was not looked at yet.
+/// Events that have not been processed yet.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Log {
     pub events: Rc<RefCell<Vec<Event>>>,
@@ -55,7 +55,7 @@ pub(super) fn timeline(recording: &Recording, draw: &Draw) -> Result<Timeline<Lo
     scenario.cluster.configs = BROKER.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
     scenario.cluster.configs.extend(recording.configs("broker"));
     scenario.topics = recording.topics.iter().filter(|topic| !is_made_later(recording, topic)).map(topic).collect();
-    // The recorded coordinator answered from the beginning, so its topic was there.
+    // The recorded coordinator was available from the start, so its topic already existed.
     scenario.topics.push(TopicSpec { name: "__consumer_offsets".to_owned(), ..TopicSpec::default() });
     let timeline = Timeline::new(scenario, Log::default());
     let mut timeline = timeline.map_err(|error| format!("the cluster does not start: {error}"))?;
@@ -83,7 +83,7 @@ pub(super) fn slow_links(recording: &Recording, node: &str, millis: u64) -> Vec<
     (1..=recording.brokers()).map(link).collect()
 }
 
-/// Recordings list topics that a step makes with the others.
+/// A recording's topic list includes topics that a later step creates.
 fn is_made_later(recording: &Recording, topic: &Topic) -> bool {
     let of_topic = |verb: &str| {
         recording.steps.iter().position(|step| step.verb == verb && step.arguments["topic"] == *topic.name)

@@ -13,7 +13,7 @@ use super::recording::{Recording, Seen};
 const OF_OWNERS: [&str; 8] =
     ["assigned", "revoked", "lost", "revoked_returned", "committed", "records", "positions", "committed_offsets"];
 
-/// How long before the next step the group is looked at, in milliseconds.
+/// How long before the next step the group is sampled, in milliseconds.
 const BEFORE: u64 = 10;
 
 /// What does not depend on owners: errors, and members that come and go.
@@ -51,12 +51,11 @@ pub(super) fn steps(recording: &Recording, got: &[Seen], lag: u64) -> Result<(),
     Ok(())
 }
 
-/// Who owned how much at one moment.
+/// Partition counts per member at one moment.
 struct Look {
     is_stable: bool,
-    /// Since when.
     since_ms: u64,
-    /// How many partitions members own that own any, in order.
+    /// The sorted partition counts of the members that own any.
     counts: Vec<usize>,
     /// A partition with more than one owner.
     twice: Option<String>,
@@ -94,8 +93,8 @@ pub(super) fn of_assignment(assignment: &Value) -> Value {
     json!(counts)
 }
 
-/// A table of the group tool without what depends on owners: of a row of partitions its first six cells, of a row of
-/// members the number of partitions and the epoch.
+/// A group tool table without ownership details. Partition rows keep their first six cells, and member rows their
+/// partition count and epoch.
 pub(super) fn of_table(text: &str) -> String {
     let mut lines: Vec<String> = Vec::new();
     let mut kept: Option<(usize, usize)> = None;

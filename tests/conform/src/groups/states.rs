@@ -1,7 +1,7 @@
-//! States of the group: what a look at it shows, and two sequences of looks against each other.
+//! Samples a group's state, and compares two sequences of samples.
 //!
-//! A state that lasted only shortly may be missing on either side: the recorder looked ten times a second, and how
-//! long members take to learn something depends on when their heartbeats fall.
+//! A brief state may be missing on either side. The recorder sampled ten times a second, and how soon members learn of
+//! a change depends on their heartbeat timing.
 
 use engine::group::GroupType;
 use engine::snapshot::{GroupSnapshot, Snapshot};
@@ -12,10 +12,10 @@ use super::recording::Seen;
 /// A state that lasts that long is always seen, in milliseconds.
 const SHORT: u64 = 1_000;
 
-/// A state that lasts so long may be seen by neither of two lookers.
+/// A state this brief may be missed by either sampler.
 const AT_ONCE: u64 = 300;
 
-/// The group as DescribeConsumerGroups shows it; nothing while no broker answers for it.
+/// The group as DescribeConsumerGroups shows it; `None` while it has no coordinator.
 pub(super) fn sample(snapshot: &Snapshot, group: &str) -> Option<Map<String, Value>> {
     let fields = match snapshot.groups.iter().find(|found| *found.group == *group) {
         Some(found) => {
@@ -52,7 +52,7 @@ fn described(group: &GroupSnapshot) -> Value {
     fields
 }
 
-/// Something that held for a while.
+/// A value and how long it lasted.
 #[derive(Clone, Debug, PartialEq)]
 struct Span {
     value: Value,
@@ -97,7 +97,7 @@ fn without_epochs(fields: &Map<String, Value>) -> Value {
     Value::Object(fields)
 }
 
-/// Runs of the same value. What is absent breaks a run.
+/// Runs of equal values. A missing value ends a run.
 fn spans(states: &[Seen], end: u64, value: impl Fn(&Map<String, Value>) -> Option<Value>) -> Vec<Span> {
     let mut spans: Vec<Span> = Vec::new();
     for (index, seen) in states.iter().enumerate() {
@@ -119,8 +119,8 @@ fn spans(states: &[Seen], end: u64, value: impl Fn(&Map<String, Value>) -> Optio
 
 /// The first place at which two sequences cannot be the same, even if short spans are missing on either side.
 ///
-/// Between two spans that both have, only one of the two sides may have more, unless it is over at once: otherwise a
-/// state could stand for any other.
+/// Between two shared spans, only one side may have extra spans, unless they are very brief. Otherwise any state could
+/// match any other.
 fn align(expected: &[Span], got: &[Span], heartbeat: u64, path: &str) -> Option<(u64, String)> {
     let short = |span: &Span| span.lasts <= SHORT + if waits_for_heartbeat(&span.value) { heartbeat } else { 0 };
     // The first epoch of a member may be the group's old one or its new one.
@@ -128,7 +128,7 @@ fn align(expected: &[Span], got: &[Span], heartbeat: u64, path: &str) -> Option<
     let may_lack = |place: usize, span: &Span, is_other_side: bool| {
         short(span) && (!is_other_side || span.lasts <= AT_ONCE || is_first(place, span))
     };
-    // Places up to which both sides agree, and which side has had more since the last span of both.
+    // Positions up to which both sides agree, and which side has had extra spans since the last shared one.
     let mut open = vec![(0, 0, Extra::None)];
     let mut known = open.clone();
     let mut furthest = (0, 0);
@@ -141,7 +141,7 @@ fn align(expected: &[Span], got: &[Span], heartbeat: u64, path: &str) -> Option<
         }
         let (left, right) = (expected.get(wanted), got.get(found));
         let mut next = Vec::new();
-        // The last state of a recording may have lasted longer than was looked at.
+        // The last state of a recording may have lasted longer than it was observed.
         let may_lack_left = |left: &Span| !left.is_last && may_lack(wanted, left, extra == Extra::Got);
         if left.is_some_and(may_lack_left) {
             next.push((wanted + 1, found, if extra == Extra::Got { extra } else { Extra::Expected }));
@@ -152,7 +152,7 @@ fn align(expected: &[Span], got: &[Span], heartbeat: u64, path: &str) -> Option<
         if left.zip(right).is_some_and(|(left, right)| left.value == right.value) {
             next.push((wanted + 1, found + 1, Extra::None));
         }
-        // What was interrupted on one side by something short went on on the other.
+        // A span that is briefly interrupted on one side may be continuous on the other.
         let before = |list: &[Span], place: usize| place.checked_sub(1).map(|place| list[place].value.clone());
         if extra == Extra::Expected && left.is_some_and(|left| before(got, found).as_ref() == Some(&left.value)) {
             next.push((wanted + 1, found, Extra::None));

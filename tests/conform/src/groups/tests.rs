@@ -1,4 +1,4 @@
-//! The rules of comparison on whole recordings: each is like itself, and not like one in which something differs.
+//! Tests the comparison rules: each recording matches itself, but not a modified copy.
 
 use std::path::Path;
 
@@ -32,7 +32,7 @@ fn alike(recording: &Recording, got: &[Seen]) -> bool {
         && states::compare(&recording.saw, got, heartbeat).is_ok()
 }
 
-/// A change that the rules must find in an event; nothing if it has nothing to change.
+/// A mutation of an event that the rules must detect, if there is one.
 fn changed(seen: &Seen) -> Option<Seen> {
     let mut seen = seen.clone();
     let field = match seen.event.as_str() {

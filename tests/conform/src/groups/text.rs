@@ -1,15 +1,15 @@
-//! Texts of the group tools under the recordings' rules: places, stack traces, option tables, rows in random order.
+//! Normalizes the group tools' output: hosts, stack traces, option tables and randomly ordered rows.
 //!
-//! Deliberately not here: ids of members (`members.rs`).
+//! Member ids are handled in `members.rs`.
 
 use console::Printed;
 
 use super::members::{first_id, has_stand_in};
 
-/// What recordings of one broker call it.
+/// The broker's address in single-broker recordings.
 const BROKER: &str = "127.0.0.1:29091";
 
-/// What stands for a table of options in these recordings.
+/// The placeholder for a table of options in these recordings.
 const USAGE: &str = "[usage text]\n";
 
 /// Words that a set follows.
@@ -55,7 +55,7 @@ pub(super) fn placed(text: &str) -> String {
     lines.join("\n")
 }
 
-/// What follows a name that got longer or shorter: the blanks that fill up its cell change by as much.
+/// Adjusts a cell's padding after the name in it has changed length.
 fn widened(after: &str, before: usize, now: usize) -> String {
     let Some(gap) = after.find("   ").or_else(|| after.find(")  ").map(|at| at + 1)) else { return after.to_owned() };
     let blanks = after[gap..].len() - after[gap..].trim_start_matches(' ').len();
@@ -79,7 +79,7 @@ fn without_usage(text: &str) -> String {
     shown
 }
 
-/// Frames of a Java stack trace, and what stands for them. The playground prints none.
+/// Removes Java stack frames and their placeholders. The simulator prints none.
 fn without_traces(text: &str) -> String {
     let is_frame = |line: &str| {
         let line = line.trim_end();

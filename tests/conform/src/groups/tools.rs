@@ -1,6 +1,4 @@
-//! Command lines of the recordings at the console.
-//!
-//! Deliberately not here: what the tools print. That is the console's; this only calls them.
+//! Runs the recordings' command lines through `console`.
 
 use console::{Input, Invocation, Printed, Tool};
 use serde_json::json;
@@ -20,7 +18,7 @@ impl Play<'_> {
         Ok(())
     }
 
-    /// Runs a tool of the group tools; a prefix says which.
+    /// Runs the group tool that the prefix selects.
     pub fn invoke(&mut self, args: &str) -> Result<Printed, String> {
         let (name, args) = match args.split_once(':') {
             Some(("groups", rest)) => ("kafka-groups.sh", rest),

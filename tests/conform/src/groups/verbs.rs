@@ -1,6 +1,6 @@
 //! Verbs of the recordings as commands of the engine.
 //!
-//! Deliberately not here: when they are carried out (`play.rs`).
+//! `play.rs` schedules them.
 
 use std::collections::BTreeMap;
 
@@ -18,17 +18,17 @@ use super::recording::settings;
 /// The producer of `produce` steps.
 const PRODUCER: &str = "recorder";
 
-/// A member that is told to go on after errors closes at the third.
+/// A member that is set to continue after errors closes on the third.
 const ERRORS_MAX: u32 = 2;
 
 /// What librdkafka returns for a missing offset.
 const NO_OFFSET: &str = "-1001";
 
-/// Where the classes of assignors are, which the recordings leave out.
+/// The assignors' package, which the recordings omit.
 const PACKAGE: &str = "org.apache.kafka.clients.consumer.";
 
 impl Play<'_> {
-    /// Carries out a step; false if its answer is not there yet and it has to be tried again.
+    /// Runs a step. Returns false if its result is not available yet and it must be retried.
     pub fn perform(&mut self, number: usize) -> Result<bool, String> {
         let step = &self.recording.steps[number];
         let (verb, arguments) = (step.verb.as_str(), &step.arguments);
@@ -106,7 +106,7 @@ impl Play<'_> {
         if is_library { self.delay_first_poll(name) } else { Ok(()) }
     }
 
-    /// Defaults of all members, what the step says over them; null takes a default away.
+    /// The member defaults, overridden by the step's configs. A null removes a default.
     fn member_configs(&self, name: &str, arguments: &Value) -> BTreeMap<String, String> {
         let is_java = self.recording.is_library && library::is_java(arguments);
         let mut configs = self.recording.configs(if is_java { "java_member_defaults" } else { "member_defaults" });
@@ -203,7 +203,7 @@ impl Play<'_> {
         Ok(true)
     }
 
-    /// Records by a producer of the recorder's.
+    /// Sends records with the recorder's producer.
     fn produce(&mut self, arguments: &Value) -> Result<(), String> {
         if !self.has_producer {
             self.has_producer = true;

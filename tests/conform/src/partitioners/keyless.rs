@@ -1,6 +1,6 @@
 //! Recorded keyless choices of the Java client, with the random source replaced by 0, 1, 2, ...
 //!
-//! Deliberately not here: queues. The recordings say what the queue looks like; nothing is batched.
+//! The recordings supply the queue state, so nothing is batched.
 
 use partitioner::{Keyless, KeylessRule, KeylessSettings, View};
 use serde_json::Value;

@@ -1,6 +1,6 @@
 //! Recorded partitions and hashes of client libraries: tables of keys, sequences of keyless choices, test vectors.
 //!
-//! Deliberately not here: a partitioner. What is compared with the recordings is the crate `partitioner`.
+//! The `partitioner` crate is compared with the recordings.
 
 mod aliases;
 mod keyless;
@@ -22,7 +22,7 @@ pub(super) fn run(document: &Value) -> Option<Vec<(String, Result)>> {
     (!parts.is_empty()).then(|| parts.into_iter().flatten().collect())
 }
 
-/// `value` as an unsigned number, or a sentence that names `place`.
+/// `value` as an unsigned number, or an error that names `place`.
 fn number(value: &Value, place: &str) -> std::result::Result<u32, String> {
     let number = value.as_u64().and_then(|number| u32::try_from(number).ok());
     number.ok_or_else(|| format!("{place} must be a number from 0 to 4294967295, found {value}"))
@@ -36,7 +36,7 @@ fn list<'a>(value: &'a Value, place: &str) -> std::result::Result<&'a [Value], S
     value.as_array().map(Vec::as_slice).ok_or_else(|| format!("{place} must be a list"))
 }
 
-/// Key bytes from hex digits, or a sentence that names `place`.
+/// Key bytes from hex digits, or an error that names `place`.
 fn bytes(value: &Value, place: &str) -> std::result::Result<Vec<u8>, String> {
     let text = value.as_str().ok_or_else(|| format!("{place} must be hex digits, found {value}"))?;
     partitioner::encoding::Encoding::Hex.encode(text).map_err(|error| format!("{place}: {error}"))

@@ -1,6 +1,6 @@
 //! A table: partition and hash of each key under many partitioners and partition counts.
 //!
-//! Deliberately not here: which rule a name in the table stands for; see `names`.
+//! `names` resolves the table's names to partitioners.
 
 use partitioner::{Client, HashInput, HashValue, KeyRule, KeylessRule, hash::java};
 use serde_json::{Map, Value};

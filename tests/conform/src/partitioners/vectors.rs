@@ -1,6 +1,6 @@
 //! Test vectors of the libraries' own projects and of public reports: one key, one expected hash or partition.
 //!
-//! Deliberately not here: sequences. A vector starts from a fresh client.
+//! Each vector starts from a fresh client.
 
 use partitioner::{Client, HashValue, KeyRule, KeylessRule, KeylessSettings, Over, SignRule, Start, View};
 use serde_json::Value;

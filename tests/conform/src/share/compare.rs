@@ -1,6 +1,6 @@
-//! What is compared: records, results, the group, and texts without ids of members.
+//! Compares records, call results, group state, and output without member ids.
 //!
-//! Deliberately not here: times, and how one delivery is split over several polls.
+//! Timing is not compared, nor is how a delivery is split across polls.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -12,10 +12,10 @@ use super::steps::shown;
 use crate::groups::errors;
 use crate::strict::{list, number, text};
 
-/// Letters of a share member's id.
+/// The length of a share member's id.
 const ID_LENGTH: usize = 22;
 
-/// What stands for the id of a member in a text.
+/// The placeholder for a member id.
 const ID: &str = "<member-id-of-22-chars>";
 
 /// A record as it is recorded: partition, offset, delivery count.
@@ -55,7 +55,7 @@ pub(super) fn holds(delivered: &VecDeque<DeliveredRecord>, wanted: &[Recorded]) 
     by_partition(wanted).into_iter().all(is_there)
 }
 
-/// Takes what was recorded out of what was delivered; what was delivered more waits for the next poll.
+/// Removes the recorded records from the delivered ones. The remainder waits for the next poll.
 pub(super) fn take(delivered: &mut VecDeque<DeliveredRecord>, wanted: &[Recorded]) -> Result<(), String> {
     let all: Vec<Recorded> = delivered.iter().map(found).collect();
     let by = by_partition(&all);
@@ -134,7 +134,7 @@ pub(super) fn without_ids(text: &str, ids: &[String]) -> String {
     ids.iter().fold(text.to_owned(), |text, id| text.replace(id, &ID[..ID_LENGTH]))
 }
 
-/// A recorded text, whose stand-ins become ours where our text has an id.
+/// A recorded text, whose placeholders become ours where our text has an id.
 pub(super) fn with_ids_named(recorded: &str, shown: &str) -> String {
     let id = &ID[..ID_LENGTH];
     let named = |line: &str| {

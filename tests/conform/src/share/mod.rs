@@ -1,6 +1,6 @@
-//! Recordings of share groups: what members were delivered, what they said of it, and what the tools print.
+//! Share group recordings: deliveries, acknowledgements and tool output.
 //!
-//! Deliberately not here: times. Steps follow each other, each when the one before has returned.
+//! Steps have no times. Each starts when the previous one has returned.
 
 mod compare;
 mod play;
@@ -23,7 +23,7 @@ const FIELDS: [&str; 12] =
 /// Parts of `configs`.
 const CONFIGS: [&str; 3] = ["broker", "group", "member_defaults"];
 
-/// Verbs, and the fields that each may have: arguments and what came of it.
+/// Verbs, and the fields that each may have: arguments and results.
 const VERBS: [(&str, &[&str]); 9] = [
     ("join", &["member", "configs", "member_id"]),
     ("produce", &["partition", "count"]),
@@ -39,7 +39,6 @@ const VERBS: [(&str, &[&str]); 9] = [
 /// How many seeds the search tries. The hash order of the random member ids decides the assignment.
 const SEEDS: u64 = 64;
 
-/// A recording.
 #[derive(Debug)]
 struct Recording {
     group: String,

@@ -1,6 +1,6 @@
-//! A recording on its way: the cluster, and calls that are waited for.
+//! The state of a share group replay: the cluster and its pending calls.
 //!
-//! Deliberately not here: what the verbs are (`steps.rs`), and what is compared.
+//! The verbs are in `steps.rs`.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -11,14 +11,14 @@ use engine::{Command, Duration, Outcome, Scenario, Time, Timeline};
 use super::Recording;
 use crate::strict::settings;
 
-/// Settings that the recorded broker had, which was alone.
+/// The configs of the single recorded broker.
 const BROKER: [(&str, &str); 3] = [
     ("offsets.topic.replication.factor", "1"),
     ("share.coordinator.state.topic.min.isr", "1"),
     ("share.coordinator.state.topic.replication.factor", "1"),
 ];
 
-/// A call that has not returned by then does not return.
+/// The timeout for a call.
 const PATIENCE: Duration = Duration::from_secs(120);
 
 /// A recording that is being replayed.
@@ -57,7 +57,7 @@ impl<'a> Play<'a> {
         Ok(play)
     }
 
-    /// Gives a command and lets time pass until it is answered.
+    /// Submits a command and advances time until it completes.
     pub fn act(&mut self, command: Command) -> Result<Outcome, String> {
         let number = self.timeline.submit(command).map_err(|error| error.to_string())?;
         let until = self.timeline.now() + PATIENCE;

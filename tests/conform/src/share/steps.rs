@@ -1,6 +1,4 @@
 //! Verbs of the recordings as commands of the engine, each with what is compared.
-//!
-//! Deliberately not here: what a share group does.
 
 use std::collections::BTreeMap;
 
@@ -18,11 +16,11 @@ use crate::strict::{Step, number, settings, text};
 /// The producer of `produce` steps.
 const PRODUCER: &str = "recorder";
 
-/// A poll that returned nothing was repeated so long where records were expected.
+/// How long the recorder repeated empty polls when it expected records.
 const POLLED_MAX: Duration = Duration::from_secs(120);
 
 impl Play<'_> {
-    /// Carries out a step and compares what came of it.
+    /// Runs a step and compares its result.
     pub fn perform(&mut self, step: &Step, is_shape: bool) -> Result<(), String> {
         let arguments = &step.arguments;
         match step.verb.as_str() {
@@ -103,7 +101,7 @@ impl Play<'_> {
         outcome.error.map_or(Ok(()), |error| Err(error.to_string()))
     }
 
-    /// Polls until everything that was recorded is there; where nothing was, for the whole time.
+    /// Polls until all recorded records have arrived, or for the whole timeout if there were none.
     fn poll(&mut self, arguments: &Value) -> Result<(), String> {
         let consumer = member(arguments)?;
         let timeout = number(arguments, "timeout_ms")?;
@@ -119,7 +117,7 @@ impl Play<'_> {
             if compare::holds(surplus, &wanted) && !wanted.is_empty() {
                 break;
             }
-            // An explicit member may not poll before it has said something of everything that it has.
+            // In explicit mode, a member must acknowledge all its records before it polls again.
             if !surplus.is_empty() || self.timeline.now() >= until {
                 break;
             }

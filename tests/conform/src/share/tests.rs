@@ -1,4 +1,4 @@
-//! What the runner takes for a difference.
+//! Tests which differences the runner detects.
 
 use serde_json::{Value, json};
 
@@ -23,7 +23,7 @@ fn what_is_delivered_has_to_be_what_was_recorded() {
     let poll =
         |records: Value| json!({ "at_ms": 0, "do": "poll", "member": "A", "timeout_ms": 1000, "records": records });
     let produce = || json!({ "at_ms": 0, "do": "produce", "partition": "jobs-0", "count": 2 });
-    // The group begins at the end of the log: a first poll has it join and open the partition.
+    // The group starts at the log end, so a first poll joins it and initializes the partition.
     let before =
         || [join(), json!({ "at_ms": 0, "do": "poll", "member": "A", "timeout_ms": 8000, "records": [] }), produce()];
     let with = |last: Value| Value::from(before().into_iter().chain([last]).collect::<Vec<_>>());

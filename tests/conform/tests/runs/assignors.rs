@@ -1,6 +1,6 @@
-//! The recorded assignments: what the runner says of a line that is changed, and the order inside the lists.
+//! Tests that modified assignment recordings fail, and that lists have the recorded order.
 //!
-//! That every recorded line passes is a test of `conformance.rs`.
+//! `conformance.rs` checks that every recorded line passes.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -20,7 +20,7 @@ fn line(kind: &str, is_it: impl Fn(&Value) -> bool) -> Value {
     lines.find(is_it).unwrap_or_else(|| panic!("{kind} has such a line"))
 }
 
-/// What the runner says of one line.
+/// The runner's verdict on one line.
 fn verdict(name: &str, line: &Value) -> Verdict {
     let path = scratch(name);
     fs::write(&path, line.to_string()).expect("a file for one test");

@@ -1,6 +1,4 @@
-//! Transactional calls, close and the end of an object.
-//!
-//! Deliberately not here: what the coordinator says of a transaction.
+//! Transactional calls, and closing or destroying a producer.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +16,7 @@ const END_TIMEOUT_MS: u32 = 10_000;
 const ASSUMED_TIMEOUT_MS: u32 = 30_000;
 /// How long a call without a timeout may take.
 const PATIENCE: Duration = Duration::from_secs(120);
-/// Half-width of the band around recorded times, in milliseconds.
+/// The tolerance for recorded times, in milliseconds.
 const ABOUT: i64 = 1_000;
 
 impl Library {
@@ -44,7 +42,7 @@ impl Library {
         };
         self.newly_raised(&producer);
         let mut expected = step["saw"].clone();
-        // How often InitProducerId is retried, once every 500 ms, is chance.
+        // The number of InitProducerId retries, one every 500 ms, varies between runs.
         let is_assumed = step["timeout_s"].is_null() && took >= i64::from(ASSUMED_TIMEOUT_MS);
         let is_chance = is_assumed || (verb == "init_transactions" && outcome.error.is_none());
         if let Some(fields) = expected.as_object_mut() {
@@ -56,11 +54,11 @@ impl Library {
         }
         self.hide_numbers(&mut expected, &mut got);
         self.replay.compare("saw", &expected, &got)?;
-        // What a close still sent is listed with the next step.
+        // Requests sent during a close are recorded with the next step.
         if verb == "close" { Ok(()) } else { self.compare_requests(&producer, step) }
     }
 
-    /// The object is destroyed without a call.
+    /// Destroys the producer without closing it.
     pub(super) fn drop(&mut self, step: &Value) -> Result<(), String> {
         self.at_once(Command::Crash { client: text(step, "p")?.to_owned() })?;
         self.replay.compare("saw", &step["saw"], &json!({ "ok": true }))
@@ -74,7 +72,7 @@ impl Library {
         self.raised.insert(producer.to_owned()).then_some(error)
     }
 
-    /// Takes out of both texts what is not the same in two runs: broker ids, waits, and the numbers of producer ids.
+    /// Masks what varies between runs in both texts: broker ids, wait times and producer ids.
     pub(super) fn hide_numbers(&mut self, expected: &mut Value, got: &mut Value) {
         for value in [expected, got] {
             for path in ["/thrown/error/text", "/delivery_failed/text", "/poll_raised/error/text"] {
@@ -107,7 +105,7 @@ impl Library {
     }
 }
 
-/// A text with its accidental numbers replaced.
+/// Masks the numbers that vary between runs.
 fn hidden(text: &str) -> String {
     let mut text = text.to_owned();
     for (before, after) in [

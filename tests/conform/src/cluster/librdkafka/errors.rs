@@ -1,6 +1,4 @@
 //! Errors as the recordings show them: code, name, text and flags.
-//!
-//! Deliberately not here: which error comes when.
 
 use engine::Outcome;
 use engine::client::librdkafka::error_code;
@@ -22,7 +20,7 @@ pub(crate) fn object(error: &KafkaError, prefix: &str) -> Value {
     })
 }
 
-/// What a call raised: the binding's class for a full queue is another.
+/// The exception that a call raised. The binding uses a different class for a full queue.
 pub(crate) fn raised(error: &KafkaError, prefix: &str) -> Value {
     match error.error.as_str() {
         "_QUEUE_FULL" => json!({ "class": "BufferError", "message": error.message }),
@@ -30,7 +28,7 @@ pub(crate) fn raised(error: &KafkaError, prefix: &str) -> Value {
     }
 }
 
-/// What `produce()` or the delivery report said of a message that failed.
+/// The error of a failed message, from `produce()` or its delivery report.
 pub(super) fn failed_message(outcome: &Outcome) -> Option<Value> {
     let error = outcome.error.as_ref()?;
     Some(match outcome.surfaced {

@@ -1,6 +1,4 @@
-//! The part `final`: as for the other families, except where a partition was drawn.
-//!
-//! Deliberately not here: the parts themselves.
+//! The `final` section, compared as in the other families except for randomly chosen partitions.
 
 use serde_json::{Value, json};
 
@@ -51,7 +49,7 @@ fn without_ids(value: &mut Value) {
             if let Some(pid) = fields.get_mut("pid").filter(|pid| **pid == json!(-1)) {
                 *pid = Value::Null;
             }
-            // Filler bytes are not kept as text; the engine says how many there are, without brackets.
+            // Filler bytes are not stored as text. The engine reports their count, without brackets.
             if let Some(value) = fields.get_mut("value")
                 && let Some(bytes) = value.as_str().and_then(|text| text.strip_prefix('<')?.strip_suffix(" bytes>"))
             {

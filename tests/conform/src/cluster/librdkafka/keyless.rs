@@ -1,7 +1,7 @@
-//! Messages whose partition nobody names, one after another: which runs they make.
+//! Consecutive messages without an explicit partition, and the runs that they form.
 //!
-//! Which partition is drawn is not compared, nor how the draws fall before metadata is known; how long the library
-//! stays with a partition is.
+//! Only how long the library sticks to a partition is compared. Which partition it picks is ignored, as are its choices
+//! before it has metadata.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use super::super::replay::number;
 use super::Library;
 use super::sends::Choice;
 
-/// Half-width of the band around the length of a run, in milliseconds, besides the gap between two messages.
+/// The tolerance for a run's length in milliseconds, in addition to the gap between two messages.
 const ABOUT: i64 = 2;
 
 /// Consecutive messages with the same partition.
@@ -81,12 +81,12 @@ impl Library {
         Ok(runs)
     }
 
-    /// A run ends with the first message after the time is over; the next draw may fall on the same partition.
+    /// A run ends with the first message after the sticky period. The same partition may be chosen again.
     fn compare_median(&self, step: &Value, runs: &[Run], gap_ms: i64) -> Result<(), String> {
         let Some(wanted) = step["saw"]["run_ms_median"].as_i64().filter(|median| *median > 0) else { return Ok(()) };
         let linger: i64 = self.setting(step, "linger.ms").and_then(|it| it.parse().ok()).unwrap_or(5);
         let sticky = self.setting(step, "sticky.partitioning.linger.ms").and_then(|it| it.parse().ok());
-        // Every message is drawn for on its own: how long a run is, is chance.
+        // Each message gets its own random partition, so run lengths are random.
         if sticky.unwrap_or(2 * linger) <= gap_ms {
             return Ok(());
         }

@@ -1,6 +1,6 @@
-//! Records that are sent many at a time.
+//! Bulk sends.
 //!
-//! Deliberately not here: single records (`sends.rs`).
+//! Single records are in `sends.rs`.
 
 use engine::Time;
 use serde_json::{Value, json};

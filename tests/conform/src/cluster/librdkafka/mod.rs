@@ -1,6 +1,6 @@
 //! The families recorded from librdkafka's producer: its verbs, its errors, its delivery reports.
 //!
-//! Deliberately not here: verbs of the cluster. The replay of the other families knows them.
+//! Cluster verbs are handled by the shared replay.
 
 mod calls;
 mod constructor;
@@ -45,7 +45,7 @@ fn replay(case: &Value, races: Rc<Races>) -> Result<(), String> {
     replay.compare_final(&case["final"])
 }
 
-/// A case on its way.
+/// A case that is being replayed.
 struct Library {
     replay: Replay,
     family: String,
@@ -54,11 +54,11 @@ struct Library {
     /// The first topic of the case, for verbs that name none.
     topic: Option<String>,
     pending: Vec<Pending>,
-    /// Events up to this number were looked at for requests, by producer.
+    /// For each producer, the last event that was checked for requests.
     seen: BTreeMap<String, u64>,
     /// Producers that have raised their fatal error.
     raised: BTreeSet<String>,
-    /// Topics that hold messages whose partition was drawn.
+    /// Topics that hold messages whose partition was chosen at random.
     drawn: BTreeSet<String>,
     bursts: u32,
     /// The generation and member id of the consumer that joined each group last.
@@ -70,7 +70,7 @@ struct Library {
 impl Library {
     fn new(case: &Value, races: Rc<Races>) -> Result<Library, String> {
         let mut case = case.clone();
-        // The README of the family: every file but one was recorded without it, whatever the file says.
+        // According to the family's README, all files but one were recorded without it, whatever they say.
         if case["configs"]["auto.create.topics.enable"].is_null() {
             case["configs"]["auto.create.topics.enable"] = json!("false");
         }
@@ -119,7 +119,7 @@ impl Library {
             "leave" => self.leave(step),
             "await_isr" => self.await_isr(number, step),
             "observe" => {
-                // The other families have the partitions outside and what was seen of each inside.
+                // The other families nest by partition first, then by field.
                 let mut turned = step.clone();
                 turned["saw"] = by_partition(&step["saw"]);
                 self.replay.step(number, verb, &turned)
@@ -161,13 +161,13 @@ impl Library {
         self.replay.act(command).map(|_| ())
     }
 
-    /// Lets time pass in which nobody calls anything.
+    /// Advances time without making any calls.
     fn pass(&mut self, time: Duration) {
         let until = self.replay.timeline.now() + time;
         self.replay.timeline.advance_to(until);
     }
 
-    /// Whether a command has its answer.
+    /// Whether a command has completed.
     fn is_over(&self, command: u64) -> bool {
         self.replay.timeline.outcome(command).is_some_and(|outcome| outcome.status != Status::Pending)
     }

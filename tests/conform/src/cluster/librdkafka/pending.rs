@@ -32,7 +32,7 @@ impl Library {
         let begun = self.replay.timeline.now();
         let command = self.submit(step)?;
         self.pending.push(Pending { number, command, producer, begun, step: step.clone() });
-        // Without linger, batch boundaries are chance. They are taken from the recorded log, and so not compared.
+        // Without linger, batch boundaries depend on timing. They are taken from the recorded log, and so not compared.
         if next["do"] == "send_async" && self.setting(step, "linger.ms").is_some_and(|linger| linger == "0") {
             self.replay.batches_are_chance = true;
             if self.recorded_batch(step) != self.recorded_batch(next) {

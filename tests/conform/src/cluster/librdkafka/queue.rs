@@ -1,6 +1,4 @@
-//! The queue of the library: its limits, its length, and what `poll()`, `flush()` and `purge()` do to it.
-//!
-//! Deliberately not here: the reports themselves.
+//! librdkafka's queue: its limits, its length, and what `poll()`, `flush()` and `purge()` do to it.
 
 use engine::scenario::Workload;
 use engine::{Command, Duration};
@@ -9,7 +7,7 @@ use serde_json::{Value, json};
 use super::super::replay::{number, text};
 use super::{Library, errors, seconds};
 
-/// Time that `flush()` has in the recordings if they do not say it.
+/// The `flush()` timeout for recordings that do not state one.
 const FLUSH: Duration = Duration::from_secs(30);
 
 /// The messages that `send_until_refused` makes at once.
@@ -76,7 +74,7 @@ impl Library {
     }
 
     /// Messages whose reports are not served, plus one for every batch of reports that waits. The number of those
-    /// batches is chance. So is which reports of a purge the script's next poll has already served.
+    /// batches depends on timing. So does which reports of a purge the script's next poll has already served.
     pub(super) fn queue_length(&mut self, step: &Value, follows_purge: bool) -> Result<(), String> {
         let producer = text(step, "p")?;
         let Waiting { messages, events } = self.waiting(producer)?;

@@ -1,6 +1,6 @@
-//! The requests that a producer sent, as its debug log would tell.
+//! The requests that a producer sent, as its debug log would list them.
 //!
-//! Deliberately not here: requests for metadata and coordinators. The recordings leave them out.
+//! The recordings omit metadata and coordinator lookups.
 
 use engine::event::{Api, EventKind, NodeId};
 use engine::{Event, event::MessageView};
@@ -12,7 +12,7 @@ use super::Library;
 const EVENTS_MAX: usize = 1_000_000;
 
 impl Library {
-    /// Compares the requests since the step before; without a recording they are only taken note of.
+    /// Compares the requests since the previous step. If none were recorded, they are only marked as seen.
     pub(super) fn compare_requests(&mut self, producer: &str, step: &Value) -> Result<(), String> {
         let wanted = &step["saw"]["requests"];
         let took_long = !step["saw"]["took_ms_about"].is_null();
@@ -48,7 +48,7 @@ fn is_from(message: &MessageView, producer: &str) -> bool {
     !message.is_response && matches!(&message.from, NodeId::Producer { name } if **name == *producer)
 }
 
-/// How often a request is repeated depends on random pauses, and for some always on how fast a broker is.
+/// Retry counts depend on random backoff and, for some requests, always on the broker's speed.
 fn compare(path: &str, wanted: &Value, sent: &[String], took_long: bool) -> Result<(), String> {
     let wanted: Vec<String> =
         wanted.as_array().into_iter().flatten().filter_map(Value::as_str).map(str::to_owned).collect();

@@ -11,10 +11,10 @@ use super::{Library, errors, given};
 
 /// How long any message may take: longer than `message.timeout.ms`.
 pub(super) const PATIENCE: Duration = Duration::from_secs(330);
-/// Half-width of the band around recorded times, in milliseconds: the library looks for old messages once a second.
+/// The tolerance for recorded times, in milliseconds. librdkafka scans for expired messages once a second.
 pub(super) const ABOUT: u64 = 1_000;
 
-/// What decides where a message goes if the application does not say it.
+/// How a message's partition is chosen if the application names none.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Choice {
     Named,
@@ -39,7 +39,7 @@ impl Library {
         self.compare_requests(&producer, step)
     }
 
-    /// Gives `produce()` a message; returns the number of the command.
+    /// Calls `produce()` and returns the command's number.
     pub(super) fn submit(&mut self, step: &Value) -> Result<u64, String> {
         let topic = text(step, "topic")?.to_owned();
         let partition = step["partition"].as_i64().and_then(|partition| i32::try_from(partition).ok());
@@ -61,7 +61,7 @@ impl Library {
         self.replay.timeline.submit(command).map_err(|error| error.to_string())
     }
 
-    /// What decides about the partition of a message.
+    /// How this message's partition is chosen.
     pub(super) fn choice(&self, step: &Value) -> Choice {
         if step["partition"].as_i64().is_some_and(|partition| partition != -1) || step["partition"].is_string() {
             return Choice::Named;
@@ -75,7 +75,7 @@ impl Library {
         if is_drawn { Choice::Drawn } else { Choice::Hashed }
     }
 
-    /// A setting that the step's producer was given.
+    /// An explicit config of the step's producer.
     pub(super) fn setting(&self, step: &Value, name: &str) -> Option<String> {
         let producer = step["p"].as_str()?;
         let snapshot = self.replay.snapshot();
@@ -83,12 +83,12 @@ impl Library {
         found.configs.get(name).map(|value| value.to_string())
     }
 
-    /// Polls until a command has its answer.
+    /// Polls until a command completes.
     pub(super) fn poll_until(&mut self, producer: &str, command: u64, limit: Time) -> Result<(), String> {
         self.poll_until_all(producer, &[command], limit)
     }
 
-    /// Polls until several commands have their answers.
+    /// Polls until several commands complete.
     pub(super) fn poll_until_all(&mut self, producer: &str, commands: &[u64], limit: Time) -> Result<(), String> {
         self.at_once(Command::ResumePoll { consumer: producer.to_owned() })?;
         for command in commands {
@@ -101,7 +101,7 @@ impl Library {
         self.at_once(Command::StopPoll { consumer: producer.to_owned() })
     }
 
-    /// What the report of a message said.
+    /// A message's delivery report.
     pub(super) fn result(&self, command: u64, step: &Value) -> Result<Value, String> {
         Ok(self.sent(&self.replay.timeline.outcome(command).ok_or("there is no outcome")?, step))
     }
@@ -119,7 +119,7 @@ impl Library {
         })
     }
 
-    /// Compares what became of a message. Where its partition was drawn, only that it went somewhere.
+    /// Compares a message's result. A randomly chosen partition may have any value.
     pub(super) fn compare_message(&mut self, step: &Value, mut got: Value) -> Result<(), String> {
         let mut expected = step["saw"].clone();
         if let Some(fields) = expected.as_object_mut() {
@@ -140,7 +140,7 @@ impl Library {
         self.replay.compare("saw", &expected, &got)
     }
 
-    /// Many messages at once; then their reports are waited for.
+    /// Sends many messages at once, then waits for their reports.
     pub(super) fn send_burst(&mut self, step: &Value) -> Result<(), String> {
         let producer = text(step, "p")?.to_owned();
         let count: u32 = number(step, "count")?;
@@ -184,7 +184,7 @@ impl Library {
         if !expected["batches"].is_null() {
             got["batches"] = self.batches_since(step, &before)?;
             if self.setting(step, "linger.ms").is_some_and(|linger| linger == "0") {
-                // Without linger it is chance where batches end.
+                // Without linger, batch boundaries depend on timing.
                 let [wanted, found] = [&expected["batches"], &got["batches"]].map(records_in);
                 (expected["batches"], got["batches"]) = (json!(wanted), json!(found));
             }

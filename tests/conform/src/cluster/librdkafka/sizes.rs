@@ -1,6 +1,4 @@
-//! The largest value that `produce()` takes, and that the topic takes, found as the recordings did: by halving.
-//!
-//! Deliberately not here: the rules behind the numbers.
+//! Finds the largest value that `produce()` and the topic accept by binary search, as the recorder did.
 
 use serde_json::{Value, json};
 
