@@ -18,7 +18,7 @@ const PEM_END: &str = "-----END ";
 ///
 /// ```
 /// let line = "kafka-configs.sh --add-config ssl.key.password=hunter2,num.io.threads=4";
-/// assert_eq!(console::without_secrets(line), "kafka-configs.sh --add-config ssl.key.password=***,num.io.threads=4");
+/// assert_eq!(shell::without_secrets(line), "kafka-configs.sh --add-config ssl.key.password=***,num.io.threads=4");
 /// ```
 pub fn without_secrets(text: &str) -> String {
     let text = &text[..text.floor_char_boundary(TEXT_BYTES_MAX)];

@@ -19,8 +19,8 @@ const COUNT_DIGITS_MAX: usize = 3;
 /// arguments of a program that the shell does not have.
 ///
 /// ```
-/// assert!(console::is_storable("kcat -b localhost -P -t orders -X acks=1"));
-/// assert!(!console::is_storable("echo encryption.key=hunter2 >> client.properties"));
+/// assert!(shell::is_storable("kcat -b localhost -P -t orders -X acks=1"));
+/// assert!(!shell::is_storable("echo encryption.key=hunter2 >> client.properties"));
 /// ```
 pub fn is_storable(text: &str) -> bool {
     let joined = text.replace(" = ", "=");
