@@ -17,16 +17,16 @@ const EVENTS_DEFAULT: usize = 10_000;
 
 /// An event with its sentence.
 #[derive(Serialize)]
-pub struct Told<'a> {
+pub struct DescribedEvent<'a> {
     #[serde(flatten)]
     event: &'a Event,
     sentence: String,
 }
 
-impl<'a> Told<'a> {
+impl<'a> DescribedEvent<'a> {
     /// The event as the API returns it.
-    pub fn new(event: &'a Event) -> Told<'a> {
-        Told { event, sentence: event.to_string() }
+    pub fn new(event: &'a Event) -> DescribedEvent<'a> {
+        DescribedEvent { event, sentence: event.to_string() }
     }
 }
 
@@ -99,12 +99,12 @@ impl Simulation {
 
     /// Advances to the next event and returns it, or null.
     pub fn step(&mut self) -> JsValue {
-        self.timeline.step().map_or(JsValue::NULL, |event| told(&event))
+        self.timeline.step().map_or(JsValue::NULL, |event| described(&event))
     }
 
     /// Rewinds to before the last event and returns it, or null.
     pub fn step_back(&mut self) -> JsValue {
-        self.timeline.step_back().map_or(JsValue::NULL, |event| told(&event))
+        self.timeline.step_back().map_or(JsValue::NULL, |event| described(&event))
     }
 
     /// Goes to a time, back or forward.
@@ -127,8 +127,8 @@ impl Simulation {
         let to = to.map_or(Ok(self.timeline.now()), |millis| self.time(millis))?;
         let limit = limit.map_or(EVENTS_DEFAULT, |limit| limit as usize).min(limits::TRACE_EVENTS_MAX);
         let events = self.timeline.events(from, to, limit, &|event| query.accepts(event));
-        let told: Vec<Told> = events.iter().map(Told::new).collect();
-        Ok(value::to_js(&told))
+        let described: Vec<DescribedEvent> = events.iter().map(DescribedEvent::new).collect();
+        Ok(value::to_js(&described))
     }
 
     /// The state now.
@@ -240,8 +240,8 @@ fn open_link(link: &str) -> Result<Simulation, InputError> {
     Ok(Simulation { link_notices: replay.notices, ..Simulation::running(timeline, origin) })
 }
 
-fn told(event: &Event) -> JsValue {
-    value::to_js(&Told::new(event))
+fn described(event: &Event) -> JsValue {
+    value::to_js(&DescribedEvent::new(event))
 }
 
 fn millis(time: Time) -> f64 {

@@ -11,8 +11,8 @@ use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::host::Host;
 use super::simulation_widget::Running;
 use crate::ui::glossary::TermDialog;
-use crate::ui::practice::board::Board;
-use crate::ui::practice::desk::{Desk, Given, Report, use_desk};
+use crate::ui::practice::handle::{Given, PracticeHandle, Report, use_practice};
+use crate::ui::practice::view::PracticeView;
 
 #[derive(Serialize)]
 struct PredictDetail<'a> {
@@ -33,40 +33,40 @@ struct CompleteDetail<'a> {
 /// Loads the item that the attributes name and shows it.
 pub async fn open(mount: Mount) -> Mounted {
     let Some(id) = &mount.options.practice else { return Ok(None) };
-    let desk = Desk::load(id, reporter(mount.host.clone())).await?;
+    let handle = PracticeHandle::load(id, reporter(mount.host.clone())).await?;
     if !(mount.is_wanted)() {
-        desk.close();
+        handle.close();
         return Ok(None);
     }
-    let app = Rendered::new(&mount, PracticeWidgetProps { desk: desk.clone() });
-    let scenario = desk.guide().map(|guide| guide.read(|runner, _| runner.scenario().name.clone()));
+    let app = Rendered::new(&mount, PracticeWidgetProps { handle: handle.clone() });
+    let scenario = handle.guide().map(|guide| guide.read(|runner, _| runner.scenario().name.clone()));
     mount.ready(None, scenario.as_deref());
-    Ok(Some(Rc::new(Shown { desk, _app: app })))
+    Ok(Some(Rc::new(Shown { handle, _app: app })))
 }
 
 struct Shown {
-    desk: Desk,
+    handle: PracticeHandle,
     _app: Rendered<PracticeWidget>,
 }
 
 impl Content for Shown {
     fn reset(&self) -> Result<(), InputError> {
-        self.desk.restart();
+        self.handle.restart();
         Ok(())
     }
 
     fn set_options(&self, options: &Options) -> Option<Result<(), InputError>> {
-        options.practice.as_ref().filter(|id| id.eq_ignore_ascii_case(&self.desk.entry().id)).map(|_| Ok(()))
+        options.practice.as_ref().filter(|id| id.eq_ignore_ascii_case(&self.handle.entry().id)).map(|_| Ok(()))
     }
 
     fn simulation(&self) -> Option<Box<dyn Simulation>> {
-        Some(Box::new(Running { guide: self.desk.guide()?, model: None }))
+        Some(Box::new(Running { guide: self.handle.guide()?, model: None }))
     }
 }
 
 impl Drop for Shown {
     fn drop(&mut self) {
-        self.desk.close();
+        self.handle.close();
     }
 }
 
@@ -82,14 +82,14 @@ pub fn reporter(host: Host) -> Callback<(String, Report)> {
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct PracticeWidgetProps {
-    pub desk: Desk,
+    pub handle: PracticeHandle,
 }
 
 /// The whole widget. A click anywhere in it gives it the focus, and with that the keys of the time bar.
 #[component]
 pub fn PracticeWidget(props: &PracticeWidgetProps) -> Html {
-    let desk = props.desk.clone();
-    let revision = use_desk(&desk);
-    let class = classes!("figure-card", "widget-body", "practice", desk.guide().is_none().then_some("no-picture"));
-    html! { <><div {class} tabindex="-1"><Board {desk} {revision} /></div><TermDialog /></> }
+    let handle = props.handle.clone();
+    let revision = use_practice(&handle);
+    let class = classes!("figure-card", "widget-body", "practice", handle.guide().is_none().then_some("no-picture"));
+    html! { <><div {class} tabindex="-1"><PracticeView {handle} {revision} /></div><TermDialog /></> }
 }

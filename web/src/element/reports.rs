@@ -8,7 +8,7 @@ use player::LessonEvent;
 use serde::Serialize;
 
 use super::host::Host;
-use crate::api::simulation::Told;
+use crate::api::simulation::DescribedEvent;
 use crate::ui::lesson::guide::Guide;
 use crate::ui::session::{Rate, Session, Subscription};
 
@@ -70,7 +70,7 @@ fn report_events(host: &Host, session: &Session, reported: &Cell<u64>) {
         session
             .recent_from(0, first, EVENTS_MAX, &is_reported)
             .iter()
-            .for_each(|event| host.emit("event", &Told::new(event)));
+            .for_each(|event| host.emit("event", &DescribedEvent::new(event)));
     }
 }
 

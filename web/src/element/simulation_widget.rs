@@ -11,7 +11,7 @@ use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::load::load;
 use super::model::Model;
 use super::view::{WidgetProps, WidgetView};
-use crate::api::simulation::Told;
+use crate::api::simulation::DescribedEvent;
 use crate::api::{error, value};
 use crate::loading::parts::Part;
 use crate::ui::lesson::guide::Guide;
@@ -72,7 +72,7 @@ pub struct Running {
 impl Running {
     fn moved(&self, step: fn(&mut Player) -> Vec<(usize, Event)>) -> JsValue {
         let events = self.guide.session().apply(step);
-        value::to_js(&events.iter().map(|(_, event)| Told::new(event)).collect::<Vec<_>>())
+        value::to_js(&events.iter().map(|(_, event)| DescribedEvent::new(event)).collect::<Vec<_>>())
     }
 }
 

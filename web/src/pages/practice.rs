@@ -10,8 +10,8 @@ use yew::{AttrValue, Callback, Html, Properties, classes, component, html, use_e
 
 use crate::ui::icons::Icon;
 use crate::ui::lesson::step::Onward;
-use crate::ui::practice::board::Board;
-use crate::ui::practice::desk::{Desk, use_desk};
+use crate::ui::practice::handle::{PracticeHandle, use_practice};
+use crate::ui::practice::view::PracticeView;
 use crate::ui::router::{AddressBar, Location, Route};
 pub use list::PracticeList;
 
@@ -24,14 +24,14 @@ pub struct PracticePageProps {
 /// Loads an item, then shows it.
 #[component]
 pub fn PracticePage(props: &PracticePageProps) -> Html {
-    let loaded = use_state(|| None::<Result<Desk, InputError>>);
+    let loaded = use_state(|| None::<Result<PracticeHandle, InputError>>);
     let setter = loaded.setter();
     use_effect_with(props.id.clone(), move |id| {
         let (id, is_gone) = (id.clone(), Rc::new(Cell::new(false)));
         let has_left = Rc::clone(&is_gone);
         wasm_bindgen_futures::spawn_local(async move {
-            match Desk::load(&id, Callback::noop()).await {
-                Ok(desk) if has_left.get() => desk.close(),
+            match PracticeHandle::load(&id, Callback::noop()).await {
+                Ok(handle) if has_left.get() => handle.close(),
                 result => setter.set(Some(result)),
             }
         });
@@ -39,7 +39,7 @@ pub fn PracticePage(props: &PracticePageProps) -> Html {
     });
     match &*loaded {
         None => html! { <p class="loading-line" role="status">{ "Loading …" }</p> },
-        Some(Ok(desk)) => html! { <ItemView desk={desk.clone()} /> },
+        Some(Ok(handle)) => html! { <ItemView handle={handle.clone()} /> },
         Some(Err(error)) => html! {
             <section class="notice" role="alert">
                 <h1>{ "This exercise cannot be opened" }</h1>
@@ -52,34 +52,34 @@ pub fn PracticePage(props: &PracticePageProps) -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 struct ItemViewProps {
-    desk: Desk,
+    handle: PracticeHandle,
 }
 
 #[component]
 fn ItemView(props: &ItemViewProps) -> Html {
-    let desk = &props.desk;
-    let revision = use_desk(desk);
-    use_effect_with(desk.clone(), |desk| {
+    let handle = &props.handle;
+    let revision = use_practice(handle);
+    use_effect_with(handle.clone(), |handle| {
         if let Some(document) = web_sys::window().and_then(|window| window.document()) {
-            document.set_title(&format!("{} · Logarium", desk.entry().title));
+            document.set_title(&format!("{} · Logarium", handle.entry().title));
         }
-        let desk = desk.clone();
-        move || desk.close()
+        let handle = handle.clone();
+        move || handle.close()
     });
-    let (label, id) = match desk.next() {
+    let (label, id) = match handle.next() {
         Some(next) => (format!("Next: {}", next.title), next.id.clone()),
         None => ("All exercises".to_owned(), String::new()),
     };
     let onclick = Callback::from(move |()| Location::new(Route::Practice(id.clone())).go());
     html! {
-        <article class={classes!("lesson", "practice", desk.guide().is_none().then_some("no-picture"))}>
+        <article class={classes!("lesson", "practice", handle.guide().is_none().then_some("no-picture"))}>
             <header class="lesson-head">
                 <a class="lesson-crumb" href="#/practice">
-                    { Icon::Back.html() }<span>{ format!("Practice · {} · {}", desk.section(), desk.entry().id) }</span>
+                    { Icon::Back.html() }<span>{ format!("Practice · {} · {}", handle.section(), handle.entry().id) }</span>
                 </a>
-                <h1>{ &desk.entry().title }</h1>
+                <h1>{ &handle.entry().title }</h1>
             </header>
-            <Board desk={desk.clone()} {revision} onward={Onward { label: label.into(), onclick }} />
+            <PracticeView handle={handle.clone()} {revision} onward={Onward { label: label.into(), onclick }} />
         </article>
     }
 }

@@ -156,7 +156,7 @@ impl Session {
     /// Queues something to be done to the player at the start of the next frame.
     pub fn queue<R>(&self, job: impl FnOnce(&mut Player) -> R + 'static) {
         self.0.cancel_idle_work();
-        self.0.jobs.borrow_mut().push(Box::new(move |player| drop_answer(job(player))));
+        self.0.jobs.borrow_mut().push(Box::new(move |player| drop_result(job(player))));
         self.0.is_dirty.set(true);
         frame_loop::wake();
     }
@@ -293,9 +293,9 @@ impl Session {
     }
 
     /// Registers a listener that receives the revision after each change, at most at `rate`.
-    pub fn listen(&self, rate: Rate, tell: impl Fn(u64) + 'static) -> Subscription {
+    pub fn listen(&self, rate: Rate, notify: impl Fn(u64) + 'static) -> Subscription {
         let id = self.0.take_id();
-        self.0.listeners.add(id, rate, Box::new(tell));
+        self.0.listeners.add(id, rate, Box::new(notify));
         let inner = Rc::clone(&self.0);
         Subscription { end: Some(Box::new(move || inner.listeners.remove(id))) }
     }
@@ -330,7 +330,7 @@ impl Inner {
         self.cancel_idle_work();
         self.revision.set(self.revision.get() + 1);
         self.key_styles.replace(None);
-        self.listeners.hurry();
+        self.listeners.mark_urgent();
         self.is_dirty.set(true);
         frame_loop::wake();
     }
@@ -362,7 +362,7 @@ impl Inner {
         if had_jobs {
             player.set_reduced_motion(self.reduces_motion.get());
             self.key_styles.replace(None);
-            self.listeners.hurry();
+            self.listeners.mark_urgent();
         }
         has_moved
     }
@@ -380,9 +380,9 @@ impl Inner {
         picture
     }
 
-    fn tell(&self, now_ms: f64) {
+    fn notify(&self, now_ms: f64) {
         let is_playing = self.player.borrow().is_playing();
-        self.listeners.tell(self.revision.get(), is_playing, now_ms);
+        self.listeners.notify(self.revision.get(), is_playing, now_ms);
     }
 }
 
@@ -407,7 +407,7 @@ impl Animated for Inner {
         let elapsed_ms = self.last_frame_ms.replace(Some(now_ms)).map_or(0.0, |last| now_ms - last);
         let has_moved = self.advance(elapsed_ms.clamp(0.0, FRAME_MS_MAX));
         // First, because a listener may change the player.
-        self.tell(now_ms);
+        self.notify(now_ms);
         if has_moved {
             let picture = self.draw();
             Session(self).paint(picture);
@@ -417,4 +417,4 @@ impl Animated for Inner {
 }
 
 /// Nobody is left to receive a queued job's result.
-fn drop_answer<R>(_answer: R) {}
+fn drop_result<R>(_result: R) {}

@@ -188,15 +188,15 @@ impl Lab {
             inner.view.can_undo = !inner.past.is_empty();
             inner.view.error = None;
         }
-        self.tell();
+        self.notify();
     }
 
     fn refuse(&self, sentence: String) {
         self.0.borrow_mut().view.error = Some(sentence.into());
-        self.tell();
+        self.notify();
     }
 
-    fn tell(&self) {
+    fn notify(&self) {
         // The listener reads the view, so nothing may be borrowed meanwhile.
         let changed = self.0.borrow().changed.clone();
         changed.emit(());

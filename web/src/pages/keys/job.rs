@@ -16,7 +16,7 @@ const SLICE_MS: f64 = 32.0;
 /// The slice length in a hidden tab, which browsers wake only once a second.
 const HIDDEN_SLICE_MS: f64 = 400.0;
 /// How often progress is shown.
-const TELL_MS: f64 = 200.0;
+const PROGRESS_INTERVAL_MS: f64 = 200.0;
 /// The debounce delay between typing and parsing.
 const TYPING_MS: i32 = 200;
 /// The size of one file read.
@@ -35,14 +35,14 @@ struct Slices {
     job: u32,
     clock: Option<web_sys::Performance>,
     slice_ends: f64,
-    told: f64,
+    reported_ms: f64,
 }
 
 impl Slices {
     fn begin(lab: &Lab, step: Step) -> Self {
         let clock = web_sys::window().and_then(|window| window.performance());
         let now = clock.as_ref().map_or(0.0, web_sys::Performance::now);
-        Self { lab: lab.clone(), job: lab.start_job(step), clock, slice_ends: now + slice_ms(), told: now }
+        Self { lab: lab.clone(), job: lab.start_job(step), clock, slice_ends: now + slice_ms(), reported_ms: now }
     }
 
     fn now(&self) -> f64 {
@@ -50,13 +50,13 @@ impl Slices {
     }
 
     /// Yields to the browser if this slice is used up.
-    async fn breathe(&mut self, step: Step, progress: Progress) -> Result<(), Superseded> {
+    async fn yield_if_due(&mut self, step: Step, progress: Progress) -> Result<(), Superseded> {
         let now = self.now();
         if now < self.slice_ends {
             return Ok(());
         }
-        if now - self.told >= TELL_MS {
-            self.told = now;
+        if now - self.reported_ms >= PROGRESS_INTERVAL_MS {
+            self.reported_ms = now;
             self.lab.edit(|view| view.phase = Phase::Working(step, progress));
         }
         next_task().await;
@@ -146,7 +146,7 @@ async fn parse(
     }
     loop {
         match parser.advance() {
-            Ok(Some(progress)) => slices.breathe(Step::Reading, progress).await?,
+            Ok(Some(progress)) => slices.yield_if_due(Step::Reading, progress).await?,
             Ok(None) => return Ok(parser.finish().map_err(|error| error.to_string())),
             Err(error) => return Ok(Err(error.to_string())),
         }
@@ -188,7 +188,7 @@ async fn feed(
             return Ok(Err(error.to_string()));
         }
         let progress = Progress { done: parser.bytes_read(), total };
-        slices.breathe(Step::Reading, progress).await?;
+        slices.yield_if_due(Step::Reading, progress).await?;
     }
     Ok(Ok(()))
 }
@@ -213,7 +213,7 @@ async fn analyse(
         if progress.is_done() {
             break;
         }
-        slices.breathe(Step::Placing, progress).await?;
+        slices.yield_if_due(Step::Placing, progress).await?;
     }
     let outcome = Shared::new(Outcome { parsed, parse: settings.parse.clone(), input, report: analysis.finish() });
     forget_old_places(lab, &outcome);
@@ -245,7 +245,7 @@ async fn sort(slices: &mut Slices, outcome: &Outcome) -> Result<Rows, Superseded
             if progress.is_done() {
                 break;
             }
-            slices.breathe(Step::Sorting, progress).await?;
+            slices.yield_if_due(Step::Sorting, progress).await?;
         }
         // The user may have changed the filter or order in the meantime.
         let view = slices.lab.view();
@@ -275,7 +275,7 @@ async fn write(
             bytes.clear();
         }
         let done = (piece * PIECE_KEYS / 4 + positions.len()) as u64;
-        slices.breathe(Step::Writing, Progress { done, total: rows.len() as u64 }).await?;
+        slices.yield_if_due(Step::Writing, Progress { done, total: rows.len() as u64 }).await?;
     }
     parts.push(&part(&bytes));
     Ok(parts)

@@ -67,7 +67,7 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
                 <Closing guide={guide.clone()} index={index.clone()} {onfineprint} />
             </StepCard>
             <Sidebar guide={guide.clone()} expansion={sidebar} opener={settings_button} />
-            <section class="lesson-stage figure-card" aria-label={guide.read(|runner, _| stage_label(runner.scenario()))} data-view={state.view.id()}>
+            <section class="lesson-stage figure-card" aria-label={guide.read(|runner, _| figure_label(runner.scenario()))} data-view={state.view.id()}>
                 <div class="figure-bar"><ViewTabs session={session.clone()} {offered} /><Legend session={session.clone()} /></div>
                 <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()}
                     strip=true label={title.clone()} />
@@ -95,7 +95,7 @@ fn use_page_effects(guide: &Guide) {
 }
 
 /// Tells a screen reader who is writing, because not every view draws the producers.
-fn stage_label(scenario: &Scenario) -> String {
+fn figure_label(scenario: &Scenario) -> String {
     let producers: Vec<_> = scenario.producers.iter().map(|producer| producer.name.clone()).collect();
     match producers.len() {
         0 => "Simulation".to_owned(),

@@ -17,7 +17,7 @@ use crate::ui::icons::Icon;
 use crate::ui::lesson::guide::{Guide, use_guide};
 use crate::ui::lesson::progress;
 use crate::ui::lesson::question::verdict;
-use crate::ui::lesson::settings::{SettingFields, comparison, meets};
+use crate::ui::lesson::settings::{SettingFields, applies_to, comparison};
 
 /// The number of settings that are visible without "More settings".
 const VISIBLE_MAX: usize = 2;
@@ -90,8 +90,12 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
 
 /// The controls that are always visible, and the others.
 pub(crate) fn controls(runner: &LessonRunner) -> (Rc<[Control]>, Rc<[Control]>) {
-    let mut visible: Vec<Control> =
-        runner.controls().into_iter().filter(|control| meets(&control.setting, runner.scenario())).cloned().collect();
+    let mut visible: Vec<Control> = runner
+        .controls()
+        .into_iter()
+        .filter(|control| applies_to(&control.setting, runner.scenario()))
+        .cloned()
+        .collect();
     let mut rest = visible.split_off(visible.len().min(VISIBLE_MAX));
     if runner.lesson().control("compare").is_none() {
         rest.push(comparison(runner.settings(), runner.scenario()));

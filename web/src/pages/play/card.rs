@@ -24,7 +24,7 @@ use crate::ui::session::{Rate, use_selector};
 pub struct CardsProps {
     pub playground: Playground,
     /// The box of the figure, which the card stays inside.
-    pub stage: NodeRef,
+    pub figure_box: NodeRef,
     /// Opens a dialog.
     pub onsheet: Callback<Sheet>,
     /// Opens the inspector.
@@ -194,7 +194,7 @@ impl Clicks {
 fn use_place(props: &ActionCardProps, node: &NodeRef) {
     let size = use_state_eq(Size::default);
     let on_size = use_callback(size.setter(), |next, size| size.set(next));
-    use_resize(&props.outer.stage, &on_size);
+    use_resize(&props.outer.figure_box, &on_size);
     let (props, node) = (props.clone(), node.clone());
     use_effect(move || {
         if let (Some(card), Some(anchor)) = (node.cast(), anchor(&props)) {
@@ -208,13 +208,13 @@ fn anchor(props: &ActionCardProps) -> Option<Area> {
     if let Some(picture) = props.outer.playground.session().picture() {
         return Some(picture.item(&props.id).map(picture::Item::bounds).unwrap_or_default());
     }
-    let stage = props.outer.stage.cast::<Element>()?;
-    let items = stage.query_selector_all("[data-id]").ok()?;
+    let figure_box = props.outer.figure_box.cast::<Element>()?;
+    let items = figure_box.query_selector_all("[data-id]").ok()?;
     let mut items = (0..items.length()).filter_map(|index| items.get(index)?.dyn_into::<Element>().ok());
     let Some(item) = items.find(|item| item.get_attribute("data-id").as_deref() == Some(&props.id)) else {
         return Some(Area::default());
     };
-    let (outer, inner) = (stage.get_bounding_client_rect(), item.get_bounding_client_rect());
+    let (outer, inner) = (figure_box.get_bounding_client_rect(), item.get_bounding_client_rect());
     Some(Area::new(
         (inner.x() - outer.x()) as f32,
         (inner.y() - outer.y()) as f32,

@@ -21,7 +21,7 @@ use crate::ui::figure::{Figure, TimeBar};
 pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let session = playground.session();
     let (sheets, drawer) = (use_reducer(SheetState::default), use_reducer_eq(panels::first_state));
-    let (is_dragged_over, stage) = (use_state_eq(|| false), use_node_ref());
+    let (is_dragged_over, figure_box) = (use_state_eq(|| false), use_node_ref());
     let on_action = use_callback(playground.clone(), |action: Action, playground| {
         playground.update(|bench, player| bench.perform(player, &action)).map_err(|error| error.to_string())
     });
@@ -50,9 +50,9 @@ pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
             ondragover={ondrag.clone()} ondragleave={ondrag.clone()} ondrop={ondrag}>
             <h1 class="hidden-visually">{ "Playground" }</h1>
             <Toolbar playground={playground.clone()} onsheet={onsheet.clone()} />
-            <div class="play-stage" ref={stage.clone()}>
+            <div class="play-stage" ref={figure_box.clone()}>
                 <Figure session={session.clone()} {on_action} label="The simulation" />
-                <Cards playground={playground.clone()} {stage} {onsheet} {oninspect} />
+                <Cards playground={playground.clone()} {figure_box} {onsheet} {oninspect} />
                 <Problems playground={playground.clone()} />
             </div>
             <StatusLine playground={playground.clone()} />

@@ -7,7 +7,7 @@ use yew::{Html, component, html, use_effect_with, use_state};
 
 use crate::ui::icons::Icon;
 use crate::ui::lesson::progress;
-use crate::ui::practice::desk::catalog;
+use crate::ui::practice::handle::catalog;
 use crate::ui::router::{Location, Route};
 
 #[component]

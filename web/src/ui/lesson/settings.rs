@@ -113,7 +113,7 @@ fn label(setting: &str, value: &str) -> String {
 }
 
 /// Whether a setting applies to the scenario, which must have the producer or consumer that it names.
-pub fn meets(name: &str, scenario: &Scenario) -> bool {
+pub fn applies_to(name: &str, scenario: &Scenario) -> bool {
     match name.split_once('.') {
         Some(("client" | "metadata_age", of)) => scenario.producers.iter().any(|producer| producer.name == of),
         Some(("behind", of)) => scenario.consumers.iter().any(|consumer| consumer.name == of),
@@ -236,7 +236,7 @@ pub fn comparison(settings: &Settings, scenario: &Scenario) -> Control {
 mod tests {
     use super::*;
 
-    const STAGE: &str = r#"
+    const SCENARIO: &str = r#"
         name = "controls"
         [cluster]
         brokers = 2
@@ -250,7 +250,7 @@ mod tests {
     "#;
 
     fn check(setting: &str, expected: &str) {
-        let scenario = course::scenario_from_text(STAGE).expect("the stage is valid");
+        let scenario = course::scenario_from_text(SCENARIO).expect("the stage is valid");
         assert_eq!(effective(setting, &Settings::default(), &scenario), expected, "{setting}");
     }
 

@@ -74,7 +74,7 @@ fn producer(producer: &ProducerSnapshot) -> Html {
 }
 
 fn partition(topic: &TopicSnapshot, log: &PartitionSnapshot) -> Html {
-    let counts = Fates::of(log);
+    let counts = RecordCounts::of(log);
     let name = format!("{}-{}", topic.name, log.partition);
     html! {
         <tr key={name.clone()}>
@@ -87,27 +87,27 @@ fn partition(topic: &TopicSnapshot, log: &PartitionSnapshot) -> Html {
 
 /// A log's record counts by transaction outcome. Non-transactional records count as committed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Fates {
+struct RecordCounts {
     committed: u64,
     aborted: u64,
     open: u64,
     markers: u64,
 }
 
-impl Fates {
-    fn of(log: &PartitionSnapshot) -> Fates {
+impl RecordCounts {
+    fn of(log: &PartitionSnapshot) -> RecordCounts {
         use engine::snapshot::Fate;
-        let mut fates = Fates::default();
+        let mut totals = RecordCounts::default();
         for record in &log.records {
             let origin = record.origin.as_ref();
             let place = match (origin.and_then(|origin| origin.marker), origin.and_then(|origin| origin.fate)) {
-                (Some(_), _) => &mut fates.markers,
-                (None, Some(Fate::Open)) => &mut fates.open,
-                (None, Some(Fate::Aborted)) => &mut fates.aborted,
-                (None, Some(Fate::Committed) | None) => &mut fates.committed,
+                (Some(_), _) => &mut totals.markers,
+                (None, Some(Fate::Open)) => &mut totals.open,
+                (None, Some(Fate::Aborted)) => &mut totals.aborted,
+                (None, Some(Fate::Committed) | None) => &mut totals.committed,
             };
             *place += 1;
         }
-        fates
+        totals
     }
 }

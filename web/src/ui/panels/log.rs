@@ -255,7 +255,7 @@ mod tests {
     }
 
     #[test]
-    fn members_are_told_by_their_names() {
+    fn members_are_shown_by_name() {
         let partition = engine::event::TopicPartition { topic: "tasks".into(), partition: 0 };
         let range = RecordRange { broker: 1, group: "workers".into(), partition, first_offset: 3, last_offset: 3 };
         let expired = ShareEvent::LocksExpired { range, member: "Xyz".into() };

@@ -2,8 +2,8 @@
 
 use yew::{Html, component, html, use_state_eq};
 
-use super::board::BoardProps;
 use super::card::{Card, button, links};
+use super::view::PracticeViewProps;
 use crate::ui::prose;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -15,14 +15,14 @@ enum Phase {
 }
 
 #[component]
-pub fn PromptCard(props: &BoardProps) -> Html {
+pub fn PromptCard(props: &PracticeViewProps) -> Html {
     let phase = use_state_eq(|| Phase::Asking);
-    let Some(prompt) = &props.desk.item().prompt else { return Html::default() };
+    let Some(prompt) = &props.handle.item().prompt else { return Html::default() };
     let go = |label, next: Phase| {
-        let (phase, desk) = (phase.setter(), props.desk.clone());
+        let (phase, handle) = (phase.setter(), props.handle.clone());
         button(label, move || {
             if let Phase::Rated(is_solved) = next {
-                desk.complete(is_solved);
+                handle.complete(is_solved);
             }
             phase.set(next);
         })
@@ -47,7 +47,7 @@ pub fn PromptCard(props: &BoardProps) -> Html {
                     { prose(&prompt.answer) }
                 }
             </div>
-            if *phase != Phase::Asking { { links(&props.desk.item().links) } }
+            if *phase != Phase::Asking { { links(&props.handle.item().links) } }
         </Card>
     }
 }

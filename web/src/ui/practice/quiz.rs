@@ -7,30 +7,30 @@ use yew::{
     use_state,
 };
 
-use super::board::BoardProps;
 use super::card::{Card, button, links};
-use super::desk::{Desk, Task};
+use super::handle::{PracticeHandle, Task};
+use super::view::PracticeViewProps;
 use crate::ui::controls::unique_name;
 use crate::ui::prose;
 
 /// The open question.
 #[component]
-pub fn QuizCard(props: &BoardProps) -> Html {
+pub fn QuizCard(props: &PracticeViewProps) -> Html {
     let (guess, name, form) = (use_state(String::new), use_state(unique_name), use_node_ref());
-    let (desk, task) = (&props.desk, props.desk.task());
+    let (handle, task) = (&props.handle, props.handle.task());
     let Task::Quiz(quiz) = &*task else { return Html::default() };
-    let (question, count) = (quiz.question(), desk.item().questions.len());
+    let (question, count) = (quiz.question(), handle.item().questions.len());
     let submit = {
-        let (desk, guess, form) = (desk.clone(), guess.setter(), form.clone());
+        let (handle, guess, form) = (handle.clone(), guess.setter(), form.clone());
         move || {
             let entered = form.cast::<web_sys::Element>().and_then(|form| entered(&form));
-            desk.answer(entered.as_deref());
-            if desk.problem().is_none() {
+            handle.answer(entered.as_deref());
+            if handle.problem().is_none() {
                 guess.set(String::new());
             }
         }
     };
-    let (next, again) = (desk.clone(), desk.clone());
+    let (next, again) = (handle.clone(), handle.clone());
     let main = match (quiz.verdict(), quiz.result()) {
         (None, _) if guess.trim().is_empty() => button("Show the answer", submit),
         (None, _) => button("Check my answer", submit),
@@ -41,7 +41,7 @@ pub fn QuizCard(props: &BoardProps) -> Html {
     let second = can_retry.then(|| button("Try again", move || again.restart()));
     let meter = if count == 1 { "Question".to_owned() } else { format!("Question {} of {count}", quiz.index() + 1) };
     let inputs = if question.choices.is_empty() {
-        number(desk, question, &guess, main.onclick.clone())
+        number(handle, question, &guess, main.onclick.clone())
     } else {
         choices(question, &guess, &name)
     };
@@ -54,10 +54,10 @@ pub fn QuizCard(props: &BoardProps) -> Html {
                     <div key={quiz.index()} ref={form}>{ prose(&question.text) }{ inputs }</div>
                 }
             </div>
-            if let Some(problem) = desk.problem() { <p class="field-error" role="alert">{ problem }</p> }
+            if let Some(problem) = handle.problem() { <p class="field-error" role="alert">{ problem }</p> }
             if quiz.verdict().is_some() {
                 <details class="practice-fold"><summary>{ "The question" }</summary>{ prose(&question.text) }</details>
-                { links(&desk.item().links) }
+                { links(&handle.item().links) }
             }
         </Card>
     }
@@ -83,7 +83,7 @@ fn choices(question: &Question, guess: &UseStateHandle<String>, name: &str) -> H
     html! { <div class="practice-choices" role="radiogroup" aria-label="Your answer">{ for question.choices.iter().map(choice) }</div> }
 }
 
-fn number(desk: &Desk, question: &Question, guess: &UseStateHandle<String>, submit: Callback<()>) -> Html {
+fn number(handle: &PracticeHandle, question: &Question, guess: &UseStateHandle<String>, submit: Callback<()>) -> Html {
     let typed = guess.setter();
     let oninput = move |event: InputEvent| typed.set(event.target_unchecked_into::<HtmlInputElement>().value());
     let onkeydown = move |event: KeyboardEvent| {
@@ -97,7 +97,7 @@ fn number(desk: &Desk, question: &Question, guess: &UseStateHandle<String>, subm
         <label class="field inline practice-number">
             { &question.unit }
             <input type="text" inputmode="numeric" size="8" autocomplete="off" value={(**guess).clone()}
-                aria-invalid={desk.problem().map(|_| "true")} {oninput} {onkeydown} />
+                aria-invalid={handle.problem().map(|_| "true")} {oninput} {onkeydown} />
         </label>
     }
 }

@@ -51,7 +51,7 @@ pub enum Given {
 
 /// An open item. Clones share it, and two handles are equal if they are of the same one.
 #[derive(Clone)]
-pub struct Desk(Rc<Inner>);
+pub struct PracticeHandle(Rc<Inner>);
 
 struct Inner {
     entry: Entry,
@@ -70,8 +70,8 @@ struct Inner {
     on_report: Callback<(String, Report)>,
 }
 
-impl PartialEq for Desk {
-    fn eq(&self, other: &Desk) -> bool {
+impl PartialEq for PracticeHandle {
+    fn eq(&self, other: &PracticeHandle) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
@@ -93,12 +93,12 @@ fn untouched(item: &Rc<Item>) -> Result<Task, InputError> {
     })
 }
 
-impl Desk {
-    /// Opens an item. `on_report` receives its id with each result. Call [`Desk::close`] when it is no longer shown.
+impl PracticeHandle {
+    /// Opens an item. `on_report` receives its id with each result. Call [`PracticeHandle::close`] when done.
     ///
     /// # Errors
     /// There is no such item, or a file is missing.
-    pub async fn load(id: &str, on_report: Callback<(String, Report)>) -> Result<Desk, InputError> {
+    pub async fn load(id: &str, on_report: Callback<(String, Report)>) -> Result<PracticeHandle, InputError> {
         let catalog = catalog().await?;
         let (section, entry) = catalog.find(id)?;
         let mut item = Item::from_toml(&file(&format!("practice/{}.toml", entry.id)).await?)?;
@@ -106,7 +106,7 @@ impl Desk {
             item.attach(&name, &file(&format!("scenarios/{name}.toml")).await?)?;
         }
         let item = Rc::new(item);
-        let desk = Desk(Rc::new(Inner {
+        let handle = PracticeHandle(Rc::new(Inner {
             entry: entry.clone(),
             section: section.title.clone(),
             next: catalog.after(&entry.id).cloned(),
@@ -119,7 +119,7 @@ impl Desk {
             on_change: RefCell::default(),
             on_report,
         }));
-        desk.show().map(|()| desk)
+        handle.show().map(|()| handle)
     }
 
     /// Stops the picture.
@@ -279,9 +279,9 @@ impl Desk {
     }
 
     fn open(&self, playback: &Playback) -> Result<(), InputError> {
-        let (guide, desk) = (Guide::open(playback.opening.clone())?, Rc::downgrade(&self.0));
+        let (guide, handle) = (Guide::open(playback.opening.clone())?, Rc::downgrade(&self.0));
         guide.apply(|runner, player| playback.begin(runner, player));
-        let adopt = move |_| desk.upgrade().map(Desk).iter().for_each(Desk::adopt_commands);
+        let adopt = move |_| handle.upgrade().map(PracticeHandle).iter().for_each(PracticeHandle::adopt_commands);
         let subscription = guide.session().listen(Rate::Table, adopt);
         self.0.guide.replace(Some((guide, subscription)));
         Ok(())
@@ -298,14 +298,14 @@ impl Desk {
 
 /// Re-renders the component when the item changes, and returns a revision for its children. Use it once per handle.
 #[hook]
-pub fn use_desk(desk: &Desk) -> u32 {
+pub fn use_practice(handle: &PracticeHandle) -> u32 {
     let update = use_force_update();
-    use_effect_with(desk.clone(), move |desk| {
+    use_effect_with(handle.clone(), move |handle| {
         // The item may have changed between the render and this effect.
         update.force_update();
-        desk.0.on_change.replace(Callback::from(move |()| update.force_update()));
-        let desk = desk.clone();
-        move || drop(desk.0.on_change.take())
+        handle.0.on_change.replace(Callback::from(move |()| update.force_update()));
+        let handle = handle.clone();
+        move || drop(handle.0.on_change.take())
     });
-    desk.0.revision.get()
+    handle.0.revision.get()
 }

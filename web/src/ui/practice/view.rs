@@ -7,7 +7,7 @@ use picture::Action;
 use yew::{Callback, Html, Properties, classes, component, html};
 
 use super::challenge::{ChallengeCard, checks};
-use super::desk::{Desk, Task};
+use super::handle::{PracticeHandle, Task};
 use super::prompt::PromptCard;
 use super::quiz::QuizCard;
 use crate::ui::drawer::Tab;
@@ -16,10 +16,10 @@ use crate::ui::lesson::drawer::Drawer;
 use crate::ui::lesson::guide::Guide;
 use crate::ui::lesson::step::Onward;
 
-/// Properties of [`Board`] and of the cards.
+/// Properties of [`PracticeView`] and of the cards.
 #[derive(Clone, PartialEq, Properties)]
-pub struct BoardProps {
-    pub desk: Desk,
+pub struct PracticeViewProps {
+    pub handle: PracticeHandle,
     /// Changes when the item's state does.
     pub revision: u32,
     /// Where the button leads at the end. A widget has none, and starts again instead.
@@ -27,7 +27,7 @@ pub struct BoardProps {
     pub onward: Option<Onward>,
 }
 
-impl BoardProps {
+impl PracticeViewProps {
     /// Whether this is a widget.
     pub(super) fn is_embedded(&self) -> bool {
         self.onward.is_none()
@@ -35,38 +35,38 @@ impl BoardProps {
 
     /// The button at the end.
     pub(super) fn last_button(&self) -> Onward {
-        let desk = self.desk.clone();
-        let restart = || Onward { label: "Start again".into(), onclick: Callback::from(move |()| desk.restart()) };
+        let handle = self.handle.clone();
+        let restart = || Onward { label: "Start again".into(), onclick: Callback::from(move |()| handle.restart()) };
         self.onward.clone().unwrap_or_else(restart)
     }
 }
 
 /// Everything below the title.
 #[component]
-pub fn Board(props: &BoardProps) -> Html {
-    let desk = &props.desk;
-    let (card, strip) = match &*desk.task() {
+pub fn PracticeView(props: &PracticeViewProps) -> Html {
+    let handle = &props.handle;
+    let (card, strip) = match &*handle.task() {
         Task::Quiz(_) => (html! { <QuizCard ..props.clone() /> }, None),
-        Task::Challenge(attempt) => (html! { <ChallengeCard ..props.clone() /> }, Some(checks(desk, attempt))),
+        Task::Challenge(attempt) => (html! { <ChallengeCard ..props.clone() /> }, Some(checks(handle, attempt))),
         Task::Prompt => (html! { <PromptCard ..props.clone() /> }, None),
     };
-    html! { <>{ card }{ strip }{ desk.guide().map(|guide| stage(props, &guide)) }</> }
+    html! { <>{ card }{ strip }{ handle.guide().map(|guide| figure_section(props, &guide)) }</> }
 }
 
 /// While a question is open there is no time bar and no other view, because they would give the answer away.
-fn stage(props: &BoardProps, guide: &Guide) -> Html {
-    let (desk, session, is_embedded) = (&props.desk, guide.session(), props.is_embedded());
-    let (is_asking, story) = match &*desk.task() {
+fn figure_section(props: &PracticeViewProps, guide: &Guide) -> Html {
+    let (handle, session, is_embedded) = (&props.handle, guide.session(), props.is_embedded());
+    let (is_asking, story) = match &*handle.task() {
         Task::Quiz(quiz) => (quiz.verdict().is_none(), None),
         Task::Challenge(attempt) => {
             (false, attempt.watched().map(|test| attempt.challenge().tests[test].story.clone()))
         }
         Task::Prompt => (false, None),
     };
-    let (acting, playing, leaving) = (guide.clone(), guide.clone(), desk.clone());
+    let (acting, playing, leaving) = (guide.clone(), guide.clone(), handle.clone());
     let on_action = Callback::from(move |action: Action| acting.perform(&action).map_err(|error| error.to_string()));
     let on_toggle_play = Callback::from(move |()| playing.toggle_play());
-    let panels = desk.item().challenge.as_ref().map(|challenge| challenge.panels.clone());
+    let panels = handle.item().challenge.as_ref().map(|challenge| challenge.panels.clone());
     let tabs: Rc<[Tab]> = match panels {
         Some(panels) if is_embedded => panels.into_iter().map(Tab::Panel).collect(),
         Some(panels) => {
@@ -92,7 +92,7 @@ fn stage(props: &BoardProps, guide: &Guide) -> Html {
                     <Legend session={session.clone()} />
                 </div>
             }
-            <Figure session={session.clone()} {on_action} label={desk.entry().title.clone()} />
+            <Figure session={session.clone()} {on_action} label={handle.entry().title.clone()} />
             if is_asking {
                 <p class="practice-waiting">{ "Paused until you answer" }</p>
             } else {
