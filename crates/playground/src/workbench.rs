@@ -27,7 +27,7 @@ use report::Status;
 pub use report::{Report, error_text};
 use version::{Setup, Version};
 pub use work::Progress;
-use work::{Purpose, Stage, Work};
+use work::{Phase, Purpose, Work};
 
 /// The state of the playground besides its player.
 #[derive(Default)]
@@ -103,7 +103,7 @@ impl Workbench {
     /// The scenario is invalid.
     pub fn open(&mut self, player: &mut Player, opening: Opening) -> Result<(), InputError> {
         let version = opening.version()?;
-        self.begin(player, Stage::Running(version), Purpose::Open { notices: opening.notices });
+        self.begin(player, Phase::Running(version), Purpose::Open { notices: opening.notices });
         self.work.iter_mut().for_each(|work| work.plays = opening.plays);
         Ok(())
     }
@@ -114,8 +114,8 @@ impl Workbench {
     /// The link does not fit its scenario.
     pub fn open_link(&mut self, player: &mut Player, shared: Shared, scenario: &Scenario) -> Result<(), InputError> {
         let opening = Opening::of_link(&shared, scenario);
-        let stage = Stage::Placing(Box::new((Placing::new(shared, scenario)?, opening)));
-        self.begin(player, stage, Purpose::Open { notices: Vec::new() });
+        let phase = Phase::Placing(Box::new((Placing::new(shared, scenario)?, opening)));
+        self.begin(player, phase, Purpose::Open { notices: Vec::new() });
         self.work.iter_mut().for_each(|work| work.plays = false);
         Ok(())
     }
@@ -134,7 +134,7 @@ impl Workbench {
                 let first = player.timeline(0).restarted(*scenario)?;
                 let version = Version::around(first, Position::after(player.now()), self.setup.clone())
                     .map_err(|error| error.hint("The comparison needs it. Stop comparing first."))?;
-                self.begin(player, Stage::Running(version), Purpose::Change);
+                self.begin(player, Phase::Running(version), Purpose::Change);
                 Ok(())
             }
         }
@@ -193,7 +193,7 @@ impl Workbench {
     pub fn compare(&mut self, player: &mut Player, compare: Option<Side>) -> Result<(), InputError> {
         let (first, setup) = (player.timeline(0).clone(), Setup { compare, ..self.setup.clone() });
         let version = Version::around(first, Position::at(player.timeline(0).moment()), setup)?;
-        self.begin(player, Stage::Running(version), Purpose::Change);
+        self.begin(player, Phase::Running(version), Purpose::Change);
         Ok(())
     }
 
@@ -206,7 +206,7 @@ impl Workbench {
         let missing = || InputError::new("branch.unknown", "This branch no longer exists.");
         let (forked, _) = first.enter_branch(id).ok_or_else(missing)?;
         let version = Version::around(first, Position::at(forked), self.setup.clone())?;
-        self.begin(player, Stage::Running(version), Purpose::Change);
+        self.begin(player, Phase::Running(version), Purpose::Change);
         Ok(())
     }
 
@@ -225,7 +225,7 @@ impl Workbench {
     pub fn undo(&mut self, player: &mut Player) {
         self.follow(player);
         if let Some(version) = self.history.previous().cloned() {
-            self.begin(player, Stage::Running(version), Purpose::Undo);
+            self.begin(player, Phase::Running(version), Purpose::Undo);
         }
     }
 
@@ -233,14 +233,14 @@ impl Workbench {
     pub fn redo(&mut self, player: &mut Player) {
         self.follow(player);
         if let Some(version) = self.history.next().cloned() {
-            self.begin(player, Stage::Running(version), Purpose::Redo);
+            self.begin(player, Phase::Running(version), Purpose::Redo);
         }
     }
 
-    fn begin(&mut self, player: &mut Player, stage: Stage, purpose: Purpose) {
+    fn begin(&mut self, player: &mut Player, phase: Phase, purpose: Purpose) {
         let was_playing = self.work.as_ref().map_or(player.is_playing(), |work| work.was_playing);
         player.pause();
-        self.work = Some(Work { stage, purpose, was_playing, plays: was_playing, done: 0 });
+        self.work = Some(Work { phase, purpose, was_playing, plays: was_playing, done: 0 });
     }
 
     /// The progress of the pending work, if there is any.

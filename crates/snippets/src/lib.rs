@@ -116,7 +116,7 @@ pub fn code(language: Option<Language>, producer: &ProducerSnapshot, scenario: &
     if let Some(calls) = calls(language, producer, &facts) {
         program.transact(calls);
     }
-    program.lit(running(producer))
+    program.highlighted(running(producer))
 }
 
 /// The calls of a transaction, for a producer with a `transactional.id`.

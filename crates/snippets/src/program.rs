@@ -73,7 +73,7 @@ impl Program {
 
     /// The lines, with the step's first line highlighted. If the program lacks that step, the nearest one is used: a
     /// program that never waits highlights its send.
-    pub(super) fn lit(self, step: Option<Step>) -> Vec<CodeLine> {
+    pub(super) fn highlighted(self, step: Option<Step>) -> Vec<CodeLine> {
         let has = |wanted: Step| self.0.iter().position(|(_, step)| *step == Some(wanted));
         let at = step.and_then(|step| match step {
             Step::Wait => has(Step::Wait).or_else(|| has(Step::Send)),

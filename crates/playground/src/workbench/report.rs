@@ -62,7 +62,7 @@ fn of_command(player: &Player, number: u64) -> Option<Report> {
     let sentence = views::describe(&EventKind::CommandApplied { number, command: Rc::clone(&timed.command) });
     let outcomes: Vec<Option<Outcome>> =
         (0..player.sides()).map(|side| player.timeline(side).outcome(number)).collect();
-    let mut report = told(sentence, &outcomes);
+    let mut report = summarize(sentence, &outcomes);
     let is_empty = |outcome: &Outcome| outcome.status == CallStatus::Done && outcome.delivered.is_empty();
     if matches!(*timed.command, Command::SharePoll { .. }) && outcomes.first()?.as_ref().is_some_and(is_empty) {
         report.line.push_str(" It returned no records.");
@@ -71,9 +71,9 @@ fn of_command(player: &Player, number: u64) -> Option<Report> {
 }
 
 /// A command's sentence with the first error of any run, which names its run if the others have none.
-fn told(sentence: String, outcomes: &[Option<Outcome>]) -> Report {
-    let is_told = |outcome: &Outcome| outcome.partitions.iter().any(|one| one.error == outcome.error);
-    let whole = outcomes.iter().flatten().filter(|outcome| !is_told(outcome));
+fn summarize(sentence: String, outcomes: &[Option<Outcome>]) -> Report {
+    let is_listed = |outcome: &Outcome| outcome.partitions.iter().any(|one| one.error == outcome.error);
+    let whole = outcomes.iter().flatten().filter(|outcome| !is_listed(outcome));
     let refused = whole.filter_map(|outcome| outcome.error.as_ref()).next();
     let (side, outcome) = match outcomes.iter().position(|outcome| errors(outcome.as_ref()) > 0) {
         Some(side) => (side, outcomes[side].as_ref()),
@@ -155,7 +155,7 @@ mod tests {
     }
 
     fn check(outcomes: &[Option<Outcome>], line: &str, details: &[&str], is_problem: bool) {
-        let report = told("You acted.".to_owned(), outcomes);
+        let report = summarize("You acted.".to_owned(), outcomes);
         assert_eq!((report.line.as_str(), report.is_problem), (line, is_problem));
         assert_eq!(report.details, details);
     }

@@ -22,16 +22,16 @@ pub struct Progress {
 }
 
 pub struct Work {
-    pub stage: Stage,
+    pub phase: Phase,
     pub purpose: Purpose,
     pub was_playing: bool,
     /// Whether the result plays.
     pub plays: bool,
-    /// Thousandths of the whole that earlier stages have done.
+    /// Thousandths of the whole that earlier phases have done.
     pub done: u64,
 }
 
-pub enum Stage {
+pub enum Phase {
     /// A link's commands are placed in the run.
     Placing(Box<(Placing, Opening)>),
     /// The runs go to the playhead.
@@ -54,16 +54,16 @@ impl Work {
         has_time: &mut dyn FnMut() -> bool,
     ) -> Result<Option<Version>, InputError> {
         loop {
-            match &mut self.stage {
-                Stage::Placing(link) => {
+            match &mut self.phase {
+                Phase::Placing(link) => {
                     if link.0.advance(bytes_max) {
                         let opening = link.1.clone().placed(link.0.replay());
                         self.done = self.progress().thousandths;
-                        self.stage = Stage::Running(opening.version()?);
+                        self.phase = Phase::Running(opening.version()?);
                         self.purpose = Purpose::Open { notices: opening.notices };
                     }
                 }
-                Stage::Running(version) => {
+                Phase::Running(version) => {
                     let (position, mut runs) = (version.position, version.timelines.iter_mut().enumerate());
                     if runs.all(|(side, timeline)| timeline.approach(position.moment(side), ENTRIES)) {
                         return Ok(Some(version.clone()));
@@ -86,12 +86,12 @@ impl Work {
 
     pub fn progress(&self) -> Progress {
         let share = |now: Time, goal: Time| (u128::from(now.min(goal).0) * 1_000 / u128::from(goal.0.max(1))) as u64;
-        match &self.stage {
-            Stage::Placing(link) => {
+        match &self.phase {
+            Phase::Placing(link) => {
                 let (now, goal) = link.0.times();
                 Progress { goal, thousandths: share(now, goal) * PLACING_SHARE / 1_000 }
             }
-            Stage::Running(Version { timelines, position, .. }) => {
+            Phase::Running(Version { timelines, position, .. }) => {
                 let sum: u64 = timelines.iter().map(|timeline| share(timeline.now(), position.time)).sum();
                 let thousandths = self.done + sum / timelines.len() as u64 * (1_000 - self.done) / 1_000;
                 Progress { goal: position.time, thousandths }
