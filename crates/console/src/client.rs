@@ -33,19 +33,19 @@ pub(crate) fn act<O: Observer>(timeline: &mut Timeline<O>, mut command: Command)
 pub(crate) fn ask<O: Observer>(
     timeline: &mut Timeline<O>,
     command: Command,
-    patience: Duration,
+    time_limit: Duration,
 ) -> Result<Option<Outcome>, Stop> {
     let outcome = act(timeline, command).map_err(Stop::Refused)?;
-    Ok(wait_for(timeline, outcome, patience))
+    Ok(wait_for(timeline, outcome, time_limit))
 }
 
 /// Advances simulated time until a command completes. Returns `None` on timeout.
 pub(crate) fn wait_for<O: Observer>(
     timeline: &mut Timeline<O>,
     mut outcome: Outcome,
-    patience: Duration,
+    time_limit: Duration,
 ) -> Option<Outcome> {
-    let deadline = timeline.now() + patience;
+    let deadline = timeline.now() + time_limit;
     while outcome.status == Status::Pending {
         let is_due = timeline.peek().is_some_and(|next| next.time <= deadline);
         if !is_due || !timeline.step_entry() {
@@ -61,10 +61,10 @@ pub(crate) fn wait_for<O: Observer>(
 pub(crate) fn send<O: Observer>(
     timeline: &mut Timeline<O>,
     command: Command,
-    patience: Duration,
+    time_limit: Duration,
 ) -> Result<Result<Outcome, KafkaError>, Stop> {
     let call = call(&command);
-    match ask(timeline, command, patience)? {
+    match ask(timeline, command, time_limit)? {
         None => Err(Stop::Failed(Exception::timeout(call))),
         Some(outcome) => Ok(match outcome.error {
             Some(error) => Err(error),
@@ -84,13 +84,13 @@ pub fn advance_toward<O: Observer>(timeline: &mut Timeline<O>, until: Time) -> b
 pub(crate) fn read<O: Observer>(
     timeline: &mut Timeline<O>,
     call: &str,
-    patience: Duration,
+    time_limit: Duration,
 ) -> Result<Snapshot, Exception> {
     let snapshot = timeline.snapshot(0);
     if snapshot.brokers.iter().any(|broker| broker.state == BrokerState::Running) {
         return Ok(snapshot);
     }
-    let deadline = timeline.now() + patience;
+    let deadline = timeline.now() + time_limit;
     timeline.advance_to(deadline);
     Err(Exception::timeout(call))
 }

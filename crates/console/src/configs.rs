@@ -32,13 +32,13 @@ pub(crate) fn run<O: Observer>(timeline: &mut Timeline<O>, words: &[String], inp
         (Action::Alter, Subject::Quotas(types)) => quotas::alter(timeline, types, &arguments, &mut printed),
     });
     if let Some(exception) = stopped.err().and_then(|stop| stop.print(OPTIONS, &mut printed)) {
-        printed.stderr.push_str(&told(&exception, words));
+        printed.stderr.push_str(&error_output(&exception, words));
     }
     printed
 }
 
 /// Invalid arguments print only their message. Other exceptions print the whole trace.
-fn told(exception: &Exception, words: &[String]) -> String {
+fn error_output(exception: &Exception, words: &[String]) -> String {
     let is_argument = exception.class.ends_with(".IllegalArgumentException")
         || exception.class.ends_with(".InvalidConfigurationException")
         || exception.class.ends_with(".InvalidTopicException")

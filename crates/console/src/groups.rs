@@ -15,7 +15,7 @@ use crate::stop::{Stop, help_or_version};
 const PURPOSE: &str = "This tool helps to list groups of all types.";
 
 /// The timeout for listing groups.
-const PATIENCE: Duration = Duration::from_secs(30);
+const LIST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Every option, in name order.
 pub(crate) const OPTIONS: &[OptionSpec] = &[
@@ -70,7 +70,7 @@ fn list<O: Observer>(timeline: &mut Timeline<O>, words: &[String], printed: &mut
     options.exclude("share", &["consumer", "group-type", "protocol", "streams"]).map_err(Stop::Usage)?;
     options.exclude("streams", &["consumer", "group-type", "protocol", "share"]).map_err(Stop::Usage)?;
     let of_protocol = options.text("protocol").map_err(several)?;
-    let groups = match Service::new(timeline, PATIENCE).listings() {
+    let groups = match Service::new(timeline, LIST_TIMEOUT).listings() {
         Ok(groups) => groups,
         Err(error) => {
             let cause = error.cause.as_deref().unwrap_or(&error);

@@ -180,8 +180,8 @@ mod tests {
         timeline.advance_to(engine::Time::ZERO);
         let mut check = |line: &str, exit: i32, first: &str| {
             let printed = crate::harness::run(&mut timeline, &format!("kafka-log-dirs.sh --bootstrap-server b {line}"));
-            let told = if exit == 0 { &printed.stdout } else { &printed.stderr };
-            assert_eq!((printed.exit, told.lines().next()), (exit, Some(first)), "{line}");
+            let output = if exit == 0 { &printed.stdout } else { &printed.stderr };
+            assert_eq!((printed.exit, output.lines().next()), (exit, Some(first)), "{line}");
         };
         check("--topic-list a", 1, "Missing required argument \"[describe]\"");
         check("--describe --broker-list x", 1, "For input string: \"x\"");

@@ -52,7 +52,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn both_streams_are_told_in_the_order_of_writing() {
+    fn both_streams_are_reported_in_the_order_of_writing() {
         let mut printed = Printed::default();
         printed.err("w\n");
         printed.out("a\n");

@@ -25,7 +25,7 @@ pub(crate) use message::Message;
 /// How long [`Process::wait`] lets a tool run that would never exit, once it has its partitions.
 const FOLLOW: Duration = Duration::from_secs(10);
 /// How long it waits for partitions, for the next of the records that were asked for, and for a consumer to close.
-const PATIENCE: Duration = Duration::from_secs(60);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 /// The longest that it waits in total, whatever timeout the tool has.
 const WAIT_MAX: Duration = Duration::from_secs(600);
 /// A terminal fast-forwards a tool that waits for a number of records for this long after it got its partitions, or
@@ -216,9 +216,9 @@ impl Process {
     pub(crate) fn fast_forward<O: Observer>(&mut self, timeline: &mut Timeline<O>) {
         self.catch_up(timeline);
         let Some(running) = &mut self.running else { return };
-        let patience = running.patience();
-        let deadline = running.timeout().map_or(patience, |timeout| timeout.min(patience));
-        if !has_passed(timeline, patience) {
+        let wait_deadline = running.wait_deadline();
+        let deadline = running.timeout().map_or(wait_deadline, |timeout| timeout.min(wait_deadline));
+        if !has_passed(timeline, wait_deadline) {
             run_slice(timeline, running.consumer.name(), deadline);
         } else if running.closing.is_none() {
             let seconds = timeline.now().since(running.started).millis() / 1_000;
@@ -313,13 +313,13 @@ impl Running {
     }
 
     /// When [`Process::wait`] gives up.
-    fn patience(&self) -> Time {
+    fn wait_deadline(&self) -> Time {
         let latest = self.started + WAIT_MAX;
         match (self.closing, self.consumer.assigned()) {
-            (Some((_, since)), _) => since + PATIENCE,
+            (Some((_, since)), _) => since + IDLE_TIMEOUT,
             _ if self.limits.timeout.is_some() => latest,
             (_, Some(assigned)) if !self.limits.has_goal => assigned + FOLLOW,
-            _ => latest.min(self.last_record + PATIENCE),
+            _ => latest.min(self.last_record + IDLE_TIMEOUT),
         }
     }
 

@@ -119,7 +119,7 @@ fn a_broker_that_stands_still_leaves_its_marks_in_the_description() {
 }
 
 #[test]
-fn elections_by_hand_are_told_partition_by_partition() {
+fn elections_by_hand_are_reported_partition_by_partition() {
     let elect = "kafka-leader-election.sh --election-type preferred --topic le --partition 0";
     let unavailable =
         "org.apache.kafka.common.errors.PreferredLeaderNotAvailableException: The preferred leader was not available.";

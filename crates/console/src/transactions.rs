@@ -262,8 +262,8 @@ fn force_terminate<O: Observer>(timeline: &mut Timeline<O>, id: String) -> Resul
             enable_2pc: false,
             keep_prepared_txn: false,
         };
-        let patience = Duration(deadline.since(timeline.now()).0);
-        let error = match ask(timeline, Command::Request(request), patience)? {
+        let time_limit = Duration(deadline.since(timeline.now()).0);
+        let error = match ask(timeline, Command::Request(request), time_limit)? {
             None => return Err(failed(what, Exception::timeout("fenceProducer").text())),
             Some(outcome) => outcome.error,
         };

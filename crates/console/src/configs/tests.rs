@@ -6,7 +6,7 @@ use engine::config_view::{ConfigEntry, ConfigSource, ConfigSynonym};
 use engine::{Scenario, Timeline};
 
 use super::arguments::{Arguments, OPTIONS};
-use super::{line, told};
+use super::{error_output, line};
 use crate::exception::Exception;
 use crate::harness::run;
 use crate::{Input, Printed};
@@ -16,7 +16,7 @@ fn check_refused(text: &str, expected: &str) {
     let mut printed = Printed::default();
     let stop = Arguments::read(&words, &Input::default()).expect_err(text);
     if let Some(exception) = stop.print(OPTIONS, &mut printed) {
-        printed.stderr.push_str(&told(&exception, &words));
+        printed.stderr.push_str(&error_output(&exception, &words));
     }
     assert_eq!((printed.exit, printed.stderr.lines().next()), (1, Some(expected)), "{text}");
 }
@@ -95,12 +95,12 @@ fn an_entry_shows_its_synonyms_from_the_strongest_on() {
 }
 
 #[test]
-fn what_kafka_refuses_is_told_with_the_arguments_and_the_trace() {
+fn what_kafka_refuses_is_reported_with_the_arguments_and_the_trace() {
     let class = "org.apache.kafka.common.errors.InvalidRequestException";
     let text = "Cannot update these configs dynamically: [node.id]";
     let words: Vec<String> = ["--alter", "--broker", "1"].map(str::to_string).to_vec();
     assert_eq!(
-        told(&Exception::new(class, text).in_future(), &words),
+        error_output(&Exception::new(class, text).in_future(), &words),
         format!(
             "Error while executing config command with args '--alter --broker 1'\njava.util.concurrent.ExecutionException: {class}: {text}\nCaused by: {class}: {text}\n"
         )

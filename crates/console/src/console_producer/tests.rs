@@ -69,7 +69,7 @@ fn options_become_producer_settings() {
 }
 
 #[test]
-fn options_that_are_missing_or_wrong_are_told() {
+fn options_that_are_missing_or_wrong_are_reported() {
     let mut timeline = timeline();
     let mut check = |line: &str, first: &str| {
         let printed = run(&mut timeline, &format!("kafka-console-producer.sh {line}"));

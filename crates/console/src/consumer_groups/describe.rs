@@ -86,7 +86,7 @@ pub(super) fn unknown_group(snapshot: &Snapshot, id: &str) -> Option<Exception> 
 }
 
 /// Prints any notice about a group's state. Returns whether a table follows.
-pub(super) fn tell_state(group: &GroupSnapshot, rows: usize, printed: &mut Printed) -> bool {
+pub(super) fn print_state_notice(group: &GroupSnapshot, rows: usize, printed: &mut Printed) -> bool {
     let id = &group.group;
     match group.state {
         GroupState::Dead => print_error(&format!("Consumer group '{id}' does not exist."), None, printed),
@@ -133,7 +133,7 @@ fn rows(snapshot: &Snapshot, group: &GroupSnapshot) -> Result<Vec<Row>, Exceptio
 }
 
 fn print_offsets(group: &GroupSnapshot, rows: &[Row], is_verbose: bool, printed: &mut Printed) {
-    if !tell_state(group, rows.len(), printed) {
+    if !print_state_notice(group, rows.len(), printed) {
         return;
     }
     let width = |text: &dyn Fn(&Row) -> usize| rows.iter().map(text).max().unwrap_or(0).max(15);
@@ -186,7 +186,7 @@ fn print_offsets(group: &GroupSnapshot, rows: &[Row], is_verbose: bool, printed:
 }
 
 fn print_state(group: &GroupSnapshot, is_verbose: bool, printed: &mut Printed) {
-    if !tell_state(group, 1, printed) {
+    if !print_state_notice(group, 1, printed) {
         return;
     }
     let coordinator = group.coordinator.map_or(String::new(), |id| format!("{}  ({id})", host(id)));

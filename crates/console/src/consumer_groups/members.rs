@@ -6,7 +6,7 @@ use engine::event::TopicPartition;
 use engine::group::GroupType;
 use engine::snapshot::{GroupMemberSnapshot, GroupSnapshot};
 
-use super::describe::{MISSING, tell_state};
+use super::describe::{MISSING, print_state_notice};
 use crate::Printed;
 
 /// The widths of the columns, each at least as wide as the tool wants it.
@@ -22,7 +22,7 @@ struct Widths {
 
 /// Prints the members of a group.
 pub(super) fn print_members(group: &GroupSnapshot, is_verbose: bool, printed: &mut Printed) {
-    let has_table = tell_state(group, group.members.len(), printed);
+    let has_table = print_state_notice(group, group.members.len(), printed);
     let members = if has_table { &group.members[..] } else { &[] };
     let length = |text: &str| text.chars().count();
     let width = |least: usize, text: &dyn Fn(&GroupMemberSnapshot) -> usize| {

@@ -40,8 +40,8 @@ impl<'a, O: Observer> Service<'a, O> {
         let deadline = began + self.timeout;
         let mut tries = 0;
         loop {
-            let patience = Duration(deadline.since(self.timeline.now()).0);
-            let snapshot = read(self.timeline, &lookup, patience)?;
+            let time_limit = Duration(deadline.since(self.timeline.now()).0);
+            let snapshot = read(self.timeline, &lookup, time_limit)?;
             tries += 1;
             if groups.iter().all(|group| has_coordinator(&snapshot, group)) {
                 return Ok(snapshot);

@@ -273,7 +273,7 @@ fn states_name_the_coordinator_and_the_assignor() {
 }
 
 #[test]
-fn a_group_without_members_is_told_before_its_table() {
+fn a_group_without_members_is_reported_before_its_table() {
     let notice = "Consumer group 'group-156' has no active members.";
     let header = "GROUP           CONSUMER-ID     HOST            CLIENT-ID       #PARTITIONS     ";
     check(
@@ -432,7 +432,7 @@ fn options_that_do_not_go_together_are_refused() {
 }
 
 #[test]
-fn a_cluster_without_groups_has_little_to_tell() {
+fn a_cluster_without_groups_has_little_to_report() {
     check_line("--list", 0, "");
     check_line("--list --state", 0, "GROUP                     STATE               \n");
     check_line(

@@ -220,7 +220,7 @@ fn an_active_index_without_entries_shows_the_zeros_behind_them() {
 }
 
 #[test]
-fn a_snapshot_tells_the_last_batch_of_each_producer() {
+fn a_snapshot_lists_the_last_batch_of_each_producer() {
     let path = format!("/var/lib/kafka/data-1/t-0/{SECOND:020}.snapshot");
     check(
         &folder(),
@@ -252,9 +252,9 @@ fn a_marker_shows_what_it_ends() {
 }
 
 #[test]
-fn files_that_are_not_there_are_told() {
+fn files_that_are_not_there_are_reported() {
     let missing = "/var/lib/kafka/data-2/t-0/00000000000000000000.log";
-    let told = format!("{missing}\njava.nio.file.NoSuchFileException: {missing}\n");
-    check(&folder(), &format!("--files {missing}"), &format!("Dumping {missing}\n"), &told);
+    let output = format!("{missing}\njava.nio.file.NoSuchFileException: {missing}\n");
+    check(&folder(), &format!("--files {missing}"), &format!("Dumping {missing}\n"), &output);
     check(&folder(), "--files t-0/a.txt", "Dumping t-0/a.txt\n", "Ignoring unknown file t-0/a.txt\n");
 }

@@ -106,7 +106,7 @@ fn a_time_leads_to_an_offset_below_the_high_watermark() {
 }
 
 #[test]
-fn a_time_that_is_none_is_refused_and_a_lost_leader_is_told() {
+fn a_time_that_is_none_is_refused_and_a_lost_leader_is_reported() {
     assert!(spec("soon").is_err());
     let leaderless = PartitionSnapshot::default();
     let error = offset(&Stamped(Vec::new()), "t", &leaderless, Spec::Latest).unwrap_err();

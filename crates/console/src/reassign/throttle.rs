@@ -77,17 +77,17 @@ pub(super) fn clear<O: Observer>(
     timeline: &mut Timeline<O>,
     brokers: &BTreeSet<u32>,
     topics: &[&str],
-    tell: &mut String,
+    output: &mut String,
 ) -> Result<(), Stop> {
     let list = |names: Vec<String>| names.join(",");
     let plural = |count: usize| if count == 1 { "" } else { "s" };
     let shown = list(brokers.iter().map(u32::to_string).collect());
-    tell.push_str(&format!("Clearing broker-level throttles on broker{} {shown}\n", plural(brokers.len())));
+    output.push_str(&format!("Clearing broker-level throttles on broker{} {shown}\n", plural(brokers.len())));
     for broker in brokers {
         alter(timeline, None, Some(*broker), &[], &[LEADER_RATE, FOLLOWER_RATE, DIRECTORY_RATE])?;
     }
     let shown = list(topics.iter().map(|topic| topic.to_string()).collect());
-    tell.push_str(&format!("Clearing topic-level throttles on topic{} {shown}\n", plural(topics.len())));
+    output.push_str(&format!("Clearing topic-level throttles on topic{} {shown}\n", plural(topics.len())));
     for topic in topics {
         alter(timeline, Some(topic.to_string()), None, &[], &[LEADER_REPLICAS, FOLLOWER_REPLICAS])?;
     }

@@ -98,14 +98,14 @@ fn print_offsets(group: &GroupSnapshot, offsets: &[&SharePartitionSnapshot], is_
 }
 
 /// Prints a notice if the group has no members.
-fn tell_state(group: &GroupSnapshot, printed: &mut Printed) {
+fn print_state_notice(group: &GroupSnapshot, printed: &mut Printed) {
     if group.state == GroupState::Empty {
         printed.err(&format!("\nShare group '{}' has no active members.\n", group.group));
     }
 }
 
 fn print_members(group: &GroupSnapshot, is_verbose: bool, printed: &mut Printed) {
-    tell_state(group, printed);
+    print_state_notice(group, printed);
     if group.members.is_empty() {
         return;
     }
@@ -141,7 +141,7 @@ fn print_members(group: &GroupSnapshot, is_verbose: bool, printed: &mut Printed)
 }
 
 fn print_state(group: &GroupSnapshot, is_verbose: bool, printed: &mut Printed) {
-    tell_state(group, printed);
+    print_state_notice(group, printed);
     let coordinator = group.coordinator.map_or(String::new(), |id| format!("{}  ({id})", host(id)));
     let group_width = group.group.chars().count().max(15);
     let width = coordinator.chars().count().max(25);

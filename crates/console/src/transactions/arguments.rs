@@ -189,12 +189,12 @@ fn identification(command: &str, given: &BTreeMap<&'static str, String>) -> Resu
     let coordinator = number::<i32>(command, given, "coordinator-epoch", "Integer")?;
     match (start, id, epoch, coordinator) {
         (Some(start), ..) => Ok(Identification::StartOffset(start)),
-        (None, None, ..) => Err(told(
+        (None, None, ..) => Err(error_output(
             "The transaction to abort must be identified either with --start-offset (for brokers on 3.0 or above) or \
              with --producer-id, --producer-epoch, and --coordinator-epoch (for older brokers)",
         )),
-        (None, _, None, _) => Err(told("Missing required argument --producer-epoch")),
-        (None, _, _, None) => Err(told("Missing required argument --coordinator-epoch")),
+        (None, _, None, _) => Err(error_output("Missing required argument --producer-epoch")),
+        (None, _, _, None) => Err(error_output("Missing required argument --coordinator-epoch")),
         (None, Some(id), Some(epoch), Some(coordinator)) => {
             // -1 is what the tool prints for a producer without a marker.
             Ok(Identification::Producer { id, epoch, coordinator_epoch: u32::try_from(coordinator).unwrap_or(0) })
@@ -247,7 +247,7 @@ fn answered(stdout: String) -> Printed {
     Printed { stdout, ..Printed::default() }
 }
 
-fn told(text: &str) -> Printed {
+fn error_output(text: &str) -> Printed {
     Printed { exit: 1, stderr: format!("{text}\n"), ..Printed::default() }
 }
 

@@ -66,7 +66,7 @@ fn ids_and_producers_are_printed_as_tables() {
 }
 
 #[test]
-fn an_abort_ends_one_partition_and_the_coordinator_is_not_told() {
+fn an_abort_ends_one_partition_and_bypasses_the_coordinator() {
     let mut timeline = cluster();
     check(&mut timeline, "abort --topic t --partition 0 --start-offset 0", 0, "", "");
     let later = timeline.now() + engine::Duration::from_millis(500);
