@@ -51,7 +51,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_difference_is_told() {
+    fn the_first_difference_is_reported() {
         let line = |hash: i32, partition: u32, observed: u32| {
             json!({ "id": "coordinator-1", "group_id": "g", "hash": hash, "partition": { "50": partition },
                     "observed_partition": observed })

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::replay::{Replay, text};
 
 /// The timeout for reaching a state.
-const PATIENCE: Duration = Duration::from_secs(120);
+const WAIT_MAX: Duration = Duration::from_secs(120);
 
 /// How long files must stay unchanged: longer than the intervals of the log cleaner and the retention check.
 const STILL: Duration = Duration::from_secs(5);
@@ -122,7 +122,7 @@ impl Replay {
     /// Cleaner and retention have done their work when the leader's segment files stay as they are.
     pub fn wait_until_unchanged(&mut self, step: &Value) -> Result<(), String> {
         let name = text(step, "partition")?;
-        let deadline = self.timeline.now() + PATIENCE;
+        let deadline = self.timeline.now() + WAIT_MAX;
         let mut seen = self.leader_segments(name)?;
         let mut since = self.timeline.now();
         while self.timeline.now().since(since) < STILL {
@@ -143,10 +143,10 @@ impl Replay {
 
     /// Runs instant by instant until the state is reached.
     pub fn run_until(&mut self, state: &str, holds: impl Fn(&Replay) -> bool) -> Result<(), String> {
-        let deadline = self.timeline.now() + PATIENCE;
+        let deadline = self.timeline.now() + WAIT_MAX;
         while !holds(self) {
             if !self.next_instant(deadline) {
-                return Err(format!("not within {} s of simulated time: {state}", PATIENCE.0 / 1_000_000));
+                return Err(format!("not within {} s of simulated time: {state}", WAIT_MAX.0 / 1_000_000));
             }
         }
         Ok(())

@@ -20,7 +20,7 @@ use super::sends::{exception, failure, record};
 const SENDS_BEFORE_THE_SENDER: [u32; 3] = [3, 1_000, 1];
 
 /// The timeout for a burst.
-const PATIENCE: Duration = Duration::from_secs(300);
+const WAIT_MAX: Duration = Duration::from_secs(300);
 
 impl Replay {
     /// Sends without waiting until a Future fails. It uses a workload, because one command per record is slow.
@@ -37,7 +37,7 @@ impl Replay {
             ..Workload::default()
         };
         self.act(Command::SetWorkload { producer: name.clone(), workload: Some(workload) })?;
-        let limit = self.timeline.now() + PATIENCE;
+        let limit = self.timeline.now() + WAIT_MAX;
         let mut seen = self.last_event();
         let failed = loop {
             if !self.next_entry(limit) {
@@ -114,8 +114,8 @@ impl Replay {
             }
             commands.push(command);
         }
-        self.note_chance(step)?;
-        self.partitions_are_chance = true;
+        self.note_batch_variance(step)?;
+        self.partitions_vary = true;
         let mut runs: Vec<(u32, u64)> = Vec::new();
         for command in commands {
             let outcome = self.finish(command)?;

@@ -176,8 +176,8 @@ mod unit {
 
     #[test]
     fn partitions_of_a_message_have_no_order() {
-        let told = "Valid replica already elected for partitions le-1, le-0";
-        assert_eq!(partitions_in_order(told), "Valid replica already elected for partitions le-0, le-1");
+        let message = "Valid replica already elected for partitions le-1, le-0";
+        assert_eq!(partitions_in_order(message), "Valid replica already elected for partitions le-0, le-1");
         let started = "Successfully started partition reassignments for payments-0,payments-1";
         assert_eq!(partitions_in_order(started), started);
         assert_eq!(partitions_in_order("Missing required partitions b, a"), "Missing required partitions b, a");

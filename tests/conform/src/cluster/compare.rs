@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_line_that_differs_is_told() {
+    fn the_first_line_that_differs_is_reported() {
         check(json!("a\nb\n"), json!("a\nc\n"), Some("saw line 2 expected \"b\", got \"c\""));
         check(json!("a\n"), json!("a\nb\n"), Some("saw line 2 expected \"\", got \"b\""));
         check(json!("a"), json!("b"), Some("saw expected \"a\", got \"b\""));

@@ -16,8 +16,8 @@ pub(super) fn compare(replay: &mut Replay, expected: &Value) -> Result<(), Strin
         let from = expected["logs_from_offset"].clone();
         let got = replay.final_part(part, wanted, &from).map_err(|reason| format!("{path}: {reason}"))?;
         match part.as_str() {
-            "batches" if replay.partitions_are_chance => compare_counts(&path, wanted, &got)?,
-            "batches" => replay.compare(&path, &comparable_batches(wanted, replay.batches_are_chance), &got)?,
+            "batches" if replay.partitions_vary => compare_counts(&path, wanted, &got)?,
+            "batches" => replay.compare(&path, &comparable_batches(wanted, replay.batches_vary), &got)?,
             _ => replay.compare_logs(&path, wanted, &got)?,
         }
     }
@@ -118,8 +118,8 @@ fn compare_counts(path: &str, wanted: &Value, got: &Value) -> Result<(), String>
 }
 
 /// Ignores the sizes of compressed batches, and batches whose boundaries depend on timing.
-fn comparable_batches(wanted: &Value, are_chance: bool) -> Value {
-    if are_chance {
+fn comparable_batches(wanted: &Value, batches_vary: bool) -> Value {
+    if batches_vary {
         return json!({});
     }
     let mut wanted = wanted.clone();

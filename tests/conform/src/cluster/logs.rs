@@ -27,7 +27,7 @@ impl Replay {
     /// Compares records, ignoring batch boundaries that depend on timing.
     pub fn compare_logs(&mut self, path: &str, expected: &Value, got: &Value) -> Result<(), String> {
         let mut expected = expected.clone();
-        if self.batches_are_chance {
+        if self.batches_vary {
             leave_out_batches(&mut expected);
         }
         self.compare(path, &expected, got)

@@ -14,7 +14,6 @@ mod finals;
 pub(super) mod librdkafka;
 mod logs;
 mod notes;
-mod offstage;
 mod races;
 mod raw;
 mod reading;
@@ -23,6 +22,7 @@ mod sends;
 mod setup;
 mod tables;
 mod text;
+mod unrecorded;
 
 #[cfg(test)]
 mod tests;

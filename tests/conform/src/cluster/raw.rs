@@ -89,7 +89,7 @@ impl Replay {
             value_prefix: format!("{writer}/{epoch}/"),
             api_version: number(step, "api_version")?,
             acks: if step["acks"].is_null() { -1 } else { number(step, "acks")? },
-            timestamp_ms: Some(now - self.offstage.backdating_ms()),
+            timestamp_ms: Some(now - self.unrecorded.backdating_ms()),
         })
     }
 

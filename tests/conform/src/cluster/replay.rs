@@ -11,13 +11,13 @@ use engine::{Command, Duration, Outcome, Status, Time, Timeline};
 use serde_json::{Value, json};
 
 use super::compare::{Names, same};
-use super::offstage::Offstage;
 use super::races::Races;
 use super::sends::Pending;
+use super::unrecorded::Unrecorded;
 use super::{at_step, setup};
 
 /// Longer than any call should take: clients time out within two minutes by default, plus a minute for metadata.
-const CALL_PATIENCE: Duration = Duration::from_secs(300);
+const CALL_WAIT_MAX: Duration = Duration::from_secs(300);
 
 /// A real call that waits for the broker takes time, so no two of them give their records the same timestamp.
 const CALL_TIME: Duration = Duration::from_millis(1);
@@ -42,14 +42,14 @@ pub(super) struct Replay {
     /// Transactional ids that were known before some fault.
     pub ids: BTreeSet<String>,
     /// Many records were sent at once without linger, so batch boundaries depend on timing.
-    pub batches_are_chance: bool,
+    pub batches_vary: bool,
     /// Keyless records went to random partitions.
-    pub partitions_are_chance: bool,
+    pub partitions_vary: bool,
     /// How many records more than in the recording a partition holds, where the count depends on timing.
     pub surplus: BTreeMap<String, i64>,
     /// Topics that a producer has failed to find.
     pub missed: BTreeSet<String>,
-    pub offstage: Offstage,
+    pub unrecorded: Unrecorded,
     pub races: Rc<Races>,
     /// Brokers whose fetches are held, so that they lag.
     pub lagging: Vec<u32>,
@@ -57,7 +57,7 @@ pub(super) struct Replay {
 
 impl Replay {
     pub fn new(case: &Value, races: Rc<Races>) -> Result<Replay, String> {
-        let offstage = Offstage::of(case);
+        let unrecorded = Unrecorded::of(case);
         let timeline = setup::timeline(case)?;
         let mut replay = Replay {
             timeline,
@@ -70,22 +70,22 @@ impl Replay {
             leaders: BTreeMap::new(),
             settles_in: Duration::ZERO,
             ids: BTreeSet::new(),
-            batches_are_chance: false,
-            partitions_are_chance: false,
+            batches_vary: false,
+            partitions_vary: false,
             surplus: BTreeMap::new(),
             missed: BTreeSet::new(),
-            offstage,
+            unrecorded,
             races,
             lagging: Vec::new(),
         };
-        for command in replay.offstage.before_the_first_step() {
+        for command in replay.unrecorded.before_the_first_step() {
             replay.act(command)?;
         }
         Ok(replay)
     }
 
     pub fn step(&mut self, number: usize, verb: &str, step: &Value) -> Result<(), String> {
-        if let Some(topic) = self.offstage.deleted_before(number)
+        if let Some(topic) = self.unrecorded.deleted_before(number)
             && self.topic_exists(topic)
         {
             self.act(Command::DeleteTopic { topic: topic.to_owned() })?;
@@ -187,14 +187,14 @@ impl Replay {
 
     /// Runs until a command is finished.
     pub fn finish(&mut self, command: u64) -> Result<Outcome, String> {
-        let deadline = self.timeline.now() + CALL_PATIENCE;
+        let deadline = self.timeline.now() + CALL_WAIT_MAX;
         loop {
             match self.timeline.outcome(command) {
                 Some(outcome) if outcome.status != Status::Pending => return Ok(outcome),
                 _ => {}
             }
             if !self.next_entry(deadline) {
-                return Err(format!("no answer within {} s of simulated time", CALL_PATIENCE.0 / 1_000_000));
+                return Err(format!("no answer within {} s of simulated time", CALL_WAIT_MAX.0 / 1_000_000));
             }
         }
     }

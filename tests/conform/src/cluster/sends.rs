@@ -83,7 +83,7 @@ impl Replay {
         let command = self.timeline.submit(record(step)?).map_err(|error| error.to_string())?;
         let sent = self.timeline.now();
         self.pending.push(Pending { step: number, sent, command, saw: step["saw"].clone() });
-        self.note_chance(step)
+        self.note_batch_variance(step)
     }
 
     /// Many records without waiting in between, then all their Futures.
@@ -104,7 +104,7 @@ impl Replay {
             }
             commands.push(self.timeline.submit(record(&one)?).map_err(|error| error.to_string())?);
         }
-        self.note_chance(step)?;
+        self.note_batch_variance(step)?;
         let mut got = json!({ "ok": true, "last_offset": null });
         let mut last = Outcome::pending(0);
         for command in commands {
@@ -121,12 +121,12 @@ impl Replay {
     }
 
     /// Without linger, batch boundaries depend on timing.
-    pub(super) fn note_chance(&mut self, step: &Value) -> Result<(), String> {
+    pub(super) fn note_batch_variance(&mut self, step: &Value) -> Result<(), String> {
         let name = text(step, "p")?;
         let lingers = self
             .producer_named(name)
             .is_some_and(|producer| producer.configs.get("linger.ms").is_some_and(|ms| &**ms != "0"));
-        self.batches_are_chance |= !lingers;
+        self.batches_vary |= !lingers;
         Ok(())
     }
 
@@ -189,8 +189,8 @@ pub(super) fn java(configs: BTreeMap<String, String>) -> ProducerSpec {
 /// An exception as the recording shows it: thrown, or of a Future.
 pub(super) fn failure(outcome: &Outcome, saw: &Value) -> Value {
     // Steps that do not record the client's state call both kinds `thrown`.
-    let is_told_apart = saw["thrown"].is_null() || !saw["client"].is_null();
-    let field = if outcome.surfaced == Some(Surface::Future) && is_told_apart { "future_failed" } else { "thrown" };
+    let is_distinguished = saw["thrown"].is_null() || !saw["client"].is_null();
+    let field = if outcome.surfaced == Some(Surface::Future) && is_distinguished { "future_failed" } else { "thrown" };
     json!({ "ok": false, field: outcome.error.as_ref().map(exception) })
 }
 

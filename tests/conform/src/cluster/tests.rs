@@ -34,7 +34,7 @@ fn ids_usage_and_chosen_brokers_are_not_compared() {
 }
 
 #[test]
-fn the_first_difference_is_told_with_its_place() {
+fn the_first_difference_is_reported_with_its_place() {
     check(
         json!([{ "do": "note" }, cli("--list --exclude-internal", 0, "__a\n", "\n")]),
         Err("step 1 cli: saw.stdout line 1 expected \"__a\", got \"\""),

@@ -70,8 +70,8 @@ pub(super) fn names(seen: &[Seen]) -> Vec<String> {
 
 /// The events of a member that are compared in order.
 fn of_member(seen: &[Seen], member: &str) -> Vec<Seen> {
-    let told = |seen: &&Seen| seen.member == member && seen.event != "records" && !is_empty_assigned(seen);
-    seen.iter().filter(told).cloned().collect()
+    let is_compared = |seen: &&Seen| seen.member == member && seen.event != "records" && !is_empty_assigned(seen);
+    seen.iter().filter(is_compared).cloned().collect()
 }
 
 /// Applies only to Java's callbacks, which report a generation. librdkafka makes this call in every run.
@@ -84,14 +84,14 @@ fn is_empty_assigned(seen: &Seen) -> bool {
 fn sequence(expected: &[Seen], got: &[Seen], waits: Waits<'_>) -> Option<Difference> {
     for (index, wanted) in expected.iter().enumerate() {
         let Some(found) = got.get(index) else {
-            return Some((wanted.at_ms, format!("{} expected, got nothing", told(wanted))));
+            return Some((wanted.at_ms, format!("{} expected, got nothing", describe(wanted))));
         };
         if let Some(difference) = one(wanted, found) {
             return Some((wanted.at_ms, difference));
         }
     }
     if let Some(extra) = got.get(expected.len()) {
-        return Some((extra.at_ms, format!("nothing expected of {}, got {}", extra.member, told(extra))));
+        return Some((extra.at_ms, format!("nothing expected of {}, got {}", extra.member, describe(extra))));
     }
     let is_off = |wanted: &Seen, found: &Seen| wanted.at_ms.abs_diff(found.at_ms) > TOLERANCE + waits.of(wanted);
     let late = expected.iter().zip(got).find(|(wanted, found)| is_off(wanted, found));
@@ -103,7 +103,7 @@ fn sequence(expected: &[Seen], got: &[Seen], waits: Waits<'_>) -> Option<Differe
 /// The difference of two events.
 fn one(wanted: &Seen, found: &Seen) -> Option<String> {
     if wanted.event != found.event {
-        return Some(format!("{} expected, got {}", told(wanted), told(found)));
+        return Some(format!("{} expected, got {}", describe(wanted), describe(found)));
     }
     let mut fields: Vec<&String> = wanted.fields.keys().chain(found.fields.keys()).collect();
     // Recorded for the last callback of a poll only.
@@ -165,7 +165,7 @@ fn place(seen: &Seen) -> String {
 }
 
 /// Describes an event for an error message.
-fn told(seen: &Seen) -> String {
+fn describe(seen: &Seen) -> String {
     let mut fields: Map<String, Value> = seen.fields.clone();
     fields.retain(|name, _| name != "generation" && name != "owns");
     format!("{} {}", place(seen), Value::Object(fields))

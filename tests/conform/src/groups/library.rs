@@ -13,7 +13,7 @@ use serde_json::{Map, Value, json};
 
 use super::super::cluster::librdkafka::errors::{object, raised as raised_by};
 use super::finals::{in_order, same};
-use super::members::{Ids, has_stand_in};
+use super::members::{Ids, has_placeholder};
 use super::play::{Play, names, positions};
 use super::recording::{Recording, Seen};
 use super::shape;
@@ -120,7 +120,9 @@ impl Play<'_> {
             }
             GroupEvent::CommitReturned { consumer, how, offsets, error, .. } => {
                 let how = match how {
-                    CommitKind::Auto if self.application(consumer).hears_commits => "on_commit callback".to_owned(),
+                    CommitKind::Auto if self.application(consumer).has_commit_callback => {
+                        "on_commit callback".to_owned()
+                    }
                     how => match self.committer(consumer, *how) {
                         Some(how) => how,
                         None => return,
@@ -202,7 +204,7 @@ pub(super) fn compare_final(play: &mut Play<'_>, last: &Value, is_shape: bool) -
 /// member's id, the name before the uuid is compared.
 fn without_random_id(member: &Value) -> Value {
     let mut member = member.as_object().cloned().unwrap_or_default();
-    member.retain(|field, value| field != "member_id" || value.as_str().is_some_and(has_stand_in));
+    member.retain(|field, value| field != "member_id" || value.as_str().is_some_and(has_placeholder));
     Value::Object(member)
 }
 

@@ -11,7 +11,7 @@ use serde_json::{Map, Value};
 const LENGTH: usize = 36;
 
 /// What the recordings' uuids begin with.
-const STAND_IN: &str = "00000000-0000-0000-0000-";
+const PLACEHOLDER: &str = "00000000-0000-0000-0000-";
 
 /// Maps a run's ids to the placeholders in a recorded text.
 #[derive(Debug, Default)]
@@ -40,7 +40,7 @@ impl Ids {
     /// Replaces the ids in a run's text with the recording's placeholders.
     pub fn in_text(&mut self, text: &str) -> String {
         let mut renamed = text.to_owned();
-        for (name, uuid) in found(text).into_iter().filter(|(_, uuid)| !uuid.starts_with(STAND_IN)) {
+        for (name, uuid) in found(text).into_iter().filter(|(_, uuid)| !uuid.starts_with(PLACEHOLDER)) {
             if !self.known.contains_key(uuid) {
                 let Some(stand_in) = self.free.get_mut(name).and_then(Vec::pop) else { continue };
                 self.known.insert(uuid.to_owned(), stand_in);
@@ -71,7 +71,7 @@ pub(super) fn without_drawn(text: &str, chosen: &[&str]) -> String {
         // An instance id may appear between the id and the host.
         let id = before.split_whitespace().rev().take(2).find(|word| word.len() == 22)?;
         let client = after.split_whitespace().next().filter(|_| !chosen.contains(&id))?;
-        Some(line.replace(id, &format!("{client}-{STAND_IN}000000000000")))
+        Some(line.replace(id, &format!("{client}-{PLACEHOLDER}000000000000")))
     };
     text.split('\n').map(|line| row(line).unwrap_or_else(|| line.to_owned())).collect::<Vec<_>>().join("\n")
 }
@@ -103,13 +103,13 @@ fn is_uuid(bytes: &[u8]) -> bool {
 }
 
 /// Whether a text has an id with a placeholder.
-pub(super) fn has_stand_in(text: &str) -> bool {
-    found(text).iter().any(|(_, uuid)| uuid.starts_with(STAND_IN))
+pub(super) fn has_placeholder(text: &str) -> bool {
+    found(text).iter().any(|(_, uuid)| uuid.starts_with(PLACEHOLDER))
 }
 
 /// The first id with a placeholder in a text, with the name before it.
 pub(super) fn first_id(text: &str) -> Option<(&str, &str)> {
-    found(text).into_iter().find(|(_, uuid)| uuid.starts_with(STAND_IN))
+    found(text).into_iter().find(|(_, uuid)| uuid.starts_with(PLACEHOLDER))
 }
 
 #[cfg(test)]

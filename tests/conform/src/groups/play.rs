@@ -58,7 +58,7 @@ pub(super) struct Application {
     /// It uses librdkafka.
     pub is_library: bool,
     /// It has a callback for commits.
-    pub hears_commits: bool,
+    pub has_commit_callback: bool,
     /// Its most recently reported assignment.
     pub owned: Vec<String>,
     /// For each owned partition, the offset after the last record consumed since it was assigned.
@@ -392,8 +392,8 @@ impl<'a> Play<'a> {
         if present > 0 {
             return present;
         }
-        let told = self.seen.iter().filter(|seen| seen.member == member);
-        told.filter_map(|seen| seen.fields.get("generation")?.as_i64()).max().unwrap_or(-1)
+        let relevant = self.seen.iter().filter(|seen| seen.member == member);
+        relevant.filter_map(|seen| seen.fields.get("generation")?.as_i64()).max().unwrap_or(-1)
     }
 
     /// The origin of a commit, as the recordings name it. Automatic commits are not reported.
@@ -418,10 +418,10 @@ impl<'a> Play<'a> {
             application.blocked_by = None;
         }
         let is_commit = verb.starts_with("commit_");
-        let is_told = !application.commits.iter().any(|(command, _)| *command == outcome.command);
+        let is_reported = !application.commits.iter().any(|(command, _)| *command == outcome.command);
         match &outcome.error {
             // A commit that produced a result has already been reported.
-            Some(error) if is_commit && !is_told => {
+            Some(error) if is_commit && !is_reported => {
                 application.commits.retain(|(command, _)| *command != outcome.command);
                 let mut fields = if application.is_library { library::raised(error) } else { errors::thrown(error) };
                 fields.insert("how".into(), json!(verb));

@@ -26,7 +26,7 @@ pub(super) struct Log {
 
 impl Observer for Log {
     fn observe(&mut self, _: Moment, events: &[Event]) {
-        let told = events.iter().filter(|event| {
+        let relevant = events.iter().filter(|event| {
             matches!(
                 event.kind,
                 EventKind::Group(_)
@@ -35,7 +35,7 @@ impl Observer for Log {
                     | EventKind::Warned { .. }
             )
         });
-        self.events.borrow_mut().extend(told.cloned());
+        self.events.borrow_mut().extend(relevant.cloned());
         let is_routine = |event: &Event| {
             matches!(
                 event.kind,

@@ -165,7 +165,8 @@ fn align(expected: &[Span], got: &[Span], heartbeat: u64, path: &str) -> Option<
         open.extend(next);
     }
     let (wanted, found) = (expected.get(furthest.0), got.get(furthest.1));
-    let shown = |span: Option<&Span>| span.map_or_else(|| "nothing".to_owned(), |span| told(&span.value, span.at_ms));
+    let shown =
+        |span: Option<&Span>| span.map_or_else(|| "nothing".to_owned(), |span| describe(&span.value, span.at_ms));
     let at = wanted.or(found).map_or(0, |span| span.at_ms);
     Some((at, format!("{path} expected {}, got {}", shown(wanted), shown(found))))
 }
@@ -178,7 +179,7 @@ enum Extra {
     Got,
 }
 
-fn told(value: &Value, at_ms: u64) -> String {
+fn describe(value: &Value, at_ms: u64) -> String {
     format!("{value} at {at_ms} ms")
 }
 

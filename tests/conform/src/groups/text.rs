@@ -4,7 +4,7 @@
 
 use console::Printed;
 
-use super::members::{first_id, has_stand_in};
+use super::members::{first_id, has_placeholder};
 
 /// The broker's address in single-broker recordings.
 const BROKER: &str = "127.0.0.1:29091";
@@ -97,7 +97,7 @@ fn in_order(text: &str) -> String {
         let end = lines[start..].iter().position(|line| line.is_empty()).map_or(lines.len(), |length| start + length);
         // The first line of a table is its heading.
         let rows = &mut lines[(start + 1).min(end)..end];
-        if rows.iter().any(|row| has_stand_in(row)) {
+        if rows.iter().any(|row| has_placeholder(row)) {
             rows.sort_by_key(|row| first_id(row));
         }
         start = end + 1;
@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_line_that_differs_is_told() {
+    fn the_first_line_that_differs_is_reported() {
         assert_eq!(difference("a\nb", "a\nc").as_deref(), Some("line 2 expected \"b\", got \"c\""));
         assert_eq!(difference("a", "a"), None);
     }

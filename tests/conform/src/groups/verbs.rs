@@ -100,7 +100,7 @@ impl Play<'_> {
             keep_on_error: is_set("keep_on_error").then_some(ERRORS_MAX),
             ..ConsumerSpec::default()
         };
-        self.application(name).hears_commits = is_set("on_commit");
+        self.application(name).has_commit_callback = is_set("on_commit");
         let command = self.submit(Command::Consumer(spec))?;
         self.asked.insert(command, Asked { member: name.to_owned(), verb: "join".to_owned() });
         if is_library { self.delay_first_poll(name) } else { Ok(()) }

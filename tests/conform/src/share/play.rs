@@ -19,7 +19,7 @@ const BROKER: [(&str, &str); 3] = [
 ];
 
 /// The timeout for a call.
-const PATIENCE: Duration = Duration::from_secs(120);
+const WAIT_MAX: Duration = Duration::from_secs(120);
 
 /// A recording that is being replayed.
 pub(super) struct Play<'a> {
@@ -60,14 +60,14 @@ impl<'a> Play<'a> {
     /// Submits a command and advances time until it completes.
     pub fn act(&mut self, command: Command) -> Result<Outcome, String> {
         let number = self.timeline.submit(command).map_err(|error| error.to_string())?;
-        let until = self.timeline.now() + PATIENCE;
+        let until = self.timeline.now() + WAIT_MAX;
         loop {
             if let Some(outcome) = self.timeline.outcome(number) {
                 return Ok(outcome.clone());
             }
             let next = self.timeline.peek().filter(|next| next.time <= until);
             if next.is_none() || !self.timeline.step_entry() {
-                return Err(format!("no answer within {PATIENCE}"));
+                return Err(format!("no answer within {WAIT_MAX}"));
             }
         }
     }

@@ -39,7 +39,7 @@ fn what_is_delivered_has_to_be_what_was_recorded() {
 }
 
 #[test]
-fn a_result_that_differs_is_told() {
+fn a_result_that_differs_is_reported() {
     let said = |result: Value| {
         let mut step = json!({ "at_ms": 0, "do": "acknowledge", "member": "A", "type": "ACCEPT", "partition": "jobs-0", "offset": 7 });
         step.as_object_mut().unwrap().extend(result.as_object().unwrap().clone());

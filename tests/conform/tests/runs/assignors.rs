@@ -49,7 +49,7 @@ fn client_lists_have_the_order_of_javas() {
 }
 
 #[test]
-fn another_order_would_be_told() {
+fn another_order_would_be_reported() {
     let mut line = line("client-range", |line| line["id"] == "client-range-2");
     let own = "m1-1b09423e-1146-3d8b-b98c-a6a67385c3da";
     line["assignment"][own].as_array_mut().expect("a list").reverse();

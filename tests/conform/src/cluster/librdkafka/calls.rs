@@ -15,7 +15,7 @@ const END_TIMEOUT_MS: u32 = 10_000;
 /// The timeout of other calls, which the recordings do not state. If it expires, the time is not compared.
 const ASSUMED_TIMEOUT_MS: u32 = 30_000;
 /// How long a call without a timeout may take.
-const PATIENCE: Duration = Duration::from_secs(120);
+const WAIT_MAX: Duration = Duration::from_secs(120);
 /// The tolerance for recorded times, in milliseconds.
 const ABOUT: i64 = 1_000;
 
@@ -30,7 +30,7 @@ impl Library {
         }
         let command = self.replay.timeline.submit(command).map_err(|error| error.to_string())?;
         while !self.is_over(command) {
-            if !self.replay.next_entry(begun + PATIENCE) {
+            if !self.replay.next_entry(begun + WAIT_MAX) {
                 return Err("the call does not return".into());
             }
         }
@@ -44,11 +44,11 @@ impl Library {
         let mut expected = step["saw"].clone();
         // The number of InitProducerId retries, one every 500 ms, varies between runs.
         let is_assumed = step["timeout_s"].is_null() && took >= i64::from(ASSUMED_TIMEOUT_MS);
-        let is_chance = is_assumed || (verb == "init_transactions" && outcome.error.is_none());
+        let time_varies = is_assumed || (verb == "init_transactions" && outcome.error.is_none());
         if let Some(fields) = expected.as_object_mut() {
             fields.remove("requests");
             let wanted = fields.remove("took_ms_about").and_then(|took| took.as_i64());
-            if wanted.is_some_and(|wanted| !is_chance && (wanted - took).abs() > ABOUT) {
+            if wanted.is_some_and(|wanted| !time_varies && (wanted - took).abs() > ABOUT) {
                 return Err(format!("saw.took_ms_about expected {}, got {took}", wanted.unwrap_or(0)));
             }
         }

@@ -9,7 +9,7 @@ use super::super::replay::{number, text};
 use super::Library;
 
 /// How long the reports of many messages may take.
-const PATIENCE: engine::Duration = engine::Duration::from_secs(330);
+const WAIT_MAX: engine::Duration = engine::Duration::from_secs(330);
 
 impl Library {
     /// Many messages with numbered keys and values, then all their reports.
@@ -26,8 +26,8 @@ impl Library {
             }
             commands.push(self.submit(&one)?);
         }
-        self.replay.batches_are_chance = true;
-        self.poll_until_all(&producer, &commands, begun + PATIENCE)?;
+        self.replay.batches_vary = true;
+        self.poll_until_all(&producer, &commands, begun + WAIT_MAX)?;
         let mut got = json!({ "ok": true, "last_offset": null });
         for command in commands {
             let outcome = self.replay.timeline.outcome(command).ok_or("there is no outcome")?;

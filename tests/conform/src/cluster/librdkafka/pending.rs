@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::super::races::Race;
 use super::super::replay::text;
 use super::Library;
-use super::sends::{ABOUT, PATIENCE, compare_took};
+use super::sends::{ABOUT, WAIT_MAX, compare_took};
 
 /// How long the script usually takes to go on after it has resumed a broker. That is enough for the broker to be
 /// unfenced.
@@ -34,7 +34,7 @@ impl Library {
         self.pending.push(Pending { number, command, producer, begun, step: step.clone() });
         // Without linger, batch boundaries depend on timing. They are taken from the recorded log, and so not compared.
         if next["do"] == "send_async" && self.setting(step, "linger.ms").is_some_and(|linger| linger == "0") {
-            self.replay.batches_are_chance = true;
+            self.replay.batches_vary = true;
             if self.recorded_batch(step) != self.recorded_batch(next) {
                 self.pass(Duration::ZERO);
             }
@@ -78,7 +78,7 @@ impl Library {
         let recorded = self.pending.iter().filter(|pending| !pending.step["saw"]["ok"].is_null());
         let open = recorded.filter(|pending| !self.is_over(pending.command));
         let open: Vec<_> = open.map(|pending| (pending.producer.clone(), pending.command, pending.begun)).collect();
-        open.iter().try_for_each(|(producer, command, begun)| self.poll_until(producer, *command, *begun + PATIENCE))
+        open.iter().try_for_each(|(producer, command, begun)| self.poll_until(producer, *command, *begun + WAIT_MAX))
     }
 
     /// Compares the reports.

@@ -10,7 +10,7 @@ use super::super::replay::{number, text};
 use super::{Library, errors, given};
 
 /// How long any message may take: longer than `message.timeout.ms`.
-pub(super) const PATIENCE: Duration = Duration::from_secs(330);
+pub(super) const WAIT_MAX: Duration = Duration::from_secs(330);
 /// The tolerance for recorded times, in milliseconds. librdkafka scans for expired messages once a second.
 pub(super) const ABOUT: u64 = 1_000;
 
@@ -28,7 +28,7 @@ impl Library {
         let producer = text(step, "p")?.to_owned();
         let begun = self.replay.timeline.now();
         let command = self.submit(step)?;
-        self.poll_until(&producer, command, begun + PATIENCE)?;
+        self.poll_until(&producer, command, begun + WAIT_MAX)?;
         let mut got = self.result(command, step)?;
         if let Some(error) = self.newly_raised(&producer).filter(|_| !got["delivery_failed"].is_null()) {
             got["poll_raised"] = errors::raised(&error, "");
@@ -161,7 +161,7 @@ impl Library {
             commands.push(self.submit(&one)?);
         }
         let first_event = self.replay.last_event();
-        self.poll_until_all(&producer, &commands, begun + PATIENCE)?;
+        self.poll_until_all(&producer, &commands, begun + WAIT_MAX)?;
         let is_finish = |event: &Event| match &event.kind {
             EventKind::CommandFinished { outcome } => commands.binary_search(&outcome.command).is_ok(),
             _ => false,

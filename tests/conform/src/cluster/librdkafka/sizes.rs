@@ -10,21 +10,21 @@ const BYTES_MAX: u64 = 1 << 21;
 
 impl Library {
     pub(super) fn largest_accepted_by_produce(&mut self, step: &Value) -> Result<(), String> {
-        let largest = self.halve(step, |saw| saw["thrown"].is_null())?;
+        let largest = self.bisect(step, |saw| saw["thrown"].is_null())?;
         let refused = self.attempt(step, largest + 1)?;
         let got = json!({ "value_bytes": largest, "one_more": refused["thrown"] });
         self.replay.compare("saw", &step["saw"], &got)
     }
 
     pub(super) fn largest_accepted_by_topic(&mut self, step: &Value) -> Result<(), String> {
-        let largest = self.halve(step, |saw| saw["ok"] == true)?;
+        let largest = self.bisect(step, |saw| saw["ok"] == true)?;
         let refused = self.attempt(step, largest + 1)?;
         let got = json!({ "value_bytes": largest, "one_more": refused });
         self.replay.compare("saw", &step["saw"], &got)
     }
 
     /// The largest size that passes.
-    fn halve(&mut self, step: &Value, passes: impl Fn(&Value) -> bool) -> Result<u64, String> {
+    fn bisect(&mut self, step: &Value, passes: impl Fn(&Value) -> bool) -> Result<u64, String> {
         let (mut least, mut most) = (0, BYTES_MAX);
         while least + 1 < most {
             let middle = least.midpoint(most);

@@ -17,7 +17,7 @@ const HANGING_AGE_MS: i64 = 20 * 60_000;
 
 /// Topic changes that no step records.
 #[derive(Debug, Default)]
-pub(super) struct Offstage {
+pub(super) struct Unrecorded {
     /// Assignment and configs of topics that exist at the first step.
     present: BTreeMap<String, Present>,
     /// Internal topics that appear in a result.
@@ -34,10 +34,10 @@ struct Present {
     configs: BTreeMap<String, String>,
 }
 
-impl Offstage {
+impl Unrecorded {
     /// Scans a case's results in order.
-    pub fn of(case: &Value) -> Offstage {
-        let mut found = Offstage::default();
+    pub fn of(case: &Value) -> Unrecorded {
+        let mut found = Unrecorded::default();
         // The differential recorder starts from an empty cluster and leaves no step out.
         if case["new_cluster"] == true {
             return found;
@@ -167,10 +167,10 @@ fn described(text: &str) -> Vec<(String, Present)> {
 mod tests {
     use serde_json::{Value, json};
 
-    use super::{Offstage, Present};
+    use super::{Present, Unrecorded};
 
     fn check(steps: Value, present: &[(&str, Present)], deleted: &[(usize, &str)]) {
-        let found = Offstage::of(&json!({ "steps": steps }));
+        let found = Unrecorded::of(&json!({ "steps": steps }));
         assert_eq!(found.present, present.iter().map(|(name, topic)| ((*name).to_owned(), topic.clone())).collect());
         assert_eq!(found.deleted, deleted.iter().map(|(step, name)| (*step, (*name).to_owned())).collect());
     }
@@ -199,7 +199,7 @@ mod tests {
 
     #[test]
     fn records_are_backdated_for_find_hanging_whatever_it_printed() {
-        let backdating = |line| Offstage::of(&json!({ "steps": [cli(line, "")] })).backdating_ms();
+        let backdating = |line| Unrecorded::of(&json!({ "steps": [cli(line, "")] })).backdating_ms();
         assert_eq!((backdating("find-hanging --topic t"), backdating("list")), (1_200_000, 0));
     }
 
