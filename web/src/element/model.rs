@@ -17,7 +17,7 @@ use super::playback::{self, Clip};
 use super::reports;
 use crate::api::error;
 use crate::loading::opening::write_link;
-use crate::ui::lesson::guide::Guide;
+use crate::ui::lesson::handle::LessonHandle;
 use crate::ui::session::{Rate, Subscription};
 
 /// A shared handle; two are equal if they are of the same widget.
@@ -28,7 +28,7 @@ struct Inner {
     host: Host,
     loaded: Loaded,
     options: RefCell<Rc<Options>>,
-    guide: RefCell<Guide>,
+    guide: RefCell<LessonHandle>,
     /// Incremented whenever the lesson handle is replaced.
     generation: Cell<u32>,
     clip: RefCell<Option<Rc<Clip>>>,
@@ -54,7 +54,7 @@ impl Model {
         options: Options,
         is_wanted: &dyn Fn() -> bool,
     ) -> Result<Option<Model>, InputError> {
-        let guide = Guide::open_in_slices(checked(&host, loaded.opening(&options)?, &options)).await?;
+        let guide = LessonHandle::open_in_slices(checked(&host, loaded.opening(&options)?, &options)).await?;
         if !is_wanted() {
             guide.close();
             return Ok(None);
@@ -85,7 +85,7 @@ impl Model {
     }
 
     /// The running lesson or scenario. A reset replaces it.
-    pub fn guide(&self) -> Guide {
+    pub fn guide(&self) -> LessonHandle {
         self.0.guide.borrow().clone()
     }
 
@@ -155,7 +155,7 @@ impl Model {
     /// Drops all that has happened, and returns to `t`, to the link's moment, to `step` or else to time 0.
     pub fn reset(&self) -> Result<(), InputError> {
         let options = self.options();
-        self.replace(Guide::open(checked(self.host(), self.0.loaded.opening(&options)?, &options))?);
+        self.replace(LessonHandle::open(checked(self.host(), self.0.loaded.opening(&options)?, &options))?);
         self.start();
         let session = self.guide().session().clone();
         if self.opens_at_step() && options.step.is_none() && !session.read(Player::is_playing) {
@@ -242,7 +242,7 @@ impl Model {
             opening.saved = Some((timeline.commands().to_vec(), timeline.moment()));
             (player.transport.speed(), player.is_playing())
         });
-        self.replace(Guide::open(checked(self.host(), opening, &options))?);
+        self.replace(LessonHandle::open(checked(self.host(), opening, &options))?);
         // The page already knows about the opening step, so it is not reported again.
         self.guide().apply(|_, player| player.transport.set_speed(speed));
         let end = self.clip().map(|clip| clip.end());
@@ -254,7 +254,7 @@ impl Model {
         Ok(())
     }
 
-    fn replace(&self, guide: Guide) {
+    fn replace(&self, guide: LessonHandle) {
         self.0.subscriptions.take();
         self.0.guide.replace(guide).close();
         self.0.writer.take();

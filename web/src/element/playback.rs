@@ -8,7 +8,7 @@ use engine::Time;
 use gloo_timers::callback::Timeout;
 use player::{LessonRunner, Player};
 
-use crate::ui::lesson::guide::Guide;
+use crate::ui::lesson::handle::LessonHandle;
 use crate::ui::session::{Rate, Session, Subscription};
 
 /// How long the last frame of a loop stays on screen.
@@ -114,7 +114,7 @@ pub fn autoplay(runner: &mut LessonRunner, player: &mut Player, opens_at_step: b
 }
 
 /// What the play button does when there is no clip.
-pub fn toggle(guide: &Guide, options: &Options) {
+pub fn toggle(guide: &LessonHandle, options: &Options) {
     let is_playing = guide.session().read(Player::is_playing);
     match options.steps {
         Steps::Omitted if options.step.is_none() => guide.session().toggle_play(),

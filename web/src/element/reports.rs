@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use super::host::Host;
 use crate::api::simulation::DescribedEvent;
-use crate::ui::lesson::guide::Guide;
+use crate::ui::lesson::handle::LessonHandle;
 use crate::ui::session::{Rate, Session, Subscription};
 
 /// Events of the simulation that one frame reports; at high speed the oldest are left out.
@@ -34,7 +34,7 @@ struct CompleteDetail<'a> {
 }
 
 /// Reports until the subscription is dropped and the lesson is closed.
-pub fn follow(host: &Host, guide: &Guide) -> Subscription {
+pub fn follow(host: &Host, guide: &LessonHandle) -> Subscription {
     let listener = host.clone();
     guide.on_event(move |guide, event| report_lesson_event(&listener, guide, event));
     let (host, watched) = (host.clone(), guide.clone());
@@ -51,7 +51,7 @@ pub fn follow(host: &Host, guide: &Guide) -> Subscription {
     })
 }
 
-fn report_lesson_event(host: &Host, guide: &Guide, event: &LessonEvent) {
+fn report_lesson_event(host: &Host, guide: &LessonHandle, event: &LessonEvent) {
     match event {
         LessonEvent::StepCompleted { step, .. } => host.emit("step", &StepDetail { step, done: true }),
         LessonEvent::ActCompleted { .. } if guide.page().is_finished => {

@@ -14,7 +14,7 @@ use super::view::{WidgetProps, WidgetView};
 use crate::api::simulation::DescribedEvent;
 use crate::api::{error, value};
 use crate::loading::parts::Part;
-use crate::ui::lesson::guide::Guide;
+use crate::ui::lesson::handle::LessonHandle;
 
 /// Loads what the attributes name and shows it.
 pub async fn open(mount: Mount) -> Mounted {
@@ -65,7 +65,7 @@ impl Drop for Shown {
 
 /// A lesson that runs in a widget. That of a practice item has no model.
 pub struct Running {
-    pub guide: Guide,
+    pub guide: LessonHandle,
     pub model: Option<Model>,
 }
 

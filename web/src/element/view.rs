@@ -18,7 +18,7 @@ use crate::ui::figure::{BarParts, Figure, Offered, TimeBar, ViewTabs};
 use crate::ui::glossary::TermDialog;
 use crate::ui::lesson::command::StepCommand;
 use crate::ui::lesson::drawer::Drawer;
-use crate::ui::lesson::guide::{Guide, use_guide};
+use crate::ui::lesson::handle::{LessonHandle, use_lesson};
 use crate::ui::lesson::settings::SettingFields;
 use crate::ui::lesson::step::StepCard;
 use crate::ui::lesson::waiting::Waiting;
@@ -44,7 +44,7 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
     let model = &props.model;
     let generation = use_model(model);
     let (guide, options) = (model.guide(), model.options());
-    let state = use_guide(&guide);
+    let state = use_lesson(&guide);
     let highlight = use_state_eq(|| None::<AttrValue>);
     let onhighlight = use_callback(highlight.setter(), |name, highlight| highlight.set(name));
     let on_action =
@@ -89,7 +89,7 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
     }
 }
 
-fn label(guide: &Guide) -> AttrValue {
+fn label(guide: &LessonHandle) -> AttrValue {
     guide.read(|runner, _| match runner.lesson().title.as_str() {
         "" => runner.scenario().name.clone().into(),
         title => title.to_owned().into(),
@@ -107,7 +107,7 @@ fn bar_parts(options: &Options) -> BarParts {
 }
 
 /// Tabs for the views that names in `panels` stand for, beside the lesson's own.
-fn view_tabs(guide: &Guide, options: &Options) -> Html {
+fn view_tabs(guide: &LessonHandle, options: &Options) -> Html {
     let named: Vec<View> = options.named_panels().filter_map(|panel| View::from_id(panel.view()?)).collect();
     let own = guide.read(|runner, player| runner.views(player));
     let views: Rc<[View]> = View::ALL.into_iter().filter(|view| named.contains(view) || own.contains(view)).collect();

@@ -14,7 +14,7 @@ use yew::{Html, Properties, TargetCast, component, html, use_effect_with, use_st
 use super::dropped;
 use super::lesson::{LessonView, Loaded};
 use crate::loading::opening;
-use crate::ui::lesson::guide::Guide;
+use crate::ui::lesson::handle::LessonHandle;
 use crate::ui::notices::Notices;
 use crate::ui::router::{Location, Route};
 
@@ -98,7 +98,7 @@ async fn read(file: &File) -> Result<Content, FileError> {
         let link = course::link::encode(&Shared::new(LinkScenario::Full(Box::new(scenario))));
         return Ok(Content::Scenario(Location::new(Route::Play).with("link", link).to_string(), notices));
     }
-    let guide = Guide::open(start).map_err(|error| FileError::new(&name, error))?;
+    let guide = LessonHandle::open(start).map_err(|error| FileError::new(&name, error))?;
     // The lesson is no part of the course, whatever its slug is.
     Ok(Content::Lesson(Loaded { guide, index: Rc::new(Index { groups: Vec::new() }), notices }))
 }

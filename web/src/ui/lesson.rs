@@ -1,11 +1,11 @@
 //! The components of a lesson that its page and the widget share.
 //!
-//! `player::LessonRunner` decides what happens; [`guide`] connects it to a session and to the components.
+//! `player::LessonRunner` decides what happens; [`handle`] connects it to a session and to the components.
 
 pub mod caption;
 pub mod command;
 pub mod drawer;
-pub mod guide;
+pub mod handle;
 pub mod latest;
 pub mod progress;
 pub mod question;

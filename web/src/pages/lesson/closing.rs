@@ -8,14 +8,14 @@ use yew::{Callback, Html, Properties, component, html};
 
 use super::sharing;
 use crate::ui::icons::Icon;
-use crate::ui::lesson::guide::{Guide, use_guide};
+use crate::ui::lesson::handle::{LessonHandle, use_lesson};
 use crate::ui::lesson::step::Onward;
 use crate::ui::prose;
 use crate::ui::router::{AddressBar, Location, Route};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ClosingProps {
-    pub guide: Guide,
+    pub guide: LessonHandle,
     pub index: Rc<Index>,
     /// Called to show the fine print.
     pub onfineprint: Callback<()>,
@@ -25,7 +25,7 @@ pub struct ClosingProps {
 #[component]
 pub fn Closing(props: &ClosingProps) -> Html {
     let ClosingProps { guide, index, onfineprint } = props;
-    use_guide(guide);
+    use_lesson(guide);
     guide.read(|runner, _| {
         let lesson = runner.lesson();
         let deeper: Vec<&Act> = lesson.acts.iter().filter(|act| act.deeper && act.later.is_none()).collect();
@@ -70,7 +70,7 @@ pub fn onward(index: &Index, slug: &str) -> Onward {
 }
 
 /// A list item that opens an act and says whether it is finished.
-pub fn act_item(guide: &Guide, runner: &LessonRunner, act: &Act, onopen: &Callback<()>) -> Html {
+pub fn act_item(guide: &LessonHandle, runner: &LessonRunner, act: &Act, onopen: &Callback<()>) -> Html {
     let onclick = {
         let (guide, id, onopen) = (guide.clone(), act.id.clone(), onopen.clone());
         Callback::from(move |_| {
@@ -92,7 +92,7 @@ pub fn act_item(guide: &Guide, runner: &LessonRunner, act: &Act, onopen: &Callba
 }
 
 /// For a lesson whose acts are checks: how many of them have passed.
-pub fn act_counter(guide: &Guide) -> Html {
+pub fn act_counter(guide: &LessonHandle) -> Html {
     guide.read(|runner, _| {
         let acts = &runner.lesson().acts;
         let passed = acts.iter().filter(|act| is_finished(runner, act)).count();

@@ -10,13 +10,13 @@ use views::View;
 
 use super::{LessonProps, index};
 use crate::loading::opening::{self, Opened};
-use crate::ui::lesson::guide::Guide;
+use crate::ui::lesson::handle::LessonHandle;
 use crate::ui::lesson::progress;
 
 /// A lesson that is ready to show.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Loaded {
-    pub guide: Guide,
+    pub guide: LessonHandle,
     pub index: Rc<Index>,
     /// How what is shown may differ from what a link saved.
     pub notices: Vec<String>,
@@ -48,7 +48,7 @@ pub async fn load(props: &LessonProps) -> Result<Loaded, InputError> {
     };
     let index = Rc::new(index().await?);
     crate::loading::prefetch::load_for(&start).await?;
-    Ok(Loaded { guide: Guide::open_in_slices(start).await?, index, notices })
+    Ok(Loaded { guide: LessonHandle::open_in_slices(start).await?, index, notices })
 }
 
 fn view(id: &str) -> Result<View, InputError> {

@@ -16,7 +16,7 @@ use crate::ui::drawer::{DrawerAction, DrawerState, Tab};
 use crate::ui::figure::{Figure, Legend, Offered, TimeBar, ViewTabs};
 use crate::ui::icons::Icon;
 use crate::ui::lesson::drawer::Drawer;
-use crate::ui::lesson::guide::{Guide, use_guide};
+use crate::ui::lesson::handle::{LessonHandle, use_lesson};
 use crate::ui::lesson::progress;
 use crate::ui::lesson::step::StepCard;
 use crate::ui::notices::Notices;
@@ -31,7 +31,7 @@ pub struct LessonViewProps {
 #[component]
 pub fn LessonView(props: &LessonViewProps) -> Html {
     let Loaded { guide, index, notices } = &props.loaded;
-    let state = use_guide(guide);
+    let state = use_lesson(guide);
     use_page_effects(guide);
     let highlight = use_state_eq(|| None::<AttrValue>);
     let notices = use_state(|| notices.clone());
@@ -80,7 +80,7 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
 
 /// Sets the window's title, stores progress, keeps the crash card's link current and closes the lesson on unmount.
 #[hook]
-fn use_page_effects(guide: &Guide) {
+fn use_page_effects(guide: &LessonHandle) {
     use_effect_with(guide.clone(), |guide| {
         if let Some(document) = web_sys::window().and_then(|window| window.document()) {
             document.set_title(&guide.read(|runner, _| format!("{} · Logarium", runner.lesson().title)));

@@ -10,13 +10,13 @@ use crate::loading::opening::write_link;
 use crate::ui::controls::copy;
 use crate::ui::export::{Attributes, ExportMenu};
 use crate::ui::icons::Icon;
-use crate::ui::lesson::guide::{Guide, use_guide};
+use crate::ui::lesson::handle::{LessonHandle, use_lesson};
 use crate::ui::router::{Location, Route};
 use crate::ui::session::{Rate, Subscription, use_session};
 use crate::ui::share;
 
 /// The link to what is on screen now.
-fn link(guide: &Guide, writer: &mut LinkWriter) -> String {
+fn link(guide: &LessonHandle, writer: &mut LinkWriter) -> String {
     guide.read(|runner, player| {
         let head = Shared {
             lesson: Some(runner.lesson().slug.clone()),
@@ -37,7 +37,7 @@ fn link(guide: &Guide, writer: &mut LinkWriter) -> String {
 }
 
 /// Returns the attributes of a widget that shows what is on screen then.
-pub fn embed(guide: &Guide) -> Callback<(), Attributes> {
+pub fn embed(guide: &LessonHandle) -> Callback<(), Attributes> {
     let guide = guide.clone();
     Callback::from(move |()| match guide.read(Embed::of_lesson) {
         Some(Embed(attributes)) if !guide.read(|runner, _| runner.lesson().is_own) => attributes,
@@ -46,14 +46,14 @@ pub fn embed(guide: &Guide) -> Callback<(), Attributes> {
 }
 
 /// The menu that saves or embeds the picture.
-pub fn export_menu(guide: &Guide) -> Html {
+pub fn export_menu(guide: &LessonHandle) -> Html {
     let (session, name) = (guide.session().clone(), guide.read(|runner, _| runner.lesson().slug.clone()));
     let svg = Callback::from(move |theme| session.svg(theme));
     html! { <ExportMenu {name} {svg} embed={embed(guide)} /> }
 }
 
 /// Keeps the crash card's link current: every few seconds while playing, and at once while paused.
-pub fn keep_for_crash(guide: &Guide) -> Subscription {
+pub fn keep_for_crash(guide: &LessonHandle) -> Subscription {
     let (watched, writer) = (guide.clone(), RefCell::default());
     let keep = move || share::keep(&link(&watched, &mut writer.borrow_mut()));
     // The session's first frame may be over already.
@@ -63,7 +63,7 @@ pub fn keep_for_crash(guide: &Guide) -> Subscription {
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SharingProps {
-    pub guide: Guide,
+    pub guide: LessonHandle,
 }
 
 /// A link that continues the current run in the playground.
@@ -78,7 +78,7 @@ pub fn PlaygroundLink(props: &SharingProps) -> Html {
 /// A button that copies the link. If the browser refuses, the link is shown for copying by hand.
 #[component]
 pub fn CopyLink(props: &SharingProps) -> Html {
-    let state = use_guide(&props.guide);
+    let state = use_lesson(&props.guide);
     // The result holds for the state in which the button was pressed.
     let copied = use_state(|| None);
     let onclick = {

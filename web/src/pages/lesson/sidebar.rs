@@ -14,7 +14,7 @@ use super::closing::act_item;
 use super::sharing::{self, CopyLink, PlaygroundLink};
 use crate::ui::export::open_embed_page;
 use crate::ui::icons::Icon;
-use crate::ui::lesson::guide::{Guide, use_guide};
+use crate::ui::lesson::handle::{LessonHandle, use_lesson};
 use crate::ui::lesson::progress;
 use crate::ui::lesson::question::verdict;
 use crate::ui::lesson::settings::{SettingFields, applies_to, comparison};
@@ -38,7 +38,7 @@ impl Reducible for Expansion {
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SidebarProps {
-    pub guide: Guide,
+    pub guide: LessonHandle,
     /// Whether everything is shown.
     pub expansion: UseReducerHandle<Expansion>,
     /// The button that opens it on a phone, where it is hidden while closed.
@@ -49,7 +49,7 @@ pub struct SidebarProps {
 #[component]
 pub fn Sidebar(props: &SidebarProps) -> Html {
     let SidebarProps { guide, expansion, opener } = props;
-    use_guide(guide);
+    use_lesson(guide);
     let toggle = use_node_ref();
     let onclose = {
         let (expansion, buttons) = (expansion.dispatcher(), [toggle.clone(), opener.clone()]);
@@ -103,7 +103,7 @@ pub(crate) fn controls(runner: &LessonRunner) -> (Rc<[Control]>, Rc<[Control]>) 
     (visible.into(), rest.into())
 }
 
-fn tools(guide: &Guide, onclose: &Callback<()>) -> Html {
+fn tools(guide: &LessonHandle, onclose: &Callback<()>) -> Html {
     let onembed = sharing::embed(guide).reform(|_| ());
     let onforget = {
         let (guide, onclose) = (guide.clone(), onclose.clone());
@@ -124,7 +124,7 @@ fn tools(guide: &Guide, onclose: &Callback<()>) -> Html {
 }
 
 /// The acts, the progress in them and the results of the predictions made so far.
-fn outline(guide: &Guide, runner: &LessonRunner, onclose: &Callback<()>) -> Html {
+fn outline(guide: &LessonHandle, runner: &LessonRunner, onclose: &Callback<()>) -> Html {
     let Lesson { slug, acts, predictions, .. } = &**runner.lesson();
     let acts = || acts.iter().filter(|act| act.later.is_none());
     let steps = || acts().flat_map(|act| &act.steps);

@@ -4,20 +4,20 @@
 
 use yew::{Html, Properties, component, html};
 
-use super::guide::{Guide, use_guide};
+use super::handle::{LessonHandle, use_lesson};
 use crate::ui::panels::printed::Printed;
 use crate::ui::session::{Rate, Session, use_selector};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct StepCommandProps {
-    pub guide: Guide,
+    pub guide: LessonHandle,
 }
 
 /// Empty on a step that is not about a command. The command and its output scroll separately, so that a long one never
 /// hides the other.
 #[component]
 pub fn StepCommand(StepCommandProps { guide }: &StepCommandProps) -> Html {
-    let state = use_guide(guide);
+    let state = use_lesson(guide);
     let latest = |session: &Session| session.read(|player| player.terminal.transcript().last().cloned());
     let entry = use_selector(guide.session(), Rate::Table, latest);
     let is_shown =

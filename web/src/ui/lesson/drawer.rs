@@ -8,7 +8,7 @@ use views::View;
 use yew::{Html, Properties, UseReducerHandle, component, hook, html, use_effect_with, use_reducer_eq};
 
 use super::command::StepCommand;
-use super::guide::{Guide, GuideState, use_guide};
+use super::handle::{LessonHandle, LessonState, use_lesson};
 use super::latest::Latest;
 use crate::loading::parts::{Part, lazy};
 use crate::ui::drawer::{Dock, DrawerAction, DrawerState, SessionPanelProps, Tab, use_inspector_for_selection};
@@ -20,7 +20,7 @@ use crate::ui::tables;
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct DrawerProps {
     /// The lesson.
-    pub guide: Guide,
+    pub guide: LessonHandle,
     /// Exactly these tabs instead of the usual ones.
     #[prop_or_default]
     pub tabs: Option<Rc<[Tab]>>,
@@ -33,7 +33,7 @@ pub struct DrawerProps {
 #[component]
 pub fn Drawer(props: &DrawerProps) -> Html {
     let guide = &props.guide;
-    let lesson = use_guide(guide);
+    let lesson = use_lesson(guide);
     let own = use_reducer_eq(DrawerState::default);
     let state = props.state.as_ref().unwrap_or(&own);
     use_suggestions(guide, &lesson, state);
@@ -54,7 +54,7 @@ pub fn Drawer(props: &DrawerProps) -> Html {
     }
 }
 
-fn panel(guide: &Guide, tab: Tab, settings: &Settings) -> Html {
+fn panel(guide: &LessonHandle, tab: Tab, settings: &Settings) -> Html {
     let (tools, session) = (tables::panels(), guide.session().clone());
     let children = match tab {
         Tab::FinePrint => {
@@ -68,7 +68,7 @@ fn panel(guide: &Guide, tab: Tab, settings: &Settings) -> Html {
     (tools.session_panel)(SessionPanelProps { session, tab, preferred, children })
 }
 
-fn usual_tabs(guide: &Guide, state: &GuideState) -> Rc<[Tab]> {
+fn usual_tabs(guide: &LessonHandle, state: &LessonState) -> Rc<[Tab]> {
     let mut tabs = vec![Tab::Events, Tab::Panel(Panel::Terminal), Tab::Code, Tab::Metrics, Tab::Inspector];
     if state.view == View::Cluster {
         tabs.extend([Tab::Describe, Tab::Configs]);
@@ -80,7 +80,7 @@ fn usual_tabs(guide: &Guide, state: &GuideState) -> Rc<[Tab]> {
 
 /// Opens the panel that a step asks for. A step that runs a command closes a panel that would hide it.
 #[hook]
-fn use_suggestions(guide: &Guide, state: &GuideState, drawer: &UseReducerHandle<DrawerState>) {
+fn use_suggestions(guide: &LessonHandle, state: &LessonState, drawer: &UseReducerHandle<DrawerState>) {
     let page = &state.page;
     let runs_command = guide.read(|runner, _| runner.step()?.action.as_ref()?.console.as_ref().and(page.step.clone()));
     let (open, drawer) = (drawer.open, drawer.dispatcher());

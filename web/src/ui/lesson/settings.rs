@@ -10,7 +10,7 @@ use engine::client::configs::{
 use picture::font::{self, Face};
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_state};
 
-use super::guide::{Guide, use_guide};
+use super::handle::{LessonHandle, use_lesson};
 use crate::ui::controls::{Choice, Segments, Select, TextField};
 
 /// The narrowest and the widest text field, in characters.
@@ -20,7 +20,7 @@ const ROW_WIDTH: f32 = 292.0;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SettingFieldsProps {
-    pub guide: Guide,
+    pub guide: LessonHandle,
     pub controls: Rc<[Control]>,
     /// Shows the values as text that cannot be changed.
     #[prop_or_default]
@@ -31,7 +31,7 @@ pub struct SettingFieldsProps {
 #[component]
 pub fn SettingFields(props: &SettingFieldsProps) -> Html {
     let SettingFieldsProps { guide, controls, locked } = props;
-    let state = use_guide(guide);
+    let state = use_lesson(guide);
     let row = |control: &Control| {
         let value = guide.read(|runner, _| effective(&control.setting, &state.settings, runner.scenario()));
         html! { <Row key={control.setting.clone()} guide={guide.clone()} control={control.clone()} {value} locked={*locked} /> }
@@ -41,7 +41,7 @@ pub fn SettingFields(props: &SettingFieldsProps) -> Html {
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 struct RowProps {
-    guide: Guide,
+    guide: LessonHandle,
     control: Control,
     value: AttrValue,
     locked: bool,

@@ -11,7 +11,7 @@ use web_sys::{Element, HtmlElement};
 use yew::{AttrValue, Callback, Component, Context, Html, NodeRef, Properties, classes, html};
 
 use super::caption::Caption;
-use super::guide::{Guide, Move, Wait};
+use super::handle::{LessonHandle, Move, Wait};
 use super::question::{Question, verdict};
 use super::waiting::Waiting;
 use crate::ui::icons::Icon;
@@ -27,7 +27,7 @@ pub struct Onward {
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct StepCardProps {
     /// Give the card a new `key` when this changes.
-    pub guide: Guide,
+    pub guide: LessonHandle,
     /// Receives the `show:` name under the pointer or the focus.
     #[prop_or_default]
     pub onhighlight: Callback<Option<AttrValue>>,
@@ -172,7 +172,7 @@ impl Component for StepCard {
 }
 
 impl StepCard {
-    fn follow(&mut self, guide: &Guide) {
+    fn follow(&mut self, guide: &LessonHandle) {
         let page = guide.page();
         self.shows_closing &= page.next.is_none() && (&page.act, &page.step) == (&self.page.act, &self.page.step);
         self.page = page;
@@ -281,7 +281,7 @@ impl StepCard {
 }
 
 /// The prediction that is being asked, and the kind of answer that it takes under the current settings.
-fn asked(guide: &Guide, page: &Page) -> Option<(Prediction, Form)> {
+fn asked(guide: &LessonHandle, page: &Page) -> Option<(Prediction, Form)> {
     guide.read(|runner, player| {
         let prediction = runner.lesson().prediction(page.question.as_ref()?)?;
         Some((prediction.clone(), prediction.form(player.timeline(0).scenario())))

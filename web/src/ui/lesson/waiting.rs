@@ -2,18 +2,18 @@
 
 use yew::{Html, Properties, component, html};
 
-use super::guide::{Guide, Wait, use_guide};
+use super::handle::{LessonHandle, Wait, use_lesson};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct WaitingProps {
-    pub guide: Guide,
+    pub guide: LessonHandle,
 }
 
 /// Empty unless a step waits for the terminal.
 #[component]
 pub fn Waiting(props: &WaitingProps) -> Html {
     let guide = props.guide.clone();
-    match &use_guide(&guide).wait {
+    match &use_lesson(&guide).wait {
         None | Some(Wait::Simulation) => Html::default(),
         Some(Wait::Terminal) => html! {
             <div key="loading" class="step-waiting" role="status">

@@ -10,7 +10,7 @@ use serde::Serialize;
 use yew::{Callback, hook, use_effect_with, use_force_update};
 
 use crate::loading::data;
-use crate::ui::lesson::guide::Guide;
+use crate::ui::lesson::handle::LessonHandle;
 use crate::ui::lesson::progress;
 use crate::ui::session::{Rate, Subscription};
 
@@ -60,7 +60,7 @@ struct Inner {
     item: Rc<Item>,
     task: RefCell<Task>,
     /// Absent while there is no picture.
-    guide: RefCell<Option<(Guide, Subscription)>>,
+    guide: RefCell<Option<(LessonHandle, Subscription)>>,
     /// The page has carried out the worked solution, so passing the checks does not count.
     is_assisted: Cell<bool>,
     /// Why the last action or command was refused.
@@ -152,7 +152,7 @@ impl PracticeHandle {
     }
 
     /// What plays the picture, if there is one.
-    pub fn guide(&self) -> Option<Guide> {
+    pub fn guide(&self) -> Option<LessonHandle> {
         self.0.guide.borrow().as_ref().map(|(guide, _)| guide.clone())
     }
 
@@ -253,7 +253,7 @@ impl PracticeHandle {
     /// Makes commands from the picture, the terminal or a script part of a challenge's system.
     fn adopt_commands(&self) {
         // Adopting replaces the run, which would stop a command that is still running.
-        let has_commands = |guide: Guide| {
+        let has_commands = |guide: LessonHandle| {
             guide.read(|_, player| player.terminal.is_idle() && !player.timeline(0).commands().is_empty())
         };
         if matches!(*self.task(), Task::Challenge(_)) && self.guide().is_some_and(has_commands) {
@@ -279,7 +279,7 @@ impl PracticeHandle {
     }
 
     fn open(&self, playback: &Playback) -> Result<(), InputError> {
-        let (guide, handle) = (Guide::open(playback.opening.clone())?, Rc::downgrade(&self.0));
+        let (guide, handle) = (LessonHandle::open(playback.opening.clone())?, Rc::downgrade(&self.0));
         guide.apply(|runner, player| playback.begin(runner, player));
         let adopt = move |_| handle.upgrade().map(PracticeHandle).iter().for_each(PracticeHandle::adopt_commands);
         let subscription = guide.session().listen(Rate::Table, adopt);

@@ -13,7 +13,7 @@ use super::quiz::QuizCard;
 use crate::ui::drawer::Tab;
 use crate::ui::figure::{BarParts, Figure, Legend, Offered, TimeBar, ViewTabs};
 use crate::ui::lesson::drawer::Drawer;
-use crate::ui::lesson::guide::Guide;
+use crate::ui::lesson::handle::LessonHandle;
 use crate::ui::lesson::step::Onward;
 
 /// Properties of [`PracticeView`] and of the cards.
@@ -54,7 +54,7 @@ pub fn PracticeView(props: &PracticeViewProps) -> Html {
 }
 
 /// While a question is open there is no time bar and no other view, because they would give the answer away.
-fn figure_section(props: &PracticeViewProps, guide: &Guide) -> Html {
+fn figure_section(props: &PracticeViewProps, guide: &LessonHandle) -> Html {
     let (handle, session, is_embedded) = (&props.handle, guide.session(), props.is_embedded());
     let (is_asking, story) = match &*handle.task() {
         Task::Quiz(quiz) => (quiz.verdict().is_none(), None),

@@ -48,7 +48,7 @@ pub enum Move {
 
 /// What the components of a lesson show. It changes with a step or a setting, never with a frame.
 #[derive(Clone, Debug, PartialEq)]
-pub struct GuideState {
+pub struct LessonState {
     /// The current step.
     pub page: Rc<Page>,
     /// The current settings.
@@ -67,14 +67,14 @@ pub struct GuideState {
 
 /// A running lesson. Clones share it, and two handles are equal if they are of the same one.
 #[derive(Clone)]
-pub struct Guide(Rc<Inner>);
+pub struct LessonHandle(Rc<Inner>);
 
-type EventListener = Rc<dyn Fn(&Guide, &LessonEvent)>;
+type EventListener = Rc<dyn Fn(&LessonHandle, &LessonEvent)>;
 
 struct Inner {
     runner: RefCell<LessonRunner>,
     session: Session,
-    state: RefCell<Rc<GuideState>>,
+    state: RefCell<Rc<LessonState>>,
     watchers: RefCell<Vec<Weak<dyn Fn()>>>,
     event_listeners: RefCell<Vec<EventListener>>,
     subscription: RefCell<Option<Subscription>>,
@@ -83,35 +83,35 @@ struct Inner {
     /// How the download of the terminal is going, once a step has waited for it.
     download: RefCell<Option<Wait>>,
     /// The state for which the next step has been prepared.
-    prepared: RefCell<Weak<GuideState>>,
+    prepared: RefCell<Weak<LessonState>>,
     rest: RefCell<Option<Timeout>>,
 }
 
-impl PartialEq for Guide {
-    fn eq(&self, other: &Guide) -> bool {
+impl PartialEq for LessonHandle {
+    fn eq(&self, other: &LessonHandle) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-impl std::fmt::Debug for Guide {
+impl std::fmt::Debug for LessonHandle {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         out.debug_tuple("Guide").field(&self.0.session).finish()
     }
 }
 
-impl Guide {
-    /// Opens a lesson in a new session. Call [`Guide::close`] when it is no longer shown.
+impl LessonHandle {
+    /// Opens a lesson in a new session. Call [`LessonHandle::close`] when it is no longer shown.
     ///
     /// # Errors
     /// The act, the step or a setting does not exist or does not fit.
-    pub fn open(opening: Opening) -> Result<Guide, InputError> {
-        LessonRunner::open(opening).map(Guide::new)
+    pub fn open(opening: Opening) -> Result<LessonHandle, InputError> {
+        LessonRunner::open(opening).map(LessonHandle::new)
     }
 
     /// The same in short tasks. The browser compiles each function at its first call, which takes most of the time.
     ///
     /// Afterwards it loads the parts that later steps need.
-    pub async fn open_in_slices(opening: Opening) -> Result<Guide, InputError> {
+    pub async fn open_in_slices(opening: Opening) -> Result<LessonHandle, InputError> {
         let later = prefetch::later_parts(&opening);
         let open = async {
             pause().await;
@@ -119,14 +119,14 @@ impl Guide {
             player.prepare().await;
             Ok::<_, InputError>((runner, player))
         };
-        let guide = Guide::new(frame_loop::in_slices(Slices::new(open)).await?);
+        let guide = LessonHandle::new(frame_loop::in_slices(Slices::new(open)).await?);
         prefetch::load_in_background(later);
         Ok(guide)
     }
 
-    fn new((runner, player): (LessonRunner, Player)) -> Guide {
+    fn new((runner, player): (LessonRunner, Player)) -> LessonHandle {
         let state = RefCell::new(Rc::new(state_of(&runner, &player)));
-        let guide = Guide(Rc::new(Inner {
+        let guide = LessonHandle(Rc::new(Inner {
             runner: RefCell::new(runner),
             session: Session::new(player),
             state,
@@ -142,14 +142,14 @@ impl Guide {
         let inner = Rc::downgrade(&guide.0);
         let subscription = guide.session().listen(Rate::Frame, move |_| {
             if let Some(inner) = inner.upgrade() {
-                Guide(inner).refresh();
+                LessonHandle(inner).refresh();
             }
         });
         guide.0.subscription.replace(Some(subscription));
         let inner = Rc::downgrade(&guide.0);
         guide.0.part_watcher.replace(Some(parts::watch(move || {
             if let Some(inner) = inner.upgrade() {
-                Guide(inner).refresh();
+                LessonHandle(inner).refresh();
             }
         })));
         guide
@@ -170,7 +170,7 @@ impl Guide {
     }
 
     /// What is shown now.
-    pub fn state(&self) -> Rc<GuideState> {
+    pub fn state(&self) -> Rc<LessonState> {
         Rc::clone(&self.0.state.borrow())
     }
 
@@ -226,7 +226,7 @@ impl Guide {
                 let Some(inner) = inner.upgrade() else { return };
                 inner.runner.replace(runner);
                 inner.is_moving.set(false);
-                Guide(inner).refresh();
+                LessonHandle(inner).refresh();
             };
             Some((player, Box::new(then) as Box<dyn FnOnce()>))
         })
@@ -263,7 +263,7 @@ impl Guide {
             wasm_bindgen_futures::spawn_local(async move {
                 if let (Err(error), Some(inner)) = (Part::Console.load().await, inner.upgrade()) {
                     inner.download.replace(Some(Wait::Failed(error.to_string())));
-                    Guide(inner).refresh();
+                    LessonHandle(inner).refresh();
                 }
             });
             Wait::Terminal
@@ -290,12 +290,12 @@ impl Guide {
         self.apply(LessonRunner::toggle_play);
     }
 
-    /// Calls `listener` for each completed step, completed act and answered prediction, until the guide is closed.
-    pub fn on_event(&self, listener: impl Fn(&Guide, &LessonEvent) + 'static) {
+    /// Calls `listener` for each completed step, completed act and answered prediction, until the lesson is closed.
+    pub fn on_event(&self, listener: impl Fn(&LessonHandle, &LessonEvent) + 'static) {
         self.0.event_listeners.borrow_mut().push(Rc::new(listener));
     }
 
-    /// Calls `watcher` whenever [`Guide::state`] changes, for as long as the caller keeps the `Rc`.
+    /// Calls `watcher` whenever [`LessonHandle::state`] changes, for as long as the caller keeps the `Rc`.
     pub fn watch(&self, watcher: &Rc<dyn Fn()>) {
         let mut watchers = self.0.watchers.borrow_mut();
         watchers.retain(|watcher| watcher.strong_count() > 0);
@@ -312,7 +312,7 @@ impl Guide {
             let mut runner = self.0.runner.borrow_mut();
             // The copy that a move works on reports the events.
             if is_moving {
-                return (GuideState::clone(&self.state()), Vec::new());
+                return (LessonState::clone(&self.state()), Vec::new());
             }
             runner.sync(player);
             (state_of(&runner, player), runner.take_events())
@@ -320,7 +320,7 @@ impl Guide {
         state.wait = self.wait();
         if !self.0.session.read(Player::is_playing) {
             let inner = Rc::downgrade(&self.0);
-            let prepare = move || inner.upgrade().map(Guide).iter().for_each(Guide::prepare_next);
+            let prepare = move || inner.upgrade().map(LessonHandle).iter().for_each(LessonHandle::prepare_next);
             self.0.rest.replace(Some(Timeout::new(REST_MS, prepare)));
         }
         if state != *self.state() {
@@ -335,9 +335,9 @@ impl Guide {
     }
 }
 
-fn state_of(runner: &LessonRunner, player: &Player) -> GuideState {
+fn state_of(runner: &LessonRunner, player: &Player) -> LessonState {
     let progress = runner.progress().lessons.get(&runner.lesson().slug);
-    GuideState {
+    LessonState {
         page: Rc::new(runner.page(player)),
         settings: runner.settings().clone(),
         panels: runner.panels().iter().copied().filter(|panel| panel.view().is_none()).collect(),
@@ -350,7 +350,7 @@ fn state_of(runner: &LessonRunner, player: &Player) -> GuideState {
 
 /// The lesson's state. The component re-renders when it changes.
 #[hook]
-pub fn use_guide(guide: &Guide) -> Rc<GuideState> {
+pub fn use_lesson(guide: &LessonHandle) -> Rc<LessonState> {
     let update = use_force_update();
     let state = guide.state();
     let rendered = Rc::clone(&state);
