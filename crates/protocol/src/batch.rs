@@ -5,6 +5,7 @@
 
 #![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
+mod commit_epochs;
 mod records;
 
 use std::rc::Rc;
@@ -14,6 +15,7 @@ use crate::ids::{Moment, Name, TopicPartition};
 use crate::record::Record;
 use crate::transaction::MarkerKind;
 
+pub use commit_epochs::CommitEpochs;
 pub use records::{Records, Templates};
 
 /// Bytes of a batch header.
@@ -43,6 +45,8 @@ pub struct Batch {
     /// Kept by compaction even when the last record is gone.
     pub last_offset: u64,
     pub leader_epoch: u32,
+    /// Only set in `__consumer_offsets`.
+    pub commit_epochs: Option<Rc<CommitEpochs>>,
     pub stamp: Option<ProducerStamp>,
     pub is_transactional: bool,
     /// Set for a control batch, whose single record is stored without a key or value.

@@ -102,7 +102,7 @@ impl GroupCoordinator {
         let ticket = replicas.next_ticket();
         let deadline = outbox.now() + COMMIT_TIMEOUT;
         let log = offsets_partition(number);
-        let appended = replicas.append_internal(&log, records, Some((stamp, guard)), ticket, self, cx, outbox);
+        let appended = replicas.append_internal(&log, records, Some((stamp, guard)), None, ticket, self, cx, outbox);
         let what = Appending::Offsets { requester, request };
         self.appends.insert(ticket, Append { partition: number, what });
         replicas.track_append(ticket, log, deadline, appended.err(), cx, outbox);

@@ -8,6 +8,7 @@ use coordinator::groups::effects::{Effects, LeaderAssignment, Reply};
 use coordinator::groups::responses::{failed, refused};
 use coordinator::groups::{classic, records};
 use coordinator::requester::Requester;
+use protocol::batch::CommitEpochs;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::group::GroupEvent;
@@ -61,12 +62,14 @@ impl GroupCoordinator {
             return true;
         }
         let now = outbox.now();
+        let commit_epochs = CommitEpochs::new(&records, &leader_epochs);
         let mut written = Vec::with_capacity(records.len());
         for record in records {
             written.push(records::record(record, &leader_epochs, replicas.next_writer(now, cx)));
         }
         let ticket = replicas.next_ticket();
-        let appended = replicas.append_internal(&offsets_partition(partition), written, None, ticket, self, cx, outbox);
+        let log = offsets_partition(partition);
+        let appended = replicas.append_internal(&log, written, None, commit_epochs, ticket, self, cx, outbox);
         match appended {
             Ok(_) => {
                 emit_all(events, outbox);

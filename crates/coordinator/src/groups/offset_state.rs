@@ -6,7 +6,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::records;
 use protocol::batch::Batch;
 use protocol::ids::{Name, TopicPartition};
 use protocol::order;
@@ -87,7 +86,8 @@ impl OffsetState {
                     match record.internal.as_deref() {
                         Some(InternalRecord::Offset(content)) => {
                             groups.insert(Rc::clone(&content.group));
-                            self.take(content, records::leader_epoch(&record), offset, record.timestamp, producer);
+                            let epoch = batch.committed_leader_epoch(offset);
+                            self.take(content, epoch, offset, record.timestamp, producer);
                         }
                         Some(InternalRecord::Group(GroupRecord::OffsetRemoved { group, partition })) => {
                             self.remove(group, partition);

@@ -16,22 +16,14 @@ use protocol::record::internal::{
 use crate::transactions::state_record::Writer;
 use protocol::message::LeaderEpochs;
 
-/// Precedes the leader epoch in the value of an offset's record. `OffsetRecord` is released and cannot get a field.
-const LEADER_EPOCH: &str = ", leader epoch ";
-
-/// The leader epoch in the record of a committed offset.
-pub(super) fn leader_epoch(record: &Record) -> Option<u32> {
-    record.value.as_ref()?.split_once(LEADER_EPOCH)?.1.parse().ok()
-}
-
-/// A record with its content.
+/// Builds a record. `leader_epochs` only affects its display text; the coordinator reads `Batch::commit_epochs`.
 pub fn record(content: InternalRecord, leader_epochs: &LeaderEpochs, writer: Writer) -> Rc<Record> {
     let (key, key_text, value) = match &content {
         InternalRecord::Offset(offset) => {
             // Version, offset, leader epoch, empty metadata, timestamp, no tags.
             let size = 2 + 8 + 4 + 1 + 8 + 1;
             let (key, text) = offset_key(&offset.group, &offset.partition);
-            let epoch = leader_epochs.get(&offset.partition).map(|epoch| format!("{LEADER_EPOCH}{epoch}"));
+            let epoch = leader_epochs.get(&offset.partition).map(|epoch| format!(", leader epoch {epoch}"));
             (key, text, Some((format!("offset {}{}", offset.offset, epoch.unwrap_or_default()), size)))
         }
         InternalRecord::Group(group) => {
