@@ -41,7 +41,7 @@ mod view;
 
 use std::rc::Rc;
 
-use protocol::event::EventKind;
+use protocol::event::WarningReason;
 use protocol::ids::{NodeId, Target, TopicPartition};
 use protocol::snapshot::ClientProcess;
 use protocol::time::Time;
@@ -108,7 +108,7 @@ impl Consumer {
     pub fn wake(&mut self, timer: Timer, outbox: &mut Outbox) {
         if matches!(timer, Timer::Start) {
             for text in &self.plan.warnings {
-                outbox.emit(EventKind::Warned { client: self.plan.node(), text: text.as_str().into() });
+                outbox.warn(self.plan.node(), WarningReason::Config, text);
             }
         }
         match timer {

@@ -15,7 +15,7 @@ use std::rc::Rc;
 
 use config::pipeline::SOURCE_HEADER;
 use protocol::error::KafkaError;
-use protocol::event::EventKind;
+use protocol::event::WarningReason;
 use protocol::ids::{Name, Target};
 use protocol::snapshot::ClientProcess;
 use protocol::time::{Duration, Time};
@@ -177,7 +177,7 @@ impl Pipeline {
     /// Closes both clients. The rewind keeps a listener from committing what was not written.
     fn stop(&mut self, error: KafkaError, consumer: &mut Consumer, producer: &mut Producer, outbox: &mut Outbox) {
         let text = format!("The application stops because its producer cannot continue. {error}");
-        outbox.emit_cause(EventKind::Warned { client: consumer.node(), text: text.into() });
+        outbox.cause = Some(outbox.warn(consumer.node(), WarningReason::ProducerFailed, &text));
         consumer.rewind(&std::mem::take(&mut self.poll));
         consumer.stop(error, outbox);
         self.call(Calling::Close(None), Step::Ended, producer, outbox);

@@ -55,7 +55,7 @@ use std::rc::Rc;
 
 use config::definitions::Dialect;
 use protocol::error::KafkaError;
-use protocol::event::{Codec, EventKind, MessageView};
+use protocol::event::{Codec, EventKind, MessageView, WarningReason};
 use protocol::ids::NodeId;
 use protocol::message::{ClusterImage, Payload, ProduceResult, ProducerIdentity};
 use protocol::snapshot::{ClientProcess, ProducerState};
@@ -128,7 +128,7 @@ impl Producer {
             client: self.plan.client.id.into(),
         });
         for warning in &self.plan.warnings {
-            outbox.emit(EventKind::Warned { client: self.node(), text: warning.text.as_str().into() });
+            outbox.warn(self.node(), WarningReason::Config, &warning.text);
         }
         self.with_librdkafka(|own| own.start(outbox));
         // A workload that was set before the start replaces the planned one.

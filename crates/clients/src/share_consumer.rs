@@ -23,7 +23,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
-use protocol::event::{Api, EventKind, RefreshReason};
+use protocol::event::{Api, EventKind, RefreshReason, WarningReason};
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, NodeId, Target, TopicPartition};
 use protocol::message::{ClusterImage, Payload};
@@ -184,7 +184,7 @@ impl ShareConsumer {
         match timer {
             Timer::Start => {
                 for text in &self.plan.member.warnings {
-                    outbox.emit(EventKind::Warned { client: self.node(), text: text.as_str().into() });
+                    outbox.warn(self.node(), WarningReason::Config, text);
                 }
                 self.has_started = true;
                 self.subscribe(self.plan.topics.clone(), outbox.now());

@@ -22,7 +22,7 @@ use broker::{Broker, Preloads};
 use controller::Controller;
 use protocol::command::Outcome;
 use protocol::error::InputError;
-use protocol::event::{Event, EventKind, MessageView};
+use protocol::event::{Event, EventKind, MessageView, WarningReason};
 use protocol::ids::{Moment, Name, Target, TopicPartition};
 use protocol::limits;
 use protocol::message::Payload;
@@ -229,6 +229,12 @@ impl Simulation {
     /// A digest of everything that has happened.
     pub fn trace_hash(&self) -> u64 {
         self.runtime.digest.value()
+    }
+
+    /// The reason for a warning in this run. `None` if the event is not a warning or has not happened yet.
+    pub fn warning_reason(&self, event: &Event) -> Option<WarningReason> {
+        let is_past_warning = matches!(event.kind, EventKind::Warned { .. }) && event.index < self.runtime.events;
+        if is_past_warning { self.runtime.warnings.reason(event.index) } else { None }
     }
 
     fn handle(&mut self, entry: Entry, trace: &mut Vec<Event>) {

@@ -6,6 +6,7 @@ mod kind_name;
 mod message;
 mod reason;
 mod sentence;
+mod warning;
 
 use std::rc::Rc;
 
@@ -21,6 +22,7 @@ use crate::transaction::TransactionEvent;
 
 pub use message::{Api, BatchView, Codec, MessageView};
 pub use reason::{DeleteReason, LinkState, RefreshReason, RollReason};
+pub use warning::WarningReason;
 
 /// An event in the trace of a simulation.
 #[derive(Clone, Debug, PartialEq, Serialize)]

@@ -9,3 +9,4 @@ mod processed;
 pub mod queue;
 pub mod rng;
 pub mod transport;
+mod warnings;

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use protocol::command::{Outcome, PartitionOutcome, RecordMetadata, Status, Surface};
 use protocol::error::KafkaError;
-use protocol::event::{Api, BatchView, Event, EventKind, MessageView};
+use protocol::event::{Api, BatchView, Event, EventKind, MessageView, WarningReason};
 use protocol::ids::{Moment, Name, NodeId, Target};
 use protocol::limits::CHAIN_MAX;
 use protocol::message::{Payload, ProducerIdentity};
@@ -20,6 +20,7 @@ use crate::links::Links;
 use crate::processed::Processed;
 use crate::queue::{Body, Queue, Timer};
 use crate::transport::{CONNECTION_TIMEOUT, Transport};
+use crate::warnings::Warnings;
 use protocol::ids::TopicPartition;
 
 /// What each link of a chain takes beyond [`CHAIN_MAX`].
@@ -33,6 +34,7 @@ const CHAIN_PAUSE: Duration = Duration::from_millis(1);
 pub struct Runtime {
     pub queue: Queue,
     pub digest: Digest,
+    pub warnings: Warnings,
     pub events: u64,
     pub messages: u64,
     /// The index of the event that led to the entry or command being handled.
@@ -164,6 +166,13 @@ impl Outbox<'_> {
     /// Tells what happened; what follows in this entry is caused by it.
     pub fn emit_cause(&mut self, kind: EventKind) {
         self.cause = Some(self.emit(kind));
+    }
+
+    /// Emits a `Warned` event, records its reason, and returns its index. Every warning must go through here.
+    pub fn warn(&mut self, client: NodeId, reason: WarningReason, text: &str) -> u64 {
+        let index = self.emit(EventKind::Warned { client, text: text.into() });
+        self.runtime.warnings.push(index, reason);
+        index
     }
 
     /// Lets later outboxes of this queue entry start from the present cause.

@@ -21,3 +21,4 @@ mod scripts;
 mod share_groups;
 mod totals;
 mod transactions;
+mod warnings;

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
-use protocol::event::{Api, EventKind};
+use protocol::event::{Api, WarningReason};
 use protocol::group::ClientMemberState;
 use protocol::ids::Target;
 use protocol::message::{Heartbeat, Payload};
@@ -91,7 +91,7 @@ impl Classic {
         thread: &ApplicationThread,
         outbox: &mut Outbox,
     ) {
-        outbox.emit(EventKind::Warned { client: self.plan.node(), text: text.into() });
+        outbox.warn(self.plan.node(), WarningReason::PollTimeout, text);
         self.lost = Some(ClientMemberState::Stale);
         self.leave(Operation::Default, "consumer poll timeout has expired.", client, coordinator, thread, outbox);
         self.emit_state(subscriptions, outbox);

@@ -1,0 +1,32 @@
+//! Warnings have a typed reason, whichever library words them.
+
+use engine::event::WarningReason::{Config, PollTimeout};
+
+use crate::replication::run::{Run, at};
+
+#[test]
+fn reasons_follow_the_timeline() {
+    for client in ["java", "librdkafka"] {
+        let configs = r#"{ "group.id" = "g", "max.poll.interval.ms" = "10000", "session.timeout.ms" = "10000" }"#;
+        let consumer = format!("name = 'c'\nclient = '{client}'\nsubscribe = ['p']\nconfigs = {configs}");
+        let mut run = Run::new(&format!("[[topic]]\nname = 'p'\n[[consumer]]\n{consumer}"));
+        run.until(10_000);
+        run.act(r#"{ "do": "stop_poll", "consumer": "c" }"#);
+        run.until(30_000);
+        run.act(r#"{ "do": "producer", "name": "P", "configs": { "no.such.config": "1" } }"#);
+        let warnings = run.events("warned");
+        let cases = [
+            (30_000, [Some(PollTimeout), Some(Config)]),
+            (5_000, [None, None]),
+            (29_000, [Some(PollTimeout), None]),
+            (31_000, [Some(PollTimeout), Some(Config)]),
+        ];
+        for (millis, expected) in cases {
+            run.0.seek(at(millis));
+            let reasons: Vec<_> = warnings.iter().map(|event| run.0.warning_reason(event)).collect();
+            assert_eq!(reasons, expected, "{client} at {millis} ms: {warnings:?}");
+        }
+        let other = run.events("producer_started").remove(0);
+        assert_eq!(run.0.warning_reason(&other), None);
+    }
+}
