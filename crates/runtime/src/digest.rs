@@ -1,6 +1,6 @@
-//! A running digest of the trace: equal for equal runs, natively and in wasm.
+//! A running hash of the trace, identical for identical runs, natively and in wasm.
 //!
-//! It covers what tells runs apart (kind, moment, numbers, names), not every field of every event.
+//! It covers enough of each event to distinguish runs (kind, moment, numbers and names), but not every field.
 
 use protocol::event::{BatchView, EventKind, MessageView};
 use protocol::ids::{Moment, TopicPartition};
@@ -16,12 +16,10 @@ impl Default for Digest {
 }
 
 impl Digest {
-    /// The digest so far.
     pub fn value(&self) -> u64 {
         self.0
     }
 
-    /// Takes an event in.
     pub fn event(&mut self, moment: Moment, kind: &EventKind) {
         self.word(moment.time.0);
         self.word(moment.sequence);
@@ -37,7 +35,7 @@ impl Digest {
         let (words, rest) = text.as_bytes().as_chunks::<8>();
         words.iter().for_each(|word| self.word(u64::from_le_bytes(*word)));
         if let (Some(first), Some(last)) = (rest.first_chunk(), rest.last_chunk()) {
-            // The two overlap, and agree where they do.
+            // The halves overlap, but the overlapping bytes are equal, so OR is safe.
             let half = |bytes: &[u8; 4]| u64::from(u32::from_le_bytes(*bytes));
             self.word(half(first) | half(last) << (8 * (rest.len() - 4)));
         } else if !rest.is_empty() {
@@ -137,7 +135,7 @@ impl Digest {
         }
     }
 
-    /// What replicas do all the time, in numbers; what happens rarely, by its sentence.
+    /// Hashes frequent replication events by their fields, and rare events by their stable `Display` text.
     fn of_replicas(&mut self, kind: &EventKind) {
         match kind {
             EventKind::BatchReplicated { broker, partition, log_end_offset } => {
@@ -148,7 +146,6 @@ impl Digest {
                 self.partition(partition);
                 self.numbers(25, &[u64::from(*broker), *high_watermark]);
             }
-            // Rare ones: their sentences tell all that tells runs apart.
             rare => self.named(26, &rare.to_string()),
         }
     }

@@ -1,6 +1,4 @@
-//! Links between nodes that are cut or slow.
-//!
-//! Every pair of nodes is linked; only links that are not as fast as the network are listed here.
+//! Network links that are cut or slow. All other pairs of nodes have a healthy link.
 
 use std::collections::BTreeMap;
 
@@ -8,14 +6,13 @@ use protocol::event::LinkState;
 use protocol::ids::NodeId;
 use protocol::time::Duration;
 
-/// The links that are not whole, by their ends in order.
+/// The degraded links, keyed by their sorted endpoints.
 #[derive(Clone, Debug, Default)]
 pub struct Links {
     list: BTreeMap<(NodeId, NodeId), LinkState>,
 }
 
 impl Links {
-    /// How the link between two nodes is.
     pub fn state(&self, from: &NodeId, to: &NodeId) -> LinkState {
         if self.list.is_empty() {
             return LinkState::Whole;
@@ -23,12 +20,11 @@ impl Links {
         self.list.get(&ends(from, to)).copied().unwrap_or(LinkState::Whole)
     }
 
-    /// Whether every link is as fast as the network.
+    /// Whether every link is healthy.
     pub fn is_whole(&self) -> bool {
         self.list.is_empty()
     }
 
-    /// Changes a link.
     pub fn set(&mut self, from: &NodeId, to: &NodeId, state: LinkState) {
         match state {
             LinkState::Whole => self.list.remove(&ends(from, to)),
@@ -36,7 +32,7 @@ impl Links {
         };
     }
 
-    /// What the link adds to the network's delay.
+    /// The link's extra latency on top of the network delay.
     pub fn delay(&self, from: &NodeId, to: &NodeId) -> Duration {
         match self.state(from, to) {
             LinkState::Slow { delay } => delay,
@@ -44,12 +40,11 @@ impl Links {
         }
     }
 
-    /// Whether nothing gets through.
     pub fn is_cut(&self, from: &NodeId, to: &NodeId) -> bool {
         self.state(from, to) == LinkState::Cut
     }
 
-    /// The links that are not whole.
+    /// The degraded links.
     pub fn iter(&self) -> impl Iterator<Item = (&NodeId, &NodeId, LinkState)> {
         self.list.iter().map(|((from, to), state)| (from, to, *state))
     }

@@ -1,5 +1,5 @@
-//! All that a node may do to the world while it handles something: tell what happened, send, and set
-//! timers. It gives no access to other nodes.
+//! A node's interface to the simulation: it emits events, sends messages and sets timers, but cannot access other
+//! nodes.
 //!
 //! A message's arrival time is fixed when it is sent, so a view can draw it in flight. Each queue entry carries the
 //! event that led to it, so `Event::cause` leads back across messages and timers.
@@ -23,7 +23,7 @@ use crate::transport::{CONNECTION_TIMEOUT, Transport};
 use crate::warnings::Warnings;
 use protocol::ids::TopicPartition;
 
-/// What each link of a chain takes beyond [`CHAIN_MAX`].
+/// The delay for each further entry in a chain that has reached [`CHAIN_MAX`].
 ///
 /// Simplified: nodes work in no time, but an exchange that has repeated 20,000 times at one instant takes 1 ms for
 /// each further step. In Kafka every step takes some time.
@@ -49,26 +49,25 @@ pub struct Runtime {
     /// The next producer id.
     pub producer_ids: u64,
     pub outcomes: std::collections::BTreeMap<u64, Outcome>,
-    /// What groups have processed, for the picture; nothing in Kafka knows it.
+    /// The records that groups have processed, for display only. Kafka does not track this.
     pub processed: Processed,
-    /// Records that consumers read and hand to a producer of their own application, in order. The simulation takes
-    /// them at once: one process needs no message for it.
+    /// Records that consumers have passed to a producer in the same process, in order. The simulation delivers them
+    /// immediately, without a message.
     pub copied: Vec<Copied>,
 }
 
-/// A record that an application sends on.
+/// A consumed record that an application forwards to its producer.
 #[derive(Clone, Debug)]
 pub struct Copied {
-    /// The name of the producer.
     pub producer: Name,
     pub topic: Name,
     pub record: Rc<Record>,
 }
 
-/// A message that is about to leave.
+/// A message that is about to be sent.
 pub struct OutgoingMessage {
     pub api: Api,
-    /// The request's API version, where it is worth telling.
+    /// The request's API version, where it matters.
     pub version: Option<u16>,
     pub from: NodeId,
     pub to: NodeId,
@@ -78,12 +77,12 @@ pub struct OutgoingMessage {
     pub is_response: bool,
     pub is_notable: bool,
     pub error: Option<KafkaError>,
-    /// It does not leave before this time.
+    /// The message is not sent before this time.
     pub held_until: Time,
 }
 
 impl Runtime {
-    /// An outbox for an entry.
+    /// Creates the outbox for handling one queue entry.
     pub fn open<'a>(&'a mut self, moment: Moment, trace: &'a mut Vec<Event>) -> Outbox<'a> {
         Outbox { moment, cause: self.cause, runtime: self, trace }
     }
@@ -95,7 +94,6 @@ impl Runtime {
 }
 
 impl OutgoingMessage {
-    /// A request.
     pub fn request(
         api: Api,
         from: NodeId,
@@ -128,7 +126,7 @@ impl OutgoingMessage {
     }
 }
 
-/// What a node holds while it handles an entry.
+/// A node's access to the runtime while it handles one queue entry.
 pub struct Outbox<'a> {
     pub moment: Moment,
     pub cause: Option<u64>,
@@ -137,12 +135,11 @@ pub struct Outbox<'a> {
 }
 
 impl Outbox<'_> {
-    /// Simulated time.
     pub fn now(&self) -> Time {
         self.moment.time
     }
 
-    /// Who handles what is sent to a broker.
+    /// The queue target for a broker id.
     pub fn broker_target(&self, id: u32) -> Target {
         let number = self.runtime.brokers.iter().position(|broker| *broker == id);
         Target::Broker(number.expect("leaders are brokers of the plan") as u32)
@@ -163,7 +160,7 @@ impl Outbox<'_> {
         index
     }
 
-    /// Tells what happened; what follows in this entry is caused by it.
+    /// Emits an event and makes it the cause of everything that follows in this entry.
     pub fn emit_cause(&mut self, kind: EventKind) {
         self.cause = Some(self.emit(kind));
     }
@@ -231,8 +228,8 @@ impl Outbox<'_> {
         (arrives, chain)
     }
 
-    /// When an entry that is wanted at `time` is due, and its place in a chain. Every message and timer of a node
-    /// passes here, so no node can keep time from passing.
+    /// The actual due time and chain position of an entry requested for `time`. Every message and timer goes through
+    /// here, so no node can stall the clock.
     #[inline]
     fn schedule(&self, time: Time) -> (Time, u32) {
         match self.runtime.chain {
@@ -247,8 +244,7 @@ impl Outbox<'_> {
         self.runtime.chain = 0;
     }
 
-    /// A request reached a broker whose process does not know the connection: the sender learns that it is
-    /// broken.
+    /// Resets the sender's connection, because the broker's current process does not know it.
     pub fn refuse(&mut self, broker: u32, sender: Target) {
         self.disconnect(sender, Timer::Disconnected { broker });
     }
@@ -311,12 +307,12 @@ impl Outbox<'_> {
         self.runtime.queue.push_chained(time, target, Body::Timer(timer), self.cause, chain);
     }
 
-    /// A call of a client threw.
+    /// Fails a command with an exception that the client call throws.
     pub fn throw(&mut self, command: u64, error: KafkaError) {
         self.fail(command, error, Surface::Thrown);
     }
 
-    /// The Future of a record, or its delivery report, holds an error.
+    /// Fails a command through the record's Future or delivery report.
     pub fn fail_future(&mut self, command: u64, error: KafkaError) {
         self.fail(command, error, Surface::Future);
     }
@@ -331,12 +327,12 @@ impl Outbox<'_> {
         self.finish_with(outcome);
     }
 
-    /// A command is finished.
+    /// Completes a command.
     pub fn finish(&mut self, command: u64, result: Result<Option<RecordMetadata>, KafkaError>) {
         self.finish_partitions(command, result, Vec::new());
     }
 
-    /// A request of a chosen version was answered.
+    /// Completes a command that sent a raw request.
     pub fn finish_request(&mut self, command: u64, result: Result<Option<ProducerIdentity>, KafkaError>) {
         let outcome = match result {
             Ok(identity) => Outcome {
@@ -349,7 +345,7 @@ impl Outbox<'_> {
         self.finish_with(outcome);
     }
 
-    /// A command is finished, with what it came to for each partition.
+    /// Completes a command with a result for each partition.
     pub fn finish_partitions(
         &mut self,
         command: u64,

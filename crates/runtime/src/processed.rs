@@ -1,13 +1,13 @@
-//! Which records the applications of a group have worked on: for the picture only.
+//! Tracks which records each group has processed, for display only.
 //!
-//! Nothing in Kafka knows it; committed offsets are in `__consumer_offsets`.
+//! Kafka does not track this. It only stores committed offsets, in `__consumer_offsets`.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::ids::{Name, TopicPartition};
 
-/// Ranges of offsets: the first of each, and the one after its last.
+/// Half-open offset ranges.
 type Ranges = Vec<(u64, u64)>;
 
 /// Ranges of offsets by group and partition.
@@ -17,7 +17,7 @@ pub struct Processed {
 }
 
 impl Processed {
-    /// The group has worked on `first` up to but not including `end`.
+    /// Marks `first..end` as processed.
     pub fn mark(&mut self, group: &Name, partition: &TopicPartition, first: u64, end: u64) {
         if first >= end {
             return;
@@ -39,7 +39,7 @@ impl Processed {
         protocol::heap::tree::<((Name, TopicPartition), Ranges)>(count) + count as u64 * 32
     }
 
-    /// The parts of a range that the group has worked on before.
+    /// The parts of `first..end` that the group has already processed.
     pub fn overlap(&self, group: &Name, partition: &TopicPartition, first: u64, end: u64) -> Vec<(u64, u64)> {
         let ranges = self.groups.get(&(Rc::clone(group), partition.clone()));
         let cut = |(from, until): &(u64, u64)| ((*from).max(first), (*until).min(end));

@@ -1,6 +1,4 @@
-//! The event queue: what will happen, ordered by time, then by kind, then by age.
-//!
-//! It does not know what an entry means; the simulation does.
+//! The queue of messages and timers, ordered by time, then kind, then insertion order.
 
 use std::cmp::{Ordering, Reverse};
 use std::collections::{BTreeMap, BinaryHeap, VecDeque};
@@ -14,7 +12,7 @@ use protocol::time::Time;
 
 const AGE_BITS: u32 = 62;
 
-/// A message to oneself.
+/// A timer that fires at one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// The node starts.
@@ -23,47 +21,35 @@ pub enum Timer {
     Wake,
     /// The workload sends its next records.
     Workload {
-        /// A workload that was replaced leaves timers of an older generation behind.
+        /// Identifies stale timers of a replaced workload.
         generation: u32,
     },
-    /// A broker has worked off a Produce request.
+    /// A broker has finished processing a Produce request.
     Produced,
-    /// A reader's fetch has waited for `fetch.max.wait.ms` although there is less than it wants.
+    /// A consumer's fetch has waited for `fetch.max.wait.ms` without reaching its minimum size.
     FetchExpired {
-        /// The fetch, by the id of its request.
+        /// The id of the Fetch request.
         request: u64,
     },
-    /// The first of the Produce requests that wait for the high watermark has waited for too long.
+    /// The earliest Produce request that waits for the high watermark times out.
     ProduceExpired,
-    /// A leader's question to a transaction coordinator has waited for too long.
+    /// A leader's verification request to a transaction coordinator times out.
     VerificationExpired,
-    /// A leader asks a transaction coordinator again that was busy.
+    /// A leader retries a verification because the transaction coordinator was busy.
     VerifyAgain {
-        /// The Produce request that it asks for.
+        /// The id of the Produce request being verified.
         request: u64,
     },
     /// A leader looks for followers that lag.
     IsrCheck,
     /// A follower's fetch has been parked for `replica.fetch.wait.max.ms`.
-    ReplicaFetchExpired {
-        /// The follower.
-        follower: u32,
-    },
-    /// Throttled bytes for a follower may leave.
-    ThrottleFree {
-        /// The follower.
-        follower: u32,
-    },
-    /// A fetcher asks again for partitions that had to wait.
-    FetchRetry {
-        /// The leader.
-        leader: u32,
-    },
-    /// A fetcher tries a broken connection again.
-    Reconnect {
-        /// The leader.
-        leader: u32,
-    },
+    ReplicaFetchExpired { follower: u32 },
+    /// The replication throttle allows more data to be sent to a follower.
+    ThrottleFree { follower: u32 },
+    /// A replica fetcher retries its delayed partitions.
+    FetchRetry { leader: u32 },
+    /// A replica fetcher tries to reconnect.
+    Reconnect { leader: u32 },
     /// A broker looks for segments to delete.
     Retention,
     /// The log cleaner looks for logs to clean.
@@ -71,96 +57,84 @@ pub enum Timer {
     /// A broker looks for segments to copy to remote storage, or to delete there.
     Remote,
     /// A connection to a broker broke.
-    Disconnected {
-        /// The broker.
-        broker: u32,
-    },
+    Disconnected { broker: u32 },
     /// A broker closed a working connection because a Produce request with `acks=0` failed.
-    ConnectionClosed {
-        /// The broker.
-        broker: u32,
-    },
-    /// A broker that was paused goes on: its fetchers ask anew.
+    ConnectionClosed { broker: u32 },
+    /// A paused broker has resumed, and its fetchers restart.
     Resumed,
-    /// Another broker's process takes the controller over.
+    /// Another broker becomes the active controller.
     Failover {
-        /// A failover that was overtaken leaves a timer of an older generation behind.
+        /// Identifies stale timers of a superseded failover.
         generation: u32,
     },
     /// A broker has been silent for `broker.session.timeout.ms`.
     Session {
-        /// The broker.
         broker: u32,
-        /// A broker that was heard again leaves timers of an older generation behind.
+        /// Identifies timers that became stale when the broker's heartbeats resumed.
         generation: u32,
     },
-    /// A fenced broker that is heard again may take part.
+    /// The controller unfences a broker whose heartbeats have resumed.
     Unfence {
-        /// The broker.
         broker: u32,
-        /// A broker that was lost again leaves timers of an older generation behind.
+        /// Identifies timers that became stale when contact was lost again.
         generation: u32,
     },
-    /// A coordinator reads its part of `__transaction_state`.
+    /// A coordinator loads a partition of `__transaction_state`.
     CoordinatorLoad {
-        /// The partition.
         partition: u32,
-        /// The leader epoch that it was elected in.
+        /// The leader epoch at the time of the election.
         epoch: u32,
     },
-    /// The first of a coordinator's records has waited for too long to be replicated.
+    /// A coordinator's earliest unreplicated append times out.
     CoordinatorAppends,
-    /// Markers are sent again, or count as lost.
+    /// WriteTxnMarkers requests are retried or time out.
     Markers,
-    /// A coordinator looks for transactions that are open for too long.
+    /// A coordinator checks for timed-out transactions.
     TransactionTimeouts,
-    /// A coordinator looks for transactional ids that were not used for long.
+    /// A coordinator checks for expired transactional ids.
     TransactionExpiry,
-    /// A coordinator reads its part of `__consumer_offsets`.
+    /// A coordinator loads a partition of `__consumer_offsets`.
     GroupLoad {
-        /// The partition.
         partition: u32,
-        /// The leader epoch that it was elected in.
+        /// The leader epoch at the time of the election.
         epoch: u32,
     },
-    /// Something is due in a group: a session, a rebalance, an offset.
+    /// A group deadline is due: a session timeout, a rebalance timeout or offset expiration.
     Groups,
-    /// A share coordinator reads its part of `__share_group_state`.
+    /// A share coordinator loads a partition of `__share_group_state`.
     ShareLoad {
-        /// The partition.
         partition: u32,
-        /// The leader epoch that it was elected in.
+        /// The leader epoch at the time of the election.
         epoch: u32,
     },
-    /// Something is due for share groups at a leader: a lock, a fetch, a question to a share coordinator.
+    /// A deadline is due at a share partition's leader: a lock, a fetch or a request to a share coordinator.
     Shares,
-    /// A share consumer does not poll any more: its fetch ends with its time.
+    /// A share consumer has stopped polling, so its pending fetch ends when its wait expires.
     SharePollEnded {
-        /// The fetch, by the id of its request.
+        /// The id of the ShareFetch request.
         request: u64,
     },
     /// The connection of a share consumer broke.
     ShareClientLost {
-        /// Its number.
+        /// The share consumer's index.
         consumer: u32,
     },
-    /// The brokers together may take the next batch.
+    /// The cluster-wide rate limit admits the next batch.
     BatchDue {
-        /// A rate that was changed leaves timers of an older generation behind.
+        /// Identifies stale timers after a rate change.
         generation: u32,
     },
     /// The controller looks for partitions that their preferred replica could lead.
     PreferredLeaders,
-    /// The controller looks for partitions without a leader that may have an unclean one.
+    /// The controller looks for leaderless partitions that allow an unclean election.
     UncleanElections,
     /// A command of the scenario's script is due.
     Scripted {
-        /// Its place in the script.
+        /// The command's index in the script.
         index: u32,
     },
 }
 
-/// What an entry is.
 #[derive(Clone, Debug)]
 pub enum Body {
     /// A message arrives.
@@ -175,19 +149,18 @@ pub struct Entry {
     /// The body's rank, above [`AGE_BITS`] bits that count the entries.
     order: u64,
     pub target: Target,
-    /// Of a broker's process, when the entry was made: it dies with the process.
+    /// The target broker's incarnation when the entry was queued. The entry is dropped if that process has ended.
     pub incarnation: u32,
     /// The index of the event that led to it.
     pub cause: Option<u64>,
-    /// How many entries in a row led to it without waiting for anything.
+    /// The number of consecutive entries that led to this one without any time passing.
     pub chain: u32,
     pub body: Body,
 }
 
 impl Body {
-    /// Messages come before timers of the same instant: with no network delay a request and its response
-    /// take no time, so they are over before anything else that is due at that instant. Scripted commands come
-    /// last, as those do that a person gives at that time.
+    /// Messages precede timers at the same instant, so a round trip without network delay completes before anything
+    /// else that is due. Scripted commands come last, like a user's commands at that time.
     fn rank(&self) -> u64 {
         match self {
             Body::Message(..) => 0,
@@ -224,7 +197,7 @@ impl Ord for Entry {
     }
 }
 
-/// Entries to come.
+/// The pending entries.
 #[derive(Clone, Debug, Default)]
 pub struct Queue {
     /// Messages in order. Most arrive in the order in which they were sent, and need no heap.
@@ -237,7 +210,7 @@ pub struct Queue {
 }
 
 impl Queue {
-    /// Adds an entry that no event led to.
+    /// Adds an entry without a cause.
     pub fn push(&mut self, time: Time, target: Target, body: Body) {
         self.push_caused(time, target, body, None);
     }
@@ -260,12 +233,12 @@ impl Queue {
         taken
     }
 
-    /// Adds an entry that the event with the index `cause` led to.
+    /// Adds an entry. `cause` is an event index.
     pub fn push_caused(&mut self, time: Time, target: Target, body: Body, cause: Option<u64>) {
         self.push_chained(time, target, body, cause, 0);
     }
 
-    /// The same for a link of a chain.
+    /// Adds an entry at a position in a chain.
     pub(crate) fn push_chained(&mut self, time: Time, target: Target, body: Body, cause: Option<u64>, chain: u32) {
         let order = body.rank() << AGE_BITS | self.next_order;
         self.next_order += 1;
@@ -278,7 +251,7 @@ impl Queue {
         }
     }
 
-    /// The present process of a broker; 0 for all other nodes.
+    /// A broker's current incarnation, or 0 for other nodes.
     pub fn incarnation(&self, target: Target) -> u32 {
         match target {
             Target::Broker(number) if !self.incarnations.is_empty() => {
@@ -288,17 +261,15 @@ impl Queue {
         }
     }
 
-    /// The process of a broker has ended: what was on its way to it belongs to nobody.
+    /// Invalidates all entries queued for a broker whose process has ended.
     pub fn end_incarnation(&mut self, number: u32) {
         *self.incarnations.entry(number).or_default() += 1;
     }
 
-    /// The next entry.
     pub fn peek(&self) -> Option<&Entry> {
         if self.is_heap_next() { self.heap.peek().map(|entry| &entry.0) } else { self.messages.front() }
     }
 
-    /// Takes the next entry.
     pub fn pop(&mut self) -> Option<Entry> {
         if self.is_heap_next() { self.heap.pop().map(|entry| entry.0) } else { self.messages.pop_front() }
     }
@@ -307,7 +278,6 @@ impl Queue {
         self.messages.front().is_none_or(|message| self.heap.peek().is_some_and(|other| other.0 < *message))
     }
 
-    /// Entries waiting.
     pub fn len(&self) -> usize {
         self.heap.len() + self.messages.len()
     }
@@ -321,7 +291,7 @@ impl Queue {
         self.messages.iter().chain(self.heap.iter().map(|entry| &entry.0))
     }
 
-    /// Messages on their way, oldest first.
+    /// In-flight messages, oldest first.
     pub fn messages(&self) -> Vec<Rc<MessageView>> {
         let mut messages: Vec<_> = self
             .entries()

@@ -6,7 +6,7 @@
 use partitioner::Random;
 use protocol::ids::Name;
 
-/// A stream of numbers that follows from a seed and a name (SplitMix64).
+/// A SplitMix64 stream determined by a seed and a name.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stream {
     state: u64,
@@ -28,7 +28,7 @@ impl Stream {
         mix(self.state)
     }
 
-    /// A version-4 uuid as `Uuid.toString` of Kafka has it: 22 characters of URL-safe base64.
+    /// A version 4 UUID in the format of Kafka's `Uuid.toString`: 22 characters of URL-safe base64.
     pub fn uuid(&mut self) -> Name {
         const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
         let high = (self.draw() & 0xffff_ffff_ffff_0fff) | 0x4000;
@@ -76,7 +76,7 @@ pub struct JavaRandom {
 }
 
 impl JavaRandom {
-    /// A source with that start value.
+    /// Creates a generator with this seed.
     pub fn new(state: u64) -> JavaRandom {
         JavaRandom { state }
     }
