@@ -1,6 +1,5 @@
-//! Invariants of the world, run after every entry in tests and debug builds, and by the fuzz program.
-//!
-//! A broken one is a bug of ours, so it panics with what is wrong.
+//! Invariant checks, run after every entry in tests, debug builds and the fuzzer. A violation is a simulator bug, so it
+//! panics.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -14,13 +13,13 @@ use storage::Log;
 
 use crate::simulation::Simulation;
 
-/// With more replicas than this, logs are looked at after every 64th entry only.
+/// Above this many replicas, logs are only checked after every 64th entry.
 const REPLICAS_OFTEN: usize = 64;
-/// With more batches than this in a producer, its records are counted one by one after every 1,024th entry only.
+/// Above this many batches in a producer, its records are only counted after every 1,024th entry.
 const BATCHES_OFTEN: u32 = 64;
 
 impl Simulation {
-    /// Panics if the state contradicts itself.
+    /// Panics if an invariant of the simulator is violated.
     pub fn check(&self) {
         if self.replicas().take(REPLICAS_OFTEN + 1).count() <= REPLICAS_OFTEN
             || self.moment().sequence.is_multiple_of(64)
@@ -30,7 +29,7 @@ impl Simulation {
         self.check_clients();
     }
 
-    /// The part of it that can be broken by what a client does.
+    /// Checks only the invariants that a client can break.
     pub(crate) fn check_clients(&self) {
         self.check_producers();
         assert!(self.runtime.queue.len() < QUEUE_MAX, "the event queue holds {QUEUE_MAX} entries");
@@ -66,7 +65,7 @@ impl Simulation {
         })
     }
 
-    /// What a leader calls replicated is on every in-sync replica, and the same there.
+    /// Every in-sync replica must match the leader below the high watermark.
     fn check_replicas(&self, key: &TopicPartition, partition: &PartitionImage) {
         let replica = |id: u32| self.brokers.iter().find(|broker| broker.id() == id)?.replicas().get(key);
         let Some(leader) = partition.leader.and_then(replica) else { return };
@@ -78,7 +77,7 @@ impl Simulation {
             let Some(other) = replica(*id).filter(|other| other.topic_number == leader.topic_number) else { continue };
             let end = other.log.log_end_offset;
             assert!(end >= high_watermark, "{key}: in-sync replica {id} ends at {end}, below {high_watermark}");
-            // The last batch below the high watermark of both: what is before it was compared earlier.
+            // Compare the last batch below both high watermarks. Earlier checks covered the preceding ones.
             let below = high_watermark.min(other.log.high_watermark);
             let last = |log: &Log| {
                 let offset = below.checked_sub(1).filter(|offset| *offset >= log.log_start_offset)?;
@@ -103,10 +102,10 @@ impl Simulation {
             let in_flight: usize = producer.sender.in_flight.batches().map(|(_, batch, _)| batch.records.len()).sum();
             let is_destroyed = producer.librdkafka.is_some() && producer.state == ProducerState::Closed;
             if producer.process == protocol::snapshot::ClientProcess::Crashed || is_destroyed {
-                // Nobody is told what became of its records.
+                // The results of this producer's records are never reported.
                 continue;
             }
-            // Calls that are not made yet have made no record.
+            // Calls that have not started have not created a record yet.
             let librdkafka = producer.librdkafka.as_ref().map_or(0, |own| own.open_records());
             let open = producer.waiting_count() - producer.calls.sends_ahead() + queued + in_flight as u64 + librdkafka;
             let settled = producer.reporter.acknowledged_count + producer.reporter.failed_count;

@@ -1,6 +1,4 @@
-//! A scenario after validation: every name resolved, every number within its bounds.
-//!
-//! Validation happens here and nowhere else; what is inside a plan is taken for granted afterwards.
+//! A validated scenario, with names resolved and numbers range-checked. Later code relies on these checks.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -26,7 +24,7 @@ pub struct Plan {
     pub(crate) consumers: Vec<ConsumerPlan>,
     pub(crate) share_consumers: Vec<Rc<ShareConsumerPlan>>,
     pub(crate) duration: Option<Duration>,
-    /// Commands that come by themselves.
+    /// Commands that run at scheduled times.
     pub(crate) script: Vec<Scripted>,
 }
 
@@ -51,7 +49,7 @@ impl Plan {
         Ok(plan)
     }
 
-    /// The producers of applications count among all producers, and need names of their own.
+    /// An application's producer counts toward the producer limit and needs a unique name.
     fn check_pipelines(&self) -> Result<(), InputError> {
         let mut count = self.producers.len();
         for (index, consumer) in self.consumers.iter().enumerate() {

@@ -1,6 +1,6 @@
-//! One world that runs forward: entries are taken from the queue and handled by their nodes.
+//! The event loop, which takes entries from the queue and dispatches them to their nodes.
 //!
-//! It cannot go back; the timeline does that with clones of it.
+//! A simulation only runs forward. The timeline seeks backward by keeping clones of it.
 
 mod act;
 mod client_processes;
@@ -44,7 +44,7 @@ use clients::share_consumer::ShareConsumer;
 use drain::Drain;
 use processes::{Hosting, Process};
 
-/// A world. Cloning one makes a checkpoint.
+/// A simulated cluster and its clients. A clone serves as a checkpoint.
 #[derive(Clone, Debug)]
 pub struct Simulation {
     plan: Rc<Plan>,
@@ -61,7 +61,7 @@ pub struct Simulation {
     consumers: Vec<Consumer>,
     shares: Vec<ShareConsumer>,
     pipelines: Vec<Pipeline>,
-    /// What has reached clients whose process stands still, in order.
+    /// Entries held for frozen clients, in order.
     frozen: Vec<Entry>,
     admin: Admin,
     bootstrap: Bootstrap,
@@ -71,14 +71,14 @@ pub struct Simulation {
 /// The entry that will be processed next.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NextEntry {
-    /// When.
+    /// When the entry is due.
     pub time: Time,
-    /// The message that arrives, if it is an arrival.
+    /// The arriving message, or `None` for a timer or a command.
     pub message: Option<Rc<MessageView>>,
 }
 
 impl Simulation {
-    /// The world of a scenario at time 0, before anything has happened.
+    /// Validates a scenario and creates its simulation at time 0.
     ///
     /// ```
     /// let scenario = engine::Scenario::empty(3);
@@ -153,7 +153,7 @@ impl Simulation {
         self.moment.time
     }
 
-    /// Where the run is.
+    /// The current time and the number of entries processed so far.
     pub fn moment(&self) -> Moment {
         self.moment
     }
@@ -174,7 +174,7 @@ impl Simulation {
         self.runtime.queue.peek().map(|entry| entry.time)
     }
 
-    /// Processes one entry and appends what happened to the trace; false if nothing is left.
+    /// Processes one entry and appends its events to `trace`. Returns false if the queue is empty.
     pub fn step(&mut self, trace: &mut Vec<Event>) -> bool {
         let Some(entry) = self.runtime.queue.pop() else { return false };
         let time = entry.time.max(self.moment.time);
@@ -187,13 +187,13 @@ impl Simulation {
         self.run_pipelines(trace);
         self.send_copies(trace);
         if cfg!(any(debug_assertions, feature = "invariants")) {
-            // What a client handles reaches no log.
+            // An entry for a client cannot change a log.
             if is_of_client { self.check_clients() } else { self.check() }
         }
         true
     }
 
-    /// Processes every entry up to and including `time`; the clock then shows `time`. Returns how many.
+    /// Processes every entry up to and including `time`, and sets the clock to `time`. Returns the number of entries.
     pub fn run_until(&mut self, time: Time, trace: &mut Vec<Event>) -> u64 {
         let before = self.moment.sequence;
         while self.next_time().is_some_and(|next| next <= time) {
@@ -203,13 +203,13 @@ impl Simulation {
         self.moment.sequence - before
     }
 
-    /// Lets the clock show `time`; no entry may be due before it.
+    /// Advances the clock to `time`. No entry may be due earlier.
     pub fn wait_until(&mut self, time: Time) {
         self.moment.time = self.moment.time.max(time);
     }
 
-    /// How far a time bar should reach at first: the scenario's own duration, else a second after the last
-    /// record of its workloads, else 10 seconds.
+    /// The initial length of a time bar: the scenario's duration if it has one, otherwise a second past the last record
+    /// of its workloads, or 10 seconds.
     pub fn horizon(&self) -> Time {
         if let Some(duration) = self.plan.duration {
             return Time::ZERO + duration;
@@ -221,7 +221,7 @@ impl Simulation {
         Time::ZERO + last.unwrap_or(Duration::from_secs(9)) + Duration::from_secs(1)
     }
 
-    /// What came of a command so far.
+    /// The outcome of a command, once it has one.
     pub fn outcome(&self, number: u64) -> Option<&Outcome> {
         self.runtime.outcomes.get(&number)
     }
@@ -398,7 +398,7 @@ impl Simulation {
     }
 }
 
-/// Batches of the scenario's partitions, made once for all replicas.
+/// Builds the preloaded batches once, for all replicas to share.
 fn preloads(plan: &Plan) -> Preloads {
     let mut number = 0;
     let filled = |(topic, preload): &(Name, Preload)| {
@@ -408,7 +408,7 @@ fn preloads(plan: &Plan) -> Preloads {
     order::map(plan.cluster.preloads.iter().map(filled))
 }
 
-/// The producer at one end of a message, if one is.
+/// The producer that sends or receives a message, if any.
 fn producer_of(target: Target, payload: &Payload) -> Option<u32> {
     match (target, payload.sender()) {
         (Target::Producer(number), _) | (_, Some(Target::Producer(number))) => Some(number),

@@ -25,7 +25,7 @@ pub use spans::OwnershipSpan;
 /// The released name of [`DowntimeTracker`].
 pub type Standstill = DowntimeTracker;
 
-/// The counter of all groups of a run.
+/// Tracks partition ownership and downtime for all groups of a run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct DowntimeTracker {
     /// The group of each consumer.
@@ -34,42 +34,42 @@ pub struct DowntimeTracker {
     now: Time,
 }
 
-/// What a group's partitions did since the count began.
+/// A group's downtime and partition movement since counting began.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Stood {
-    /// Partitions that nobody may read now, though a member wants them.
+    /// The number of subscribed partitions that currently have no owner.
     pub now: u32,
-    /// Time, summed over the partitions: two of them for a second are two seconds.
+    /// Unowned time summed over partitions: two partitions unowned for one second count as two seconds.
     pub partition_time: Duration,
-    /// The same since a member last joined, left or was removed.
+    /// Unowned time since a member last joined, left or was removed.
     pub since_change: Duration,
-    /// Partitions that stood still at least once.
+    /// The number of partitions that were unowned at least once.
     pub stopped: u32,
-    /// Partitions whose reader is another one than when the count began.
+    /// The number of partitions whose owner has changed since counting began.
     pub moved: u32,
-    /// Which these are, in order.
+    /// The moved partitions, sorted.
     pub moved_partitions: Vec<TopicPartition>,
-    /// Partitions that `onPartitionsAssigned` named, each time that it did.
+    /// The total number of partitions passed to `onPartitionsAssigned`, over all calls.
     pub given: u32,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Group {
-    /// Every partition that had a reader once, with the one it has now.
+    /// The current owner of every partition that has ever had one.
     readers: BTreeMap<TopicPartition, Option<Name>>,
     spans: Spans,
-    /// Readers when the count began.
+    /// The owners when counting began.
     before: BTreeMap<TopicPartition, Name>,
     stopped: BTreeSet<TopicPartition>,
     given: u32,
-    /// It has no members: then nobody waits for its partitions.
+    /// An empty group accumulates no downtime.
     is_empty: bool,
-    /// Topics that its members subscribe to, once an assignment has told them: nobody waits for others.
+    /// The subscribed topics, known after the first assignment. Other topics accumulate no downtime.
     wanted: Option<Vec<Name>>,
 }
 
 impl DowntimeTracker {
-    /// A counter that knows the consumers of a scenario; others are learned from commands.
+    /// Creates a tracker for a scenario's consumers. It learns of later ones from command events.
     pub fn new(scenario: &Scenario) -> DowntimeTracker {
         let mut standstill = DowntimeTracker::default();
         scenario.consumers.iter().for_each(|consumer| standstill.learn(consumer));
@@ -109,10 +109,10 @@ impl DowntimeTracker {
         }
     }
 
-    /// Takes the next event in.
+    /// Processes the next event.
     pub fn take(&mut self, event: &Event) {
         self.now = event.moment.time;
-        // The picture hands over nothing else, and has to count what a check counts.
+        // The player passes only these events, and must get the same counts as a lesson's checks.
         if !DowntimeTracker::concerns(&event.kind) {
             return;
         }
@@ -139,7 +139,7 @@ impl DowntimeTracker {
     fn take_group(&mut self, event: &GroupEvent) {
         match event {
             GroupEvent::MemberJoined { client, group, .. } => {
-                // Without the scenario, a consumer's `client.id` tells its group.
+                // Without the scenario, match the consumer to its group by `client.id`.
                 if !self.groups_of.contains_key(client) {
                     self.groups_of.insert(Rc::clone(client), Rc::clone(group));
                 }
@@ -174,7 +174,7 @@ impl DowntimeTracker {
         }
     }
 
-    /// Other members than before: the time of this rebalance is counted from here on.
+    /// Restarts the downtime of the current rebalance after a membership change.
     fn change(&mut self, group: &Name) {
         let now = self.now;
         if let Some(group) = self.groups.get_mut(group) {
@@ -190,7 +190,7 @@ impl DowntimeTracker {
         self.groups.get_mut(group)
     }
 
-    /// A consumer reads exactly these from now on.
+    /// Replaces the set of partitions that a consumer owns.
     fn read_by(&mut self, consumer: &Name, owned: &[TopicPartition]) {
         let now = self.now;
         let Some(group) = self.group_of(consumer) else { return };
@@ -206,7 +206,7 @@ impl DowntimeTracker {
         }
     }
 
-    /// Counts from this time on.
+    /// Resets the counters and starts counting at `now`.
     pub fn restart(&mut self, now: Time) {
         self.now = now;
         for group in self.groups.values_mut() {
@@ -220,7 +220,7 @@ impl DowntimeTracker {
         }
     }
 
-    /// What a group's partitions did, up to a time.
+    /// A group's downtime and partition movement up to `until`.
     pub fn of(&self, group: &str, until: Time) -> Stood {
         let Some(group) = self.groups.get(group) else { return Stood::default() };
         let moved = group.before.iter().filter(|(partition, reader)| {
@@ -238,25 +238,25 @@ impl DowntimeTracker {
         }
     }
 
-    /// A group's ownership intervals: finished ones in the order of their ends, then those that still last. A partition
-    /// has none before its first owner, or while no member subscribes to it.
+    /// A group's ownership intervals: finished ones by end time, then open ones. A partition has none before its first
+    /// owner, or while no member subscribes to it.
     pub fn spans(&self, group: &str) -> impl Iterator<Item = &OwnershipSpan> + use<'_> {
         self.groups.get(group).into_iter().flat_map(|group| group.spans.iter())
     }
 
-    /// Partitions of a group that had a reader once.
+    /// The number of a group's partitions that have ever had an owner.
     pub fn partition_count(&self, group: &str) -> usize {
         self.groups.get(group).map_or(0, |group| group.readers.len())
     }
 
-    /// The groups that had a reader once, by name.
+    /// The tracked groups, sorted by name.
     pub fn groups(&self) -> impl Iterator<Item = &Name> {
         self.groups.keys()
     }
 }
 
 impl Group {
-    /// Its last member has gone, or a first one has come.
+    /// Records that the group has become empty or non-empty.
     fn turn(&mut self, is_empty: bool, now: Time) {
         self.is_empty = is_empty;
         if is_empty {
@@ -264,7 +264,7 @@ impl Group {
         }
     }
 
-    /// Its members subscribe to these topics: what stood still of others does so no longer.
+    /// Sets the subscribed topics, and ends the downtime of all others.
     fn want(&mut self, topics: &[Name], now: Time) {
         self.spans.end_where(&|span| span.owner.is_none() && !topics.contains(&span.partition.topic), now);
         self.wanted = Some(topics.to_vec());
@@ -291,7 +291,7 @@ mod tests {
     use protocol::group::GroupType;
     use protocol::ids::Moment;
 
-    /// Steps such as `17600 A revoked 0,1` or `17700 A owns 0,1`, from the start of the count at `restart` on.
+    /// Runs steps such as `17600 A revoked 0,1` or `17700 A owns 0,1`. Counting starts at `restart`.
     fn check(steps: &str, restart: u64, until: u64, expected: (u32, u64, u32, u32)) {
         let mut standstill = DowntimeTracker::default();
         for name in ["A", "B", "C"] {
@@ -389,12 +389,12 @@ mod tests {
     #[test]
     fn what_nobody_subscribes_to_any_more_does_not_stand_still() {
         let both = "9000 A owns 0,1,p0,p1; 9000 x wanted orders,payments";
-        // An eager member gives up before the new assignment is made, one of the consumer protocol after that.
+        // An eager member revokes before the new assignment is computed, a KIP-848 member afterwards.
         let eager = "20000 A revoked 0,1,p0,p1; 20000 A owns; 20100 x wanted orders; 20200 A owns 0,1";
         check(&format!("{both}; {eager}"), 17_000, 90_000, (0, 600, 4, 0));
         let later = "20000 x wanted orders; 20100 A revoked p0,p1; 20100 A owns 0,1";
         check(&format!("{both}; {later}"), 17_000, 90_000, (0, 0, 0, 0));
-        // Wanted again, and then given up again.
+        // The topic is subscribed again, and then its owner closes.
         let again = "30000 x wanted orders,payments; 30000 A owns 0,1,p0,p1; 40000 A closed";
         check(&format!("{both}; {later}; {again}"), 17_000, 41_000, (4, 4_000, 4, 0));
     }

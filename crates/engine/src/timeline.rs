@@ -38,10 +38,10 @@ pub use bar::{Mark, MarkKind};
 pub use branches::BranchInfo;
 pub use memory::{log_bytes_of, memory_bytes_of};
 
-/// Something derived from the trace while it is made, kept with every checkpoint, so that it has the
-/// same value at a moment however the moment was reached. The picture's pace is one; `()` is none.
+/// State derived from events as they happen. It is stored in every checkpoint, so its value at a moment does not depend
+/// on how that moment was reached. Use `()` for no observer.
 pub trait Observer: Clone {
-    /// One entry was processed; `events` is what happened, perhaps nothing.
+    /// Called after each entry with its events, which may be empty.
     fn observe(&mut self, moment: Moment, events: &[Event]);
 
     /// An estimate of the heap bytes that it does not share with its value at an earlier checkpoint.
@@ -57,9 +57,9 @@ impl Observer for () {
 /// A command and its moment. A sequence of 0 means "after everything at that time".
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct TimedCommand {
-    /// When.
+    /// When the command is applied.
     pub moment: Moment,
-    /// What.
+    /// The command to apply.
     pub command: Rc<Command>,
 }
 
@@ -115,7 +115,7 @@ impl<O: Observer> Timeline<O> {
         Timeline::with_commands(scenario, Vec::new(), observer)
     }
 
-    /// A timeline with commands already on it (a share link, a lesson); at time 0.
+    /// A timeline at time 0 with scheduled commands, such as those of a share link or a lesson.
     pub fn with_commands(
         scenario: Scenario,
         commands: Vec<TimedCommand>,
@@ -169,17 +169,17 @@ impl<O: Observer> Timeline<O> {
         Timeline { commands_max: usize::MAX, ..self }
     }
 
-    /// The scenario.
+    /// The scenario that this timeline runs.
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
 
-    /// Settings with their sources at the present moment; see [`Simulation::configs`].
+    /// The current configs with their sources; see [`Simulation::configs`].
     pub fn configs(&self, of: &ConfigsOf) -> Option<Vec<ConfigEntry>> {
         self.simulation.configs(of)
     }
 
-    /// Groups that have settings of their own, by id; there need not be such a group yet.
+    /// The sorted ids of the groups that have config overrides. The groups need not exist yet.
     pub fn configured_groups(&self) -> Vec<Name> {
         self.simulation.configured_groups()
     }
@@ -189,7 +189,7 @@ impl<O: Observer> Timeline<O> {
         self.simulation.quotas()
     }
 
-    /// Where it is.
+    /// The current time and the number of entries processed so far.
     pub fn moment(&self) -> Moment {
         self.simulation.moment()
     }
@@ -199,7 +199,7 @@ impl<O: Observer> Timeline<O> {
         self.simulation.now()
     }
 
-    /// How far a time bar should reach at first.
+    /// The initial length of a time bar; see [`Simulation::horizon`].
     pub fn horizon(&self) -> Time {
         self.simulation.horizon()
     }
@@ -209,17 +209,17 @@ impl<O: Observer> Timeline<O> {
         self.end
     }
 
-    /// The state, with at most `records_max` last records of each partition.
+    /// The current state, with up to `records_max` of the newest records of each partition.
     pub fn snapshot(&self, records_max: usize) -> Snapshot {
         self.simulation.snapshot(records_max)
     }
 
-    /// What a message says, while it is on its way.
+    /// The fields of a message. They are only available while it is in flight.
     pub fn message_details(&self, id: u64) -> Option<MessageDetails> {
         self.simulation.message_details(id)
     }
 
-    /// Partitions of all topics, without making a snapshot.
+    /// The number of partitions outside internal topics. Cheaper than a snapshot.
     pub fn partition_count(&self) -> u64 {
         self.simulation.partition_count()
     }
@@ -234,7 +234,7 @@ impl<O: Observer> Timeline<O> {
         &self.commands
     }
 
-    /// What came of a command, as far as this moment knows.
+    /// The outcome of a command, if it has one at this moment.
     pub fn outcome(&self, number: u64) -> Option<Outcome> {
         self.simulation.outcome(number).cloned()
     }
@@ -249,12 +249,12 @@ impl<O: Observer> Timeline<O> {
         self.simulation.warning_reason(event)
     }
 
-    /// Changes whenever what a reader could see may have changed.
+    /// A counter that changes whenever the observable state may have changed.
     pub fn revision(&self) -> u64 {
         self.revision
     }
 
-    /// The entry, or the command already given, that comes next.
+    /// The next queue entry or scheduled command.
     pub fn peek(&self) -> Option<NextEntry> {
         match self.due_command(Time::MAX) {
             Some(time) => Some(NextEntry { time: time.max(self.now()), message: None }),
@@ -262,7 +262,7 @@ impl<O: Observer> Timeline<O> {
         }
     }
 
-    /// Processes one queue entry, or a command already given; false if nothing is left.
+    /// Processes one queue entry or scheduled command. Returns false if there is none.
     pub fn step_entry(&mut self) -> bool {
         self.step_before(Time::MAX)
     }
@@ -291,7 +291,7 @@ impl<O: Observer> Timeline<O> {
         None
     }
 
-    /// Goes back to before the last thing that happened; that event.
+    /// Rewinds to just before the latest event, and returns that event.
     pub fn step_back(&mut self) -> Option<Event> {
         let last = self.recent(1, &|_| true).pop()?;
         self.restore(last.moment.sequence - 1);
@@ -319,7 +319,7 @@ impl<O: Observer> Timeline<O> {
         }
     }
 
-    /// Goes to `time`, back or forward: the state after the last event at it.
+    /// Seeks backward or forward to the state after the last event at `time`.
     pub fn seek(&mut self, time: Time) {
         self.seek_within(time, u64::MAX);
     }
@@ -346,8 +346,8 @@ impl<O: Observer> Timeline<O> {
         false
     }
 
-    /// Acts now. Before the end, the future is set aside as a branch. The outcome is final when the
-    /// answer comes without simulated time passing, else `Pending`.
+    /// Applies a command now, and saves any existing future as a branch. The outcome is `Pending` unless the command
+    /// completes without simulated time passing.
     pub fn act(&mut self, command: Command) -> Result<Outcome, InputError> {
         let number = self.submit(command)?;
         let now = self.now();
@@ -355,8 +355,7 @@ impl<O: Observer> Timeline<O> {
         Ok(self.outcome(number).unwrap_or_else(|| Outcome::pending(number)))
     }
 
-    /// Acts now like `act`, but leaves what follows from it, even at this instant, to be watched.
-    /// Returns the number of the command on this branch.
+    /// Like `act`, but processes no further entries, even at this instant. Returns the command's number on this branch.
     pub fn submit(&mut self, command: Command) -> Result<u64, InputError> {
         if self.applied >= self.commands_max {
             return Err(too_many_commands());
@@ -376,7 +375,7 @@ impl<O: Observer> Timeline<O> {
         Ok(number)
     }
 
-    /// Takes back the last command; false if there is none.
+    /// Removes the last command. Returns false if there is none.
     pub fn undo(&mut self) -> bool {
         let Some(last) = self.commands.last().cloned() else { return false };
         let now = self.now();
@@ -390,7 +389,7 @@ impl<O: Observer> Timeline<O> {
         true
     }
 
-    /// The same commands and branches (by time) on a changed scenario, at the same time as now.
+    /// Replays the commands on a changed scenario up to the current time. Commands and branches keep their times.
     pub fn rebase(&mut self, scenario: Scenario) -> Result<(), InputError> {
         let now = self.now();
         *self = self.restarted(scenario)?;
@@ -398,7 +397,7 @@ impl<O: Observer> Timeline<O> {
         Ok(())
     }
 
-    /// The same commands and branches (by time) on a changed scenario, at time 0.
+    /// A timeline at time 0 for a changed scenario. Commands and branches keep their times.
     pub fn restarted(&self, scenario: Scenario) -> Result<Timeline<O>, InputError> {
         let fresh = Timeline::with_commands(scenario, by_time(&self.commands), self.blank.clone())?;
         Ok(Timeline { branches: self.branches.by_time(), revision: self.revision + 1, ..fresh })
@@ -409,7 +408,7 @@ impl<O: Observer> Timeline<O> {
         &self.bar.marks
     }
 
-    /// How much happens in each of `bins` equal parts of 0 to `until`.
+    /// The number of events in each of `bins` equal intervals from 0 to `until`.
     pub fn density(&self, bins: usize, until: Time) -> Vec<u32> {
         self.bar.density(bins, until)
     }
@@ -441,8 +440,7 @@ impl<O: Observer> Timeline<O> {
         (is_next && time <= limit).then_some(time)
     }
 
-    /// Commands were checked when they were given; on a changed scenario one may not apply any more, and
-    /// is then passed over.
+    /// Skips the command if a change of the scenario has made it invalid.
     fn apply_next_command(&mut self) {
         let timed = self.commands[self.applied].clone();
         if self.simulation.act(self.applied as u64, &timed.command, &mut self.trace).is_err() {

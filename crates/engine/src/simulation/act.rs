@@ -1,6 +1,4 @@
-//! Commands: checked against the present state, then handed to the nodes they are for.
-//!
-//! When a command was given is the timeline's business; which nodes it names is found out in `resolve.rs`.
+//! Applies commands to their nodes. `resolve.rs` validates them, and the timeline records when they were given.
 
 use std::rc::Rc;
 
@@ -22,8 +20,8 @@ use super::client_processes::ProcessFault;
 use super::resolve::{Act, End};
 
 impl Simulation {
-    /// Applies a command now. A command that makes no sense is refused and nothing changes; what Kafka
-    /// refuses is told by events and the outcome.
+    /// Applies a command now. An invalid command returns an error and changes nothing. Kafka's own errors are reported
+    /// in events and in the outcome.
     pub fn act(&mut self, number: u64, command: &Command, trace: &mut Vec<Event>) -> Result<(), InputError> {
         let act = self.resolve(number, command)?;
         self.moment = Moment { time: self.moment.time, sequence: self.moment.sequence + 1 };
@@ -33,13 +31,13 @@ impl Simulation {
         Ok(())
     }
 
-    /// A command of the scenario's script is due. What a program would do that has died or is closed, it does not;
-    /// any other command that makes no sense is told.
+    /// Runs a scripted command. Calls on a crashed or closed client are skipped silently, and other invalid commands
+    /// fail with `NOT_APPLICABLE`.
     pub(super) fn act_scripted(&mut self, index: u32, trace: &mut Vec<Event>) {
         let plan = Rc::clone(&self.plan);
         let command = &plan.script[index as usize].command;
         let number = SCRIPT_FROM + u64::from(index);
-        // The Java client lets a closed producer be flushed and closed; a program that has closed it runs no further.
+        // Java allows `flush` and `close` on a closed producer, but a scripted program ends when it closes one.
         if let Command::Flush { producer, .. } | Command::Close { producer, .. } = command
             && self.running(producer).is_err_and(|error| error.code == "command.closed_producer")
         {
@@ -87,7 +85,7 @@ impl Simulation {
         }
     }
 
-    /// What is done as soon as it is said.
+    /// Applies a command that completes immediately.
     fn act_at_once(&mut self, act: Act, trace: &mut Vec<Event>) {
         let mut outbox = self.runtime.open(self.moment, trace);
         match act {
@@ -146,8 +144,7 @@ impl Simulation {
         }
     }
 
-    /// A command that no longer makes sense, on a scenario that has changed: it is told, and nothing else
-    /// happens.
+    /// Reports and skips a command that a change of the scenario has made invalid.
     pub(crate) fn pass_over(&mut self, number: u64, command: &Command, trace: &mut Vec<Event>) {
         let reason = self.resolve(number, command).err().map_or_else(String::new, |error| error.to_string());
         self.moment = Moment { time: self.moment.time, sequence: self.moment.sequence + 1 };
@@ -180,7 +177,7 @@ impl Simulation {
         self.runtime.start(start, Target::Consumer(number));
     }
 
-    /// A service is deployed again: its old instance closes, the new one remembers where keys went.
+    /// Redeploys a producer. The old instance closes, and the new one inherits its record of each key's partition.
     fn replace_producer(&mut self, plan: Rc<ProducerPlan>, trace: &mut Vec<Event>) {
         let before = self.find_producer(&plan.name);
         let new = self.add_producer(plan);
@@ -190,7 +187,7 @@ impl Simulation {
             match self.producers[before as usize].process {
                 ClientProcess::Running => {}
                 ClientProcess::Crashed => return,
-                // A process that stands still cannot shut down: it is killed.
+                // A frozen process cannot shut down cleanly, so kill it.
                 ClientProcess::Frozen => {
                     return self.strike_client(Target::Producer(before), ProcessFault::Crash, trace);
                 }
@@ -202,7 +199,7 @@ impl Simulation {
         }
     }
 
-    /// Does something to every replica of a partition whose broker runs.
+    /// Calls a function for every replica of a partition on a running broker.
     fn on_replicas(
         &mut self,
         partition: &TopicPartition,
@@ -226,7 +223,7 @@ impl Simulation {
         }
     }
 
-    /// A link is cut, healed or slowed down.
+    /// Cuts, restores or slows a link.
     /// Simplified: followers fetch again as soon as a cut link is restored. In Kafka the connection can take up to
     /// `replica.socket.timeout.ms` to recover.
     fn set_link(&mut self, from: &End, to: &End, state: LinkState, trace: &mut Vec<Event>) {

@@ -1,6 +1,6 @@
-//! The processes of clients: standing still, going on, dying, and what two clients of one process hand each other.
+//! Freezes, thaws and crashes client processes, and passes records between the clients of one process.
 //!
-//! Brokers' processes are in `processes.rs`. A producer that died is started again as a new one of its name.
+//! Broker processes are in `processes.rs`. A crashed producer restarts as a new instance with the same name.
 
 use std::rc::Rc;
 
@@ -26,7 +26,7 @@ pub(super) enum ProcessFault {
 }
 
 impl Simulation {
-    /// Which client is meant, if its process can do that.
+    /// Resolves the client, and checks that its process state allows the command.
     pub(super) fn resolve_client(&self, command: &Command) -> Result<Act, InputError> {
         let (name, fault) = match command {
             Command::Freeze { client } => (client, ProcessFault::Freeze),
@@ -86,7 +86,7 @@ impl Simulation {
         }
     }
 
-    /// Calls `send` for what copiers have read. A producer that is not there, or has died, sends nothing.
+    /// Sends the records that consumers have forwarded. They are dropped if the producer is missing, closed or crashed.
     pub(super) fn send_copies(&mut self, trace: &mut Vec<Event>) {
         if self.runtime.copied.is_empty() {
             return;
@@ -105,8 +105,7 @@ impl Simulation {
         }
     }
 
-    /// Keeps what reaches a process that stands still, and drops what reaches one that died; gives back the
-    /// rest.
+    /// Holds entries for frozen clients, drops those for crashed clients, and returns all others.
     #[inline]
     pub(super) fn intercept_client(&mut self, entry: Entry, outbox_of: &mut Vec<Event>) -> Option<Entry> {
         match self.client_process(entry.target) {
@@ -149,8 +148,8 @@ impl Simulation {
         if fault == ProcessFault::Freeze {
             return;
         }
-        // What has piled up is handled in order: first what has arrived, then what was due, then the calls that
-        // could not be made. A process that died leaves it to nobody.
+        // After a thaw the backlog is handled in order: messages, then timers, then deferred calls. After a crash it is
+        // dropped.
         let now = self.moment.time;
         for entry in self.frozen.extract_if(.., |entry| entry.target == target).collect::<Vec<_>>() {
             if fault == ProcessFault::Thaw {

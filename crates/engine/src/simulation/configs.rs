@@ -10,7 +10,7 @@ use protocol::quota::{Entity, Quotas};
 use super::Simulation;
 
 impl Simulation {
-    /// Settings with their sources, in name order; none if there is no such topic or broker.
+    /// Configs with their sources, sorted by name. `None` if the topic or broker does not exist.
     ///
     /// ```
     /// use engine::config_view::ConfigsOf;
@@ -36,7 +36,7 @@ impl Simulation {
         }
     }
 
-    /// Groups that have settings of their own, by id.
+    /// The sorted ids of the groups that have config overrides.
     pub fn configured_groups(&self) -> Vec<Name> {
         let groups = self.controller.image().group_configs.iter();
         groups.filter(|(_, settings)| !settings.is_empty()).map(|(group, _)| group.clone()).collect()

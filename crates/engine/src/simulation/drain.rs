@@ -1,7 +1,7 @@
-//! One queue in front of all brokers: together they take one batch of producers in a given time.
+//! A cluster-wide limit on the rate of produced batches.
 //!
-//! It stands for whatever limits a cluster as a whole, where a lesson wants a rate and not its causes. Single
-//! slow brokers are `produce_time`, in `broker`. Kafka has no such queue.
+//! Kafka has no such queue. It models any bottleneck, for lessons that need a throughput limit but not its cause. A
+//! single slow broker is modeled by `produce_time` in `broker`.
 
 use std::collections::VecDeque;
 
@@ -13,14 +13,13 @@ use runtime::queue::{Body, Entry, Timer};
 
 use super::Simulation;
 
-/// The queue.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Drain {
-    /// Between two batches; 0 for no limit.
+    /// The interval between batches, or 0 for no limit.
     pub time: Duration,
-    /// Nothing gets through.
+    /// No batches are admitted.
     pub is_stalled: bool,
-    /// When the last batch got through.
+    /// When the last batch was admitted.
     last: Option<Time>,
     queue: VecDeque<Queued>,
     generation: u32,
@@ -30,12 +29,11 @@ pub(crate) struct Drain {
 #[derive(Clone, Debug)]
 struct Queued {
     entry: Entry,
-    /// Batches that are not through yet.
+    /// The number of its batches that have not been admitted yet.
     batches: u32,
 }
 
 impl Drain {
-    /// An empty queue.
     pub fn new(time: Duration) -> Drain {
         Drain { time, ..Drain::default() }
     }
@@ -45,7 +43,7 @@ impl Drain {
         self.is_stalled || self.time > Duration::ZERO || !self.queue.is_empty()
     }
 
-    /// Requests that wait for a broker.
+    /// The number of queued requests for a broker.
     pub fn waiting(&self, target: Target) -> u32 {
         self.queue.iter().filter(|queued| queued.entry.target == target).count() as u32
     }
@@ -55,7 +53,7 @@ impl Drain {
         self.queue.len() * 96
     }
 
-    /// When the next batch may go.
+    /// When the next batch can be admitted.
     fn next(&self) -> Option<Time> {
         let last = self.last.map_or(Time::ZERO, |last| last + self.time);
         (!self.is_stalled && !self.queue.is_empty()).then_some(last)
@@ -63,7 +61,7 @@ impl Drain {
 }
 
 impl Simulation {
-    /// Puts a Produce request in line; returns any other entry.
+    /// Queues a Produce request, and returns any other entry.
     #[inline(always)]
     pub(super) fn queue_up(&mut self, entry: Entry, trace: &mut Vec<Event>) -> Option<Entry> {
         if !self.drain.is_on() {
@@ -84,21 +82,21 @@ impl Simulation {
         None
     }
 
-    /// Another time for each batch, or none at all.
+    /// Changes the interval between batches, or stalls the queue.
     pub(super) fn set_drain(&mut self, time: Duration, is_stalled: bool, trace: &mut Vec<Event>) {
         self.drain.time = time;
         self.drain.is_stalled = is_stalled;
         self.let_through(trace);
     }
 
-    /// The timer of the next batch fired.
+    /// Handles `Timer::BatchDue`.
     pub(super) fn drained(&mut self, generation: u32, trace: &mut Vec<Event>) {
         if generation == self.drain.generation {
             self.let_through(trace);
         }
     }
 
-    /// Lets through what is due, and sets the timer for the next batch.
+    /// Admits the batches that are due, and sets the timer for the next one.
     fn let_through(&mut self, trace: &mut Vec<Event>) {
         let now = self.moment.time;
         self.drain.generation += 1;
@@ -110,7 +108,7 @@ impl Simulation {
                 continue;
             }
             let Some(done) = self.drain.queue.pop_front() else { break };
-            // Its broker may have stopped since it came.
+            // The broker may have stopped while the request was queued.
             if let Some(entry) = self.withhold(done.entry, trace) {
                 self.deliver(&entry, trace);
             }

@@ -1,6 +1,4 @@
-//! Single logs, read like the directory of a partition: segments, batches, and the way to an offset.
-//!
-//! Reading changes nothing and takes no simulated time.
+//! Read-only access to a replica's log: segments, batches and index lookups. It takes no simulated time.
 
 use protocol::ids::TopicPartition;
 use protocol::log_view::{BatchInSegment, LogView, Lookup, TimestampLookup};
@@ -15,12 +13,12 @@ impl Simulation {
         self.log(broker, topic, partition).map(|log| log.view(&topic.into(), partition, broker, now))
     }
 
-    /// The way to the bytes of an offset; none if the log does not hold it.
+    /// The steps of an index lookup for an offset. `None` if the log does not contain it.
     pub fn lookup(&self, broker: u32, topic: &str, partition: u32, offset: u64) -> Option<Lookup> {
         self.log(broker, topic, partition)?.lookup(offset)
     }
 
-    /// The way to the first record with that timestamp (in milliseconds) or a later one.
+    /// The steps of an index lookup for the first record at or after a timestamp in milliseconds.
     pub fn lookup_timestamp(&self, broker: u32, topic: &str, partition: u32, millis: i64) -> Option<TimestampLookup> {
         self.log(broker, topic, partition)?.timestamp_path(millis)
     }

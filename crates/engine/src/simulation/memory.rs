@@ -13,7 +13,7 @@ use runtime::queue::{Body, Entry};
 use super::Simulation;
 use super::processes::Process;
 
-/// What a share consumer points to.
+/// The estimated heap size of a share consumer.
 const SHARE_CONSUMER_BYTES: usize = 6_144;
 
 impl Simulation {
@@ -50,7 +50,7 @@ impl Simulation {
     /// The bytes of the batches that logs hold at time 0.
     pub(crate) fn preload_bytes(&self) -> u64 {
         let batches = |(_, preload): &(_, _)| storage::preload::batch_count(preload);
-        // With a place in three replicas.
+        // Includes the batch's entries in three replicas.
         self.plan.cluster.preloads.iter().map(batches).sum::<u64>() * (heap::shared::<Batch>(1) + 192)
     }
 

@@ -70,7 +70,7 @@ impl Simulation {
         }
     }
 
-    /// Refuses to call or replace the producer of an application: that would break into its transactions.
+    /// Rejects commands that call or replace an application's producer, which would interfere with its transactions.
     pub(super) fn unless_owned(&self, act: Act) -> Result<Act, InputError> {
         let (producer, path) = match &act {
             Act::Start(plan) => (self.find_producer(&plan.name), "name"),

@@ -1,7 +1,6 @@
-//! The processes of the brokers: starting, stopping, dying, standing still; and who of them is heard by the
-//! controller.
+//! The lifecycle of broker processes, and their contact with the controller.
 //!
-//! What a broker does while its process runs is in `broker`.
+//! The behavior of a running broker is in `broker`.
 //! Simplified: every broker is also a controller, and one running broker is enough for an active controller. KRaft
 //! needs a majority.
 //!
@@ -28,24 +27,24 @@ pub(crate) struct Process {
     pub state: BrokerState,
     /// Heartbeats are sent at multiples of their interval after this.
     started: Time,
-    /// Whether the controller hears it.
+    /// Whether its heartbeats reach the controller.
     is_heard: bool,
     /// Whether the controller has registered this process.
     is_registered: bool,
     /// It got SIGTERM and waits for the controller's permission to stop, also while it is paused.
     pub is_stopping: bool,
-    /// Whether it shut down in order the last time.
+    /// Whether its last shutdown was clean.
     is_clean: bool,
-    /// What arrived or was due while it stood still.
+    /// The messages and timers held while it is paused.
     kept: Vec<Entry>,
 }
 
-/// The active controller: which process it lives in.
+/// The state of controller failover.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Hosting {
-    /// A failover that has begun; timers of older ones mean nothing.
+    /// Counts failovers, to identify stale timers.
     generation: u32,
-    /// What waits for a controller.
+    /// Entries held until there is an active controller.
     kept: Vec<Entry>,
 }
 
@@ -64,7 +63,7 @@ impl Default for Process {
 }
 
 impl Process {
-    /// Whether it does anything.
+    /// True during a controlled shutdown too.
     pub fn is_running(&self) -> bool {
         matches!(self.state, BrokerState::Running | BrokerState::ShuttingDown)
     }
@@ -76,7 +75,7 @@ impl Process {
 }
 
 impl Simulation {
-    /// Takes an entry that its broker or controller cannot handle now; returns any other.
+    /// Holds or drops an entry that its target cannot handle now, and returns any other.
     #[inline(always)]
     pub(super) fn intercept(&mut self, entry: Entry, trace: &mut Vec<Event>) -> Option<Entry> {
         if let Body::Message(view, _) = &entry.body
@@ -88,7 +87,7 @@ impl Simulation {
         self.withhold(entry, trace)
     }
 
-    /// The same for an entry that has come over its link already.
+    /// Like `intercept`, for an entry that has already crossed its link.
     #[inline(always)]
     pub(super) fn withhold(&mut self, entry: Entry, trace: &mut Vec<Event>) -> Option<Entry> {
         match entry.target {
@@ -116,8 +115,7 @@ impl Simulation {
         Some(entry)
     }
 
-    /// Nobody gets an entry. Who waits for an answer of a process that is gone learns that; over a cut link
-    /// nobody learns anything.
+    /// Drops an entry. A node that awaits a response from a dead process sees a disconnect, unless the link is cut.
     fn lose(&mut self, entry: &Entry, trace: &mut Vec<Event>) {
         let Body::Message(view, payload) = &entry.body else { return };
         let is_cut = self.runtime.links.is_cut(&view.from, &view.to);
@@ -144,7 +142,6 @@ impl Simulation {
         }
     }
 
-    /// A process starts.
     pub(super) fn start_process(&mut self, number: u32, trace: &mut Vec<Event>) {
         let now = self.moment.time;
         let process = &mut self.processes[number as usize];
@@ -161,8 +158,8 @@ impl Simulation {
         self.look_at_contact(number, trace);
     }
 
-    /// SIGTERM: the broker asks the controller to take over what it leads, and stops when that is done. If
-    /// the controller does not hear it, it stops without; Kafka's first waits for some minutes.
+    /// SIGTERM: the broker requests a controlled shutdown, and stops once its leaderships have moved. If it cannot
+    /// reach the controller it stops immediately, whereas Kafka first waits for several minutes.
     pub(super) fn shut_down_process(&mut self, number: u32, trace: &mut Vec<Event>) {
         let process = &mut self.processes[number as usize];
         if !process.is_heard || !process.is_registered {
@@ -181,7 +178,6 @@ impl Simulation {
         self.runtime.open(self.moment, trace).send(outgoing);
     }
 
-    /// A process ends.
     pub(super) fn stop_process(&mut self, number: u32, is_clean: bool, trace: &mut Vec<Event>) {
         let now = self.moment.time;
         let process = &mut self.processes[number as usize];
@@ -211,7 +207,7 @@ impl Simulation {
         self.leave_controller(id, trace);
     }
 
-    /// SIGCONT: what has piled up is handled, in order.
+    /// SIGCONT: handles the backlog in order.
     pub(super) fn resume_process(&mut self, number: u32, trace: &mut Vec<Event>) {
         let now = self.moment.time;
         let process = &mut self.processes[number as usize];
@@ -234,7 +230,7 @@ impl Simulation {
         self.look_at_contact(number, trace);
     }
 
-    /// Connections to a process that ended break: clients and other brokers learn it.
+    /// Disconnects clients and other brokers from a process that has ended.
     fn break_connections(&mut self, number: u32, trace: &mut Vec<Event>) {
         let now = self.moment.time;
         let id = self.brokers[number as usize].id();
@@ -261,7 +257,7 @@ impl Simulation {
             broker.leader_disconnected(id, now);
             broker.marker_peer_lost(id, &mut outbox);
         }
-        // Who waits for its answer as a coordinator learns it like any client.
+        // Brokers that await its response as a coordinator are disconnected like clients.
         let waiting: Vec<Target> = (0..)
             .zip(&self.brokers)
             .filter(|(_, other)| other.waits_for(id))
@@ -273,7 +269,7 @@ impl Simulation {
         waiting.into_iter().for_each(|target| outbox.wake(target, at, Timer::Disconnected { broker: id }));
     }
 
-    /// A broker does not answer consumers any more, or does again: all, or the one at the other end of a link.
+    /// Notifies consumers that a broker has stopped or resumed responding. `consumer` limits this to one link.
     pub(super) fn silence(&mut self, broker: &NodeId, consumer: Option<&NodeId>, begins: bool, trace: &mut Vec<Event>) {
         let NodeId::Broker { id } = *broker else { return };
         let mut outbox = self.runtime.open(self.moment, trace);
@@ -285,7 +281,7 @@ impl Simulation {
                     other.link_cut(id, &mut outbox);
                 }
             } else {
-                // A cut link has swallowed what was on its way.
+                // Messages in flight on a cut link were lost.
                 other.responses_resumed(id, consumer.is_none());
             }
         }
@@ -301,20 +297,20 @@ impl Simulation {
         }
     }
 
-    /// A broker's fetches are not answered any more where they wait.
+    /// Cancels a follower's parked fetches at all leaders.
     pub(super) fn withdraw_fetches(&mut self, follower: u32) {
         let now = self.moment.time;
         self.brokers.iter_mut().for_each(|broker| broker.withdraw_fetch(follower, now));
     }
 
-    /// A process that was away can be reached: others find out with their next try.
+    /// Marks a broker as reachable again, so that the next reconnect of each follower succeeds.
     fn reach(&mut self, number: u32, trace: &mut Vec<Event>) {
         let id = self.brokers[number as usize].id();
         let mut outbox = self.runtime.open(self.moment, trace);
         self.brokers.iter_mut().for_each(|broker| broker.leader_reachable(id, &mut outbox));
     }
 
-    /// A broker found a connection broken; if the other end is up again, the next try gets through.
+    /// After a disconnect, lets the next reconnect succeed if the other broker is back up.
     pub(super) fn reach_again(&mut self, number: u32, other: u32, trace: &mut Vec<Event>) {
         let is_up = |(broker, process): (&Broker, &Process)| {
             broker.id() == other && process.state != BrokerState::Stopped && process.is_registered
@@ -325,7 +321,7 @@ impl Simulation {
         }
     }
 
-    /// Looks whether the controller hears a broker, and tells it what is new.
+    /// Checks whether a broker's heartbeats reach the controller, and notifies the controller of a change.
     pub(super) fn look_at_contact(&mut self, number: u32, trace: &mut Vec<Event>) {
         let id = self.brokers[number as usize].id();
         let process = &self.processes[number as usize];
@@ -345,7 +341,7 @@ impl Simulation {
         }
     }
 
-    /// A broker reaches the controller (again): it registers, or heartbeats.
+    /// Registers a broker that can now reach the controller, or resumes its heartbeats.
     fn hear(&mut self, number: u32, trace: &mut Vec<Event>) {
         let id = self.brokers[number as usize].id();
         let process = &self.processes[number as usize];
@@ -373,7 +369,7 @@ impl Simulation {
         self.reach(number, trace);
     }
 
-    /// The last heartbeat that a broker sent, at the present or before.
+    /// The time of a broker's latest heartbeat.
     fn last_heartbeat(&self, number: u32) -> Time {
         let started = self.processes[number as usize].started;
         let id = self.brokers[number as usize].id();
@@ -382,7 +378,7 @@ impl Simulation {
         started + Duration(passed * interval.0)
     }
 
-    /// A process does nothing any more. If it was the active controller, another one becomes it.
+    /// Starts a failover if a stopped or paused broker was the active controller.
     fn leave_controller(&mut self, broker: u32, trace: &mut Vec<Event>) {
         if self.controller.host() == Some(broker) {
             self.begin_failover(trace);
@@ -404,14 +400,14 @@ impl Simulation {
         outbox.wake(Target::Controller, self.moment.time + wait, timer);
     }
 
-    /// `controller_failover` is over.
+    /// Completes a failover after the `controller_failover` delay.
     pub(super) fn failover(&mut self, generation: u32, trace: &mut Vec<Event>) {
         if generation == self.hosting.generation && self.controller.host().is_none() {
             self.finish_failover(trace);
         }
     }
 
-    /// The running broker with the lowest id takes the controller over.
+    /// Makes the running broker with the lowest id the active controller.
     fn finish_failover(&mut self, trace: &mut Vec<Event>) {
         let running = self.brokers.iter().zip(&self.processes).filter(|(_, process)| process.is_running());
         let host = running.map(|(broker, _)| broker.id()).min();
@@ -428,17 +424,17 @@ impl Simulation {
     }
 }
 
-/// What the simulation handles itself.
+/// Whether the simulation handles this timer itself.
 fn is_own(body: &Body) -> bool {
     matches!(body, Body::Timer(Timer::Failover { .. } | Timer::BatchDue { .. } | Timer::Start))
 }
 
-/// Whether it has come over a connection that a client or another broker has made.
+/// Whether this is a request from a client or another broker.
 fn is_of_client(body: &Body) -> bool {
     matches!(body, Body::Message(view, _) if !view.is_response && view.from != NodeId::Controller)
 }
 
-/// Who waits for the answer to a request.
+/// The node that awaits the response to a request.
 fn sender(payload: &Payload, outbox: &Outbox) -> Option<Target> {
     match payload {
         Payload::ReplicaFetch(fetch) => Some(outbox.broker_target(fetch.replica)),

@@ -25,7 +25,7 @@ use storage::Log;
 use super::Simulation;
 
 impl Simulation {
-    /// What a message says, while it is on its way: from the moment it is sent until it arrives.
+    /// The fields of a message. They are only available while it is in flight.
     pub fn message_details(&self, id: u64) -> Option<MessageDetails> {
         self.runtime.queue.entries().find_map(|entry| match &entry.body {
             Body::Message(view, payload) if view.id == id => Some(MessageDetails::of(payload)),
@@ -33,7 +33,7 @@ impl Simulation {
         })
     }
 
-    /// The state, with at most `records_max` last records of each partition.
+    /// The current state, with up to `records_max` of the newest records of each partition.
     pub fn snapshot(&self, records_max: usize) -> Snapshot {
         let records_max = records_max.min(SNAPSHOT_RECORDS_MAX);
         let image = self.controller.image();
@@ -63,7 +63,7 @@ impl Simulation {
         }
     }
 
-    /// Partitions of all topics but Kafka's own, without making a snapshot.
+    /// The number of partitions outside internal topics. Cheaper than a snapshot.
     pub fn partition_count(&self) -> u64 {
         let topics = self.controller.image().topics.iter();
         let shown = topics.filter(|(name, _)| !INTERNAL_TOPICS.contains(&&***name));
@@ -80,7 +80,7 @@ impl Simulation {
         self.producers.iter().filter(is_first).filter_map(newest)
     }
 
-    /// The same of consumers.
+    /// Like `newest_producers`, for consumers.
     pub(super) fn newest_consumers(&self) -> impl Iterator<Item = &Consumer> {
         let is_first = |(number, consumer): &(usize, &Consumer)| {
             self.consumers[..*number].iter().all(|other| other.plan.name != consumer.plan.name)
@@ -170,7 +170,7 @@ impl Simulation {
 
     fn replica(&self, broker: u32, image: &PartitionImage, replica: &Replica, records_max: usize) -> ReplicaSnapshot {
         let log = &replica.log;
-        // The leader's records are those of the partition.
+        // The partition's snapshot already has the leader's records.
         let records = if image.leader == Some(broker) { 0 } else { records_max.min(FOLLOWER_RECORDS_MAX) };
         ReplicaSnapshot {
             broker,

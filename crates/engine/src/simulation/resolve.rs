@@ -1,6 +1,4 @@
-//! Which nodes and partitions a command names, or why it makes no sense.
-//!
-//! Nothing here changes anything.
+//! Validates commands and resolves the nodes and partitions that they name, without changing any state.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -28,7 +26,7 @@ use protocol::time::Duration;
 use super::Simulation;
 use super::client_processes::ProcessFault;
 
-/// A command with its names resolved: producers and brokers by their numbers.
+/// A validated command, with names resolved to indexes.
 pub(super) enum Act {
     Admin(AdminRequest),
     Raw(RawRequest),
@@ -56,9 +54,9 @@ pub(super) enum Act {
     Seek(u32, TopicPartition, u64),
     StopPoll(u32),
     ResumePoll(u32),
-    /// With what its `subscribe` throws.
+    /// Includes the exception that `subscribe` throws, if any.
     StartConsumer(Rc<ConsumerPlan>, Option<KafkaError>),
-    /// Its constructor throws.
+    /// The consumer's constructor throws.
     RefuseConsumer(KafkaError),
     Consume(u32, ConsumerCall),
     StartShare(Rc<ShareConsumerPlan>),
@@ -71,12 +69,11 @@ pub(super) enum Act {
 /// One end of a link.
 pub(super) struct End {
     pub node: NodeId,
-    /// The broker's number, if it is one.
+    /// The index, if the node is a broker.
     pub broker: Option<u32>,
 }
 
 impl Simulation {
-    /// Resolves a command.
     pub(super) fn resolve(&self, number: u64, command: &Command) -> Result<Act, InputError> {
         if self.moment.time >= TIME_MAX {
             let text = "The simulation has reached its limit of 30 days. Go back in time or start a new run.";
@@ -175,7 +172,7 @@ impl Simulation {
                 let timeout = timeout_ms.map(|millis| Duration::from_millis(u64::from(millis)));
                 Act::Call(self.flushable(producer)?, Calling::Close(timeout))
             }
-            // Kafka's own exception tells a closed producer.
+            // The client itself throws Kafka's exception if the producer is closed.
             Command::InitTransactions { producer, .. } => Act::Call(self.alive(producer)?, Calling::InitTransactions),
             Command::BeginTransaction { producer } => Act::Call(self.alive(producer)?, Calling::BeginTransaction),
             Command::CommitTransaction { producer, .. } => Act::Call(self.alive(producer)?, Calling::CommitTransaction),
@@ -269,7 +266,7 @@ impl Simulation {
         })
     }
 
-    /// A producer whose process has not died.
+    /// Resolves a producer that has not crashed.
     fn alive(&self, name: &str) -> Result<u32, InputError> {
         let number = self.producer(name)?;
         if self.producers[number as usize].process == ClientProcess::Crashed {
@@ -288,14 +285,14 @@ impl Simulation {
         Ok(number)
     }
 
-    /// A producer that may be flushed and closed: the Java client's also once it is closed, to no effect.
+    /// Resolves a producer for `flush` or `close`. In Java both are no-ops on a closed producer.
     fn flushable(&self, name: &str) -> Result<u32, InputError> {
         let number = self.alive(name)?;
         let is_java = self.producers[number as usize].plan.dialect == Dialect::Java;
         if is_java { Ok(number) } else { self.running(name) }
     }
 
-    /// A producer whose process does something.
+    /// Resolves a running producer that is not frozen.
     fn awake(&self, name: &str) -> Result<u32, InputError> {
         let number = self.running(name)?;
         if self.producers[number as usize].process == ClientProcess::Frozen {
@@ -310,7 +307,7 @@ impl Simulation {
         self.find_producer(name).is_some_and(|number| self.producers[number as usize].is_polled())
     }
 
-    /// A producer whose application polls: one of librdkafka.
+    /// Resolves a producer that has `poll`, which only librdkafka does.
     fn polled(&self, name: &str) -> Result<u32, InputError> {
         let number = self.awake(name)?;
         if !self.producers[number as usize].is_polled() {
@@ -572,7 +569,7 @@ fn by_name(name: &PartitionName) -> TopicPartition {
     named(&name.topic, name.partition)
 }
 
-/// Names that there are, as a hint.
+/// A hint that lists the existing names.
 pub(super) fn known(names: &[&str]) -> String {
     match names {
         [] => "None has been created yet.".to_string(),

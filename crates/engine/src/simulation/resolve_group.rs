@@ -1,6 +1,4 @@
-//! Which consumers, partitions and groups a command names, or why it makes no sense.
-//!
-//! Nothing here changes anything.
+//! Validates commands for consumers and groups and resolves their names, without changing any state.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -18,7 +16,8 @@ use super::Simulation;
 use super::resolve::Act;
 
 impl Simulation {
-    /// A consumer that is to start. One of its name must have ended. What Kafka's constructor throws is data.
+    /// Validates a new consumer. Any earlier one with its name must have ended. A constructor exception becomes the
+    /// command's outcome.
     pub(super) fn resolve_consumer(&self, spec: &ConsumerSpec) -> Result<Act, InputError> {
         let before = self.find_consumer(&spec.name).map(|number| &self.consumers[number as usize]);
         let share = self.find_share(&spec.name).map(|number| &self.shares[number as usize]);
@@ -77,7 +76,7 @@ impl Simulation {
     }
 }
 
-/// What an Admin client asks of a group's coordinator.
+/// Resolves an Admin request to a group coordinator.
 fn resolve_admin(command: &Command) -> Result<GroupAct, InputError> {
     Ok(match command {
         Command::AlterConsumerGroupOffsets { group, offsets } => {
@@ -117,7 +116,7 @@ fn subscription(topics: &[String], pattern: Option<&str>, re2j: Option<&str>) ->
     }
 }
 
-/// Partitions out of names such as `orders-0`.
+/// Parses partition names such as `orders-0`.
 fn named(names: &[String]) -> Result<Vec<TopicPartition>, InputError> {
     names.iter().map(|name| partition(name)).collect()
 }

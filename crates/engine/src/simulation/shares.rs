@@ -1,6 +1,4 @@
-//! Share consumers of a run: started, found by their names, and told what an application calls.
-//!
-//! What they do is in `clients::share_consumer`.
+//! Starts share consumers and resolves their commands. The client itself is in `clients::share_consumer`.
 
 use std::rc::Rc;
 
@@ -17,7 +15,7 @@ use protocol::time::Duration;
 use super::Simulation;
 use super::resolve::Act;
 
-/// `poll` waits that long unless it is said.
+/// The default timeout of `poll`.
 const POLL_TIMEOUT_MS: u32 = 1_000;
 
 impl Simulation {
@@ -44,7 +42,8 @@ impl Simulation {
         self.shares.iter().enumerate().filter(is_first).filter_map(newest)
     }
 
-    /// A share consumer that is to start. One of its name must have ended. What Kafka's constructor throws is data.
+    /// Validates a new share consumer. Any earlier one with its name must have ended. A constructor exception becomes
+    /// the command's outcome.
     pub(super) fn resolve_share_consumer(&self, spec: &ShareConsumerSpec) -> Result<Act, InputError> {
         let before = self.find_share(&spec.name).map(|number| &self.shares[number as usize]);
         let consumer = self.find_consumer(&spec.name).map(|number| &self.consumers[number as usize]);
@@ -63,7 +62,7 @@ impl Simulation {
         }
     }
 
-    /// Resolves a command for a share consumer; none if it names none.
+    /// Resolves a command for a share consumer. `None` if the command is not for one.
     pub(super) fn resolve_share(&self, command: &Command) -> Option<Result<Act, InputError>> {
         let (name, call) = match command {
             Command::SharePoll { consumer, timeout_ms } => {

@@ -1,4 +1,4 @@
-//! Keeps the workloads that commands start within the limit on all of them together.
+//! Enforces the limit on the combined rate of all workloads when a command starts one.
 
 use clients::producer::plan::check_total_rate;
 use protocol::error::InputError;
@@ -7,7 +7,7 @@ use super::Simulation;
 use super::resolve::Act;
 
 impl Simulation {
-    /// Refuses a workload that, with those of the other producers, would send too much.
+    /// Rejects a workload that would take the combined rate above the limit.
     pub(super) fn unless_too_fast(&self, act: Act) -> Result<Act, InputError> {
         let (replaced, workload, path) = match &act {
             Act::Start(plan) => (self.find_producer(&plan.name), &plan.workload, "producer.workload"),

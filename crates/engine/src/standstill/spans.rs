@@ -14,7 +14,7 @@ const CHUNKS_MAX: usize = 256;
 /// An interval in which a partition had one owner, or none although a member subscribed to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OwnershipSpan {
-    /// The partition it is about.
+    /// The owned or unowned partition.
     pub partition: TopicPartition,
     /// The consumer's name; `None` while the partition waits for an owner.
     pub owner: Option<Name>,
@@ -78,7 +78,7 @@ impl Spans {
         ended.iter().for_each(|partition| self.end(partition, now));
     }
 
-    /// Finished spans in the order of their ends, then those that last.
+    /// Finished spans by end time, then open ones.
     pub fn iter(&self) -> impl Iterator<Item = &OwnershipSpan> {
         self.chunks.iter().flat_map(|chunk| chunk.iter()).chain(&self.tail).chain(self.open.values())
     }

@@ -1,6 +1,4 @@
-//! What the time bar shows: how much happens when, and marks at what is worth a stop.
-//!
-//! Both are collected while a branch is run for the first time.
+//! The time bar's event density and marks, collected the first time a branch is run.
 
 use protocol::event::{Event, EventKind, RefreshReason};
 use protocol::group::{GroupEvent, RemovalReason};
@@ -10,12 +8,12 @@ use protocol::time::Time;
 use protocol::transaction::{TransactionEvent, TransactionState};
 use serde::Serialize;
 
-/// A point worth a mark on the time bar.
+/// A notable moment on the time bar.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Mark {
-    /// When.
+    /// The moment of the marked event.
     pub moment: Moment,
-    /// What.
+    /// The category of the marked event.
     pub kind: MarkKind,
 }
 
@@ -29,11 +27,11 @@ pub enum MarkKind {
     Topology,
     /// A client refreshed its metadata because it was old or wrong.
     Metadata,
-    /// The keyless rule moved on, or a key went to another partition than before.
+    /// The sticky partition switched, or a key moved to another partition.
     Switch,
-    /// A transaction was decided, ended, or ran out of time.
+    /// A transaction was prepared, completed or timed out.
     Transaction,
-    /// A group is in another state, or a member gets, gives up or loses partitions.
+    /// A group changed state, or partitions were assigned, revoked or lost.
     Group,
     /// Something failed, or a producer was fenced.
     Error,
@@ -57,7 +55,7 @@ impl Default for Bar {
 }
 
 impl Bar {
-    /// Takes the events of one entry in.
+    /// Adds the events of one entry.
     pub fn add(&mut self, moment: Moment, events: &[Event]) {
         if events.is_empty() {
             return;
@@ -78,20 +76,20 @@ impl Bar {
         }
     }
 
-    /// The bin of an instant: the last one nearly always, and then nothing is divided.
+    /// The bin for a time. It is nearly always the last one, which needs no division.
     fn bin(&self, time: Time) -> usize {
         let last = self.bins.len().saturating_sub(1);
         let start = self.width * last as u64;
         if time.0 >= start && time.0 - start < self.width { last } else { (time.0 / self.width) as usize }
     }
 
-    /// Forgets what is after a moment.
+    /// Discards everything after a moment.
     pub fn truncate(&mut self, moment: Moment) {
         self.marks.retain(|mark| mark.moment.sequence <= moment.sequence);
         self.bins.truncate((moment.time.0 / self.width + 1) as usize);
     }
 
-    /// Events in equal parts of 0 to `until`.
+    /// The number of events in each of `bins` equal intervals from 0 to `until`.
     pub fn density(&self, bins: usize, until: Time) -> Vec<u32> {
         let mut density = vec![0; bins];
         if bins == 0 || until == Time::ZERO {

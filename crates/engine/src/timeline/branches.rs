@@ -1,4 +1,4 @@
-//! Branches: futures that were set aside by acting in the past.
+//! Branches: the futures that are saved when a command is applied in the past.
 
 use protocol::ids::Moment;
 use protocol::limits::BRANCHES_MAX;
@@ -6,17 +6,17 @@ use serde::Serialize;
 
 use super::{Observer, TimedCommand, Timeline, by_time};
 
-/// A future that was set aside.
+/// A future that was saved when a command was applied in the past.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Branch"))]
 pub struct BranchInfo {
-    /// Its number.
+    /// The id to pass to [`Timeline::open_branch`].
     pub id: u64,
-    /// Where it left the others.
+    /// The moment at which it diverged.
     pub forked: Moment,
     /// How far it had been run.
     pub end: Moment,
-    /// Its commands after the fork.
+    /// The number of commands after the fork.
     pub command_count: u64,
 }
 
@@ -69,13 +69,12 @@ impl Branches {
 }
 
 impl<O: Observer> Timeline<O> {
-    /// Futures that were set aside, oldest first.
+    /// The saved branches, oldest first.
     pub fn branches(&self) -> Vec<BranchInfo> {
         self.branches.list.iter().map(|branch| branch.info.clone()).collect()
     }
 
-    /// Goes on with a branch, at the moment where it was left; the present future is set aside in turn.
-    /// False: no such branch.
+    /// Switches to a branch at its fork, and saves the current future as a branch. Returns false for an unknown id.
     pub fn open_branch(&mut self, id: u64) -> bool {
         let Some((forked, end)) = self.enter_branch(id) else { return false };
         self.seek_moment(end);
@@ -96,7 +95,7 @@ impl<O: Observer> Timeline<O> {
             self.commands = commands;
             return Some((forked, end));
         }
-        // The two runs share no past that is known, so this one starts again.
+        // The two runs have no known common prefix, so restart from time 0.
         let left = std::mem::replace(&mut self.commands, commands);
         self.branches.push(Moment { sequence: 0, ..forked }, self.end.max(forked), left.len() - own, left, false);
         self.restore(0);
@@ -105,8 +104,7 @@ impl<O: Observer> Timeline<O> {
         Some((placed(forked), placed(end)))
     }
 
-    /// Keeps the future after `moment` (which is the present, before a command that was just applied) as
-    /// a branch, and forgets it here.
+    /// Moves the future after `moment` into a branch. `moment` is just before the command that was last applied.
     pub(super) fn set_future_aside(&mut self, moment: Moment) {
         let command_count = self.commands.len() - self.applied;
         let has_future = self.end.sequence > moment.sequence || command_count > 0;
@@ -117,7 +115,7 @@ impl<O: Observer> Timeline<O> {
         self.cut(moment);
     }
 
-    /// Forgets the future without keeping it.
+    /// Discards the future without saving a branch.
     pub(super) fn forget_future(&mut self) {
         self.cut(self.moment());
     }

@@ -1,4 +1,4 @@
-//! Checkpoints: clones of the world, from which any moment is reached by running forward.
+//! Checkpoints: clones of the simulation, from which any moment can be reached by running forward.
 //!
 //! They share log chunks. At the memory limit, each new checkpoint displaces an old one, so seeks slow down gradually.
 
@@ -12,9 +12,9 @@ use super::memory::Usage;
 use super::{Observer, Timeline};
 use crate::simulation::Simulation;
 
-/// A larger checkpoint is followed by more entries: one for every so many of its bytes.
+/// Larger checkpoints are spaced further apart: one entry for this many bytes.
 const BYTES_PER_ENTRY: u64 = 24;
-/// But by no more than a seek can replay within one frame.
+/// Caps that spacing at what a seek can replay within one frame.
 const ENTRIES_MAX: u64 = 3 * CHECKPOINT_ENTRIES;
 
 #[derive(Clone, Debug)]
@@ -25,7 +25,7 @@ pub(super) struct Checkpoint<O> {
     pub applied: usize,
     /// [`Usage::logs`] up to here.
     pub logs: u64,
-    /// What it holds beyond the logs and the checkpoint before it.
+    /// Its size, excluding logs and data shared with the previous checkpoint.
     pub bytes: u64,
 }
 
@@ -45,7 +45,7 @@ pub(super) struct Checkpoints<O> {
 }
 
 impl<O: Observer> Checkpoints<O> {
-    /// Only the start.
+    /// Starts with the initial checkpoint.
     pub fn new(simulation: Simulation, observer: O, logs: u64) -> Checkpoints<O> {
         let first = Checkpoint { simulation, observer, applied: 0, logs, bytes: 0 };
         Checkpoints { list: vec![Rc::new(first)], gap: 0, bytes: 0 }
@@ -89,7 +89,7 @@ impl<O: Observer> Checkpoints<O> {
         Some(starts)
     }
 
-    /// Whether a chunk of the trace ends at this sequence: at a checkpoint that is there, or at one to make.
+    /// Whether a trace chunk ends at this sequence, because a checkpoint exists or is due there.
     pub fn boundary(&self, sequence: u64, is_new: bool) -> bool {
         if is_new {
             let entries = (self.last().bytes / BYTES_PER_ENTRY).clamp(CHECKPOINT_ENTRIES, ENTRIES_MAX);
@@ -130,7 +130,7 @@ impl<O: Observer> Timeline<O> {
         self.checkpoints.bytes()
     }
 
-    /// The present moment is a boundary: keeps the events since the last one, and makes a checkpoint if it is new.
+    /// Stores the events since the last boundary as a chunk, and takes a checkpoint if this boundary is new.
     pub(super) fn end_chunk(&mut self, is_new: bool) {
         if !self.drops_events {
             // The next chunk will be about as long.

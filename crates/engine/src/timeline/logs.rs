@@ -1,6 +1,4 @@
-//! Single logs at the present moment, read like the directory of a partition.
-//!
-//! The reading itself is the simulation's.
+//! Read-only access to a replica's log at the current moment.
 
 use protocol::log_view::{BatchInSegment, LogView, Lookup, TimestampLookup};
 
@@ -12,12 +10,12 @@ impl<O: Observer> Timeline<O> {
         self.simulation.log_view(broker, topic, partition)
     }
 
-    /// The way to the bytes of an offset; see [`crate::Simulation::lookup`].
+    /// The steps of an index lookup for an offset; see [`crate::Simulation::lookup`].
     pub fn lookup(&self, broker: u32, topic: &str, partition: u32, offset: u64) -> Option<Lookup> {
         self.simulation.lookup(broker, topic, partition, offset)
     }
 
-    /// The way to the first record at or after a timestamp; see [`crate::Simulation::lookup_timestamp`].
+    /// The steps of an index lookup for a timestamp; see [`crate::Simulation::lookup_timestamp`].
     pub fn lookup_timestamp(&self, broker: u32, topic: &str, partition: u32, millis: i64) -> Option<TimestampLookup> {
         self.simulation.lookup_timestamp(broker, topic, partition, millis)
     }

@@ -15,14 +15,14 @@ use protocol::transaction::TransactionEvent;
 
 use super::{Observer, TimedCommand, Timeline};
 
-/// What a replica takes for one batch, and for the index entries of every 4 KiB.
+/// A replica's overhead per batch, and the size of the index entries per 4 KiB.
 const STORED_BYTES: u64 = 20;
 const INDEX_BYTES: u64 = 40;
 /// A closed segment with its producer snapshot.
 const SEGMENT_BYTES: u64 = 1_536;
 /// The steps of a key's hash, without copies of the key.
 const EXPLANATION_BYTES: u64 = 512;
-/// What a command or a rare event points to.
+/// The estimated heap size of a command or a rare event.
 const DETAILS_BYTES: u64 = 192;
 
 /// Running totals at the present moment.

@@ -1,4 +1,4 @@
-//! The rules that a leader applies on append, and what clients and coordinators make of a failure.
+//! Append validation at the leader, and how clients and coordinators handle its errors.
 //!
 //! Expected values follow the source of Kafka 4.3.1.
 

@@ -1,15 +1,13 @@
-//! The arithmetic of the buffer lessons, counted in simulated runs: when the pool is full, who waits, for how
-//! long, and when memory comes back.
-//!
-//! Deliberately not here: the same numbers from a formula.
+//! Checks the numbers of the buffer lessons in simulated runs, not by formula: when the pool fills, which calls block
+//! and for how long, and when memory is freed.
 
 use engine::scenario::Workload;
 use engine::snapshot::{ProducerSnapshot, Snapshot};
 use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind, Scenario, Time, Timeline};
 
-/// Twelve partitions on three brokers, 10,000 records a second, 6,000 of them taken. A request carries one
-/// batch, and batches leave when they are full, not when they have lingered.
+/// Twelve partitions on three brokers that accept 6,000 of 10,000 records per second. Each request carries one batch,
+/// and batches fill before `linger.ms` expires.
 fn overload(memory: u64, more: &str) -> Timeline {
     let text = format!(
         r#"
@@ -28,8 +26,8 @@ fn overload(memory: u64, more: &str) -> Timeline {
     timeline(&text)
 }
 
-/// The application of the lessons: records of 1,024 bytes round twelve partitions. Its workload comes last, so that
-/// more of it can follow.
+/// The lessons' application, which sends 1,024-byte records round-robin to twelve partitions. The workload table comes
+/// last, so callers can append fields.
 fn application(rate: u32, configs: &str) -> String {
     format!(
         r#"
@@ -62,7 +60,7 @@ fn accepted(app: &ProducerSnapshot) -> u64 {
     app.sent_count - app.calls.len() as u64
 }
 
-/// Runs until `send` waits for memory for the first time: when, and records accepted and acknowledged by then.
+/// Runs until `send` first blocks on memory. Returns the time and the accepted and acknowledged record counts.
 fn first_wait(timeline: &mut Timeline) -> (u64, u64, u64) {
     loop {
         assert!(timeline.step_entry());
@@ -99,11 +97,11 @@ fn a_full_pool_lets_records_in_as_fast_as_they_are_taken_out() {
     let at_30 = accepted(&app(&run));
     run.advance_to(Time::from_millis(60_000));
     let at_60 = accepted(&app(&run));
-    // An estimate in which a batch leaves with its fifteenth record, and not once the sixteenth finds no room, gives
-    // 390,464: acknowledgments come at other moments, between which a dozen records go in.
+    // A batch is sent when its sixteenth record does not fit. An estimate that sends it with the fifteenth gives
+    // 390,464, because the acknowledgments shift by about a dozen records.
     assert_eq!(at_60, 390_477);
     assert!((at_60 - at_30).abs_diff(6_000 * 30) < 180, "{at_30}");
-    // The beginning of so long a trace was dropped, and is derived again.
+    // The start of this long trace was dropped and has to be replayed.
     let is_start = |event: &Event| matches!(event.kind, EventKind::ProducerStarted { .. });
     assert_eq!(run.events(Time::ZERO, Time::ZERO, 9, &is_start).len(), 1);
 }
@@ -136,8 +134,7 @@ fn cut(run: &mut Timeline) {
     }
 }
 
-/// When `send` returned after a long wait, how long that was in milliseconds, and its error; from `since` on, because
-/// a longer look back is a longer run.
+/// The return time, wait in milliseconds and error of each long-blocked `send`. `since` limits the replay.
 fn long_waits(run: &mut Timeline, since: u64) -> Vec<(u64, u64, String)> {
     let (since, now) = (Time::from_millis(since), run.now());
     let accept = |event: &Event| match &event.kind {
@@ -191,9 +188,8 @@ fn a_short_max_block_ms_fails_a_send_soon() {
     assert!(error.starts_with("Failed to allocate 16384 bytes within the configured max blocking time 2000 ms."));
 }
 
-/// Twelve partitions of which the last has no leader since before the first record, 500 records a second each; a
-/// batch of another one is acknowledged after 5 ms. The first record is sent when the run is `LATE` old, because
-/// the controller needs a while to find out that a broker is gone.
+/// Twelve partitions with 500 records per second each. The last has no leader, and the others acknowledge a batch in 5
+/// ms. Sending starts at `LATE`, after the controller has noticed the dead broker.
 fn one_dead_leader(more: &str) -> Timeline {
     let lists: Vec<String> =
         (0..12).map(|partition| format!("[{}]", if partition < 11 { partition % 3 + 1 } else { 4 })).collect();
@@ -240,10 +236,10 @@ fn one_partition_without_a_leader_fills_the_pool() {
     assert!(accepted - acknowledged - of_dead < 11 * 30, "only the dead partition keeps its records");
 }
 
-/// The pool hands its buffers to whoever is first in line, and a caller in line makes every partition ready, so the
-/// others go on with less and less until the dead one has all. An estimate that leaves their open batches where they
-/// are, 2,037 buffers of the dead partition and 11 of the others, stands still at 61.115 s already; Kafka's sender
-/// would take those along at once (`RecordAccumulator.batchReady`: exhausted).
+/// The pool serves waiters in order, and any waiter makes every partition ready (`exhausted` in
+/// `RecordAccumulator.batchReady`). So the healthy partitions continue with ever fewer buffers until the leaderless one
+/// has them all. An estimate that ignores this stalls at 61.115 s, with 2,037 buffers for the leaderless partition and
+/// 11 for the others.
 #[test]
 fn all_stands_still_when_the_partition_without_a_leader_has_every_buffer() {
     let mut run = one_dead_leader("");
@@ -257,7 +253,7 @@ fn all_stands_still_when_the_partition_without_a_leader_has_every_buffer() {
     run.advance_to(Time(LATE + 119_990_000));
     assert_eq!(accepted(&app(&run)), still);
     run.advance_to(Time(LATE + 120_010_000));
-    // The others went on for 2.8 s more than in the estimate.
+    // The healthy partitions lasted 2.8 s longer than in the estimate.
     let (at, waited, error) = long_waits(&mut run, 80_000).remove(0);
     assert_eq!((at, waited / 100), (140_006, 561), "{error}");
     assert!(error.starts_with("Expiring 15 record(s) for events-11:120000 ms has passed"), "{error}");
@@ -276,8 +272,8 @@ fn a_short_delivery_timeout_frees_buffers_before_the_pool_is_full() {
     assert_eq!(most, 1_000);
 }
 
-/// Fifty messages in a tenth of a second, a queue of ten, a broker that takes fifty a second: how many were refused, and
-/// which are in the log.
+/// Sends 50 messages in 0.1 s through a queue of 10, to a broker that accepts 50 per second. Returns the number
+/// rejected and the log's contents.
 fn crowded(when_full: &str) -> (u64, Vec<String>) {
     let text = format!(
         r#"

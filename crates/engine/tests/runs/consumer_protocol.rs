@@ -54,7 +54,7 @@ fn membership<'a>(snapshot: &'a Snapshot, name: &str) -> &'a MembershipSnapshot 
     find(snapshot, name).membership.as_ref().unwrap()
 }
 
-/// Epoch and owned partitions of a member, in its own eyes.
+/// A member's epoch and owned partitions, as the client sees them.
 fn has(timeline: &mut Timeline, millis: u64, name: &str) -> (i32, Vec<u32>) {
     timeline.advance_to(at(millis));
     let snapshot = timeline.snapshot(0);
@@ -73,7 +73,7 @@ fn group(timeline: &mut Timeline, millis: u64) -> (GroupState, i32, Vec<(String,
     (group.state, group.epoch, members)
 }
 
-/// Callbacks with their partitions: who, when, what.
+/// The consumer, time, kind and partitions of each callback.
 fn callbacks(timeline: &mut Timeline) -> Vec<(String, u64, Callback, Vec<u32>)> {
     let started = timeline.recent(usize::MAX, &|event| {
         matches!(&event.kind, EventKind::Group(GroupEvent::CallbackStarted { partitions, .. }) if !partitions.is_empty())
@@ -166,7 +166,7 @@ fn a_member_that_joins_within_the_assignment_interval_gets_the_old_epoch_first()
     assert_eq!(has(&mut timeline, 5_400, "B"), (3, vec![3, 4, 5]));
 }
 
-/// worker-2 joined first, worker-1 beats 0.4 s after it. Both are static if `is_static`.
+/// worker-2 joins first, and worker-1 heartbeats 0.4 s after it.
 fn workers(is_static: bool) -> Timeline {
     timeline(vec![worker(2, 0, is_static), worker(1, 400, is_static)])
 }

@@ -1,6 +1,6 @@
-//! Members of groups from beginning to end: clients, coordinator, log.
+//! End-to-end tests of group members, the coordinator and its log.
 //!
-//! The moves are those of recordings of Kafka 4.3.1; single decisions are tested with the nodes that make them.
+//! The sequences follow recordings of Kafka 4.3.1. Individual rules have unit tests in their own crates.
 
 use engine::event::{EventKind, TopicPartition};
 use engine::group::{Callback, GroupEvent};
@@ -103,8 +103,8 @@ fn a_cooperative_rebalance_takes_two_short_rounds() {
 
 #[test]
 fn a_topic_that_the_group_does_not_want_any_more_costs_one_more_rebalance() {
-    // Seen in the recording `rebalances/mixed-8p-6m-classic-cooperative-sticky`: the leader compares its metadata with
-    // those that it last assigned by, and the topic of the member that left is in them still.
+    // As recorded in `rebalances/mixed-8p-6m-classic-cooperative-sticky`: the leader compares its metadata with that of
+    // its last assignment, which still includes the departed member's topic.
     let more = "[[topic]]\nname = \"pay\"\npartitions = 1\nreplication_factor = 1\n";
     let mut scenario = scenario("RangeAssignor", &format!("{more}{LEAVE}"), &MEMBERS[..2]);
     for consumer in &mut scenario.consumers {

@@ -1,6 +1,6 @@
-//! Whole runs of the engine through its public door.
+//! Integration tests of the engine's public API.
 //!
-//! Deliberately not one program for each file: each would compile the readers of scenarios and commands anew.
+//! They form one binary, because separate ones would each compile the scenario and command deserializers.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on says so by a panic")]
 

@@ -1,4 +1,4 @@
-//! The engine from outside: where records land, what growing does, and time travel.
+//! Partitioning, adding partitions, seeking and branching, through the public API.
 //!
 //! The arithmetic of each client is tested in the `partitioner` crate; the lessons test their numbers.
 

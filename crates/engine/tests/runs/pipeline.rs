@@ -69,7 +69,7 @@ fn without_transactions_a_crash_repeats_records_and_loses_none() {
     }
 }
 
-/// A is frozen until its partitions have moved to B, and then goes on where it was.
+/// Freezes A until its partitions have moved to B, and then thaws it.
 fn zombies(setup: Setup, configs: &str) -> Vec<Run> {
     let mut before = Run::new(setup, configs);
     let freeze = |millis: u64| {

@@ -1,4 +1,4 @@
-//! Time always passes, and clients that were stuck go on. The fuzzer's cases check only that such runs end.
+//! Time always advances, and stuck clients recover. The fuzzer's cases only check that such runs terminate.
 
 use engine::{Event, EventKind, Simulation, Time, Timeline, limits};
 use serde_json::{Value, json};

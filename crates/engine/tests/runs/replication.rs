@@ -1,6 +1,6 @@
-//! Replication as people and lessons see it, on whole clusters with faults.
+//! Replication in whole clusters with faults.
 //!
-//! Times and offsets are those of the lessons. Single rules are tested beside their code.
+//! Times and offsets match the lessons. Individual rules have unit tests.
 
 mod disks;
 mod elections;

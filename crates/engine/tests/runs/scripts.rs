@@ -1,6 +1,4 @@
-//! Scripts and choices of a scenario: commands that come by themselves, and variants of a stage.
-//!
-//! What the commands do is tested with the nodes that they are for.
+//! Scripted commands and scenario choices. The commands themselves are tested with their nodes.
 
 use engine::{EventKind, Scenario, Simulation, Time, Timeline};
 
@@ -100,7 +98,7 @@ fn what_was_sent_behind_a_request_that_found_a_broken_connection_is_lost_with_it
         command = { do = "send", producer = "p", topic = "events", value = "2" }
     "#;
     let mut timeline = Timeline::new(toml::from_str(stage).unwrap(), ()).unwrap();
-    // Metadata is known before: the producer has sent a record.
+    // Send a record first, so that the producer has metadata.
     let first = r#"{ "do": "send", "producer": "p", "topic": "events", "value": "0" }"#;
     timeline.act(serde_json::from_str(first).unwrap()).unwrap();
     timeline.advance_to(Time::from_millis(5_000));

@@ -1,6 +1,6 @@
-//! Share groups (KIP-932) from end to end: members, the leaders that deliver, the share coordinators that remember.
+//! End-to-end tests of share groups (KIP-932): members, partition leaders and share coordinators.
 //!
-//! The state machines of all three have tests of their own; what one real broker did is in the recordings.
+//! Each state machine has unit tests, and the recordings cover the behavior of a real broker.
 
 use std::collections::BTreeMap;
 
@@ -42,7 +42,7 @@ fn timeline(members: &[String]) -> Timeline {
     timeline
 }
 
-/// Gives a command and waits for its end.
+/// Applies a command and waits for its outcome.
 fn act(timeline: &mut Timeline, command: Command) -> Outcome {
     let number = timeline.submit(command).unwrap();
     let until = timeline.now() + engine::Duration::from_secs(120);

@@ -1,6 +1,4 @@
-//! Transactions from outside: requests, coordinators, markers and clients of a running cluster.
-//!
-//! Each file is about one part; what single functions decide is tested beside them.
+//! End-to-end tests of transactions: requests, coordinators, markers and clients.
 
 mod coordinator;
 mod failover;

@@ -1,6 +1,6 @@
-//! What brokers do with their logs over days: retention, cleaning, remote storage, DeleteRecords.
+//! Retention, compaction, remote storage and DeleteRecords over several days.
 //!
-//! Which segments go is tested beside the log; here it is when, and on which replicas.
+//! `storage` tests which segments are deleted. These tests cover when, and on which replicas.
 
 use engine::EventKind;
 

@@ -1,6 +1,4 @@
-//! Who leads after a fault, and who is the controller.
-//!
-//! The rules of single elections are tested beside the controller.
+//! Leader and controller elections after faults. The election rules have unit tests in `controller`.
 
 use engine::snapshot::BrokerState;
 use engine::{EventKind, Scenario, Timeline};
@@ -240,7 +238,7 @@ fn a_broker_leads_and_answers_nothing_before_the_controller_has_registered_it() 
     run.broker("kill_broker", 2);
     run.until(2_000);
     run.broker("start_broker", 2);
-    // An image comes while the session of the process before lasts: in it, broker 2 still leads.
+    // An image arrives during the previous process's session, and still lists broker 2 as the leader.
     run.act(r#"{ "do": "create_topic", "topic": "q", "partitions": 1, "replication_factor": 1 }"#);
     run.send("all");
     run.until(5_000);

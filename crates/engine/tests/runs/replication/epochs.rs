@@ -1,6 +1,4 @@
-//! Leader epochs: how a replica that comes back finds what to discard.
-//!
-//! Where an epoch ends is tested beside the log.
+//! How a returning replica uses leader epochs to truncate its log. `storage` tests the epoch lookup.
 
 use engine::EventKind;
 

@@ -1,6 +1,4 @@
-//! When a record counts: appended, replicated, visible.
-//!
-//! Who may be in the in-sync set is tested in `in_sync.rs`.
+//! When a record is appended, replicated and visible. ISR membership is tested in `in_sync.rs`.
 
 use engine::Status;
 
@@ -64,7 +62,7 @@ fn a_follower_learns_the_high_watermark_within_half_a_second() {
 #[test]
 fn an_idle_cluster_has_nothing_to_do() {
     let mut run = Run::new("[[topic]]\nname = \"p\"\npartitions = 12\nreplication_factor = 3");
-    // New leaders look once after their followers.
+    // A new leader runs one ISR check.
     run.until(15_000);
     let before = run.0.moment().sequence;
     run.until(8 * 86_400_000);

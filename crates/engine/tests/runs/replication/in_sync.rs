@@ -1,6 +1,4 @@
-//! The in-sync set: who leaves it when, who comes back, and what that means for writes.
-//!
-//! Which replica is elected is tested in `elections.rs`.
+//! When the ISR shrinks and expands, and how that affects writes. Elections are tested in `elections.rs`.
 
 use engine::{Command, EventKind, Status};
 
@@ -28,7 +26,7 @@ fn steady(configs: &str) -> Run {
     ))
 }
 
-/// When the in-sync set became this, in milliseconds.
+/// The times in milliseconds at which the ISR became `members`.
 fn isr_times(run: &mut Run, members: &[u32]) -> Vec<u64> {
     run.times(|kind| matches!(kind, EventKind::IsrChanged { isr, .. } if **isr == *members))
 }
@@ -92,7 +90,7 @@ fn below_min_isr_acks_all_is_refused_and_acks_1_is_stored_but_not_visible() {
         run.times(|kind| matches!(kind, EventKind::BatchRetried { error, .. } if error.message == text))
     };
     run.until(40_000);
-    // What was in flight when the set became too small waits in vain; what comes after it is refused.
+    // Requests in flight when the ISR became too small time out, and later ones are rejected.
     assert_eq!(refusals(&mut run, "The request timed out.")[0], 32_010);
     let text = "Messages are rejected since there are fewer in-sync replicas than required.";
     assert!(refusals(&mut run, text)[0] > 32_010);
@@ -162,7 +160,7 @@ fn followers_of_an_idle_partition_that_start_together_all_come_back() {
     run.broker("stop_broker", 3);
     run.until(10_000);
     assert_eq!(run.partition("p", 0).isr, [1]);
-    // Nothing is handled between the two: the second one hears of the first one before it is registered itself.
+    // No entry runs between the two starts, so the second broker learns of the first before it has registered.
     for broker in [2, 3] {
         run.0.act(Command::StartBroker { broker }).unwrap();
     }
@@ -194,6 +192,6 @@ fn followers_of_an_idle_partition_come_back_as_those_of_a_busy_one() {
     // A broker that starts while another comes back gets an image before it is registered, and fetches with its
     // old epoch.
     check(["pause_broker", "kill_broker"], ["resume_broker", "start_broker"]);
-    // The second to come back asks while the leader waits for the controller because of the first.
+    // The second broker fetches while the leader's ISR change for the first is still pending.
     check(["pause_broker", "pause_broker"], ["resume_broker", "resume_broker"]);
 }

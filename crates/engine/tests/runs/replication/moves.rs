@@ -1,6 +1,4 @@
-//! Replicas that move: reassignments, throttles and bandwidth.
-//!
-//! The controller's part is tested beside it.
+//! Reassignments, throttles and bandwidth. The controller's part has unit tests in `controller`.
 
 use engine::{EventKind, Status};
 

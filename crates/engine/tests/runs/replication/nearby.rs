@@ -1,6 +1,4 @@
-//! Readers and racks, slow disks and slow links: what depends on where a node stands.
-//!
-//! Links that are cut are tested in `in_sync.rs`.
+//! Rack-aware fetching, slow disks and slow links. Cut links are tested in `in_sync.rs`.
 
 use engine::EventKind;
 
@@ -53,7 +51,7 @@ fn a_reader_is_sent_to_the_replica_in_its_rack_if_the_brokers_allow_it() {
 #[test]
 fn a_reader_sees_records_of_a_follower_once_that_knows_the_high_watermark() {
     let selector = r#""replica.selector.class" = "org.apache.kafka.common.replica.RackAwareReplicaSelector""#;
-    // Broker 3 asks last, so it is told at once; broker 2 has asked already.
+    // Broker 3 fetches last, so it learns the high watermark at once. Broker 2 has already fetched.
     let mut run = racks(selector, "b");
     run.until(1_120);
     run.send("all");
@@ -68,7 +66,7 @@ fn a_slow_link_to_an_in_sync_follower_makes_acknowledgments_slow() {
     run.act(r#"{ "do": "slow_link", "from": "broker-1", "to": "broker-3", "delay": "40 ms" }"#);
     run.until(1_000);
     let sent = run.send("all");
-    // The answer with the record, and the fetch that says so.
+    // Both the response with the record and the fetch that confirms it are delayed.
     run.until(1_079);
     assert_eq!(run.0.outcome(sent.command), None);
     run.until(1_080);

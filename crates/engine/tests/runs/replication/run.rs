@@ -1,14 +1,10 @@
-//! A run of a cluster: commands in their written form, and what tests ask about it.
-//!
-//! What should come out is the tests' business.
+//! A test harness that runs JSON commands against a cluster and queries its state.
 
 use engine::snapshot::{PartitionSnapshot, ReplicaSnapshot};
 use engine::{Command, Event, EventKind, Outcome, Scenario, Time, Timeline};
 
-/// A run.
 pub struct Run(pub Timeline);
 
-/// A time in milliseconds.
 pub fn at(millis: u64) -> Time {
     Time::from_millis(millis)
 }
@@ -24,7 +20,7 @@ impl Run {
         self.0.advance_to(self.0.now() + engine::Duration::from_millis(millis));
     }
 
-    /// The same on another cluster.
+    /// Like `new`, with a custom cluster table.
     pub fn on(cluster: &str, text: &str) -> Run {
         let scenario: Scenario = toml::from_str(&format!("name = \"run\"\n[cluster]\n{cluster}\n{text}")).unwrap();
         let mut run = Run(Timeline::new(scenario, ()).unwrap());
@@ -32,12 +28,12 @@ impl Run {
         run
     }
 
-    /// Goes on to a time in milliseconds.
+    /// Advances to a time in milliseconds.
     pub fn until(&mut self, millis: u64) {
         self.0.advance_to(at(millis));
     }
 
-    /// Acts, and lets everything happen that follows at once.
+    /// Applies a command and processes all entries at the current time.
     pub fn act(&mut self, json: &str) -> Outcome {
         let command: Command = serde_json::from_str(json).unwrap();
         let outcome = self.0.act(command).unwrap();
@@ -57,7 +53,6 @@ impl Run {
         ))
     }
 
-    /// A partition.
     pub fn partition(&self, topic: &str, number: usize) -> PartitionSnapshot {
         let topics = self.0.snapshot(9).topics;
         topics.into_iter().find(|other| &*other.name == topic).unwrap().partitions.swap_remove(number)
@@ -73,8 +68,7 @@ impl Run {
         self.partition("p", 0).logs.iter().map(|log| (log.log_end_offset, log.high_watermark)).collect()
     }
 
-    /// Leader, in-sync set, eligible leaders and last known leader of the first partition of `p`, as the tools
-    /// print them.
+    /// The leader, ISR, ELR and last known leader of `p-0`.
     pub fn state(&self) -> String {
         let partition = self.partition("p", 0);
         let leader = partition.leader.map_or("none".to_string(), |leader| leader.to_string());
@@ -97,7 +91,7 @@ impl Run {
         self.events(kind).iter().map(Event::to_string).collect()
     }
 
-    /// The error of an outcome, or of the command's number once it is known.
+    /// The command's error as currently known, or an empty string.
     pub fn error(&self, outcome: &Outcome) -> String {
         let outcome = self.0.outcome(outcome.command);
         outcome

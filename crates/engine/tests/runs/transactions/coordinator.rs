@@ -1,6 +1,6 @@
-//! The transaction coordinator as single requests see it.
+//! Drives the transaction coordinator with raw requests.
 //!
-//! The tables of EndTxn are tested beside their code; here is what needs a log.
+//! The EndTxn decision tables have unit tests. These tests cover what needs a log.
 
 use super::run::Run;
 
@@ -26,7 +26,7 @@ fn an_abort_without_partitions_raises_the_epoch() {
     assert_eq!(run.end(5, "0/0", "commit"), "INVALID_TXN_STATE");
 }
 
-/// The log of `x` after an end, in each transaction version: markers, epochs, formats.
+/// Checks the markers, epochs and record formats of `x` after EndTxn in one transaction version.
 fn check_end(version: u16, end: &str, answer: &str, log: &[&str], value_version: u16, client: u16) {
     let mut run = Run::new(&format!("features = {{ \"transaction.version\" = {version} }}"));
     let (add, ends) = if version == 2 { (4, 5) } else { (3, 4) };

@@ -1,6 +1,5 @@
-//! The coordinator's broker dies, or cannot write, in every state of a transaction.
-//!
-//! What a new coordinator reads is what the old one had replicated.
+//! The coordinator's broker crashes or cannot write, in every transaction state. Its successor loads only what was
+//! replicated.
 
 use super::run::Run;
 
@@ -8,7 +7,7 @@ use super::run::Run;
 const CLUSTER: &str = "coordinators = { x = 3 }\nconfigs = { \"broker.session.timeout.ms\" = \"3000\", \
                        \"broker.heartbeat.interval.ms\" = \"500\", \"replica.lag.time.max.ms\" = \"4000\" }";
 
-/// Some requests, then broker 3 dies at once; the state that the next coordinator comes to, and the log.
+/// Sends the requests, kills broker 3, and checks the next coordinator's state and log.
 fn check(requests: &[&str], state: &str, log: &[&str]) {
     let mut run = Run::new(CLUSTER);
     for request in requests {
@@ -40,8 +39,8 @@ fn a_new_coordinator_goes_on_where_the_old_one_died() {
     check(&["init", "add 0/0 t", "init"], "CompleteAbort 0/1", &aborted.each_ref().map(String::as_str));
 }
 
-/// A transaction on `t` and `u` whose marker for `u` waits: broker 2, which leads `u`, stands still. Then the
-/// coordinator dies, and broker 2 goes on.
+/// Ends a transaction on `t` and `u` while the coordinator cannot reach broker 2, which leads `u`. Then the coordinator
+/// crashes with that marker pending.
 fn check_waiting_marker(end: &str, marker: &str) {
     let mut run = Run::new(CLUSTER);
     run.init("");
@@ -58,7 +57,7 @@ fn check_waiting_marker(end: &str, marker: &str) {
     run.broker("heal_markers", 2);
     run.pass(40_000);
     assert_eq!(run.state(), format!("Complete{marker} 0/1"));
-    // The partition that had its marker got another one; readers see nothing of it.
+    // `t` gets a duplicate marker, which consumers never see.
     assert_eq!(run.markers("t"), [marker, marker]);
     assert_eq!(run.markers("u"), [marker]);
 }
@@ -76,7 +75,7 @@ fn an_id_whose_log_cannot_be_replicated_is_not_available() {
     run.broker("kill_broker", 1);
     run.broker("kill_broker", 2);
     run.pass(10_000);
-    // The Admin client tries as long as it may.
+    // The Admin client retries until it times out.
     assert_eq!(run.init(""), "", "its call times out");
     run.broker("start_broker", 1);
     run.pass(10_000);

@@ -1,6 +1,6 @@
-//! The Java client's transactions in a running cluster: zombies, frozen and dead processes, workloads.
+//! Java client transactions in a running cluster: zombies, frozen and crashed processes, and workloads.
 //!
-//! Texts and orders of requests are tested beside the client.
+//! Error messages and request order have unit tests in `clients`.
 
 use engine::snapshot::{ClientProcess, LogRecord, ProducerSnapshot};
 use engine::transaction::ClientState;
@@ -22,7 +22,7 @@ impl Run {
         self.0.advance_to(Time::from_millis(millis));
     }
 
-    /// Gives a command; what came of it is asked for later.
+    /// Applies a command and returns its number.
     fn act(&mut self, json: &str) -> u64 {
         let command: Command = serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"));
         self.0.act(command).unwrap_or_else(|error| panic!("{json}: {error}")).command
@@ -83,7 +83,7 @@ fn a_zombie_that_wakes_up_is_refused_step_by_step() {
     run.until(1_200);
     run.act(r#"{ "do": "freeze", "client": "A" }"#);
     run.until(31_000);
-    // The application would write on, but its process stands still.
+    // The application tries to keep sending, but its process is frozen.
     let late = run.send("A", "trip-9002 by A");
     let init = run.call("init_transactions", "B");
     run.until(32_000);

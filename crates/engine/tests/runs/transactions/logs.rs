@@ -1,12 +1,12 @@
-//! Transactions at the leaders of partitions: verification, markers, and what readers see.
+//! Transactions at partition leaders: verification, markers and visibility to consumers.
 //!
-//! Producers are single requests here, so that every version of them can be sent.
+//! The tests send raw requests, to cover every API version.
 
 use engine::snapshot::Fate;
 
 use super::run::Run;
 
-/// What came of a Produce request: its first offset, or the error's name and text.
+/// Sends a Produce request. Returns the base offset, or the error's name and message.
 fn produce(run: &mut Run, version: u16, id: &str, identity: &str, topic: &str, sequence: i32) -> String {
     let (producer_id, epoch) = identity.split_once('/').unwrap();
     let outcome = run.act(&format!(

@@ -1,6 +1,4 @@
-//! Offsets of groups inside transactions.
-//!
-//! Which write wins is tested beside the state of a group; here it comes through the log.
+//! Transactional offset commits, through the log. `coordinator` has unit tests for which write wins.
 
 use engine::Status;
 
@@ -88,7 +86,7 @@ fn a_new_coordinator_of_the_group_reads_open_and_committed_offsets() {
     assert_eq!(offsets(&run), (Some(8), 0));
 }
 
-/// The error in the answer to AddOffsetsToTxn of an instance that another one has fenced.
+/// Checks the AddOffsetsToTxn error that a fenced producer gets.
 fn check_fenced_offsets(client: &str, expected: &str) {
     let mut run = Run::new("features = { \"transaction.version\" = 1 }");
     for producer in ["a", "b"] {

@@ -1,11 +1,8 @@
-//! A run of a cluster of three brokers, driven by single requests.
-//!
-//! What should come out is the tests' business.
+//! A test harness that drives a three-broker cluster with raw requests.
 
 use engine::snapshot::TransactionSnapshot;
 use engine::{Command, Event, Outcome, Scenario, Time, Timeline};
 
-/// A run.
 pub struct Run(pub Timeline);
 
 impl Run {
@@ -26,7 +23,7 @@ impl Run {
         self.0.advance_to(now + engine::Duration::from_millis(millis));
     }
 
-    /// Goes on to a time in milliseconds.
+    /// Advances to a time in milliseconds.
     pub fn until(&mut self, millis: u64) {
         self.0.advance_to(Time::from_millis(millis));
     }
@@ -37,7 +34,7 @@ impl Run {
         topics.into_iter().find(|other| &*other.name == topic).unwrap().partitions.swap_remove(0)
     }
 
-    /// Acts, and waits up to two minutes for what comes of it.
+    /// Applies a command and waits up to two minutes for its outcome.
     pub fn act(&mut self, json: &str) -> Outcome {
         let command: Command = serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"));
         let outcome = self.0.act(command).unwrap_or_else(|error| panic!("{json}: {error}"));
@@ -52,7 +49,7 @@ impl Run {
         panic!("{json} is not answered");
     }
 
-    /// A request: the identity that it is answered with, or the error's name.
+    /// Sends a raw request. Returns the producer id and epoch in the response, or the error's name.
     pub fn request(&mut self, fields: &str) -> String {
         let outcome = self.act(&format!("{{ \"do\": \"request\", {fields} }}"));
         match (outcome.error, outcome.identity) {
@@ -67,7 +64,7 @@ impl Run {
         self.request(&format!("\"request\": \"init_producer_id\", \"transactional_id\": \"x\"{fields}"))
     }
 
-    /// AddPartitionsToTxn of the partition 0 of a topic, by an identity as `0/3`.
+    /// Sends AddPartitionsToTxn for partition 0 of a topic. `identity` is a producer id and epoch, such as `0/3`.
     pub fn add(&mut self, version: u16, identity: &str, topic: &str) -> String {
         let (id, epoch) = identity.split_once('/').unwrap();
         self.request(&format!(
@@ -100,7 +97,7 @@ impl Run {
         self.act(&format!(r#"{{ "do": "{what}", "broker": {broker} }}"#));
     }
 
-    /// What is known of `x`.
+    /// The coordinator's state for `x`.
     pub fn known(&self) -> TransactionSnapshot {
         let all = self.0.snapshot(9_999).transactions;
         all.into_iter().find(|known| &*known.transactional_id == "x").expect("x was used")
