@@ -1,4 +1,4 @@
-//! The sender of a request that a coordinator answers later.
+//! The sender of a request whose response is deferred.
 
 use std::rc::Rc;
 

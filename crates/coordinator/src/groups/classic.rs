@@ -1,7 +1,7 @@
-//! Groups of the classic protocol: what their coordinator knows, and the small questions about it.
+//! The coordinator's state for a classic group.
 //!
-//! Follows `ClassicGroup` of Kafka 4.3.1. Joining is in `joining.rs`, the rebalance itself in `rebalance.rs`, and the
-//! other requests in `requests.rs`. Groups that have only offsets are of this kind too, without a protocol type.
+//! Follows `ClassicGroup` of Kafka 4.3.1. JoinGroup is in `joining.rs`, rebalancing in `rebalance.rs`, and the other
+//! requests in `requests.rs`. A group that only has offsets is a classic group without a protocol type.
 
 mod converting;
 mod joining;
@@ -35,13 +35,12 @@ pub(super) const CONSUMER: &str = "consumer";
 /// `CLASSIC_GROUP_NEW_MEMBER_JOIN_TIMEOUT_MS`: how long a new member's JoinGroup may wait.
 const NEW_MEMBER_TIMEOUT: Duration = Duration::from_secs(300);
 
-/// A group.
 #[derive(Clone, Debug)]
 pub struct ClassicGroup {
     pub name: Name,
     pub state: GroupState,
     previous: GroupState,
-    /// When it came into its state.
+    /// When it entered its current state.
     since: Time,
     /// Such as `consumer`; none before the first member.
     pub protocol_type: Option<Name>,
@@ -49,27 +48,27 @@ pub struct ClassicGroup {
     /// The assignor in use.
     pub protocol: Option<Name>,
     pub leader: Option<Name>,
-    /// In the order in which they came.
+    /// In join order.
     members: Vec<Rc<Member>>,
-    /// Ids that were given away and not used yet, each with the end of its time.
+    /// Member ids that were issued but not used yet, with their deadlines.
     pending: Vec<(Name, Time)>,
-    /// Members of this generation that have not asked for their assignment yet.
+    /// Members of this generation that have not sent SyncGroup yet.
     unsynced: Vec<Name>,
-    /// A member came while the initial rebalance waited.
+    /// A member joined during the initial rebalance delay.
     has_newcomer: bool,
-    /// The end of the time for joining.
+    /// The JoinGroup deadline.
     join: Option<JoinTimer>,
-    /// The end of the time for SyncGroup.
+    /// The SyncGroup deadline.
     sync_due: Option<Time>,
-    /// Topics of all members, while it is known that they are consumers.
+    /// The topics of all members, if they are known to be consumers.
     subscribed: Option<BTreeSet<Name>>,
 }
 
-/// A timer that ends the phase of joining.
+/// The timer that ends the join phase.
 #[derive(Clone, Copy, Debug)]
 struct JoinTimer {
     due: Time,
-    /// For the first rebalance of an empty group: how much longer it may be put off.
+    /// For the initial rebalance: how much longer it can be delayed.
     remaining: Option<Duration>,
 }
 
@@ -105,7 +104,7 @@ impl ClassicGroup {
         ClassicGroup::empty(name, now)
     }
 
-    /// Whether nobody has ever joined it.
+    /// Whether the group has never had a member.
     pub fn is_simple(&self) -> bool {
         self.protocol_type.is_none() && self.generation == 0 && self.members.is_empty()
     }
@@ -128,7 +127,7 @@ impl ClassicGroup {
         self.has_consumers() && self.subscribed.as_ref().is_some_and(|topics| topics.contains(topic))
     }
 
-    /// `offsetExpirationCondition`: from when the retention of an offset counts; none while it may not expire.
+    /// `offsetExpirationCondition`: when an offset's retention period starts. `None` while it cannot expire.
     pub fn expiry_base(&self, partition: &TopicPartition, committed: Time) -> Option<Time> {
         match (&self.protocol_type, self.state) {
             (None, _) => Some(committed),
@@ -165,7 +164,7 @@ impl ClassicGroup {
         Ok(())
     }
 
-    /// Offsets were committed: that keeps the session alive, except while assignments are awaited.
+    /// A commit counts as a heartbeat, except while the group awaits its assignment.
     pub fn committed(&mut self, member: &str, now: Time) {
         if matches!(self.state, GroupState::Stable | GroupState::PreparingRebalance) {
             self.keep_alive(member, now);
@@ -213,7 +212,7 @@ impl ClassicGroup {
         self.leader.as_deref() == Some(id)
     }
 
-    /// The members in the order in which Java walks through the map that they are in.
+    /// The members in the iteration order of Java's `HashMap`.
     fn in_map_order(&self) -> Vec<&Rc<Member>> {
         let ids: Vec<&str> = self.members.iter().map(|member| &*member.id).collect();
         hash_map_order(&ids).into_iter().map(|index| &self.members[index as usize]).collect()
@@ -224,7 +223,7 @@ impl ClassicGroup {
         self.members.iter().map(|member| member.rebalance_timeout).max().unwrap_or(Duration::ZERO)
     }
 
-    /// The member is alive: its session begins anew.
+    /// Restarts the member's session timeout.
     fn keep_alive(&mut self, id: &str, now: Time) {
         if let Some(member) = self.member_mut(id) {
             member.session_ends = Some(now + member.session_timeout);
@@ -238,7 +237,7 @@ impl ClassicGroup {
         order::set(first.protocols.iter().map(|(name, _)| name).filter(is_shared))
     }
 
-    /// `supportsProtocols`: whether a member with these protocols fits in.
+    /// `supportsProtocols`: whether a member with these protocols can join.
     fn fits(&self, protocol_type: &str, protocols: &[(Name, Rc<Subscription>)]) -> bool {
         if self.state == GroupState::Empty {
             return !protocol_type.is_empty() && !protocols.is_empty();
@@ -248,8 +247,8 @@ impl ClassicGroup {
         is_same_type && protocols.iter().any(|(name, _)| candidates.contains(name))
     }
 
-    /// `selectProtocol`: each member votes for the first of its protocols that all support. With as many votes for
-    /// two, the one that comes first in Java's map wins.
+    /// `selectProtocol`: each member votes for its first protocol that all members support. Java's map order breaks
+    /// ties.
     fn select_protocol(&self) -> Option<Name> {
         let candidates = self.candidates();
         let mut votes: Vec<(&Name, u32)> = Vec::new();
@@ -279,7 +278,7 @@ impl ClassicGroup {
         Some(order::set(told.flat_map(|told| told.topics.iter().map(Rc::clone))))
     }
 
-    /// Goes into another state.
+    /// Changes the state and emits an event.
     fn transition(&mut self, state: GroupState, context: &GroupContext, effects: &mut Effects) {
         let before = std::mem::replace(&mut self.state, state);
         self.previous = before;

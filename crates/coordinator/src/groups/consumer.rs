@@ -1,11 +1,11 @@
-//! A group of the consumer protocol (KIP-848) at its coordinator: members, epochs, what they shall own and what
-//! they own.
+//! The coordinator's state for a consumer group (KIP-848): members, epochs, and target and current assignments.
 //!
-//! Follows `ConsumerGroup` and the consumer part of `GroupMetadataManager` of Kafka 4.3.1. A pure state machine:
-//! it changes itself at once, and what has to be written, told and answered is in [`Effects`]. Deliberately not
-//! here: which groups there are, and when records count. Reading order: `heartbeat.rs`, `reconcile.rs`,
-//! `target.rs`, `leave.rs`, `regexes.rs`, `restore.rs`; `converting.rs` and `classic_members.rs` for members of the
-//! classic protocol.
+//! Follows `ConsumerGroup` and the consumer part of `GroupMetadataManager` of Kafka 4.3.1. It is a pure state machine
+//! that updates itself immediately and puts records, events and responses in [`Effects`]. The broker owns the groups
+//! and commits their records.
+//!
+//! Reading order: `heartbeat.rs`, `reconcile.rs`, `target.rs`, `leave.rs`, `regexes.rs`, `restore.rs`, and then
+//! `converting.rs` and `classic_members.rs` for classic members.
 //!
 //! Simplified: the group coordinator identifies topics by name. Kafka uses topic ids, so it notices a topic that is
 //! deleted and recreated between two heartbeats.
@@ -42,65 +42,63 @@ pub(super) use classic_members::{classic_heartbeat, classic_join, classic_sync, 
 pub(super) use converting::{expire, heartbeat};
 pub(super) use indexes::unknown_member;
 
-/// The epoch of a group that has just been made: its first subscription makes it 2.
+/// The epoch of a new group. The first subscription bumps it to 2.
 const FIRST_EPOCH: i32 = 1;
-/// `LEAVE_GROUP_STATIC_MEMBER_EPOCH`: a static member that left for a while.
+/// `LEAVE_GROUP_STATIC_MEMBER_EPOCH`: a static member has left temporarily.
 const AWAY: i32 = -2;
 
-/// A group.
 #[derive(Clone, Debug)]
 pub struct ConsumerGroup {
     name: Name,
     epoch: i32,
-    /// What the epoch was made for; see [`GroupRecord::Consumer`].
+    /// The hash of the subscribed topics' metadata at this epoch; see [`GroupRecord::Consumer`].
     metadata_hash: u64,
     assignment_epoch: i32,
     /// When the target was last computed.
     computed: Option<Time>,
-    /// The image that the hash was last computed of.
+    /// The metadata image that was last hashed.
     seen: Weak<ClusterImage>,
     members: BTreeMap<Name, Member>,
     /// The order in which members are described and handed to assignors.
     order: TimelineOrder,
     /// Member ids by `group.instance.id`.
     instances: BTreeMap<Name, Name>,
-    /// Who has a partition, or has to give it up: nobody else gets it before.
+    /// The member that owns or is revoking each partition. No other member can have it until it is released.
     owners: BTreeMap<TopicPartition, Name>,
-    /// How many members name a topic.
+    /// The number of members that subscribe to each topic by name.
     named: BTreeMap<Name, u32>,
     /// How many members subscribe by a pattern.
     patterns: BTreeMap<Name, u32>,
     /// Patterns that were resolved.
     resolved: BTreeMap<Name, Rc<RegexValue>>,
-    /// The state that was told last; none for a group that is not made yet.
+    /// The last state emitted in an event. `None` for a new group.
     told: Option<GroupState>,
-    /// Only members of the classic protocol are left: it becomes a group of that one.
+    /// Only classic members are left, so the group must be downgraded.
     has_to_downgrade: bool,
-    /// The same because such a member took the place of the last other one; and whether that changes who has what.
+    /// Set if a classic member replaced the last KIP-848 member. True if the downgrade needs a rebalance.
     downgrades_by_replacing: Option<bool>,
 }
 
-/// A member.
 #[derive(Clone, Debug)]
 struct Member {
     value: Rc<MemberValue>,
-    /// Where it stands.
+    /// Its current assignment and epoch.
     current: Rc<CurrentValue>,
-    /// What it shall own: topics in the order in which the assignor came by them, each with its partitions ascending.
+    /// Its target assignment, with topics in the assignor's order and partitions ascending.
     target: Rc<[TopicPartition]>,
     timers: Timers,
 }
 
-/// What removes a member.
+/// The deadlines after which a member is removed.
 #[derive(Clone, Copy, Debug, Default)]
 struct Timers {
-    /// Silence until then.
+    /// The deadline for the next heartbeat.
     session: Option<Time>,
-    /// It does not give up what it has to until then, and is in that epoch still.
+    /// The deadline for revoking partitions. It only applies if the member is still in this epoch.
     revocation: Option<(Time, i32)>,
-    /// A member of the classic protocol does not join again until then.
+    /// A classic member's JoinGroup deadline.
     join: Option<Time>,
-    /// A member of the classic protocol does not ask for its assignment until then.
+    /// A classic member's SyncGroup deadline.
     sync: Option<Time>,
 }
 
@@ -111,7 +109,7 @@ impl ConsumerGroup {
         1_024 + tree::<(Name, Member)>(self.members.len()) + tree::<(TopicPartition, Name)>(self.owners.len())
     }
 
-    /// A group without members that is written nowhere yet.
+    /// An empty group that has not been persisted yet.
     pub fn new(name: Name) -> ConsumerGroup {
         ConsumerGroup {
             name,
@@ -133,7 +131,6 @@ impl ConsumerGroup {
         }
     }
 
-    /// Its name.
     pub fn name(&self) -> &Name {
         &self.name
     }
@@ -143,7 +140,6 @@ impl ConsumerGroup {
         self.epoch
     }
 
-    /// How many members it has.
     fn size(&self) -> u32 {
         self.members.len() as u32
     }
@@ -166,7 +162,7 @@ impl ConsumerGroup {
         member.current.state == MemberState::Stable && member.current.epoch == self.assignment_epoch
     }
 
-    /// Tells the state if it is another one.
+    /// Emits an event if the state has changed.
     fn tell_state(&mut self, context: &GroupContext<'_>, effects: &mut Effects) {
         let state = self.state();
         if self.told != Some(state) && !self.has_to_downgrade {
@@ -182,7 +178,7 @@ impl ConsumerGroup {
         }
     }
 
-    /// Makes the next epoch for the topics as they are now.
+    /// Bumps the group epoch and stores the current metadata hash.
     fn bump(&mut self, metadata_hash: u64, effects: &mut Effects) {
         self.epoch += 1;
         self.metadata_hash = metadata_hash;

@@ -1,9 +1,8 @@
-//! What a group's state machine asks of its coordinator: records to write, facts to tell, answers to give.
+//! The outputs of a group's state machine: records, events and responses.
 //!
-//! The state machines of groups are pure: they change themselves, and everything else they want is in here. The
-//! coordinator appends the records to the group's partition of `__consumer_offsets`, tells the events, and gives
-//! the answers once the records are committed. A coordinator that loses the partition before answers
-//! NOT_COORDINATOR instead.
+//! The state machines only change themselves. The coordinator appends the records to the group's partition of
+//! `__consumer_offsets`, emits the events, and sends the responses once the records are committed. If it loses the
+//! partition first, it responds with `NOT_COORDINATOR`.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -17,28 +16,27 @@ use protocol::message::{ClusterImage, LeaderEpochs, Payload};
 use protocol::record::internal::InternalRecord;
 use protocol::time::{Duration, Time};
 
-/// What follows from one request, or from a timer of a group.
+/// The outputs of one request or timer.
 #[derive(Clone, Debug, Default)]
 pub struct Effects {
-    /// Records in the order in which they are written; none writes nothing. Offsets are `InternalRecord::Offset`.
+    /// The records to append, in order. Offset commits are `InternalRecord::Offset`.
     pub records: Vec<InternalRecord>,
     /// Leader epochs for the offsets among the records.
     pub leader_epochs: LeaderEpochs,
-    /// What happened.
     pub events: Vec<GroupEvent>,
-    /// Who is answered, with what, once the records are committed.
+    /// Responses to send once the records are committed.
     pub replies: Vec<Reply>,
-    /// Who is answered at once: a classic group knows by itself when a JoinGroup or a SyncGroup has waited enough.
+    /// Responses to send immediately. A classic group decides for itself how long JoinGroup and SyncGroup wait.
     pub at_once: Vec<Reply>,
-    /// Classic groups: what the group is given back when the records are committed, or are not going to be.
+    /// Classic groups: passed back to the group when the write commits or fails.
     pub assignment: Option<LeaderAssignment>,
-    /// Share groups: partitions that share coordinators are to take in, with the epoch of their states.
+    /// Share groups: partitions to initialize at their share coordinators, with their state epochs.
     pub initialize: Vec<(TopicPartition, i32)>,
-    /// Share groups: partitions whose states go with the group.
+    /// Share groups: partitions whose state is deleted with the group.
     pub forget: Vec<TopicPartition>,
 }
 
-/// What the leader of a classic group has brought.
+/// The assignment in the SyncGroup request of a classic group's leader.
 #[derive(Clone, Debug)]
 pub struct LeaderAssignment {
     pub group: Name,
@@ -47,16 +45,15 @@ pub struct LeaderAssignment {
     pub partitions: BTreeMap<Name, Rc<[TopicPartition]>>,
 }
 
-/// An answer.
 #[derive(Clone, Debug)]
 pub struct Reply {
     pub requester: Requester,
     pub payload: Payload,
-    /// The error in it, for the picture.
+    /// The payload's error, for display.
     pub error: Option<KafkaError>,
 }
 
-/// What a group may look at.
+/// The read-only context of a group's state machine.
 pub struct GroupContext<'a> {
     /// The coordinator.
     pub broker: u32,
@@ -66,7 +63,7 @@ pub struct GroupContext<'a> {
     pub settings: &'a GroupConfig,
 }
 
-/// Settings of the broker for one group, with the group's own on top.
+/// The broker's group configs, with one group's overrides applied.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GroupConfig {
     /// `group.initial.rebalance.delay.ms`.
@@ -100,19 +97,19 @@ pub struct GroupConfig {
 }
 
 impl Effects {
-    /// Answers somebody.
+    /// Responds once the records are committed.
     pub fn answer(&mut self, requester: Requester, payload: Payload, error: Option<KafkaError>) {
         self.replies.push(Reply { requester, payload, error });
     }
 
-    /// Answers without waiting for the log.
+    /// Responds without waiting for the log.
     pub fn answer_at_once(&mut self, requester: Requester, payload: Payload, error: Option<KafkaError>) {
         self.at_once.push(Reply { requester, payload, error });
     }
 }
 
 impl GroupConfig {
-    /// The settings of a broker.
+    /// Reads a broker's group configs.
     pub fn new(view: &ConfigView) -> GroupConfig {
         let millis = |name| view.broker_millis(name);
         let count = |name| u32::try_from(view.broker_number(name)).unwrap_or(0);
@@ -134,7 +131,7 @@ impl GroupConfig {
         }
     }
 
-    /// The same with a group's own settings on top.
+    /// Applies a group's overrides.
     #[must_use]
     pub fn with(mut self, own: &BTreeMap<Name, Name>) -> GroupConfig {
         let set = |name: &str, setting: &mut Duration| {
@@ -153,7 +150,7 @@ impl GroupConfig {
 }
 
 impl MigrationPolicy {
-    /// The policy of that name, whatever its case.
+    /// Parses a policy name, ignoring case.
     fn of(name: &str) -> MigrationPolicy {
         match name.to_ascii_lowercase().as_str() {
             "upgrade" => MigrationPolicy::Upgrade,

@@ -1,6 +1,4 @@
-//! A group of any protocol.
-//!
-//! What is the same for all is here; the rest is in `classic.rs`, `consumer.rs` and `share.rs`.
+//! The operations common to classic, consumer and share groups.
 
 use std::rc::Rc;
 
@@ -12,7 +10,6 @@ use super::classic::ClassicGroup;
 use super::consumer::ConsumerGroup;
 use super::share::ShareGroup;
 
-/// A group.
 #[derive(Clone, Debug)]
 pub enum Group {
     /// JoinGroup and SyncGroup. Groups that have only offsets are of this kind too.
@@ -23,10 +20,9 @@ pub enum Group {
     Share(ShareGroup),
 }
 
-/// A group while it is served: none if it does not exist, or is gone.
+/// The group that a request operates on. `None` if it does not exist or was deleted.
 pub type Slot = Option<Rc<Group>>;
 
-/// The group, to be changed.
 pub fn group_mut(slot: &mut Slot) -> Option<&mut Group> {
     slot.as_mut().map(Rc::make_mut)
 }
@@ -42,7 +38,6 @@ impl Group {
             }
     }
 
-    /// Its protocol.
     pub fn group_type(&self) -> GroupType {
         match self {
             Group::Classic(_) => GroupType::Classic,
@@ -51,7 +46,6 @@ impl Group {
         }
     }
 
-    /// Its state.
     pub fn state(&self) -> GroupState {
         match self {
             Group::Classic(group) => group.state,
@@ -60,7 +54,6 @@ impl Group {
         }
     }
 
-    /// Whether it has no members.
     pub fn is_empty(&self) -> bool {
         self.state() == GroupState::Empty
     }
@@ -74,7 +67,6 @@ impl Group {
         }
     }
 
-    /// Its name.
     pub fn name(&self) -> &Name {
         match self {
             Group::Classic(group) => &group.name,

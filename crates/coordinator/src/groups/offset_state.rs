@@ -1,4 +1,4 @@
-//! Committed offsets of the groups of one partition of `__consumer_offsets`, as its log tells them.
+//! The committed offsets in one partition of `__consumer_offsets`, replayed from its log.
 //!
 //! Follows `OffsetMetadataManager.replay` and `replayEndTransactionMarker` of Kafka 4.3.1. Members and their
 //! generations are in the groups themselves.
@@ -13,7 +13,7 @@ use protocol::record::internal::{GroupRecord, InternalRecord, OffsetRecord};
 use protocol::time::Time;
 use protocol::transaction::MarkerKind;
 
-/// Offsets that count, by partition.
+/// Committed offsets by partition.
 type CommittedOffsets = Vec<(TopicPartition, u64)>;
 /// Offsets in open transactions: producer id, partition, offset.
 type PendingOffsets = Vec<(u64, TopicPartition, u64)>;
@@ -21,7 +21,7 @@ type PendingOffsets = Vec<(u64, TopicPartition, u64)>;
 /// A group and a partition that it reads.
 type OffsetKey = (Name, TopicPartition);
 
-/// A committed offset, and where it was written: the later write wins, not the later commit.
+/// A committed offset and its log position. The later record wins, regardless of which transaction commits later.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Committed {
     pub offset: u64,
@@ -31,7 +31,7 @@ pub struct Committed {
     pub at: Time,
 }
 
-/// What a group coordinator knows of one partition.
+/// The offsets stored in one partition of `__consumer_offsets`.
 #[derive(Clone, Debug, Default)]
 pub struct OffsetState {
     /// The log was read up to here.
@@ -71,7 +71,7 @@ impl OffsetState {
         order::set(keys.filter(|(of, _)| **of == *group).map(|(_, partition)| partition.clone()))
     }
 
-    /// Takes in what was replicated; the groups that offsets were written for.
+    /// Applies a replicated batch. Returns the groups that it has offsets for.
     pub fn replay(&mut self, batch: &Batch) -> BTreeSet<Name> {
         let mut groups = BTreeSet::new();
         if batch.end() <= self.read_until {
@@ -116,7 +116,7 @@ impl OffsetState {
         };
     }
 
-    /// A tombstone: the offset is gone, in open transactions too.
+    /// Applies a tombstone, which also removes the offset from open transactions.
     fn remove(&mut self, group: &Name, partition: &TopicPartition) {
         let key = (Rc::clone(group), partition.clone());
         self.committed.remove(&key);
@@ -126,7 +126,7 @@ impl OffsetState {
         self.pending.retain(|_, offsets| !offsets.is_empty());
     }
 
-    /// A transaction has ended here.
+    /// Applies a transaction marker.
     fn end(&mut self, producer: u64, end: MarkerKind) {
         let Some(pending) = self.pending.remove(&producer).filter(|_| end == MarkerKind::Commit) else { return };
         for (key, new) in pending {

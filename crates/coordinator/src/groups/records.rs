@@ -1,7 +1,6 @@
-//! Records of `__consumer_offsets`: keys to the byte, texts for people, and sizes by their schemas.
+//! Builds the records of `__consumer_offsets`, with exact keys, display text, and sizes computed from their schemas.
 //!
-//! Follows `GroupCoordinatorRecordHelpers` and the coordinator's record schemas of Kafka 4.3.1. When one is written is
-//! not decided here.
+//! Follows `GroupCoordinatorRecordHelpers` and the coordinator's record schemas of Kafka 4.3.1.
 //! Simplified: the sizes of consumer protocol records in `__consumer_offsets` exclude tagged fields.
 
 use std::rc::Rc;
@@ -154,7 +153,7 @@ fn classic_member_size(member: &ClassicMemberValue) -> u32 {
     texts + optional(member.instance.as_ref()) + 4 + 4 + 4 + subscription + 4 + assignment
 }
 
-/// Bytes of a text of the older formats: its length in two bytes.
+/// The size of a `STRING`, which has a two-byte length.
 fn plain(text: &str) -> u32 {
     2 + text.len() as u32
 }
@@ -163,7 +162,7 @@ fn optional(text: Option<&Name>) -> u32 {
     text.map_or(2, |text| plain(text))
 }
 
-/// Bytes of a text of the compact formats, as long as it has fewer than 127 bytes.
+/// The size of a `COMPACT_STRING` shorter than 127 bytes.
 fn compact(text: &str) -> u32 {
     1 + text.len() as u32
 }
@@ -187,7 +186,7 @@ fn plain_by_topic(partitions: &[TopicPartition]) -> u32 {
     topics(partitions.iter()).into_iter().map(|(topic, count)| plain(topic) + 4 + 4 * count).sum()
 }
 
-/// Bytes of partitions by topic id, `each` for one.
+/// The size of a partition list grouped by topic id, at `each` bytes per partition.
 fn by_topic<'a>(partitions: impl Iterator<Item = &'a TopicPartition>, each: u32) -> u32 {
     1 + topics(partitions).into_iter().map(|(_, count)| 16 + 1 + each * count + 1).sum::<u32>()
 }

@@ -1,6 +1,4 @@
-//! Answers to requests of groups, when they fail as a whole.
-//!
-//! What an answer says when all went well is its group's business.
+//! Error responses to group requests. The groups build their own successful responses.
 
 use std::rc::Rc;
 
@@ -10,7 +8,7 @@ use protocol::message::{JoinGroupResponse, Payload};
 
 use super::effects::Reply;
 
-/// The group that a request is about, and who asks.
+/// The group id and the sender of a request.
 pub fn whose(payload: &Payload) -> (Name, Target) {
     let group = match payload {
         Payload::JoinGroup(asked) => &asked.group,
@@ -30,7 +28,7 @@ pub fn whose(payload: &Payload) -> (Name, Target) {
     (Rc::clone(group), payload.sender().expect("requests of groups have a sender"))
 }
 
-/// The answer to a request that was not looked at.
+/// The response to a request that was rejected before it reached its group.
 pub fn refused(request: &Payload, id: u64, error: &KafkaError) -> Payload {
     let error = error.clone();
     let request_id = id;
@@ -63,7 +61,7 @@ pub fn refused(request: &Payload, id: u64, error: &KafkaError) -> Payload {
     }
 }
 
-/// The same for an answer whose records could not be written. What failed anyway fails as it did.
+/// Turns a response into an error because its records could not be written. Existing errors are kept.
 pub fn failed(reply: Reply, error: &KafkaError) -> Reply {
     let Reply { requester, payload, error: before } = reply;
     let payload = match payload {

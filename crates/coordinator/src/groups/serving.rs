@@ -1,6 +1,6 @@
-//! Which part of a group serves a request: by its kind, and by the protocol of the group.
+//! Dispatches requests by API and group type.
 //!
-//! Commits and deletions, which are alike for both protocols, are here. Follows `GroupCoordinatorShard` and
+//! Also handles commits and deletions, which both protocols share. Follows `GroupCoordinatorShard` and
 //! `OffsetMetadataManager` of Kafka 4.3.1.
 
 use std::rc::Rc;
@@ -19,7 +19,7 @@ use super::offset_state::OffsetState;
 use super::responses::refused;
 use super::{classic, consumer, share};
 
-/// A request of a group, and what its broker adds.
+/// A group request, with context from the broker.
 pub struct Request<'a> {
     pub requester: Requester,
     pub payload: &'a Payload,
@@ -29,7 +29,7 @@ pub struct Request<'a> {
     pub offsets: &'a OffsetState,
 }
 
-/// Whether a member may get its id by this request.
+/// Whether the request may need a generated member id.
 pub fn needs_id(payload: &Payload) -> bool {
     matches!(payload, Payload::JoinGroup(asked) if asked.member.is_empty())
 }
@@ -70,7 +70,7 @@ pub fn serve(slot: &mut Slot, request: &Request, context: &GroupContext, effects
     }
 }
 
-/// What a share group has nothing to do with.
+/// The error for a request that share groups do not support.
 fn not_of_share_groups(group: Option<&Group>, payload: &Payload) -> Option<KafkaError> {
     let Some(Group::Share(group)) = group else { return None };
     match payload {
@@ -83,13 +83,13 @@ fn not_of_share_groups(group: Option<&Group>, payload: &Payload) -> Option<Kafka
     }
 }
 
-/// A request of consumers came to a group of another kind.
+/// The error for a consumer's request to another type of group.
 pub fn no_consumer_group(group: &str) -> KafkaError {
     let text = format!("Group {group} is not a consumer group.");
     KafkaError::new("GROUP_ID_NOT_FOUND", "GroupIdNotFoundException", text)
 }
 
-/// LeaveGroup of nobody comes from an Admin client that removes all members: static ones by their instance ids.
+/// Expands an Admin client's LeaveGroup without members to all members, naming static ones by instance id.
 fn all_of(group: Option<&Group>, asked: &LeaveGroup) -> LeaveGroup {
     let mut asked = asked.clone();
     if asked.members.is_empty() {
@@ -107,7 +107,7 @@ fn all_of(group: Option<&Group>, asked: &LeaveGroup) -> LeaveGroup {
     asked
 }
 
-/// A timer of the group is due.
+/// Handles the group's expired timers.
 pub fn expire(slot: &mut Slot, context: &GroupContext, effects: &mut Effects) {
     match slot.as_deref() {
         Some(Group::Classic(_)) => classic::expire(slot, context, effects),
@@ -121,12 +121,11 @@ pub fn expire(slot: &mut Slot, context: &GroupContext, effects: &mut Effects) {
     }
 }
 
-/// OffsetCommit.
 fn commit(slot: &mut Slot, requester: Requester, asked: &OffsetCommit, context: &GroupContext, effects: &mut Effects) {
     let (known, unknown): (Vec<_>, Vec<_>) =
         asked.offsets.iter().cloned().partition(|(partition, _)| context.image.has_partition(partition));
     let checked = if known.is_empty() { Ok(()) } else { check_commit(slot.as_deref(), asked, &known) };
-    // The answer has room for the error's code only.
+    // The response only carries the error code.
     let checked = checked.map_err(|error| KafkaError::protocol(&error.error));
     if checked.is_ok() && !known.is_empty() {
         let simple = || Rc::new(Group::Classic(classic::ClassicGroup::simple(Rc::clone(&asked.group), context.now)));
@@ -192,7 +191,6 @@ pub fn check_transactional(
     }
 }
 
-/// DeleteGroups.
 fn delete_group(
     slot: &mut Slot,
     requester: Requester,
@@ -219,7 +217,6 @@ fn delete_group(
     effects.answer(requester.clone(), Payload::DeleteGroupResponse { request: requester.message.id, result }, error);
 }
 
-/// OffsetDelete.
 fn delete_offsets(
     slot: &mut Slot,
     requester: Requester,
@@ -261,7 +258,7 @@ fn delete_offsets(
     effects.answer(requester.clone(), Payload::OffsetDeleteResponse { request: requester.message.id, result }, error);
 }
 
-/// From when the retention of an offset counts; none while it may not expire.
+/// When an offset's retention period starts. `None` while it cannot expire.
 pub fn expiry_base(group: &Group, partition: &TopicPartition, committed: Time) -> Option<Time> {
     match group {
         Group::Classic(group) => group.expiry_base(partition, committed),
@@ -272,7 +269,7 @@ pub fn expiry_base(group: &Group, partition: &TopicPartition, committed: Time) -
 
 /// `cleanupExpiredOffsets` and `maybeDeleteGroup`.
 pub fn clean_up(slot: &mut Slot, offsets: &OffsetState, context: &GroupContext, effects: &mut Effects) {
-    // `ShareGroup.shouldExpire`: they stay.
+    // `ShareGroup.shouldExpire`: share groups never expire.
     let Some(group) = slot.as_deref().filter(|group| !matches!(group, Group::Share(_))) else { return };
     let (name, retention) = (Rc::clone(group.name()), context.settings.offsets_retention);
     let pending = offsets.pending_of(&name);
@@ -291,7 +288,7 @@ pub fn clean_up(slot: &mut Slot, offsets: &OffsetState, context: &GroupContext, 
     }
 }
 
-/// `onPartitionsDeleted`: a topic is gone, and so are the offsets in it.
+/// `onPartitionsDeleted`: deletes the offsets of a deleted topic.
 pub fn forget_topic(group: &Name, topic: &str, offsets: &OffsetState, context: &GroupContext, effects: &mut Effects) {
     let mut partitions = offsets.pending_of(group);
     partitions.extend(offsets.of(group).map(|(partition, _)| partition.clone()));
@@ -311,7 +308,7 @@ fn remove_offsets(group: &Name, partitions: Vec<TopicPartition>, context: &Group
     effects.events.push(GroupEvent::OffsetsRemoved { broker, group, partitions });
 }
 
-/// The group is gone: its records get tombstones.
+/// Deletes the group and writes its tombstones.
 pub(super) fn bury(slot: &mut Slot, context: &GroupContext, effects: &mut Effects) {
     let Some(group) = slot.take() else { return };
     let tombstones = match &*group {

@@ -1,9 +1,8 @@
-//! A share group (KIP-932) at its coordinator: members, epochs, and which partitions each fetches from.
+//! The coordinator's state for a share group (KIP-932): members, epochs and assignments.
 //!
-//! Follows `ShareGroup` and the share part of `GroupMetadataManager` of Kafka 4.3.1. A pure state machine like the
-//! groups of the other protocols. Several members may have one partition, so nobody waits for anybody: a member is
-//! where the target wants it after one heartbeat. A partition can only be assigned once a share coordinator has been
-//! told of it. Which records a member holds is not known here; that is the `broker` crate's job.
+//! Follows `ShareGroup` and the share part of `GroupMetadataManager` of Kafka 4.3.1, as a pure state machine. Members
+//! can share a partition, so each reaches its target in one heartbeat. A partition can only be assigned after a share
+//! coordinator has initialized it. Record locks are in the `broker` crate.
 
 mod heartbeat;
 mod restore;
@@ -28,15 +27,14 @@ use super::timeline_order::TimelineOrder;
 
 pub(super) use heartbeat::{expire, heartbeat};
 
-/// The epoch of a group that has just been made: its first subscription makes it 2.
+/// The epoch of a new group. The first subscription bumps it to 2.
 const FIRST_EPOCH: i32 = 1;
 
-/// A group.
 #[derive(Clone, Debug)]
 pub struct ShareGroup {
     name: Name,
     epoch: i32,
-    /// What the epoch was made for: subscribed topics, and how many of their partitions are initialized.
+    /// The hash of the subscribed topics' metadata at this epoch.
     metadata_hash: u64,
     assignment_epoch: i32,
     /// When the target was last computed.
@@ -44,24 +42,23 @@ pub struct ShareGroup {
     members: BTreeMap<Name, Member>,
     /// The order in which members are described and handed to the assignor.
     order: TimelineOrder,
-    /// Partitions that a share coordinator knows of.
+    /// Partitions that a share coordinator has initialized.
     pub initialized: BTreeSet<TopicPartition>,
-    /// Partitions that a share coordinator has been asked to take in, and those that it has taken meanwhile.
+    /// Partitions being initialized. `taken` has those of the current round that are done.
     asked: BTreeSet<TopicPartition>,
     taken: Vec<TopicPartition>,
-    /// The state that was told last; none for a group that is not made yet.
+    /// The last state emitted in an event. `None` for a new group.
     told: Option<GroupState>,
 }
 
-/// A member.
 #[derive(Clone, Debug)]
 struct Member {
     value: Rc<MemberValue>,
-    /// Where it stands.
+    /// Its current assignment and epoch.
     current: Rc<CurrentValue>,
-    /// What it shall fetch from.
+    /// Its target assignment.
     target: Rc<[TopicPartition]>,
-    /// Silence until then removes it.
+    /// The deadline for the next heartbeat.
     session: Option<Time>,
 }
 
@@ -72,7 +69,7 @@ impl ShareGroup {
         tree::<(Name, Member)>(self.members.len()) + tree::<TopicPartition>(self.initialized.len() + self.asked.len())
     }
 
-    /// A group without members that is written nowhere yet.
+    /// An empty group that has not been persisted yet.
     pub fn new(name: Name) -> ShareGroup {
         ShareGroup {
             name,
@@ -89,7 +86,6 @@ impl ShareGroup {
         }
     }
 
-    /// Its name.
     pub fn name(&self) -> &Name {
         &self.name
     }
@@ -99,7 +95,7 @@ impl ShareGroup {
         self.epoch
     }
 
-    /// `ShareGroup.maybeUpdateGroupState`: members or none.
+    /// `ShareGroup.maybeUpdateGroupState`.
     pub fn state(&self) -> GroupState {
         if self.members.is_empty() { GroupState::Empty } else { GroupState::Stable }
     }
@@ -114,12 +110,12 @@ impl ShareGroup {
         self.members.values().any(|member| member.value.topics.iter().any(|own| **own == *topic))
     }
 
-    /// Partitions that a share coordinator knows of.
+    /// Partitions that a share coordinator has initialized.
     pub fn initialized(&self) -> &BTreeSet<TopicPartition> {
         &self.initialized
     }
 
-    /// The group as a plain value; whoever asks fills in partition and coordinator.
+    /// A snapshot of the group. The caller fills in the partition and the coordinator.
     pub fn view(&self) -> GroupSnapshot {
         GroupSnapshot {
             group: Rc::clone(&self.name),
@@ -134,7 +130,7 @@ impl ShareGroup {
         }
     }
 
-    /// Tells the state if it is another one.
+    /// Emits an event if the state has changed.
     fn tell_state(&mut self, context: &GroupContext<'_>, effects: &mut Effects) {
         let state = self.state();
         if self.told != Some(state) {
@@ -165,7 +161,7 @@ impl ShareGroup {
         self.write(ShareGroupRecord::Initialized(Some(all)), effects);
     }
 
-    /// The member of that id; a new one if there is none.
+    /// Gets or creates a member.
     fn member_mut(&mut self, id: &Name) -> &mut Member {
         if !self.members.contains_key(id) {
             self.order.add(id);

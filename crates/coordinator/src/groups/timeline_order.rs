@@ -1,7 +1,7 @@
-//! The order in which the coordinator's maps of members are walked.
+//! The iteration order of the coordinator's member maps.
 //!
-//! Follows `TimelineHashMap` and `BaseHashTable` of Kafka 4.3.1: it decides in which order members are described, and
-//! who of two members comes first where an assignor's hash map puts both into one bucket. Only names are kept here.
+//! Follows `TimelineHashMap` and `BaseHashTable` of Kafka 4.3.1, but stores only keys. It determines the order of
+//! described members, and of members that collide in an assignor's hash map.
 
 use assignor::java::string_hash;
 use protocol::ids::Name;
@@ -26,13 +26,13 @@ impl Default for TimelineOrder {
 }
 
 impl TimelineOrder {
-    /// A key that is not there yet.
+    /// Adds a key, which must not be present yet.
     pub fn add(&mut self, key: &Name) {
         let place = slot(key, self.slots.len());
         self.slots[place].push(Name::clone(key));
         self.size += 1;
-        // The table grows whenever something is put while three quarters of one key more would outnumber the slots. A
-        // new member is put twice: with its subscription, then with its assignment.
+        // A put grows the table if 0.75 * (size + 1) exceeds the slot count. A new member is put twice: with its
+        // subscription, then with its assignment.
         if u64::from(self.size + 1) * 3 > self.slots.len() as u64 * 4 {
             let count = self.slots.len() * 2;
             let before = std::mem::replace(&mut self.slots, vec![Vec::new(); count]);
@@ -42,7 +42,6 @@ impl TimelineOrder {
         }
     }
 
-    /// The key is gone.
     pub fn remove(&mut self, key: &Name) {
         let place = slot(key, self.slots.len());
         let before = self.slots[place].len();

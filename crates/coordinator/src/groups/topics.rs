@@ -1,6 +1,4 @@
-//! Topics of a group as assignors want them: by number, with their ids; and a hash that tells when they have changed.
-//!
-//! Deliberately not here: which topics a group subscribes to.
+//! Converts a group's topics to the assignors' numbered form, and hashes their metadata to detect changes.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -18,7 +16,7 @@ pub(super) struct Topics<'a> {
 }
 
 impl<'a> Topics<'a> {
-    /// The topics of these names that are there; names may come twice.
+    /// Ignores duplicates and topics that do not exist.
     pub fn of(names: impl Iterator<Item = &'a Name>, image: &'a ClusterImage) -> Topics<'a> {
         let mut numbers: BTreeMap<&Name, u32> = BTreeMap::new();
         for name in names {
@@ -30,7 +28,7 @@ impl<'a> Topics<'a> {
         Topics { names: numbers.keys().copied().collect(), numbers, image }
     }
 
-    /// `ModernGroup.computeMetadataHash`: another id, other partitions or other racks of a topic make another hash.
+    /// `ModernGroup.computeMetadataHash`: covers each topic's id, partitions and racks.
     pub fn hash(&self) -> u64 {
         if self.names.is_empty() {
             return 0;
@@ -53,7 +51,7 @@ impl<'a> Topics<'a> {
         hash.0
     }
 
-    /// A topic as an assignor wants it. `assignable`: in a share group, the partitions that may be given.
+    /// A topic in the assignors' form. For a share group, `assignable` lists the initialized partitions.
     pub fn describe<'b>(&self, name: &'b Name, assignable: Option<&'b [u32]>) -> server::Topic<'b> {
         let topic = &self.image.topics[name];
         server::Topic {
@@ -64,7 +62,7 @@ impl<'a> Topics<'a> {
         }
     }
 
-    /// Partitions that are there, by number.
+    /// Converts partitions to numbered form, skipping those that do not exist.
     pub fn places(&self, partitions: &[TopicPartition]) -> Vec<Place> {
         let place = |partition: &TopicPartition| {
             let (name, topic) = self.numbers.get_key_value(&partition.topic)?;
@@ -74,7 +72,7 @@ impl<'a> Topics<'a> {
         partitions.iter().filter_map(place).collect()
     }
 
-    /// The partitions behind numbers: topics stay in the order in which the assignor came by them.
+    /// Converts numbered partitions back, keeping the assignor's topic order.
     pub fn dealt(&self, places: Vec<Place>) -> Rc<[TopicPartition]> {
         let mut met: BTreeMap<u32, usize> = BTreeMap::new();
         for place in &places {
@@ -86,7 +84,7 @@ impl<'a> Topics<'a> {
         topics.into_iter().flat_map(|own| self.partitions(own).to_vec()).collect()
     }
 
-    /// The partitions behind numbers, in order.
+    /// Converts numbered partitions back, sorted.
     pub fn partitions(&self, mut places: Vec<Place>) -> Rc<[TopicPartition]> {
         places.order();
         let name = |place: Place| TopicPartition {

@@ -1,7 +1,6 @@
-//! Records of `__share_group_state`: keys to the byte, texts for people, and sizes by their schemas.
+//! Builds the records of `__share_group_state`, with exact keys, display text, and sizes computed from their schemas.
 //!
-//! Follows `ShareCoordinatorRecordHelpers` and the coordinator's record schemas of Kafka 4.3.1. When one is written is
-//! not decided here.
+//! Follows `ShareCoordinatorRecordHelpers` and the coordinator's record schemas of Kafka 4.3.1.
 //! Simplified: in `__share_group_state` records, the 16 bytes of a topic id are taken from the topic's name.
 
 use std::rc::Rc;
@@ -12,12 +11,11 @@ use protocol::record::internal::{InternalRecord, ShareKey, ShareState, ShareStat
 
 use crate::transactions::state_record::Writer;
 
-/// A record with its content.
 pub fn record(content: InternalRecord, writer: Writer) -> Rc<Record> {
     let InternalRecord::Share(record) = &content else { panic!("only states of share partitions are written here") };
     let (version, key, value) = match record {
         ShareStateRecord::Snapshot { key, value } => {
-            // Two more epochs and two times than an update.
+            // A snapshot also has a state epoch and two timestamps.
             (0, key, value.as_ref().map(|value| (text(value), size(value) + 4 + 8 + 8)))
         }
         ShareStateRecord::Update { key, value } => (1, key, Some((text(value), size(value)))),
@@ -48,7 +46,7 @@ fn text(state: &ShareState) -> String {
     format!("start {start} complete {} [{}]", state.delivery_complete_count, batches.join(", "))
 }
 
-/// Version, snapshot epoch, leader epoch, start offset, delivery-complete count, batches of 19 bytes, no tags.
+/// Version, snapshot epoch, leader epoch, start offset, delivery-complete count, 19-byte batches, and empty tags.
 fn size(state: &ShareState) -> u32 {
     2 + 4 + 4 + 8 + 4 + 1 + 20 * state.batches.len() as u32 + 1
 }

@@ -1,7 +1,6 @@
-//! What a share coordinator makes of a request: pure, from one state to the next.
+//! The share coordinator's state transitions, as pure functions.
 //!
-//! Follows `ShareCoordinatorShard` and `PersisterStateBatchCombiner` of Kafka 4.3.1. When a state counts is not decided
-//! here.
+//! Follows `ShareCoordinatorShard` and `PersisterStateBatchCombiner` of Kafka 4.3.1. The broker commits the records.
 
 use std::rc::Rc;
 
@@ -9,20 +8,20 @@ use protocol::error::KafkaError;
 use protocol::message::ShareStateAsked;
 use protocol::record::internal::{ShareKey, ShareState, ShareStateRecord, StateBatch};
 
-/// What follows from a request.
+/// The result of a request.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Step {
-    /// The state from now on.
+    /// The new state.
     pub state: Option<Rc<ShareState>>,
-    /// What is written for it; nothing if nothing changes.
+    /// The record to write, if anything changed.
     pub record: Option<ShareStateRecord>,
-    /// What whoever asked is told.
+    /// The state to return in the response.
     pub answer: Option<Rc<ShareState>>,
-    /// The partition's leader has written.
+    /// The request was a write from the partition's leader.
     pub is_by_leader: bool,
 }
 
-/// Takes a request. Every so many updates the whole state is written.
+/// Applies a request. A full snapshot is written every `snapshots_every` updates.
 pub fn take(
     before: Option<&ShareState>,
     key: &ShareKey,
@@ -42,7 +41,7 @@ pub fn take(
         }
         ShareStateAsked::Read { leader_epoch } => {
             let state = known(before, *leader_epoch)?;
-            // A newer leader is remembered, so that the one before cannot write any more.
+            // Store a newer leader epoch, to fence the previous leader.
             if state.leader_epoch == *leader_epoch {
                 return Ok(Step {
                     state: None,
@@ -90,7 +89,7 @@ fn update(key: &ShareKey, state: Rc<ShareState>, value: Rc<ShareState>) -> Step 
     Step { state: Some(state), record: Some(record), answer: None, is_by_leader: false }
 }
 
-/// The state with a change on top: newer batches cover older ones, and what is below the start offset goes.
+/// Applies an update. Newer batches override older ones, and offsets below the start offset are dropped.
 pub fn updated(before: &ShareState, change: &ShareState) -> ShareState {
     let start_offset = change.start_offset.or(before.start_offset);
     let mut batches = before.batches.clone();
@@ -111,7 +110,7 @@ pub fn updated(before: &ShareState, change: &ShareState) -> ShareState {
     }
 }
 
-/// Batches in order with another one on top of them.
+/// Overlays a batch on a sorted list of batches.
 fn covered(batches: &[StateBatch], new: &StateBatch) -> Vec<StateBatch> {
     let mut result = Vec::with_capacity(batches.len() + 2);
     let before = |batch: &StateBatch| batch.first_offset < new.first_offset;
@@ -127,7 +126,7 @@ fn covered(batches: &[StateBatch], new: &StateBatch) -> Vec<StateBatch> {
     result
 }
 
-/// Neighbors that are alike become one batch.
+/// Merges adjacent batches with the same state and delivery count.
 fn joined(batches: Vec<StateBatch>) -> Vec<StateBatch> {
     let mut result: Vec<StateBatch> = Vec::with_capacity(batches.len());
     for batch in batches {

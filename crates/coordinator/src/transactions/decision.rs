@@ -1,7 +1,7 @@
-//! What a coordinator decides about a request, from what it knows of the transactional id alone.
+//! The transaction coordinator's decisions, which depend only on the transactional id's metadata.
 //!
 //! Follows `prepareInitProducerIdTransit`, `handleAddPartitionsToTransaction`, `endTransactionWithTV1` and
-//! `endTransaction` of Kafka 4.3.1. A decision is prepared here and neither written nor answered.
+//! `endTransaction` of Kafka 4.3.1. The broker writes the transition and sends the response.
 
 use protocol::ids::TopicPartition;
 use protocol::message::ProducerIdentity;
@@ -11,27 +11,26 @@ use protocol::transaction::{MarkerKind, TransactionState};
 use super::metadata::{TransactionMetadata, Transit, is_exhausted};
 use super::refusals::Refusal;
 
-/// What comes of a request.
+/// How to handle a request.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Decision {
-    /// This step is to be written.
+    /// Write this transition.
     Write(Transit),
-    /// An open transaction has to be aborted first, in the name of this identity.
+    /// First abort the open transaction, with this producer id and epoch.
     Fence(ProducerIdentity),
-    /// Nothing is left to do; the present identity is the answer.
+    /// Respond with the current producer id and epoch, without writing.
     Done,
-    /// No.
     Refuse(Refusal),
 }
 
-/// An end that is asked for.
+/// A request to commit or abort.
 #[derive(Clone, Copy, Debug)]
 pub struct End {
     pub identity: ProducerIdentity,
     pub end: MarkerKind,
-    /// A client asks; otherwise it is a timeout or a new instance.
+    /// False if a timeout or a new producer instance ends the transaction.
     pub is_from_client: bool,
-    /// 0 or 2.
+    /// The client's transaction version: 0 or 2.
     pub version: u16,
 }
 
@@ -91,7 +90,7 @@ pub fn add_partitions(
     Decision::Write(known.prepare_partitions(partitions.iter().cloned(), client_version, now))
 }
 
-/// Why an identity may not take part in the transaction now.
+/// The reason, if any, why this producer id and epoch cannot add to the transaction now.
 pub fn check_identity(known: &TransactionMetadata, identity: ProducerIdentity) -> Option<Refusal> {
     use TransactionState::{PrepareAbort, PrepareCommit};
     if known.producer_id != identity.producer_id {
@@ -105,7 +104,7 @@ pub fn check_identity(known: &TransactionMetadata, identity: ProducerIdentity) -
     }
 }
 
-/// EndTxn. True besides: the transaction is fenced, by a timeout or a new instance.
+/// Decides EndTxn. Also returns whether a timeout or a new instance is fencing the producer.
 pub fn end(known: &mut TransactionMetadata, asked: End, now: Time, new_id: impl FnOnce() -> u64) -> (Decision, bool) {
     let is_fence = known.pending == Some(TransactionState::PrepareEpochFence);
     let decision = if asked.version < 2 {
@@ -169,7 +168,7 @@ fn end_in_version_2(
     };
     let is_retry = is_after_bump || is_after_overflow;
     if known.pending.is_some() && !is_fence {
-        // First, so that a step over the end of the epochs is not mistaken for another producer.
+        // Checked first, so that a pending epoch overflow is not mistaken for another producer.
         return Decision::Refuse(Refusal::ConcurrentTransactions);
     }
     if known.producer_id != asked.identity.producer_id && !is_after_overflow {
@@ -192,7 +191,7 @@ fn end_in_version_2(
     Decision::Refuse(refusal)
 }
 
-/// The end in version 2: with a new producer id to come if the epochs are used up.
+/// Ends a version 2 transaction, reserving a new producer id if the epoch is exhausted.
 fn end_now(
     known: &mut TransactionMetadata,
     end: MarkerKind,
@@ -203,13 +202,13 @@ fn end_now(
 ) -> Decision {
     let next = known.is_exhausted().then(new_id);
     if is_fence {
-        // The raise that comes with the end is the fence.
+        // The epoch bump of ending the transaction already fences the producer.
         known.pending = None;
     }
     Decision::Write(known.prepare_end(prepared(end), 2, next, has_no_partitions, now))
 }
 
-/// The step that decides.
+/// The prepare state for a commit or an abort.
 pub(crate) fn prepared(end: MarkerKind) -> TransactionState {
     match end {
         MarkerKind::Commit => TransactionState::PrepareCommit,
@@ -217,7 +216,7 @@ pub(crate) fn prepared(end: MarkerKind) -> TransactionState {
     }
 }
 
-/// The end that a decided transaction comes to.
+/// The marker for a prepared or completed transaction.
 pub fn marker_of(state: TransactionState) -> MarkerKind {
     match state {
         TransactionState::PrepareCommit | TransactionState::CompleteCommit => MarkerKind::Commit,

@@ -1,7 +1,7 @@
-//! What a coordinator knows of one transactional id, and how it moves from state to state.
+//! The metadata of one transactional id, and its state transitions.
 //!
-//! Follows `TransactionMetadata` of Kafka 4.3.1: a step is prepared, written to the log, and only then taken.
-//! Which step a request asks for is decided in `decision.rs`; nothing here knows a log.
+//! Follows `TransactionMetadata` of Kafka 4.3.1: a transition is prepared, written to the log, and only then applied.
+//! `decision.rs` chooses the transition, and the broker writes it.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,7 @@ pub(crate) const EPOCH_MAX: u16 = i16::MAX as u16;
 /// `Integer.MAX_VALUE` milliseconds: the timeout of transactions that another coordinator decides (KIP-939).
 pub const NO_TIMEOUT: Duration = Duration(i32::MAX as u64 * 1_000);
 
-/// A transactional id.
+/// The coordinator's state for a transactional id.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TransactionMetadata {
     pub transactional_id: Name,
@@ -24,7 +24,7 @@ pub struct TransactionMetadata {
     pub next_producer_id: Option<u64>,
     /// None before the first `InitProducerId` is written.
     pub epoch: Option<u16>,
-    /// The epoch before the last raise. Not in the log, so a new coordinator does not know it.
+    /// The epoch before the last bump. It is not persisted, so it is lost on failover.
     pub last_epoch: Option<u16>,
     pub timeout: Duration,
     pub state: TransactionState,
@@ -34,13 +34,13 @@ pub struct TransactionMetadata {
     pub updated: Time,
     /// 0 until the first request of transaction version 2, then 2.
     pub client_version: u16,
-    /// The step that is being written.
+    /// The target state of the transition being written.
     pub pending: Option<TransactionState>,
-    /// A fence could not be written; its epoch was never given to anybody and is used for the next one.
+    /// Writing a fence failed. No client has seen its epoch, so the next fence reuses it.
     pub has_failed_fence: bool,
 }
 
-/// A step that is being written to the log (`TxnTransitMetadata`).
+/// A transition that is being written to the log (`TxnTransitMetadata`).
 #[derive(Clone, Debug, PartialEq)]
 pub struct Transit {
     pub producer_id: u64,
@@ -57,14 +57,13 @@ pub struct Transit {
 }
 
 impl Transit {
-    /// Producer id and epoch.
     pub fn identity(&self) -> ProducerIdentity {
         ProducerIdentity { producer_id: self.producer_id, epoch: self.epoch }
     }
 }
 
 impl TransactionMetadata {
-    /// An id that nobody has used before, or whose use is forgotten.
+    /// The metadata for a new or expired id.
     pub fn new(transactional_id: Name, producer_id: u64, timeout: Duration, now: Time) -> TransactionMetadata {
         TransactionMetadata {
             transactional_id,
@@ -84,7 +83,7 @@ impl TransactionMetadata {
         }
     }
 
-    /// Whether the next raise needs a new producer id.
+    /// Whether the next epoch bump needs a new producer id.
     pub fn is_exhausted(&self) -> bool {
         self.epoch.is_some_and(is_exhausted)
     }
@@ -94,13 +93,13 @@ impl TransactionMetadata {
         self.state == TransactionState::Ongoing && self.timeout != NO_TIMEOUT
     }
 
-    /// Whether its expiry is only a matter of time.
+    /// Whether the id has no transaction in progress, and so can expire.
     pub fn is_idle(&self) -> bool {
         self.state.is_over()
     }
 
-    /// `prepareIncrementProducerEpoch`: the next epoch for an instance that starts, or the same once more for a
-    /// request that is repeated. None: the instance is fenced.
+    /// `prepareIncrementProducerEpoch`: bumps the epoch for a new instance, or keeps it for a retried request. Returns
+    /// `None` if the instance is fenced.
     pub fn prepare_next_epoch(&mut self, timeout: Duration, expected: Option<u16>, now: Time) -> Option<Transit> {
         let bumped = self.epoch.map_or(0, |epoch| epoch + 1);
         let (epoch, last_epoch) = match expected {
@@ -135,7 +134,7 @@ impl TransactionMetadata {
         self.prepare(step)
     }
 
-    /// `prepareFenceProducerEpoch`: an epoch above that of the instance whose transaction is to be aborted.
+    /// `prepareFenceProducerEpoch`: bumps the epoch past the instance whose transaction will be aborted.
     pub fn prepare_fence(&mut self, now: Time) -> Transit {
         let epoch = self.epoch.expect("an open transaction has an epoch");
         let epoch = if self.has_failed_fence { epoch } else { (epoch + 1).min(EPOCH_MAX) };
@@ -143,7 +142,7 @@ impl TransactionMetadata {
         self.prepare(step)
     }
 
-    /// `prepareAbortOrCommit`. From transaction version 2 on every end raises the epoch.
+    /// `prepareAbortOrCommit`. From transaction version 2, every commit and abort bumps the epoch.
     pub fn prepare_end(
         &mut self,
         state: TransactionState,
@@ -163,7 +162,8 @@ impl TransactionMetadata {
         self.prepare(step)
     }
 
-    /// `prepareComplete`. A new producer id takes over here; what the client saw last stays the last epoch.
+    /// `prepareComplete`. Switches to the next producer id, if any. The last epoch remains the one that the client
+    /// used.
     pub fn prepare_complete(&mut self, now: Time) -> Transit {
         self.has_failed_fence = false;
         let state = match self.state {
@@ -184,7 +184,7 @@ impl TransactionMetadata {
         self.pending = Some(TransactionState::Dead);
     }
 
-    /// `completeTransitionTo`: the step is in the log.
+    /// `completeTransitionTo`: applies a transition that has been written.
     pub fn complete(&mut self, step: &Transit) {
         assert_eq!(self.pending, Some(step.state), "only the step that was prepared can be taken");
         self.pending = None;
@@ -201,7 +201,7 @@ impl TransactionMetadata {
         self.client_version = step.client_version;
     }
 
-    /// Nothing changes but the time.
+    /// A transition that only updates the timestamp.
     fn same(&self, now: Time) -> Transit {
         Transit {
             producer_id: self.producer_id,

@@ -1,6 +1,4 @@
-//! What a coordinator answers instead of doing what it was asked for.
-//!
-//! Classes and texts are in `protocol::error`; when each is given is not decided here.
+//! The transaction coordinator's error codes. Their exception classes and messages are in `protocol::error`.
 
 use protocol::error::KafkaError;
 
@@ -46,12 +44,12 @@ impl Refusal {
         }
     }
 
-    /// As it travels to whoever asked.
+    /// The error for the response.
     pub fn error(self) -> KafkaError {
         KafkaError::protocol(self.name())
     }
 
-    /// What a failed append to a coordinator's log means to whoever asked (`updateCacheCallback`).
+    /// Maps an append error to the error for the client (`updateCacheCallback`).
     pub fn of_append(error: &KafkaError) -> Refusal {
         match error.error.as_str() {
             "UNKNOWN_TOPIC_OR_PARTITION"

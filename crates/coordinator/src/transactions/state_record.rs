@@ -1,7 +1,6 @@
-//! Records of `__transaction_state`: their content and their size to the byte.
+//! Builds the records of `__transaction_state`, with their exact sizes.
 //!
-//! Follows `TransactionLog`, `TransactionLogKey` and `TransactionLogValue` of Kafka 4.3.1. When one is written
-//! is not decided here.
+//! Follows `TransactionLog`, `TransactionLogKey` and `TransactionLogValue` of Kafka 4.3.1.
 
 use std::rc::Rc;
 
@@ -13,14 +12,13 @@ use protocol::time::Time;
 
 use super::metadata::{TransactionMetadata, Transit};
 
-/// Number of the broker as the writer of its own records, above those of producers.
+/// The base of `RecordId::producer` for records that brokers write, above all real producers.
 const BROKERS: u32 = 1 << 31;
 
-/// Who writes a record, and when.
+/// The origin and time of an internal record.
 pub struct Writer {
-    /// The broker.
     pub broker: u32,
-    /// Its number in the plan.
+    /// The broker's index in the plan.
     pub number: u32,
     /// Number of the record at this broker.
     pub record: u64,
@@ -53,7 +51,7 @@ impl Writer {
     }
 }
 
-/// The record of a step; `transaction_version` decides on its format.
+/// The record of a transition. `transaction_version` selects the format.
 pub fn step_record(id: &Name, step: &Transit, transaction_version: u16, writer: Writer) -> Rc<Record> {
     let state = StateRecord {
         state: step.state,
@@ -68,7 +66,7 @@ pub fn step_record(id: &Name, step: &Transit, transaction_version: u16, writer: 
         value_version: transaction_version.min(1),
         client_transaction_version: step.client_version,
     };
-    // Format 0 has no room for these.
+    // Format 0 lacks these fields.
     let state = match state.value_version {
         0 => StateRecord { previous_producer_id: None, next_producer_id: None, client_transaction_version: 0, ..state },
         _ => state,
@@ -82,7 +80,7 @@ pub fn tombstone(id: &Name, writer: Writer) -> Rc<Record> {
     writer.record(key(id), Rc::clone(id), None, None)
 }
 
-/// What a coordinator that reads a record knows of the id.
+/// Restores an id's metadata from its record.
 pub fn read(id: &Name, state: &StateRecord) -> TransactionMetadata {
     TransactionMetadata {
         transactional_id: Rc::clone(id),

@@ -1,7 +1,7 @@
-//! A classic group becomes one of the consumer protocol, or comes out of one.
+//! Converts between classic groups and consumer groups.
 //!
-//! Follows `ConsumerGroup.fromClassicGroup` and `ClassicGroup.fromConsumerGroup` of Kafka 4.3.1. When that happens is in
-//! `consumer/converting.rs`.
+//! Follows `ConsumerGroup.fromClassicGroup` and `ClassicGroup.fromConsumerGroup` of Kafka 4.3.1.
+//! `consumer/converting.rs` decides when.
 //! Simplified: a member's assignor metadata is lost when its group changes protocol. Until the member rejoins, only its
 //! subscription and owned partitions are known.
 
@@ -23,17 +23,15 @@ use crate::groups::classic::HOST;
 use crate::groups::effects::{Effects, GroupContext};
 
 impl ClassicGroup {
-    /// Whether it has no members.
     pub fn is_empty(&self) -> bool {
         self.members.is_empty()
     }
 
-    /// How many members it has.
     pub fn size(&self) -> u32 {
         self.members.len() as u32
     }
 
-    /// Whoever waits is told to join again.
+    /// Fails all pending JoinGroup and SyncGroup requests with `REBALANCE_IN_PROGRESS`.
     pub fn give_up_waiting(&self, effects: &mut Effects) {
         let error = || KafkaError::protocol("REBALANCE_IN_PROGRESS");
         for member in self.in_map_order() {
@@ -44,7 +42,7 @@ impl ClassicGroup {
         }
     }
 
-    /// Its members as the other protocol knows them, with what they have.
+    /// The members as consumer group members, with their assigned partitions.
     pub fn upgraded_members(&self) -> Vec<(Name, MemberValue, Vec<TopicPartition>)> {
         self.in_map_order().into_iter().map(|member| self.upgraded_member(member)).collect()
     }
@@ -72,8 +70,8 @@ impl ClassicGroup {
         (Rc::clone(&member.id), value, assigned)
     }
 
-    /// A group out of one of the consumer protocol whose members all use the classic one: it is stable in the
-    /// generation of the group epoch. `before` is its state until now; `rebalances`: who has what has to change.
+    /// Converts a consumer group with only classic members into a stable classic group, whose generation is the group
+    /// epoch. `before` is the previous state, and `rebalances` is set if the assignment must change.
     pub fn downgraded<'a>(
         name: Name,
         (generation, before): (i32, GroupState),

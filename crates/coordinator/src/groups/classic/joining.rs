@@ -1,4 +1,4 @@
-//! JoinGroup: who becomes a member, and when that makes the group rebalance.
+//! JoinGroup handling: admits members and triggers rebalances.
 //!
 //! Follows `GroupMetadataManager.classicGroupJoin` of Kafka 4.3.1.
 
@@ -18,7 +18,7 @@ use crate::groups::effects::{Effects, GroupContext};
 use crate::groups::group::{Group, Slot, group_mut};
 use crate::groups::serving::bury;
 
-/// JoinGroup. `uuid` is for the id of a member that has none.
+/// Handles JoinGroup. `uuid` is used to generate a member id if the request has none.
 pub(crate) fn join(
     slot: &mut Slot,
     requester: Requester,
@@ -32,7 +32,7 @@ pub(crate) fn join(
         let nobody = Name::from("");
         return answer(effects, &requester, &nobody, Err(KafkaError::protocol("INVALID_SESSION_TIMEOUT")));
     }
-    // An empty group of the other protocol makes way.
+    // An empty consumer group is replaced.
     if matches!(slot.as_deref(), Some(Group::Consumer(_))) {
         bury(slot, context, effects);
     }
@@ -53,13 +53,12 @@ pub(crate) fn join(
     }
     let Some(Group::Classic(group)) = group_mut(slot) else { return };
     group.join(requester, asked, uuid, context, effects);
-    // A new group is written down even if nothing else is.
+    // A new group is persisted even if the request wrote nothing else.
     if is_new && effects.records.is_empty() {
         effects.records.push(InternalRecord::Group(group.record()));
     }
 }
 
-/// Answers a JoinGroup.
 pub(super) fn answer(effects: &mut Effects, requester: &Requester, member: &Name, result: Result<Joined, KafkaError>) {
     let error = result.as_ref().err().cloned();
     let answer = JoinGroupResponse { request: requester.message.id, member: Rc::clone(member), result };
@@ -107,7 +106,7 @@ impl ClassicGroup {
         }
     }
 
-    /// A member without an id: a dynamic one is told to come again with the id that it gets, a static one is in.
+    /// Dynamic members get `MEMBER_ID_REQUIRED` and rejoin with their new id. Static members join at once.
     fn join_without_id(
         &mut self,
         requester: Requester,
@@ -157,14 +156,14 @@ impl ClassicGroup {
         self.rebalance_or_complete(context, effects);
     }
 
-    /// A member that is known joins again.
+    /// Handles JoinGroup from an existing member.
     fn join_again(&mut self, requester: Requester, asked: &JoinGroup, context: &GroupContext, effects: &mut Effects) {
         let id = &asked.member;
         let member = self.member_mut(id).expect("it was just checked");
         let is_same = member.protocols == asked.protocols;
         let is_current = match self.state {
             GroupState::CompletingRebalance => is_same,
-            // The leader's JoinGroup always makes the group rebalance: it may know of changes that no member tells.
+            // The leader's JoinGroup always triggers a rebalance, because it may have seen metadata changes.
             GroupState::Stable => is_same && !self.is_leader(id),
             GroupState::PreparingRebalance => false,
             _ => return answer(effects, &requester, id, Err(KafkaError::protocol("UNKNOWN_MEMBER_ID"))),
@@ -177,7 +176,7 @@ impl ClassicGroup {
         self.rebalance_or_complete(context, effects);
     }
 
-    /// `updateStaticMemberThenRebalanceOrCompleteJoin`: another process has the instance id now.
+    /// `updateStaticMemberThenRebalanceOrCompleteJoin`: a new process has taken over the instance id.
     fn replace(
         &mut self,
         before: &Name,
@@ -217,7 +216,7 @@ impl ClassicGroup {
         }
     }
 
-    /// A static member came back and nothing else changed: it goes on where it was.
+    /// Lets a static member rejoin without a rebalance when nothing else has changed.
     fn stay_stable(&mut self, id: &Name, previous_leader: Name, can_skip_assignment: bool, effects: &mut Effects) {
         effects.records.push(InternalRecord::Group(self.record()));
         let mut joined = self.joined(id, can_skip_assignment && self.is_leader(id));
@@ -227,7 +226,7 @@ impl ClassicGroup {
             joined.members.clear();
         }
         let requester = self.member_mut(id).and_then(|member| member.joining.take());
-        // This one waits for its record.
+        // This response waits until its record is committed.
         requester.iter().for_each(|requester| {
             let answer =
                 JoinGroupResponse { request: requester.message.id, member: Rc::clone(id), result: Ok(joined.clone()) };
@@ -235,7 +234,7 @@ impl ClassicGroup {
         });
     }
 
-    /// The present generation, as a member is told.
+    /// A member's JoinGroup result for the current generation.
     pub(super) fn joined(&self, id: &str, skip_assignment: bool) -> Joined {
         let protocol = self.protocol.clone().unwrap_or_else(|| "".into());
         let member = |member: &&Rc<Member>| JoinedMember {

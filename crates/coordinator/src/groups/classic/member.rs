@@ -10,7 +10,6 @@ use protocol::message::JoinGroup;
 use protocol::message::group::Subscription;
 use protocol::time::{Duration, Time};
 
-/// A member.
 #[derive(Clone, Debug)]
 pub(super) struct Member {
     pub id: Name,
@@ -19,22 +18,21 @@ pub(super) struct Member {
     pub client: Name,
     pub session_timeout: Duration,
     pub rebalance_timeout: Duration,
-    /// Assignors in the order of its preference, with what it tells by each.
+    /// Its assignors in order of preference, each with its subscription.
     pub protocols: Vec<(Name, Rc<Subscription>)>,
-    /// What it was given.
+    /// Its current assignment.
     pub assigned: Rc<[TopicPartition]>,
     /// It has not been in a generation yet.
     pub is_new: bool,
-    /// Its JoinGroup, while that waits.
+    /// Its pending JoinGroup request.
     pub joining: Option<Requester>,
-    /// Its SyncGroup, while that waits.
+    /// Its pending SyncGroup request.
     pub syncing: Option<Requester>,
-    /// When it is removed if nothing is heard of it.
+    /// The session deadline.
     pub session_ends: Option<Time>,
 }
 
 impl Member {
-    /// A member that joins.
     pub fn new(id: Name, asked: &JoinGroup, requester: Requester, session_ends: Time) -> Member {
         Member {
             id,
@@ -51,7 +49,7 @@ impl Member {
         }
     }
 
-    /// Takes what a new JoinGroup says.
+    /// Updates the member from a new JoinGroup request.
     pub fn update(&mut self, asked: &JoinGroup, requester: Requester) {
         self.protocols = asked.protocols.clone();
         self.session_timeout = asked.session_timeout;
@@ -63,12 +61,13 @@ impl Member {
         self.protocols.iter().any(|(name, _)| name == protocol)
     }
 
-    /// What it tells by a protocol.
+    /// Its subscription for an assignor.
     pub fn subscription(&self, protocol: &Name) -> Option<&Rc<Subscription>> {
         self.protocols.iter().find(|(name, _)| name == protocol).map(|(_, told)| told)
     }
 
-    /// A waiting member counts as alive, unless it is new: a client that gave up its JoinGroup would never end.
+    /// A member with a pending request counts as alive. New members do not, or an abandoned JoinGroup would never
+    /// expire.
     pub fn is_waiting(&self) -> bool {
         !self.is_new && (self.joining.is_some() || self.syncing.is_some())
     }

@@ -1,4 +1,4 @@
-//! The rebalance of a classic group: everybody joins, then a generation begins.
+//! The join phase of a classic rebalance, and the start of the next generation.
 //!
 //! Follows `prepareRebalance`, `tryCompleteInitialRebalanceElseSchedule` and `completeClassicGroupJoin` of Kafka
 //! 4.3.1's `GroupMetadataManager`.
@@ -27,7 +27,7 @@ impl ClassicGroup {
         }
     }
 
-    /// A rebalance begins. The first one of an empty group waits for more members.
+    /// Starts a rebalance. The initial rebalance of an empty group is delayed to let more members join.
     pub(super) fn prepare_rebalance(&mut self, context: &GroupContext, effects: &mut Effects) {
         if self.state == GroupState::CompletingRebalance {
             self.propagate_assignment(Some(&KafkaError::protocol("REBALANCE_IN_PROGRESS")), context, effects);
@@ -48,7 +48,7 @@ impl ClassicGroup {
         }
     }
 
-    /// The time for joining is over.
+    /// Handles the join timer.
     pub(super) fn join_expired(&mut self, timer: JoinTimer, context: &GroupContext, effects: &mut Effects) {
         match timer.remaining {
             Some(remaining) if self.has_newcomer && remaining > Duration::ZERO => {
@@ -65,7 +65,7 @@ impl ClassicGroup {
         self.pending.is_empty() && self.members.iter().all(|member| member.joining.is_some())
     }
 
-    /// `maybeCompleteJoinPhase`: nothing is waited for any more, but an initial rebalance takes its time.
+    /// `maybeCompleteJoinPhase`: completes the phase once all members have joined, except in the initial rebalance.
     pub(super) fn maybe_complete_join(&mut self, context: &GroupContext, effects: &mut Effects) {
         let is_later = self.state == GroupState::PreparingRebalance && self.previous != GroupState::Empty;
         if is_later && self.have_all_joined() {
@@ -100,7 +100,7 @@ impl ClassicGroup {
         self.start_generation(context, effects);
     }
 
-    /// Everybody is told of the generation, and has to ask for its assignment in time.
+    /// Sends the JoinGroup responses and starts the SyncGroup timeout.
     fn start_generation(&mut self, context: &GroupContext, effects: &mut Effects) {
         let ids: Vec<Name> = self.in_map_order().iter().map(|member| Rc::clone(&member.id)).collect();
         effects.events.push(GroupEvent::GenerationStarted {
@@ -123,7 +123,7 @@ impl ClassicGroup {
         self.sync_due = Some(context.now + self.rebalance_timeout());
     }
 
-    /// `maybeElectNewJoinedLeader`: whether a member that has joined leads.
+    /// `maybeElectNewJoinedLeader`: returns whether the group now has a leader that has joined.
     fn elect_joined_leader(&mut self) -> bool {
         let Some(leader) = &self.leader else { return false };
         if self.member(leader).is_some_and(|member| member.joining.is_some()) {
@@ -136,8 +136,7 @@ impl ClassicGroup {
         is_there
     }
 
-    /// Takes a member out of the group, also one that has only an id. Its waiting JoinGroup fails, so that a client
-    /// that is still there comes again.
+    /// Removes a member or a pending member id. A pending JoinGroup fails, so a live client will rejoin.
     pub(super) fn remove(&mut self, id: &str, reason: RemovalReason, context: &GroupContext, effects: &mut Effects) {
         self.pending.retain(|(pending, _)| **pending != *id);
         let Some(index) = self.members.iter().position(|member| *member.id == *id) else { return };
@@ -153,7 +152,7 @@ impl ClassicGroup {
         effects.events.push(GroupEvent::MemberRemoved { broker: context.broker, group, member, reason });
     }
 
-    /// What follows when members are gone.
+    /// Starts or completes a rebalance after members were removed.
     pub(super) fn after_removal(&mut self, context: &GroupContext, effects: &mut Effects) {
         match self.state {
             GroupState::Stable | GroupState::CompletingRebalance => self.rebalance_or_complete(context, effects),

@@ -24,7 +24,6 @@ fn classic(slot: &mut Slot) -> Option<&mut ClassicGroup> {
     }
 }
 
-/// Answers a SyncGroup.
 pub(super) fn answer_sync(
     effects: &mut Effects,
     requester: &Requester,
@@ -38,7 +37,6 @@ pub(super) fn answer_sync(
     );
 }
 
-/// SyncGroup.
 pub fn sync(slot: &mut Slot, requester: Requester, asked: &SyncGroup, context: &GroupContext, effects: &mut Effects) {
     let checked = match classic(slot) {
         None => Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")),
@@ -50,7 +48,7 @@ pub fn sync(slot: &mut Slot, requester: Requester, asked: &SyncGroup, context: &
     }
 }
 
-/// The record with a leader's assignment is committed, or has failed. A rebalance that began meanwhile goes on.
+/// Called when the leader's assignment is committed or its write fails. Ignored if another rebalance has started.
 pub fn assignment_settled(
     slot: &mut Slot,
     assignment: &LeaderAssignment,
@@ -70,7 +68,6 @@ pub fn assignment_settled(
     }
 }
 
-/// Heartbeat.
 pub fn heartbeat(
     slot: &mut Slot,
     requester: Requester,
@@ -86,7 +83,6 @@ pub fn heartbeat(
     effects.answer(requester.clone(), Payload::HeartbeatResponse { request: requester.message.id, result }, error);
 }
 
-/// LeaveGroup.
 pub fn leave(slot: &mut Slot, requester: Requester, asked: &LeaveGroup, context: &GroupContext, effects: &mut Effects) {
     let result = match classic(slot) {
         None => Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")),
@@ -99,7 +95,7 @@ pub fn leave(slot: &mut Slot, requester: Requester, asked: &LeaveGroup, context:
     effects.answer(requester.clone(), Payload::LeaveGroupResponse { request: requester.message.id, result }, error);
 }
 
-/// A timer is due.
+/// Handles the group's expired timers.
 pub fn expire(slot: &mut Slot, context: &GroupContext, effects: &mut Effects) {
     let Some(group) = classic(slot) else { return };
     if let Some(timer) = group.join.take_if(|timer| timer.due <= context.now) {
@@ -147,7 +143,7 @@ impl ClassicGroup {
         }
     }
 
-    /// Waits for the leader; what it brings is written, and counts once it is committed.
+    /// Parks a SyncGroup request. The leader's assignment is written, and takes effect once it is committed.
     fn await_assignment(
         &mut self,
         requester: Requester,
@@ -184,7 +180,7 @@ impl ClassicGroup {
         }
     }
 
-    /// `propagateAssignment`: every SyncGroup that waits is answered.
+    /// `propagateAssignment`: responds to every pending SyncGroup request.
     pub(super) fn propagate_assignment(
         &mut self,
         error: Option<&KafkaError>,
@@ -200,7 +196,7 @@ impl ClassicGroup {
         }
     }
 
-    /// Members that did not ask for their assignment in time are out.
+    /// Removes the members that did not send SyncGroup in time.
     fn sync_expired(&mut self, context: &GroupContext, effects: &mut Effects) {
         let is_synced = self.unsynced.is_empty();
         if is_synced || !matches!(self.state, GroupState::CompletingRebalance | GroupState::Stable) {
@@ -256,7 +252,7 @@ impl ClassicGroup {
         results
     }
 
-    /// Sessions that are over, one after the other.
+    /// Expires sessions one at a time.
     fn expire_sessions(&mut self, context: &GroupContext, effects: &mut Effects) {
         let now = context.now;
         let unused: Vec<Name> =
@@ -269,7 +265,7 @@ impl ClassicGroup {
         let over: Vec<Name> = self.members.iter().filter(is_over).map(|member| Rc::clone(&member.id)).collect();
         for id in over {
             let Some(member) = self.member_mut(&id) else { continue };
-            // Earlier removals may have begun a generation, which starts sessions anew.
+            // An earlier removal may have started a generation, which restarts the sessions.
             let Some(_) = member.session_ends.take_if(|ends| *ends <= now) else { continue };
             if !member.is_waiting() {
                 self.remove(&id, RemovalReason::SessionExpired, context, effects);

@@ -1,4 +1,4 @@
-//! A classic group in the log and as a plain value; and what a coordinator does with it when it comes and goes.
+//! Records and snapshots of a classic group, and its loading and unloading.
 //!
 //! Follows `GroupMetadataValue`, `GroupMetadataManager.onLoaded` and `onUnloaded` of Kafka 4.3.1.
 
@@ -22,7 +22,7 @@ use crate::groups::effects::{Effects, GroupContext};
 pub(crate) const HOST: &str = "/127.0.0.1";
 
 impl ClassicGroup {
-    /// Its record. A group that nobody has joined yet says nothing of a protocol.
+    /// The group's metadata record. It has no protocol until a member has joined.
     pub(super) fn record(&self) -> GroupRecord {
         let value = ClassicGroupValue {
             protocol_type: self.protocol_type.clone().unwrap_or_else(|| "".into()),
@@ -31,7 +31,7 @@ impl ClassicGroup {
             leader: self.leader.clone(),
             members: self.members.iter().map(|member| self.stored_member(member)).collect(),
         };
-        // While members join for the first time, an empty group without a protocol is what counts.
+        // During the first join phase, the group is stored as empty and without a protocol.
         let value = if self.generation == 0 {
             ClassicGroupValue { protocol_type: "".into(), leader: None, members: Vec::new(), ..value }
         } else {
@@ -55,7 +55,7 @@ impl ClassicGroup {
         }
     }
 
-    /// The group as a record left it.
+    /// Restores a group from its record.
     pub fn restore(name: &Name, value: &ClassicGroupValue, written: Time) -> ClassicGroup {
         let some = |text: &Name| Some(Rc::clone(text)).filter(|text| !text.is_empty());
         let member = |stored: &ClassicMemberValue| {
@@ -72,7 +72,7 @@ impl ClassicGroup {
                 client: Rc::clone(&stored.client),
                 session_timeout: stored.session_timeout,
                 rebalance_timeout: stored.rebalance_timeout,
-                // Only what it told by the chosen protocol is in the log.
+                // The log only has the subscription for the selected protocol.
                 protocols: vec![(protocol, Rc::new(subscription))],
                 assigned: stored.assigned.as_slice().into(),
                 is_new: false,
@@ -95,7 +95,7 @@ impl ClassicGroup {
         group
     }
 
-    /// The log was read: every session begins anew.
+    /// Restarts all sessions after the log has been loaded.
     pub fn loaded(&mut self, context: &GroupContext, effects: &mut Effects) {
         for member in &mut self.members {
             let member = Rc::make_mut(member);
@@ -106,7 +106,7 @@ impl ClassicGroup {
         }
     }
 
-    /// Another broker coordinates it: whoever waits is told so.
+    /// Fails pending requests with `NOT_COORDINATOR`.
     pub fn unload(&self, effects: &mut Effects) {
         let elsewhere = || KafkaError::protocol("NOT_COORDINATOR");
         for member in &self.members {
@@ -115,12 +115,11 @@ impl ClassicGroup {
         }
     }
 
-    /// Its tombstone.
     pub fn tombstones(&self) -> Vec<GroupRecord> {
         vec![GroupRecord::Classic { group: Rc::clone(&self.name), value: None }]
     }
 
-    /// The group as a plain value; partition and coordinator are filled in by the caller.
+    /// A snapshot of the group. The caller fills in the partition and the coordinator.
     pub fn view(&self) -> GroupSnapshot {
         GroupSnapshot {
             group: Rc::clone(&self.name),

@@ -1,4 +1,4 @@
-//! Classic groups driven by requests, one line each, and what they answer.
+//! Scripted tests of classic groups, with one request per line.
 
 use std::fmt::Write;
 use std::rc::Rc;
@@ -25,7 +25,7 @@ struct Bench {
     ids: u32,
     settings: GroupConfig,
     image: Rc<ClusterImage>,
-    /// Who asked, by message.
+    /// The sender of each request, by message id.
     askers: Vec<String>,
     log: String,
 }
@@ -55,7 +55,7 @@ impl Bench {
         Bench { slot, now: Time::ZERO, ids: 0, settings, image, askers, log }
     }
 
-    /// Does what happens between requests: timers that are due by then.
+    /// Fires the timers that are due up to `until`.
     fn pass_until(&mut self, until: Time) {
         while let Some(due) = self.slot.as_ref().and_then(|group| group.next_due()).filter(|due| *due <= until) {
             self.now = due;
@@ -117,7 +117,7 @@ impl Bench {
         }
     }
 
-    /// One line: time, verb, words.
+    /// Runs one line: a time, a verb and its arguments.
     fn step(&mut self, line: &str) {
         let words: Vec<&str> = line.split_whitespace().collect();
         self.pass_until(Time::from_millis(words[0].parse().unwrap()));
@@ -160,8 +160,8 @@ fn message(id: u64) -> MessageView {
     }
 }
 
-/// A request. Words: a member (`a` for one without an id, `a-1` with one, `=i` without an id and `a-1=i` with one for
-/// a static member), then what belongs to the verb. The generation is the present one unless it is given.
+/// Builds a request. The first word is the member: `a` without an id or `a-1` with one, and `=i` or `a-1=i` if it is
+/// static. The verb's arguments follow. The generation defaults to the current one.
 fn request(verb: &str, words: &[&str], group: Option<&Group>) -> Payload {
     let (who, instance) = words[0].split_once('=').map_or((words[0], None), |(who, of)| (who, Some(Name::from(of))));
     let member: Name = if who.contains('-') { who.into() } else { "".into() };
@@ -237,7 +237,7 @@ fn check(steps: &str, expected: &str) {
     assert_eq!(found, expected, "{steps}");
 }
 
-/// Two members in generation 1, from 6 s on: the second one put the end off.
+/// Two members that reach generation 1 at 6 s, because the second extended the initial delay.
 const TWO: &str = "0 join a
     0 join a-1
     0 join b
@@ -245,7 +245,7 @@ const TWO: &str = "0 join a
     6000 sync b-3
     6000 sync a-1 a-1:t-0,t-1 b-3:t-2";
 
-/// What comes of that.
+/// The expected log of `TWO`.
 const TWO_LOG: &str = "0 Empty
     0 join a: is to be a-1
     0 record 0 []
@@ -259,7 +259,7 @@ const TWO_LOG: &str = "0 Empty
     6000 sync b-3: has [\"t-2\"]
     6000 record 1 [\"a-1\", \"b-3\"]";
 
-/// Goes on from two members.
+/// Runs further steps after `TWO`.
 fn check_two(steps: &str, expected: &str) {
     let mut bench = Bench::new();
     TWO.lines().for_each(|line| bench.step(line));
@@ -351,7 +351,7 @@ fn members_that_leave_fall_silent_or_do_not_join_again_are_out() {
         8000 CompletingRebalance
         8000 join b-3: b-3 in 2 range led by b-3 [\"b-3\"]",
     );
-    // Sessions of 10 s from the answer to SyncGroup.
+    // The 10 s sessions start with the SyncGroup response.
     check_two(
         "15000 heartbeat b-3
         16000 pass
@@ -363,7 +363,7 @@ fn members_that_leave_fall_silent_or_do_not_join_again_are_out() {
         25000 Empty
         25000 record 2 []",
     );
-    // One joins and the other only sends heartbeats: out after the rebalance timeout of 20 s.
+    // One member rejoins. The other only heartbeats, and is removed after the 20 s rebalance timeout.
     check_two(
         "7000 join a-1
         12000 heartbeat b-3
@@ -376,7 +376,7 @@ fn members_that_leave_fall_silent_or_do_not_join_again_are_out() {
         27000 CompletingRebalance
         27000 join a-1: a-1 in 2 range led by a-1 [\"a-1\"]",
     );
-    // An id that was given away and never used holds up the rebalance until its session is over.
+    // An unused member id delays the rebalance until its session expires.
     check_two(
         "7000 join c
         7500 join a-1
@@ -476,7 +476,7 @@ fn check_static(steps: &str, expected: &str) {
 
 #[test]
 fn a_static_member_comes_back_without_a_rebalance() {
-    // The leader: it is told not to assign again. The old id is fenced.
+    // The returning leader must skip the assignment, and its old id is fenced.
     check_static(
         "8000 join a=i
         8000 sync i-5=i
@@ -493,8 +493,7 @@ fn a_static_member_comes_back_without_a_rebalance() {
         9000 PreparingRebalance
         9000 leave =j: ok",
     );
-    // Another choice of assignors that changes what the group uses makes it rebalance. With one vote for each, `sticky`
-    // comes first in Java's map.
+    // A change of the selected assignor triggers a rebalance. With one vote each, `sticky` wins by Java's map order.
     check_static(
         "8000 join a=i by=range,sticky
         9000 join b=j by=sticky,range
@@ -512,7 +511,7 @@ fn a_static_member_comes_back_without_a_rebalance() {
 
 #[test]
 fn static_members_stay_until_their_session_is_over() {
-    // Neither joins again in the rebalance that a third one asks for, so it is put off.
+    // Neither static member rejoins when a third member triggers a rebalance, so it is delayed.
     check_static(
         "7000 join c
         7000 join c-5 session=30

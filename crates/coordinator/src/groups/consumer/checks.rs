@@ -1,7 +1,7 @@
-//! What a heartbeat is refused for, in the words of Kafka.
+//! ConsumerGroupHeartbeat validation, with Kafka's error messages.
 //!
 //! Follows `throwIfConsumerGroupHeartbeatRequestIsInvalid` and the `throwIf...` methods of `GroupMetadataManager` of
-//! Kafka 4.3.1. What the members of the classic protocol are refused for is not here.
+//! Kafka 4.3.1. Classic members are validated in `classic_members.rs`.
 
 use assignor::server::Assignor;
 use protocol::error::KafkaError;
@@ -11,7 +11,7 @@ use protocol::re2j;
 
 use super::{AWAY, ConsumerGroup, Member};
 
-/// What can be told without looking at the group.
+/// The checks that do not depend on the group's state.
 pub(super) fn check_heartbeat(asked: &ConsumerGroupHeartbeat) -> Result<(), KafkaError> {
     let empty = |text: Option<&str>| text.is_some_and(str::is_empty);
     let named = [
@@ -60,7 +60,7 @@ fn unsupported_assignor(name: &str) -> KafkaError {
     KafkaError::new("UNSUPPORTED_ASSIGNOR", "UnsupportedAssignorException", text)
 }
 
-/// A request came to a group that is not there, that is of the other protocol, or that stays of it.
+/// The error for a group that does not exist, has another type, or cannot be upgraded.
 pub(super) fn group_not_found(text: String) -> KafkaError {
     KafkaError::new("GROUP_ID_NOT_FOUND", "GroupIdNotFoundException", text)
 }
@@ -87,7 +87,7 @@ pub(super) fn fenced_instance(member: &str, instance: &str, owner: &str) -> Kafk
     KafkaError::new("FENCED_INSTANCE_ID", "FencedInstanceIdException", text)
 }
 
-/// The pattern that a member brings, if nobody in the group has it yet.
+/// Validates a pattern that is new to the group.
 pub(super) fn check_pattern(pattern: &str) -> Result<(), KafkaError> {
     re2j::check(pattern).map_err(|description| {
         let text = format!("SubscribedTopicRegex `{pattern}` is not a valid regular expression: {description}.");
@@ -98,7 +98,7 @@ pub(super) fn check_pattern(pattern: &str) -> Result<(), KafkaError> {
 /// `throwIfConsumerGroupMemberEpochIsInvalid`.
 pub(super) fn check_epoch(member: &Member, received: i32, owned: Option<&[TopicPartition]>) -> Result<(), KafkaError> {
     let known = member.current.epoch;
-    // An answer with the newer epoch may have been lost.
+    // The response with the newer epoch may have been lost.
     let is_repeated = received == member.current.previous_epoch
         && owned
             .is_some_and(|owned| owned.iter().all(|partition| epoch_of(&member.current.assigned, partition).is_some()));
@@ -115,7 +115,7 @@ pub(super) fn check_epoch(member: &Member, received: i32, owned: Option<&[TopicP
     Err(KafkaError::new("FENCED_MEMBER_EPOCH", "FencedMemberEpochException", text))
 }
 
-/// The epoch in which a partition was given, out of a list in order.
+/// The epoch in which a partition was assigned. `assigned` must be sorted.
 pub(super) fn epoch_of(assigned: &[(TopicPartition, i32)], partition: &TopicPartition) -> Option<i32> {
     let place = assigned.binary_search_by(|(known, _)| known.cmp(partition)).ok()?;
     Some(assigned[place].1)
@@ -128,7 +128,7 @@ impl ConsumerGroup {
         self.members.get(id).ok_or_else(|| unknown_member(text()))
     }
 
-    /// The id of the static member, which is the one that asks.
+    /// Checks that the instance id belongs to this member.
     pub(super) fn check_instance(&self, id: &str, instance: &str) -> Result<(), KafkaError> {
         match self.instances.get(instance) {
             None => Err(unknown_member(format!("Instance id {instance} is unknown."))),

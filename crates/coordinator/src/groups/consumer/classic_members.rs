@@ -1,7 +1,7 @@
-//! Members of the classic protocol in a group of the consumer protocol: JoinGroup, SyncGroup, Heartbeat, LeaveGroup.
+//! JoinGroup, SyncGroup, Heartbeat and LeaveGroup from classic members of a consumer group.
 //!
-//! Follows `classicGroupJoinToConsumerGroup` and its sisters of Kafka 4.3.1's `GroupMetadataManager`. Each of them
-//! goes its own way from generation to generation: a member's generation is its epoch, and nobody leads.
+//! Follows `classicGroupJoinToConsumerGroup` and related methods of Kafka 4.3.1's `GroupMetadataManager`. There is no
+//! leader, and members advance independently: each one's generation is its member epoch.
 
 use std::rc::Rc;
 
@@ -24,7 +24,7 @@ use crate::groups::classic::{self, CONSUMER, ClassicGroup, HOST};
 use crate::groups::effects::{Effects, GroupContext};
 use crate::groups::group::{Group, Slot};
 
-/// JoinGroup. `uuid` is for the id of a member that has none. A group without members becomes a classic one.
+/// Handles JoinGroup. `uuid` is used to generate a missing member id. An empty group becomes a classic group.
 pub(crate) fn classic_join(
     slot: &mut Slot,
     requester: Requester,
@@ -50,7 +50,7 @@ pub(crate) fn classic_join(
     effects.answer(requester, Payload::JoinGroupResponse(answer), error);
 }
 
-/// A UUID as Kafka writes it.
+/// Converts a UUID to Kafka's base64 form.
 fn short(uuid: &str) -> Name {
     let digits: String = uuid.chars().filter(|digit| *digit != '-').collect();
     let half = |text: Option<&str>| text.and_then(|text| u64::from_str_radix(text, 16).ok()).unwrap_or_default();
@@ -58,7 +58,7 @@ fn short(uuid: &str) -> Name {
     Uuid { most_significant, least_significant }.to_string().into()
 }
 
-/// A member of the classic protocol took the place of the last member of the other one.
+/// Downgrades the group if a classic member has replaced the last KIP-848 member.
 fn downgrade_by_replacing(slot: &mut Slot, context: &GroupContext<'_>, effects: &mut Effects) {
     let Some(Group::Consumer(group)) = slot.as_deref() else { return };
     let Some(rebalances) = group.downgrades_by_replacing else { return };
@@ -71,7 +71,6 @@ fn downgrade_by_replacing(slot: &mut Slot, context: &GroupContext<'_>, effects: 
     *slot = Some(Rc::new(Group::Classic(classic)));
 }
 
-/// SyncGroup.
 pub(crate) fn classic_sync(
     slot: &mut Slot,
     requester: Requester,
@@ -88,7 +87,6 @@ pub(crate) fn classic_sync(
     effects.answer(requester, payload, error);
 }
 
-/// Heartbeat.
 pub(crate) fn classic_heartbeat(
     slot: &mut Slot,
     requester: Requester,
@@ -105,7 +103,7 @@ pub(crate) fn classic_heartbeat(
     effects.answer(requester, payload, error);
 }
 
-/// LeaveGroup: of such members, or of members that the Admin client removes.
+/// Handles LeaveGroup from classic members, or from an Admin client that removes members.
 pub fn leave(
     slot: &mut Slot,
     requester: Requester,
@@ -185,7 +183,7 @@ impl ConsumerGroup {
         &*asked.protocol_type == CONSUMER && asked.protocols.iter().any(|(name, _)| is_shared(name))
     }
 
-    /// `validateConsumerGroupMember` and what follows it: a member of the classic protocol in its generation.
+    /// `validateConsumerGroupMember`, plus the checks of the member's protocol and generation.
     fn check_classic(&self, id: &Name, instance: Option<&Name>, generation: i32) -> Result<&Member, KafkaError> {
         if let Some(instance) = instance {
             self.check_instance(id, instance)?;
@@ -209,7 +207,7 @@ impl ConsumerGroup {
         if is_other(&asked.protocol_type, Some(CONSUMER)) || is_other(&asked.protocol, first.map(|name| &**name)) {
             return Err(KafkaError::protocol("INCONSISTENT_GROUP_PROTOCOL"));
         }
-        // A member that has to give partitions up first has joined already.
+        // A member that still has to revoke partitions has already joined.
         if self.assignment_epoch > member.current.epoch && member.current.state != MemberState::UnrevokedPartitions {
             self.await_join(id, context);
             return Err(KafkaError::protocol("REBALANCE_IN_PROGRESS"));
@@ -237,7 +235,7 @@ impl ConsumerGroup {
         Ok(())
     }
 
-    /// `waitingOnUnreleasedPartition`: something that the member shall own belongs to another one still.
+    /// `waitingOnUnreleasedPartition`: another member still owns part of this member's target.
     fn waits(&self, id: &Name, member: &Member) -> bool {
         member.target.iter().any(|partition| self.is_taken(id, partition))
     }
@@ -288,12 +286,12 @@ impl ConsumerGroup {
     }
 }
 
-/// What a member tells by its first protocol.
+/// The subscription of the member's preferred protocol.
 fn told(asked: &JoinGroup) -> Option<&protocol::message::group::Subscription> {
     asked.protocols.first().map(|(_, told)| &**told)
 }
 
-/// The member as a JoinGroup changes it.
+/// The member's metadata after a JoinGroup request.
 fn updated(before: &MemberValue, asked: &JoinGroup) -> MemberValue {
     let mut topics = told(asked).map_or(Vec::new(), |told| told.topics.clone());
     topics.order();

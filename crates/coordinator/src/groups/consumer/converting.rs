@@ -1,7 +1,7 @@
-//! Groups that change their protocol while members are in them, and the requests that may do that.
+//! Online migration between the classic and the consumer protocol, and the requests that trigger it.
 //!
 //! Follows `getOrMaybeCreateConsumerGroup`, `convertToConsumerGroup` and `convertToClassicGroup` of Kafka 4.3.1's
-//! `GroupMetadataManager`. What the classic group makes of it is in `classic/converting.rs`.
+//! `GroupMetadataManager`. The classic side is in `classic/converting.rs`.
 
 use std::rc::Rc;
 
@@ -20,7 +20,7 @@ use crate::groups::effects::{Effects, GroupContext, MigrationPolicy};
 use crate::groups::group::{Group, Slot, group_mut};
 use crate::groups::serving::bury;
 
-/// ConsumerGroupHeartbeat, to a group that may not exist or be of the other protocol.
+/// Handles ConsumerGroupHeartbeat, creating or upgrading the group if necessary.
 pub fn heartbeat(
     slot: &mut Slot,
     requester: Requester,
@@ -58,7 +58,7 @@ fn served(
         Some(Group::Classic(group)) if !group.is_empty() => check_upgrade(group, context)?,
         _ => {}
     }
-    // Whatever is refused from here on leaves the group as it was.
+    // Work on a clone, so that a rejected request leaves the group unchanged.
     let mut made = Effects::default();
     let mut changed = slot.clone();
     let mut group = new_group(&mut changed, name, context, &mut made);
@@ -71,7 +71,7 @@ fn served(
     Ok(answer)
 }
 
-/// The group that the first member of the protocol makes: an empty one, or out of the classic group.
+/// Creates the group for the first KIP-848 member, upgrading the classic group if that has members.
 fn new_group(slot: &mut Slot, name: &Name, context: &GroupContext<'_>, effects: &mut Effects) -> ConsumerGroup {
     match slot.as_deref() {
         Some(Group::Classic(group)) if !group.is_empty() => ConsumerGroup::upgraded(group, context, effects),
@@ -99,7 +99,7 @@ fn check_upgrade(group: &ClassicGroup, context: &GroupContext<'_>) -> Result<(),
     Err(group_not_found(text))
 }
 
-/// A timer is due.
+/// Handles the group's expired timers.
 pub fn expire(slot: &mut Slot, context: &GroupContext<'_>, effects: &mut Effects) {
     if let Some(group) = consumer(slot) {
         group.take_timers(context, effects);
@@ -149,7 +149,7 @@ impl ConsumerGroup {
             && modern.all(|(id, _)| gone.contains(id))
     }
 
-    /// `convertToConsumerGroup`: whoever waits in the classic group is told to join again, and keeps what it has.
+    /// `convertToConsumerGroup`: members keep their assignments, and those with pending requests must rejoin.
     fn upgraded(classic: &ClassicGroup, context: &GroupContext<'_>, effects: &mut Effects) -> ConsumerGroup {
         classic.give_up_waiting(effects);
         effects.records.extend(classic.tombstones().into_iter().map(InternalRecord::Group));

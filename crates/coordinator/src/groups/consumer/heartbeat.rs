@@ -1,4 +1,4 @@
-//! ConsumerGroupHeartbeat: a member joins, tells what changed, and is told what it shall own.
+//! ConsumerGroupHeartbeat: a member joins or reports changes, and receives its assignment.
 //!
 //! Follows `GroupMetadataManager.consumerGroupHeartbeat` of Kafka 4.3.1, step by step. Members that leave are in
 //! `leave.rs`.
@@ -20,14 +20,14 @@ use super::{AWAY, ConsumerGroup, Member, write};
 use crate::groups::classic::HOST;
 use crate::groups::effects::{Effects, GroupContext};
 
-/// What a new subscription of a member asks for.
+/// The consequences of a subscription update.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Subscribed {
-    /// The names or the pattern are others.
+    /// The topic names or the pattern changed.
     pub is_changed: bool,
-    /// The topics behind them are known, so that the group has to be assigned anew.
+    /// The matching topics are already known, so the group needs a new assignment.
     pub asks_for_epoch: bool,
-    /// Patterns are to be resolved once the heartbeat at hand is answered.
+    /// Patterns must be resolved after the response to this heartbeat.
     pub has_to_resolve: bool,
 }
 
@@ -92,7 +92,7 @@ impl ConsumerGroup {
         Ok(answer)
     }
 
-    /// Everything that a member can be refused for. Returns the static member whose place it takes.
+    /// Validates the member. Returns the static member that it replaces, if any.
     fn admit(
         &self,
         asked: &ConsumerGroupHeartbeat,
@@ -135,7 +135,7 @@ impl ConsumerGroup {
         Ok(owner.filter(|owner| is_joining && *owner != id).cloned())
     }
 
-    /// `replaceMember`: a static member is back with another member id, and keeps what it shall own.
+    /// `replaceMember`: a static member rejoins with a new member id and keeps its target assignment.
     pub(super) fn replace(&mut self, old: &Name, new: &Name, context: &GroupContext<'_>, effects: &mut Effects) {
         let Some(member) = self.take(old) else { return };
         effects.events.push(GroupEvent::MemberRemoved {
@@ -172,7 +172,7 @@ impl ConsumerGroup {
         });
     }
 
-    /// Takes what a member tells of itself.
+    /// Updates a member's metadata and subscription.
     pub(super) fn subscribe(
         &mut self,
         id: &Name,
@@ -194,7 +194,7 @@ impl ConsumerGroup {
         }
     }
 
-    /// `updateSubscriptionMetadata`: another epoch if a member or the topics ask for it.
+    /// `updateSubscriptionMetadata`: bumps the epoch if a subscription or the topic metadata changed.
     pub(super) fn refresh_epoch(&mut self, is_asked_for: bool, context: &GroupContext<'_>, effects: &mut Effects) {
         let is_seen = std::ptr::eq(self.seen.as_ptr(), Rc::as_ptr(context.image));
         if !is_asked_for && is_seen {
@@ -207,7 +207,7 @@ impl ConsumerGroup {
         }
     }
 
-    /// A group whose first member brings no topics yet has to be written too.
+    /// Persists a new group even if its first member has no topics yet.
     fn write_if_new(&self, effects: &mut Effects) {
         if self.told.is_none() && self.epoch == super::FIRST_EPOCH {
             self.write_epoch(effects);
@@ -266,7 +266,7 @@ impl ConsumerGroup {
         });
     }
 
-    /// Writes where a member stands, and has it stand there.
+    /// Writes and applies a member's current assignment.
     pub(super) fn move_to(&mut self, id: &Name, current: CurrentValue, effects: &mut Effects) {
         let current = Rc::new(current);
         let value = Some(Rc::clone(&current));
@@ -289,7 +289,7 @@ impl ConsumerGroup {
     }
 }
 
-/// The member as the request changes it. What the request leaves out stays.
+/// The member's metadata after a heartbeat. Omitted fields keep their values.
 fn updated(before: &MemberValue, asked: &ConsumerGroupHeartbeat) -> MemberValue {
     let mut topics = asked.topics.clone().unwrap_or_else(|| before.topics.clone());
     topics.order();
@@ -319,5 +319,5 @@ fn partitions_differ(one: &CurrentValue, other: &CurrentValue) -> bool {
         || one.assigned.iter().zip(&other.assigned).any(|(one, other)| one.0 != other.0)
 }
 
-/// What a member that leaves is told as its interval.
+/// The heartbeat interval in the response to a leaving member.
 pub(super) const NO_INTERVAL: Duration = Duration::ZERO;

@@ -1,6 +1,4 @@
-//! What a group keeps beside its members so that a heartbeat need not look at all of them.
-//!
-//! Everything here follows from the members; nothing is written for it.
+//! Indexes that spare a heartbeat from scanning all members. They are derived from the members and not persisted.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -37,7 +35,7 @@ pub(super) fn new_member() -> Member {
     }
 }
 
-/// What is told of a member that is in no group yet, for groups of another protocol with the same records.
+/// The initial metadata and assignment of a member. Share groups use the same record types.
 pub(crate) fn unknown_member() -> (Rc<MemberValue>, Rc<CurrentValue>) {
     let Member { value, current, .. } = new_member();
     (value, current)
@@ -56,7 +54,7 @@ fn subtract(counts: &mut BTreeMap<Name, u32>, name: &Name) {
 }
 
 impl ConsumerGroup {
-    /// The member of that id; a new one if there is none.
+    /// Gets or creates a member.
     pub(super) fn member_mut(&mut self, id: &Name) -> &mut Member {
         if !self.members.contains_key(id) {
             self.order.add(id);
@@ -64,7 +62,7 @@ impl ConsumerGroup {
         self.members.entry(Rc::clone(id)).or_insert_with(new_member)
     }
 
-    /// What a member tells of itself.
+    /// Sets a member's metadata and updates the indexes.
     pub(super) fn set_value(&mut self, id: &Name, value: Rc<MemberValue>) {
         let old = std::mem::replace(&mut self.member_mut(id).value, Rc::clone(&value));
         self.forget_value(id, &old);
@@ -89,7 +87,7 @@ impl ConsumerGroup {
         }
     }
 
-    /// Where a member stands.
+    /// Sets a member's current assignment and updates the index of owners.
     pub(super) fn set_current(&mut self, id: &Name, current: Rc<CurrentValue>) {
         let old = std::mem::replace(&mut self.member_mut(id).current, Rc::clone(&current));
         self.forget_owned(id, &old);
@@ -106,7 +104,6 @@ impl ConsumerGroup {
         }
     }
 
-    /// Takes a member out.
     pub(super) fn take(&mut self, id: &Name) -> Option<Member> {
         let member = self.members.remove(id)?;
         self.order.remove(id);

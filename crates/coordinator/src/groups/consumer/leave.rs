@@ -40,7 +40,7 @@ impl ConsumerGroup {
         Ok(MemberHeartbeat { member, epoch, interval: NO_INTERVAL, assignment: None })
     }
 
-    /// Removes members: the others are assigned anew.
+    /// Removes members and triggers a new assignment.
     pub(super) fn fence(
         &mut self,
         ids: &[Name],
@@ -86,13 +86,13 @@ impl ConsumerGroup {
         write(GroupRecord::Member { group, member, value: None }, effects);
     }
 
-    /// When a timer is due.
+    /// The earliest deadline of any member.
     pub fn next_due(&self) -> Option<Time> {
         let timers = self.members.values().filter_map(|member| member.timers.next()).map(|(due, _)| due);
         timers.min()
     }
 
-    /// What is due by now: members are removed in the order in which their timers fire.
+    /// Removes the members whose deadlines have passed, earliest first.
     pub(super) fn take_timers(&mut self, context: &GroupContext<'_>, effects: &mut Effects) {
         while let Some((reason, id)) = self.first_due(context.now) {
             if reason == RemovalReason::RevocationTimeout && !self.is_late(&id) {
@@ -115,7 +115,7 @@ impl ConsumerGroup {
         first.map(|(_, id, reason)| (reason, id))
     }
 
-    /// Whether a member that should have given partitions up is in the same epoch still.
+    /// Whether the member is still in the epoch in which it had to revoke partitions.
     fn is_late(&self, id: &Name) -> bool {
         self.members
             .get(id)

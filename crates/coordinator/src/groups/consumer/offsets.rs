@@ -1,4 +1,4 @@
-//! Who may commit and fetch offsets of a group of the consumer protocol.
+//! Validates offset commits and fetches for a consumer group.
 //!
 //! Follows `ConsumerGroup.validateOffsetCommit`, `createAssignmentEpochValidator` (KIP-1251) and
 //! `validateOffsetFetch` of Kafka 4.3.1. The offsets themselves are not here.
@@ -12,8 +12,8 @@ use super::ConsumerGroup;
 use super::checks::epoch_of;
 
 impl ConsumerGroup {
-    /// OffsetCommit, or TxnOffsetCommit. `epoch` is the member's epoch; without membership it is negative and the
-    /// member empty. An older epoch counts if the member had all partitions in it already.
+    /// Validates OffsetCommit or TxnOffsetCommit. A non-member sends a negative `epoch` and an empty id. A stale member
+    /// epoch is accepted if the member already owned all the partitions in that epoch.
     pub fn check_commit(
         &self,
         member: &str,
@@ -39,7 +39,7 @@ impl ConsumerGroup {
         }
     }
 
-    /// OffsetFetch of a member with its epoch; without a member it is always served.
+    /// Validates the member epoch in OffsetFetch. Requests from non-members always pass.
     pub fn check_fetch(&self, member: Option<&(Name, i32)>) -> Result<(), KafkaError> {
         let Some((member, epoch)) = member else { return Ok(()) };
         let known = self.known(member)?;

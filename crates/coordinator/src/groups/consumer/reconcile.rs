@@ -1,6 +1,6 @@
-//! One step of a member from what it has to what it shall have.
+//! Reconciles a member's current assignment with its target, one step at a time.
 //!
-//! Follows `CurrentAssignmentBuilder` of Kafka 4.3.1. A pure function of the member and what is around it.
+//! Follows `CurrentAssignmentBuilder` of Kafka 4.3.1, as a pure function.
 
 use std::rc::Rc;
 
@@ -11,24 +11,24 @@ use protocol::record::internal::CurrentValue;
 
 use super::checks::epoch_of;
 
-/// Partitions by name and number, each with the epoch in which the member got it.
+/// Sorted partitions, each with the epoch in which it was assigned.
 type Epochs = Vec<(TopicPartition, i32)>;
 
-/// What a step looks at.
+/// The inputs of a reconciliation step.
 pub struct Step<'a> {
     pub target_epoch: i32,
-    /// What the member shall own.
+    /// The member's target assignment.
     pub target: &'a [TopicPartition],
-    /// Whether the member subscribes to a topic that is there.
+    /// Whether the topic exists and the member subscribes to it.
     pub is_subscribed: &'a dyn Fn(&Name) -> bool,
-    /// Whether another member has a partition still.
+    /// Whether another member still owns a partition.
     pub is_taken: &'a dyn Fn(&TopicPartition) -> bool,
-    /// What the member says that it owns, if it says.
+    /// The owned partitions in the heartbeat, if it lists them.
     pub owned: Option<&'a [TopicPartition]>,
     pub is_subscription_changed: bool,
 }
 
-/// Where the member stands after the step.
+/// Computes the member's next current assignment.
 pub(super) fn step(current: &CurrentValue, step: &Step<'_>) -> CurrentValue {
     let is_at_target = current.epoch == step.target_epoch;
     match current.state {
@@ -45,7 +45,7 @@ pub(super) fn step(current: &CurrentValue, step: &Step<'_>) -> CurrentValue {
     }
 }
 
-/// `updateCurrentAssignment`: topics that the member does not subscribe to any more leave at once.
+/// `updateCurrentAssignment`: revokes unsubscribed topics immediately.
 fn drop_unsubscribed(current: &CurrentValue, step: &Step<'_>) -> CurrentValue {
     let mut is_subscribed = by_topic(step.is_subscribed);
     let (assigned, dropped): (Epochs, Epochs) =
@@ -87,7 +87,7 @@ fn moved(current: &CurrentValue, epoch: i32, state: MemberState, assigned: Epoch
     CurrentValue { epoch, previous_epoch: current.epoch, state, assigned, revoking }
 }
 
-/// Asks once for each run of partitions of a topic.
+/// Caches the result for consecutive partitions of one topic.
 fn by_topic(is_subscribed: &dyn Fn(&Name) -> bool) -> impl FnMut(&Name) -> bool {
     let mut last: Option<(Name, bool)> = None;
     move |topic| match &last {
@@ -101,7 +101,7 @@ fn by_topic(is_subscribed: &dyn Fn(&Name) -> bool) -> impl FnMut(&Name) -> bool 
 }
 
 impl Step<'_> {
-    /// `ownsRevokedPartitions`: who does not say what it owns may own all of it still.
+    /// `ownsRevokedPartitions`: a member that omits its owned partitions is assumed to still own them.
     fn owns_any(&self, revoking: &Epochs) -> bool {
         let owns = |owned: &[TopicPartition]| owned.iter().any(|partition| epoch_of(revoking, partition).is_some());
         !revoking.is_empty() && self.owned.is_none_or(owns)

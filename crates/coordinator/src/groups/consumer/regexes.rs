@@ -1,8 +1,8 @@
-//! Topics that members subscribe to by a pattern: when patterns are resolved, and what follows.
+//! Resolves pattern subscriptions to topics.
 //!
-//! Follows `maybeUpdateRegularExpressions`, `handleRegularExpressionsResult` and `TopicRegexResolver` of Kafka
-//! 4.3.1: every topic counts that the whole pattern matches, internal ones too. Kafka resolves in another thread;
-//! here it is done before the member that asked for it sends its next heartbeat.
+//! Follows `maybeUpdateRegularExpressions`, `handleRegularExpressionsResult` and `TopicRegexResolver` of Kafka 4.3.1. A
+//! pattern must match the whole name, and can match internal topics. Kafka resolves on another thread; here the result
+//! is ready before the member's next heartbeat.
 //! Simplified: a pattern subscription can match any topic. Kafka excludes topics that the member is not authorized to
 //! describe.
 
@@ -22,7 +22,7 @@ use crate::groups::effects::{Effects, GroupContext};
 const REFRESH_INTERVAL_MIN: Duration = Duration::from_secs(10);
 
 impl ConsumerGroup {
-    /// A member that has told its subscription has another pattern, or the same.
+    /// Handles the pattern in a member's subscription, which may be unchanged.
     pub(super) fn change_pattern(
         &mut self,
         before: Option<&Name>,
@@ -57,7 +57,7 @@ impl ConsumerGroup {
                 || context.now > time + context.settings.regex_refresh_interval)
     }
 
-    /// Forgets what a pattern meant if nobody subscribes by it any more.
+    /// Deletes a resolved pattern that has no subscribers left.
     pub(super) fn drop_pattern(&mut self, pattern: &Name, effects: &mut Effects) {
         if !self.patterns.contains_key(pattern) && self.resolved.remove(pattern).is_some() {
             let (group, pattern) = (Rc::clone(&self.name), Rc::clone(pattern));
@@ -94,7 +94,7 @@ impl ConsumerGroup {
     }
 }
 
-/// How many topics were ever created: more of them ask for another look.
+/// The number of topics ever created. An increase means that patterns must be resolved again.
 fn version(image: &ClusterImage) -> u64 {
     image.topics.values().map(|topic| topic.number + 1).max().unwrap_or(0)
 }

@@ -1,7 +1,7 @@
-//! A group out of its records: what a new coordinator does, and what deletes a group.
+//! Rebuilds a consumer group from its records, and creates its tombstones.
 //!
-//! Follows the `replay` methods of `GroupMetadataManager` and `onLoaded` of Kafka 4.3.1. Records may come in any order,
-//! because compaction moves none but drops the older ones.
+//! Follows the `replay` methods of `GroupMetadataManager` and `onLoaded` of Kafka 4.3.1. Record types can appear in any
+//! order, because compaction drops the older records.
 
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ use super::{ConsumerGroup, FIRST_EPOCH};
 use crate::groups::effects::GroupContext;
 
 impl ConsumerGroup {
-    /// Takes in a record of this group when the log is read; its end, `Consumer` without a value, does not come.
+    /// Applies a record during loading. The caller handles the group's tombstone, `Consumer` without a value.
     pub fn replay(&mut self, record: &GroupRecord) {
         match record {
             GroupRecord::Consumer { value: Some(value), .. } => {
@@ -53,7 +53,7 @@ impl ConsumerGroup {
         }
     }
 
-    /// A member has no current assignment any more: it is as a new one.
+    /// Resets a member's current assignment to that of a new member.
     fn restore_nothing(&mut self, member: &Name) {
         if self.members.contains_key(member) {
             let nothing = CurrentValue {
@@ -67,7 +67,7 @@ impl ConsumerGroup {
         }
     }
 
-    /// Every record was read: timers start anew.
+    /// Restarts the timers after the log has been loaded.
     pub fn loaded(&mut self, context: &GroupContext<'_>) {
         self.told = Some(self.state());
         for member in self.members.values_mut() {

@@ -1,4 +1,4 @@
-//! Who shall own what: the target assignment, computed for the whole group.
+//! Computes the group's target assignment.
 //!
 //! Follows `TargetAssignmentBuilder`, `computePreferredServerAssignor` and `ModernGroup.computeMetadataHash` of
 //! Kafka 4.3.1. The assignors themselves are in the crate `assignor`.
@@ -20,11 +20,12 @@ use super::{ConsumerGroup, Member, write};
 use crate::groups::effects::{Effects, GroupContext};
 use crate::groups::topics::Topics;
 
-/// What each member shall own; see [`Member::target`].
+/// The target assignment of each member; see [`Member::target`].
 type Targets = Vec<(Name, Rc<[TopicPartition]>)>;
 
 impl ConsumerGroup {
-    /// Computes the target if the epoch asks for it and the last one is old enough. `newcomer` has just joined.
+    /// Recomputes the target if it is behind the group epoch and the assignment interval has passed. `newcomer` is a
+    /// member that has just joined.
     pub(super) fn update_target(
         &mut self,
         newcomer: Option<&Name>,
@@ -67,7 +68,7 @@ impl ConsumerGroup {
         write(GroupRecord::Target { group: Rc::clone(&self.name), value }, effects);
     }
 
-    /// The assignor that most members ask for; of several the first in Java's map.
+    /// The assignor that most members request. Java's map order breaks ties.
     pub(super) fn preferred_assignor(&self) -> Assignor {
         let votes = |assignor: &Assignor| {
             let is_for = |member: &&Member| member.value.assignor.as_deref() == Some(assignor.name());
@@ -85,7 +86,6 @@ impl ConsumerGroup {
         best.0
     }
 
-    /// The target of each member.
     fn compute(
         &self,
         assignor: Assignor,
@@ -94,7 +94,7 @@ impl ConsumerGroup {
     ) -> Result<Targets, KafkaError> {
         let topics = self.topics(image);
         let described: Vec<server::Topic<'_>> = topics.names.iter().map(|name| topics.describe(name, None)).collect();
-        // The map of the assignor takes a member that has just come after all others.
+        // A new member is inserted last into the assignor's map.
         let known = self.order.iter().filter(|id| Some(*id) != newcomer);
         let ids: Vec<&Name> = known.chain(newcomer).collect();
         let texts: Vec<&str> = ids.iter().map(|id| &***id).collect();
@@ -132,12 +132,12 @@ impl ConsumerGroup {
         KafkaError::new("UNKNOWN_SERVER_ERROR", "UnknownServerException", text)
     }
 
-    /// Topics that some member subscribes to and that are there.
+    /// The subscribed topics that exist.
     fn topics<'a>(&'a self, image: &'a ClusterImage) -> Topics<'a> {
         Topics::of(self.subscribed_topics(), image)
     }
 
-    /// Names of topics that some member subscribes to; some come twice.
+    /// The names of the subscribed topics, possibly with duplicates.
     fn subscribed_topics(&self) -> impl Iterator<Item = &Name> {
         let by_pattern = self.patterns.keys().filter_map(|pattern| self.resolved.get(pattern));
         self.named.keys().chain(by_pattern.flat_map(|resolved| &resolved.topics))
@@ -159,7 +159,7 @@ impl ConsumerGroup {
     }
 }
 
-/// By name and number.
+/// Sorts by topic and partition.
 pub(super) fn sorted(target: &[TopicPartition]) -> Vec<TopicPartition> {
     let mut target = target.to_vec();
     target.order();

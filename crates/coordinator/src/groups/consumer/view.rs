@@ -1,4 +1,4 @@
-//! A group as a plain value.
+//! Snapshots of a consumer group.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use super::target::sorted;
 use super::{ConsumerGroup, Member};
 
 impl ConsumerGroup {
-    /// Members are in the coordinator's order. The partition and the coordinator are filled in by whoever asks.
+    /// Members are in the coordinator's order. The caller fills in the partition and the coordinator.
     pub fn view(&self) -> GroupSnapshot {
         GroupSnapshot {
             group: Rc::clone(&self.name),

@@ -1,4 +1,4 @@
-//! ShareGroupHeartbeat: a member joins, tells its topics, is told its partitions, and leaves.
+//! ShareGroupHeartbeat: a member joins, subscribes, receives its assignment, and leaves.
 //!
 //! Follows `GroupMetadataManager.shareGroupHeartbeat`, `shareGroupLeave` and `shareGroupFenceMember` of Kafka 4.3.1.
 
@@ -21,7 +21,7 @@ use crate::groups::group::{Group, Slot, group_mut};
 /// The epoch of a member that leaves.
 const LEAVE: i32 = -1;
 
-/// A heartbeat, which may make the group.
+/// Handles a heartbeat, creating the group if necessary.
 pub fn heartbeat(
     slot: &mut Slot,
     requester: Requester,
@@ -69,7 +69,7 @@ fn serve(
     if asked.epoch == LEAVE { group.leave(asked, context, effects) } else { group.beat(asked, context, effects) }
 }
 
-/// Sessions that end.
+/// Removes the members whose sessions have expired.
 pub fn expire(group: &mut ShareGroup, context: &GroupContext<'_>, effects: &mut Effects) {
     let is_late = |member: &super::Member| member.session.is_some_and(|due| due <= context.now);
     let late: Vec<Name> =
@@ -122,7 +122,7 @@ impl ShareGroup {
         })
     }
 
-    /// Everything that a member can be refused for.
+    /// Validates the member and its epoch.
     fn admit(&self, asked: &ShareGroupHeartbeat, context: &GroupContext<'_>) -> Result<(), KafkaError> {
         let (id, received) = (&asked.member, asked.epoch);
         let Some(member) = self.members.get(id) else {
@@ -152,7 +152,7 @@ impl ShareGroup {
         KafkaError::new("UNKNOWN_MEMBER_ID", "UnknownMemberIdException", text)
     }
 
-    /// A member is where the target wants it at once: others may have the same partitions.
+    /// Moves a member straight to its target, because partitions need not be revoked from others first.
     fn reconcile(&mut self, id: &Name, context: &GroupContext<'_>, effects: &mut Effects) {
         let epoch = self.assignment_epoch;
         let member = self.member_mut(id);
@@ -194,7 +194,7 @@ impl ShareGroup {
         Ok(MemberHeartbeat { member, epoch: LEAVE, interval: Duration::ZERO, assignment: None })
     }
 
-    /// Removes a member: the others are assigned anew.
+    /// Removes a member and bumps the group epoch.
     fn fence(&mut self, id: &Name, reason: RemovalReason, context: &GroupContext<'_>, effects: &mut Effects) {
         self.remove(id);
         for record in ShareGroupRecord::tombstones_of(id) {
@@ -222,7 +222,7 @@ impl ShareGroup {
     }
 }
 
-/// The member as the request changes it. What the request leaves out stays.
+/// The member's metadata after a heartbeat. Omitted fields keep their values.
 fn updated(before: &MemberValue, asked: &ShareGroupHeartbeat) -> MemberValue {
     let mut topics = asked.topics.clone().unwrap_or_else(|| before.topics.clone());
     topics.order();

@@ -1,4 +1,4 @@
-//! A share group out of its records: what a new coordinator does, and what deletes a group.
+//! Rebuilds a share group from its records, and creates its tombstones.
 //!
 //! Follows the `replay` methods of `GroupMetadataManager` of Kafka 4.3.1.
 
@@ -11,7 +11,7 @@ use super::{FIRST_EPOCH, ShareGroup, new_member};
 use crate::groups::effects::GroupContext;
 
 impl ShareGroup {
-    /// Takes in a record of this group when the log is read; its end, an epoch without a value, does not come.
+    /// Applies a record during loading. The caller handles the group's tombstone, `Epoch(None)`.
     pub fn replay(&mut self, record: &ShareGroupRecord) {
         match record {
             ShareGroupRecord::Epoch(value) => {
@@ -48,7 +48,7 @@ impl ShareGroup {
         }
     }
 
-    /// Every record was read: timers start anew.
+    /// Restarts the timers after the log has been loaded.
     pub fn loaded(&mut self, context: &GroupContext<'_>) {
         self.told = Some(self.state());
         for member in self.members.values_mut() {
@@ -56,7 +56,7 @@ impl ShareGroup {
         }
     }
 
-    /// The group is deleted.
+    /// The records that delete the group.
     pub fn tombstones(&self) -> Vec<GroupRecord> {
         let members = self.members.keys().flat_map(ShareGroupRecord::tombstones_of);
         let ends = [ShareGroupRecord::Target(None), ShareGroupRecord::Initialized(None), ShareGroupRecord::Epoch(None)];

@@ -1,4 +1,4 @@
-//! Which partitions a share group may use, and which of them each member shall fetch from.
+//! Initializes a share group's partitions and computes its target assignment.
 //!
 //! Follows `TargetAssignmentBuilder.ShareTargetAssignmentBuilder` and `subscribedTopicsChangeMap` of Kafka 4.3.1. The
 //! assignor itself is in the crate `assignor`.
@@ -19,7 +19,7 @@ use super::ShareGroup;
 use crate::groups::effects::{Effects, GroupContext};
 use crate::groups::topics::Topics;
 
-/// What each member shall fetch from.
+/// The target assignment of each member.
 type Targets = Vec<(Name, Rc<[TopicPartition]>)>;
 
 impl ShareGroup {
@@ -27,13 +27,12 @@ impl ShareGroup {
         Topics::of(self.members.values().flat_map(|member| &member.value.topics), image)
     }
 
-    /// Of the topics that members subscribe to. Another one asks for another epoch.
+    /// The metadata hash of the subscribed topics. A change bumps the group epoch.
     pub(super) fn hash(&self, image: &ClusterImage) -> u64 {
         self.topics(image).hash()
     }
 
-    /// Whether the target is up to date and yet leaves out a partition that may be assigned by now
-    /// (`initializedAssignmentPending`).
+    /// `initializedAssignmentPending`: whether the up-to-date target omits a partition that has since been initialized.
     pub(super) fn has_unassigned(&self, image: &ClusterImage) -> bool {
         let topics = self.topics(image);
         let assigned = order::set(self.members.values().flat_map(|member| member.target.iter().cloned()));
@@ -42,7 +41,7 @@ impl ShareGroup {
         self.assignment_epoch >= self.epoch && self.initialized.iter().any(is_left_out)
     }
 
-    /// Partitions of subscribed topics that no share coordinator knows of, and that none was asked to take in.
+    /// Requests the initialization of subscribed partitions that are neither initialized nor in progress.
     pub(super) fn ask_for_initialization(&mut self, context: &GroupContext<'_>, effects: &mut Effects) {
         let mut missing = Vec::new();
         for topic in self.topics(context.image).names {
@@ -54,8 +53,8 @@ impl ShareGroup {
         effects.initialize.extend(missing.into_iter().map(|partition| (partition, self.epoch)));
     }
 
-    /// A share coordinator has taken a partition in, or refuses to: then it is asked again with the next heartbeat. When
-    /// all are settled that were asked for, those that were taken may be assigned, and are returned.
+    /// Records the result of an initialization. A failure is retried with the next heartbeat. Once none is pending, the
+    /// successful partitions become assignable and are returned.
     pub fn take_initialized(
         &mut self,
         partition: &TopicPartition,
@@ -75,7 +74,7 @@ impl ShareGroup {
         Some(taken)
     }
 
-    /// A topic is gone, and so are its states.
+    /// Drops the partitions of a deleted topic.
     pub fn forget_topic(&mut self, topic: &str, effects: &mut Effects) {
         let before = self.initialized.len();
         self.initialized.retain(|partition| *partition.topic != *topic);
@@ -85,7 +84,8 @@ impl ShareGroup {
         }
     }
 
-    /// Computes the target if the epoch asks for it and the last one is old enough. `newcomer` has just joined.
+    /// Recomputes the target if it is behind the group epoch and the assignment interval has passed. `newcomer` is a
+    /// member that has just joined.
     pub(super) fn update_target(
         &mut self,
         newcomer: Option<&Name>,
@@ -123,7 +123,6 @@ impl ShareGroup {
         Ok(())
     }
 
-    /// The target of each member.
     fn compute(&self, newcomer: Option<&Name>, image: &ClusterImage) -> Result<Targets, KafkaError> {
         let topics = self.topics(image);
         let mut usable: BTreeMap<&Name, Vec<u32>> = BTreeMap::new();
@@ -133,7 +132,7 @@ impl ShareGroup {
         let of = |name: &Name| usable.get(name).map_or(&[][..], Vec::as_slice);
         let described: Vec<server::Topic<'_>> =
             topics.names.iter().map(|name| topics.describe(name, Some(of(name)))).collect();
-        // The map of the assignor takes a member that has just come after all others.
+        // A new member is inserted last into the assignor's map.
         let known = self.order.iter().filter(|id| Some(*id) != newcomer);
         let ids: Vec<&Name> = known.chain(newcomer).collect();
         let texts: Vec<&str> = ids.iter().map(|id| &***id).collect();

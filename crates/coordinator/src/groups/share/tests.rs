@@ -14,7 +14,7 @@ use crate::groups::consumer::tests::bench::{requester, settings, texts};
 use crate::groups::effects::{Effects, GroupConfig, GroupContext};
 use crate::groups::group::{Group, Slot, group_mut};
 
-/// A group by itself: requests in, answers out.
+/// A test harness for one group, without a network or a log.
 struct Bench {
     slot: Slot,
     now: Time,
@@ -44,7 +44,7 @@ impl Bench {
         (result, effects)
     }
 
-    /// A heartbeat; share coordinators take in at once whatever they are asked to.
+    /// Sends a heartbeat. Any initialization succeeds immediately.
     fn send(&mut self, member: &str, epoch: i32) -> Result<MemberHeartbeat, KafkaError> {
         let topics = (epoch == 0).then(|| vec![Name::from("jobs")]);
         let asked = ShareGroupHeartbeat {
@@ -71,7 +71,7 @@ impl Bench {
         result
     }
 
-    /// The epoch, and what the answer tells to fetch from.
+    /// Returns the member epoch and the assignment in the response.
     fn beat(&mut self, member: &str, epoch: i32) -> (i32, Option<Vec<String>>) {
         self.now = self.now + Duration::from_secs(2);
         let answer = self.send(member, epoch).unwrap();

@@ -1,6 +1,4 @@
-//! The tables of InitProducerId, AddPartitionsToTxn and EndTxn, as data.
-//!
-//! What is written and who is answered is tested from outside.
+//! Table tests of InitProducerId, AddPartitionsToTxn and EndTxn. The engine's tests cover records and responses.
 
 use super::*;
 use crate::transactions::metadata::EPOCH_MAX;
@@ -31,7 +29,7 @@ fn identity(producer_id: u64, epoch: u16) -> ProducerIdentity {
     ProducerIdentity { producer_id, epoch }
 }
 
-/// A decision in short: the step's state and identity, or the error.
+/// Summarizes a decision: the new state, producer id and epoch, or the error.
 fn short(decision: Decision) -> String {
     match decision {
         Decision::Write(step) => format!("{} {}/{}", step.state.name(), step.producer_id, step.epoch),
@@ -155,8 +153,7 @@ fn a_new_id_starts_at_epoch_0_whatever_the_instance_expects() {
     assert_eq!(short(init(&mut new(), MINUTE, Some(identity(3, 9)), NOW, || 99)), "Empty 7/0");
 }
 
-/// A fence in a version: the epoch of the abort, the one before it, and the same once more after the first could
-/// not be written.
+/// Checks the epoch and last epoch of a fencing abort, and that a retry after a failed write uses the same ones.
 fn check_fence(version: u16, epoch: u16, last: Option<u16>) {
     let fence = |known: &mut TransactionMetadata| {
         let identity = known.prepare_fence(NOW).identity();

@@ -1,4 +1,4 @@
-//! A group by itself: no network, no log; requests in, answers out.
+//! A test harness for one group, without a network or a log.
 
 use std::rc::Rc;
 
@@ -45,7 +45,7 @@ impl Bench {
         bench
     }
 
-    /// Makes a topic, or gives it another number of partitions.
+    /// Creates a topic, or changes its partition count.
     pub fn topic(&mut self, name: &str, partitions: u32) {
         let image = Rc::make_mut(&mut self.image);
         let number = image.topics.len() as u64;
@@ -60,7 +60,7 @@ impl Bench {
         self
     }
 
-    /// The group, which is of the consumer protocol.
+    /// Panics unless the group is a consumer group.
     pub fn group(&self) -> &ConsumerGroup {
         match self.slot.as_deref() {
             Some(Group::Consumer(group)) => group,
@@ -68,19 +68,19 @@ impl Bench {
         }
     }
 
-    /// One request, and what it is answered.
+    /// Sends a heartbeat and returns the response.
     pub fn send(&mut self, asked: &ConsumerGroupHeartbeat) -> Result<MemberHeartbeat, KafkaError> {
         let reply = self.act(|slot, context, effects| serve(slot, requester(), asked, context, effects));
         let Some(Payload::ConsumerGroupHeartbeatResponse { result, .. }) = reply else { panic!("another answer") };
         result
     }
 
-    /// The timers that are due.
+    /// Fires the timers that are due.
     pub fn expire(&mut self) {
         self.act(expire);
     }
 
-    /// Lets the group do something; the last answer is returned.
+    /// Runs an operation on the group and returns the last response.
     pub fn act(&mut self, act: impl FnOnce(&mut Slot, &GroupContext<'_>, &mut Effects)) -> Option<Payload> {
         let context = GroupContext { broker: 1, now: self.now, image: &self.image, settings: &self.settings };
         let mut effects = Effects::default();
@@ -98,17 +98,16 @@ impl Bench {
         self.events.extend(effects.events);
     }
 
-    /// A member joins.
     pub fn join(&mut self, member: &str, topics: &[&str]) -> (i32, Option<Vec<String>>) {
         told(self.send(&joining(member, topics)).expect("it joins"))
     }
 
-    /// A heartbeat that tells nothing.
+    /// Sends a heartbeat without changes.
     pub fn beat(&mut self, member: &str, epoch: i32) -> (i32, Option<Vec<String>>) {
         told(self.send(&heartbeat(member, epoch)).expect("it is a member"))
     }
 
-    /// A heartbeat that tells what the member owns.
+    /// Sends a heartbeat that reports the owned partitions.
     pub fn owns(&mut self, member: &str, epoch: i32, owned: &[&str]) -> (i32, Option<Vec<String>>) {
         let owned = Some(partitions(owned));
         told(self.send(&ConsumerGroupHeartbeat { owned, ..heartbeat(member, epoch) }).expect("it is a member"))
@@ -147,7 +146,7 @@ pub(crate) fn settings() -> GroupConfig {
     }
 }
 
-/// The request of a member that knows nothing new.
+/// A heartbeat with no optional fields.
 pub fn heartbeat(member: &str, epoch: i32) -> ConsumerGroupHeartbeat {
     ConsumerGroupHeartbeat {
         group: "g".into(),
@@ -165,7 +164,6 @@ pub fn heartbeat(member: &str, epoch: i32) -> ConsumerGroupHeartbeat {
     }
 }
 
-/// The request of a member that joins.
 pub(super) fn joining(member: &str, topics: &[&str]) -> ConsumerGroupHeartbeat {
     ConsumerGroupHeartbeat {
         rebalance_timeout: Some(REBALANCE),
@@ -211,7 +209,7 @@ fn told(answer: MemberHeartbeat) -> (i32, Option<Vec<String>>) {
     (answer.epoch, answer.assignment.map(|assignment| texts(&assignment)))
 }
 
-/// An answer: the epoch, and what it tells to own.
+/// An expected response: the member epoch and the assignment.
 pub(super) fn answer(epoch: i32, assignment: Option<&[&str]>) -> (i32, Option<Vec<String>>) {
     (epoch, assignment.map(|names| names.iter().map(ToString::to_string).collect()))
 }

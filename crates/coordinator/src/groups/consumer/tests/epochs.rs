@@ -1,4 +1,4 @@
-//! What members are refused, what makes a new epoch, timers, commits.
+//! Rejected heartbeats, epoch bumps, timers and commits.
 
 use std::rc::Rc;
 

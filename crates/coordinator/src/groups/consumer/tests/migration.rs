@@ -1,4 +1,4 @@
-//! Groups that change their protocol while members are in them.
+//! Online migration between the classic and the consumer protocol.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ use crate::groups::group::Group;
 use crate::groups::offset_state::OffsetState;
 use crate::groups::serving::{self, Request};
 
-/// What comes of a request: the name of the error, or what it tells.
+/// A response's content, or the name of its error.
 type Told<T> = Result<T, String>;
 
 fn serve(bench: &mut Bench, payload: &Payload) -> Option<Payload> {
@@ -103,7 +103,7 @@ fn a_member_of_the_consumer_protocol_converts_the_group() {
     assert_eq!(bench.stands(), (2, 2, "Reconciling"));
     assert_eq!(bench.member(&id), (1, "STABLE", vec!["t-0".to_string(), "t-1".to_string()]));
 
-    // The classic member gives everything up before it joins.
+    // The classic member revokes all partitions before it rejoins.
     let in_progress = || "REBALANCE_IN_PROGRESS".to_string();
     assert_eq!(beat_classic(&mut bench, &id, 1), Err(in_progress()));
     assert_eq!(sync(&mut bench, &id, 1, &[]), Err(in_progress()));

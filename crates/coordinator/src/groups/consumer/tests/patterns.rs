@@ -18,7 +18,7 @@ fn a_new_pattern_is_resolved_after_the_response() {
     let mut bench = Bench::new(&[("orders", 2), ("other", 1)]);
     assert_eq!(join(&mut bench, "A", "ord.*"), answer(1, Some(&[])));
     assert_eq!(bench.stands(), (2, 1, "Assigning"));
-    // Whoever asked for it gets it with its next heartbeat, however soon that comes.
+    // The member gets the matching topics with its next heartbeat, however early that is.
     assert_eq!(bench.beat("A", 1), answer(2, Some(&["orders-0", "orders-1"])));
 
     // The pattern is known by now.
@@ -38,7 +38,7 @@ fn patterns_are_looked_at_again_ten_seconds_later_at_the_earliest() {
     assert_eq!(bench.stands(), (3, 2, "Assigning"));
     assert_eq!(bench.later(1).beat("A", 2), answer(3, Some(&["offers-0", "orders-0"])));
 
-    // Another pattern waits as long, and its member has nothing meanwhile.
+    // A new pattern waits for the same interval, and its member has no partitions until then.
     assert_eq!(join(bench.later(5_000), "B", "offers"), answer(3, Some(&[])));
     assert_eq!(bench.stands(), (3, 3, "Stable"));
     bench.later(6_000).beat("A", 3);

@@ -1,4 +1,4 @@
-//! The automaton of one member, row by row.
+//! Table tests of a member's reconciliation state machine.
 
 use protocol::group::MemberState::{self, Stable, UnreleasedPartitions, UnrevokedPartitions};
 use protocol::ids::TopicPartition;
@@ -7,7 +7,7 @@ use protocol::record::internal::CurrentValue;
 use super::bench::{partitions, texts};
 use crate::groups::consumer::reconcile::{Step, step};
 
-/// A case: where a member at epoch 10 stands, and what is around it; the target is of epoch 11.
+/// A member at epoch 10 with a target at epoch 11.
 #[derive(Default)]
 struct Case {
     state: MemberState,
@@ -15,7 +15,7 @@ struct Case {
     assigned: &'static [&'static str],
     revoking: &'static [&'static str],
     target: &'static [&'static str],
-    /// What others have.
+    /// Partitions that other members own.
     taken: &'static [&'static str],
     owned: Option<&'static [&'static str]>,
     /// Topics that it does not subscribe to.
@@ -39,7 +39,7 @@ fn with_epoch(names: &[&str], epoch: i32) -> Vec<(TopicPartition, i32)> {
     partitions(names).into_iter().map(|partition| (partition, epoch)).collect()
 }
 
-/// Epoch, state, what it has (with the epoch of each) and what it gives up.
+/// Checks the resulting epoch, state, assigned partitions with their epochs, and partitions to revoke.
 fn check(case: &Case, epoch: i32, state: MemberState, assigned: &[(&str, i32)], revoking: &[&str]) {
     let current = CurrentValue {
         epoch: case.epoch,

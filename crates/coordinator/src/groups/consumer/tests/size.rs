@@ -1,4 +1,4 @@
-//! A large group settles, and nobody ends with what another one has.
+//! A large group converges, and no partition ends up with two owners.
 
 use std::collections::BTreeSet;
 

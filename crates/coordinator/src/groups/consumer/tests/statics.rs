@@ -1,4 +1,4 @@
-//! Static members: they go for a while, come back, and are fenced.
+//! Static members leave temporarily, rejoin, and are fenced.
 
 use protocol::error::KafkaError;
 use protocol::message::{ConsumerGroupHeartbeat, MemberHeartbeat};
