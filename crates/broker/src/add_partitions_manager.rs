@@ -54,7 +54,7 @@ pub(crate) struct VerificationResult {
 struct InFlight {
     /// By the id of the AddPartitionsToTxn request.
     verifications: BTreeMap<u64, Verification>,
-    /// When they count as lost.
+    /// When the requests time out.
     deadline: Time,
 }
 

@@ -27,7 +27,6 @@ use crate::share_coordinator::ShareCoordinator;
 use crate::share_partition_manager::SharePartitionManager;
 use crate::transaction_coordinator::TransactionCoordinator;
 
-/// One broker.
 #[derive(Clone, Debug)]
 pub struct Broker {
     context: Context,
@@ -140,8 +139,8 @@ impl Broker {
         self.replicas.start(is_clean, &self.context.config, now);
     }
 
-    /// The process ends: what it had in memory is gone, its logs stay. A killed process finds its high
-    /// watermarks in their checkpoint when it starts again.
+    /// Drops the in-memory state and keeps the logs. After a crash, the next process recovers its high watermarks from
+    /// their checkpoint.
     /// Simplified: a broker that crashes keeps everything it has written. Kafka can lose unflushed records and relies
     /// on the other replicas for them.
     pub fn stopped(&mut self, is_clean: bool, now: Time) {
@@ -200,12 +199,12 @@ impl Broker {
         self.fetchers.leader_reachable(leader, &self.context, outbox);
     }
 
-    /// The process goes on after a pause: what was on its way is not waited for.
+    /// Restarts all fetchers after a pause, abandoning their in-flight requests.
     pub fn restart_fetchers(&mut self, outbox: &mut Outbox) {
         self.fetchers.restart_fetchers(&self.replicas, &self.context, outbox);
     }
 
-    /// The link to a leader works again: what was on its way is not waited for.
+    /// Restarts a fetcher after its link is restored, abandoning its in-flight request.
     pub fn restart_fetcher(&mut self, leader: u32, outbox: &mut Outbox) {
         self.fetchers.restart_fetcher(leader, &self.replicas, &self.context, outbox);
     }
@@ -225,7 +224,7 @@ impl Broker {
         self.fetchers.fetch_once(&self.replicas, &self.context, outbox);
     }
 
-    /// The connection to a broker broke: what it had is sent to whoever leads then.
+    /// After a disconnect, resends the markers in flight to that broker to the current leaders.
     pub fn marker_peer_lost(&mut self, broker: u32, outbox: &mut Outbox) {
         self.transactions.marker_peer_lost(broker, &self.context, outbox);
     }

@@ -55,11 +55,11 @@ pub(crate) struct GroupCoordinator {
     guards: BTreeMap<u64, u64>,
     /// Records that are not replicated yet, by ticket.
     appends: BTreeMap<u64, Append>,
-    /// Where ids of members come from.
+    /// The random stream for member ids.
     member_ids: Stream,
     /// Requests about offsets of share groups, by the id of the message.
     changing: BTreeMap<u64, Changing>,
-    /// The timer that is set.
+    /// When the pending timer fires.
     alarm: Option<Time>,
 }
 
@@ -68,24 +68,23 @@ pub(crate) struct GroupCoordinator {
 struct GroupPartition {
     /// The leader epoch.
     epoch: u32,
-    /// Whether its log was read.
+    /// Whether its log has been loaded.
     is_loaded: bool,
-    /// Since when: expired offsets are looked for in intervals from there.
+    /// When it was loaded. Offset expiration checks run at fixed intervals from then.
     loaded: Time,
-    /// When they are looked for next, if some may be there.
+    /// The next expiration check, if anything can expire.
     check: Option<Time>,
     offsets: Rc<OffsetState>,
     groups: BTreeMap<Name, Rc<Group>>,
 }
 
-/// A group that is to be served, or whose timer is due.
+/// A group id and its partition of `__consumer_offsets`.
 struct Place {
     partition: u32,
     group: Name,
 }
 
 impl GroupCoordinator {
-    /// A coordinator of nothing.
     pub fn new(seed: u64, broker: u32) -> GroupCoordinator {
         GroupCoordinator {
             partitions: BTreeMap::new(),
@@ -98,7 +97,7 @@ impl GroupCoordinator {
         }
     }
 
-    /// The process ends. Ids go on, so that none is given twice.
+    /// Drops all state except the member id stream, so that ids stay unique.
     pub fn stop(&mut self) {
         self.partitions.clear();
         self.held.clear();
@@ -132,7 +131,7 @@ impl GroupCoordinator {
         format!("{a:08x}-{b:04x}-{c:04x}-{:04x}-{:012x}", low >> 48, low & 0xffff_ffff_ffff)
     }
 
-    /// A request of a group arrived.
+    /// Handles a group request.
     pub fn handle_request(
         &mut self,
         message: &Rc<MessageView>,
@@ -146,7 +145,7 @@ impl GroupCoordinator {
         let requester = Requester { message: Rc::clone(message), sender };
         let partition = match self.coordinated(&group, cx) {
             Ok(partition) => partition,
-            // `GroupCoordinatorService.heartbeat`: while the group is loaded, heartbeats are answered blindly.
+            // `GroupCoordinatorService.heartbeat`: heartbeats succeed unchecked while the group is loading.
             Err(error)
                 if error.error == "COORDINATOR_LOAD_IN_PROGRESS" && matches!(&**payload, Payload::Heartbeat(_)) =>
             {
@@ -174,7 +173,7 @@ impl GroupCoordinator {
         );
     }
 
-    /// The partition of a group, if this broker coordinates it and has read it.
+    /// The group's partition, if this broker leads it and has loaded it.
     fn coordinated(&self, group: &str, cx: &Context) -> Result<u32, KafkaError> {
         if group.is_empty() {
             return Err(KafkaError::protocol("INVALID_GROUP_ID"));
@@ -187,7 +186,7 @@ impl GroupCoordinator {
         }
     }
 
-    /// Lets a group change, and does what follows.
+    /// Runs an operation on a group and applies its effects.
     fn change_group(
         &mut self,
         place: &Place,
@@ -200,7 +199,7 @@ impl GroupCoordinator {
         let Some(own) = self.partitions.get_mut(&place.partition) else { return };
         let mut slot = own.groups.remove(&place.group);
         let offsets = Rc::clone(&own.offsets);
-        // What cannot be written did not happen.
+        // Keep the old state, to roll back if the append fails.
         let before = may_fail_to_append(place.partition, replicas).then(|| slot.clone());
         let settings = group_config(&place.group, cx);
         let context = GroupContext { broker: cx.id, now: outbox.now(), image: &cx.image, settings: &settings };
@@ -229,7 +228,7 @@ impl GroupCoordinator {
         self.arm_group(place, cx, outbox);
     }
 
-    /// A topic was deleted: the offsets in it go, in all groups.
+    /// Deletes all groups' offsets for a deleted topic.
     pub fn on_topic_deleted(
         &mut self,
         topic: &Name,
@@ -261,7 +260,7 @@ fn group_partition(group: &str, cx: &Context) -> u32 {
     partition_for(group, count)
 }
 
-/// The configs of a group: its own over those of the broker.
+/// The broker's group configs, with the group's overrides applied.
 fn group_config(group: &str, cx: &Context) -> GroupConfig {
     let settings = cx.config.groups.clone();
     match cx.image.group_configs.get(group) {

@@ -15,7 +15,6 @@ use protocol::topic_names::{CONSUMER_OFFSETS, TRANSACTION_STATE};
 use replication::context::Context;
 use runtime::outbox::{Outbox, OutgoingMessage};
 
-/// FindCoordinator.
 pub(crate) fn find_coordinator(message: &MessageView, request: &FindCoordinator, cx: &Context, outbox: &mut Outbox) {
     let topic = match request.kind {
         CoordinatorKind::Transaction => TRANSACTION_STATE,
@@ -38,7 +37,7 @@ pub(crate) fn find_coordinator(message: &MessageView, request: &FindCoordinator,
     outbox.send(OutgoingMessage { error, ..outgoing });
 }
 
-/// A client asks for topics and leaders.
+/// Handles a Metadata request.
 pub(crate) fn handle_metadata(
     message: &MessageView,
     creates: &[Name],

@@ -39,7 +39,7 @@ pub(crate) struct Persister {
 struct Call {
     key: ShareKey,
     what: CallFor,
-    /// The request on its way, the broker, and when it counts as lost.
+    /// The in-flight request's id, broker and deadline.
     sent: Option<(u64, u32, Time)>,
     not_before: Time,
     tries: u32,
@@ -61,12 +61,12 @@ pub(crate) enum CallFor {
 }
 
 impl Call {
-    /// When it has to be looked at.
+    /// When it times out or is retried.
     fn due(&self) -> Time {
         self.sent.map_or(self.not_before, |(.., deadline)| deadline)
     }
 
-    /// Whether it is about a share partition as its leader sees it.
+    /// Whether the share partition's leader made this call.
     fn is_of_leader(&self, key: &ShareKey) -> bool {
         self.key == *key && matches!(self.what, CallFor::Open { .. } | CallFor::Write { .. })
     }
@@ -164,7 +164,7 @@ impl Persister {
         self.calls.remove(&number).map(|call| (call.key, call.what))
     }
 
-    /// The connection to a broker broke: what it was asked is asked again.
+    /// Retries the calls in flight to a broker that has disconnected.
     pub fn connection_lost(&mut self, broker: u32, outbox: &mut Outbox) {
         let is_lost = |call: &Call| call.sent.is_some_and(|(_, sent, _)| sent == broker);
         let lost: Vec<u64> = self.calls.iter().filter(|(_, call)| is_lost(call)).map(|(number, _)| *number).collect();
@@ -178,7 +178,7 @@ impl Persister {
         self.calls.values().any(|call| call.sent.is_some_and(|(_, sent, _)| sent == broker))
     }
 
-    /// What is due is asked again, or was not answered in time.
+    /// Sends the retries that are due, and backs off calls that have timed out.
     pub fn expire_share_calls(&mut self, cx: &Context, outbox: &mut Outbox) {
         let now = outbox.now();
         let due: Vec<u64> =

@@ -123,7 +123,7 @@ impl ProduceQueue {
         true
     }
 
-    /// Takes the request whose time is over.
+    /// Takes the request whose processing time has elapsed.
     pub fn pop(&mut self) -> Option<QueuedProduce> {
         self.queue.pop_front()
     }
@@ -236,7 +236,7 @@ pub(crate) fn as_produce(payload: &Payload) -> &Produce {
     produce
 }
 
-/// What a producer is told instead of the coordinator's error.
+/// Maps a coordinator's error to the error in the Produce response.
 fn producer_error(error: &str, version: u16) -> KafkaError {
     let known = match error {
         "PRODUCER_FENCED" => "INVALID_PRODUCER_EPOCH",
@@ -250,7 +250,7 @@ fn producer_error(error: &str, version: u16) -> KafkaError {
         _ => false,
     };
     if is_retried {
-        // Older clients retry this one as they should.
+        // Use an error that older clients retry.
         let message =
             format!("Unable to verify the partition has been added to the transaction. Underlying error: {known}");
         return KafkaError { message, ..KafkaError::protocol("NOT_ENOUGH_REPLICAS") };

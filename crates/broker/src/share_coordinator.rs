@@ -29,7 +29,7 @@ use runtime::queue::Timer;
 
 use crate::persister::coordinator_key;
 
-/// The states of share partitions, by whose they are.
+/// The state of each share partition.
 type States = BTreeMap<ShareKey, Rc<ShareState>>;
 
 /// A broker's share coordinator.
@@ -101,7 +101,7 @@ impl ShareCoordinator {
         }
     }
 
-    /// Takes a step, writes it, and answers once that is replicated. What cannot be written did not happen.
+    /// Applies and writes a transition, and responds once it is replicated. Rolls back if the append fails.
     fn write_share_state(
         &mut self,
         (number, key): (u32, &ShareKey),
@@ -149,7 +149,7 @@ impl ShareCoordinator {
         };
     }
 
-    /// A record of a share partition is replicated, or is not going to be.
+    /// Responds once a record is replicated or its write has failed.
     pub fn append_completed(&mut self, ticket: u64, error: Option<KafkaError>, outbox: &mut Outbox) {
         let Some(reply) = self.appends.remove(&ticket) else { return };
         match &error {
@@ -180,12 +180,12 @@ impl ShareCoordinator {
         }
     }
 
-    /// This broker does not lead it any more.
+    /// Unloads a partition that this broker no longer leads.
     pub fn on_resignation(&mut self, partition: u32) {
         self.partitions.remove(&partition);
     }
 
-    /// Reads the log; everything in it counts for a new leader.
+    /// Rebuilds the states. A new leader replays up to the log end offset.
     pub fn load(&mut self, partition: u32, epoch: u32, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         let is_awaited = |led: &&mut Led| led.epoch == epoch && led.states.is_none();
         let Some(led) = self.partitions.get_mut(&partition).filter(is_awaited) else { return };
@@ -206,7 +206,7 @@ impl ShareCoordinator {
         outbox.emit_cause(EventKind::Share(event));
     }
 
-    /// The state of a share partition, as this broker knows it as its coordinator.
+    /// The stored state of a share partition that this broker coordinates.
     pub fn share_state(&self, partition: u32, key: &ShareKey) -> Option<&Rc<ShareState>> {
         self.partitions.get(&partition)?.states.as_ref()?.get(key)
     }
@@ -216,7 +216,6 @@ fn state_partition(partition: u32) -> TopicPartition {
     TopicPartition { topic: SHARE_GROUP_STATE.into(), partition }
 }
 
-/// Takes in one record.
 fn replay(states: &mut States, record: &ShareStateRecord) {
     match record {
         ShareStateRecord::Snapshot { key, value: Some(value) } => drop(states.insert(key.clone(), Rc::clone(value))),

@@ -43,15 +43,15 @@ pub(crate) struct SharePartitionManager {
     partitions: BTreeMap<ShareKey, Hosted>,
     /// Share sessions, by group and member.
     sessions: BTreeMap<(Name, Name), Session>,
-    /// Requests that are not answered yet, by their ids.
+    /// Pending requests by id.
     requests: BTreeMap<u64, Serving>,
     persister: Persister,
 }
 
-/// A share partition of which this broker leads the partition.
+/// A share partition that this broker leads.
 #[derive(Clone, Debug)]
 enum Hosted {
-    /// Its state is asked for.
+    /// Its state is being read from the share coordinator.
     Opening,
     Open(Rc<SharePartition>),
 }
@@ -60,7 +60,7 @@ enum Hosted {
 #[derive(Clone, Copy, Debug)]
 struct Session {
     epoch: i32,
-    /// Whose connection it belongs to.
+    /// The client whose connection owns the session.
     owner: Target,
 }
 
@@ -109,7 +109,7 @@ impl SharePartitionManager {
         }
     }
 
-    /// The epoch of a share session, checked and counted on. Acknowledgements alone do not open one.
+    /// Validates and increments a share session's epoch. ShareAcknowledge cannot open a session.
     fn share_session(
         &mut self,
         requester: &Requester,
@@ -138,7 +138,7 @@ impl SharePartitionManager {
         Ok(())
     }
 
-    /// A session ends: what its member holds goes back, by these writes.
+    /// Ends a session and releases its member's records. Returns the resulting writes.
     fn end_share_session(
         &mut self,
         group: &Name,
@@ -160,7 +160,7 @@ impl SharePartitionManager {
         writes
     }
 
-    /// `onGroupEmpty`: without a session a group's share partitions are closed, once nothing of them is being written.
+    /// `onGroupEmpty`: closes the share partitions of a group without sessions, unless they have pending writes.
     fn forget_unused(&mut self, group: &Name) {
         if self.sessions.keys().any(|(other, _)| other == group) {
             return;
@@ -169,7 +169,7 @@ impl SharePartitionManager {
             .retain(|key, hosted| key.group != *group || matches!(hosted, Hosted::Open(open) if open.is_writing()));
     }
 
-    /// The connection of a client broke: its sessions end, and nobody waits for answers.
+    /// Ends a disconnected client's sessions and drops its pending requests.
     pub fn client_lost(&mut self, client: Target, cx: &Context, outbox: &mut Outbox) {
         self.requests.retain(|_, serving| serving.requester.sender != client);
         let owned = self.sessions.iter().filter(|(_, session)| session.owner == client);
@@ -188,7 +188,7 @@ impl SharePartitionManager {
         self.arm_timer(cx, outbox);
     }
 
-    /// This broker does not lead a partition any more: nobody is served from its memory.
+    /// Closes the share partitions of a partition that this broker no longer leads.
     pub fn on_resignation(
         &mut self,
         partition: &TopicPartition,
@@ -205,7 +205,7 @@ impl SharePartitionManager {
         }
     }
 
-    /// Closes a share partition; whoever waits for one of its writes learns why.
+    /// Closes a share partition, and fails the requests that wait for its writes.
     fn drop_share_partition(
         &mut self,
         key: &ShareKey,
@@ -223,7 +223,7 @@ impl SharePartitionManager {
         self.complete_fetches(std::slice::from_ref(&key.partition), logs, cx, outbox);
     }
 
-    /// Timers: locks, fetches that have waited for long enough, and calls that are retried.
+    /// Expires locks and delayed fetches, and retries persister calls.
     pub fn handle_timer(&mut self, logs: &mut LogReader, cx: &Context, outbox: &mut Outbox) {
         if !self.persister.take_alarm(outbox.now()) {
             return;
@@ -248,7 +248,7 @@ impl SharePartitionManager {
         }
     }
 
-    /// Sets the timer for the first thing that is due.
+    /// Sets the timer for the earliest deadline.
     pub fn arm_timer(&mut self, cx: &Context, outbox: &mut Outbox) {
         let lock = |hosted: &Hosted| match hosted {
             Hosted::Open(open) => open.next_due(),

@@ -76,7 +76,7 @@ impl TransactionCoordinator {
         Ok(ids.get(id).map(|known| (coordinated.epoch, known)))
     }
 
-    /// The same, to be changed; none if it is not there in this epoch.
+    /// The id's mutable metadata, if it is loaded in this coordinator epoch.
     fn find_in_epoch(&mut self, partition: u32, id: &str, epoch: u32) -> Option<&mut TransactionMetadata> {
         let coordinated = self.partitions.get_mut(&partition).filter(|coordinated| coordinated.epoch == epoch)?;
         coordinated.ids.as_mut()?.get_mut(id).map(Rc::make_mut)

@@ -16,8 +16,8 @@ use protocol::topic_names::{CONSUMER_OFFSETS, SHARE_GROUP_STATE, TRANSACTION_STA
 use super::Broker;
 use crate::persister::coordinator_key;
 
-/// All transactional ids, in order, with their records among the last of their partition: `records_max`, or as many
-/// as a lane shows.
+/// All transactional ids, sorted. Each has its records among the newest `records_max` of its partition, or
+/// `STATE_RECORDS_MIN` if that is more.
 pub fn transactions(image: &ClusterImage, brokers: &[Broker], records_max: usize) -> Vec<TransactionSnapshot> {
     let Some((name, topic)) = image.topics.get_key_value(TRANSACTION_STATE) else { return Vec::new() };
     let records_max = records_max.max(STATE_RECORDS_MIN);
@@ -33,7 +33,7 @@ pub fn transactions(image: &ClusterImage, brokers: &[Broker], records_max: usize
     all.into_values().collect()
 }
 
-/// The broker whose log tells about a partition: its leader, or whoever has most of it.
+/// The broker to read a partition from: its leader, or else the replica with the longest log.
 fn holder<'a>(partition: &PartitionImage, key: &TopicPartition, brokers: &'a [Broker]) -> Option<&'a Broker> {
     let end = |broker: &&Broker| Some(broker.replicas.get(key)?.log.log_end_offset);
     let replicas = brokers.iter().filter(|broker| partition.replicas.contains(&broker.id()));
@@ -72,7 +72,7 @@ fn group_coordinators<'a>(image: &'a ClusterImage, brokers: &'a [Broker]) -> imp
     })
 }
 
-/// All share partitions that somebody knows, by group and partition.
+/// All share partitions known to any broker, sorted by group and partition.
 pub fn share_partitions(image: &ClusterImage, brokers: &[Broker]) -> Vec<SharePartitionSnapshot> {
     let mut keys = BTreeSet::new();
     for broker in brokers {

@@ -17,7 +17,7 @@ use runtime::outbox::Outbox;
 use super::GroupCoordinator;
 
 impl GroupCoordinator {
-    /// OffsetFetch. Whoever needs stable offsets waits for what is being written.
+    /// Handles OffsetFetch. With `require_stable`, it waits for pending writes.
     pub(super) fn fetch_offsets(
         &mut self,
         partition: u32,

@@ -38,7 +38,7 @@ impl GroupCoordinator {
     ) {
         let log = replicas.get(&offsets_partition(partition)).map(|replica| &replica.log);
         let is_empty = log.is_none_or(|log| log.log_end_offset == log.log_start_offset);
-        // A leader that goes on in another epoch goes on with its groups.
+        // A re-elected leader keeps its loaded groups.
         if let Some(own) = self.partitions.get_mut(&partition).filter(|own| own.is_loaded) {
             own.epoch = epoch;
             return;
@@ -87,7 +87,7 @@ impl GroupCoordinator {
         own.loaded = outbox.now();
         own.groups = groups.into_iter().map(|(name, group)| (name, Rc::new(group))).collect();
         self.read_offsets(partition, replicas);
-        // Offsets that were removed later leave no group behind.
+        // Drop groups that only had offsets which have since been deleted.
         if let Some(own) = self.partitions.get_mut(&partition) {
             let offsets = Rc::clone(&own.offsets);
             let is_bare = |group: &Group| matches!(group, Group::Classic(group) if group.is_simple());
@@ -100,7 +100,7 @@ impl GroupCoordinator {
         self.arm_groups(cx, outbox);
     }
 
-    /// Takes in offsets, and makes groups that have only offsets. Whether there were any.
+    /// Replays committed offsets, and creates the groups that only have offsets. Returns whether there were any.
     fn read_offsets(&mut self, partition: u32, replicas: &ReplicaManager) -> bool {
         let Some(replica) = replicas.get(&offsets_partition(partition)) else { return false };
         let Some(own) = self.partitions.get_mut(&partition).filter(|own| own.is_loaded) else { return false };
@@ -122,7 +122,7 @@ impl GroupCoordinator {
     }
 }
 
-/// The groups as the log leaves them; everything in it counts for a new leader.
+/// Rebuilds the groups. A new leader replays up to the log end offset.
 fn read_groups(partition: u32, replicas: &ReplicaManager) -> BTreeMap<Name, Group> {
     let mut groups = BTreeMap::new();
     let Some(replica) = replicas.get(&offsets_partition(partition)) else { return groups };
@@ -157,7 +157,6 @@ impl PartitionListener for GroupCoordinator {
     }
 }
 
-/// Takes in one record.
 fn replay(groups: &mut BTreeMap<Name, Group>, record: &GroupRecord, written: Time) {
     let group = match record {
         GroupRecord::Classic { group, value } => {
@@ -193,7 +192,6 @@ fn replay(groups: &mut BTreeMap<Name, Group>, record: &GroupRecord, written: Tim
     groups.insert(Rc::clone(group), known);
 }
 
-/// Takes in a record of a share group.
 fn replay_share(groups: &mut BTreeMap<Name, Group>, group: &Name, record: &ShareGroupRecord) {
     if matches!(record, ShareGroupRecord::Epoch(None)) {
         if matches!(groups.get(group), Some(Group::Share(_))) {

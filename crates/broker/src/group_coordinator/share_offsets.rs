@@ -25,18 +25,18 @@ use runtime::outbox::Outbox;
 use super::{GroupCoordinator, Place, group_partition};
 use crate::persister::{CallFor, Persister};
 
-/// A request whose partitions are with their share coordinators.
+/// A request that is waiting for share coordinators.
 #[derive(Clone, Debug)]
 pub(super) struct Changing {
     requester: Requester,
     group: Name,
-    /// The start offset is set, or the state deleted.
+    /// Deletes the state instead of setting the start offset.
     is_deletion: bool,
     left: BTreeSet<TopicPartition>,
     results: PartitionResults,
 }
 
-/// The group, if its offsets may be changed.
+/// Checks that the group's offsets can be changed.
 fn changeable(slot: Option<&Group>, name: &str) -> Result<(), KafkaError> {
     let not_found = |text| Err(KafkaError::new("GROUP_ID_NOT_FOUND", "GroupIdNotFoundException", text));
     match slot {
@@ -48,7 +48,7 @@ fn changeable(slot: Option<&Group>, name: &str) -> Result<(), KafkaError> {
 }
 
 impl GroupCoordinator {
-    /// AlterShareGroupOffsets, which makes a group that does not exist, or DeleteShareGroupOffsets.
+    /// Handles AlterShareGroupOffsets, which creates a missing group, and DeleteShareGroupOffsets.
     pub(super) fn change_share_offsets(
         &mut self,
         requester: Requester,
@@ -94,7 +94,7 @@ impl GroupCoordinator {
         self.respond_with_share_offsets(request, replicas, persister, cx, outbox);
     }
 
-    /// A share coordinator has done its part of a request.
+    /// Records a share coordinator's result for one partition of a request.
     pub fn share_offset_changed(
         &mut self,
         (request, key): (u64, &ShareKey),
@@ -110,7 +110,7 @@ impl GroupCoordinator {
         self.respond_with_share_offsets(request, replicas, persister, cx, outbox);
     }
 
-    /// Responds when all share coordinators have done their parts, and remembers which partitions they know now.
+    /// Once all share coordinators have responded, updates the initialized partitions and responds.
     fn respond_with_share_offsets(
         &mut self,
         request: u64,
@@ -146,7 +146,7 @@ impl GroupCoordinator {
         });
     }
 
-    /// A share coordinator has taken a partition in, or refuses to.
+    /// Handles the result of initializing a share partition.
     pub fn share_partition_initialized(
         &mut self,
         key: &ShareKey,
@@ -200,7 +200,7 @@ fn alterations(
     (known.into_iter().map(call).collect(), unknown.into_iter().map(refused).collect())
 }
 
-/// Has share coordinators take partitions in that a group may want to use.
+/// Asks the share coordinators to initialize a group's partitions.
 pub(super) fn initialize_share_partitions(
     group: &Name,
     partitions: Vec<(TopicPartition, i32)>,
@@ -214,7 +214,7 @@ pub(super) fn initialize_share_partitions(
     }
 }
 
-/// The states of a group that is deleted go with it.
+/// Deletes the share partition states of a deleted group.
 pub(super) fn forget_share_states(
     group: &Name,
     partitions: Vec<TopicPartition>,

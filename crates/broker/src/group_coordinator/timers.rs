@@ -19,11 +19,11 @@ use runtime::queue::Timer;
 use super::{GroupCoordinator, GroupPartition, Place};
 use crate::persister::Persister;
 
-/// A timer whose records could not be written comes again after that (`CoordinatorTimerImpl`).
+/// The retry delay for a timer whose records could not be written (`CoordinatorTimerImpl`).
 const RETRY: Duration = Duration::from_millis(500);
 
 impl GroupCoordinator {
-    /// Sets the timer for what is due in one group, and for the next look at the offsets of its partition.
+    /// Sets the timer for a group's next deadline or its partition's next expiration check.
     pub(super) fn arm_group(&mut self, place: &Place, cx: &Context, outbox: &mut Outbox) {
         let Some(own) = self.partitions.get(&place.partition) else { return };
         let due = own.groups.get(&place.group).and_then(|group| group.next_due());
@@ -31,7 +31,7 @@ impl GroupCoordinator {
         self.wake_groups_at(due, cx, outbox);
     }
 
-    /// Sets the timer for the first thing that is due in any group.
+    /// Sets the timer for the earliest deadline in any group.
     pub(super) fn arm_groups(&mut self, cx: &Context, outbox: &mut Outbox) {
         self.wake_groups_at(self.first_due(), cx, outbox);
     }
@@ -51,8 +51,7 @@ impl GroupCoordinator {
         }
     }
 
-    /// Something changed in a partition: expired offsets and empty groups are looked for at the next point of the
-    /// grid at or after `from`.
+    /// Schedules the first periodic check for expired offsets and empty groups at or after `from`.
     pub(super) fn plan_check(&mut self, partition: u32, from: Time, cx: &Context) {
         let every = cx.config.offsets_check_interval.0.max(1);
         let Some(own) = self.partitions.get_mut(&partition) else { return };
@@ -73,7 +72,7 @@ impl GroupCoordinator {
         if self.alarm.is_none_or(|set| set > now) {
             return;
         }
-        // What becomes due meanwhile is looked for at the end.
+        // Defer setting new timers until the end of this function.
         self.alarm = Some(now);
         let partitions: Vec<u32> = self.partitions.keys().copied().collect();
         for partition in partitions {
@@ -103,12 +102,12 @@ impl GroupCoordinator {
                 self.plan_check(partition, expiry.max(now + Duration(1)), cx);
             }
         }
-        // What is due still could not be written.
+        // Anything that is still due failed to write its records.
         self.alarm = None;
         self.wake_groups_at(self.first_due().map(|due| if due <= now { now + RETRY } else { due }), cx, outbox);
     }
 
-    /// The groups of a partition are given up: whoever waits in them learns it.
+    /// Unloads a partition's groups and fails their pending requests.
     pub fn on_resignation(&mut self, partition: u32, outbox: &mut Outbox) {
         let Some(own) = self.partitions.remove(&partition) else { return };
         for mut group in own.groups.into_values() {

@@ -65,7 +65,7 @@ impl GroupCoordinator {
         Some(Verification { request: id, transactional_id, identity, partitions, is_verify_only: !is_added })
     }
 
-    /// The coordinator of the transaction has answered: an error, or the guard with which offsets may be written.
+    /// Resumes a TxnOffsetCommit with its verification result: an error, or the guard for the append.
     fn offsets_verified(
         &mut self,
         id: u64,
@@ -119,7 +119,7 @@ impl GroupCoordinator {
         check_transactional(group, member, generation, &request.offsets)
     }
 
-    /// What a coordinator says about a transaction with offsets.
+    /// Handles the transaction coordinator's response for a TxnOffsetCommit.
     pub fn finish_verification(
         &mut self,
         request: u64,
@@ -129,7 +129,7 @@ impl GroupCoordinator {
         outbox: &mut Outbox,
     ) {
         let Some(guard) = self.guards.remove(&request) else { return };
-        // Clients of TxnOffsetCommit know all these errors; only a fenced epoch is called as for Produce.
+        // TxnOffsetCommit clients understand these errors. A fenced epoch is mapped as for Produce.
         let mapped = |error: &str| match error {
             "PRODUCER_FENCED" => KafkaError::protocol("INVALID_PRODUCER_EPOCH"),
             "CLUSTER_AUTHORIZATION_FAILED" => KafkaError::protocol("INVALID_TXN_STATE"),
@@ -140,7 +140,7 @@ impl GroupCoordinator {
     }
 }
 
-/// Offsets are replicated, or are not going to be.
+/// Responds once the offsets are replicated or their write has failed.
 pub(super) fn offsets_settled(
     requester: &Requester,
     request: &TxnOffsetCommit,
@@ -152,7 +152,7 @@ pub(super) fn offsets_settled(
     respond_with_results(requester, results(&cx.image, request, &result), outbox);
 }
 
-/// What comes of each partition; those that do not exist fail by themselves.
+/// The result for each partition. Unknown partitions fail individually.
 fn results(image: &ClusterImage, request: &TxnOffsetCommit, result: &Result<(), KafkaError>) -> PartitionResults {
     let of = |(partition, _): &(TopicPartition, u64)| {
         let unknown = || KafkaError::protocol("UNKNOWN_TOPIC_OR_PARTITION");

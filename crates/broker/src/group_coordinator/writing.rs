@@ -111,7 +111,7 @@ impl GroupCoordinator {
         }
     }
 
-    /// Gives the responses when the log has reached all replicas up to the ticket, or refuses them after a while.
+    /// Sends the responses once the append is replicated, or fails them after `offsets.commit.timeout.ms`.
     fn respond_once_replicated(
         &mut self,
         (partition, ticket): (u32, u64),
@@ -127,7 +127,7 @@ impl GroupCoordinator {
         replicas.track_append(ticket, offsets_partition(partition), deadline, None, cx, outbox);
     }
 
-    /// The responses that wait for the last records of a partition, if such records wait.
+    /// The responses that wait for a partition's latest pending append, if there is one.
     fn last_group_append(&mut self, partition: u32) -> Option<&mut Vec<Reply>> {
         let appends = self.appends.values_mut().rev().filter(|append| append.partition == partition);
         appends.into_iter().find_map(|append| match &mut append.what {
@@ -148,7 +148,7 @@ impl GroupCoordinator {
         is_waiting
     }
 
-    /// The assignment of a classic group is replicated, or is not going to be.
+    /// Called when a classic group's assignment is replicated or its write has failed.
     fn assignment_settled(
         &mut self,
         (partition, assignment): (u32, &LeaderAssignment),
@@ -164,7 +164,7 @@ impl GroupCoordinator {
         });
     }
 
-    /// Records of groups are replicated, or are not going to be.
+    /// Called when group records are replicated or their write has failed.
     fn groups_settled(
         &mut self,
         partition: u32,

@@ -21,7 +21,6 @@ use super::fetching::Serving;
 use super::{FINAL_EPOCH, SharePartitionManager, emit_all, share_rules};
 
 impl SharePartitionManager {
-    /// ShareAcknowledge.
     pub fn share_acknowledge(
         &mut self,
         message: &Rc<MessageView>,
@@ -50,13 +49,13 @@ impl SharePartitionManager {
         self.requests.insert(message.id, serving);
         self.take_acknowledgements(message.id, (group, member), &request.acknowledgements, logs, cx, outbox);
         if *epoch == FINAL_EPOCH {
-            // A fetch that still waits would lock records for somebody who is gone.
+            // A pending fetch would acquire records for a member that has left.
             self.requests.retain(|_, other| other.fetch.is_none() || other.requester.sender != request.sender);
         }
         self.try_respond(message.id, logs, cx, outbox);
     }
 
-    /// Takes acknowledgements of a request; it waits for those that are being written.
+    /// Applies a request's acknowledgements, and makes it wait for their writes.
     pub(super) fn take_acknowledgements(
         &mut self,
         request: u64,
@@ -90,7 +89,7 @@ impl SharePartitionManager {
         }
     }
 
-    /// The share coordinator has taken a write, or refuses it: then somebody else leads, or the state was made anew.
+    /// Handles the result of a state write. It fails if the leader has changed or the state was reinitialized.
     pub fn share_state_written(
         &mut self,
         key: &ShareKey,
@@ -111,7 +110,7 @@ impl SharePartitionManager {
         self.complete_fetches(std::slice::from_ref(&key.partition), logs, cx, outbox);
     }
 
-    /// Requests that waited for a write go on.
+    /// Resumes the requests that waited for a write.
     pub(super) fn share_acknowledged(
         &mut self,
         key: &ShareKey,

@@ -1,8 +1,8 @@
-//! Which records a member acquires, and in which portions.
+//! Selects the records that a member acquires.
 //!
-//! Follows `SharePartition.acquire` of Kafka 4.3.1: first what is available again, then what nobody has had yet.
-//! Records that were delivered often go out in ever smaller portions, so that one that nobody can work on takes no
-//! others with it. Who asks, and for how long it waits, is not decided here.
+//! Follows `SharePartition.acquire` of Kafka 4.3.1: redeliveries come first, then new records. Records with high
+//! delivery counts are delivered in ever smaller groups, so that a poison record does not take others with it. Waiting
+//! for records is in `fetching.rs`.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ use protocol::time::Time;
 
 use super::partition::{InFlight, SharePartition, ShareRules, runs};
 
-/// `MINIMUM_THROTTLE_RECORDS_DELIVERY_LIMIT`: no record that was delivered less often is taken for a bad one.
+/// `MINIMUM_THROTTLE_RECORDS_DELIVERY_LIMIT`: records with a lower delivery count are never throttled.
 const SUSPICIOUS_COUNT: u16 = 2;
 
 /// What a member asks for.
@@ -23,16 +23,16 @@ const SUSPICIOUS_COUNT: u16 = 2;
 pub(crate) struct Wanted<'a> {
     pub member: &'a Name,
     pub records_max: u32,
-    /// Not one record more, where else batches are not torn apart.
+    /// `records_max` is a strict limit. Otherwise whole batches are acquired.
     pub is_limited: bool,
 }
 
 /// The part of a log that may be delivered.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Readable {
-    /// Consumers see everything below.
+    /// The exclusive end of what consumers can read.
     pub end_offset: u64,
-    /// Records by offset; without content none. Markers and what was aborted are not among them.
+    /// Records by offset, `None` if they have no content. Excludes markers and aborted records.
     pub records: BTreeMap<u64, Option<Rc<Record>>>,
     /// The last offset of each batch.
     pub batch_ends: Vec<u64>,
@@ -47,7 +47,7 @@ impl Readable {
 }
 
 impl SharePartition {
-    /// Whether a member would get anything of a log that ends there.
+    /// Whether any record below `end_offset` can be acquired.
     pub fn has_something(&self, end_offset: u64, rules: &ShareRules) -> bool {
         let is_new = self.end_offset() < end_offset && self.records.len() < rules.locks_max as usize;
         is_new || self.records.iter().any(InFlight::is_free)
@@ -86,7 +86,7 @@ impl SharePartition {
         (acquired, events)
     }
 
-    /// What was delivered before; whether nothing else may go with it.
+    /// Selects records for redelivery. Also returns whether they must be delivered alone.
     fn take_again(
         &mut self,
         wanted: Wanted<'_>,
@@ -134,7 +134,7 @@ impl SharePartition {
         (taken, portion.is_some())
     }
 
-    /// What nobody has had yet, while there is room for locks: the last batch may go beyond that room.
+    /// Selects new records up to the lock limit, which the last batch may exceed.
     fn take_new(
         &mut self,
         wanted: Wanted<'_>,
@@ -165,12 +165,12 @@ impl SharePartition {
     }
 }
 
-/// From so many deliveries on records go out in portions.
+/// The delivery count at which throttling starts.
 fn threshold(rules: &ShareRules) -> u16 {
     rules.delivery_limit.div_ceil(2).max(SUSPICIOUS_COUNT)
 }
 
-/// Half of a batch, then a quarter and so on; the last time one record.
+/// Half a batch, then a quarter, and so on. The final delivery has a single record.
 fn portion_size(batch: u64, delivery_count: u16, rules: &ShareRules) -> u64 {
     if delivery_count + 1 >= rules.delivery_limit {
         return 1;

@@ -1,7 +1,7 @@
 //! ShareFetch: applies its acknowledgements, then acquires records or waits for some.
 //!
-//! Follows `KafkaApis.handleShareFetchRequest` and `DelayedShareFetch` of Kafka 4.3.1. Several requests may wait for
-//! the same records: who came first gets them.
+//! Follows `KafkaApis.handleShareFetchRequest` and `DelayedShareFetch` of Kafka 4.3.1. Waiting requests are served in
+//! arrival order.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -23,30 +23,29 @@ use super::acquiring::Wanted;
 use super::opening::{readable, share_end};
 use super::{SharePartitionManager, emit_all, share_rules};
 
-/// What came of the partitions that records were wanted from.
+/// The fetch result for each partition.
 type Records = Vec<(TopicPartition, Result<Vec<DeliveredRecord>, KafkaError>)>;
 
 /// A request that is being served.
 #[derive(Clone, Debug)]
 pub(super) struct Serving {
     pub requester: Requester,
-    /// The fetch; none for acknowledgements alone.
+    /// `None` for ShareAcknowledge.
     pub fetch: Option<Rc<ShareFetch>>,
     pub acknowledged: PartitionResults,
     /// Writes that its acknowledgements wait for.
     pub waiting: BTreeSet<(ShareKey, u64)>,
-    /// The session that ends once its acknowledgements count, and the writes by which it does.
+    /// The session to close once the acknowledgements are written. `releasing` has the writes that release its records.
     pub ending: Option<(Name, Name)>,
     pub releasing: BTreeSet<(ShareKey, u64)>,
-    /// Records that are on their way, once there are some.
+    /// The records for the response, once acquired.
     pub records: Option<Records>,
-    /// Since when it waits for records, and until when.
+    /// When it started waiting for records.
     pub since: Time,
     pub deadline: Option<Time>,
 }
 
 impl SharePartitionManager {
-    /// ShareFetch.
     pub fn share_fetch(
         &mut self,
         message: &Rc<MessageView>,
@@ -60,7 +59,7 @@ impl SharePartitionManager {
             let payload = Payload::ShareFetchResponse { request: message.id, result: Err(error.clone()) };
             return send_response(&requester, payload, Some(error), outbox);
         }
-        // A newer fetch of a member takes the place of one that still waits.
+        // A member's new fetch replaces its pending one.
         self.requests.retain(|_, serving| serving.fetch.is_none() || serving.requester.sender != request.sender);
         let has_acknowledgements = !request.acknowledgements.is_empty();
         let deadline = has_acknowledgements.then(|| outbox.now() + request.wait_max);
@@ -88,7 +87,7 @@ impl SharePartitionManager {
         self.arm_timer(cx, outbox);
     }
 
-    /// Something may be there for whoever waits for one of these partitions.
+    /// Tries to complete the fetches that wait for these partitions.
     pub fn complete_fetches(
         &mut self,
         partitions: &[TopicPartition],
@@ -111,7 +110,7 @@ impl SharePartitionManager {
         self.arm_timer(cx, outbox);
     }
 
-    /// Looks for records, and answers if there are some.
+    /// Tries to acquire records, and responds if there are any.
     fn try_complete_fetch(&mut self, id: u64, logs: &mut LogReader, cx: &Context, outbox: &mut Outbox) {
         let Some(fetch) = self.requests.get(&id).filter(|it| it.records.is_none()).and_then(|it| it.fetch.clone())
         else {
@@ -177,7 +176,7 @@ impl SharePartitionManager {
         acquired.into_iter().map(delivered).collect()
     }
 
-    /// A fetch cannot be served from a share partition.
+    /// Fails the pending fetches for a share partition.
     pub(super) fn fail_share_fetches(
         &mut self,
         key: &ShareKey,
@@ -201,7 +200,7 @@ impl SharePartitionManager {
         failed.into_iter().for_each(|id| self.try_respond(id, logs, cx, outbox));
     }
 
-    /// Fetches that have waited for long enough are answered with nothing.
+    /// Sends empty responses to expired fetches.
     pub(super) fn expire_share_fetches(&mut self, logs: &mut LogReader, cx: &Context, outbox: &mut Outbox) {
         let now = outbox.now();
         let is_late = |serving: &Serving| serving.deadline.is_some_and(|deadline| deadline <= now);
@@ -215,7 +214,7 @@ impl SharePartitionManager {
         }
     }
 
-    /// Whoever polled does so no more: its fetch ends when `fetch.max.wait.ms` is over, as it would have all along.
+    /// The member has stopped polling, so its fetch expires at the end of the current `fetch.max.wait.ms` period.
     pub fn poll_ended(&mut self, request: u64, logs: &mut LogReader, cx: &Context, outbox: &mut Outbox) {
         let now = outbox.now();
         let Some(serving) = self.requests.get_mut(&request) else { return };
@@ -227,7 +226,7 @@ impl SharePartitionManager {
         self.expire_share_fetches(logs, cx, outbox);
     }
 
-    /// Responds to a request of which nothing is left to wait for.
+    /// Responds if the request has nothing left to wait for.
     pub(super) fn try_respond(&mut self, id: u64, logs: &mut LogReader, cx: &Context, outbox: &mut Outbox) {
         let acknowledged = self.requests.get_mut(&id).filter(|serving| serving.waiting.is_empty());
         if let Some((group, member)) = acknowledged.and_then(|serving| serving.ending.take()) {
@@ -263,7 +262,7 @@ impl SharePartitionManager {
     }
 }
 
-/// The partitions, beginning with another one in each request of a session (`PartitionRotateStrategy`).
+/// Rotates the partitions by the session epoch (`PartitionRotateStrategy`).
 fn rotated(fetch: &ShareFetch) -> Vec<TopicPartition> {
     let mut partitions = fetch.partitions.clone();
     if !partitions.is_empty() {

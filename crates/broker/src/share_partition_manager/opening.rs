@@ -22,7 +22,7 @@ use super::{Hosted, SharePartitionManager};
 use crate::persister::CallFor;
 
 impl SharePartitionManager {
-    /// Has a share partition opened that is not. An error if this broker does not lead the partition.
+    /// Starts opening a share partition if necessary. Fails if this broker is not the leader.
     pub(super) fn open_share_partition(
         &mut self,
         key: &ShareKey,
@@ -43,7 +43,7 @@ impl SharePartitionManager {
         Ok(())
     }
 
-    /// The state of a share partition came.
+    /// Handles the share coordinator's response with a share partition's state.
     pub fn share_state_read(
         &mut self,
         key: &ShareKey,
@@ -94,7 +94,7 @@ fn first_share_offset(key: &ShareKey, logs: &LogReader, cx: &Context, outbox: &O
     })
 }
 
-/// Up to where members of a group see a log.
+/// The end of the readable log under the group's isolation level.
 pub(super) fn share_end(key: &ShareKey, logs: &LogReader, cx: &Context) -> Option<u64> {
     let log = &logs.replicas.get(&key.partition)?.log;
     Some(if reads_committed(&key.group, cx) { log.last_stable_offset() } else { log.high_watermark })
@@ -104,14 +104,14 @@ fn reads_committed(group: &str, cx: &Context) -> bool {
     &*cx.view().group(group, "share.isolation.level") == "read_committed"
 }
 
-/// What of a log may be delivered from an offset on, about so many records.
+/// The deliverable records from `from` up to about `until`.
 pub(super) fn readable(key: &ShareKey, from: u64, until: u64, logs: &LogReader, cx: &Context) -> Option<Readable> {
     let log = &logs.replicas.get(&key.partition)?.log;
     let end = share_end(key, logs, cx)?;
     Some(read(log, from, until.min(end), end, reads_committed(&key.group, cx)))
 }
 
-/// Records from an offset on; the batches that hold `until` and less are read to their ends.
+/// Reads whole batches, from `from` through the one that contains `until`.
 fn read(log: &Log, from: u64, until: u64, end_offset: u64, is_committed_only: bool) -> Readable {
     let mut readable = Readable { end_offset, ..Readable::default() };
     let from = from.max(log.log_start_offset);

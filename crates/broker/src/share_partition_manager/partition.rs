@@ -1,9 +1,8 @@
-//! A share partition at its leader: the records in flight, their states and their locks.
+//! A share partition at its leader: the in-flight records, their states and their locks.
 //!
-//! Follows `SharePartition` of Kafka 4.3.1. A pure state machine: it knows neither logs nor messages. A change that an
-//! acknowledgement or the end of a session makes counts once it is written; until then nobody else gets the record,
-//! and it is taken back if the write fails. The start offset moves only after a write, so what is written lags one
-//! write behind.
+//! Follows `SharePartition` of Kafka 4.3.1, as a pure state machine without logs or messages. An acknowledgement or
+//! release takes effect once it is written. Until then the record cannot be acquired, and a failed write rolls it back.
+//! The start offset only advances after a write, so the persisted one lags by one write.
 //! Simplified: a share partition tracks the state of each record. Kafka tracks whole batches for as long as it can.
 
 use std::collections::VecDeque;
@@ -29,16 +28,15 @@ pub(crate) struct ShareRules {
     pub may_renew: bool,
 }
 
-/// A share partition.
 #[derive(Clone, Debug)]
 pub(crate) struct SharePartition {
     pub(super) broker: u32,
     pub(super) key: ShareKey,
     pub state_epoch: i32,
     pub leader_epoch: u32,
-    /// SPSO.
+    /// The share partition start offset (SPSO).
     pub(super) start_offset: u64,
-    /// States from the start offset on: the end is the offset after the last one that was ever acquired.
+    /// The record states from the start offset through the highest offset ever acquired.
     pub(super) records: VecDeque<InFlight>,
     next_write: u64,
 }
@@ -48,15 +46,15 @@ pub(crate) struct SharePartition {
 pub(super) struct InFlight {
     pub state: RecordState,
     pub delivery_count: u16,
-    /// Who holds it and until when.
+    /// The member that holds the lock, and its expiry.
     pub lock: Option<(Name, Time)>,
-    /// The first offset of those that were acquired together with it the first time.
+    /// The first offset of the range in which it was first acquired.
     pub batch: u64,
     /// The write that its state waits for.
     pub pending: Option<Pending>,
 }
 
-/// What a record was before a change that is being written.
+/// The data needed to roll back a change that is being written.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Pending {
     write: u64,
@@ -72,15 +70,15 @@ enum Why {
     LockExpired,
 }
 
-/// Something for the share coordinator.
+/// A state update for the share coordinator.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Write {
-    /// [`SharePartition::written`] wants it back.
+    /// The id to pass to [`SharePartition::written`].
     pub id: u64,
     pub state: Rc<ShareState>,
 }
 
-/// What follows.
+/// The events and the write that an operation produces.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ShareEffects {
     pub events: Vec<ShareEvent>,
@@ -96,14 +94,14 @@ impl InFlight {
         matches!(self.state, RecordState::Acknowledged | RecordState::Archived)
     }
 
-    /// A record that nobody has to get.
+    /// A record that is never delivered.
     pub(super) fn archived(batch: u64) -> InFlight {
         InFlight { state: RecordState::Archived, delivery_count: 0, lock: None, batch, pending: None }
     }
 }
 
 impl SharePartition {
-    /// As its state says; `start_offset` is where it begins without one.
+    /// Restores a share partition. `start_offset` applies if the stored state has none.
     pub fn open(
         broker: u32,
         key: ShareKey,
@@ -117,7 +115,7 @@ impl SharePartition {
             for offset in start_offset.max(batch.first_offset)..=batch.last_offset {
                 let known =
                     |state, delivery_count, batch| InFlight { state, delivery_count, lock: None, batch, pending: None };
-                // What no batch tells of was acquired and never written about.
+                // Gaps between batches were acquired but never persisted.
                 while start_offset + (records.len() as u64) < offset {
                     let first = start_offset + records.len() as u64;
                     records.push_back(known(RecordState::Available, 0, first));
@@ -159,7 +157,7 @@ impl SharePartition {
         locked.filter_map(|record| record.lock.as_ref().map(|(_, until)| *until)).min()
     }
 
-    /// The records in flight as plain values.
+    /// A snapshot of the in-flight records.
     pub fn view(&self) -> Vec<InFlightRecord> {
         let one = |(offset, record): (u64, &InFlight)| InFlightRecord {
             offset,
@@ -171,8 +169,8 @@ impl SharePartition {
         (self.start_offset..).zip(&self.records).map(one).collect()
     }
 
-    /// A member acknowledges: all of it or, if one record is not its own any more, nothing. What is said of
-    /// records before the start offset is passed over.
+    /// Applies a member's acknowledgements, or none of them if it no longer holds one of the records. Offsets below the
+    /// start offset are ignored.
     pub fn acknowledge(
         &mut self,
         member: &Name,
@@ -215,7 +213,7 @@ impl SharePartition {
         Ok(effects)
     }
 
-    /// A member's session ended: what it holds goes back.
+    /// Releases the records of a member whose session has ended.
     pub fn release(&mut self, member: &Name, rules: &ShareRules) -> ShareEffects {
         let is_held = |record: &InFlight| {
             record.pending.is_none() && record.lock.as_ref().is_some_and(|(owner, _)| owner == member)
@@ -225,7 +223,7 @@ impl SharePartition {
         ShareEffects { events: Vec::new(), write: self.write(&held) }
     }
 
-    /// Locks that are over by now: nobody waits for that to be written.
+    /// Expires locks. This takes effect without waiting for the write.
     pub fn expire(&mut self, rules: &ShareRules, now: Time) -> ShareEffects {
         let is_late = |record: &InFlight| {
             record.pending.is_none() && record.lock.as_ref().is_some_and(|(_, until)| *until <= now)
@@ -237,12 +235,12 @@ impl SharePartition {
         ShareEffects { events, write }
     }
 
-    /// Whether the share coordinator has taken a write. What has changed by it counts, or is taken back.
+    /// Commits or rolls back the changes of a write.
     pub fn written(&mut self, write: u64, is_written: bool) -> Vec<ShareEvent> {
         self.settle(write, is_written)
     }
 
-    /// The log begins later: what was not acquired below is gone.
+    /// Archives the unacquired records below a new log start offset.
     pub fn log_moved(&mut self, log_start_offset: u64) -> Vec<ShareEvent> {
         if log_start_offset <= self.start_offset {
             return Vec::new();
@@ -269,7 +267,7 @@ impl SharePartition {
         self.records.get_mut(place).expect("the caller has found it")
     }
 
-    /// Offsets of records of a kind.
+    /// The offsets of the matching records.
     fn places(&self, is_meant: impl Fn(&InFlight) -> bool) -> Vec<u64> {
         (self.start_offset..)
             .zip(&self.records)
@@ -278,7 +276,7 @@ impl SharePartition {
             .collect()
     }
 
-    /// `startStateTransition`: the state to be, with the way back.
+    /// `startStateTransition`: sets the new state and saves the rollback data.
     fn change(&mut self, offset: u64, why: Why, rules: &ShareRules) {
         let write = self.next_write;
         let record = self.record_mut(offset);
@@ -292,7 +290,7 @@ impl SharePartition {
         };
     }
 
-    /// What is to be written of these records.
+    /// Builds the state update for these records.
     fn write(&mut self, offsets: &[u64]) -> Option<Write> {
         if offsets.is_empty() {
             return None;
@@ -321,7 +319,7 @@ impl SharePartition {
         Some(Write { id, state: Rc::new(state) })
     }
 
-    /// Ends a write, well or not.
+    /// Completes a successful or failed write.
     fn settle(&mut self, write: u64, is_written: bool) -> Vec<ShareEvent> {
         let mut changed = Vec::new();
         for (offset, record) in (self.start_offset..).zip(self.records.iter_mut()) {
@@ -360,7 +358,7 @@ impl SharePartition {
         events
     }
 
-    /// Moves the start offset over what is done, and not over what is being written.
+    /// Advances the start offset past finished records, stopping at a pending write.
     pub(super) fn drop_settled(&mut self) {
         while self.records.front().is_some_and(|record| record.is_settled() && record.pending.is_none()) {
             self.records.pop_front();
@@ -395,7 +393,7 @@ impl SharePartition {
     }
 }
 
-/// Neighbors that are alike, out of offsets in order.
+/// Groups sorted offsets into contiguous ranges with equal values.
 pub(super) fn runs<T: PartialEq>(offsets: impl Iterator<Item = (u64, T)>) -> Vec<((u64, u64), T)> {
     let mut runs: Vec<((u64, u64), T)> = Vec::new();
     for (offset, kind) in offsets {

@@ -1,4 +1,4 @@
-//! The state machine of a share partition: locks, deliveries, portions, and what is written.
+//! Tests of a share partition's locks, deliveries, throttling and writes.
 
 use protocol::ids::{Name, TopicPartition};
 use protocol::record::internal::RecordState::{Acknowledged, Archived, Available};
@@ -13,7 +13,7 @@ use super::partition::{SharePartition, ShareRules, Write};
 const RULES: ShareRules =
     ShareRules { lock_duration: Duration::from_secs(30), delivery_limit: 5, locks_max: 2_000, may_renew: true };
 
-/// A share partition on a log of batches of so many records.
+/// A share partition on a log with given batch sizes.
 struct Bench {
     partition: SharePartition,
     readable: Readable,
@@ -50,7 +50,7 @@ impl Bench {
         effects.map(|effects| effects.write).map_err(|error| error.error)
     }
 
-    /// Says it, and the share coordinator takes it.
+    /// Acknowledges records and completes the write.
     fn settle(&mut self, member: &str, said: AcknowledgeType, offsets: &[u64]) -> Vec<ShareEvent> {
         let write = self.say(member, said, offsets).unwrap().unwrap();
         self.partition.written(write.id, true)
@@ -192,7 +192,7 @@ fn suspicious_records_go_out_in_portions_and_alone_the_last_time() {
     }
     let whole = [(0, 8, 1), (0, 8, 2), (0, 8, 3)];
     assert_eq!(portions[..3], whole);
-    // Half of the batch for the fourth time, and its records one by one for the fifth; then the other half.
+    // The fourth delivery has half the batch, and the fifth has its records one by one. The other half follows.
     let alone = |from: u64| (from..from + 4).map(|offset| (offset, 1, 5));
     let rest: Vec<_> = [(0, 4, 4)].into_iter().chain(alone(0)).chain([(4, 4, 4)]).chain(alone(4)).collect();
     assert_eq!(portions[3..], rest);

@@ -22,10 +22,10 @@ use super::requests::{emit_fenced, error_for, respond_with_identity};
 use super::writing::Then;
 use super::{Place, TransactionCoordinator, partition_of};
 
-/// From this version of EndTxn on every end raises the epoch.
+/// From this EndTxn version, every commit and abort bumps the epoch.
 const RAISES_EPOCHS: u16 = 5;
 
-/// An end on its way.
+/// A commit or abort in progress.
 #[derive(Clone, Debug)]
 pub(crate) struct Ending {
     pub request: End,
@@ -34,19 +34,18 @@ pub(crate) struct Ending {
     pub waiting: Waiting,
 }
 
-/// Who waits for an end.
+/// The request that waits for a commit or abort.
 #[derive(Clone, Debug)]
 pub(crate) enum Waiting {
     /// A client, for EndTxn.
     Client(Requester),
-    /// A new instance, for InitProducerId: it has to come again.
+    /// A new instance's InitProducerId, which it will have to retry.
     Init(Requester),
     /// Nobody: the transaction timed out.
     Nobody,
 }
 
 impl TransactionCoordinator {
-    /// EndTxn.
     pub fn end_txn(
         &mut self,
         message: &Rc<MessageView>,
@@ -67,7 +66,7 @@ impl TransactionCoordinator {
         );
     }
 
-    /// Decides about an end and writes the decision.
+    /// Validates a commit or abort, and writes the prepare state.
     pub(super) fn end_transaction(
         &mut self,
         id: &Name,
@@ -98,7 +97,7 @@ impl TransactionCoordinator {
         }
     }
 
-    /// The decision is in the log, or is not going to be: `sendTxnMarkersCallback`.
+    /// `sendTxnMarkersCallback`: the prepare state is replicated or its write has failed.
     pub(super) fn end_written(
         &mut self,
         place: Place,
@@ -155,7 +154,7 @@ fn respond_to_end(waiting: &Waiting, result: Result<ProducerIdentity, Refusal>, 
             let payload = Payload::EndTxnResponse { request: requester.message.id, result };
             send_response(requester, payload, error, outbox);
         }
-        // The new instance comes again when the abort is over.
+        // The new instance retries until the abort completes.
         Waiting::Init(requester) => {
             let refusal = result.err().unwrap_or(Refusal::ConcurrentTransactions);
             respond_with_identity(requester, Err(refusal), outbox);

@@ -22,7 +22,7 @@ use super::writing::{Append, Appending};
 use super::{TransactionCoordinator, state_partition};
 
 impl TransactionCoordinator {
-    /// Ids of a partition changed: the scans may have something to do.
+    /// Reschedules the periodic tasks after a partition's ids have changed.
     pub(super) fn watch_ids(&mut self, partition: u32, cx: &Context, outbox: &mut Outbox) {
         let Some(ids) = self.partitions.get(&partition).and_then(|own| own.ids.as_ref()) else { return };
         let expiration = cx.config.transactional_id_expiration;
@@ -36,11 +36,11 @@ impl TransactionCoordinator {
         partitions.into_iter().for_each(|partition| self.watch_ids(partition, cx, outbox));
     }
 
-    /// Sets the timers of the scans for the first points of their grids at which they find something.
+    /// Sets the timer of each periodic task for its first run that will find something.
     fn arm_scans(&mut self, timeout: Option<Time>, expiry: Option<Time>, cx: &Context, outbox: &mut Outbox) {
         let now = outbox.now();
         let (every, expiry_every) = (cx.config.transaction_timeout_interval, cx.config.id_expiry_interval);
-        // Timeouts have to be over, expirations only reached.
+        // A timeout must be exceeded, but an expiration only has to be reached.
         if let Some(after) = timeout {
             let at = cx.next_on_grid(every, every, after.max(now));
             if self.alarms.timeouts.is_none_or(|set| at < set) {
@@ -57,7 +57,7 @@ impl TransactionCoordinator {
         }
     }
 
-    /// `transaction-abort`: open transactions whose timeout is over are aborted, above the epoch of their producer.
+    /// `transaction-abort`: aborts timed-out transactions with a bumped epoch.
     pub(super) fn abort_timed_out(&mut self, replicas: &mut ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         let now = outbox.now();
         if self.alarms.timeouts.is_none_or(|set| set > now) {
@@ -90,7 +90,7 @@ impl TransactionCoordinator {
         self.watch_all_ids(cx, outbox);
     }
 
-    /// `transactionalId-expiration`: ids that were not used for long get a tombstone.
+    /// `transactionalId-expiration`: writes tombstones for expired ids.
     pub(super) fn expire_ids(&mut self, replicas: &mut ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         let now = outbox.now();
         if self.alarms.expiry.is_none_or(|set| set > now) {
@@ -136,7 +136,7 @@ impl TransactionCoordinator {
         replicas.track_append(ticket, log, deadline, appended.err(), cx, outbox);
     }
 
-    /// Tombstones are replicated, or are not going to be.
+    /// Called when tombstones are replicated or their write has failed.
     pub(super) fn tombstones_settled(
         &mut self,
         partition: u32,
@@ -160,7 +160,7 @@ impl TransactionCoordinator {
         }
     }
 
-    /// Partition, epoch and name of every id of which something is true.
+    /// The partition, coordinator epoch and name of every matching id.
     fn ids_that(&self, is_wanted: impl Fn(&TransactionMetadata) -> bool) -> Vec<(u32, u32, Name)> {
         let mut found = Vec::new();
         for (partition, own) in &self.partitions {

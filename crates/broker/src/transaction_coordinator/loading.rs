@@ -43,7 +43,7 @@ impl TransactionCoordinator {
         }
     }
 
-    /// Reads the log. Decided transactions whose end is not written get all their markers once more.
+    /// Loads the log, and resends all markers of transactions that are prepared but not complete.
     pub(super) fn load(
         &mut self,
         partition: u32,
@@ -85,7 +85,7 @@ impl TransactionCoordinator {
     }
 }
 
-/// The last state of each id in the log; everything in it counts for a new leader.
+/// The latest state of each id. A new leader replays up to the log end offset.
 fn read_ids(partition: u32, replicas: &ReplicaManager) -> BTreeMap<Name, Rc<TransactionMetadata>> {
     let mut ids = BTreeMap::new();
     let Some(replica) = replicas.get(&state_partition(partition)) else { return ids };

@@ -23,16 +23,16 @@ use super::{Place, TransactionCoordinator, partition_of};
 /// timing differs by a few round trips.
 const PAUSE: Duration = Duration::from_millis(50);
 
-/// Transactions whose markers are on their way.
+/// Transactions whose markers are being written.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Markers {
-    /// The step that is taken when every partition has its marker, by id.
+    /// The transition to write once every partition has its marker, by transactional id.
     completing: BTreeMap<Name, Completing>,
-    /// What is to be sent, by leader.
+    /// Unsent markers by leader.
     queued: BTreeMap<u32, Vec<Entry>>,
-    /// Requests on their way.
+    /// By request id.
     in_flight: BTreeMap<u64, InFlight>,
-    /// What waits for its next try.
+    /// Scheduled retries.
     later: Vec<(Time, Later)>,
     alarm: Option<Time>,
 }
@@ -49,7 +49,7 @@ struct Completing {
 struct Entry {
     id: Name,
     markers: TxnMarkers,
-    /// It was sent before.
+    /// This is a retry.
     is_again: bool,
 }
 
@@ -57,16 +57,16 @@ struct Entry {
 struct InFlight {
     broker: u32,
     entries: Vec<Entry>,
-    /// It counts as lost from then on.
+    /// When the request times out.
     deadline: Time,
 }
 
-/// What is tried again.
+/// An operation to retry.
 #[derive(Clone, Debug)]
 enum Later {
-    /// Markers, at whoever leads by then.
+    /// Resend markers to the current leaders.
     Markers(Entry),
-    /// The record of the end.
+    /// Write the CompleteCommit or CompleteAbort record.
     Complete { id: Name, epoch: u32, step: Transit },
 }
 
@@ -83,7 +83,7 @@ impl Markers {
 }
 
 impl TransactionCoordinator {
-    /// `addTxnMarkersToSend`: a transaction is decided.
+    /// `addTxnMarkersToSend`: queues the markers of a prepared transaction.
     pub(super) fn add_markers(
         &mut self,
         place: Place,
@@ -109,8 +109,8 @@ impl TransactionCoordinator {
         self.complete_if_marked(id, replicas, cx, outbox);
     }
 
-    /// `addTxnMarkersToBrokerQueue`: markers go to whoever leads now. A partition without a leader is skipped, as
-    /// if it had been deleted.
+    /// `addTxnMarkersToBrokerQueue`: queues markers for the current leaders. A leaderless partition is skipped as if it
+    /// had been deleted.
     fn queue_markers(&mut self, entry: Entry, replicas: &mut ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         let mut skipped = Vec::new();
         for partition in &entry.markers.partitions {
@@ -142,7 +142,7 @@ impl TransactionCoordinator {
         self.complete_if_marked(&entry.id, replicas, cx, outbox);
     }
 
-    /// Partitions need no marker any more.
+    /// Removes partitions that no longer need a marker from the transaction.
     fn marked(&mut self, entry: &Entry, partitions: &[TopicPartition], cx: &Context) {
         let state_partition = partition_of(&entry.id, cx);
         let epoch = entry.markers.coordinator_epoch;
@@ -151,7 +151,7 @@ impl TransactionCoordinator {
         }
     }
 
-    /// `maybeWriteTxnCompletion`: the end is written when no partition is left.
+    /// `maybeWriteTxnCompletion`: writes the completion once no partition is left.
     fn complete_if_marked(&mut self, id: &Name, replicas: &mut ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         let Some(Completing { epoch, .. }) = self.markers.completing.get(id) else { return };
         let (epoch, partition) = (*epoch, partition_of(id, cx));
@@ -163,7 +163,7 @@ impl TransactionCoordinator {
         }
     }
 
-    /// The end could not be written now.
+    /// Schedules a retry of the completion record.
     pub(super) fn complete_later(&mut self, id: &Name, epoch: u32, step: Transit, cx: &Context, outbox: &mut Outbox) {
         self.try_later(Later::Complete { id: Rc::clone(id), epoch, step }, cx, outbox);
     }
@@ -219,7 +219,7 @@ impl TransactionCoordinator {
         for (partition, result) in results {
             match result.as_ref().err().map(|error| error.error.as_str()) {
                 None | Some("UNSUPPORTED_FOR_MESSAGE_FORMAT" | "UNSUPPORTED_VERSION") => done.push(partition.clone()),
-                // The producer or the coordinator is a newer one: this transaction is none of ours any more.
+                // A newer producer or coordinator epoch has taken over this transaction.
                 Some("INVALID_PRODUCER_EPOCH" | "TRANSACTION_COORDINATOR_FENCED") => {
                     self.markers.cancel(&entry.id);
                     return;
@@ -238,7 +238,7 @@ impl TransactionCoordinator {
         self.try_later(Later::Markers(Entry { markers, is_again: true, ..entry }), cx, outbox);
     }
 
-    /// The connection to a broker broke: what it had is sent to whoever leads then.
+    /// After a disconnect, resends the markers in flight to that broker to the current leaders.
     pub fn marker_peer_lost(&mut self, broker: u32, cx: &Context, outbox: &mut Outbox) {
         let markers = &mut self.markers;
         let lost = markers.in_flight.iter().filter(|(_, sent)| sent.broker == broker).map(|(id, _)| *id);
@@ -260,7 +260,7 @@ impl TransactionCoordinator {
         self.arm_markers(cx, outbox);
     }
 
-    /// Sends again what has waited, and gives requests up that were not answered in time.
+    /// Runs the retries that are due, and abandons timed-out requests.
     pub(super) fn retry_markers(&mut self, replicas: &mut ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         let now = outbox.now();
         let markers = &mut self.markers;
@@ -301,7 +301,7 @@ impl TransactionCoordinator {
         }
     }
 
-    /// This broker does not coordinate a partition of `__transaction_state` any more.
+    /// Cancels the markers for a partition of `__transaction_state` that is being unloaded.
     pub(super) fn drop_markers(&mut self, partition: u32, cx: &Context) {
         let ids: Vec<Name> = self.markers.completing.keys().cloned().collect();
         for id in &ids {

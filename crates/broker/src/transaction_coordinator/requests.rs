@@ -27,7 +27,7 @@ use super::end::{Ending, Waiting};
 use super::writing::Then;
 use super::{Place, TransactionCoordinator, partition_of};
 
-/// From this version of AddPartitionsToTxn on a partition's leader asks.
+/// From this AddPartitionsToTxn version, the sender is a partition leader.
 const ADDED_BY_LEADERS: u16 = 4;
 
 /// Partitions that a producer adds to its transaction.
@@ -40,7 +40,6 @@ struct Addition<'a> {
 }
 
 impl TransactionCoordinator {
-    /// InitProducerId.
     pub fn init_producer_id(
         &mut self,
         message: &Rc<MessageView>,
@@ -85,7 +84,7 @@ impl TransactionCoordinator {
         }
     }
 
-    /// The coordinator's epoch for an id, which is known from now on.
+    /// Creates the id's metadata if necessary, and returns the coordinator epoch.
     fn known(&mut self, partition: u32, id: &Name, timeout: Duration, outbox: &mut Outbox) -> Result<u32, Refusal> {
         if let Some((epoch, _)) = self.find(partition, id)? {
             return Ok(epoch);
@@ -129,7 +128,7 @@ impl TransactionCoordinator {
         self.add(Addition { id, identity, partitions, version }, then, replicas, cx, outbox);
     }
 
-    /// AddOffsetsToTxn: the group's partition of `__consumer_offsets` takes part.
+    /// AddOffsetsToTxn: adds the group's partition of `__consumer_offsets` to the transaction.
     pub fn add_offsets(
         &mut self,
         message: &Rc<MessageView>,
@@ -185,8 +184,7 @@ impl TransactionCoordinator {
         }
     }
 
-    /// `handleVerifyPartitionsInTransaction`: what is being written does not matter here, because the leader looks
-    /// again when it appends.
+    /// `handleVerifyPartitionsInTransaction`. Ignores pending transitions, because the leader checks again on append.
     fn verify_partitions(
         &self,
         id: &Name,
@@ -208,7 +206,7 @@ impl TransactionCoordinator {
     }
 }
 
-/// What is looked at before the id.
+/// Validates InitProducerId before the id is looked up.
 fn check_init(id: &str, request: &InitProducerId, cx: &Context) -> Result<(), Refusal> {
     let max = cx.config.transaction_timeout_max;
     if id.is_empty() {
@@ -261,7 +259,7 @@ pub(super) fn respond_to_add_offsets(requester: &Requester, result: Result<(), R
     send_response(requester, payload, error, outbox);
 }
 
-/// An older instance was refused.
+/// Emits `ProducerFenced` if that is why the request was rejected.
 pub(super) fn emit_fenced(
     id: &Name,
     identity: ProducerIdentity,
@@ -294,7 +292,7 @@ fn send_partition_results(
 /// The first versions of AddPartitionsToTxn, AddOffsetsToTxn and EndTxn do not know PRODUCER_FENCED.
 const KNOWS_FENCED: u16 = 2;
 
-/// A refusal as the version of a request can tell it.
+/// Maps an error to one that the request's version supports.
 pub(super) fn error_for(requester: &Requester, refusal: Refusal) -> KafkaError {
     match (refusal, requester.message.version) {
         (Refusal::ProducerFenced, Some(version)) if version < KNOWS_FENCED => {

@@ -21,7 +21,7 @@ use super::end::Ending;
 use super::requests::{respond_to_add_offsets, respond_to_add_partitions, respond_with_identity};
 use super::{Place, TransactionCoordinator, state_partition};
 
-/// Records on their way into the log.
+/// An append that is not replicated yet.
 #[derive(Clone, Debug)]
 pub(crate) struct Append {
     /// Partition of `__transaction_state`.
@@ -34,13 +34,13 @@ pub(crate) struct Append {
 /// What was appended.
 #[derive(Clone, Debug)]
 pub(crate) enum Appending {
-    /// A step of an id.
+    /// A state transition.
     Step { id: Name, step: Box<Transit>, then: Then },
     /// Tombstones of ids that expired.
     Tombstones { ids: Vec<Name> },
 }
 
-/// What follows when a step counts, or cannot be written.
+/// What to do once a transition is replicated or its write has failed.
 #[derive(Clone, Debug)]
 pub(crate) enum Then {
     /// InitProducerId gets the identity.
@@ -49,14 +49,14 @@ pub(crate) enum Then {
     Partitions(Requester, Vec<TopicPartition>),
     /// AddOffsetsToTxn gets its response.
     Offsets(Requester),
-    /// The end is decided: the client gets its response, and markers are sent.
+    /// The transaction is prepared: respond to the client, and send the markers.
     Markers(Ending),
     /// The transaction is over.
     Nothing,
 }
 
 impl TransactionCoordinator {
-    /// Appends a step that was prepared.
+    /// Appends a prepared transition.
     pub(super) fn write_step(
         &mut self,
         place: Place,
@@ -89,7 +89,7 @@ impl TransactionCoordinator {
         replicas.track_append(ticket, log, deadline, offset.err(), cx, outbox);
     }
 
-    /// What became of records that were appended.
+    /// Called when an append is replicated or has failed.
     pub fn append_completed(
         &mut self,
         ticket: u64,
@@ -113,7 +113,7 @@ impl TransactionCoordinator {
         }
     }
 
-    /// `updateCacheCallback`: takes the step, or takes it back.
+    /// `updateCacheCallback`: applies or rolls back the transition.
     fn step_settled(
         &mut self,
         place: Place,
@@ -153,7 +153,7 @@ impl TransactionCoordinator {
         None
     }
 
-    /// What follows a step.
+    /// Runs a transition's continuation.
     fn after_step(
         &mut self,
         place: Place,
