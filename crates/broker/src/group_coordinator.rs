@@ -23,7 +23,7 @@ use std::rc::Rc;
 use coordinator::groups::effects::{Effects, GroupConfig, GroupContext};
 use coordinator::groups::group::{Group, Slot};
 use coordinator::groups::offset_state::OffsetState;
-use coordinator::groups::responses::{refused, whose};
+use coordinator::groups::responses::{group_and_sender, refused};
 use coordinator::groups::serving;
 use coordinator::requester::Requester;
 use protocol::error::KafkaError;
@@ -141,7 +141,7 @@ impl GroupCoordinator {
         cx: &Context,
         outbox: &mut Outbox,
     ) {
-        let (group, sender) = whose(payload);
+        let (group, sender) = group_and_sender(payload);
         let requester = Requester { message: Rc::clone(message), sender };
         let partition = match self.coordinated(&group, cx) {
             Ok(partition) => partition,
@@ -214,7 +214,7 @@ impl GroupCoordinator {
             self.plan_check(place.partition, outbox.now() + Duration(1), cx);
         }
         let (initialize, forget) = (std::mem::take(&mut effects.initialize), std::mem::take(&mut effects.forget));
-        let is_written = self.carry_out(place.partition, effects, replicas, persister, cx, outbox);
+        let is_written = self.apply_effects(place.partition, effects, replicas, persister, cx, outbox);
         if is_written {
             initialize_share_partitions(&place.group, initialize, persister, cx, outbox);
             forget_share_states(&place.group, forget, persister, cx, outbox);

@@ -272,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn producers_are_told_what_they_can_handle() {
+    fn producers_get_errors_that_their_version_supports() {
         let unable = |error: &str| {
             format!("Unable to verify the partition has been added to the transaction. Underlying error: {error}")
         };

@@ -95,7 +95,7 @@ impl ShareCoordinator {
         match state::take(before.map(|state| &**state), &request.key, &request.asked, snapshots_every.max(0) as u64) {
             Err(error) => send_reply(reply_with(Err(error)), outbox),
             Ok(step) => {
-                let reply = reply_with(Ok(step.answer.clone()));
+                let reply = reply_with(Ok(step.response.clone()));
                 self.write_share_state((number, &request.key), step, reply, replicas, cx, outbox);
             }
         }

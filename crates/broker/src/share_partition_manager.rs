@@ -154,7 +154,7 @@ impl SharePartitionManager {
             let Some(open) = self.open_mut(&key) else { continue };
             let effects = open.release(member, &rules);
             writes.extend(effects.write.as_ref().map(|write| (key.clone(), write.id)));
-            self.carry_out_share(&key, effects, cx, outbox);
+            self.apply_effects(&key, effects, cx, outbox);
         }
         self.forget_unused(group);
         writes
@@ -180,7 +180,7 @@ impl SharePartitionManager {
     }
 
     /// Emits the events and starts the write.
-    fn carry_out_share(&mut self, key: &ShareKey, effects: ShareEffects, cx: &Context, outbox: &mut Outbox) {
+    fn apply_effects(&mut self, key: &ShareKey, effects: ShareEffects, cx: &Context, outbox: &mut Outbox) {
         emit_all(effects.events, outbox);
         if let Some(write) = effects.write {
             self.persister.start_call(key.clone(), CallFor::Write { id: write.id, state: write.state }, cx, outbox);
@@ -243,7 +243,7 @@ impl SharePartitionManager {
             let rules = share_rules(&key.group, cx);
             let Some(open) = self.open_mut(&key) else { continue };
             let effects = open.expire(&rules, now);
-            self.carry_out_share(&key, effects, cx, outbox);
+            self.apply_effects(&key, effects, cx, outbox);
             self.complete_fetches(std::slice::from_ref(&key.partition), logs, cx, outbox);
         }
     }

@@ -254,7 +254,7 @@ impl Simulation {
                     outbox.cause = Some(outbox.emit_with(|| EventKind::MessageArrived { message: Rc::clone(view) }));
                 }
                 entry.cause = outbox.cause;
-                if let Some(entry) = self.queue_up(entry, trace) {
+                if let Some(entry) = self.enqueue_produce(entry, trace) {
                     self.deliver(&entry, trace);
                 }
             }

@@ -56,7 +56,7 @@ pub struct Stood {
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Group {
     /// The current owner of every partition that has ever had one.
-    readers: BTreeMap<TopicPartition, Option<Name>>,
+    owners: BTreeMap<TopicPartition, Option<Name>>,
     spans: Spans,
     /// The owners when counting began.
     before: BTreeMap<TopicPartition, Name>,
@@ -71,9 +71,9 @@ struct Group {
 impl DowntimeTracker {
     /// Creates a tracker for a scenario's consumers. It learns of later ones from command events.
     pub fn new(scenario: &Scenario) -> DowntimeTracker {
-        let mut standstill = DowntimeTracker::default();
-        scenario.consumers.iter().for_each(|consumer| standstill.learn(consumer));
-        standstill
+        let mut tracker = DowntimeTracker::default();
+        scenario.consumers.iter().for_each(|consumer| tracker.learn(consumer));
+        tracker
     }
 
     fn learn(&mut self, consumer: &ConsumerSpec) {
@@ -85,7 +85,7 @@ impl DowntimeTracker {
     /// An estimate of the heap bytes of a clone.
     pub fn own_bytes(&self) -> u64 {
         // Each partition is in four maps, and has about two finished spans for each time that it moved.
-        let partitions: usize = self.groups.values().map(|group| group.readers.len()).sum();
+        let partitions: usize = self.groups.values().map(|group| group.owners.len()).sum();
         (self.groups.len() * 8_192 + self.groups_of.len() * 64 + partitions * 512) as u64
     }
 
@@ -125,12 +125,12 @@ impl DowntimeTracker {
             EventKind::Group(event) => self.take_group(event),
             EventKind::TopicDeleted { topic } => {
                 for group in self.groups.values_mut() {
-                    group.readers.retain(|partition, _| partition.topic != *topic);
+                    group.owners.retain(|partition, _| partition.topic != *topic);
                     group.spans.end_where(&|span| span.partition.topic == *topic, self.now);
                 }
             }
             EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } }) => {
-                self.read_by(&Rc::clone(name), &[]);
+                self.set_owned(&Rc::clone(name), &[]);
             }
             _ => {}
         }
@@ -149,18 +149,18 @@ impl DowntimeTracker {
             GroupEvent::GroupStateChanged { group, state, .. } => {
                 let now = self.now;
                 let is_empty = matches!(state, GroupState::Empty | GroupState::Dead);
-                self.groups.get_mut(group).into_iter().for_each(|group| group.turn(is_empty, now));
+                self.groups.get_mut(group).into_iter().for_each(|group| group.set_empty(is_empty, now));
             }
             GroupEvent::AssignmentMade { group, topics, .. } if !topics.is_empty() => {
                 let now = self.now;
-                self.groups.get_mut(group).into_iter().for_each(|group| group.want(topics, now));
+                self.groups.get_mut(group).into_iter().for_each(|group| group.set_subscribed(topics, now));
             }
             GroupEvent::CallbackStarted {
                 consumer, callback: Callback::Revoked | Callback::Lost, partitions, ..
             } => {
                 let now = self.now;
                 if let Some(group) = self.group_of(consumer) {
-                    partitions.iter().for_each(|partition| group.give_up(partition, consumer, now));
+                    partitions.iter().for_each(|partition| group.revoke(partition, consumer, now));
                 }
             }
             GroupEvent::CallbackStarted { consumer, callback: Callback::Assigned, partitions, .. } => {
@@ -168,8 +168,8 @@ impl DowntimeTracker {
                     group.given += partitions.len() as u32;
                 }
             }
-            GroupEvent::AssignmentChanged { consumer, owned } => self.read_by(consumer, owned),
-            GroupEvent::ConsumerClosed { consumer } => self.read_by(consumer, &[]),
+            GroupEvent::AssignmentChanged { consumer, owned } => self.set_owned(consumer, owned),
+            GroupEvent::ConsumerClosed { consumer } => self.set_owned(consumer, &[]),
             _ => {}
         }
     }
@@ -191,17 +191,17 @@ impl DowntimeTracker {
     }
 
     /// Replaces the set of partitions that a consumer owns.
-    fn read_by(&mut self, consumer: &Name, owned: &[TopicPartition]) {
+    fn set_owned(&mut self, consumer: &Name, owned: &[TopicPartition]) {
         let now = self.now;
         let Some(group) = self.group_of(consumer) else { return };
-        let given_up = group
-            .readers
+        let revoked = group
+            .owners
             .iter()
-            .filter(|(partition, reader)| reader.as_ref() == Some(consumer) && !owned.contains(partition));
-        let given_up: Vec<TopicPartition> = given_up.map(|(partition, _)| partition.clone()).collect();
-        given_up.iter().for_each(|partition| group.give_up(partition, consumer, now));
+            .filter(|(partition, owner)| owner.as_ref() == Some(consumer) && !owned.contains(partition));
+        let revoked: Vec<TopicPartition> = revoked.map(|(partition, _)| partition.clone()).collect();
+        revoked.iter().for_each(|partition| group.revoke(partition, consumer, now));
         for partition in owned {
-            group.readers.insert(partition.clone(), Some(Rc::clone(consumer)));
+            group.owners.insert(partition.clone(), Some(Rc::clone(consumer)));
             group.spans.begin(partition, Some(consumer), now);
         }
     }
@@ -210,10 +210,9 @@ impl DowntimeTracker {
     pub fn restart(&mut self, now: Time) {
         self.now = now;
         for group in self.groups.values_mut() {
-            let with_reader =
-                group.readers.iter().filter_map(|(partition, reader)| Some((partition, reader.as_ref()?)));
-            let with_reader = with_reader.map(|(partition, reader)| (partition.clone(), Rc::clone(reader)));
-            group.before = order::map(with_reader);
+            let with_owner = group.owners.iter().filter_map(|(partition, owner)| Some((partition, owner.as_ref()?)));
+            let with_owner = with_owner.map(|(partition, owner)| (partition.clone(), Rc::clone(owner)));
+            group.before = order::map(with_owner);
             (group.spans.since_restart, group.spans.since_change) = (Origin::at(now), Origin::at(now));
             group.stopped.clear();
             group.given = 0;
@@ -223,8 +222,8 @@ impl DowntimeTracker {
     /// A group's downtime and partition movement up to `until`.
     pub fn of(&self, group: &str, until: Time) -> Stood {
         let Some(group) = self.groups.get(group) else { return Stood::default() };
-        let moved = group.before.iter().filter(|(partition, reader)| {
-            group.readers.get(partition).and_then(Option::as_ref).is_some_and(|now| now != *reader)
+        let moved = group.before.iter().filter(|(partition, owner)| {
+            group.owners.get(partition).and_then(Option::as_ref).is_some_and(|now| now != *owner)
         });
         let moved_partitions: Vec<TopicPartition> = moved.map(|(partition, _)| partition.clone()).collect();
         Stood {
@@ -246,7 +245,7 @@ impl DowntimeTracker {
 
     /// The number of a group's partitions that have ever had an owner.
     pub fn partition_count(&self, group: &str) -> usize {
-        self.groups.get(group).map_or(0, |group| group.readers.len())
+        self.groups.get(group).map_or(0, |group| group.owners.len())
     }
 
     /// The tracked groups, sorted by name.
@@ -257,7 +256,7 @@ impl DowntimeTracker {
 
 impl Group {
     /// Records that the group has become empty or non-empty.
-    fn turn(&mut self, is_empty: bool, now: Time) {
+    fn set_empty(&mut self, is_empty: bool, now: Time) {
         self.is_empty = is_empty;
         if is_empty {
             self.spans.end_where(&|span| span.owner.is_none(), now);
@@ -265,15 +264,15 @@ impl Group {
     }
 
     /// Sets the subscribed topics, and ends the downtime of all others.
-    fn want(&mut self, topics: &[Name], now: Time) {
+    fn set_subscribed(&mut self, topics: &[Name], now: Time) {
         self.spans.end_where(&|span| span.owner.is_none() && !topics.contains(&span.partition.topic), now);
         self.wanted = Some(topics.to_vec());
     }
 
-    fn give_up(&mut self, partition: &TopicPartition, consumer: &Name, now: Time) {
-        let Some(reader) = self.readers.get_mut(partition) else { return };
-        if reader.as_ref() == Some(consumer) {
-            *reader = None;
+    fn revoke(&mut self, partition: &TopicPartition, consumer: &Name, now: Time) {
+        let Some(owner) = self.owners.get_mut(partition) else { return };
+        if owner.as_ref() == Some(consumer) {
+            *owner = None;
             let is_wanted = self.wanted.as_ref().is_none_or(|topics| topics.contains(&partition.topic));
             if is_wanted && !self.is_empty {
                 self.spans.begin(partition, None, now);
@@ -293,16 +292,16 @@ mod tests {
 
     /// Runs steps such as `17600 A revoked 0,1` or `17700 A owns 0,1`. Counting starts at `restart`.
     fn check(steps: &str, restart: u64, until: u64, expected: (u32, u64, u32, u32)) {
-        let mut standstill = DowntimeTracker::default();
+        let mut tracker = DowntimeTracker::default();
         for name in ["A", "B", "C"] {
-            standstill.groups_of.insert(name.into(), "g".into());
+            tracker.groups_of.insert(name.into(), "g".into());
         }
         let mut is_counting = false;
         for step in steps.split("; ") {
             let words: Vec<&str> = step.split(' ').collect();
             let time = Time::from_millis(words[0].parse().unwrap());
             if time >= Time::from_millis(restart) && !std::mem::replace(&mut is_counting, true) {
-                standstill.restart(Time::from_millis(restart));
+                tracker.restart(Time::from_millis(restart));
             }
             let consumer: Name = words[1].into();
             let list = || words.get(3).into_iter().flat_map(|list| list.split(',')).filter(|_| words[2] != "wanted");
@@ -345,16 +344,16 @@ mod tests {
                 "deleted" => EventKind::TopicDeleted { topic: words[1].into() },
                 _ => EventKind::Group(event),
             };
-            standstill.take(&Event { moment, index: 0, cause: None, kind });
+            tracker.take(&Event { moment, index: 0, cause: None, kind });
         }
-        let stood = standstill.of("g", Time::from_millis(until));
+        let stood = tracker.of("g", Time::from_millis(until));
         assert_eq!((stood.now, stood.partition_time.millis(), stood.stopped, stood.moved), expected, "{steps}");
     }
 
     const START: &str = "9000 A owns 0,1,2; 9000 B owns 3,4,5";
 
     #[test]
-    fn nobody_waits_for_a_deleted_topic() {
+    fn a_deleted_topic_has_no_downtime() {
         let deletion = "18000 A revoked 0,1,2; 19000 orders deleted; 20000 B revoked 3,4,5";
         check(&format!("{START}; {deletion}"), 17_000, 60_000, (0, 3_000, 3, 0));
     }
@@ -375,7 +374,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_member_leaves_behind_stands_still() {
+    fn a_departed_members_partitions_are_unowned() {
         check(&format!("{START}; 24100 B closed"), 24_000, 24_600, (3, 1_500, 3, 0));
         let three = "9000 A owns 0,1; 9000 B owns 2,3; 9000 C owns 4,5; 24100 B revoked 2,3; 24100 B closed";
         let eager = "26600 A revoked 0,1; 26600 A owns; 26600 C revoked 4,5; 26600 C owns; 26700 A owns 0,1,2; \
@@ -387,7 +386,7 @@ mod tests {
     }
 
     #[test]
-    fn what_nobody_subscribes_to_any_more_does_not_stand_still() {
+    fn unsubscribed_topics_have_no_downtime() {
         let both = "9000 A owns 0,1,p0,p1; 9000 x wanted orders,payments";
         // An eager member revokes before the new assignment is computed, a KIP-848 member afterwards.
         let eager = "20000 A revoked 0,1,p0,p1; 20000 A owns; 20100 x wanted orders; 20200 A owns 0,1";
@@ -400,7 +399,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_stands_still_in_a_group_without_members() {
+    fn an_empty_group_has_no_downtime() {
         check(&format!("{START}; 24100 B closed; 24200 A closed; 24300 x last"), 24_000, 90_000, (0, 900, 6, 0));
         check(&format!("{START}; 24100 B closed; 24200 x last; 24200 A closed"), 24_000, 90_000, (0, 300, 3, 0));
     }

@@ -96,7 +96,7 @@ impl GroupCoordinator {
         self.plan_check(partition, outbox.now() + Duration(1), cx);
         let groups = self.partitions.get(&partition).map_or(0, |own| own.groups.len() as u32);
         outbox.emit_cause(EventKind::Group(GroupEvent::GroupsLoaded { broker: cx.id, partition, groups }));
-        self.carry_out(partition, effects, replicas, persister, cx, outbox);
+        self.apply_effects(partition, effects, replicas, persister, cx, outbox);
         self.arm_groups(cx, outbox);
     }
 

@@ -142,7 +142,7 @@ impl GroupCoordinator {
                     group.write_initialized(effects);
                 }
             }
-            effects.answer(requester, payload, error);
+            effects.respond(requester, payload, error);
         });
     }
 

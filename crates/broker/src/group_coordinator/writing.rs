@@ -42,7 +42,7 @@ pub(super) enum Appending {
 impl GroupCoordinator {
     /// Writes the records, emits the events, and responds when everything written so far is committed. False if the
     /// records could not be written and the change has to be taken back.
-    pub(super) fn carry_out(
+    pub(super) fn apply_effects(
         &mut self,
         partition: u32,
         effects: Effects,

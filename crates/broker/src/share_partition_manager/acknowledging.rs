@@ -83,7 +83,7 @@ impl SharePartitionManager {
                         Some(write) => drop(serving.waiting.insert((key.clone(), write.id))),
                         None => serving.acknowledged.push((partition.clone(), Ok(()))),
                     }
-                    self.carry_out_share(&key, effects, cx, outbox);
+                    self.apply_effects(&key, effects, cx, outbox);
                 }
             }
         }

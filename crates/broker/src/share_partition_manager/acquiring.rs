@@ -63,9 +63,9 @@ impl SharePartition {
     ) -> (Vec<(u64, u16)>, Vec<ShareEvent>) {
         let before = self.start_offset;
         let mut events = Vec::new();
-        let mut taken = self.take_again(wanted, readable, rules, &mut events);
+        let mut taken = self.select_redeliveries(wanted, readable, rules, &mut events);
         if !taken.1 {
-            self.take_new(wanted, readable, rules, &mut taken.0, &mut events);
+            self.select_new(wanted, readable, rules, &mut taken.0, &mut events);
         }
         let taken = taken.0;
         let locked_until = now + rules.lock_duration;
@@ -87,7 +87,7 @@ impl SharePartition {
     }
 
     /// Selects records for redelivery. Also returns whether they must be delivered alone.
-    fn take_again(
+    fn select_redeliveries(
         &mut self,
         wanted: Wanted<'_>,
         readable: &Readable,
@@ -135,7 +135,7 @@ impl SharePartition {
     }
 
     /// Selects new records up to the lock limit, which the last batch may exceed.
-    fn take_new(
+    fn select_new(
         &mut self,
         wanted: Wanted<'_>,
         readable: &Readable,

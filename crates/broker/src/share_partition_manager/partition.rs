@@ -59,13 +59,13 @@ pub(super) struct InFlight {
 pub(super) struct Pending {
     write: u64,
     lock: Option<(Name, Time)>,
-    why: Why,
+    why: ChangeReason,
 }
 
 /// Why a record changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Why {
-    Said(AcknowledgeType),
+enum ChangeReason {
+    Acknowledged(AcknowledgeType),
     SessionEnded,
     LockExpired,
 }
@@ -174,12 +174,12 @@ impl SharePartition {
     pub fn acknowledge(
         &mut self,
         member: &Name,
-        said: &[(u64, AcknowledgeType)],
+        acks: &[(u64, AcknowledgeType)],
         rules: &ShareRules,
         now: Time,
     ) -> Result<ShareEffects, KafkaError> {
         let start_offset = self.start_offset;
-        let said = said.iter().filter(|(offset, _)| *offset >= start_offset);
+        let acks = acks.iter().filter(|(offset, _)| *offset >= start_offset);
         let holds = |offset: &u64| {
             let record = self.records.get((offset - start_offset) as usize);
             record.is_some_and(|record| {
@@ -188,19 +188,19 @@ impl SharePartition {
                     && record.lock.as_ref().is_some_and(|(owner, _)| owner == member)
             })
         };
-        if !said.clone().all(|(offset, said)| holds(offset) && (rules.may_renew || *said != AcknowledgeType::Renew)) {
+        if !acks.clone().all(|(offset, ack)| holds(offset) && (rules.may_renew || *ack != AcknowledgeType::Renew)) {
             return Err(KafkaError::protocol("INVALID_RECORD_STATE"));
         }
         let mut effects = ShareEffects::default();
         let mut changed = Vec::new();
         let mut renewed = Vec::new();
-        for (offset, said) in said {
-            if *said == AcknowledgeType::Renew {
+        for (offset, ack) in acks {
+            if *ack == AcknowledgeType::Renew {
                 let lock = &mut self.record_mut(*offset).lock;
                 lock.iter_mut().for_each(|(_, until)| *until = now + rules.lock_duration);
                 renewed.push(*offset);
             } else {
-                self.change(*offset, Why::Said(*said), rules);
+                self.change(*offset, ChangeReason::Acknowledged(*ack), rules);
                 changed.push(*offset);
             }
         }
@@ -219,7 +219,7 @@ impl SharePartition {
             record.pending.is_none() && record.lock.as_ref().is_some_and(|(owner, _)| owner == member)
         };
         let held = self.places(is_held);
-        held.iter().for_each(|offset| self.change(*offset, Why::SessionEnded, rules));
+        held.iter().for_each(|offset| self.change(*offset, ChangeReason::SessionEnded, rules));
         ShareEffects { events: Vec::new(), write: self.write(&held) }
     }
 
@@ -229,7 +229,7 @@ impl SharePartition {
             record.pending.is_none() && record.lock.as_ref().is_some_and(|(_, until)| *until <= now)
         };
         let late = self.places(is_late);
-        late.iter().for_each(|offset| self.change(*offset, Why::LockExpired, rules));
+        late.iter().for_each(|offset| self.change(*offset, ChangeReason::LockExpired, rules));
         let write = self.write(&late);
         let events = write.as_ref().map_or_else(Vec::new, |write| self.settle(write.id, true));
         ShareEffects { events, write }
@@ -277,14 +277,14 @@ impl SharePartition {
     }
 
     /// `startStateTransition`: sets the new state and saves the rollback data.
-    fn change(&mut self, offset: u64, why: Why, rules: &ShareRules) {
+    fn change(&mut self, offset: u64, why: ChangeReason, rules: &ShareRules) {
         let write = self.next_write;
         let record = self.record_mut(offset);
         let lock = record.lock.take();
         record.pending = Some(Pending { write, lock, why });
         record.state = match why {
-            Why::Said(AcknowledgeType::Accept) => RecordState::Acknowledged,
-            Why::Said(AcknowledgeType::Reject) => RecordState::Archived,
+            ChangeReason::Acknowledged(AcknowledgeType::Accept) => RecordState::Acknowledged,
+            ChangeReason::Acknowledged(AcknowledgeType::Reject) => RecordState::Archived,
             _ if record.delivery_count >= rules.delivery_limit => RecordState::Archived,
             _ => RecordState::Available,
         };
@@ -339,12 +339,14 @@ impl SharePartition {
         for ((first, last), (member, why, state)) in runs(changed.into_iter()) {
             let range = self.range(first, last);
             events.push(match why {
-                Why::Said(acknowledgement) => ShareEvent::RecordsAcknowledged { range, member, acknowledgement },
-                Why::SessionEnded => ShareEvent::LocksReleased { range, member },
-                Why::LockExpired => ShareEvent::LocksExpired { range, member },
+                ChangeReason::Acknowledged(acknowledgement) => {
+                    ShareEvent::RecordsAcknowledged { range, member, acknowledgement }
+                }
+                ChangeReason::SessionEnded => ShareEvent::LocksReleased { range, member },
+                ChangeReason::LockExpired => ShareEvent::LocksExpired { range, member },
             });
             if state == RecordState::Archived {
-                let is_rejected = why == Why::Said(AcknowledgeType::Reject);
+                let is_rejected = why == ChangeReason::Acknowledged(AcknowledgeType::Reject);
                 let reason = if is_rejected { ArchiveReason::Rejected } else { ArchiveReason::DeliveryLimit };
                 archived.push(((first, last), reason));
             }

@@ -274,8 +274,8 @@ impl ClassicGroup {
             return Some(BTreeSet::new());
         }
         let protocol = self.protocol.as_ref().filter(|_| self.has_consumers())?;
-        let told = self.members.iter().filter_map(|member| member.subscription(protocol));
-        Some(order::set(told.flat_map(|told| told.topics.iter().map(Rc::clone))))
+        let metadata = self.members.iter().filter_map(|member| member.subscription(protocol));
+        Some(order::set(metadata.flat_map(|metadata| metadata.topics.iter().map(Rc::clone))))
     }
 
     /// Changes the state and emits an event.

@@ -72,7 +72,7 @@ pub struct ConsumerGroup {
     /// Patterns that were resolved.
     resolved: BTreeMap<Name, Rc<RegexValue>>,
     /// The last state emitted in an event. `None` for a new group.
-    told: Option<GroupState>,
+    emitted_state: Option<GroupState>,
     /// Only classic members are left, so the group must be downgraded.
     has_to_downgrade: bool,
     /// Set if a classic member replaced the last KIP-848 member. True if the downgrade needs a rebalance.
@@ -125,7 +125,7 @@ impl ConsumerGroup {
             named: BTreeMap::new(),
             patterns: BTreeMap::new(),
             resolved: BTreeMap::new(),
-            told: None,
+            emitted_state: None,
             has_to_downgrade: false,
             downgrades_by_replacing: None,
         }
@@ -163,18 +163,18 @@ impl ConsumerGroup {
     }
 
     /// Emits an event if the state has changed.
-    fn tell_state(&mut self, context: &GroupContext<'_>, effects: &mut Effects) {
+    fn emit_state(&mut self, context: &GroupContext<'_>, effects: &mut Effects) {
         let state = self.state();
-        if self.told != Some(state) && !self.has_to_downgrade {
+        if self.emitted_state != Some(state) && !self.has_to_downgrade {
             effects.events.push(GroupEvent::GroupStateChanged {
                 broker: context.broker,
                 group: Rc::clone(&self.name),
                 group_type: GroupType::Consumer,
-                before: self.told,
+                before: self.emitted_state,
                 state,
                 epoch: self.epoch,
             });
-            self.told = Some(state);
+            self.emitted_state = Some(state);
         }
     }
 

@@ -98,12 +98,12 @@ pub struct GroupConfig {
 
 impl Effects {
     /// Responds once the records are committed.
-    pub fn answer(&mut self, requester: Requester, payload: Payload, error: Option<KafkaError>) {
+    pub fn respond(&mut self, requester: Requester, payload: Payload, error: Option<KafkaError>) {
         self.replies.push(Reply { requester, payload, error });
     }
 
     /// Responds without waiting for the log.
-    pub fn answer_at_once(&mut self, requester: Requester, payload: Payload, error: Option<KafkaError>) {
+    pub fn respond_now(&mut self, requester: Requester, payload: Payload, error: Option<KafkaError>) {
         self.at_once.push(Reply { requester, payload, error });
     }
 }

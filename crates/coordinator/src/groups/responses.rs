@@ -9,40 +9,40 @@ use protocol::message::{JoinGroupResponse, Payload};
 use super::effects::Reply;
 
 /// The group id and the sender of a request.
-pub fn whose(payload: &Payload) -> (Name, Target) {
+pub fn group_and_sender(payload: &Payload) -> (Name, Target) {
     let group = match payload {
-        Payload::JoinGroup(asked) => &asked.group,
-        Payload::SyncGroup(asked) => &asked.group,
-        Payload::Heartbeat(asked) => &asked.group,
-        Payload::LeaveGroup(asked) => &asked.group,
-        Payload::OffsetCommit(asked) => &asked.group,
-        Payload::OffsetFetch(asked) => &asked.group,
-        Payload::ConsumerGroupHeartbeat(asked) => &asked.group,
-        Payload::DeleteGroup(asked) => &asked.group,
-        Payload::OffsetDelete(asked) => &asked.group,
-        Payload::ShareGroupHeartbeat(asked) => &asked.group,
-        Payload::AlterShareOffsets(asked) => &asked.group,
-        Payload::DeleteShareOffsets(asked) => &asked.group,
+        Payload::JoinGroup(request) => &request.group,
+        Payload::SyncGroup(request) => &request.group,
+        Payload::Heartbeat(request) => &request.group,
+        Payload::LeaveGroup(request) => &request.group,
+        Payload::OffsetCommit(request) => &request.group,
+        Payload::OffsetFetch(request) => &request.group,
+        Payload::ConsumerGroupHeartbeat(request) => &request.group,
+        Payload::DeleteGroup(request) => &request.group,
+        Payload::OffsetDelete(request) => &request.group,
+        Payload::ShareGroupHeartbeat(request) => &request.group,
+        Payload::AlterShareOffsets(request) => &request.group,
+        Payload::DeleteShareOffsets(request) => &request.group,
         _ => panic!("the request is not for a group"),
     };
     (Rc::clone(group), payload.sender().expect("requests of groups have a sender"))
 }
 
 /// The response to a request that was rejected before it reached its group.
-pub fn refused(request: &Payload, id: u64, error: &KafkaError) -> Payload {
+pub fn refused(payload: &Payload, id: u64, error: &KafkaError) -> Payload {
     let error = error.clone();
     let request_id = id;
-    match request {
-        Payload::JoinGroup(asked) => Payload::JoinGroupResponse(JoinGroupResponse {
+    match payload {
+        Payload::JoinGroup(request) => Payload::JoinGroupResponse(JoinGroupResponse {
             request: request_id,
-            member: Rc::clone(&asked.member),
+            member: Rc::clone(&request.member),
             result: Err(error),
         }),
         Payload::SyncGroup(_) => Payload::SyncGroupResponse { request: id, result: Err(error) },
         Payload::Heartbeat(_) => Payload::HeartbeatResponse { request: id, result: Err(error) },
         Payload::LeaveGroup(_) => Payload::LeaveGroupResponse { request: id, result: Err(error) },
-        Payload::OffsetCommit(asked) => {
-            let all = asked.offsets.iter().map(|(partition, _)| partition);
+        Payload::OffsetCommit(request) => {
+            let all = request.offsets.iter().map(|(partition, _)| partition);
             Payload::OffsetCommitResponse { request: id, results: all_failed(all, &error) }
         }
         Payload::OffsetFetch(_) => {
@@ -65,9 +65,9 @@ pub fn refused(request: &Payload, id: u64, error: &KafkaError) -> Payload {
 pub fn failed(reply: Reply, error: &KafkaError) -> Reply {
     let Reply { requester, payload, error: before } = reply;
     let payload = match payload {
-        Payload::JoinGroupResponse(answer) => {
-            let result = answer.result.and_then(|_| Err(error.clone()));
-            Payload::JoinGroupResponse(JoinGroupResponse { result, ..answer })
+        Payload::JoinGroupResponse(response) => {
+            let result = response.result.and_then(|_| Err(error.clone()));
+            Payload::JoinGroupResponse(JoinGroupResponse { result, ..response })
         }
         Payload::SyncGroupResponse { request, result } => {
             Payload::SyncGroupResponse { request, result: result.and_then(|_| Err(error.clone())) }

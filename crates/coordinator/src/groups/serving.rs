@@ -31,7 +31,7 @@ pub struct Request<'a> {
 
 /// Whether the request may need a generated member id.
 pub fn needs_id(payload: &Payload) -> bool {
-    matches!(payload, Payload::JoinGroup(asked) if asked.member.is_empty())
+    matches!(payload, Payload::JoinGroup(body) if body.member.is_empty())
 }
 
 /// Serves a request. OffsetFetch changes nothing and does not come here.
@@ -40,32 +40,30 @@ pub fn serve(slot: &mut Slot, request: &Request, context: &GroupContext, effects
     let is_consumer = matches!(slot.as_deref(), Some(Group::Consumer(_)));
     if let Some(error) = not_of_share_groups(slot.as_deref(), request.payload) {
         let payload = refused(request.payload, requester.message.id, &error);
-        return effects.answer(requester, payload, Some(error));
+        return effects.respond(requester, payload, Some(error));
     }
     match request.payload {
-        Payload::ConsumerGroupHeartbeat(asked) => consumer::heartbeat(slot, requester, asked, context, effects),
-        Payload::ShareGroupHeartbeat(asked) => share::heartbeat(slot, requester, asked, context, effects),
-        Payload::JoinGroup(asked) if is_consumer => {
-            consumer::classic_join(slot, requester, asked, request.uuid, context, effects);
+        Payload::ConsumerGroupHeartbeat(body) => consumer::heartbeat(slot, requester, body, context, effects),
+        Payload::ShareGroupHeartbeat(body) => share::heartbeat(slot, requester, body, context, effects),
+        Payload::JoinGroup(body) if is_consumer => {
+            consumer::classic_join(slot, requester, body, request.uuid, context, effects);
         }
-        Payload::JoinGroup(asked) => classic::join(slot, requester, asked, request.uuid, context, effects),
-        Payload::SyncGroup(asked) if is_consumer => consumer::classic_sync(slot, requester, asked, context, effects),
-        Payload::SyncGroup(asked) => classic::sync(slot, requester, asked, context, effects),
-        Payload::Heartbeat(asked) if is_consumer => {
-            consumer::classic_heartbeat(slot, requester, asked, context, effects)
-        }
-        Payload::Heartbeat(asked) => classic::heartbeat(slot, requester, asked, context, effects),
-        Payload::LeaveGroup(asked) => {
-            let asked = &all_of(slot.as_deref(), asked);
+        Payload::JoinGroup(body) => classic::join(slot, requester, body, request.uuid, context, effects),
+        Payload::SyncGroup(body) if is_consumer => consumer::classic_sync(slot, requester, body, context, effects),
+        Payload::SyncGroup(body) => classic::sync(slot, requester, body, context, effects),
+        Payload::Heartbeat(body) if is_consumer => consumer::classic_heartbeat(slot, requester, body, context, effects),
+        Payload::Heartbeat(body) => classic::heartbeat(slot, requester, body, context, effects),
+        Payload::LeaveGroup(body) => {
+            let body = &all_of(slot.as_deref(), body);
             if is_consumer {
-                consumer::leave(slot, requester, asked, context, effects);
+                consumer::leave(slot, requester, body, context, effects);
             } else {
-                classic::leave(slot, requester, asked, context, effects);
+                classic::leave(slot, requester, body, context, effects);
             }
         }
-        Payload::OffsetCommit(asked) => commit(slot, requester, asked, context, effects),
-        Payload::DeleteGroup(asked) => delete_group(slot, requester, asked, request.offsets, context, effects),
-        Payload::OffsetDelete(asked) => delete_offsets(slot, requester, asked, request.offsets, context, effects),
+        Payload::OffsetCommit(body) => commit(slot, requester, body, context, effects),
+        Payload::DeleteGroup(body) => delete_group(slot, requester, body, request.offsets, context, effects),
+        Payload::OffsetDelete(body) => delete_offsets(slot, requester, body, request.offsets, context, effects),
         _ => panic!("the request is not for a group"),
     }
 }
@@ -90,9 +88,9 @@ pub fn no_consumer_group(group: &str) -> KafkaError {
 }
 
 /// Expands an Admin client's LeaveGroup without members to all members, naming static ones by instance id.
-fn all_of(group: Option<&Group>, asked: &LeaveGroup) -> LeaveGroup {
-    let mut asked = asked.clone();
-    if asked.members.is_empty() {
+fn all_of(group: Option<&Group>, body: &LeaveGroup) -> LeaveGroup {
+    let mut body = body.clone();
+    if body.members.is_empty() {
         let members = match group {
             Some(Group::Classic(group)) => group.view().members,
             Some(Group::Consumer(group)) => group.view().members,
@@ -102,9 +100,9 @@ fn all_of(group: Option<&Group>, asked: &LeaveGroup) -> LeaveGroup {
             Some(instance) => ("".into(), Some(instance)),
             None => (member.member, None),
         });
-        asked.members = named.collect();
+        body.members = named.collect();
     }
-    asked
+    body
 }
 
 /// Handles the group's expired timers.
@@ -121,25 +119,25 @@ pub fn expire(slot: &mut Slot, context: &GroupContext, effects: &mut Effects) {
     }
 }
 
-fn commit(slot: &mut Slot, requester: Requester, asked: &OffsetCommit, context: &GroupContext, effects: &mut Effects) {
+fn commit(slot: &mut Slot, requester: Requester, body: &OffsetCommit, context: &GroupContext, effects: &mut Effects) {
     let (known, unknown): (Vec<_>, Vec<_>) =
-        asked.offsets.iter().cloned().partition(|(partition, _)| context.image.has_partition(partition));
-    let checked = if known.is_empty() { Ok(()) } else { check_commit(slot.as_deref(), asked, &known) };
+        body.offsets.iter().cloned().partition(|(partition, _)| context.image.has_partition(partition));
+    let checked = if known.is_empty() { Ok(()) } else { check_commit(slot.as_deref(), body, &known) };
     // The response only carries the error code.
     let checked = checked.map_err(|error| KafkaError::protocol(&error.error));
     if checked.is_ok() && !known.is_empty() {
-        let simple = || Rc::new(Group::Classic(classic::ClassicGroup::simple(Rc::clone(&asked.group), context.now)));
+        let simple = || Rc::new(Group::Classic(classic::ClassicGroup::simple(Rc::clone(&body.group), context.now)));
         slot.get_or_insert_with(simple);
         if let Some(Group::Classic(group)) = group_mut(slot) {
-            group.committed(&asked.member, context.now);
+            group.committed(&body.member, context.now);
         }
         let record = |(partition, offset): &(TopicPartition, u64)| {
-            let (group, partition) = (Rc::clone(&asked.group), partition.clone());
+            let (group, partition) = (Rc::clone(&body.group), partition.clone());
             InternalRecord::Offset(OffsetRecord { group, partition, offset: *offset })
         };
         effects.records.extend(known.iter().map(record));
-        effects.leader_epochs.clone_from(&asked.leader_epochs);
-        let (broker, group) = (context.broker, Rc::clone(&asked.group));
+        effects.leader_epochs.clone_from(&body.leader_epochs);
+        let (broker, group) = (context.broker, Rc::clone(&body.group));
         effects.events.push(GroupEvent::OffsetsCommitted { broker, group, offsets: known });
     }
     let missing = |partition: &TopicPartition| unknown.iter().any(|(other, _)| other == partition);
@@ -148,18 +146,18 @@ fn commit(slot: &mut Slot, requester: Requester, asked: &OffsetCommit, context: 
         let result = if missing(partition) { Err(unknown()) } else { checked.clone() };
         (partition.clone(), result)
     };
-    let results: Vec<_> = asked.offsets.iter().map(result).collect();
+    let results: Vec<_> = body.offsets.iter().map(result).collect();
     let error = results.iter().find_map(|(_, result)| result.as_ref().err().cloned());
-    effects.answer(requester.clone(), Payload::OffsetCommitResponse { request: requester.message.id, results }, error);
+    effects.respond(requester.clone(), Payload::OffsetCommitResponse { request: requester.message.id, results }, error);
 }
 
 /// `validateOffsetCommit`.
 fn check_commit(
     group: Option<&Group>,
-    asked: &OffsetCommit,
+    body: &OffsetCommit,
     offsets: &[(TopicPartition, u64)],
 ) -> Result<(), KafkaError> {
-    let (member, instance, generation) = (&*asked.member, asked.instance.as_ref(), asked.generation);
+    let (member, instance, generation) = (&*body.member, body.instance.as_ref(), body.generation);
     match group {
         None if generation < 0 => Ok(()),
         None => Err(KafkaError::protocol("GROUP_ID_NOT_FOUND")),
@@ -194,7 +192,7 @@ pub fn check_transactional(
 fn delete_group(
     slot: &mut Slot,
     requester: Requester,
-    asked: &DeleteGroup,
+    body: &DeleteGroup,
     offsets: &OffsetState,
     context: &GroupContext,
     effects: &mut Effects,
@@ -205,22 +203,22 @@ fn delete_group(
         Some(_) => Ok(()),
     };
     if result.is_ok() {
-        let mut partitions = offsets.pending_of(&asked.group);
-        partitions.extend(offsets.of(&asked.group).map(|(partition, _)| partition.clone()));
-        remove_offsets(&asked.group, partitions.into_iter().collect(), context, effects);
+        let mut partitions = offsets.pending_of(&body.group);
+        partitions.extend(offsets.of(&body.group).map(|(partition, _)| partition.clone()));
+        remove_offsets(&body.group, partitions.into_iter().collect(), context, effects);
         if let Some(Group::Share(group)) = slot.as_deref() {
             effects.forget.extend(group.initialized().iter().cloned());
         }
-        bury(slot, context, effects);
+        tombstone_group(slot, context, effects);
     }
     let error = result.as_ref().err().cloned();
-    effects.answer(requester.clone(), Payload::DeleteGroupResponse { request: requester.message.id, result }, error);
+    effects.respond(requester.clone(), Payload::DeleteGroupResponse { request: requester.message.id, result }, error);
 }
 
 fn delete_offsets(
     slot: &mut Slot,
     requester: Requester,
-    asked: &OffsetDelete,
+    body: &OffsetDelete,
     offsets: &OffsetState,
     context: &GroupContext,
     effects: &mut Effects,
@@ -232,7 +230,7 @@ fn delete_offsets(
         Some(Group::Share(group)) => Err(no_consumer_group(group.name())),
     };
     let group = slot.as_deref();
-    let pending = offsets.pending_of(&asked.group);
+    let pending = offsets.pending_of(&body.group);
     let result = checked.map(|()| {
         let one = |partition: &TopicPartition| {
             let result = if !context.image.has_partition(partition) {
@@ -244,18 +242,18 @@ fn delete_offsets(
             };
             (partition.clone(), result)
         };
-        asked.partitions.iter().map(one).collect::<Vec<_>>()
+        body.partitions.iter().map(one).collect::<Vec<_>>()
     });
     let gone = result.iter().flatten().filter(|(partition, result)| {
-        result.is_ok() && (offsets.get(&asked.group, partition).is_some() || pending.contains(partition))
+        result.is_ok() && (offsets.get(&body.group, partition).is_some() || pending.contains(partition))
     });
     let gone: Vec<_> = gone.map(|(partition, _)| partition.clone()).collect();
-    remove_offsets(&asked.group, gone, context, effects);
+    remove_offsets(&body.group, gone, context, effects);
     let error = match &result {
         Ok(results) => results.iter().find_map(|(_, result)| result.as_ref().err().cloned()),
         Err(error) => Some(error.clone()),
     };
-    effects.answer(requester.clone(), Payload::OffsetDeleteResponse { request: requester.message.id, result }, error);
+    effects.respond(requester.clone(), Payload::OffsetDeleteResponse { request: requester.message.id, result }, error);
 }
 
 /// When an offset's retention period starts. `None` while it cannot expire.
@@ -284,7 +282,7 @@ pub fn clean_up(slot: &mut Slot, offsets: &OffsetState, context: &GroupContext, 
     let is_bare = left.is_empty() && pending.is_empty() && group.is_empty();
     remove_offsets(&name, expired.into_iter().map(|(partition, _)| partition).collect(), context, effects);
     if is_bare {
-        bury(slot, context, effects);
+        tombstone_group(slot, context, effects);
     }
 }
 
@@ -309,7 +307,7 @@ fn remove_offsets(group: &Name, partitions: Vec<TopicPartition>, context: &Group
 }
 
 /// Deletes the group and writes its tombstones.
-pub(super) fn bury(slot: &mut Slot, context: &GroupContext, effects: &mut Effects) {
+pub(super) fn tombstone_group(slot: &mut Slot, context: &GroupContext, effects: &mut Effects) {
     let Some(group) = slot.take() else { return };
     let tombstones = match &*group {
         Group::Classic(group) => group.tombstones(),

@@ -45,10 +45,10 @@ pub struct ShareGroup {
     /// Partitions that a share coordinator has initialized.
     pub initialized: BTreeSet<TopicPartition>,
     /// Partitions being initialized. `taken` has those of the current round that are done.
-    asked: BTreeSet<TopicPartition>,
+    initializing: BTreeSet<TopicPartition>,
     taken: Vec<TopicPartition>,
     /// The last state emitted in an event. `None` for a new group.
-    told: Option<GroupState>,
+    emitted_state: Option<GroupState>,
 }
 
 #[derive(Clone, Debug)]
@@ -66,7 +66,8 @@ impl ShareGroup {
     /// An estimate of the heap bytes of a copy.
     pub(super) fn own_bytes(&self) -> u64 {
         use protocol::heap::tree;
-        tree::<(Name, Member)>(self.members.len()) + tree::<TopicPartition>(self.initialized.len() + self.asked.len())
+        tree::<(Name, Member)>(self.members.len())
+            + tree::<TopicPartition>(self.initialized.len() + self.initializing.len())
     }
 
     /// An empty group that has not been persisted yet.
@@ -80,9 +81,9 @@ impl ShareGroup {
             members: BTreeMap::new(),
             order: TimelineOrder::default(),
             initialized: BTreeSet::new(),
-            asked: BTreeSet::new(),
+            initializing: BTreeSet::new(),
             taken: Vec::new(),
-            told: None,
+            emitted_state: None,
         }
     }
 
@@ -131,18 +132,18 @@ impl ShareGroup {
     }
 
     /// Emits an event if the state has changed.
-    fn tell_state(&mut self, context: &GroupContext<'_>, effects: &mut Effects) {
+    fn emit_state(&mut self, context: &GroupContext<'_>, effects: &mut Effects) {
         let state = self.state();
-        if self.told != Some(state) {
+        if self.emitted_state != Some(state) {
             effects.events.push(GroupEvent::GroupStateChanged {
                 broker: context.broker,
                 group: Rc::clone(&self.name),
                 group_type: GroupType::Share,
-                before: self.told,
+                before: self.emitted_state,
                 state,
                 epoch: self.epoch,
             });
-            self.told = Some(state);
+            self.emitted_state = Some(state);
         }
     }
 

@@ -73,7 +73,7 @@ impl<'a> Topics<'a> {
     }
 
     /// Converts numbered partitions back, keeping the assignor's topic order.
-    pub fn dealt(&self, places: Vec<Place>) -> Rc<[TopicPartition]> {
+    pub fn in_assignor_order(&self, places: Vec<Place>) -> Rc<[TopicPartition]> {
         let mut met: BTreeMap<u32, usize> = BTreeMap::new();
         for place in &places {
             let before = met.len();

@@ -16,7 +16,7 @@ pub struct Step {
     /// The record to write, if anything changed.
     pub record: Option<ShareStateRecord>,
     /// The state to return in the response.
-    pub answer: Option<Rc<ShareState>>,
+    pub response: Option<Rc<ShareState>>,
     /// The request was a write from the partition's leader.
     pub is_by_leader: bool,
 }
@@ -25,10 +25,10 @@ pub struct Step {
 pub fn take(
     before: Option<&ShareState>,
     key: &ShareKey,
-    asked: &ShareStateAsked,
+    request: &ShareStateAsked,
     snapshots_every: u64,
 ) -> Result<Step, KafkaError> {
-    match asked {
+    match request {
         ShareStateAsked::Initialize { state_epoch, start_offset } => {
             if before.is_some_and(|before| before.state_epoch > *state_epoch) {
                 return Err(KafkaError::protocol("FENCED_STATE_EPOCH"));
@@ -46,13 +46,13 @@ pub fn take(
                 return Ok(Step {
                     state: None,
                     record: None,
-                    answer: Some(Rc::new(state.clone())),
+                    response: Some(Rc::new(state.clone())),
                     is_by_leader: false,
                 });
             }
             let state = Rc::new(ShareState { leader_epoch: *leader_epoch, ..state.clone() });
             let value = Rc::new(ShareState { batches: Vec::new(), ..(*state).clone() });
-            Ok(Step { answer: Some(Rc::clone(&state)), ..update(key, state, value) })
+            Ok(Step { response: Some(Rc::clone(&state)), ..update(key, state, value) })
         }
         ShareStateAsked::Write(change) => {
             let state = known(before, change.leader_epoch)?;
@@ -69,7 +69,7 @@ pub fn take(
         }
         ShareStateAsked::Delete => {
             let record = before.map(|_| ShareStateRecord::Snapshot { key: key.clone(), value: None });
-            Ok(Step { state: None, record, answer: None, is_by_leader: false })
+            Ok(Step { state: None, record, response: None, is_by_leader: false })
         }
     }
 }
@@ -81,12 +81,12 @@ fn known(before: Option<&ShareState>, leader_epoch: u32) -> Result<&ShareState, 
 
 fn whole(key: &ShareKey, state: Rc<ShareState>, is_by_leader: bool) -> Step {
     let record = ShareStateRecord::Snapshot { key: key.clone(), value: Some(Rc::clone(&state)) };
-    Step { state: Some(state), record: Some(record), answer: None, is_by_leader }
+    Step { state: Some(state), record: Some(record), response: None, is_by_leader }
 }
 
 fn update(key: &ShareKey, state: Rc<ShareState>, value: Rc<ShareState>) -> Step {
     let record = ShareStateRecord::Update { key: key.clone(), value };
-    Step { state: Some(state), record: Some(record), answer: None, is_by_leader: false }
+    Step { state: Some(state), record: Some(record), response: None, is_by_leader: false }
 }
 
 /// Applies an update. Newer batches override older ones, and offsets below the start offset are dropped.
@@ -179,25 +179,25 @@ mod tests {
 
     #[test]
     fn only_the_newest_leader_and_state_epoch_may_write() {
-        let asked = |state_epoch, leader_epoch| {
+        let request = |state_epoch, leader_epoch| {
             let state = ShareState { state_epoch, leader_epoch, ..change(0, &[]) };
             let known = ShareState { state_epoch: 1, leader_epoch: 4, ..ShareState::default() };
             take(Some(&known), &key(), &ShareStateAsked::Write(Rc::new(state)), 500).err().map(|error| error.error)
         };
-        assert_eq!(asked(1, 4), None);
-        assert_eq!(asked(1, 3).as_deref(), Some("FENCED_LEADER_EPOCH"));
-        assert_eq!(asked(0, 4).as_deref(), Some("FENCED_STATE_EPOCH"));
+        assert_eq!(request(1, 4), None);
+        assert_eq!(request(1, 3).as_deref(), Some("FENCED_LEADER_EPOCH"));
+        assert_eq!(request(0, 4).as_deref(), Some("FENCED_STATE_EPOCH"));
         let nothing = take(None, &key(), &ShareStateAsked::Read { leader_epoch: 0 }, 500);
         assert_eq!(nothing.err().map(|error| error.error).as_deref(), Some("UNKNOWN_TOPIC_OR_PARTITION"));
     }
 
     #[test]
-    fn a_reader_in_a_newer_epoch_shuts_the_one_before_out() {
+    fn a_read_with_a_newer_leader_epoch_fences_the_previous_leader() {
         let known = ShareState { leader_epoch: 4, start_offset: Some(7), ..ShareState::default() };
         let read = |leader_epoch| take(Some(&known), &key(), &ShareStateAsked::Read { leader_epoch }, 500).unwrap();
         assert_eq!(read(4).record, None);
         let newer = read(5);
-        assert_eq!(newer.answer.map(|state| (state.leader_epoch, state.start_offset)), Some((5, Some(7))));
+        assert_eq!(newer.response.map(|state| (state.leader_epoch, state.start_offset)), Some((5, Some(7))));
         assert!(matches!(newer.record, Some(ShareStateRecord::Update { .. })));
     }
 

@@ -105,29 +105,29 @@ pub fn check_identity(known: &TransactionMetadata, identity: ProducerIdentity) -
 }
 
 /// Decides EndTxn. Also returns whether a timeout or a new instance is fencing the producer.
-pub fn end(known: &mut TransactionMetadata, asked: End, now: Time, new_id: impl FnOnce() -> u64) -> (Decision, bool) {
+pub fn end(known: &mut TransactionMetadata, request: End, now: Time, new_id: impl FnOnce() -> u64) -> (Decision, bool) {
     let is_fence = known.pending == Some(TransactionState::PrepareEpochFence);
-    let decision = if asked.version < 2 {
-        end_in_version_1(known, asked, is_fence, now)
+    let decision = if request.version < 2 {
+        end_in_version_1(known, request, is_fence, now)
     } else {
-        end_in_version_2(known, asked, is_fence, now, new_id)
+        end_in_version_2(known, request, is_fence, now, new_id)
     };
     (decision, is_fence)
 }
 
-fn end_in_version_1(known: &mut TransactionMetadata, asked: End, is_fence: bool, now: Time) -> Decision {
+fn end_in_version_1(known: &mut TransactionMetadata, request: End, is_fence: bool, now: Time) -> Decision {
     use TransactionState::{CompleteAbort, CompleteCommit, Ongoing, PrepareAbort, PrepareCommit};
-    let epoch = asked.identity.epoch;
-    if known.producer_id != asked.identity.producer_id {
+    let epoch = request.identity.epoch;
+    if known.producer_id != request.identity.producer_id {
         return Decision::Refuse(Refusal::InvalidProducerIdMapping);
     }
-    if (asked.is_from_client && known.epoch != Some(epoch)) || known.epoch.is_none_or(|current| epoch < current) {
+    if (request.is_from_client && known.epoch != Some(epoch)) || known.epoch.is_none_or(|current| epoch < current) {
         return Decision::Refuse(Refusal::ProducerFenced);
     }
     if known.pending.is_some() && !is_fence {
         return Decision::Refuse(Refusal::ConcurrentTransactions);
     }
-    let refusal = match (known.state, asked.end) {
+    let refusal = match (known.state, request.end) {
         (Ongoing, end) => {
             if is_fence && end == MarkerKind::Abort {
                 known.pending = None;
@@ -147,21 +147,21 @@ fn end_in_version_1(known: &mut TransactionMetadata, asked: End, is_fence: bool,
 
 fn end_in_version_2(
     known: &mut TransactionMetadata,
-    asked: End,
+    request: End,
     is_fence: bool,
     now: Time,
     new_id: impl FnOnce() -> u64,
 ) -> Decision {
     use TransactionState::{CompleteAbort, CompleteCommit, Empty, Ongoing, PrepareAbort, PrepareCommit};
     let current = known.epoch.unwrap_or(0);
-    let epoch = asked.identity.epoch;
+    let epoch = request.identity.epoch;
     let is_after_bump = current.checked_sub(1) == Some(epoch);
     let is_after_overflow = !is_fence
-        && known.previous_producer_id == Some(asked.identity.producer_id)
+        && known.previous_producer_id == Some(request.identity.producer_id)
         && epoch == super::metadata::EPOCH_MAX - 1
         && current == 0;
     let is_valid = match known.state {
-        _ if is_fence => (!asked.is_from_client || epoch == current) && epoch >= current,
+        _ if is_fence => (!request.is_from_client || epoch == current) && epoch >= current,
         PrepareCommit | PrepareAbort => is_after_bump,
         CompleteCommit | CompleteAbort => is_after_bump || is_after_overflow || epoch == current,
         _ => epoch == current,
@@ -171,13 +171,13 @@ fn end_in_version_2(
         // Checked first, so that a pending epoch overflow is not mistaken for another producer.
         return Decision::Refuse(Refusal::ConcurrentTransactions);
     }
-    if known.producer_id != asked.identity.producer_id && !is_after_overflow {
+    if known.producer_id != request.identity.producer_id && !is_after_overflow {
         return Decision::Refuse(Refusal::InvalidProducerIdMapping);
     }
     if !is_valid {
         return Decision::Refuse(Refusal::ProducerFenced);
     }
-    let refusal = match (known.state, asked.end) {
+    let refusal = match (known.state, request.end) {
         (Ongoing, MarkerKind::Commit) if is_fence => Refusal::ConcurrentTransactions,
         (Ongoing, end) => return end_now(known, end, is_fence, false, now, new_id),
         (CompleteCommit, MarkerKind::Commit) | (CompleteAbort, MarkerKind::Abort) if is_retry => return Decision::Done,

@@ -58,7 +58,7 @@ impl Simulation {
         match act {
             Act::Admin(request) => self.admin.request(request, number, &mut outbox),
             Act::Raw(request) => self.admin.raw_request(request, number, &mut outbox),
-            Act::Group(asked) => self.admin.group_request(asked, number, &mut outbox),
+            Act::Group(request) => self.admin.group_request(request, number, &mut outbox),
             Act::Consume(consumer, call) => self.consumers[consumer as usize].call(call, number, &mut outbox),
             Act::Call(producer, calling) => {
                 let producer = &mut self.producers[producer as usize];
@@ -99,7 +99,7 @@ impl Simulation {
             Act::Start(plan) => self.replace_producer(plan, trace),
             Act::Client(target, fault) => {
                 for client in [target].into_iter().chain(self.partner(target)) {
-                    self.strike_client(client, fault, trace);
+                    self.signal_client(client, fault, trace);
                 }
             }
             Act::StartBroker(number) => self.start_process(number, trace),
@@ -139,13 +139,13 @@ impl Simulation {
             | Act::StartShare(_)
             | Act::Share(..)
             | Act::RefuseConsumer(_) => {
-                unreachable!("they end by an answer")
+                unreachable!("`apply` handles these")
             }
         }
     }
 
     /// Reports and skips a command that a change of the scenario has made invalid.
-    pub(crate) fn pass_over(&mut self, number: u64, command: &Command, trace: &mut Vec<Event>) {
+    pub(crate) fn skip_command(&mut self, number: u64, command: &Command, trace: &mut Vec<Event>) {
         let reason = self.resolve(number, command).err().map_or_else(String::new, |error| error.to_string());
         self.moment = Moment { time: self.moment.time, sequence: self.moment.sequence + 1 };
         self.refuse(number, command, reason, trace);
@@ -189,7 +189,7 @@ impl Simulation {
                 ClientProcess::Crashed => return,
                 // A frozen process cannot shut down cleanly, so kill it.
                 ClientProcess::Frozen => {
-                    return self.strike_client(Target::Producer(before), ProcessFault::Crash, trace);
+                    return self.signal_client(Target::Producer(before), ProcessFault::Crash, trace);
                 }
             }
             let mut outbox = self.runtime.open(self.moment, trace);
@@ -253,7 +253,7 @@ impl Simulation {
                 self.silence(&end.node, Some(&other.node), state == LinkState::Cut, trace);
             }
             if let (Some(broker), NodeId::Controller) = (end.broker, &other.node) {
-                self.look_at_contact(broker, trace);
+                self.update_controller_contact(broker, trace);
             }
         }
     }

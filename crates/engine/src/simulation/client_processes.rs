@@ -127,7 +127,7 @@ impl Simulation {
     }
 
     /// SIGSTOP, SIGCONT or SIGKILL.
-    pub(super) fn strike_client(&mut self, target: Target, fault: ProcessFault, trace: &mut Vec<Event>) {
+    pub(super) fn signal_client(&mut self, target: Target, fault: ProcessFault, trace: &mut Vec<Event>) {
         let client = self.client_node(target);
         let (process, event) = match fault {
             ProcessFault::Freeze => (ClientProcess::Frozen, TransactionEvent::ClientFrozen { client }),

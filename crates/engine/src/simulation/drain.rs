@@ -63,7 +63,7 @@ impl Drain {
 impl Simulation {
     /// Queues a Produce request, and returns any other entry.
     #[inline(always)]
-    pub(super) fn queue_up(&mut self, entry: Entry, trace: &mut Vec<Event>) -> Option<Entry> {
+    pub(super) fn enqueue_produce(&mut self, entry: Entry, trace: &mut Vec<Event>) -> Option<Entry> {
         if !self.drain.is_on() {
             return Some(entry);
         }
@@ -77,7 +77,7 @@ impl Simulation {
         let is_first = self.drain.queue.is_empty();
         self.drain.queue.push_back(Queued { entry, batches });
         if is_first {
-            self.let_through(trace);
+            self.admit_due(trace);
         }
         None
     }
@@ -86,18 +86,18 @@ impl Simulation {
     pub(super) fn set_drain(&mut self, time: Duration, is_stalled: bool, trace: &mut Vec<Event>) {
         self.drain.time = time;
         self.drain.is_stalled = is_stalled;
-        self.let_through(trace);
+        self.admit_due(trace);
     }
 
     /// Handles `Timer::BatchDue`.
     pub(super) fn drained(&mut self, generation: u32, trace: &mut Vec<Event>) {
         if generation == self.drain.generation {
-            self.let_through(trace);
+            self.admit_due(trace);
         }
     }
 
     /// Admits the batches that are due, and sets the timer for the next one.
-    fn let_through(&mut self, trace: &mut Vec<Event>) {
+    fn admit_due(&mut self, trace: &mut Vec<Event>) {
         let now = self.moment.time;
         self.drain.generation += 1;
         while self.drain.next().is_some_and(|next| next <= now) {

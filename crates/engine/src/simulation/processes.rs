@@ -28,7 +28,7 @@ pub(crate) struct Process {
     /// Heartbeats are sent at multiples of their interval after this.
     started: Time,
     /// Whether its heartbeats reach the controller.
-    is_heard: bool,
+    reaches_controller: bool,
     /// Whether the controller has registered this process.
     is_registered: bool,
     /// It got SIGTERM and waits for the controller's permission to stop, also while it is paused.
@@ -53,7 +53,7 @@ impl Default for Process {
         Process {
             state: BrokerState::Running,
             started: Time::ZERO,
-            is_heard: true,
+            reaches_controller: true,
             is_registered: true,
             is_stopping: false,
             is_clean: true,
@@ -146,7 +146,8 @@ impl Simulation {
         let now = self.moment.time;
         let process = &mut self.processes[number as usize];
         let is_clean = process.is_clean;
-        *process = Process { started: now, is_heard: false, is_registered: false, is_clean, ..Process::default() };
+        *process =
+            Process { started: now, reaches_controller: false, is_registered: false, is_clean, ..Process::default() };
         let broker = &mut self.brokers[number as usize];
         let id = broker.id();
         broker.started(is_clean, now);
@@ -155,14 +156,14 @@ impl Simulation {
         if self.controller.host().is_none() {
             self.begin_failover(trace);
         }
-        self.look_at_contact(number, trace);
+        self.update_controller_contact(number, trace);
     }
 
     /// SIGTERM: the broker requests a controlled shutdown, and stops once its leaderships have moved. If it cannot
     /// reach the controller it stops immediately, whereas Kafka first waits for several minutes.
     pub(super) fn shut_down_process(&mut self, number: u32, trace: &mut Vec<Event>) {
         let process = &mut self.processes[number as usize];
-        if !process.is_heard || !process.is_registered {
+        if !process.reaches_controller || !process.is_registered {
             self.stop_process(number, true, trace);
             return;
         }
@@ -190,7 +191,7 @@ impl Simulation {
         broker.stopped(is_clean, now);
         self.runtime.open(self.moment, trace).emit_cause(EventKind::BrokerStopped { broker: id, is_clean });
         self.break_connections(number, trace);
-        self.look_at_contact(number, trace);
+        self.update_controller_contact(number, trace);
         self.leave_controller(id, trace);
     }
 
@@ -203,7 +204,7 @@ impl Simulation {
         self.runtime.open(self.moment, trace).emit_cause(EventKind::BrokerPaused { broker: id });
         self.withdraw_fetches(id);
         self.silence(&NodeId::Broker { id }, None, true, trace);
-        self.look_at_contact(number, trace);
+        self.update_controller_contact(number, trace);
         self.leave_controller(id, trace);
     }
 
@@ -227,7 +228,7 @@ impl Simulation {
         if self.controller.host().is_none() {
             self.begin_failover(trace);
         }
-        self.look_at_contact(number, trace);
+        self.update_controller_contact(number, trace);
     }
 
     /// Disconnects clients and other brokers from a process that has ended.
@@ -322,27 +323,27 @@ impl Simulation {
     }
 
     /// Checks whether a broker's heartbeats reach the controller, and notifies the controller of a change.
-    pub(super) fn look_at_contact(&mut self, number: u32, trace: &mut Vec<Event>) {
+    pub(super) fn update_controller_contact(&mut self, number: u32, trace: &mut Vec<Event>) {
         let id = self.brokers[number as usize].id();
         let process = &self.processes[number as usize];
         let is_linked = !self.runtime.links.is_cut(&NodeId::Broker { id }, &NodeId::Controller);
-        let is_heard = process.is_running() && is_linked;
-        if is_heard == process.is_heard {
+        let reaches_controller = process.is_running() && is_linked;
+        if reaches_controller == process.reaches_controller {
             return;
         }
-        if !is_heard {
+        if !reaches_controller {
             let last = self.last_heartbeat(number);
-            self.processes[number as usize].is_heard = false;
+            self.processes[number as usize].reaches_controller = false;
             let mut outbox = self.runtime.open(self.moment, trace);
             self.controller.contact_lost(id, last, &mut outbox);
         } else {
-            self.processes[number as usize].is_heard = true;
-            self.hear(number, trace);
+            self.processes[number as usize].reaches_controller = true;
+            self.contact_controller(number, trace);
         }
     }
 
     /// Registers a broker that can now reach the controller, or resumes its heartbeats.
-    fn hear(&mut self, number: u32, trace: &mut Vec<Event>) {
+    fn contact_controller(&mut self, number: u32, trace: &mut Vec<Event>) {
         let id = self.brokers[number as usize].id();
         let process = &self.processes[number as usize];
         let mut outbox = self.runtime.open(self.moment, trace);

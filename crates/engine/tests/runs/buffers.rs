@@ -141,10 +141,10 @@ fn long_waits(run: &mut Timeline, since: u64) -> Vec<(u64, u64, String)> {
         EventKind::Transaction(TransactionEvent::CallReturned { waited, .. }) => waited.0 > 1_000_000,
         _ => false,
     };
-    let told = run.events(since, now, usize::MAX, &accept);
+    let waits = run.events(since, now, usize::MAX, &accept);
     let failures =
         run.events(since, now, usize::MAX, &|event: &Event| matches!(event.kind, EventKind::SendFailed { .. }));
-    let told = told.into_iter().map(|event| {
+    let waits = waits.into_iter().map(|event| {
         let EventKind::Transaction(TransactionEvent::CallReturned { waited, .. }) = event.kind else { unreachable!() };
         let error = failures.iter().find(|failed| failed.moment == event.moment).map(|failed| match &failed.kind {
             EventKind::SendFailed { error, .. } => error.message.clone(),
@@ -152,7 +152,7 @@ fn long_waits(run: &mut Timeline, since: u64) -> Vec<(u64, u64, String)> {
         });
         (event.moment.time.millis(), waited.millis(), error.unwrap_or_default())
     });
-    told.collect()
+    waits.collect()
 }
 
 #[test]
@@ -241,7 +241,7 @@ fn one_partition_without_a_leader_fills_the_pool() {
 /// has them all. An estimate that ignores this stalls at 61.115 s, with 2,037 buffers for the leaderless partition and
 /// 11 for the others.
 #[test]
-fn all_stands_still_when_the_partition_without_a_leader_has_every_buffer() {
+fn the_producer_stalls_when_the_leaderless_partition_has_every_buffer() {
     let mut run = one_dead_leader("");
     run.advance_to(Time(LATE + 61_115_000));
     let before = accepted(&app(&run));

@@ -31,7 +31,7 @@ fn callbacks(scenario: &Scenario, until: u64) -> Vec<String> {
     let mut simulation = Simulation::new(scenario).unwrap();
     let mut trace = Vec::new();
     simulation.run_until(Time::from_millis(until), &mut trace);
-    let mut told: Vec<(String, String)> = Vec::new();
+    let mut calls: Vec<(String, String)> = Vec::new();
     for event in &trace {
         if let EventKind::Group(GroupEvent::CallbackStarted { consumer, callback, partitions, generation, .. }) =
             &event.kind
@@ -42,11 +42,11 @@ fn callbacks(scenario: &Scenario, until: u64) -> Vec<String> {
                 Callback::Lost => "lost",
             };
             let text = format!("{consumer} {name} {} @{generation}", numbers(partitions));
-            told.push((consumer.to_string(), text));
+            calls.push((consumer.to_string(), text));
         }
     }
-    told.sort_by(|one, other| one.0.cmp(&other.0));
-    told.into_iter().map(|(_, text)| text).collect()
+    calls.sort_by(|one, other| one.0.cmp(&other.0));
+    calls.into_iter().map(|(_, text)| text).collect()
 }
 
 const LEAVE: &str = "[[script]]\nat = \"24 s\"\ncommand = { do = \"close_consumer\", consumer = \"B\" }\n";
@@ -111,14 +111,14 @@ fn a_topic_that_the_group_does_not_want_any_more_costs_one_more_rebalance() {
         consumer.configs.insert("metadata.max.age.ms".into(), "7000".into());
     }
     scenario.consumers[1].subscribe.push("pay".into());
-    let told = callbacks(&scenario, 60_000);
-    let of_leader: Vec<&String> = told.iter().filter(|told| told.starts_with("A assigned")).collect();
+    let calls = callbacks(&scenario, 60_000);
+    let of_leader: Vec<&String> = calls.iter().filter(|calls| calls.starts_with("A assigned")).collect();
     let all = "A assigned 0+1+2+3+4+5";
     assert_eq!(of_leader, [&format!("{all} @1"), "A assigned 0+1+2 @2", &format!("{all} @3"), &format!("{all} @4")]);
 }
 
 #[test]
-fn partitions_that_nobody_subscribes_to_any_more_do_not_stand_still() {
+fn unsubscribed_partitions_have_no_downtime() {
     let by_assignor =
         |assignor: &str| format!("partition.assignment.strategy\" = \"org.apache.kafka.clients.consumer.{assignor}");
     for kept in [
@@ -156,11 +156,11 @@ fn partitions_that_nobody_subscribes_to_any_more_do_not_stand_still() {
 fn a_group_rebalances_after_its_only_broker_was_away() {
     let restart = "[[script]]\nat = \"24 s\"\ncommand = { do = \"stop_broker\", broker = 1 }\n\
                    [[script]]\nat = \"28 s\"\ncommand = { do = \"start_broker\", broker = 1 }\n";
-    let told = callbacks(&scenario("RangeAssignor", restart, &MEMBERS[..2]), 40_000);
+    let calls = callbacks(&scenario("RangeAssignor", restart, &MEMBERS[..2]), 40_000);
     let before = ["A assigned 0+1+2+3+4+5 @1", "A revoked 0+1+2+3+4+5 @1", "A assigned 0+1+2 @2"];
     let after = ["A revoked 0+1+2 @2", "A assigned 0+1+2 @3"];
     let other = ["B assigned 3+4+5 @2", "B revoked 3+4+5 @2", "B assigned 3+4+5 @3"];
-    assert_eq!(told, [&before[..], &after, &other].concat());
+    assert_eq!(calls, [&before[..], &after, &other].concat());
 }
 
 #[test]

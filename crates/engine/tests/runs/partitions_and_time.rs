@@ -205,7 +205,7 @@ fn a_lost_request_is_sent_again_with_fresh_metadata() {
 }
 
 #[test]
-fn readers_see_records_below_the_high_watermark_and_may_stay_behind() {
+fn consumers_read_below_the_high_watermark_and_may_lag() {
     let mut scenario = two_libraries("java");
     for (name, behind) in [("current", None), ("slow", Some(2))] {
         scenario.consumers.push(engine::scenario::ConsumerSpec {
@@ -343,7 +343,7 @@ fn long_runs_seek_through_checkpoints() {
 }
 
 #[test]
-fn a_look_back_ends_where_it_is_told_to() {
+fn a_search_for_recent_events_stops_at_its_first_index() {
     let mut scenario = two_libraries("java");
     let workload = scenario.producers[0].workload.as_mut().unwrap();
     workload.every = Some(engine::Duration(1_000));
@@ -392,7 +392,7 @@ fn wrong_scenarios_are_refused_with_a_path() {
 }
 
 #[test]
-fn a_waiting_fetch_is_answered_as_soon_as_records_come() {
+fn a_waiting_fetch_completes_as_soon_as_records_arrive() {
     let mut scenario = two_libraries("java");
     let workload = scenario.producers[0].workload.as_mut().unwrap();
     workload.every = Some(engine::Duration::from_millis(1_700));

@@ -63,7 +63,7 @@ fn poll(timeline: &mut Timeline, consumer: &str) -> Vec<(u64, u16)> {
     Vec::new()
 }
 
-fn say(timeline: &mut Timeline, consumer: &str, said: AcknowledgeType, offsets: &[u64]) {
+fn acknowledge(timeline: &mut Timeline, consumer: &str, ack: AcknowledgeType, offsets: &[u64]) {
     for offset in offsets {
         let outcome = act(
             timeline,
@@ -72,7 +72,7 @@ fn say(timeline: &mut Timeline, consumer: &str, said: AcknowledgeType, offsets: 
                 topic: "jobs".into(),
                 partition: 0,
                 offset: *offset,
-                acknowledgement: Some(said),
+                acknowledgement: Some(ack),
             },
         );
         assert_eq!(outcome.error, None, "{offset}");
@@ -94,11 +94,11 @@ fn counted(offsets: impl IntoIterator<Item = u64>, delivery_count: u16) -> Vec<(
 }
 
 #[test]
-fn a_new_leader_goes_on_with_what_the_share_coordinator_knows() {
+fn a_new_leader_resumes_from_the_share_coordinators_state() {
     let mut timeline = timeline(&[member("A", "explicit", "is_manual = true")]);
     assert_eq!(poll(&mut timeline, "A"), counted(0..6, 1));
-    say(&mut timeline, "A", AcknowledgeType::Accept, &[0, 1, 4]);
-    say(&mut timeline, "A", AcknowledgeType::Release, &[2, 3, 5]);
+    acknowledge(&mut timeline, "A", AcknowledgeType::Accept, &[0, 1, 4]);
+    acknowledge(&mut timeline, "A", AcknowledgeType::Release, &[2, 3, 5]);
     assert_eq!(commit(&mut timeline, "A"), [None]);
     let before = share_partition(&mut timeline);
     assert_eq!((before.start_offset, before.end_offset), (Some(2), Some(6)));
@@ -115,13 +115,13 @@ fn a_new_leader_goes_on_with_what_the_share_coordinator_knows() {
 fn a_new_share_coordinator_reads_its_log() {
     let mut timeline = timeline(&[member("A", "explicit", "is_manual = true")]);
     assert_eq!(poll(&mut timeline, "A"), counted(0..6, 1));
-    say(&mut timeline, "A", AcknowledgeType::Accept, &[0, 1, 2, 3, 4, 5]);
+    acknowledge(&mut timeline, "A", AcknowledgeType::Accept, &[0, 1, 2, 3, 4, 5]);
     let before = share_partition(&mut timeline);
     let coordinator = before.coordinator.unwrap();
     if Some(coordinator) != before.leader {
         timeline.act(Command::KillBroker { broker: coordinator }).unwrap();
     }
-    assert_eq!(commit(&mut timeline, "A"), [None], "the leader asks until somebody answers");
+    assert_eq!(commit(&mut timeline, "A"), [None], "the leader retries until it gets a response");
     let after = share_partition(&mut timeline);
     let state = after.persisted.unwrap();
     assert_eq!((state.start_offset, state.delivery_complete_count, state.lag), (0, 6, Some(0)));
@@ -142,11 +142,11 @@ fn a_member_that_dies_gives_back_what_it_held() {
 }
 
 #[test]
-fn a_member_that_stands_still_loses_its_locks_and_learns_it_late() {
+fn a_stalled_member_loses_its_locks_and_finds_out_later() {
     let mut timeline =
         timeline(&[member("A", "explicit", "is_manual = true"), member("B", "explicit", "is_manual = true")]);
     assert_eq!(poll(&mut timeline, "A"), counted(0..6, 1));
-    say(&mut timeline, "A", AcknowledgeType::Accept, &[0, 1, 2, 3, 4, 5]);
+    acknowledge(&mut timeline, "A", AcknowledgeType::Accept, &[0, 1, 2, 3, 4, 5]);
     timeline.act(Command::Freeze { client: "A".into() }).unwrap();
     assert_eq!(poll(&mut timeline, "B"), counted(0..6, 2));
     timeline.act(Command::Thaw { client: "A".into() }).unwrap();
@@ -160,7 +160,7 @@ fn a_renewed_record_stays_with_its_member() {
     poll(&mut timeline, "A");
     for _ in 0..3 {
         timeline.advance_to(timeline.now() + engine::Duration::from_secs(20));
-        say(&mut timeline, "A", AcknowledgeType::Renew, &[0, 1, 2, 3, 4, 5]);
+        acknowledge(&mut timeline, "A", AcknowledgeType::Renew, &[0, 1, 2, 3, 4, 5]);
         assert_eq!(commit(&mut timeline, "A"), [None]);
         assert_eq!(poll(&mut timeline, "A"), counted(0..6, 1), "they come back to whoever renewed them");
     }

@@ -15,9 +15,9 @@ use protocol::order::Order;
 use protocol::record::internal::{InternalRecord, MemberValue};
 use protocol::time::Duration;
 
-use super::joining::answer;
+use super::joining::respond_to_join;
 use super::member::Member;
-use super::requests::answer_sync;
+use super::requests::respond_to_sync;
 use super::{CONSUMER, ClassicGroup};
 use crate::groups::classic::HOST;
 use crate::groups::effects::{Effects, GroupContext};
@@ -32,13 +32,13 @@ impl ClassicGroup {
     }
 
     /// Fails all pending JoinGroup and SyncGroup requests with `REBALANCE_IN_PROGRESS`.
-    pub fn give_up_waiting(&self, effects: &mut Effects) {
+    pub fn fail_pending_requests(&self, effects: &mut Effects) {
         let error = || KafkaError::protocol("REBALANCE_IN_PROGRESS");
         for member in self.in_map_order() {
-            member.joining.iter().for_each(|requester| answer(effects, requester, &member.id, Err(error())));
+            member.joining.iter().for_each(|requester| respond_to_join(effects, requester, &member.id, Err(error())));
         }
         for member in self.in_map_order() {
-            member.syncing.iter().for_each(|requester| answer_sync(effects, requester, Err(error())));
+            member.syncing.iter().for_each(|requester| respond_to_sync(effects, requester, Err(error())));
         }
     }
 
@@ -49,8 +49,8 @@ impl ClassicGroup {
 
     fn upgraded_member(&self, member: &Member) -> (Name, MemberValue, Vec<TopicPartition>) {
         let by_protocol = self.protocol.as_ref().and_then(|protocol| member.subscription(protocol));
-        let told = by_protocol.or_else(|| member.protocols.first().map(|(_, told)| told));
-        let mut topics = told.map_or(Vec::new(), |told| told.topics.clone());
+        let metadata = by_protocol.or_else(|| member.protocols.first().map(|(_, metadata)| metadata));
+        let mut topics = metadata.map_or(Vec::new(), |metadata| metadata.topics.clone());
         topics.order();
         topics.dedup();
         let mut assigned = member.assigned.to_vec();
@@ -58,7 +58,7 @@ impl ClassicGroup {
         let names = member.protocols.iter().map(|(name, _)| Rc::clone(name)).collect();
         let value = MemberValue {
             instance: member.instance.clone(),
-            rack: told.and_then(|told| told.rack.clone()),
+            rack: metadata.and_then(|metadata| metadata.rack.clone()),
             client: Rc::clone(&member.client),
             host: HOST.into(),
             topics,
@@ -101,7 +101,7 @@ impl ClassicGroup {
 }
 
 fn downgraded_member(id: Name, value: &MemberValue, assigned: Rc<[TopicPartition]>) -> Member {
-    let told = Rc::new(Subscription {
+    let metadata = Rc::new(Subscription {
         topics: value.topics.clone(),
         owned: assigned.to_vec(),
         generation: -1,
@@ -115,7 +115,7 @@ fn downgraded_member(id: Name, value: &MemberValue, assigned: Rc<[TopicPartition
         client: Rc::clone(&value.client),
         session_timeout,
         rebalance_timeout: value.rebalance_timeout,
-        protocols: names.into_iter().map(|name| (name, Rc::clone(&told))).collect(),
+        protocols: names.into_iter().map(|name| (name, Rc::clone(&metadata))).collect(),
         assigned,
         is_new: false,
         joining: None,

@@ -16,35 +16,40 @@ use super::member::Member;
 use super::{ClassicGroup, NEW_MEMBER_TIMEOUT};
 use crate::groups::effects::{Effects, GroupContext};
 use crate::groups::group::{Group, Slot, group_mut};
-use crate::groups::serving::bury;
+use crate::groups::serving::tombstone_group;
 
 /// Handles JoinGroup. `uuid` is used to generate a member id if the request has none.
 pub(crate) fn join(
     slot: &mut Slot,
     requester: Requester,
-    asked: &JoinGroup,
+    request: &JoinGroup,
     uuid: &str,
     context: &GroupContext,
     effects: &mut Effects,
 ) {
     let (shortest, longest) = context.settings.session_timeouts;
-    if asked.session_timeout < shortest || asked.session_timeout > longest {
+    if request.session_timeout < shortest || request.session_timeout > longest {
         let nobody = Name::from("");
-        return answer(effects, &requester, &nobody, Err(KafkaError::protocol("INVALID_SESSION_TIMEOUT")));
+        return respond_to_join(effects, &requester, &nobody, Err(KafkaError::protocol("INVALID_SESSION_TIMEOUT")));
     }
     // An empty consumer group is replaced.
     if matches!(slot.as_deref(), Some(Group::Consumer(_))) {
-        bury(slot, context, effects);
+        tombstone_group(slot, context, effects);
     }
     let is_new = slot.is_none();
     if is_new {
-        if !asked.member.is_empty() {
-            return answer(effects, &requester, &asked.member, Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")));
+        if !request.member.is_empty() {
+            return respond_to_join(
+                effects,
+                &requester,
+                &request.member,
+                Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")),
+            );
         }
-        *slot = Some(Rc::new(Group::Classic(ClassicGroup::empty(Rc::clone(&asked.group), context.now))));
+        *slot = Some(Rc::new(Group::Classic(ClassicGroup::empty(Rc::clone(&request.group), context.now))));
         effects.events.push(GroupEvent::GroupStateChanged {
             broker: context.broker,
-            group: Rc::clone(&asked.group),
+            group: Rc::clone(&request.group),
             group_type: GroupType::Classic,
             before: None,
             state: GroupState::Empty,
@@ -52,44 +57,49 @@ pub(crate) fn join(
         });
     }
     let Some(Group::Classic(group)) = group_mut(slot) else { return };
-    group.join(requester, asked, uuid, context, effects);
+    group.join(requester, request, uuid, context, effects);
     // A new group is persisted even if the request wrote nothing else.
     if is_new && effects.records.is_empty() {
         effects.records.push(InternalRecord::Group(group.record()));
     }
 }
 
-pub(super) fn answer(effects: &mut Effects, requester: &Requester, member: &Name, result: Result<Joined, KafkaError>) {
+pub(super) fn respond_to_join(
+    effects: &mut Effects,
+    requester: &Requester,
+    member: &Name,
+    result: Result<Joined, KafkaError>,
+) {
     let error = result.as_ref().err().cloned();
-    let answer = JoinGroupResponse { request: requester.message.id, member: Rc::clone(member), result };
-    effects.answer_at_once(requester.clone(), Payload::JoinGroupResponse(answer), error);
+    let response = JoinGroupResponse { request: requester.message.id, member: Rc::clone(member), result };
+    effects.respond_now(requester.clone(), Payload::JoinGroupResponse(response), error);
 }
 
 impl ClassicGroup {
     fn join(
         &mut self,
         requester: Requester,
-        asked: &JoinGroup,
+        request: &JoinGroup,
         uuid: &str,
         context: &GroupContext,
         effects: &mut Effects,
     ) {
-        let refusal = if !self.has_room(&asked.member, context) {
-            self.remove(&asked.member, RemovalReason::Left, context, effects);
+        let refusal = if !self.has_room(&request.member, context) {
+            self.remove(&request.member, RemovalReason::Left, context, effects);
             "GROUP_MAX_SIZE_REACHED"
-        } else if !self.fits(&asked.protocol_type, &asked.protocols) {
+        } else if !self.fits(&request.protocol_type, &request.protocols) {
             "INCONSISTENT_GROUP_PROTOCOL"
-        } else if asked.member.is_empty() {
-            return self.join_without_id(requester, asked, uuid, context, effects);
-        } else if self.is_pending(&asked.member) {
-            return self.add(Rc::clone(&asked.member), requester, asked, context, effects);
+        } else if request.member.is_empty() {
+            return self.join_without_id(requester, request, uuid, context, effects);
+        } else if self.is_pending(&request.member) {
+            return self.add(Rc::clone(&request.member), requester, request, context, effects);
         } else {
-            match self.check_member(&asked.member, asked.instance.as_ref()) {
-                Ok(()) => return self.join_again(requester, asked, context, effects),
-                Err(error) => return answer(effects, &requester, &asked.member, Err(error)),
+            match self.check_member(&request.member, request.instance.as_ref()) {
+                Ok(()) => return self.join_again(requester, request, context, effects),
+                Err(error) => return respond_to_join(effects, &requester, &request.member, Err(error)),
             }
         };
-        answer(effects, &requester, &asked.member, Err(KafkaError::protocol(refusal)));
+        respond_to_join(effects, &requester, &request.member, Err(KafkaError::protocol(refusal)));
     }
 
     /// `acceptJoiningMember`.
@@ -110,20 +120,20 @@ impl ClassicGroup {
     fn join_without_id(
         &mut self,
         requester: Requester,
-        asked: &JoinGroup,
+        request: &JoinGroup,
         uuid: &str,
         context: &GroupContext,
         effects: &mut Effects,
     ) {
-        let Some(instance) = &asked.instance else {
-            let id: Name = format!("{}-{uuid}", asked.client_id).into();
-            self.pending.push((Rc::clone(&id), context.now + asked.session_timeout));
-            return answer(effects, &requester, &id, Err(KafkaError::protocol("MEMBER_ID_REQUIRED")));
+        let Some(instance) = &request.instance else {
+            let id: Name = format!("{}-{uuid}", request.client_id).into();
+            self.pending.push((Rc::clone(&id), context.now + request.session_timeout));
+            return respond_to_join(effects, &requester, &id, Err(KafkaError::protocol("MEMBER_ID_REQUIRED")));
         };
         let id: Name = format!("{instance}-{uuid}").into();
         match self.static_member(instance).map(|known| Rc::clone(&known.id)) {
-            Some(before) => self.replace(&before, id, requester, asked, context, effects),
-            None => self.add(id, requester, asked, context, effects),
+            Some(before) => self.replace(&before, id, requester, request, context, effects),
+            None => self.add(id, requester, request, context, effects),
         }
     }
 
@@ -132,7 +142,7 @@ impl ClassicGroup {
         &mut self,
         id: Name,
         requester: Requester,
-        asked: &JoinGroup,
+        request: &JoinGroup,
         context: &GroupContext,
         effects: &mut Effects,
     ) {
@@ -140,39 +150,39 @@ impl ClassicGroup {
             self.has_newcomer = true;
         }
         if self.members.is_empty() {
-            self.protocol_type = Some(Rc::clone(&asked.protocol_type));
+            self.protocol_type = Some(Rc::clone(&request.protocol_type));
         }
         self.leader.get_or_insert_with(|| Rc::clone(&id));
         self.pending.retain(|(pending, _)| *pending != id);
-        let member = Member::new(Rc::clone(&id), asked, requester, context.now + NEW_MEMBER_TIMEOUT);
+        let member = Member::new(Rc::clone(&id), request, requester, context.now + NEW_MEMBER_TIMEOUT);
         self.members.push(Rc::new(member));
         effects.events.push(GroupEvent::MemberJoined {
             broker: context.broker,
             group: Rc::clone(&self.name),
             member: id,
-            client: Rc::clone(&asked.client_id),
-            instance: asked.instance.clone(),
+            client: Rc::clone(&request.client_id),
+            instance: request.instance.clone(),
         });
         self.rebalance_or_complete(context, effects);
     }
 
     /// Handles JoinGroup from an existing member.
-    fn join_again(&mut self, requester: Requester, asked: &JoinGroup, context: &GroupContext, effects: &mut Effects) {
-        let id = &asked.member;
+    fn join_again(&mut self, requester: Requester, request: &JoinGroup, context: &GroupContext, effects: &mut Effects) {
+        let id = &request.member;
         let member = self.member_mut(id).expect("it was just checked");
-        let is_same = member.protocols == asked.protocols;
+        let is_same = member.protocols == request.protocols;
         let is_current = match self.state {
             GroupState::CompletingRebalance => is_same,
             // The leader's JoinGroup always triggers a rebalance, because it may have seen metadata changes.
             GroupState::Stable => is_same && !self.is_leader(id),
             GroupState::PreparingRebalance => false,
-            _ => return answer(effects, &requester, id, Err(KafkaError::protocol("UNKNOWN_MEMBER_ID"))),
+            _ => return respond_to_join(effects, &requester, id, Err(KafkaError::protocol("UNKNOWN_MEMBER_ID"))),
         };
         if is_current {
             let joined = self.joined(id, false);
-            return answer(effects, &requester, id, Ok(joined));
+            return respond_to_join(effects, &requester, id, Ok(joined));
         }
-        self.member_mut(id).expect("it was just checked").update(asked, requester);
+        self.member_mut(id).expect("it was just checked").update(request, requester);
         self.rebalance_or_complete(context, effects);
     }
 
@@ -182,15 +192,15 @@ impl ClassicGroup {
         before: &Name,
         id: Name,
         requester: Requester,
-        asked: &JoinGroup,
+        request: &JoinGroup,
         context: &GroupContext,
         effects: &mut Effects,
     ) {
         let index = self.members.iter().position(|member| member.id == *before).expect("it was just found");
         let old = Rc::unwrap_or_clone(self.members.remove(index));
         let fenced = || KafkaError::protocol("FENCED_INSTANCE_ID");
-        old.joining.iter().for_each(|requester| answer(effects, requester, before, Err(fenced())));
-        old.syncing.iter().for_each(|requester| super::requests::answer_sync(effects, requester, Err(fenced())));
+        old.joining.iter().for_each(|requester| respond_to_join(effects, requester, before, Err(fenced())));
+        old.syncing.iter().for_each(|requester| super::requests::respond_to_sync(effects, requester, Err(fenced())));
         let previous_leader = self.leader.clone().unwrap_or_default();
         if self.is_leader(before) {
             self.leader = Some(Rc::clone(&id));
@@ -203,11 +213,11 @@ impl ClassicGroup {
         effects.events.push(GroupEvent::MemberJoined { broker, group, member: Rc::clone(&id), client, instance });
         let session_ends = Some(context.now + old.session_timeout);
         let mut member = Member { id: Rc::clone(&id), joining: None, syncing: None, session_ends, ..old };
-        member.update(asked, requester);
+        member.update(request, requester);
         self.members.push(Rc::new(member));
         match self.state {
             GroupState::Stable if self.protocol == self.select_protocol() => {
-                self.stay_stable(&id, previous_leader, asked.can_skip_assignment, effects)
+                self.stay_stable(&id, previous_leader, request.can_skip_assignment, effects)
             }
             GroupState::Stable => self.rebalance_or_complete(context, effects),
             // The leader may have assigned to the old id already.
@@ -228,9 +238,9 @@ impl ClassicGroup {
         let requester = self.member_mut(id).and_then(|member| member.joining.take());
         // This response waits until its record is committed.
         requester.iter().for_each(|requester| {
-            let answer =
+            let response =
                 JoinGroupResponse { request: requester.message.id, member: Rc::clone(id), result: Ok(joined.clone()) };
-            effects.answer(requester.clone(), Payload::JoinGroupResponse(answer), None);
+            effects.respond(requester.clone(), Payload::JoinGroupResponse(response), None);
         });
     }
 

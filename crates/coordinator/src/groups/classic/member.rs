@@ -33,14 +33,14 @@ pub(super) struct Member {
 }
 
 impl Member {
-    pub fn new(id: Name, asked: &JoinGroup, requester: Requester, session_ends: Time) -> Member {
+    pub fn new(id: Name, request: &JoinGroup, requester: Requester, session_ends: Time) -> Member {
         Member {
             id,
-            instance: asked.instance.clone(),
-            client: Rc::clone(&asked.client_id),
-            session_timeout: asked.session_timeout,
-            rebalance_timeout: asked.rebalance_timeout,
-            protocols: asked.protocols.clone(),
+            instance: request.instance.clone(),
+            client: Rc::clone(&request.client_id),
+            session_timeout: request.session_timeout,
+            rebalance_timeout: request.rebalance_timeout,
+            protocols: request.protocols.clone(),
             assigned: Rc::new([]),
             is_new: true,
             joining: Some(requester),
@@ -50,10 +50,10 @@ impl Member {
     }
 
     /// Updates the member from a new JoinGroup request.
-    pub fn update(&mut self, asked: &JoinGroup, requester: Requester) {
-        self.protocols = asked.protocols.clone();
-        self.session_timeout = asked.session_timeout;
-        self.rebalance_timeout = asked.rebalance_timeout;
+    pub fn update(&mut self, request: &JoinGroup, requester: Requester) {
+        self.protocols = request.protocols.clone();
+        self.session_timeout = request.session_timeout;
+        self.rebalance_timeout = request.rebalance_timeout;
         self.joining = Some(requester);
     }
 
@@ -63,7 +63,7 @@ impl Member {
 
     /// Its subscription for an assignor.
     pub fn subscription(&self, protocol: &Name) -> Option<&Rc<Subscription>> {
-        self.protocols.iter().find(|(name, _)| name == protocol).map(|(_, told)| told)
+        self.protocols.iter().find(|(name, _)| name == protocol).map(|(_, metadata)| metadata)
     }
 
     /// A member with a pending request counts as alive. New members do not, or an abandoned JoinGroup would never

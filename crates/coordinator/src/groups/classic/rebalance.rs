@@ -11,8 +11,8 @@ use protocol::ids::Name;
 use protocol::record::internal::InternalRecord;
 use protocol::time::Duration;
 
-use super::joining::answer;
-use super::requests::answer_sync;
+use super::joining::respond_to_join;
+use super::requests::respond_to_sync;
 use super::{ClassicGroup, JoinTimer};
 use crate::groups::effects::{Effects, GroupContext};
 
@@ -117,7 +117,7 @@ impl ClassicGroup {
             member.is_new = false;
             member.session_ends = Some(context.now + member.session_timeout);
             let requester = member.joining.take();
-            requester.iter().for_each(|requester| answer(effects, requester, id, Ok(joined.clone())));
+            requester.iter().for_each(|requester| respond_to_join(effects, requester, id, Ok(joined.clone())));
         }
         self.unsynced = ids;
         self.sync_due = Some(context.now + self.rebalance_timeout());
@@ -142,8 +142,8 @@ impl ClassicGroup {
         let Some(index) = self.members.iter().position(|member| *member.id == *id) else { return };
         let member = self.members.remove(index);
         let unknown = || KafkaError::protocol("UNKNOWN_MEMBER_ID");
-        member.joining.iter().for_each(|requester| answer(effects, requester, &member.id, Err(unknown())));
-        member.syncing.iter().for_each(|requester| answer_sync(effects, requester, Err(unknown())));
+        member.joining.iter().for_each(|requester| respond_to_join(effects, requester, &member.id, Err(unknown())));
+        member.syncing.iter().for_each(|requester| respond_to_sync(effects, requester, Err(unknown())));
         self.unsynced.retain(|unsynced| **unsynced != *id);
         if self.is_leader(id) {
             self.leader = self.in_map_order().first().map(|member| Rc::clone(&member.id));

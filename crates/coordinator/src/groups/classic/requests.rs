@@ -24,27 +24,23 @@ fn classic(slot: &mut Slot) -> Option<&mut ClassicGroup> {
     }
 }
 
-pub(super) fn answer_sync(
+pub(super) fn respond_to_sync(
     effects: &mut Effects,
     requester: &Requester,
     result: Result<Vec<TopicPartition>, KafkaError>,
 ) {
     let error = result.as_ref().err().cloned();
-    effects.answer_at_once(
-        requester.clone(),
-        Payload::SyncGroupResponse { request: requester.message.id, result },
-        error,
-    );
+    effects.respond_now(requester.clone(), Payload::SyncGroupResponse { request: requester.message.id, result }, error);
 }
 
-pub fn sync(slot: &mut Slot, requester: Requester, asked: &SyncGroup, context: &GroupContext, effects: &mut Effects) {
+pub fn sync(slot: &mut Slot, requester: Requester, request: &SyncGroup, context: &GroupContext, effects: &mut Effects) {
     let checked = match classic(slot) {
         None => Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")),
-        Some(group) => group.check_sync(asked).map(|()| group),
+        Some(group) => group.check_sync(request).map(|()| group),
     };
     match checked {
-        Ok(group) => group.sync(requester, asked, context, effects),
-        Err(error) => answer_sync(effects, &requester, Err(error)),
+        Ok(group) => group.sync(requester, request, context, effects),
+        Err(error) => respond_to_sync(effects, &requester, Err(error)),
     }
 }
 
@@ -71,28 +67,34 @@ pub fn assignment_settled(
 pub fn heartbeat(
     slot: &mut Slot,
     requester: Requester,
-    asked: &Heartbeat,
+    request: &Heartbeat,
     context: &GroupContext,
     effects: &mut Effects,
 ) {
     let result = match classic(slot) {
         None => Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")),
-        Some(group) => group.heartbeat(asked, context),
+        Some(group) => group.heartbeat(request, context),
     };
     let error = result.as_ref().err().cloned();
-    effects.answer(requester.clone(), Payload::HeartbeatResponse { request: requester.message.id, result }, error);
+    effects.respond(requester.clone(), Payload::HeartbeatResponse { request: requester.message.id, result }, error);
 }
 
-pub fn leave(slot: &mut Slot, requester: Requester, asked: &LeaveGroup, context: &GroupContext, effects: &mut Effects) {
+pub fn leave(
+    slot: &mut Slot,
+    requester: Requester,
+    request: &LeaveGroup,
+    context: &GroupContext,
+    effects: &mut Effects,
+) {
     let result = match classic(slot) {
         None => Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")),
-        Some(group) => Ok(group.leave(asked, context, effects)),
+        Some(group) => Ok(group.leave(request, context, effects)),
     };
     let error = match &result {
         Err(error) => Some(error.clone()),
         Ok(results) => results.iter().find_map(|result| result.as_ref().err().cloned()),
     };
-    effects.answer(requester.clone(), Payload::LeaveGroupResponse { request: requester.message.id, result }, error);
+    effects.respond(requester.clone(), Payload::LeaveGroupResponse { request: requester.message.id, result }, error);
 }
 
 /// Handles the group's expired timers.
@@ -109,31 +111,31 @@ pub fn expire(slot: &mut Slot, context: &GroupContext, effects: &mut Effects) {
 
 impl ClassicGroup {
     /// `validateSyncGroup`.
-    fn check_sync(&self, asked: &SyncGroup) -> Result<(), KafkaError> {
-        self.check_member(&asked.member, asked.instance.as_ref())?;
-        if asked.generation != self.generation {
+    fn check_sync(&self, request: &SyncGroup) -> Result<(), KafkaError> {
+        self.check_member(&request.member, request.instance.as_ref())?;
+        if request.generation != self.generation {
             return Err(KafkaError::protocol("ILLEGAL_GENERATION"));
         }
-        let differs = |told: &Name, own: &Option<Name>| !told.is_empty() && own.as_ref() != Some(told);
-        if differs(&asked.protocol_type, &self.protocol_type) || differs(&asked.protocol, &self.protocol) {
+        let differs = |sent: &Name, own: &Option<Name>| !sent.is_empty() && own.as_ref() != Some(sent);
+        if differs(&request.protocol_type, &self.protocol_type) || differs(&request.protocol, &self.protocol) {
             return Err(KafkaError::protocol("INCONSISTENT_GROUP_PROTOCOL"));
         }
         Ok(())
     }
 
-    fn sync(&mut self, requester: Requester, asked: &SyncGroup, context: &GroupContext, effects: &mut Effects) {
+    fn sync(&mut self, requester: Requester, request: &SyncGroup, context: &GroupContext, effects: &mut Effects) {
         let refusal = match self.state {
             GroupState::PreparingRebalance => "REBALANCE_IN_PROGRESS",
-            GroupState::CompletingRebalance => return self.await_assignment(requester, asked, context, effects),
+            GroupState::CompletingRebalance => return self.await_assignment(requester, request, context, effects),
             GroupState::Stable => {
-                self.has_synced(&asked.member);
-                self.keep_alive(&asked.member, context.now);
-                let assigned = self.member(&asked.member).map(|member| member.assigned.to_vec());
-                return answer_sync(effects, &requester, Ok(assigned.unwrap_or_default()));
+                self.has_synced(&request.member);
+                self.keep_alive(&request.member, context.now);
+                let assigned = self.member(&request.member).map(|member| member.assigned.to_vec());
+                return respond_to_sync(effects, &requester, Ok(assigned.unwrap_or_default()));
             }
             _ => "UNKNOWN_MEMBER_ID",
         };
-        answer_sync(effects, &requester, Err(KafkaError::protocol(refusal)));
+        respond_to_sync(effects, &requester, Err(KafkaError::protocol(refusal)));
     }
 
     fn has_synced(&mut self, member: &str) {
@@ -147,18 +149,18 @@ impl ClassicGroup {
     fn await_assignment(
         &mut self,
         requester: Requester,
-        asked: &SyncGroup,
+        request: &SyncGroup,
         context: &GroupContext,
         effects: &mut Effects,
     ) {
-        if let Some(member) = self.member_mut(&asked.member) {
+        if let Some(member) = self.member_mut(&request.member) {
             member.syncing = Some(requester);
         }
-        self.has_synced(&asked.member);
-        if !self.is_leader(&asked.member) {
+        self.has_synced(&request.member);
+        if !self.is_leader(&request.member) {
             return;
         }
-        let partitions = order::map(asked.assignments.iter().map(|(id, own)| (Rc::clone(id), own.as_slice().into())));
+        let partitions = order::map(request.assignments.iter().map(|(id, own)| (Rc::clone(id), own.as_slice().into())));
         let brought = LeaderAssignment { group: Rc::clone(&self.name), generation: self.generation, partitions };
         let mut written = self.clone();
         written.assign(&brought);
@@ -192,7 +194,7 @@ impl ClassicGroup {
             member.session_ends = Some(context.now + member.session_timeout);
             let requester = member.syncing.take();
             let result = || error.cloned().map_or_else(|| Ok(member.assigned.to_vec()), Err);
-            requester.iter().for_each(|requester| answer_sync(effects, requester, result()));
+            requester.iter().for_each(|requester| respond_to_sync(effects, requester, result()));
         }
     }
 
@@ -208,18 +210,18 @@ impl ClassicGroup {
         self.prepare_rebalance(context, effects);
     }
 
-    fn heartbeat(&mut self, asked: &Heartbeat, context: &GroupContext) -> Result<(), KafkaError> {
-        self.check_member(&asked.member, asked.instance.as_ref())?;
-        if asked.generation != self.generation {
+    fn heartbeat(&mut self, request: &Heartbeat, context: &GroupContext) -> Result<(), KafkaError> {
+        self.check_member(&request.member, request.instance.as_ref())?;
+        if request.generation != self.generation {
             return Err(KafkaError::protocol("ILLEGAL_GENERATION"));
         }
         match self.state {
             GroupState::PreparingRebalance => {
-                self.keep_alive(&asked.member, context.now);
+                self.keep_alive(&request.member, context.now);
                 Err(KafkaError::protocol("REBALANCE_IN_PROGRESS"))
             }
             GroupState::CompletingRebalance | GroupState::Stable => {
-                self.keep_alive(&asked.member, context.now);
+                self.keep_alive(&request.member, context.now);
                 Ok(())
             }
             _ => Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")),
@@ -228,12 +230,12 @@ impl ClassicGroup {
 
     fn leave(
         &mut self,
-        asked: &LeaveGroup,
+        request: &LeaveGroup,
         context: &GroupContext,
         effects: &mut Effects,
     ) -> Vec<Result<(), KafkaError>> {
         let mut results = Vec::new();
-        for (member, instance) in &asked.members {
+        for (member, instance) in &request.members {
             let found = if member.is_empty() {
                 // The Admin client removes static members by their instance ids.
                 let known = instance.as_ref().and_then(|instance| self.static_member(instance));

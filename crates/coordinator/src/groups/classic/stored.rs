@@ -12,9 +12,9 @@ use protocol::record::internal::{ClassicGroupValue, ClassicMemberValue, GroupRec
 use protocol::snapshot::{GroupMemberSnapshot, GroupSnapshot};
 use protocol::time::Time;
 
-use super::joining::answer;
+use super::joining::respond_to_join;
 use super::member::Member;
-use super::requests::answer_sync;
+use super::requests::respond_to_sync;
 use super::{CONSUMER, ClassicGroup};
 use crate::groups::effects::{Effects, GroupContext};
 
@@ -41,7 +41,7 @@ impl ClassicGroup {
     }
 
     fn stored_member(&self, member: &Member) -> ClassicMemberValue {
-        let told = self.protocol.as_ref().and_then(|protocol| member.subscription(protocol));
+        let metadata = self.protocol.as_ref().and_then(|protocol| member.subscription(protocol));
         ClassicMemberValue {
             member: Rc::clone(&member.id),
             instance: member.instance.clone(),
@@ -49,8 +49,8 @@ impl ClassicGroup {
             host: HOST.into(),
             session_timeout: member.session_timeout,
             rebalance_timeout: member.rebalance_timeout,
-            topics: told.map_or(Vec::new(), |told| told.topics.clone()),
-            owned: told.map_or(Vec::new(), |told| told.owned.clone()),
+            topics: metadata.map_or(Vec::new(), |metadata| metadata.topics.clone()),
+            owned: metadata.map_or(Vec::new(), |metadata| metadata.owned.clone()),
             assigned: member.assigned.to_vec(),
         }
     }
@@ -110,8 +110,11 @@ impl ClassicGroup {
     pub fn unload(&self, effects: &mut Effects) {
         let elsewhere = || KafkaError::protocol("NOT_COORDINATOR");
         for member in &self.members {
-            member.joining.iter().for_each(|requester| answer(effects, requester, &member.id, Err(elsewhere())));
-            member.syncing.iter().for_each(|requester| answer_sync(effects, requester, Err(elsewhere())));
+            member
+                .joining
+                .iter()
+                .for_each(|requester| respond_to_join(effects, requester, &member.id, Err(elsewhere())));
+            member.syncing.iter().for_each(|requester| respond_to_sync(effects, requester, Err(elsewhere())));
         }
     }
 
@@ -138,18 +141,18 @@ impl ClassicGroup {
 
     fn member_view(&self, member: &Member) -> GroupMemberSnapshot {
         let is_consumer = self.protocol_type.as_deref() == Some(CONSUMER);
-        let told = match &self.protocol {
+        let metadata = match &self.protocol {
             Some(protocol) => member.subscription(protocol),
-            None => member.protocols.first().map(|(_, told)| told),
+            None => member.protocols.first().map(|(_, metadata)| metadata),
         };
         GroupMemberSnapshot {
             member: Rc::clone(&member.id),
             instance: member.instance.clone(),
             client: Rc::clone(&member.client),
             host: HOST.into(),
-            rack: told.and_then(|told| told.rack.clone()),
+            rack: metadata.and_then(|metadata| metadata.rack.clone()),
             epoch: self.generation,
-            topics: told.filter(|_| is_consumer).map_or(Vec::new(), |told| told.topics.clone()),
+            topics: metadata.filter(|_| is_consumer).map_or(Vec::new(), |metadata| metadata.topics.clone()),
             assigned: member.assigned.to_vec(),
             is_joining: member.joining.is_some(),
             session_ends: member.session_ends,

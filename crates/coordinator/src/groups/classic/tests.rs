@@ -19,19 +19,19 @@ use crate::groups::offset_state::OffsetState;
 use crate::groups::serving::{self, Request};
 
 /// One group, its clock and its waiting requests.
-struct Bench {
+struct Harness {
     slot: Slot,
     now: Time,
     ids: u32,
     settings: GroupConfig,
     image: Rc<ClusterImage>,
     /// The sender of each request, by message id.
-    askers: Vec<String>,
+    senders: Vec<String>,
     log: String,
 }
 
-impl Bench {
-    fn new() -> Bench {
+impl Harness {
+    fn new() -> Harness {
         let settings = GroupConfig {
             initial_delay: Duration::from_secs(3),
             session_timeouts: (Duration::from_secs(6), Duration::from_secs(1_800)),
@@ -51,8 +51,8 @@ impl Bench {
         let topic = TopicImage { partitions: vec![Default::default(); 4].into(), ..TopicImage::default() };
         let topics = std::collections::BTreeMap::from([(Name::from("t"), Rc::new(topic))]);
         let image = Rc::new(ClusterImage { topics, ..ClusterImage::default() });
-        let (slot, askers, log) = (None, Vec::new(), String::new());
-        Bench { slot, now: Time::ZERO, ids: 0, settings, image, askers, log }
+        let (slot, senders, log) = (None, Vec::new(), String::new());
+        Harness { slot, now: Time::ZERO, ids: 0, settings, image, senders, log }
     }
 
     /// Fires the timers that are due up to `until`.
@@ -85,17 +85,17 @@ impl Bench {
             }
         }
         for reply in effects.at_once.into_iter().chain(effects.replies) {
-            let requester = &self.askers[reply.requester.message.id as usize];
-            let answer = match (&reply.error, &reply.payload) {
-                (Some(error), Payload::JoinGroupResponse(answer)) if error.error == "MEMBER_ID_REQUIRED" => {
-                    format!("is to be {}", answer.member)
+            let requester = &self.senders[reply.requester.message.id as usize];
+            let response = match (&reply.error, &reply.payload) {
+                (Some(error), Payload::JoinGroupResponse(response)) if error.error == "MEMBER_ID_REQUIRED" => {
+                    format!("is to be {}", response.member)
                 }
                 (Some(error), _) => error.error.clone(),
-                (None, Payload::JoinGroupResponse(answer)) => {
-                    let joined = answer.result.as_ref().unwrap();
+                (None, Payload::JoinGroupResponse(response)) => {
+                    let joined = response.result.as_ref().unwrap();
                     let members: Vec<&str> = joined.members.iter().map(|member| &*member.member).collect();
                     let skip = if joined.skip_assignment { " skips" } else { "" };
-                    let (id, leader) = (&answer.member, &joined.leader);
+                    let (id, leader) = (&response.member, &joined.leader);
                     format!("{id} in {} {} led by {leader} {members:?}{skip}", joined.generation, joined.protocol)
                 }
                 (None, Payload::SyncGroupResponse { result, .. }) => {
@@ -104,7 +104,7 @@ impl Bench {
                 }
                 (None, _) => "ok".to_string(),
             };
-            writeln!(self.log, "{} {requester} {answer}", self.now.millis()).unwrap();
+            writeln!(self.log, "{} {requester} {response}", self.now.millis()).unwrap();
         }
         for record in effects.records {
             if let InternalRecord::Group(GroupRecord::Classic { value, .. }) = record {
@@ -126,8 +126,8 @@ impl Bench {
         }
         let payload = request(words[1], &words[2..], self.slot.as_deref());
         self.ids += 1;
-        let id = self.askers.len() as u64;
-        self.askers.push(format!("{} {}:", words[1], words.get(2).copied().unwrap_or("")));
+        let id = self.senders.len() as u64;
+        self.senders.push(format!("{} {}:", words[1], words.get(2).copied().unwrap_or("")));
         let requester = Requester { message: Rc::new(message(id)), sender: Target::Admin };
         let uuid = self.ids.to_string();
         let offsets = OffsetState::default();
@@ -170,8 +170,8 @@ fn request(verb: &str, words: &[&str], group: Option<&Group>) -> Payload {
     let generation = given.map_or(group.map_or(0, Group::epoch), |text| text.parse().unwrap());
     match verb {
         "join" => {
-            let told = words.iter().find_map(|word| word.strip_prefix("topics="));
-            let topics = told.unwrap_or("t").split(',').map(Name::from).collect();
+            let sent = words.iter().find_map(|word| word.strip_prefix("topics="));
+            let topics = sent.unwrap_or("t").split(',').map(Name::from).collect();
             let subscription = Rc::new(Subscription { topics, ..Subscription::default() });
             let assignors = words.iter().find_map(|word| word.strip_prefix("by=")).unwrap_or("range");
             let protocols = assignors.split(',').map(|name| (Name::from(name), Rc::clone(&subscription))).collect();
@@ -230,9 +230,9 @@ fn request(verb: &str, words: &[&str], group: Option<&Group>) -> Payload {
 }
 
 fn check(steps: &str, expected: &str) {
-    let mut bench = Bench::new();
-    steps.trim().lines().for_each(|line| bench.step(line));
-    let found: Vec<&str> = bench.log.lines().collect();
+    let mut harness = Harness::new();
+    steps.trim().lines().for_each(|line| harness.step(line));
+    let found: Vec<&str> = harness.log.lines().collect();
     let expected: Vec<&str> = expected.trim().lines().map(str::trim).collect();
     assert_eq!(found, expected, "{steps}");
 }
@@ -261,11 +261,11 @@ const TWO_LOG: &str = "0 Empty
 
 /// Runs further steps after `TWO`.
 fn check_two(steps: &str, expected: &str) {
-    let mut bench = Bench::new();
-    TWO.lines().for_each(|line| bench.step(line));
-    bench.log.clear();
-    steps.trim().lines().for_each(|line| bench.step(line));
-    let found: Vec<&str> = bench.log.lines().collect();
+    let mut harness = Harness::new();
+    TWO.lines().for_each(|line| harness.step(line));
+    harness.log.clear();
+    steps.trim().lines().for_each(|line| harness.step(line));
+    let found: Vec<&str> = harness.log.lines().collect();
     let expected: Vec<&str> = expected.trim().lines().map(str::trim).collect();
     assert_eq!(found, expected, "{steps}");
 }
@@ -300,7 +300,7 @@ fn newcomers_put_the_first_generation_off_until_the_rebalance_timeout() {
 }
 
 #[test]
-fn requests_are_answered_by_state() {
+fn responses_depend_on_the_state() {
     check_two(
         "7000 heartbeat a-1
         7000 heartbeat a-1 generation=0
@@ -441,7 +441,7 @@ fn members_vote_for_the_first_assignor_that_all_know() {
         ("range,sticky", "range,sticky", "sticky", "sticky"),
         ("range,roundrobin", "roundrobin,range", "range,sticky", "range"),
     ] {
-        let mut bench = Bench::new();
+        let mut harness = Harness::new();
         for line in [
             format!("0 join a by={a}"),
             format!("0 join a-1 by={a}"),
@@ -450,10 +450,10 @@ fn members_vote_for_the_first_assignor_that_all_know() {
             format!("0 join c by={c}"),
             format!("0 join c-5 by={c}"),
         ] {
-            bench.step(&line);
+            harness.step(&line);
         }
-        bench.step("9000 pass");
-        assert!(bench.log.contains(&format!("a-1 in 1 {chosen} led by")), "{a} {b} {c}: {}", bench.log);
+        harness.step("9000 pass");
+        assert!(harness.log.contains(&format!("a-1 in 1 {chosen} led by")), "{a} {b} {c}: {}", harness.log);
     }
 }
 
@@ -464,12 +464,12 @@ const STATIC: &str = "0 join a=i
     6000 sync i-1=i i-1:t-0 j-2:t-1";
 
 fn check_static(steps: &str, expected: &str) {
-    let mut bench = Bench::new();
-    STATIC.lines().for_each(|line| bench.step(line));
-    assert!(bench.log.contains("6000 record 1 [\"i-1\", \"j-2\"]"), "{}", bench.log);
-    bench.log.clear();
-    steps.trim().lines().for_each(|line| bench.step(line));
-    let found: Vec<&str> = bench.log.lines().collect();
+    let mut harness = Harness::new();
+    STATIC.lines().for_each(|line| harness.step(line));
+    assert!(harness.log.contains("6000 record 1 [\"i-1\", \"j-2\"]"), "{}", harness.log);
+    harness.log.clear();
+    steps.trim().lines().for_each(|line| harness.step(line));
+    let found: Vec<&str> = harness.log.lines().collect();
     let expected: Vec<&str> = expected.trim().lines().map(str::trim).collect();
     assert_eq!(found, expected, "{steps}");
 }
@@ -529,27 +529,27 @@ fn static_members_stay_until_their_session_is_over() {
 
 #[test]
 fn a_group_that_became_empty_takes_its_time_again_and_its_offsets_count_from_there() {
-    let mut bench = Bench::new();
-    TWO.lines().for_each(|line| bench.step(line));
-    bench.step("9000 pass");
-    bench.step("60000 pass");
-    let group = bench.slot.clone().expect("it has its generation still");
+    let mut harness = Harness::new();
+    TWO.lines().for_each(|line| harness.step(line));
+    harness.step("9000 pass");
+    harness.step("60000 pass");
+    let group = harness.slot.clone().expect("it has its generation still");
     let Group::Classic(group) = &*group else { panic!("it is classic") };
     assert_eq!((group.state, group.generation), (GroupState::Empty, 2));
     let partition = TopicPartition { topic: "t".into(), partition: 0 };
     assert_eq!(group.expiry_base(&partition, Time::ZERO), Some(group.since));
-    bench.log.clear();
-    bench.step("70000 join c");
-    bench.step("70000 join c-7");
-    bench.step("73000 pass");
-    assert!(bench.log.contains("73000 join c-7: c-7 in 3 range led by c-7"), "{}", bench.log);
+    harness.log.clear();
+    harness.step("70000 join c");
+    harness.step("70000 join c-7");
+    harness.step("73000 pass");
+    assert!(harness.log.contains("73000 join c-7: c-7 in 3 range led by c-7"), "{}", harness.log);
 }
 
 #[test]
 fn a_new_coordinator_knows_what_the_last_assignment_left() {
-    let mut bench = Bench::new();
-    TWO.lines().for_each(|line| bench.step(line));
-    let group = bench.slot.clone().expect("it is there");
+    let mut harness = Harness::new();
+    TWO.lines().for_each(|line| harness.step(line));
+    let group = harness.slot.clone().expect("it is there");
     let Group::Classic(group) = &*group else { panic!("it is classic") };
     let GroupRecord::Classic { value: Some(value), .. } = group.record() else { panic!("it has a value") };
     let restored = ClassicGroup::restore(&"g".into(), &value, Time::ZERO);

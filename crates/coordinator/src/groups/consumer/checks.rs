@@ -12,31 +12,31 @@ use protocol::re2j;
 use super::{AWAY, ConsumerGroup, Member};
 
 /// The checks that do not depend on the group's state.
-pub(super) fn check_heartbeat(asked: &ConsumerGroupHeartbeat) -> Result<(), KafkaError> {
+pub(super) fn check_heartbeat(request: &ConsumerGroupHeartbeat) -> Result<(), KafkaError> {
     let empty = |text: Option<&str>| text.is_some_and(str::is_empty);
     let named = [
-        (empty(Some(&asked.member)), "MemberId can't be empty."),
-        (empty(Some(&asked.group)), "GroupId can't be empty."),
-        (empty(asked.instance.as_deref()), "InstanceId can't be empty."),
-        (empty(asked.rack.as_deref()), "RackId can't be empty."),
+        (empty(Some(&request.member)), "MemberId can't be empty."),
+        (empty(Some(&request.group)), "GroupId can't be empty."),
+        (empty(request.instance.as_deref()), "InstanceId can't be empty."),
+        (empty(request.rack.as_deref()), "RackId can't be empty."),
     ];
     if let Some((_, text)) = named.iter().find(|(is_wrong, _)| *is_wrong) {
         return Err(invalid(text));
     }
-    let by_epoch = match asked.epoch {
+    let by_epoch = match request.epoch {
         0 => [
-            (asked.rebalance_timeout.is_none(), "RebalanceTimeoutMs must be provided in first request."),
+            (request.rebalance_timeout.is_none(), "RebalanceTimeoutMs must be provided in first request."),
             (
-                asked.owned.as_ref().is_none_or(|owned| !owned.is_empty()),
+                request.owned.as_ref().is_none_or(|owned| !owned.is_empty()),
                 "TopicPartitions must be empty when (re-)joining.",
             ),
             (
-                asked.topics.is_none() && asked.pattern.is_none(),
+                request.topics.is_none() && request.pattern.is_none(),
                 "Either SubscribedTopicNames or SubscribedTopicRegex must be non-null when (re-)joining.",
             ),
         ],
         epoch => [
-            (epoch == AWAY && asked.instance.is_none(), "InstanceId can't be null."),
+            (epoch == AWAY && request.instance.is_none(), "InstanceId can't be null."),
             (epoch < AWAY, "MemberEpoch is invalid."),
             (false, ""),
         ],
@@ -44,7 +44,7 @@ pub(super) fn check_heartbeat(asked: &ConsumerGroupHeartbeat) -> Result<(), Kafk
     if let Some((_, text)) = by_epoch.iter().find(|(is_wrong, _)| *is_wrong) {
         return Err(invalid(text));
     }
-    match &asked.assignor {
+    match &request.assignor {
         Some(name) if Assignor::from_name(name).is_none() => Err(unsupported_assignor(name)),
         _ => Ok(()),
     }

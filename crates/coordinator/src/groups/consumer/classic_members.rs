@@ -28,26 +28,26 @@ use crate::groups::group::{Group, Slot};
 pub(crate) fn classic_join(
     slot: &mut Slot,
     requester: Requester,
-    asked: &JoinGroup,
+    request: &JoinGroup,
     uuid: &str,
     context: &GroupContext<'_>,
     effects: &mut Effects,
 ) {
     let (shortest, longest) = context.settings.session_timeouts;
     let Some(group) = consumer(slot).filter(|group| !group.members.is_empty()) else {
-        return classic::join(slot, requester, asked, uuid, context, effects);
+        return classic::join(slot, requester, request, uuid, context, effects);
     };
-    let id = if asked.member.is_empty() { short(uuid) } else { Rc::clone(&asked.member) };
-    let (member, result) = if asked.session_timeout < shortest || asked.session_timeout > longest {
+    let id = if request.member.is_empty() { short(uuid) } else { Rc::clone(&request.member) };
+    let (member, result) = if request.session_timeout < shortest || request.session_timeout > longest {
         (Name::from(""), Err(KafkaError::protocol("INVALID_SESSION_TIMEOUT")))
     } else {
-        let result = group.classic_join(&id, asked, context, effects);
+        let result = group.classic_join(&id, request, context, effects);
         (id, result)
     };
     downgrade_by_replacing(slot, context, effects);
     let error = result.as_ref().err().cloned();
-    let answer = JoinGroupResponse { request: requester.message.id, member, result };
-    effects.answer(requester, Payload::JoinGroupResponse(answer), error);
+    let response = JoinGroupResponse { request: requester.message.id, member, result };
+    effects.respond(requester, Payload::JoinGroupResponse(response), error);
 }
 
 /// Converts a UUID to Kafka's base64 form.
@@ -65,7 +65,7 @@ fn downgrade_by_replacing(slot: &mut Slot, context: &GroupContext<'_>, effects: 
     effects.records.extend(group.tombstones().into_iter().map(InternalRecord::Group));
     let members =
         group.members.iter().map(|(id, member)| (Rc::clone(id), &*member.value, sorted(&member.target).into()));
-    let before = group.told.unwrap_or_default();
+    let before = group.emitted_state.unwrap_or_default();
     let classic =
         ClassicGroup::downgraded(Rc::clone(&group.name), (group.epoch, before), members, rebalances, context, effects);
     *slot = Some(Rc::new(Group::Classic(classic)));
@@ -74,55 +74,55 @@ fn downgrade_by_replacing(slot: &mut Slot, context: &GroupContext<'_>, effects: 
 pub(crate) fn classic_sync(
     slot: &mut Slot,
     requester: Requester,
-    asked: &SyncGroup,
+    request: &SyncGroup,
     context: &GroupContext<'_>,
     effects: &mut Effects,
 ) {
     let result = match consumer(slot) {
-        Some(group) => group.classic_sync(asked, context),
+        Some(group) => group.classic_sync(request, context),
         None => Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")),
     };
     let error = result.as_ref().err().cloned();
     let payload = Payload::SyncGroupResponse { request: requester.message.id, result };
-    effects.answer(requester, payload, error);
+    effects.respond(requester, payload, error);
 }
 
 pub(crate) fn classic_heartbeat(
     slot: &mut Slot,
     requester: Requester,
-    asked: &Heartbeat,
+    request: &Heartbeat,
     context: &GroupContext<'_>,
     effects: &mut Effects,
 ) {
     let result = match consumer(slot) {
-        Some(group) => group.classic_heartbeat(asked, context),
+        Some(group) => group.classic_heartbeat(request, context),
         None => Err(KafkaError::protocol("UNKNOWN_MEMBER_ID")),
     };
     let error = result.as_ref().err().cloned();
     let payload = Payload::HeartbeatResponse { request: requester.message.id, result };
-    effects.answer(requester, payload, error);
+    effects.respond(requester, payload, error);
 }
 
 /// Handles LeaveGroup from classic members, or from an Admin client that removes members.
 pub fn leave(
     slot: &mut Slot,
     requester: Requester,
-    asked: &LeaveGroup,
+    request: &LeaveGroup,
     context: &GroupContext<'_>,
     effects: &mut Effects,
 ) {
-    let results = consumer(slot).map_or(Vec::new(), |group| group.classic_leave(asked, context, effects));
+    let results = consumer(slot).map_or(Vec::new(), |group| group.classic_leave(request, context, effects));
     downgrade_if_due(slot, context, effects);
     let error = results.iter().find_map(|result: &Result<(), KafkaError>| result.as_ref().err().cloned());
     let payload = Payload::LeaveGroupResponse { request: requester.message.id, result: Ok(results) };
-    effects.answer(requester, payload, error);
+    effects.respond(requester, payload, error);
 }
 
 impl ConsumerGroup {
     fn classic_join(
         &mut self,
         id: &Name,
-        asked: &JoinGroup,
+        request: &JoinGroup,
         context: &GroupContext<'_>,
         effects: &mut Effects,
     ) -> Result<Joined, KafkaError> {
@@ -130,15 +130,15 @@ impl ConsumerGroup {
         if self.size() >= size_max && !self.members.contains_key(id) {
             return Err(full(size_max));
         }
-        if !self.supports(asked) {
+        if !self.supports(request) {
             return Err(KafkaError::protocol("INCONSISTENT_GROUP_PROTOCOL"));
         }
-        let is_without_id = asked.member.is_empty();
-        if is_without_id && asked.instance.is_none() {
+        let is_without_id = request.member.is_empty();
+        if is_without_id && request.instance.is_none() {
             return Err(KafkaError::protocol("MEMBER_ID_REQUIRED"));
         }
-        let owner = asked.instance.as_ref().and_then(|instance| self.instances.get(instance)).cloned();
-        if let Some(instance) = asked.instance.as_ref().filter(|_| !is_without_id) {
+        let owner = request.instance.as_ref().and_then(|instance| self.instances.get(instance)).cloned();
+        if let Some(instance) = request.instance.as_ref().filter(|_| !is_without_id) {
             self.check_instance(id, instance)?;
         }
         let downgrades = owner.as_ref().is_some_and(|owner| self.can_downgrade_by_replacing(owner, context));
@@ -147,11 +147,11 @@ impl ConsumerGroup {
             self.replace(&owner, id, context, effects);
         }
         let before = self.members.get(id).cloned().unwrap_or_else(new_member);
-        let value = updated(&before.value, asked);
+        let value = updated(&before.value, request);
         if is_new {
-            self.tell_joined(id, &value, context, effects);
+            self.emit_joined(id, &value, context, effects);
         }
-        let mut owned = told(asked).map_or(Vec::new(), |told| told.owned.clone());
+        let mut owned = preferred_subscription(request).map_or(Vec::new(), |metadata| metadata.owned.clone());
         owned.order();
         let subscribed = self.subscribe(id, &before.value, value, context, effects);
         self.refresh_epoch(subscribed.is_changed, context, effects);
@@ -163,24 +163,24 @@ impl ConsumerGroup {
         } else {
             self.update_target(is_new.then_some(id), context, effects)?;
             self.reconcile(id, Some(&owned), subscribed.is_changed, context, effects);
-            self.tell_state(context, effects);
+            self.emit_state(context, effects);
         }
         let member = self.member_mut(id);
         member.timers.join = None;
-        member.timers.session = Some(context.now + asked.session_timeout);
-        member.timers.sync = Some(context.now + asked.rebalance_timeout);
+        member.timers.session = Some(context.now + request.session_timeout);
+        member.timers.sync = Some(context.now + request.rebalance_timeout);
         let (leader, members, skip_assignment) = (Name::from(""), Vec::new(), false);
-        let protocol = asked.protocols.first().map_or_else(|| "".into(), |(name, _)| Rc::clone(name));
+        let protocol = request.protocols.first().map_or_else(|| "".into(), |(name, _)| Rc::clone(name));
         Ok(Joined { generation: member.current.epoch, protocol, leader, members, skip_assignment })
     }
 
     /// `supportsClassicProtocols`: one of the protocols is supported by all members of the classic protocol.
-    fn supports(&self, asked: &JoinGroup) -> bool {
+    fn supports(&self, request: &JoinGroup) -> bool {
         let is_shared = |name: &Name| {
             let mut classic = self.members.values().filter_map(|member| member.value.classic.as_ref());
             classic.all(|(_, names)| names.contains(name))
         };
-        &*asked.protocol_type == CONSUMER && asked.protocols.iter().any(|(name, _)| is_shared(name))
+        &*request.protocol_type == CONSUMER && request.protocols.iter().any(|(name, _)| is_shared(name))
     }
 
     /// `validateConsumerGroupMember`, plus the checks of the member's protocol and generation.
@@ -197,14 +197,14 @@ impl ConsumerGroup {
 
     fn classic_sync(
         &mut self,
-        asked: &SyncGroup,
+        request: &SyncGroup,
         context: &GroupContext<'_>,
     ) -> Result<Vec<TopicPartition>, KafkaError> {
-        let id = &asked.member;
-        let member = self.check_classic(id, asked.instance.as_ref(), asked.generation)?;
+        let id = &request.member;
+        let member = self.check_classic(id, request.instance.as_ref(), request.generation)?;
         let first = member.value.classic.as_ref().and_then(|(_, names)| names.first());
-        let is_other = |told: &Name, own: Option<&str>| !told.is_empty() && own != Some(told);
-        if is_other(&asked.protocol_type, Some(CONSUMER)) || is_other(&asked.protocol, first.map(|name| &**name)) {
+        let is_other = |sent: &Name, own: Option<&str>| !sent.is_empty() && own != Some(sent);
+        if is_other(&request.protocol_type, Some(CONSUMER)) || is_other(&request.protocol, first.map(|name| &**name)) {
             return Err(KafkaError::protocol("INCONSISTENT_GROUP_PROTOCOL"));
         }
         // A member that still has to revoke partitions has already joined.
@@ -218,9 +218,9 @@ impl ConsumerGroup {
         Ok(assigned)
     }
 
-    fn classic_heartbeat(&mut self, asked: &Heartbeat, context: &GroupContext<'_>) -> Result<(), KafkaError> {
-        let id = &asked.member;
-        let member = self.check_classic(id, asked.instance.as_ref(), asked.generation)?;
+    fn classic_heartbeat(&mut self, request: &Heartbeat, context: &GroupContext<'_>) -> Result<(), KafkaError> {
+        let id = &request.member;
+        let member = self.check_classic(id, request.instance.as_ref(), request.generation)?;
         let has_to_join = match member.current.state {
             _ if member.current.epoch < self.assignment_epoch => true,
             MemberState::Stable => false,
@@ -255,14 +255,14 @@ impl ConsumerGroup {
 
     fn classic_leave(
         &mut self,
-        asked: &LeaveGroup,
+        request: &LeaveGroup,
         context: &GroupContext<'_>,
         effects: &mut Effects,
     ) -> Vec<Result<(), KafkaError>> {
         let mut gone: Vec<Name> = Vec::new();
         let mut reason = RemovalReason::Left;
         let mut results = Vec::new();
-        for (id, instance) in &asked.members {
+        for (id, instance) in &request.members {
             let found = match instance {
                 None => self.known(id).map(|_| Rc::clone(id)),
                 Some(instance) if id.is_empty() => {
@@ -280,32 +280,34 @@ impl ConsumerGroup {
         }
         if !gone.is_empty() {
             self.fence(&gone, reason, context, effects);
-            self.tell_state(context, effects);
+            self.emit_state(context, effects);
         }
         results
     }
 }
 
 /// The subscription of the member's preferred protocol.
-fn told(asked: &JoinGroup) -> Option<&protocol::message::group::Subscription> {
-    asked.protocols.first().map(|(_, told)| &**told)
+fn preferred_subscription(request: &JoinGroup) -> Option<&protocol::message::group::Subscription> {
+    request.protocols.first().map(|(_, metadata)| &**metadata)
 }
 
 /// The member's metadata after a JoinGroup request.
-fn updated(before: &MemberValue, asked: &JoinGroup) -> MemberValue {
-    let mut topics = told(asked).map_or(Vec::new(), |told| told.topics.clone());
+fn updated(before: &MemberValue, request: &JoinGroup) -> MemberValue {
+    let mut topics = preferred_subscription(request).map_or(Vec::new(), |metadata| metadata.topics.clone());
     topics.order();
     topics.dedup();
-    let names = asked.protocols.iter().map(|(name, _)| Rc::clone(name)).collect();
+    let names = request.protocols.iter().map(|(name, _)| Rc::clone(name)).collect();
     MemberValue {
-        instance: asked.instance.clone().or_else(|| before.instance.clone()),
-        rack: told(asked).and_then(|told| told.rack.clone()).or_else(|| before.rack.clone()),
-        client: Rc::clone(&asked.client_id),
+        instance: request.instance.clone().or_else(|| before.instance.clone()),
+        rack: preferred_subscription(request)
+            .and_then(|metadata| metadata.rack.clone())
+            .or_else(|| before.rack.clone()),
+        client: Rc::clone(&request.client_id),
         host: HOST.into(),
         topics,
         pattern: None,
-        rebalance_timeout: asked.rebalance_timeout,
+        rebalance_timeout: request.rebalance_timeout,
         assignor: before.assignor.clone(),
-        classic: Some((asked.session_timeout, names)),
+        classic: Some((request.session_timeout, names)),
     }
 }

@@ -18,41 +18,41 @@ use super::{AWAY, ConsumerGroup, write};
 use crate::groups::classic::{CONSUMER, ClassicGroup};
 use crate::groups::effects::{Effects, GroupContext, MigrationPolicy};
 use crate::groups::group::{Group, Slot, group_mut};
-use crate::groups::serving::bury;
+use crate::groups::serving::tombstone_group;
 
 /// Handles ConsumerGroupHeartbeat, creating or upgrading the group if necessary.
 pub fn heartbeat(
     slot: &mut Slot,
     requester: Requester,
-    asked: &ConsumerGroupHeartbeat,
+    request: &ConsumerGroupHeartbeat,
     context: &GroupContext<'_>,
     effects: &mut Effects,
 ) {
-    let result = check_heartbeat(asked).and_then(|()| served(slot, asked, context, effects));
+    let result = check_heartbeat(request).and_then(|()| served(slot, request, context, effects));
     downgrade_if_due(slot, context, effects);
     let error = result.as_ref().err().cloned();
     let payload = Payload::ConsumerGroupHeartbeatResponse { request: requester.message.id, result };
-    effects.answer(requester, payload, error);
+    effects.respond(requester, payload, error);
 }
 
 fn served(
     slot: &mut Slot,
-    asked: &ConsumerGroupHeartbeat,
+    request: &ConsumerGroupHeartbeat,
     context: &GroupContext<'_>,
     effects: &mut Effects,
 ) -> Result<MemberHeartbeat, KafkaError> {
     if let Some(group) = consumer(slot) {
-        return group.take_heartbeat(asked, context, effects);
+        return group.take_heartbeat(request, context, effects);
     }
-    let name = &asked.group;
+    let name = &request.group;
     match slot.as_deref() {
-        None | Some(Group::Consumer(_)) if matches!(asked.epoch, -1 | AWAY) => {
+        None | Some(Group::Consumer(_)) if matches!(request.epoch, -1 | AWAY) => {
             return Err(group_not_found(format!("Group {name} not found.")));
         }
-        None | Some(Group::Consumer(_)) if asked.epoch != 0 => {
+        None | Some(Group::Consumer(_)) if request.epoch != 0 => {
             return Err(group_not_found(format!("Consumer group {name} not found.")));
         }
-        Some(Group::Classic(_)) if asked.epoch != 0 => {
+        Some(Group::Classic(_)) if request.epoch != 0 => {
             return Err(group_not_found(format!("Group {name} is not a consumer group.")));
         }
         Some(Group::Classic(group)) if !group.is_empty() => check_upgrade(group, context)?,
@@ -62,13 +62,13 @@ fn served(
     let mut made = Effects::default();
     let mut changed = slot.clone();
     let mut group = new_group(&mut changed, name, context, &mut made);
-    let answer = group.take_heartbeat(asked, context, &mut made)?;
+    let response = group.take_heartbeat(request, context, &mut made)?;
     *slot = Some(Rc::new(Group::Consumer(group)));
     effects.records.extend(made.records);
     effects.events.extend(made.events);
     effects.replies.extend(made.replies);
     effects.at_once.extend(made.at_once);
-    Ok(answer)
+    Ok(response)
 }
 
 /// Creates the group for the first KIP-848 member, upgrading the classic group if that has members.
@@ -76,7 +76,7 @@ fn new_group(slot: &mut Slot, name: &Name, context: &GroupContext<'_>, effects: 
     match slot.as_deref() {
         Some(Group::Classic(group)) if !group.is_empty() => ConsumerGroup::upgraded(group, context, effects),
         Some(_) => {
-            bury(slot, context, effects);
+            tombstone_group(slot, context, effects);
             ConsumerGroup::new(Rc::clone(name))
         }
         None => ConsumerGroup::new(Rc::clone(name)),
@@ -122,7 +122,7 @@ pub(super) fn downgrade_if_due(slot: &mut Slot, context: &GroupContext<'_>, effe
     }
     let members =
         group.members.iter().map(|(id, member)| (Rc::clone(id), &*member.value, sorted(&member.target).into()));
-    let before = group.told.unwrap_or_default();
+    let before = group.emitted_state.unwrap_or_default();
     let classic =
         ClassicGroup::downgraded(Rc::clone(&group.name), (group.epoch, before), members, true, context, effects);
     *slot = Some(Rc::new(Group::Classic(classic)));
@@ -151,11 +151,11 @@ impl ConsumerGroup {
 
     /// `convertToConsumerGroup`: members keep their assignments, and those with pending requests must rejoin.
     fn upgraded(classic: &ClassicGroup, context: &GroupContext<'_>, effects: &mut Effects) -> ConsumerGroup {
-        classic.give_up_waiting(effects);
+        classic.fail_pending_requests(effects);
         effects.records.extend(classic.tombstones().into_iter().map(InternalRecord::Group));
         let mut group = ConsumerGroup::new(Rc::clone(&classic.name));
         (group.epoch, group.assignment_epoch) = (classic.generation, classic.generation);
-        group.told = Some(classic.state);
+        group.emitted_state = Some(classic.state);
         let mut ids = Vec::new();
         for (id, value, assigned) in classic.upgraded_members() {
             let session = value.classic.as_ref().map(|(session, _)| context.now + *session);

@@ -26,7 +26,7 @@ pub(super) struct Subscribed {
     /// The topic names or the pattern changed.
     pub is_changed: bool,
     /// The matching topics are already known, so the group needs a new assignment.
-    pub asks_for_epoch: bool,
+    pub needs_epoch_bump: bool,
     /// Patterns must be resolved after the response to this heartbeat.
     pub has_to_resolve: bool,
 }
@@ -35,78 +35,78 @@ impl ConsumerGroup {
     /// A request that passed [`super::checks::check_heartbeat`].
     pub(super) fn take_heartbeat(
         &mut self,
-        asked: &ConsumerGroupHeartbeat,
+        request: &ConsumerGroupHeartbeat,
         context: &GroupContext<'_>,
         effects: &mut Effects,
     ) -> Result<MemberHeartbeat, KafkaError> {
-        let answer = match asked.epoch {
-            -1 | AWAY => self.leave(asked, context, effects)?,
-            _ => self.beat(asked, context, effects)?,
+        let response = match request.epoch {
+            -1 | AWAY => self.leave(request, context, effects)?,
+            _ => self.beat(request, context, effects)?,
         };
-        self.tell_state(context, effects);
-        Ok(answer)
+        self.emit_state(context, effects);
+        Ok(response)
     }
 
     fn beat(
         &mut self,
-        asked: &ConsumerGroupHeartbeat,
+        request: &ConsumerGroupHeartbeat,
         context: &GroupContext<'_>,
         effects: &mut Effects,
     ) -> Result<MemberHeartbeat, KafkaError> {
-        let id = &asked.member;
-        let mut owned = asked.owned.clone();
+        let id = &request.member;
+        let mut owned = request.owned.clone();
         if let Some(owned) = &mut owned {
             owned.order();
         }
-        let replaced = self.admit(asked, owned.as_deref(), context)?;
+        let replaced = self.admit(request, owned.as_deref(), context)?;
         let is_new = !self.members.contains_key(id);
         if let Some(replaced) = replaced {
             self.replace(&replaced, id, context, effects);
         }
         let before = self.members.get(id).cloned().unwrap_or_else(new_member);
-        let value = updated(&before.value, asked);
+        let value = updated(&before.value, request);
         if is_new {
-            self.tell_joined(id, &value, context, effects);
+            self.emit_joined(id, &value, context, effects);
         }
         let subscribed = self.subscribe(id, &before.value, value, context, effects);
-        self.refresh_epoch(subscribed.asks_for_epoch, context, effects);
+        self.refresh_epoch(subscribed.needs_epoch_bump, context, effects);
         self.write_if_new(effects);
         self.update_target(is_new.then_some(id), context, effects)?;
         self.reconcile(id, owned.as_deref(), subscribed.is_changed, context, effects);
         let session_ends = context.now + context.settings.consumer_session_timeout;
         self.member_mut(id).timers.session = Some(session_ends);
-        let is_full = asked.rebalance_timeout.is_some()
-            && (asked.topics.is_some() || asked.pattern.is_some())
-            && asked.owned.is_some();
+        let is_full = request.rebalance_timeout.is_some()
+            && (request.topics.is_some() || request.pattern.is_some())
+            && request.owned.is_some();
         let current = &self.member_mut(id).current;
-        let is_told = asked.epoch == 0 || is_full || partitions_differ(&before.current, current);
-        let answer = MemberHeartbeat {
+        let sends_assignment = request.epoch == 0 || is_full || partitions_differ(&before.current, current);
+        let response = MemberHeartbeat {
             member: Rc::clone(id),
             epoch: current.epoch,
             interval: context.settings.consumer_heartbeat_interval,
-            assignment: is_told.then(|| names(&current.assigned)),
+            assignment: sends_assignment.then(|| names(&current.assigned)),
         };
         if subscribed.has_to_resolve {
             self.resolve(context, effects);
         }
-        Ok(answer)
+        Ok(response)
     }
 
     /// Validates the member. Returns the static member that it replaces, if any.
     fn admit(
         &self,
-        asked: &ConsumerGroupHeartbeat,
+        request: &ConsumerGroupHeartbeat,
         owned: Option<&[TopicPartition]>,
         context: &GroupContext<'_>,
     ) -> Result<Option<Name>, KafkaError> {
-        let id = &asked.member;
+        let id = &request.member;
         let size_max = context.settings.consumer_size_max;
         if self.size() >= size_max && !self.members.contains_key(id) {
             return Err(checks::full(size_max));
         }
-        let is_joining = asked.epoch == 0;
-        let owner = asked.instance.as_ref().and_then(|instance| self.instances.get(instance));
-        let before = match (&asked.instance, owner) {
+        let is_joining = request.epoch == 0;
+        let owner = request.instance.as_ref().and_then(|instance| self.instances.get(instance));
+        let before = match (&request.instance, owner) {
             (None, _) if is_joining => self.members.get(id),
             (None, _) => Some(self.known(id)?),
             (Some(_), None) if is_joining => self.members.get(id),
@@ -123,10 +123,10 @@ impl ConsumerGroup {
             }
         };
         if let Some(member) = before.filter(|_| !is_joining) {
-            check_epoch(member, asked.epoch, owned)?;
+            check_epoch(member, request.epoch, owned)?;
         }
         let known_pattern = before.and_then(|member| member.value.pattern.as_ref());
-        if let Some(pattern) = asked.pattern.as_ref().filter(|pattern| !pattern.is_empty())
+        if let Some(pattern) = request.pattern.as_ref().filter(|pattern| !pattern.is_empty())
             && known_pattern != Some(pattern)
             && !self.patterns.contains_key(pattern)
         {
@@ -156,7 +156,7 @@ impl ConsumerGroup {
         self.move_to(new, current, effects);
     }
 
-    pub(super) fn tell_joined(
+    pub(super) fn emit_joined(
         &self,
         id: &Name,
         value: &MemberValue,
@@ -181,35 +181,35 @@ impl ConsumerGroup {
         context: &GroupContext<'_>,
         effects: &mut Effects,
     ) -> Subscribed {
-        let is_named_anew = before.topics != value.topics;
+        let topics_changed = before.topics != value.topics;
         if *before != value || !self.members.contains_key(id) {
             self.write_member(id, &value, effects);
             self.set_value(id, Rc::new(value.clone()));
         }
         let by_pattern = self.change_pattern(before.pattern.as_ref(), value.pattern.as_ref(), context, effects);
         Subscribed {
-            is_changed: is_named_anew || by_pattern.is_changed,
-            asks_for_epoch: is_named_anew || by_pattern.asks_for_epoch,
+            is_changed: topics_changed || by_pattern.is_changed,
+            needs_epoch_bump: topics_changed || by_pattern.needs_epoch_bump,
             has_to_resolve: by_pattern.has_to_resolve,
         }
     }
 
     /// `updateSubscriptionMetadata`: bumps the epoch if a subscription or the topic metadata changed.
-    pub(super) fn refresh_epoch(&mut self, is_asked_for: bool, context: &GroupContext<'_>, effects: &mut Effects) {
+    pub(super) fn refresh_epoch(&mut self, is_required: bool, context: &GroupContext<'_>, effects: &mut Effects) {
         let is_seen = std::ptr::eq(self.seen.as_ptr(), Rc::as_ptr(context.image));
-        if !is_asked_for && is_seen {
+        if !is_required && is_seen {
             return;
         }
         let hash = self.hash_topics(context);
         self.seen = Rc::downgrade(context.image);
-        if is_asked_for || hash != self.metadata_hash {
+        if is_required || hash != self.metadata_hash {
             self.bump(hash, effects);
         }
     }
 
     /// Persists a new group even if its first member has no topics yet.
     fn write_if_new(&self, effects: &mut Effects) {
-        if self.told.is_none() && self.epoch == super::FIRST_EPOCH {
+        if self.emitted_state.is_none() && self.epoch == super::FIRST_EPOCH {
             self.write_epoch(effects);
             self.write_target_epoch(effects);
         }
@@ -242,14 +242,14 @@ impl ConsumerGroup {
         if next == *member.current {
             return;
         }
-        self.tell_moved(id, &next, context, effects);
+        self.emit_reconciled(id, &next, context, effects);
         let revocation = (next.state == MemberState::UnrevokedPartitions && member.value.classic.is_none())
             .then(|| (context.now + member.value.rebalance_timeout, next.epoch));
         self.move_to(id, next, effects);
         self.member_mut(id).timers.revocation = revocation;
     }
 
-    pub(super) fn tell_moved(
+    pub(super) fn emit_reconciled(
         &self,
         id: &Name,
         current: &CurrentValue,
@@ -290,20 +290,20 @@ impl ConsumerGroup {
 }
 
 /// The member's metadata after a heartbeat. Omitted fields keep their values.
-fn updated(before: &MemberValue, asked: &ConsumerGroupHeartbeat) -> MemberValue {
-    let mut topics = asked.topics.clone().unwrap_or_else(|| before.topics.clone());
+fn updated(before: &MemberValue, request: &ConsumerGroupHeartbeat) -> MemberValue {
+    let mut topics = request.topics.clone().unwrap_or_else(|| before.topics.clone());
     topics.order();
     topics.dedup();
-    let pattern = asked.pattern.clone().or_else(|| before.pattern.clone());
+    let pattern = request.pattern.clone().or_else(|| before.pattern.clone());
     MemberValue {
-        instance: asked.instance.clone().or_else(|| before.instance.clone()),
-        rack: asked.rack.clone().or_else(|| before.rack.clone()),
-        client: Rc::clone(&asked.client_id),
+        instance: request.instance.clone().or_else(|| before.instance.clone()),
+        rack: request.rack.clone().or_else(|| before.rack.clone()),
+        client: Rc::clone(&request.client_id),
         host: HOST.into(),
         topics,
         pattern: pattern.filter(|pattern| !pattern.is_empty()),
-        rebalance_timeout: asked.rebalance_timeout.unwrap_or(before.rebalance_timeout),
-        assignor: asked.assignor.clone().or_else(|| before.assignor.clone()),
+        rebalance_timeout: request.rebalance_timeout.unwrap_or(before.rebalance_timeout),
+        assignor: request.assignor.clone().or_else(|| before.assignor.clone()),
         classic: None,
     }
 }

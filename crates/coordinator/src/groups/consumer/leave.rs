@@ -19,24 +19,24 @@ impl ConsumerGroup {
     /// A heartbeat with epoch -1 or -2.
     pub(super) fn leave(
         &mut self,
-        asked: &ConsumerGroupHeartbeat,
+        request: &ConsumerGroupHeartbeat,
         context: &GroupContext<'_>,
         effects: &mut Effects,
     ) -> Result<MemberHeartbeat, KafkaError> {
-        let id = &asked.member;
-        if let Some(instance) = &asked.instance {
+        let id = &request.member;
+        if let Some(instance) = &request.instance {
             self.check_instance(id, instance)?;
         }
         let current = Rc::clone(&self.known(id)?.current);
-        if asked.instance.is_some() && asked.epoch == AWAY {
+        if request.instance.is_some() && request.epoch == AWAY {
             let assigned = current.assigned.iter().map(|(partition, _)| (partition.clone(), 0)).collect();
             let away = CurrentValue { epoch: AWAY, assigned, revoking: Vec::new(), ..(*current).clone() };
-            self.tell_moved(id, &away, context, effects);
+            self.emit_reconciled(id, &away, context, effects);
             self.move_to(id, away, effects);
         } else {
             self.fence(&[Rc::clone(id)], RemovalReason::Left, context, effects);
         }
-        let (member, epoch) = (Rc::clone(id), asked.epoch);
+        let (member, epoch) = (Rc::clone(id), request.epoch);
         Ok(MemberHeartbeat { member, epoch, interval: NO_INTERVAL, assignment: None })
     }
 
@@ -100,7 +100,7 @@ impl ConsumerGroup {
                 continue;
             }
             self.fence(&[id], reason, context, effects);
-            self.tell_state(context, effects);
+            self.emit_state(context, effects);
             if self.has_to_downgrade {
                 return;
             }

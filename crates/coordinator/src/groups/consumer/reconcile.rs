@@ -41,7 +41,7 @@ pub(super) fn step(current: &CurrentValue, step: &Step<'_>) -> CurrentValue {
                 current.clone()
             }
         }
-        _ => go_on(current, step),
+        _ => next_assignment(current, step),
     }
 }
 
@@ -63,7 +63,7 @@ fn drop_unsubscribed(current: &CurrentValue, step: &Step<'_>) -> CurrentValue {
 }
 
 /// `computeNextAssignment`.
-fn go_on(current: &CurrentValue, step: &Step<'_>) -> CurrentValue {
+fn next_assignment(current: &CurrentValue, step: &Step<'_>) -> CurrentValue {
     let mut is_subscribed = by_topic(step.is_subscribed);
     let mut wanted: Vec<&TopicPartition> =
         step.target.iter().filter(|partition| is_subscribed(&partition.topic)).collect();
@@ -91,11 +91,11 @@ fn moved(current: &CurrentValue, epoch: i32, state: MemberState, assigned: Epoch
 fn by_topic(is_subscribed: &dyn Fn(&Name) -> bool) -> impl FnMut(&Name) -> bool {
     let mut last: Option<(Name, bool)> = None;
     move |topic| match &last {
-        Some((same, answer)) if same == topic => *answer,
+        Some((same, response)) if same == topic => *response,
         _ => {
-            let answer = is_subscribed(topic);
-            last = Some((Rc::clone(topic), answer));
-            answer
+            let response = is_subscribed(topic);
+            last = Some((Rc::clone(topic), response));
+            response
         }
     }
 }

@@ -36,8 +36,8 @@ impl ConsumerGroup {
             before.into_iter().for_each(|before| self.drop_pattern(before, effects));
             match after {
                 Some(after) if self.patterns.get(after) == Some(&1) => is_new = true,
-                Some(after) => subscribed.asks_for_epoch = self.resolved.contains_key(after),
-                None => subscribed.asks_for_epoch = true,
+                Some(after) => subscribed.needs_epoch_bump = self.resolved.contains_key(after),
+                None => subscribed.needs_epoch_bump = true,
             }
         }
         subscribed.has_to_resolve = self.has_to_resolve(is_new, context);
@@ -90,7 +90,7 @@ impl ConsumerGroup {
             self.seen = Rc::downgrade(context.image);
             self.bump(hash, effects);
         }
-        self.tell_state(context, effects);
+        self.emit_state(context, effects);
     }
 }
 

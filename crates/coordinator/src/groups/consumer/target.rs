@@ -124,7 +124,11 @@ impl ConsumerGroup {
         let assignment = assignor
             .deal(&server::Group { topics: &described, members: &members })
             .map_err(|error| self.not_computed(&error))?;
-        Ok(order.into_iter().zip(assignment).map(|(id, places)| (Rc::clone(id), topics.dealt(places))).collect())
+        Ok(order
+            .into_iter()
+            .zip(assignment)
+            .map(|(id, places)| (Rc::clone(id), topics.in_assignor_order(places)))
+            .collect())
     }
 
     fn not_computed(&self, error: &assignor::AssignorError) -> KafkaError {

@@ -1,8 +1,8 @@
 //! The coordinator's side of KIP-848, request by request.
 
-pub(crate) mod bench;
 mod epochs;
 mod example;
+pub(crate) mod harness;
 mod migration;
 mod patterns;
 mod reconciling;

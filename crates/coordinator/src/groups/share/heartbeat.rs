@@ -25,24 +25,24 @@ const LEAVE: i32 = -1;
 pub fn heartbeat(
     slot: &mut Slot,
     requester: Requester,
-    asked: &ShareGroupHeartbeat,
+    request: &ShareGroupHeartbeat,
     context: &GroupContext<'_>,
     effects: &mut Effects,
 ) {
-    let result = check(asked).and_then(|()| serve(slot, asked, context, effects));
+    let result = check(request).and_then(|()| serve(slot, request, context, effects));
     let error = result.as_ref().err().cloned();
     let payload = Payload::ShareGroupHeartbeatResponse { request: requester.message.id, result };
-    effects.answer(requester, payload, error);
+    effects.respond(requester, payload, error);
 }
 
 /// `throwIfShareGroupHeartbeatRequestIsInvalid`.
-fn check(asked: &ShareGroupHeartbeat) -> Result<(), KafkaError> {
+fn check(request: &ShareGroupHeartbeat) -> Result<(), KafkaError> {
     let wrong = [
-        (asked.member.is_empty(), "MemberId can't be empty."),
-        (asked.group.is_empty(), "GroupId can't be empty."),
-        (asked.rack.as_ref().is_some_and(|rack| rack.is_empty()), "RackId can't be empty."),
-        (asked.epoch == 0 && asked.topics.is_none(), "SubscribedTopicNames must be set in first request."),
-        (asked.epoch < LEAVE, "MemberEpoch is invalid."),
+        (request.member.is_empty(), "MemberId can't be empty."),
+        (request.group.is_empty(), "GroupId can't be empty."),
+        (request.rack.as_ref().is_some_and(|rack| rack.is_empty()), "RackId can't be empty."),
+        (request.epoch == 0 && request.topics.is_none(), "SubscribedTopicNames must be set in first request."),
+        (request.epoch < LEAVE, "MemberEpoch is invalid."),
     ];
     match wrong.iter().find(|(is_wrong, _)| *is_wrong) {
         Some((_, text)) => Err(KafkaError::new("INVALID_REQUEST", "InvalidRequestException", *text)),
@@ -52,21 +52,21 @@ fn check(asked: &ShareGroupHeartbeat) -> Result<(), KafkaError> {
 
 fn serve(
     slot: &mut Slot,
-    asked: &ShareGroupHeartbeat,
+    request: &ShareGroupHeartbeat,
     context: &GroupContext<'_>,
     effects: &mut Effects,
 ) -> Result<MemberHeartbeat, KafkaError> {
     let not_found = |text| Err(KafkaError::new("GROUP_ID_NOT_FOUND", "GroupIdNotFoundException", text));
     match slot.as_deref() {
         Some(Group::Share(_)) => {}
-        Some(_) => return not_found(format!("Group {} is not a share group.", asked.group)),
-        None if asked.epoch == 0 => {}
-        None => return not_found(format!("Share group {} not found.", asked.group)),
+        Some(_) => return not_found(format!("Group {} is not a share group.", request.group)),
+        None if request.epoch == 0 => {}
+        None => return not_found(format!("Share group {} not found.", request.group)),
     }
-    let new = || Rc::new(Group::Share(ShareGroup::new(Rc::clone(&asked.group))));
+    let new = || Rc::new(Group::Share(ShareGroup::new(Rc::clone(&request.group))));
     slot.get_or_insert_with(new);
     let Some(Group::Share(group)) = group_mut(slot) else { unreachable!("it was just found or made") };
-    if asked.epoch == LEAVE { group.leave(asked, context, effects) } else { group.beat(asked, context, effects) }
+    if request.epoch == LEAVE { group.leave(request, context, effects) } else { group.beat(request, context, effects) }
 }
 
 /// Removes the members whose sessions have expired.
@@ -82,49 +82,50 @@ pub fn expire(group: &mut ShareGroup, context: &GroupContext<'_>, effects: &mut 
 impl ShareGroup {
     fn beat(
         &mut self,
-        asked: &ShareGroupHeartbeat,
+        request: &ShareGroupHeartbeat,
         context: &GroupContext<'_>,
         effects: &mut Effects,
     ) -> Result<MemberHeartbeat, KafkaError> {
-        let id = &asked.member;
-        self.admit(asked, context)?;
+        let id = &request.member;
+        self.admit(request, context)?;
         let is_new = !self.members.contains_key(id);
         let before = self.members.get(id).cloned().unwrap_or_else(new_member);
-        let value = updated(&before.value, asked);
+        let value = updated(&before.value, request);
         if is_new {
-            self.tell_joined(id, &value, context, effects);
+            self.emit_joined(id, &value, context, effects);
         }
-        let is_subscribed_anew = value.topics != before.value.topics;
+        let subscription_changed = value.topics != before.value.topics;
         if is_new || value != *before.value {
             let value = Rc::new(value);
             self.member_mut(id).value = Rc::clone(&value);
             self.write(ShareGroupRecord::Member { member: Rc::clone(id), value: Some(value) }, effects);
         }
         let hash = self.hash(context.image);
-        if is_subscribed_anew || hash != self.metadata_hash || self.has_unassigned(context.image) {
+        if subscription_changed || hash != self.metadata_hash || self.has_unassigned(context.image) {
             self.epoch += 1;
             self.metadata_hash = hash;
             self.write_epoch(effects);
         }
-        self.ask_for_initialization(context, effects);
+        self.request_initialization(context, effects);
         self.update_target(is_new.then_some(id), context, effects)?;
         self.reconcile(id, context, effects);
         let session = context.now + context.settings.share_session_timeout;
         self.member_mut(id).session = Some(session);
-        self.tell_state(context, effects);
+        self.emit_state(context, effects);
         let current = &self.members[id].current;
-        let is_told = asked.epoch == 0 || asked.topics.is_some() || names(current) != names(&before.current);
+        let sends_assignment =
+            request.epoch == 0 || request.topics.is_some() || names(current) != names(&before.current);
         Ok(MemberHeartbeat {
             member: Rc::clone(id),
             epoch: current.epoch,
             interval: context.settings.share_heartbeat_interval,
-            assignment: is_told.then(|| names(current)),
+            assignment: sends_assignment.then(|| names(current)),
         })
     }
 
     /// Validates the member and its epoch.
-    fn admit(&self, asked: &ShareGroupHeartbeat, context: &GroupContext<'_>) -> Result<(), KafkaError> {
-        let (id, received) = (&asked.member, asked.epoch);
+    fn admit(&self, request: &ShareGroupHeartbeat, context: &GroupContext<'_>) -> Result<(), KafkaError> {
+        let (id, received) = (&request.member, request.epoch);
         let Some(member) = self.members.get(id) else {
             let size_max = context.settings.share_size_max;
             if received == 0 && self.members.len() as u32 >= size_max {
@@ -182,15 +183,15 @@ impl ShareGroup {
 
     fn leave(
         &mut self,
-        asked: &ShareGroupHeartbeat,
+        request: &ShareGroupHeartbeat,
         context: &GroupContext<'_>,
         effects: &mut Effects,
     ) -> Result<MemberHeartbeat, KafkaError> {
-        if !self.members.contains_key(&asked.member) {
-            return Err(self.unknown(&asked.member));
+        if !self.members.contains_key(&request.member) {
+            return Err(self.unknown(&request.member));
         }
-        self.fence(&asked.member, RemovalReason::Left, context, effects);
-        let member = Rc::clone(&asked.member);
+        self.fence(&request.member, RemovalReason::Left, context, effects);
+        let member = Rc::clone(&request.member);
         Ok(MemberHeartbeat { member, epoch: LEAVE, interval: Duration::ZERO, assignment: None })
     }
 
@@ -208,10 +209,10 @@ impl ShareGroup {
         });
         self.epoch += 1;
         self.write_epoch(effects);
-        self.tell_state(context, effects);
+        self.emit_state(context, effects);
     }
 
-    fn tell_joined(&self, id: &Name, value: &MemberValue, context: &GroupContext<'_>, effects: &mut Effects) {
+    fn emit_joined(&self, id: &Name, value: &MemberValue, context: &GroupContext<'_>, effects: &mut Effects) {
         effects.events.push(GroupEvent::MemberJoined {
             broker: context.broker,
             group: Rc::clone(&self.name),
@@ -223,13 +224,13 @@ impl ShareGroup {
 }
 
 /// The member's metadata after a heartbeat. Omitted fields keep their values.
-fn updated(before: &MemberValue, asked: &ShareGroupHeartbeat) -> MemberValue {
-    let mut topics = asked.topics.clone().unwrap_or_else(|| before.topics.clone());
+fn updated(before: &MemberValue, request: &ShareGroupHeartbeat) -> MemberValue {
+    let mut topics = request.topics.clone().unwrap_or_else(|| before.topics.clone());
     topics.order();
     topics.dedup();
     MemberValue {
-        rack: asked.rack.clone().or_else(|| before.rack.clone()),
-        client: Rc::clone(&asked.client_id),
+        rack: request.rack.clone().or_else(|| before.rack.clone()),
+        client: Rc::clone(&request.client_id),
         host: HOST.into(),
         topics,
         ..before.clone()

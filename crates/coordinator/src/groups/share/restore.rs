@@ -50,7 +50,7 @@ impl ShareGroup {
 
     /// Restarts the timers after the log has been loaded.
     pub fn loaded(&mut self, context: &GroupContext<'_>) {
-        self.told = Some(self.state());
+        self.emitted_state = Some(self.state());
         for member in self.members.values_mut() {
             member.session = Some(context.now + context.settings.share_session_timeout);
         }

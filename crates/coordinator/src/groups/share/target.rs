@@ -42,14 +42,14 @@ impl ShareGroup {
     }
 
     /// Requests the initialization of subscribed partitions that are neither initialized nor in progress.
-    pub(super) fn ask_for_initialization(&mut self, context: &GroupContext<'_>, effects: &mut Effects) {
+    pub(super) fn request_initialization(&mut self, context: &GroupContext<'_>, effects: &mut Effects) {
         let mut missing = Vec::new();
         for topic in self.topics(context.image).names {
             let count = context.image.topics[topic].partitions.len() as u32;
             let all = (0..count).map(|partition| TopicPartition { topic: Rc::clone(topic), partition });
-            missing.extend(all.filter(|own| !self.initialized.contains(own) && !self.asked.contains(own)));
+            missing.extend(all.filter(|own| !self.initialized.contains(own) && !self.initializing.contains(own)));
         }
-        self.asked.extend(missing.iter().cloned());
+        self.initializing.extend(missing.iter().cloned());
         effects.initialize.extend(missing.into_iter().map(|partition| (partition, self.epoch)));
     }
 
@@ -61,11 +61,11 @@ impl ShareGroup {
         is_taken: bool,
         effects: &mut Effects,
     ) -> Option<Vec<TopicPartition>> {
-        if !self.asked.remove(partition) {
+        if !self.initializing.remove(partition) {
             return None;
         }
         self.taken.extend(is_taken.then(|| partition.clone()));
-        if !self.asked.is_empty() || self.taken.is_empty() {
+        if !self.initializing.is_empty() || self.taken.is_empty() {
             return None;
         }
         let taken = std::mem::take(&mut self.taken);
@@ -78,7 +78,7 @@ impl ShareGroup {
     pub fn forget_topic(&mut self, topic: &str, effects: &mut Effects) {
         let before = self.initialized.len();
         self.initialized.retain(|partition| *partition.topic != *topic);
-        self.asked.retain(|partition| *partition.topic != *topic);
+        self.initializing.retain(|partition| *partition.topic != *topic);
         if self.initialized.len() < before {
             self.write_initialized(effects);
         }

@@ -39,9 +39,9 @@ fn short(decision: Decision) -> String {
     }
 }
 
-fn ended(known: &mut TransactionMetadata, asked: ProducerIdentity, end: MarkerKind, version: u16) -> String {
-    let asked = End { identity: asked, end, is_from_client: true, version };
-    short(super::end(known, asked, NOW, || 99).0)
+fn ended(known: &mut TransactionMetadata, request: ProducerIdentity, end: MarkerKind, version: u16) -> String {
+    let request = End { identity: request, end, is_from_client: true, version };
+    short(super::end(known, request, NOW, || 99).0)
 }
 
 /// EndTxn of version 2 at epoch 5: an abort by epoch 4 (a repeated request) and 5, then a commit by the same.
@@ -108,8 +108,8 @@ fn a_step_on_its_way_comes_first_in_version_2_and_third_in_version_1() {
 fn the_last_epoch_of_a_producer_id_ends_with_a_new_one() {
     let last = EPOCH_MAX - 1;
     let mut known = known(TransactionState::Ongoing, last);
-    let asked = End { identity: identity(ID, last), end: MarkerKind::Commit, is_from_client: true, version: 2 };
-    let (Decision::Write(step), false) = end(&mut known, asked, NOW, || 99) else { panic!("it is a plain commit") };
+    let request = End { identity: identity(ID, last), end: MarkerKind::Commit, is_from_client: true, version: 2 };
+    let (Decision::Write(step), false) = end(&mut known, request, NOW, || 99) else { panic!("it is a plain commit") };
     assert_eq!((step.identity(), step.next_producer_id), (identity(ID, EPOCH_MAX), Some(99)));
     known.complete(&step);
     let step = known.prepare_complete(NOW);
@@ -122,10 +122,10 @@ fn the_last_epoch_of_a_producer_id_ends_with_a_new_one() {
 }
 
 /// InitProducerId at epoch 5 after epoch 4, for an expected identity.
-fn check_init(state: TransactionState, epoch: u16, expected: Option<ProducerIdentity>, answer: &str) {
+fn check_init(state: TransactionState, epoch: u16, expected: Option<ProducerIdentity>, response: &str) {
     let mut known = known(state, epoch);
     known.last_epoch = Some(4);
-    assert_eq!(short(init(&mut known, MINUTE, expected, NOW, || 99)), answer, "{state:?} {expected:?}");
+    assert_eq!(short(init(&mut known, MINUTE, expected, NOW, || 99)), response, "{state:?} {expected:?}");
 }
 
 #[test]
@@ -157,8 +157,8 @@ fn a_new_id_starts_at_epoch_0_whatever_the_instance_expects() {
 fn check_fence(version: u16, epoch: u16, last: Option<u16>) {
     let fence = |known: &mut TransactionMetadata| {
         let identity = known.prepare_fence(NOW).identity();
-        let asked = End { identity, end: MarkerKind::Abort, is_from_client: false, version };
-        match end(known, asked, NOW, || 99) {
+        let request = End { identity, end: MarkerKind::Abort, is_from_client: false, version };
+        match end(known, request, NOW, || 99) {
             (Decision::Write(step), true) => step,
             other => panic!("{other:?}"),
         }
@@ -178,10 +178,10 @@ fn a_fence_raises_the_epoch_once() {
 }
 
 /// AddPartitionsToTxn in a state, by an identity.
-fn check_added(state: TransactionState, asked: ProducerIdentity, topic: &str, answer: &str) {
+fn check_added(state: TransactionState, request: ProducerIdentity, topic: &str, response: &str) {
     let mut known = known(state, 5);
     let partition = TopicPartition { topic: topic.into(), partition: 0 };
-    assert_eq!(short(add_partitions(&mut known, asked, &[partition], 2, NOW)), answer, "{state:?} {topic}");
+    assert_eq!(short(add_partitions(&mut known, request, &[partition], 2, NOW)), response, "{state:?} {topic}");
 }
 
 #[test]
@@ -200,9 +200,9 @@ fn partitions_follow_the_table() {
 #[test]
 fn a_verification_meets_a_transaction_that_is_being_ended() {
     use TransactionState::{CompleteCommit, Empty, Ongoing, PrepareAbort, PrepareCommit};
-    let check = |state, asked, expected: Option<&str>| {
-        let found = check_identity(&known(state, 5), asked).map(|refusal| refusal.error().error);
-        assert_eq!(found.as_deref(), expected, "{state:?}, {asked:?}");
+    let check = |state, request, expected: Option<&str>| {
+        let found = check_identity(&known(state, 5), request).map(|refusal| refusal.error().error);
+        assert_eq!(found.as_deref(), expected, "{state:?}, {request:?}");
     };
     for state in [PrepareCommit, PrepareAbort] {
         check(state, identity(ID, 5), Some("CONCURRENT_TRANSACTIONS"));

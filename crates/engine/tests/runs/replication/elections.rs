@@ -230,7 +230,7 @@ fn a_run_with_faults_is_the_same_forward_and_back() {
 }
 
 #[test]
-fn a_broker_leads_and_answers_nothing_before_the_controller_has_registered_it() {
+fn a_broker_serves_nothing_before_it_is_registered() {
     let mut run = Run::new(ONE_TOPIC);
     run.send("all");
     run.until(1_000);

@@ -20,7 +20,7 @@ assign = ["p"]
 "#;
 
 #[test]
-fn a_record_counts_once_every_in_sync_follower_has_asked_for_what_comes_after_it() {
+fn a_record_is_committed_once_the_isr_has_fetched_past_it() {
     let mut run = Run::new(CLIENTS);
     run.broker("hold_fetches", 2);
     run.broker("hold_fetches", 3);
@@ -32,15 +32,15 @@ fn a_record_counts_once_every_in_sync_follower_has_asked_for_what_comes_after_it
     assert_eq!(run.offsets(), [(1, 0), (1, 0), (1, 0)], "both fetch(0)");
     run.broker("fetch_once", 2);
     assert_eq!(run.offsets(), [(1, 0), (1, 0), (1, 0)], "2 fetch(1)");
-    assert_eq!(run.0.outcome(sent.command), None, "acks=all is not answered");
+    assert_eq!(run.0.outcome(sent.command), None, "acks=all got no response");
     assert_eq!(run.0.snapshot(0).consumers[0].read_count, 0);
     run.broker("fetch_once", 3);
     assert_eq!(run.offsets(), [(1, 1), (1, 0), (1, 1)], "3 fetch(1)");
-    assert_eq!(run.0.outcome(sent.command).unwrap().record.unwrap().offset, Some(0), "acks=all is answered");
+    assert_eq!(run.0.outcome(sent.command).unwrap().record.unwrap().offset, Some(0), "acks=all gets a response");
     assert_eq!(run.0.snapshot(0).consumers[0].read_count, 1);
     run.broker("fetch_once", 2);
     assert_eq!(run.offsets(), [(1, 1), (1, 1), (1, 1)], "2 next fetch");
-    assert_eq!(run.send("one").record.unwrap().offset, Some(1), "acks=1 is answered at once");
+    assert_eq!(run.send("one").record.unwrap().offset, Some(1), "acks=1 gets a response at once");
     assert_eq!(run.offsets()[0], (2, 1), "and not visible");
     run.broker("release_fetches", 2);
     run.broker("release_fetches", 3);

@@ -130,7 +130,7 @@ fn min_isr_is_never_more_than_there_are_replicas() {
 }
 
 #[test]
-fn eligible_leaders_stand_in_while_the_in_sync_set_is_too_small() {
+fn the_elr_applies_while_the_isr_is_too_small() {
     let text = r#"
         [[topic]]
         name = "p"

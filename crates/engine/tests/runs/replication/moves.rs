@@ -89,7 +89,7 @@ fn a_follower_alone_may_be_throttled() {
 }
 
 #[test]
-fn bandwidth_bounds_a_copy_without_a_throttle() {
+fn bandwidth_limits_an_unthrottled_reassignment() {
     let mut run = large("brokers = [{ id = 1, bandwidth = \"200 MB\" }, { id = 2 }]");
     run.until(1_000);
     run.act(MOVE);

@@ -33,14 +33,14 @@ fn racks(selector: &str, rack: &str) -> Run {
 }
 
 #[test]
-fn a_reader_is_sent_to_the_replica_in_its_rack_if_the_brokers_allow_it() {
+fn a_consumer_fetches_from_its_own_rack_if_the_brokers_allow_it() {
     let check = |selector: &str, broker: u32, is_near: bool| {
         let mut run = racks(selector, "c");
         run.send("all");
         run.until(2_000);
-        let reader = run.0.snapshot(0).consumers.remove(0);
-        assert_eq!((reader.positions[0].read_from, reader.read_count), (Some(broker), 4), "{selector}");
-        let (near, far) = reader.read_bytes;
+        let consumer = run.0.snapshot(0).consumers.remove(0);
+        assert_eq!((consumer.positions[0].read_from, consumer.read_count), (Some(broker), 4), "{selector}");
+        let (near, far) = consumer.read_bytes;
         assert_eq!((near > 0, far > 0), (is_near, !is_near), "{selector}");
     };
     check("", 1, false);
@@ -49,7 +49,7 @@ fn a_reader_is_sent_to_the_replica_in_its_rack_if_the_brokers_allow_it() {
 }
 
 #[test]
-fn a_reader_sees_records_of_a_follower_once_that_knows_the_high_watermark() {
+fn a_follower_serves_records_once_it_knows_the_high_watermark() {
     let selector = r#""replica.selector.class" = "org.apache.kafka.common.replica.RackAwareReplicaSelector""#;
     // Broker 3 fetches last, so it learns the high watermark at once. Broker 2 has already fetched.
     let mut run = racks(selector, "b");

@@ -22,19 +22,19 @@ fn an_abort_without_partitions_raises_the_epoch() {
     assert_eq!(run.end(5, "0/0", "commit"), "INVALID_TXN_STATE");
     assert_eq!(run.end(5, "0/0", "abort"), "0/1");
     assert_eq!(run.log(), ["Empty 0/0", "PrepareAbort 0/1", "CompleteAbort 0/1"]);
-    assert_eq!(run.end(5, "0/0", "abort"), "0/1", "a repeated request gets the same answer");
+    assert_eq!(run.end(5, "0/0", "abort"), "0/1", "a repeated request gets the same response");
     assert_eq!(run.end(5, "0/0", "commit"), "INVALID_TXN_STATE");
 }
 
 /// Checks the markers, epochs and record formats of `x` after EndTxn in one transaction version.
-fn check_end(version: u16, end: &str, answer: &str, log: &[&str], value_version: u16, client: u16) {
+fn check_end(version: u16, end: &str, response: &str, log: &[&str], value_version: u16, client: u16) {
     let mut run = Run::new(&format!("features = {{ \"transaction.version\" = {version} }}"));
     let (add, ends) = if version == 2 { (4, 5) } else { (3, 4) };
     assert_eq!(run.init(""), "0/0");
     assert_eq!(run.add(add, "0/0", "t"), "NONE");
     assert_eq!(run.add(add, "0/0", "u"), "NONE");
     assert_eq!(run.state(), "Ongoing 0/0 t-0 u-0");
-    assert_eq!(run.end(ends, "0/0", end), answer);
+    assert_eq!(run.end(ends, "0/0", end), response);
     run.pass(100);
     assert_eq!(run.log(), log, "{version} {end}");
     let last = run.known().log.pop().unwrap();

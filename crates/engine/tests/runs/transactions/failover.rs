@@ -29,7 +29,7 @@ fn check(requests: &[&str], state: &str, log: &[&str]) {
 }
 
 #[test]
-fn a_new_coordinator_goes_on_where_the_old_one_died() {
+fn a_new_coordinator_resumes_from_the_log() {
     check(&["init"], "Empty 0/0", &["Empty 0/0"]);
     check(&["init", "add 0/0 t"], "Ongoing 0/0 t-0", &["Empty 0/0", "Ongoing 0/0"]);
     let committed = ["Empty 0/0", "Ongoing 0/0", "PrepareCommit 0/1", "CompleteCommit 0/1"];
@@ -98,7 +98,7 @@ fn markers_of_a_partition_without_a_leader_are_skipped() {
 }
 
 #[test]
-fn an_id_that_nobody_uses_is_forgotten() {
+fn an_unused_transactional_id_expires() {
     let mut run = Run::new("configs = { \"transactional.id.expiration.ms\" = \"600000\" }");
     assert_eq!(run.init(""), "0/0");
     run.until(3_599_000);

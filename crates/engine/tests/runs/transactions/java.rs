@@ -39,7 +39,7 @@ impl Run {
     }
 
     /// `done`, `waits`, or the exception.
-    fn told(&self, command: u64) -> String {
+    fn result(&self, command: u64) -> String {
         let Some(outcome) = self.0.outcome(command) else { return "waits".to_string() };
         match (outcome.status, outcome.error) {
             (Status::Done, _) => "done".to_string(),
@@ -77,7 +77,7 @@ fn a_zombie_that_wakes_up_is_refused_step_by_step() {
     let mut run = Run::new(&(transactional("A", "") + &transactional("B", "")));
     let init = run.call("init_transactions", "A");
     run.until(1_000);
-    assert_eq!(run.told(init), "done");
+    assert_eq!(run.result(init), "done");
     run.call("begin_transaction", "A");
     run.send("A", "trip-9001 by A");
     run.until(1_200);
@@ -87,7 +87,7 @@ fn a_zombie_that_wakes_up_is_refused_step_by_step() {
     let late = run.send("A", "trip-9002 by A");
     let init = run.call("init_transactions", "B");
     run.until(32_000);
-    assert_eq!((run.told(init), run.told(late)), ("done".to_string(), "waits".to_string()));
+    assert_eq!((run.result(init), run.result(late)), ("done".to_string(), "waits".to_string()));
     assert_eq!(run.producer("B").producer_epoch, Some(2));
     run.call("begin_transaction", "B");
     run.send("B", "trip-9001 by B");
@@ -96,12 +96,12 @@ fn a_zombie_that_wakes_up_is_refused_step_by_step() {
     assert_eq!(run.producer("A").process, ClientProcess::Frozen);
     run.act(r#"{ "do": "thaw", "client": "A" }"#);
     run.until(41_100);
-    assert_eq!(run.told(late), "InvalidProducerEpochException");
+    assert_eq!(run.result(late), "InvalidProducerEpochException");
     let commit = run.call("commit_transaction", "A");
     let abort = run.call("abort_transaction", "A");
     run.until(42_000);
     assert_eq!(
-        (run.told(commit), run.told(abort)),
+        (run.result(commit), run.result(abort)),
         ("InvalidProducerEpochException".into(), "ProducerFencedException".into())
     );
     assert_eq!(run.producer("A").client_state, Some(ClientState::FatalError));
@@ -119,7 +119,7 @@ fn a_producer_that_died_leaves_its_transaction_open_until_its_next_start() {
     run.act(r#"{ "do": "crash", "client": "A" }"#);
     run.until(1_100);
     // Its last request was on its way, and the coordinator knows nothing of the crash.
-    assert_ne!(run.told(commit), "waits");
+    assert_ne!(run.result(commit), "waits");
     let refused = serde_json::from_str(r#"{ "do": "flush", "producer": "A" }"#).unwrap();
     assert_eq!(run.0.act(refused).unwrap_err().code, "command.client_state");
     run.act(
@@ -131,13 +131,13 @@ fn a_producer_that_died_leaves_its_transaction_open_until_its_next_start() {
     run.send("A", "kept");
     let commit = run.call("commit_transaction", "A");
     run.until(5_000);
-    assert_eq!(run.told(commit), "done");
+    assert_eq!(run.result(commit), "done");
     assert_eq!(run.log().iter().filter(|line| *line == "kept").count(), 1);
     assert_eq!(run.producer("A").process, ClientProcess::Running);
 }
 
 #[test]
-fn a_frozen_producer_loses_its_transaction_to_the_timeout_and_goes_on_after_an_abort() {
+fn a_frozen_producer_times_out_and_recovers_after_an_abort() {
     let text = transactional("A", "").replace("\"linger.ms\"", "\"transaction.timeout.ms\" = \"10000\", \"linger.ms\"");
     let mut run = Run::new(&text);
     run.call("init_transactions", "A");
@@ -153,7 +153,7 @@ fn a_frozen_producer_loses_its_transaction_to_the_timeout_and_goes_on_after_an_a
     run.send("A", "again");
     let commit = run.call("commit_transaction", "A");
     run.until(31_000);
-    assert_eq!((run.told(abort), run.told(commit)), ("done".to_string(), "done".to_string()));
+    assert_eq!((run.result(abort), run.result(commit)), ("done".to_string(), "done".to_string()));
     assert_eq!(run.log(), ["slow", "Abort 1", "again", "Commit 2"]);
 }
 
@@ -185,22 +185,22 @@ fn a_close_without_time_leaves_the_transaction_to_its_timeout() {
     let sent = run.send("A", "one");
     run.until(2_000);
     let close = run.act(r#"{ "do": "close", "producer": "A", "timeout_ms": 0 }"#);
-    assert_eq!([sent, close].map(|command| run.told(command)), ["done", "done"]);
+    assert_eq!([sent, close].map(|command| run.result(command)), ["done", "done"]);
     run.until(15_900);
     assert_eq!(run.log(), ["one"]);
     run.until(30_000);
     assert_eq!(run.log(), ["one", "Abort 1"]);
     let again = run.call("close", "A");
-    assert_eq!(run.told(again), "done", "Kafka's close may be called twice");
+    assert_eq!(run.result(again), "done", "Kafka's close may be called twice");
     let begin = run.call("begin_transaction", "A");
-    assert_eq!(run.told(begin), "IllegalStateException");
+    assert_eq!(run.result(begin), "IllegalStateException");
 }
 
 #[test]
-fn two_phase_commit_is_asked_for_by_a_setting() {
+fn two_phase_commit_is_requested_by_a_config() {
     let config = "configs = { \"transactional.id\" = \"x\", \"transaction.two.phase.commit.enable\" = \"true\" }";
     let mut run = Run::new(&format!("[[producer]]\nname = \"A\"\n{config}"));
     let init = run.call("init_transactions", "A");
     run.until(1_000);
-    assert_eq!(run.told(init), "TransactionalIdAuthorizationException");
+    assert_eq!(run.result(init), "TransactionalIdAuthorizationException");
 }

@@ -71,14 +71,14 @@ fn a_marker_decides_what_was_open() {
 }
 
 #[test]
-fn readers_of_committed_data_see_nothing_open_or_aborted() {
-    let reader = |name: &str, level: &str| {
+fn read_committed_hides_open_and_aborted_transactions() {
+    let consumer = |name: &str, level: &str| {
         format!(
             "[[consumer]]\nname = \"{name}\"\nassign = [\"t\"]\nconfigs = {{ \"isolation.level\" = \"{level}\" }}\n"
         )
     };
-    let readers = reader("all", "read_uncommitted") + &reader("committed", "read_committed");
-    let mut run = Run::new(&readers);
+    let consumers = consumer("all", "read_uncommitted") + &consumer("committed", "read_committed");
+    let mut run = Run::new(&consumers);
     let seen = |run: &Run| {
         let consumers = run.0.snapshot(9).consumers;
         let offsets = consumers.iter().map(|consumer| consumer.recent.iter().map(|read| read.offset).collect());
@@ -136,7 +136,7 @@ fn an_open_transaction_moves_with_the_leader() {
 }
 
 #[test]
-fn a_transaction_that_is_still_being_ended_is_asked_for_again_for_a_while() {
+fn the_leader_retries_while_the_previous_transaction_completes() {
     // Markers of `u` cannot be written as long as too few replicas are in sync.
     let mut run = Run::new("");
     assert_eq!(run.init(""), "0/0");

@@ -101,15 +101,15 @@ fn check_fenced_offsets(client: &str, expected: &str) {
     }
     let error = send_offset(&mut run, "a", 7, "").expect("it is fenced");
     assert!(error.error == "_FENCED" || error.exception == "ProducerFencedException", "{client}: {error:?}");
-    let is_answer = |event: &engine::Event| match &event.kind {
+    let is_response = |event: &engine::Event| match &event.kind {
         engine::EventKind::MessageArrived { message } => {
             message.api == engine::event::Api::AddOffsetsToTxn && message.is_response
         }
         _ => false,
     };
-    let answers = run.0.events(engine::Time::ZERO, engine::Time::MAX, 9, &is_answer);
+    let answers = run.0.events(engine::Time::ZERO, engine::Time::MAX, 9, &is_response);
     let Some(engine::EventKind::MessageArrived { message }) = answers.first().map(|event| &event.kind) else {
-        panic!("{client}: no answer")
+        panic!("{client}: no response")
     };
     assert_eq!(message.error.as_ref().map(|error| error.error.as_str()), Some(expected), "{client}");
 }

@@ -46,7 +46,7 @@ impl Run {
                 _ => self.pass(10),
             }
         }
-        panic!("{json} is not answered");
+        panic!("{json} got no response");
     }
 
     /// Sends a raw request. Returns the producer id and epoch in the response, or the error's name.

@@ -4,7 +4,7 @@ use protocol::group::MemberState::{self, Stable, UnreleasedPartitions, Unrevoked
 use protocol::ids::TopicPartition;
 use protocol::record::internal::CurrentValue;
 
-use super::bench::{partitions, texts};
+use super::harness::{partitions, texts};
 use crate::groups::consumer::reconcile::{Step, step};
 
 /// A member at epoch 10 with a target at epoch 11.

@@ -21,7 +21,7 @@ pub(super) const SESSION: Duration = Duration::from_secs(45);
 /// `max.poll.interval.ms` of members here.
 pub(super) const REBALANCE: Duration = Duration::from_secs(300);
 
-pub(super) struct Bench {
+pub(super) struct Harness {
     pub slot: Slot,
     pub now: Time,
     pub image: Rc<ClusterImage>,
@@ -30,10 +30,10 @@ pub(super) struct Bench {
     pub records: Vec<InternalRecord>,
 }
 
-impl Bench {
+impl Harness {
     /// A new group in a cluster with these topics.
-    pub fn new(topics: &[(&str, u32)]) -> Bench {
-        let mut bench = Bench {
+    pub fn new(topics: &[(&str, u32)]) -> Harness {
+        let mut harness = Harness {
             slot: None,
             now: Time::from_millis(10_000),
             image: Rc::default(),
@@ -41,8 +41,8 @@ impl Bench {
             events: Vec::new(),
             records: Vec::new(),
         };
-        topics.iter().for_each(|(name, partitions)| bench.topic(name, *partitions));
-        bench
+        topics.iter().for_each(|(name, partitions)| harness.topic(name, *partitions));
+        harness
     }
 
     /// Creates a topic, or changes its partition count.
@@ -55,7 +55,7 @@ impl Bench {
         Rc::make_mut(known).partitions = vec![PartitionImage::default(); partitions as usize].into();
     }
 
-    pub fn later(&mut self, millis: u64) -> &mut Bench {
+    pub fn later(&mut self, millis: u64) -> &mut Harness {
         self.now = self.now + Duration::from_millis(millis);
         self
     }
@@ -69,9 +69,9 @@ impl Bench {
     }
 
     /// Sends a heartbeat and returns the response.
-    pub fn send(&mut self, asked: &ConsumerGroupHeartbeat) -> Result<MemberHeartbeat, KafkaError> {
-        let reply = self.act(|slot, context, effects| serve(slot, requester(), asked, context, effects));
-        let Some(Payload::ConsumerGroupHeartbeatResponse { result, .. }) = reply else { panic!("another answer") };
+    pub fn send(&mut self, request: &ConsumerGroupHeartbeat) -> Result<MemberHeartbeat, KafkaError> {
+        let reply = self.act(|slot, context, effects| serve(slot, requester(), request, context, effects));
+        let Some(Payload::ConsumerGroupHeartbeatResponse { result, .. }) = reply else { panic!("unexpected response") };
         result
     }
 
@@ -99,22 +99,22 @@ impl Bench {
     }
 
     pub fn join(&mut self, member: &str, topics: &[&str]) -> (i32, Option<Vec<String>>) {
-        told(self.send(&joining(member, topics)).expect("it joins"))
+        summary(self.send(&joining(member, topics)).expect("it joins"))
     }
 
     /// Sends a heartbeat without changes.
     pub fn beat(&mut self, member: &str, epoch: i32) -> (i32, Option<Vec<String>>) {
-        told(self.send(&heartbeat(member, epoch)).expect("it is a member"))
+        summary(self.send(&heartbeat(member, epoch)).expect("it is a member"))
     }
 
     /// Sends a heartbeat that reports the owned partitions.
     pub fn owns(&mut self, member: &str, epoch: i32, owned: &[&str]) -> (i32, Option<Vec<String>>) {
         let owned = Some(partitions(owned));
-        told(self.send(&ConsumerGroupHeartbeat { owned, ..heartbeat(member, epoch) }).expect("it is a member"))
+        summary(self.send(&ConsumerGroupHeartbeat { owned, ..heartbeat(member, epoch) }).expect("it is a member"))
     }
 
     /// Group epoch, assignment epoch and state.
-    pub fn stands(&self) -> (i32, i32, &'static str) {
+    pub fn status(&self) -> (i32, i32, &'static str) {
         let group = self.group().view();
         (group.epoch, group.assignment_epoch, group.state.name())
     }
@@ -205,11 +205,11 @@ pub(crate) fn texts(partitions: &[TopicPartition]) -> Vec<String> {
     partitions.iter().map(|partition| format!("{}-{}", partition.topic, partition.partition)).collect()
 }
 
-fn told(answer: MemberHeartbeat) -> (i32, Option<Vec<String>>) {
-    (answer.epoch, answer.assignment.map(|assignment| texts(&assignment)))
+fn summary(response: MemberHeartbeat) -> (i32, Option<Vec<String>>) {
+    (response.epoch, response.assignment.map(|assignment| texts(&assignment)))
 }
 
 /// An expected response: the member epoch and the assignment.
-pub(super) fn answer(epoch: i32, assignment: Option<&[&str]>) -> (i32, Option<Vec<String>>) {
+pub(super) fn response(epoch: i32, assignment: Option<&[&str]>) -> (i32, Option<Vec<String>>) {
     (epoch, assignment.map(|names| names.iter().map(ToString::to_string).collect()))
 }
