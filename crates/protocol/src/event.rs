@@ -2,6 +2,7 @@
 //!
 //! Their `Display` text is in `event/sentence.rs`.
 
+mod description;
 mod kind_name;
 mod message;
 mod reason;

@@ -9,7 +9,6 @@ mod buffer;
 pub mod click;
 mod cluster;
 mod definition;
-mod describe;
 mod disks;
 mod group;
 mod input;
@@ -32,7 +31,6 @@ mod transaction;
 
 pub use beat::{Beat, Trace};
 pub use definition::{Definition, SIZE_MIN};
-pub use describe::describe;
 pub use disks::Disks;
 pub use group::assignments;
 pub use input::{Archive, Baseline, Cue, Input, Run, Subject};

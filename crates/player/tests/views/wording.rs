@@ -48,7 +48,7 @@ fn an_event_is_shown_in_new_words_and_matched_in_the_released_ones() {
     ];
     for (released, shown) in cases {
         let event = events.iter().find(|event| event.to_string() == released).expect(released);
-        assert_eq!(views::describe(&event.kind), shown);
+        assert_eq!(event.description(), shown);
         let seen = Condition::Seen { kind: event.kind.name().into(), contains: released.into(), at_least: 1 };
         assert!(holds(&seen, ""), "{released}");
     }

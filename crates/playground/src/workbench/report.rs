@@ -59,7 +59,7 @@ impl Status {
 fn of_command(player: &Player, number: u64) -> Option<Report> {
     let first = player.timeline(0);
     let timed = first.commands().get(usize::try_from(number).ok()?).filter(|timed| timed.moment <= first.moment())?;
-    let sentence = views::describe(&EventKind::CommandApplied { number, command: Rc::clone(&timed.command) });
+    let sentence = EventKind::CommandApplied { number, command: Rc::clone(&timed.command) }.description();
     let outcomes: Vec<Option<Outcome>> =
         (0..player.sides()).map(|side| player.timeline(side).outcome(number)).collect();
     let mut report = summarize(sentence, &outcomes);

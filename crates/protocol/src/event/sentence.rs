@@ -1,7 +1,7 @@
 //! The stable text of each event. Never reword it.
 //!
 //! Lesson files match it with `contains`, the trace digest hashes it, and the JavaScript API returns it as `sentence`.
-//! What the app shows instead is `views::describe`.
+//! What the app shows instead is `Event::description`.
 
 mod cluster;
 mod command;

@@ -78,7 +78,7 @@ impl<'a> Card<'a> {
     fn draw_causes(&self, picture: &mut Picture, mut rest: Area) {
         let causes = self.causes.as_deref().unwrap_or_default();
         for (nth, event) in [self.event].into_iter().chain(causes).enumerate() {
-            let sentence = crate::describe(&event.kind);
+            let sentence = event.description();
             let lines = font::wrap(&sentence, 12.0, Face::Sans, rest.width - 16.0, 4);
             let height = LINE * (lines.len() + 1) as f32;
             if height + LINE > rest.height {

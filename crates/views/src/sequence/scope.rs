@@ -50,7 +50,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
         };
         let beat = Beat::at(event, millis).joined(before.replace(event.moment) == Some(event.moment));
         match notes::milestone(event) {
-            Some(tone) => beat.key_moment(crate::describe(&event.kind), tone),
+            Some(tone) => beat.key_moment(event.description(), tone),
             None => beat,
         }
     };

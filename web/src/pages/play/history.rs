@@ -28,7 +28,7 @@ pub fn History(HistoryProps { session, on_branch }: &HistoryProps) -> Html {
         })
     });
     let command = |timed: &TimedCommand| {
-        let words = views::describe(&EventKind::CommandApplied { number: 0, command: Rc::clone(&timed.command) });
+        let words = EventKind::CommandApplied { number: 0, command: Rc::clone(&timed.command) }.description();
         let (session, time) = (session.clone(), timed.moment.time);
         let onclick = move |_| session.queue(move |player| player.seek(time));
         html! { <li><button type="button" title="Go to this moment" {onclick}><time>{ time.to_string() }</time>{ words }</button></li> }

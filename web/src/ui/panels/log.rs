@@ -160,7 +160,7 @@ fn row(session: &Session, side: usize, event: &Event, snapshot: &Snapshot, is_no
 
 /// Describes an event, with consumer names in place of random member ids.
 pub fn sentence(event: &Event, snapshot: &Snapshot) -> String {
-    let mut words = views::describe(&event.kind);
+    let mut words = event.description();
     let names_members = match &event.kind {
         EventKind::Group(event) => !matches!(event, GroupEvent::MemberIdAssigned { .. }),
         kind => matches!(kind, EventKind::Share(_)),

@@ -1,8 +1,9 @@
-//! Sentences about producer ids, blocking calls, client processes and transactions.
+//! Descriptions of events about producer ids, blocking calls, client processes and transactions.
 
-use engine::Duration;
-use engine::transaction::{MarkerKind, TransactionEvent, WaitReason};
 use units::{count, duration};
+
+use crate::time::Duration;
+use crate::transaction::{MarkerKind, TransactionEvent, WaitReason};
 
 /// `None` if the event's stable text serves.
 pub(super) fn sentence(event: &TransactionEvent) -> Option<String> {

@@ -1,8 +1,9 @@
-//! Sentences about consumer groups and their members.
+//! Descriptions of events about consumer groups and their members.
 
-use engine::event::TopicPartition;
-use engine::group::{GroupEvent, GroupType, RemovalReason};
 use units::count;
+
+use crate::group::{GroupEvent, GroupType, RemovalReason};
+use crate::ids::TopicPartition;
 
 /// `None` if the event's stable text serves.
 pub(super) fn sentence(event: &GroupEvent) -> Option<String> {

@@ -1,10 +1,10 @@
-//! Sentences about topics, brokers, replication and storage.
+//! Descriptions of events about topics, brokers, replication and storage.
 
 use std::cmp::Ordering;
 
-use engine::EventKind;
-use engine::event::{DeleteReason, LinkState, RollReason};
 use units::count;
+
+use crate::event::{DeleteReason, EventKind, LinkState, RollReason};
 
 /// `None` if the event's stable text serves.
 pub(super) fn sentence(kind: &EventKind) -> Option<String> {
@@ -23,7 +23,7 @@ fn brokers(kind: &EventKind) -> Option<String> {
             format!("The link between {from} and {to} has {delay} of extra latency.")
         }
         EventKind::ConfigChanged { topic, broker, name, value } => {
-            let (resource, name) = match (topic, broker, engine::quota::Entity::split_key(name)) {
+            let (resource, name) = match (topic, broker, crate::quota::Entity::split_key(name)) {
                 (Some(topic), ..) => (format!("topic {topic}"), &**name),
                 (None, Some(broker), _) => (format!("broker {broker}"), &**name),
                 (None, None, Some((entity, quota))) => (entity.to_string(), quota),

@@ -1,10 +1,11 @@
-//! Sentences about commands: what the user or the scenario's script did.
+//! Descriptions of events about commands: what the user or the scenario's script did.
 
 use std::rc::Rc;
 
-use engine::command::{RawRequest, SCRIPT_FROM};
-use engine::{Command, EventKind};
 use units::count;
+
+use crate::command::{Command, RawRequest, SCRIPT_FROM};
+use crate::event::EventKind;
 
 /// "You stopped broker 1 cleanly.", or "The script stopped broker 1 cleanly."
 pub(super) fn sentence(command: &Rc<Command>, number: u64) -> String {
@@ -27,7 +28,7 @@ fn admin(command: &Command) -> Option<String> {
         Command::AlterTopicConfig { topic, name, value: None } => format!("reset {name} of {topic} to its default"),
         Command::AlterConfigs { topic: Some(topic), .. } => format!("changed the configs of {topic}"),
         Command::AlterConfigs { broker: Some(broker), .. } => format!("changed the configs of broker {broker}"),
-        Command::AlterConfigs { set, delete, .. } if engine::quota::has_quota_keys(set, delete) => {
+        Command::AlterConfigs { set, delete, .. } if crate::quota::has_quota_keys(set, delete) => {
             "changed client quotas".to_owned()
         }
         Command::AlterConfigs { .. } => "changed the default configs of all brokers".to_owned(),

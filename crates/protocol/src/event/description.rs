@@ -9,29 +9,38 @@ mod group;
 mod share;
 mod transaction;
 
-use engine::event::{BatchView, Decision, MessageView, Record, RefreshReason, TopicPartition};
-use engine::{EventKind, Outcome};
 use units::count;
+
+use super::{BatchView, Event, EventKind, MessageView, RefreshReason};
+use crate::command::Outcome;
+use crate::ids::TopicPartition;
+use crate::record::{Decision, Record};
 
 /// Longest value that a sentence quotes, in bytes.
 const QUOTED_BYTES_MAX: usize = 40;
 
-/// The sentence that the app shows for an event.
-///
-/// ```
-/// let event = engine::EventKind::BrokerStopped { broker: 2, is_clean: true };
-/// assert_eq!(views::describe(&event), "Broker 2 shut down cleanly.");
-/// ```
-pub fn describe(kind: &EventKind) -> String {
-    let sentence = match kind {
-        EventKind::CommandApplied { command, number } => Some(command::sentence(command, *number)),
-        EventKind::CommandFinished { outcome } => finished(outcome),
-        EventKind::Transaction(event) => transaction::sentence(event),
-        EventKind::Group(event) => group::sentence(event),
-        EventKind::Share(event) => share::sentence(event),
-        other => client(other).or_else(|| network(other)).or_else(|| cluster::sentence(other)),
-    };
-    sentence.unwrap_or_else(|| kind.to_string())
+impl Event {
+    /// The event in plain English, such as "Broker 2 shut down cleanly."
+    ///
+    /// The wording may change between releases. Match on the event's fields or its `Display` text instead.
+    pub fn description(&self) -> String {
+        self.kind.description()
+    }
+}
+
+impl EventKind {
+    /// The event in plain English; see [`Event::description`].
+    pub fn description(&self) -> String {
+        let sentence = match self {
+            EventKind::CommandApplied { command, number } => Some(command::sentence(command, *number)),
+            EventKind::CommandFinished { outcome } => finished(outcome),
+            EventKind::Transaction(event) => transaction::sentence(event),
+            EventKind::Group(event) => group::sentence(event),
+            EventKind::Share(event) => share::sentence(event),
+            other => client(other).or_else(|| network(other)).or_else(|| cluster::sentence(other)),
+        };
+        sentence.unwrap_or_else(|| self.to_string())
+    }
 }
 
 fn client(kind: &EventKind) -> Option<String> {

@@ -1,9 +1,9 @@
-//! Sentences about share groups: acquisition locks, acknowledgements and share partition state.
+//! Descriptions of events about share groups: acquisition locks, acknowledgements and share partition state.
 
-use engine::share::{AcknowledgementResult, ArchiveReason, RecordRange, ShareEvent};
 use units::count;
 
 use super::group::list;
+use crate::share::{AcknowledgementResult, ArchiveReason, RecordRange, ShareEvent};
 
 /// `None` if the event's stable text serves.
 pub(super) fn sentence(event: &ShareEvent) -> Option<String> {
