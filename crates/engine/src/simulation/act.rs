@@ -8,7 +8,7 @@ use clients::producer::Producer;
 use clients::producer::calls::Calling;
 use clients::producer::plan::ProducerPlan;
 use protocol::command::{Command, SCRIPT_FROM};
-use protocol::error::{InputError, KafkaError, reworded};
+use protocol::error::{InputError, KafkaError};
 use protocol::event::{Event, EventKind, LinkState};
 use protocol::ids::{Moment, NodeId, Target, TopicPartition};
 use protocol::order;
@@ -154,8 +154,6 @@ impl Simulation {
     fn refuse(&mut self, number: u64, command: &Command, reason: String, trace: &mut Vec<Event>) {
         let mut outbox = self.runtime.open(self.moment, trace);
         outbox.emit_cause(EventKind::CommandApplied { number, command: Rc::new(command.clone()) });
-        // Event data keeps its released wording.
-        let reason = reworded::restore(&reason, reworded::REWORDED);
         outbox.finish(number, Err(KafkaError::new("NOT_APPLICABLE", "", reason)));
     }
 

@@ -12,6 +12,7 @@ mod client_behavior;
 mod commit_epochs;
 mod consumer_protocol;
 mod consumers;
+mod descriptions;
 mod network;
 mod partitions_and_time;
 mod pipeline;

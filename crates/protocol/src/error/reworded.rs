@@ -1,7 +1,7 @@
 //! Input errors that were reworded after their release, and their released wording.
 //!
-//! The text of a rejected script command is event data, and lesson files match errors by their text, so both need the
-//! released wording. The `course` crate includes this file too.
+//! Older lesson files match errors and events' stable sentences by their released wording. Errors and descriptions
+//! always use the current one. The `course` crate includes this file too.
 
 /// A phrase of an error as it is now, and as it was released. Add a row whenever a released error is reworded.
 pub const REWORDED: &[(&str, &str)] = &[

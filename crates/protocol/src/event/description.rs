@@ -12,8 +12,8 @@ mod transaction;
 use units::count;
 
 use super::{BatchView, Event, EventKind, MessageView, RefreshReason};
-use crate::command::Outcome;
-use crate::ids::TopicPartition;
+use crate::command::{Outcome, Status};
+use crate::ids::{NodeId, TopicPartition};
 use crate::record::{Decision, Record};
 
 /// Longest value that a sentence quotes, in bytes.
@@ -33,7 +33,7 @@ impl EventKind {
     pub fn description(&self) -> String {
         let sentence = match self {
             EventKind::CommandApplied { command, number } => Some(command::sentence(command, *number)),
-            EventKind::CommandFinished { outcome } => finished(outcome),
+            EventKind::CommandFinished { outcome } => Some(finished(outcome)),
             EventKind::Transaction(event) => transaction::sentence(event),
             EventKind::Group(event) => group::sentence(event),
             EventKind::Share(event) => share::sentence(event),
@@ -54,7 +54,7 @@ fn client(kind: &EventKind) -> Option<String> {
             let known: Vec<String> =
                 topics.iter().map(|(topic, it)| format!("{topic} has {}", count(*it, "partition"))).collect();
             let found = if known.is_empty() { "no topic was found".to_owned() } else { known.join(", ") };
-            format!("{client} {did}: {found}.")
+            format!("{} {did}: {found}.", subject(client))
         }
         EventKind::RecordPartitioned { record, producer, partition, decision, moved_from, .. } => {
             let moved = |before| format!("{record} now goes to {partition} (was {}-{before}). ", partition.topic);
@@ -70,6 +70,7 @@ fn client(kind: &EventKind) -> Option<String> {
                 None => format!("{producer} sent {records} to {partition} without waiting for an ack (acks=0)."),
             }
         }
+        EventKind::Warned { client, text } => format!("{client} logged a warning: {text}"),
         EventKind::BatchRetried { producer, batch, error } => {
             format!("{producer} will retry a batch for {} after {}.", batch.partition, error.error)
         }
@@ -134,7 +135,7 @@ fn sent(message: &MessageView) -> String {
         None if message.batches.is_empty() => String::new(),
         None => format!(" with {}", count(records, "record")),
     };
-    format!("{} sent {article} {name} to {}{content}.", message.from, message.to)
+    format!("{} sent {article} {name} to {}{content}.", subject(&message.from), message.to)
 }
 
 fn appended(broker: u32, batch: &BatchView, base_offset: u64) -> String {
@@ -154,12 +155,27 @@ fn appended(broker: u32, batch: &BatchView, base_offset: u64) -> String {
     format!("Broker {broker} appended to {partition} at offset {base_offset}: {record}{value}.")
 }
 
-fn finished(outcome: &Outcome) -> Option<String> {
-    let error = outcome.error.as_ref()?;
-    // This error is the simulator's own; Kafka has no such name.
-    Some(if error.error == "NOT_APPLICABLE" {
-        format!("The command was skipped. {}", error.message)
-    } else {
-        format!("Failed with {error}")
-    })
+fn finished(outcome: &Outcome) -> String {
+    match (&outcome.error, &outcome.record) {
+        // This error is the simulator's own; Kafka has no such name.
+        (Some(error), _) if error.error == "NOT_APPLICABLE" => format!("The command was skipped. {}", error.message),
+        (Some(error), _) => format!("Failed with {error}"),
+        (None, Some(record)) => match record.offset {
+            Some(offset) => {
+                format!("The record was written to {}-{} at offset {offset}.", record.topic, record.partition)
+            }
+            None => format!("The record was sent to {}-{}.", record.topic, record.partition),
+        },
+        (None, None) if outcome.status == Status::Pending => "The command is still running.".to_owned(),
+        (None, None) => "The command completed.".to_owned(),
+    }
+}
+
+/// A node at the start of a sentence. Client names keep their case.
+fn subject(node: &NodeId) -> String {
+    let mut name = node.to_string();
+    if !matches!(node, NodeId::Producer { .. } | NodeId::Consumer { .. }) {
+        name[..1].make_ascii_uppercase();
+    }
+    name
 }

@@ -13,6 +13,7 @@ use std::fmt;
 
 use super::{Api, BatchView, Event, EventKind, MessageView, RefreshReason};
 use crate::command::{Outcome, Status};
+use crate::error::reworded;
 use crate::ids::{NodeId, TopicPartition};
 use crate::record::{Decision, Record};
 
@@ -213,6 +214,10 @@ fn appended(out: &mut fmt::Formatter<'_>, batch: &BatchView, base_offset: u64) -
 
 fn finished(out: &mut fmt::Formatter<'_>, outcome: &Outcome) -> fmt::Result {
     match (&outcome.error, &outcome.record, outcome.status) {
+        // The simulator's own messages can be reworded, but this text cannot.
+        (Some(error), _, _) if error.error == "NOT_APPLICABLE" => {
+            write!(out, "Refused: {}", reworded::restore(&error.to_string(), reworded::REWORDED))
+        }
         (Some(error), _, _) => write!(out, "Refused: {error}"),
         (None, Some(record), _) => {
             write!(out, "Written to {}-{}", record.topic, record.partition)?;

@@ -59,6 +59,12 @@ fn replication(kind: &EventKind) -> Option<String> {
         EventKind::BatchReplicated { broker, partition, log_end_offset } => {
             format!("Broker {broker} replicated {partition} up to offset {}.", log_end_offset.saturating_sub(1))
         }
+        EventKind::FollowerHighWatermarkAdvanced { broker, partition, high_watermark } => {
+            format!("Broker {broker} learned that the high watermark of {partition} is {high_watermark}.")
+        }
+        EventKind::LogTruncated { broker, partition, before, log_end_offset } => {
+            format!("Broker {broker} truncated {partition} from offset {before} to {log_end_offset}.")
+        }
         EventKind::ReassignmentStarted { partition, adding, removing, .. } => {
             format!("Reassignment of {partition} started: adding {}, removing {}.", ids(adding), ids(removing))
         }
