@@ -1353,6 +1353,8 @@ export type Event = {
   sentence: string;
   /** The event that led to it, if one did. */
   cause?: number;
+  /** The event in plain English, for display. The API always sets it, and its wording may change. */
+  description?: string;
 } & EventKind;
 
 /** What happened. The field `kind` says which other fields there are. */

@@ -21,12 +21,13 @@ pub struct DescribedEvent<'a> {
     #[serde(flatten)]
     event: &'a Event,
     sentence: String,
+    description: String,
 }
 
 impl<'a> DescribedEvent<'a> {
     /// The event as the API returns it.
     pub fn new(event: &'a Event) -> DescribedEvent<'a> {
-        DescribedEvent { event, sentence: event.to_string() }
+        DescribedEvent { event, sentence: event.to_string(), description: event.description() }
     }
 }
 
