@@ -92,7 +92,7 @@ fn read_ids(partition: u32, replicas: &ReplicaManager) -> BTreeMap<Name, Rc<Tran
     let log = &replica.log;
     for batch in log.read(log.log_start_offset, u32::MAX, log.log_end_offset) {
         for (_, record) in batch.entries() {
-            let Some(id) = &record.key_text else { continue };
+            let Some(id) = &state_record::transactional_id(&record) else { continue };
             match record.internal.as_deref() {
                 Some(InternalRecord::State(state)) => {
                     ids.insert(Rc::clone(id), Rc::new(state_record::read(id, state)));

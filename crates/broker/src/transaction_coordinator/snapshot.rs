@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use coordinator::transactions::metadata::TransactionMetadata;
+use coordinator::transactions::state_record;
 use protocol::batch::Batch;
 use protocol::ids::Name;
 use protocol::message::PartitionImage;
@@ -23,22 +24,22 @@ impl TransactionCoordinator {
         records: Vec<(&Batch, u64, Rc<Record>)>,
         all: &mut BTreeMap<Name, TransactionSnapshot>,
     ) {
-        let mut logs: BTreeMap<&Name, Vec<TransactionLogSnapshot>> = BTreeMap::new();
-        let mut states: BTreeMap<&Name, Option<&StateRecord>> = BTreeMap::new();
+        let mut logs: BTreeMap<Name, Vec<TransactionLogSnapshot>> = BTreeMap::new();
+        let mut states: BTreeMap<Name, Option<&StateRecord>> = BTreeMap::new();
         for (_, offset, record) in &records {
-            let Some(id) = &record.key_text else { continue };
+            let Some(id) = state_record::transactional_id(record) else { continue };
             let state = match record.internal.as_deref() {
                 Some(InternalRecord::State(state)) => Some(state),
                 _ => None,
             };
-            logs.entry(id).or_default().push(log_snapshot(*offset, state));
+            logs.entry(Rc::clone(&id)).or_default().push(log_snapshot(*offset, state));
             states.insert(id, state);
         }
         let known = self.partitions.get(&number).and_then(|own| own.ids.as_ref());
         let coordinator = partition.leader.filter(|_| known.is_some());
         let from_log = states.into_iter().filter_map(|(id, state)| {
-            let known = coordinator::transactions::state_record::read(id, state?);
-            Some((Rc::clone(id), Rc::new(known)))
+            let known = state_record::read(&id, state?);
+            Some((id, Rc::new(known)))
         });
         let ids: BTreeMap<Name, Rc<TransactionMetadata>> = match known {
             Some(known) => known.clone(),

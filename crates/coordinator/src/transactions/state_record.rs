@@ -100,6 +100,12 @@ pub fn read(id: &Name, state: &StateRecord) -> TransactionMetadata {
     }
 }
 
+/// Decodes the transactional id in a record's key.
+pub fn transactional_id(record: &Record) -> Option<Name> {
+    let [0, 0, _, _, id @ ..] = record.key.as_deref()? else { return None };
+    std::str::from_utf8(id).ok().map(Name::from)
+}
+
 /// The key's bytes: version 0 and the id.
 fn key(id: &str) -> Rc<[u8]> {
     let length = (id.len() as u16).to_be_bytes();
