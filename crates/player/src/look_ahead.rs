@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use course::slices::{pause, pause_at_entry};
-use engine::event::MessageView;
+use engine::event::{MessageView, WarningReason};
 use engine::standstill::DowntimeTracker;
 use engine::{Event, MessageDetails, Moment, Snapshot, Time, Timeline};
 use views::{KeyStyles, Run, Sample, Subject, Trace};
@@ -36,6 +36,8 @@ pub struct LookAhead {
     timeline: Timeline<RunStats>,
     archive: Archive,
     events: Vec<Event>,
+    /// By event index. `timeline` follows the playhead, so it does not know the reasons for later warnings.
+    warnings: Vec<(u64, WarningReason)>,
     last: Snapshot,
     ownership: DowntimeTracker,
     keys: KeyStyles,
@@ -83,6 +85,11 @@ impl views::Archive for LookAhead {
     fn causes(&self, event: &Event) -> Vec<Event> {
         self.archive.causes(&self.timeline, event)
     }
+
+    fn warning_reason(&self, event: &Event) -> Option<WarningReason> {
+        let place = self.warnings.binary_search_by_key(&event.index, |(index, _)| *index).ok()?;
+        Some(self.warnings[place].1)
+    }
 }
 
 impl LookAhead {
@@ -116,7 +123,8 @@ impl LookAhead {
                 is_cut = false;
             }
         }
-        LookAhead { events, first, ..LookAhead::at_end(timeline, is_cut) }
+        let warnings = events.iter().filter_map(|event| Some((event.index, timeline.warning_reason(event)?))).collect();
+        LookAhead { events, warnings, first, ..LookAhead::at_end(timeline, is_cut) }
     }
 
     /// The same for a sampled view, which needs no events. A rehearsed run is not cut.
@@ -143,6 +151,7 @@ impl LookAhead {
         LookAhead {
             archive: Archive::default(),
             events: Vec::new(),
+            warnings: Vec::new(),
             samples: Rc::default(),
             first: Time::ZERO,
             cut: is_cut.then(|| timeline.moment()),
@@ -154,7 +163,7 @@ impl LookAhead {
     }
 
     pub fn trace<'a>(&'a self, subject: &'a Subject) -> Trace<'a> {
-        Trace { scenario: self.timeline.scenario(), events: &self.events, last: &self.last, subject }
+        Trace { scenario: self.timeline.scenario(), events: &self.events, archive: self, last: &self.last, subject }
     }
 
     /// The moment of the event with this index.

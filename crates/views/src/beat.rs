@@ -3,7 +3,7 @@
 use engine::{Event, Scenario, Snapshot};
 use picture::Tone;
 
-use crate::input::{Cue, Subject};
+use crate::input::{Archive, Cue, Subject};
 
 /// One run as a whole, from which a view picks its beats.
 #[derive(Clone, Copy, Debug)]
@@ -12,6 +12,8 @@ pub struct Trace<'a> {
     pub scenario: &'a Scenario,
     /// The kept past and the look-ahead, oldest first.
     pub events: &'a [Event],
+    /// Looks up what the events do not hold.
+    pub archive: &'a dyn Archive,
     /// The state at the end of the look-ahead.
     pub last: &'a Snapshot,
     /// What the view is about. Beats do not depend on the selection.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
-use engine::event::MessageView;
+use engine::event::{MessageView, WarningReason};
 use engine::standstill::DowntimeTracker;
 use engine::{Event, MessageDetails, Scenario, Snapshot, Time};
 use picture::Size;
@@ -75,6 +75,8 @@ pub trait Archive {
     fn details(&self, message: &MessageView) -> Rc<MessageDetails>;
     /// What led to an event, the nearest cause first. It includes events that the view does not keep.
     fn causes(&self, event: &Event) -> Vec<Event>;
+    /// The reason for a `Warned` event. This needs no replay.
+    fn warning_reason(&self, event: &Event) -> Option<WarningReason>;
 }
 
 // Not a supertrait, for the same reason as with `Disks`.

@@ -148,3 +148,25 @@ fn an_empty_cluster_offers_a_topic() {
     frames(&mut player, LAPTOP);
     assert_eq!(draw(&mut player, LAPTOP).facts["partitions"], "3");
 }
+
+#[test]
+fn a_poll_timeout_is_a_key_moment_in_every_library() {
+    for client in ["java", "librdkafka"] {
+        let scenario = parse(&format!(
+            r#"
+            name = "stuck"
+            duration = "30 s"
+            cluster = {{ brokers = 3 }}
+            topic = [{{ name = "orders" }}]
+            script = [{{ at = "10 s", command = {{ do = "stop_poll", consumer = "A" }} }}]
+            [[consumer]]
+            name = "A"
+            client = "{client}"
+            subscribe = ["orders"]
+            configs = {{ "group.id" = "g", "max.poll.interval.ms" = "10000", "session.timeout.ms" = "10000" }}
+            "#
+        ));
+        let moments = player_at(&scenario, View::Topic, 25_000).key_moments();
+        assert!(moments.iter().any(|moment| moment.label == "A: max.poll.interval.ms exceeded"), "{client}");
+    }
+}

@@ -35,7 +35,7 @@ pub fn keeps(event: &Event) -> bool {
     if let Some(partition) = partition_of(event) {
         return !partition.topic.starts_with("__");
     }
-    incidents::of(event).is_some()
+    incidents::is_candidate(event)
         || matches!(
             &event.kind,
             Kind::TopicCreated { .. }
@@ -179,6 +179,7 @@ impl<'a> Seen<'a> {
                 plain(Motion::Change, is_new)
             }
             EventKind::CommandApplied { command, .. } => plain(Motion::Change, is_visible(command)),
+            EventKind::Warned { .. } if incidents::of(event, trace.archive).is_none() => None,
             // What exists from the start is in the first picture.
             _ if time == 0 => None,
             _ => Some((Motion::Change, key_moment(event, trace))),
@@ -204,7 +205,7 @@ fn key_moment(event: &Event, trace: &Trace<'_>) -> Moment {
         EventKind::BrokerStarted { broker } => (format!("Broker {broker} started"), Tone::Good),
         EventKind::ConsumerFailed { consumer, .. } => (format!("{} failed", trace.subject.label(consumer)), Tone::Bad),
         _ => {
-            let incident = incidents::of(event).filter(|incident| incident.tone == Tone::Bad)?;
+            let incident = incidents::of(event, trace.archive).filter(|incident| incident.tone == Tone::Bad)?;
             (format!("{}: {}", trace.subject.label(incident.consumer), incident.wordings[0]), incident.tone)
         }
     })

@@ -173,7 +173,7 @@ impl<'a> Model<'a> {
             is_scaled,
             followed: Followed::new(input, &topics).filter(|_| !is_scaled),
             spans: Vec::new(),
-            incidents: incidents::open(run.past),
+            incidents: incidents::open(run.past, run.archive),
             positions: BTreeMap::new(),
             topics,
         };
