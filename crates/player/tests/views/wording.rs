@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use course::{Condition, Observation, Progress, Recording, Settings};
-use engine::{Command, Duration, Event, Scenario, Simulation, Timeline};
+use engine::{Command, Duration, Scenario, Simulation, Timeline};
 
 const SCENARIO: &str = r#"
     name = "wording"
@@ -55,10 +55,10 @@ fn an_event_is_shown_in_new_words_and_matched_in_the_released_ones() {
 }
 
 #[test]
-fn a_skipped_script_command_keeps_its_released_event_data() {
-    let texts: Vec<String> = run().events().iter().map(Event::to_string).collect();
-    let released = "Refused: NOT_APPLICABLE: There is no reader \"ghost\". There is none yet. (consumer)";
-    assert!(texts.iter().any(|text| text == released), "{texts:?}");
+fn a_skipped_script_command_matches_in_both_wordings() {
+    for (part, expected) in [(r#"no consumer named "ghost""#, true), (r#"no reader "ghost""#, true), ("other", false)] {
+        assert_eq!(holds(&Condition::Failed { contains: part.into() }, ""), expected, "{part}");
+    }
 }
 
 #[test]

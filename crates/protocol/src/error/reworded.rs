@@ -1,7 +1,7 @@
 //! Input errors that were reworded after their release, and their released wording.
 //!
 //! Older lesson files match errors and events' stable sentences by their released wording. Errors and descriptions
-//! always use the current one. The `course` crate includes this file too.
+//! always use the current one.
 
 /// A phrase of an error as it is now, and as it was released. Add a row whenever a released error is reworded.
 pub const REWORDED: &[(&str, &str)] = &[
