@@ -18,7 +18,6 @@
 //! An idle broker sets no timers: long polls, checkpoints and periodic tasks keep Kafka's schedule, but are computed
 //! only when something depends on them.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
-#![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
 mod add_partitions_manager;
 mod broker;

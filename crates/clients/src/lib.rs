@@ -1,6 +1,5 @@
 //! Kafka's clients: producers, consumers, share consumers and the Admin client.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
-#![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
 pub mod admin;
 mod alarm;

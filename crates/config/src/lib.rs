@@ -1,6 +1,5 @@
 //! Kafka's configs: their definitions, how values are parsed and resolved, and the validated cluster of a scenario.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
-#![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
 pub mod definitions;
 pub mod input;

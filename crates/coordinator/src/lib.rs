@@ -2,7 +2,6 @@
 //!
 //! The `broker` crate appends the records and sends the responses.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
-#![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
 pub mod groups;
 pub mod requester;

@@ -16,7 +16,6 @@ const HOUR_MS: u64 = 3_600_000;
 /// One reading, tagged by `what`. The start is that of the question or the test.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(tag = "what", rename_all = "snake_case", deny_unknown_fields)]
-#[expect(missing_docs, reason = "the fields are named in the text of their variants")]
 pub enum Measure {
     /// A calculation that needs no run.
     Calculate { of: Calculation },

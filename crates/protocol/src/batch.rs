@@ -3,8 +3,6 @@
 //! Follows `DefaultRecord.sizeInBytes` and `DefaultRecordBatch.RECORD_BATCH_OVERHEAD` of Kafka 4.3.1. The producer
 //! estimates compressed sizes.
 
-#![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
-
 mod commit_epochs;
 mod records;
 

@@ -3,8 +3,6 @@
 //! Simplified: requests are not encoded, and have no headers or API versions. Kafka sends each one as a versioned
 //! binary message.
 
-#![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
-
 mod append_error;
 mod details;
 pub mod group;

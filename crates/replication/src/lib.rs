@@ -7,7 +7,6 @@
 //!
 //! Every record passes through here several times, so the site builds this crate for speed, and `broker` for size.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
-#![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
 pub mod configs;
 mod consumer_fetches;

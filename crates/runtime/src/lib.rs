@@ -1,6 +1,5 @@
 //! What connects the nodes of a run: the queue of messages and timers, the network, and random streams.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
-#![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
 mod digest;
 pub mod links;

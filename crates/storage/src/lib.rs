@@ -5,7 +5,6 @@
 //!
 //! Batches have their real sizes. Lookups, rolling, retention, compaction and `kafka-dump-log.sh` read one structure.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
-#![expect(missing_docs, reason = "only the simulator's crates use this, so obvious fields have no comment")]
 
 mod checkpoint;
 mod chunked_list;

@@ -10,7 +10,6 @@ use sizelab::{BATCH_SIZE, BUFFER_MEMORY, Sizing};
 /// A named calculation, tagged by `name`.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(tag = "name", rename_all = "snake_case", deny_unknown_fields)]
-#[expect(missing_docs, reason = "the fields are named in the text of their variants")]
 pub enum Calculation {
     /// The percentage of keys that Java moves at least once while a topic goes through these partition counts.
     KeysMoved { keys: u32, counts: Vec<u32> },
