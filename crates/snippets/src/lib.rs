@@ -5,6 +5,7 @@
 mod go;
 mod java;
 mod javascript;
+mod language;
 mod plain;
 mod program;
 mod python;
@@ -15,29 +16,11 @@ use engine::Scenario;
 use engine::client::configs::ConfigLibrary;
 use engine::snapshot::ProducerSnapshot;
 use engine::transaction::Call;
-use partitioner::Client;
 
+pub use language::Language;
+pub use program::CodeLine;
 use program::{Facts, running};
 use transactions::Calls;
-
-/// A language of the code panel.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Language {
-    Java,
-    Python,
-    Go,
-    JavaScript,
-    Rust,
-}
-
-/// One line of a program.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct CodeLine {
-    /// The line, indented by spaces.
-    pub text: String,
-    /// Whether the client is executing this line.
-    pub is_running: bool,
-}
 
 /// A method's name in a client library: librdkafka's name for its bindings, otherwise Java's.
 ///
@@ -60,21 +43,6 @@ pub fn method(client: &str, call: Call) -> &'static str {
         Call::CommitTransaction => "commit_transaction",
         Call::AbortTransaction => "abort_transaction",
         Call::SendOffsetsToTransaction => "send_offsets_to_transaction",
-    }
-}
-
-impl Language {
-    pub const ALL: [Language; 5] =
-        [Language::Java, Language::Python, Language::Go, Language::JavaScript, Language::Rust];
-
-    pub fn name(self) -> &'static str {
-        match self {
-            Language::Java => "Java",
-            Language::Python => "Python",
-            Language::Go => "Go",
-            Language::JavaScript => "JavaScript",
-            Language::Rust => "Rust",
-        }
     }
 }
 
@@ -128,10 +96,6 @@ fn calls(language: Option<Language>, producer: &ProducerSnapshot, facts: &Facts)
 fn chosen(language: Option<Language>, producer: &ProducerSnapshot) -> Option<Language> {
     let possible = languages(&producer.client);
     language.filter(|language| possible.contains(language)).or_else(|| possible.first().copied())
-}
-
-fn client_of(producer: &ProducerSnapshot) -> Option<&'static Client> {
-    partitioner::client(&producer.client)
 }
 
 #[cfg(test)]

@@ -9,7 +9,15 @@ use engine::transaction::{Call, ClientState};
 use partitioner::Client;
 
 use super::transactions::Calls;
-use super::{CodeLine, client_of};
+
+/// One line of a program.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CodeLine {
+    /// The line, indented by spaces.
+    pub text: String,
+    /// Whether the client is executing this line.
+    pub is_running: bool,
+}
 
 /// A step of a program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -155,7 +163,7 @@ const KEYS: usize = 4;
 
 impl Facts {
     pub(super) fn of(producer: &ProducerSnapshot, scenario: Option<&Scenario>) -> Facts {
-        let client = client_of(producer);
+        let client = partitioner::client(&producer.client);
         let spec = scenario.and_then(|scenario| scenario.producers.iter().find(|spec| *spec.name == *producer.name));
         let workload = spec.and_then(|spec| spec.workload.clone()).unwrap_or_default();
         let last = producer.last.as_ref();
