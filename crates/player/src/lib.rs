@@ -4,8 +4,10 @@
 //! player through the steps of a lesson, for the app, the widget and the tests alike.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
+mod animation;
 mod archive;
 pub mod comparison;
+mod cursor;
 mod drag;
 pub mod event_filter;
 mod focus_names;
@@ -16,8 +18,6 @@ pub mod metrics;
 mod pacing;
 mod player;
 mod position;
-mod projector;
-mod reel;
 mod run_stats;
 mod runs;
 mod sampling;
@@ -28,6 +28,7 @@ mod transport;
 mod viewport;
 
 pub use archive::causes;
+pub use cursor::KeyMoment;
 pub use drag::Drag;
 pub use focus_names::focus_names;
 pub use lesson::{
@@ -37,7 +38,6 @@ pub use lesson::{
 pub use pacing::PaceMode;
 pub use player::{Changed, Player};
 pub use position::Position;
-pub use projector::KeyMoment;
 pub use run_stats::RunStats;
 pub use runs::{Runs, memory_error, seek_start};
 pub use simulated::Simulated;

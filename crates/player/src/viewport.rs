@@ -7,10 +7,10 @@ use std::rc::Rc;
 use picture::{Picture, Size, tween};
 use views::{Baseline, Subject, View};
 
+use crate::animation::{DrawOptions, Rehearsal};
+use crate::cursor::Cursor;
 use crate::pacing::PaceMode;
 use crate::position::Position;
-use crate::projector::Projector;
-use crate::reel::{Look, Rehearsal};
 
 /// How long one picture takes to turn into another after a jump or a changed setting, in microseconds.
 const BLEND: u64 = 700_000;
@@ -19,7 +19,7 @@ const SIZE_DEFAULT: Size = Size::new(1_012.0, 480.0);
 
 /// How the run is drawn.
 #[derive(Clone, Debug, Default)]
-struct Framing {
+struct ViewOptions {
     view: View,
     subject: Subject,
     baseline: Option<Rc<Baseline>>,
@@ -29,13 +29,13 @@ struct Framing {
 
 #[derive(Clone, Debug, Default)]
 pub struct Viewport {
-    framing: Framing,
+    options: ViewOptions,
     mode: PaceMode,
     pub is_motion_reduced: bool,
     rehearsal: Option<Rc<Rehearsal>>,
     /// Made when it is needed, and dropped when the run or the view changes.
-    projector: Option<Projector>,
-    /// No projector is made, because a copy of the player is making it in slices.
+    cursor: Option<Cursor>,
+    /// No cursor is made, because a copy of the player is making it in slices.
     pub is_held: bool,
     /// The last picture that was handed out, and whether it is still the right one.
     shown: Option<Rc<Picture>>,
@@ -44,9 +44,9 @@ pub struct Viewport {
     blend: Option<(Rc<Picture>, u64)>,
 }
 
-impl Framing {
-    fn look(&self) -> Look<'_> {
-        Look {
+impl ViewOptions {
+    fn for_drawing(&self) -> DrawOptions<'_> {
+        DrawOptions {
             view: self.view,
             size: self.size.unwrap_or(SIZE_DEFAULT),
             subject: &self.subject,
@@ -59,27 +59,27 @@ impl Framing {
 impl Viewport {
     /// A copy in another view, which has drawn nothing yet.
     pub fn in_view(&self, view: View) -> Viewport {
-        let framing = Framing { view, ..self.framing.clone() };
-        Viewport { framing, rehearsal: self.rehearsal.clone(), ..Viewport::default() }
+        let options = ViewOptions { view, ..self.options.clone() };
+        Viewport { options, rehearsal: self.rehearsal.clone(), ..Viewport::default() }
     }
 
     pub fn view(&self) -> View {
-        self.framing.view
+        self.options.view
     }
 
     pub fn set_view(&mut self, view: View) {
-        (self.framing.view, self.projector) = (view, None);
+        (self.options.view, self.cursor) = (view, None);
         self.cut();
     }
 
     pub fn set_subject(&mut self, subject: Subject) {
         // Beats depend on the focus and the labels.
-        if (&subject.focus, &subject.labels) == (&self.framing.subject.focus, &self.framing.subject.labels) {
+        if (&subject.focus, &subject.labels) == (&self.options.subject.focus, &self.options.subject.labels) {
             self.redraw();
         } else {
             self.invalidate();
         }
-        self.framing.subject = subject;
+        self.options.subject = subject;
     }
 
     pub fn mode(&self) -> PaceMode {
@@ -92,17 +92,17 @@ impl Viewport {
     }
 
     pub fn baseline(&self) -> Option<Baseline> {
-        self.framing.baseline.as_deref().cloned()
+        self.options.baseline.as_deref().cloned()
     }
 
     pub fn set_baseline(&mut self, baseline: Option<Baseline>) {
-        self.framing.baseline = baseline.map(Rc::new);
+        self.options.baseline = baseline.map(Rc::new);
         self.redraw();
     }
 
     /// Returns whether that is a change.
     pub fn set_hides_future(&mut self, hides_future: bool) -> bool {
-        let is_change = std::mem::replace(&mut self.framing.hides_future, hides_future) != hides_future;
+        let is_change = std::mem::replace(&mut self.options.hides_future, hides_future) != hides_future;
         if is_change {
             self.redraw();
         }
@@ -120,12 +120,12 @@ impl Viewport {
 
     /// The view's own description of the present.
     pub fn summary(&mut self) -> Option<String> {
-        Some(self.projector.as_mut()?.last_still(self.framing.look()).summary.clone())
+        Some(self.cursor.as_mut()?.last_still(self.options.for_drawing()).summary.clone())
     }
 
     /// The resting picture at a position.
     pub fn still(&mut self, position: Position) -> Option<Rc<Picture>> {
-        Some(self.projector.as_mut()?.still((position, None), self.framing.look()))
+        Some(self.cursor.as_mut()?.still((position, None), self.options.for_drawing()))
     }
 
     /// The playhead has moved.
@@ -144,15 +144,15 @@ impl Viewport {
         (self.blend, self.shown) = (None, None);
     }
 
-    /// The framing has changed, but not what happens.
+    /// The options have changed, but not what happens.
     fn redraw(&mut self) {
-        self.projector.iter_mut().for_each(Projector::redraw);
+        self.cursor.iter_mut().for_each(Cursor::redraw);
         self.blend();
     }
 
     /// What happens has changed.
     pub fn invalidate(&mut self) {
-        self.projector = None;
+        self.cursor = None;
         self.blend();
     }
 
@@ -169,13 +169,13 @@ impl Viewport {
     }
 
     pub fn picture(&mut self, size: Size) -> Option<Rc<Picture>> {
-        if self.framing.size.replace(size) != Some(size) {
+        if self.options.size.replace(size) != Some(size) {
             self.cut();
         }
         if self.is_current && self.shown.is_some() {
             return self.shown.clone();
         }
-        let mut picture = self.projector.as_mut()?.picture(self.framing.look(), self.is_motion_reduced);
+        let mut picture = self.cursor.as_mut()?.picture(self.options.for_drawing(), self.is_motion_reduced);
         self.blend.take_if(|(from, _)| from.items == picture.items);
         if let Some((from, elapsed)) = &self.blend {
             // Controls and words answer at once; only the items take their time.

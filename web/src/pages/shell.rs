@@ -86,7 +86,7 @@ fn title(route: &Route) -> String {
         Route::Docs(_) => "Documentation",
         Route::Model => "What is modelled",
         Route::Glossary(_) => "Glossary",
-        Route::Shared(_) => "Shared stage",
+        Route::Shared(_) => "Shared run",
         Route::Unknown(_) => "No such page",
     };
     format!("{page} · Logarium")

@@ -10,9 +10,9 @@ use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Event, InputError, Scenario, Time};
 use views::{Baseline, View};
 
+use crate::animation::Rehearsal;
 use crate::player::Player;
 use crate::position::Position;
-use crate::reel::Rehearsal;
 use crate::simulated::Simulated;
 
 /// Queue entries that are searched for the end of a step.

@@ -3,9 +3,9 @@
 use engine::{Event, Time};
 
 use super::Player;
+use crate::cursor::{Cursor, KeyMoment};
 use crate::pacing::PaceMode;
 use crate::position::Position;
-use crate::projector::{KeyMoment, Projector};
 use crate::runs::Runs;
 use crate::viewport::Viewport;
 
@@ -70,20 +70,20 @@ impl Player {
 
     /// The simulated time to show beside the picture. It runs smoothly between keyframes.
     pub fn shown_time(&self) -> Time {
-        self.prepared().projector().map_or(self.now(), Projector::shown_time)
+        self.prepared().cursor().map_or(self.now(), Cursor::shown_time)
     }
 
     /// The place on the time bar, from 0 to 1.
     pub fn progress(&mut self) -> f32 {
         let by_time = (self.now().0 as f64 / self.runs.horizon().0.max(1) as f64).min(1.0) as f32;
-        self.prepared().projector().map_or(by_time, Projector::progress)
+        self.prepared().cursor().map_or(by_time, Cursor::progress)
     }
 
     /// Pauses at a place on the time bar. In a lesson it stops short of steps that were not taken yet.
     pub fn seek_progress(&mut self, progress: f32) {
         self.pause();
         let (viewport, runs) = self.prepared_with_runs();
-        viewport.move_projector(runs, |projector, last| projector.seek(progress, last));
+        viewport.move_cursor(runs, |cursor, last| cursor.seek(progress, last));
         viewport.cut();
     }
 

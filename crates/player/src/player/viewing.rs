@@ -9,8 +9,8 @@ use picture::{Action, Picture, Size};
 use views::{Definition, Subject, View};
 
 use super::Player;
+use crate::animation::{Animation, Extent};
 use crate::position::Position;
-use crate::reel::{Reel, Stretch};
 use crate::viewport::Viewport;
 
 impl Player {
@@ -127,8 +127,8 @@ impl Player {
 
     /// The resting picture at a position, without going there.
     pub(crate) async fn picture_at(&self, position: Position) -> Option<Rc<Picture>> {
-        if let Some((stretch, definition)) = self.missing_reel() {
-            self.load_reel(stretch, definition).await;
+        if let Some((extent, definition)) = self.missing_animation() {
+            self.load_animation(extent, definition).await;
         }
         pause().await;
         self.prepared().still(position)
@@ -136,8 +136,8 @@ impl Player {
 
     /// Looks ahead and draws the present picture, with pauses. Otherwise the next call that needs them does it at once.
     pub async fn prepare(&mut self) {
-        if let Some((stretch, definition)) = self.missing_reel() {
-            self.load_reel(stretch, definition).await;
+        if let Some((extent, definition)) = self.missing_animation() {
+            self.load_animation(extent, definition).await;
             pause().await;
         }
         self.summary();
@@ -146,7 +146,7 @@ impl Player {
 
     /// Whether the view has been loaded, but has not looked ahead yet.
     pub fn is_unprepared(&self) -> bool {
-        self.view().definition().is_some() && self.viewport().projector().is_none()
+        self.view().definition().is_some() && self.viewport().cursor().is_none()
     }
 
     /// The viewport, without a look-ahead that a change of the runs has outdated.
@@ -160,19 +160,19 @@ impl Player {
 
     /// The viewport, at the position of the runs.
     pub(super) fn prepared(&self) -> RefMut<'_, Viewport> {
-        if let Some((stretch, definition)) = self.missing_reel() {
-            at_once(self.load_reel(stretch, definition));
+        if let Some((extent, definition)) = self.missing_animation() {
+            at_once(self.load_animation(extent, definition));
         }
         self.viewport()
     }
 
-    fn missing_reel(&self) -> Option<(Stretch, &'static Definition)> {
-        self.viewport().missing_reel(&self.runs, self.transport.stop())
+    fn missing_animation(&self) -> Option<(Extent, &'static Definition)> {
+        self.viewport().missing_animation(&self.runs, self.transport.stop())
     }
 
-    async fn load_reel(&self, stretch: Stretch, definition: &Definition) {
-        let here = stretch.here;
-        let reel = Reel::new(stretch, definition, &self.subject).await;
-        self.viewport().set_reel(reel, here);
+    async fn load_animation(&self, extent: Extent, definition: &Definition) {
+        let here = extent.here;
+        let animation = Animation::new(extent, definition, &self.subject).await;
+        self.viewport().set_animation(animation, here);
     }
 }

@@ -95,7 +95,7 @@ impl PartialEq for LessonHandle {
 
 impl std::fmt::Debug for LessonHandle {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        out.debug_tuple("Guide").field(&self.0.session).finish()
+        out.debug_tuple("LessonHandle").field(&self.0.session).finish()
     }
 }
 

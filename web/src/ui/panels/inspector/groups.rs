@@ -1,6 +1,6 @@
 //! Groups and memberships in the inspector, and what groups do with a partition.
 //!
-//! A group is told as its coordinator sees it, a membership as the member does.
+//! A group is described as its coordinator sees it, a membership as the member does.
 
 use engine::Snapshot;
 use engine::event::TopicPartition;
@@ -19,11 +19,11 @@ pub(super) fn group(session: &Session, side: usize, snapshot: &Snapshot, name: &
         return None;
     }
     let mut rows = known.map(coordinated).unwrap_or_default();
-    let told: Vec<String> = known.map(|known| known.members.iter().map(member).collect()).unwrap_or_default();
+    let described: Vec<String> = known.map(|known| known.members.iter().map(member).collect()).unwrap_or_default();
     let is_shared =
         |membership: &MembershipSnapshot| &*membership.group == name && membership.protocol == GroupType::Share;
     if members().any(|(_, membership)| is_shared(membership)) {
-        rows.push(("members", items(&told, "none")));
+        rows.push(("members", items(&described, "none")));
         rows.push(("share partitions", items(&shares::of_group(snapshot, name), "none initialized")));
         return Some(facts(text(format!("Share group {name}")), rows));
     }
@@ -36,7 +36,7 @@ pub(super) fn group(session: &Session, side: usize, snapshot: &Snapshot, name: &
             units::duration(paused.partition_time.0)
         )),
     ));
-    rows.push(("members", items(&told, "none")));
+    rows.push(("members", items(&described, "none")));
     rows.push(("offsets", items(&offsets(snapshot, name), "none committed")));
     Some(facts(text(format!("Group {name}")), rows))
 }
@@ -72,11 +72,11 @@ fn member(member: &GroupMemberSnapshot) -> String {
 /// Committed offset, position and lag of a group in every partition that it has to do with.
 fn offsets(snapshot: &Snapshot, group: &str) -> Vec<String> {
     let committed = snapshot.group_offsets.iter().filter(|one| &*one.group == group).flat_map(|one| &one.committed);
-    let told = committed.map(|(at, offset)| {
+    let described = committed.map(|(at, offset)| {
         let lag = partition(snapshot, at).map_or(0, |found| found.high_watermark.saturating_sub(*offset));
         format!("{at}: committed offset {offset}, lag {lag}")
     });
-    told.collect()
+    described.collect()
 }
 
 fn partition<'a>(snapshot: &'a Snapshot, at: &TopicPartition) -> Option<&'a PartitionSnapshot> {

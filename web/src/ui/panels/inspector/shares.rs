@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn the_fate_of_a_record_is_told() {
+    fn the_fate_of_a_record_is_described() {
         check(2, "complete, below the start offset");
         check(3, "ACQUIRED by worker-1 until 34.500 s, delivery 2");
         check(4, "AVAILABLE, delivery 2");
@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn a_member_that_lost_a_lock_is_told_so() {
+    fn a_member_that_lost_a_lock_is_described_so() {
         let snapshot = snapshot();
         let member = &snapshot.share_consumers[0];
         let held =
@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn a_group_is_told_by_partitions() {
+    fn a_group_is_described_by_partitions() {
         assert_eq!(of_group(&snapshot(), "workers"), ["tasks-0: start offset 3, 1 held"]);
         assert!(of_group(&snapshot(), "others").is_empty());
     }

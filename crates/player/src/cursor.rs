@@ -1,4 +1,4 @@
-//! The playhead on a reel: which two keyframes it is between, and the picture there.
+//! The playhead on an animation: which two keyframes it is between, and the picture there.
 
 use std::rc::Rc;
 
@@ -6,9 +6,9 @@ use engine::Time;
 use picture::{Picture, Size, Tone, Tween, ease};
 use views::Cue;
 
+use crate::animation::{Animation, DrawOptions};
 use crate::pacing::PaceMode;
 use crate::position::Position;
-use crate::reel::{Look, Reel};
 
 /// The share of a keyframe's time that things move; then they rest.
 const MOTION_SHARE: f32 = 0.88;
@@ -36,8 +36,8 @@ pub struct KeyMoment {
 type Still = (Position, Option<(usize, Cue)>);
 
 #[derive(Clone, Debug)]
-pub struct Projector {
-    pub reel: Reel,
+pub struct Cursor {
+    pub animation: Animation,
     /// Where the present motion began: a keyframe, or wherever a seek ended.
     from: Still,
     /// The keyframe that it leads to.
@@ -48,9 +48,16 @@ pub struct Projector {
     tween: Option<Tween>,
 }
 
-impl Projector {
-    pub fn new(reel: Reel, here: Position) -> Projector {
-        Projector { next: reel.next_after(here), from: (here, None), elapsed: 0, reel, drawn: Vec::new(), tween: None }
+impl Cursor {
+    pub fn new(animation: Animation, here: Position) -> Cursor {
+        Cursor {
+            next: animation.next_after(here),
+            from: (here, None),
+            elapsed: 0,
+            animation,
+            drawn: Vec::new(),
+            tween: None,
+        }
     }
 
     /// Where the runs themselves stand.
@@ -64,21 +71,21 @@ impl Projector {
     }
 
     pub fn is_at_end(&self) -> bool {
-        self.next >= self.reel.keyframes.len()
+        self.next >= self.animation.keyframes.len()
     }
 
     pub fn locate(&mut self, here: Position) {
-        (self.from, self.next, self.elapsed) = ((here, None), self.reel.next_after(here), 0);
+        (self.from, self.next, self.elapsed) = ((here, None), self.animation.next_after(here), 0);
     }
 
     pub fn go_to_keyframe(&mut self, index: usize) {
-        let keyframe = &self.reel.keyframes[index];
+        let keyframe = &self.animation.keyframes[index];
         (self.from, self.next, self.elapsed) = ((keyframe.position, keyframe.cue), index + 1, 0);
     }
 
     /// Lets display time pass, up to keyframe `last`.
     pub fn advance(&mut self, mut micros: u64, last: usize) {
-        while let Some(keyframe) = self.reel.keyframes.get(self.next).filter(|_| self.next <= last) {
+        while let Some(keyframe) = self.animation.keyframes.get(self.next).filter(|_| self.next <= last) {
             let needed = keyframe.micros - self.elapsed;
             if micros < needed {
                 self.elapsed += micros;
@@ -89,42 +96,43 @@ impl Projector {
         }
     }
 
-    /// Goes to a share of the reel's display time, but not beyond keyframe `last`.
+    /// Goes to a share of the animation's display time, but not beyond keyframe `last`.
     pub fn seek(&mut self, progress: f32, last: usize) {
         self.go_to_keyframe(0);
-        self.advance((f64::from(progress.clamp(0.0, 1.0)) * self.reel.micros() as f64).round() as u64, last);
+        self.advance((f64::from(progress.clamp(0.0, 1.0)) * self.animation.micros() as f64).round() as u64, last);
     }
 
     fn share(&self) -> f32 {
-        let micros = self.reel.keyframes.get(self.next).map_or(1, |keyframe| keyframe.micros);
+        let micros = self.animation.keyframes.get(self.next).map_or(1, |keyframe| keyframe.micros);
         (self.elapsed as f32 / micros as f32 / MOTION_SHARE).min(1.0)
     }
 
     pub fn shown_time(&self) -> Time {
         let from = self.from.0.time;
-        let to = self.reel.keyframes.get(self.next).map_or(from, |keyframe| keyframe.position.time);
-        if self.reel.mode == PaceMode::Even {
+        let to = self.animation.keyframes.get(self.next).map_or(from, |keyframe| keyframe.position.time);
+        if self.animation.mode == PaceMode::Even {
             return Time(from.0 + self.elapsed).min(to);
         }
         Time(from.0 + (to.0.saturating_sub(from.0) as f64 * f64::from(ease(self.share()))) as u64)
     }
 
     pub fn progress(&self) -> f32 {
-        let Some(next) = self.reel.keyframes.get(self.next) else { return 1.0 };
+        let Some(next) = self.animation.keyframes.get(self.next) else { return 1.0 };
         // A seek may have ended between two keyframes.
-        let before = self.reel.keyframes[self.reached()].position.time.0;
+        let before = self.animation.keyframes[self.reached()].position.time.0;
         let skipped = self.from.0.time.0.saturating_sub(before) as f32
             / next.position.time.0.saturating_sub(before).max(1) as f32;
         let within = skipped * next.micros as f32 + (1.0 - skipped) * self.elapsed as f32;
-        (self.reel.arrivals[self.reached()] as f32 + within) / self.reel.micros().max(1) as f32
+        (self.animation.arrivals[self.reached()] as f32 + within) / self.animation.micros().max(1) as f32
     }
 
     pub fn key_moments(&self) -> Vec<KeyMoment> {
-        let labelled = self.reel.keyframes.iter().enumerate().filter(|(_, keyframe)| keyframe.key_moment.is_some());
+        let labelled =
+            self.animation.keyframes.iter().enumerate().filter(|(_, keyframe)| keyframe.key_moment.is_some());
         let stride = labelled.clone().count().div_ceil(KEY_MOMENTS_MAX).max(1);
         let moments = labelled.step_by(stride).filter_map(|(index, keyframe)| {
             let (label, tone) = keyframe.key_moment.clone()?;
-            let progress = self.reel.arrivals[index] as f32 / self.reel.micros().max(1) as f32;
+            let progress = self.animation.arrivals[index] as f32 / self.animation.micros().max(1) as f32;
             Some(KeyMoment { progress, time: keyframe.position.time, label, tone, is_past: index < self.next })
         });
         moments.collect()
@@ -132,13 +140,13 @@ impl Projector {
 
     /// The nearest keyframe ahead, up to `last`, or behind. With `only_key`, the nearest key moment or stop.
     pub fn neighbor(&self, forward: bool, only_key: bool, last: usize) -> Option<usize> {
-        let keyframes = &self.reel.keyframes;
+        let keyframes = &self.animation.keyframes;
         let counts = |index: &usize| !only_key || keyframes[*index].is_stop || keyframes[*index].key_moment.is_some();
         if forward {
             return (self.next..=last).find(counts);
         }
-        let is_on_keyframe =
-            self.elapsed == 0 && self.reel.rank(self.from.0) == self.reel.rank(keyframes[self.reached()].position);
+        let is_on_keyframe = self.elapsed == 0
+            && self.animation.rank(self.from.0) == self.animation.rank(keyframes[self.reached()].position);
         (0..self.next - usize::from(is_on_keyframe)).rev().find(counts)
     }
 
@@ -148,10 +156,10 @@ impl Projector {
     }
 
     /// The resting picture at a position.
-    pub fn still(&mut self, still: Still, look: Look<'_>) -> Rc<Picture> {
-        let entry = match self.drawn.iter().position(|(other, size, _)| *other == still && *size == look.size) {
+    pub fn still(&mut self, still: Still, options: DrawOptions<'_>) -> Rc<Picture> {
+        let entry = match self.drawn.iter().position(|(other, size, _)| *other == still && *size == options.size) {
             Some(place) => self.drawn.remove(place),
-            None => (still, look.size, Rc::new(self.reel.draw(still.0, still.1, look))),
+            None => (still, options.size, Rc::new(self.animation.draw(still.0, still.1, options))),
         };
         self.drawn.truncate(DRAWN_MAX - 1);
         self.drawn.insert(0, entry);
@@ -159,16 +167,16 @@ impl Projector {
     }
 
     /// The picture that the present motion began with.
-    pub fn last_still(&mut self, look: Look<'_>) -> Rc<Picture> {
-        self.still(self.from, look)
+    pub fn last_still(&mut self, options: DrawOptions<'_>) -> Rc<Picture> {
+        self.still(self.from, options)
     }
 
     /// The picture at the playhead. With reduced motion it is always a resting one.
-    pub fn picture(&mut self, look: Look<'_>, is_motion_reduced: bool) -> Rc<Picture> {
+    pub fn picture(&mut self, options: DrawOptions<'_>, is_motion_reduced: bool) -> Rc<Picture> {
         let share = if is_motion_reduced { self.share().round() } else { self.share() };
-        let from = self.last_still(look);
-        let Some(next) = self.reel.keyframes.get(self.next).filter(|_| share > 0.0) else { return from };
-        let to = self.still((next.position, next.cue), look);
+        let from = self.last_still(options);
+        let Some(next) = self.animation.keyframes.get(self.next).filter(|_| share > 0.0) else { return from };
+        let to = self.still((next.position, next.cue), options);
         if share >= 1.0 {
             return to;
         }

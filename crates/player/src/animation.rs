@@ -1,8 +1,8 @@
-//! A reel: the keyframes of one view over a stretch of one to three runs, and the look-ahead to draw them from.
+//! An animation: the keyframes of one view over a part of one to three runs, and the look-ahead to draw them from.
 //!
 //! The player copies the timelines, plays the copies ahead, asks the view for its beats and gives each beat display
 //! time. During playback the real timelines follow from keyframe to keyframe, so panels and the API see the state that
-//! the picture has reached. A command or a change of view discards the reel.
+//! the picture has reached. A command or a change of view discards the animation.
 
 use course::slices::pause;
 use engine::{Snapshot, Time, Timeline};
@@ -31,10 +31,10 @@ pub struct Rehearsal {
     pub simulated: Simulated,
 }
 
-/// The stretch that a reel covers.
+/// The extent that an animation covers.
 #[derive(Clone, Debug)]
-pub struct Stretch {
-    /// Copies of the runs, which the reel keeps.
+pub struct Extent {
+    /// Copies of the runs, which the animation keeps.
     pub timelines: Vec<Timeline<RunStats>>,
     /// The playhead.
     pub here: Position,
@@ -51,7 +51,7 @@ pub struct Stretch {
 
 /// How to draw.
 #[derive(Clone, Copy, Debug)]
-pub struct Look<'a> {
+pub struct DrawOptions<'a> {
     pub view: View,
     pub size: Size,
     pub subject: &'a Subject,
@@ -60,23 +60,23 @@ pub struct Look<'a> {
 }
 
 #[derive(Clone, Debug)]
-pub struct Reel {
+pub struct Animation {
     sides: Vec<LookAhead>,
     /// In order of rank. The first is the start and takes no time.
     pub keyframes: Vec<Keyframe>,
     /// The display time at which each keyframe is reached.
     pub arrivals: Vec<u64>,
     pub window: (Time, Time),
-    /// The look-ahead ended before the stretch did.
+    /// The look-ahead ended before the extent did.
     pub is_cut: bool,
     /// It was made from a rehearsal.
     pub is_lesson: bool,
     pub mode: PaceMode,
 }
 
-impl Reel {
-    pub async fn new(stretch: Stretch, definition: &Definition, subject: &Subject) -> Reel {
-        let Stretch { timelines, here, mut start, mut end, stops, is_lesson, mode, sampler } = stretch;
+impl Animation {
+    pub async fn new(extent: Extent, definition: &Definition, subject: &Subject) -> Animation {
+        let Extent { timelines, here, mut start, mut end, stops, is_lesson, mode, sampler } = extent;
         let mut sides = Vec::new();
         for (side, mut timeline) in timelines.into_iter().enumerate() {
             pause().await;
@@ -98,29 +98,36 @@ impl Reel {
             start = if first < here.time { Position::after(first) } else { here };
         }
         let window = (start.time, end.time);
-        let mut reel =
-            Reel { sides, keyframes: Vec::new(), arrivals: Vec::new(), window, is_cut: cut.is_some(), is_lesson, mode };
+        let mut animation = Animation {
+            sides,
+            keyframes: Vec::new(),
+            arrivals: Vec::new(),
+            window,
+            is_cut: cut.is_some(),
+            is_lesson,
+            mode,
+        };
         pause().await;
-        let mut keyframes = reel.unpaced(definition, subject, (start, end), &stops);
+        let mut keyframes = animation.unpaced(definition, subject, (start, end), &stops);
         if definition.has_clock {
             keyframes = pacing::with_waits(keyframes, start.time);
         }
-        reel.keyframes.push(Keyframe { micros: 0, ..Keyframe::resting(start, true) });
+        animation.keyframes.push(Keyframe { micros: 0, ..Keyframe::resting(start, true) });
         if mode == PaceMode::Even {
-            reel.keyframes.extend(pacing::evenly(keyframes, window));
+            animation.keyframes.extend(pacing::evenly(keyframes, window));
         } else if is_lesson {
             let steps = keyframes.split_inclusive(|keyframe| keyframe.is_stop);
-            reel.keyframes.extend(steps.flat_map(|step| pacing::fit(step, pacing::STEP)));
+            animation.keyframes.extend(steps.flat_map(|step| pacing::fit(step, pacing::STEP)));
         } else {
             let seconds = keyframes.chunk_by(pacing::in_one_second);
-            reel.keyframes.extend(seconds.flat_map(|second| pacing::fit(second, pacing::FREE_SECOND)));
+            animation.keyframes.extend(seconds.flat_map(|second| pacing::fit(second, pacing::FREE_SECOND)));
         }
         let arrive = |sum: &mut u64, keyframe: &Keyframe| {
             *sum += keyframe.micros;
             Some(*sum)
         };
-        reel.arrivals = reel.keyframes.iter().scan(0, arrive).collect();
-        reel
+        animation.arrivals = animation.keyframes.iter().scan(0, arrive).collect();
+        animation
     }
 
     /// The beats and stops after the start, up to the end.
@@ -170,12 +177,12 @@ impl Reel {
         (keyframe.is_stop && self.rank(keyframe.position) == self.rank(position)).then_some(index)
     }
 
-    /// Display time of the whole reel.
+    /// Display time of the whole animation.
     pub fn micros(&self) -> u64 {
         self.arrivals.last().copied().unwrap_or(0)
     }
 
-    pub fn draw(&mut self, position: Position, cue: Option<(usize, Cue)>, look: Look<'_>) -> Picture {
+    pub fn draw(&mut self, position: Position, cue: Option<(usize, Cue)>, options: DrawOptions<'_>) -> Picture {
         let snapshots: Vec<Snapshot> =
             self.sides.iter_mut().enumerate().map(|(side, ahead)| ahead.snapshot_at(side, position)).collect();
         let runs: Vec<_> = self.sides.iter().zip(&snapshots).map(|(side, snapshot)| side.run(snapshot)).collect();
@@ -184,11 +191,11 @@ impl Reel {
             now: position.time,
             window: (self.window.0.min(position.time), self.window.1.max(position.time)),
             cue: cue.filter(|(side, _)| *side == 0).map(|(_, cue)| cue),
-            baseline: look.baseline,
-            size: look.size,
-            subject: look.subject,
-            shows_future: look.shows_future,
+            baseline: options.baseline,
+            size: options.size,
+            subject: options.subject,
+            shows_future: options.shows_future,
         };
-        look.view.draw(&input).unwrap_or_default()
+        options.view.draw(&input).unwrap_or_default()
     }
 }
