@@ -3,7 +3,7 @@
 use engine::group::{ClientMemberState, GroupType};
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot, ProducerState};
 use engine::transaction::ClientState as TransactionState;
-use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, font, text};
+use picture::{Area, Dash, Face, Item, Part, Picture, Point, Shade, Tone, font, text};
 
 use super::brokers::rack_id;
 use super::layout::Layout;
@@ -13,6 +13,8 @@ use crate::topic::actions;
 
 /// More partitions than this are counted instead of listed.
 const LISTED_MAX: usize = 4;
+/// The radius of a group's badge.
+const BADGE: f32 = 8.0;
 
 type Status = Option<(&'static str, Tone)>;
 
@@ -117,10 +119,31 @@ fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> It
     }
     let parts = pill(area, name, &wordings, status.map_or(Tone::Dim, |(_, tone)| tone), has_ended(client));
     let mut item = Item::new(&client.id).with_all(parts).named(&client.id, Tone::Ink).selectable().label(label);
+    let group = match client.state {
+        ClientState::Consumer(state) => state.membership.as_ref().map(|member| &*member.group),
+        ClientState::Producer(_) => None,
+    };
+    let badge_at = area.at(0.0, 0.5).offset(BADGE + 6.0, 0.0);
+    let has_room = item.parts[1..].iter().all(|text| text.bounds().x > badge_at.x + BADGE + 6.0);
+    if let Some((index, group)) = groups(model).enumerate().find(|(_, name)| has_room && Some(*name) == group) {
+        item = item.with_all(group_badge(badge_at, index, group));
+    }
     if model.input.subject.may_adjust("commands") {
         item.menu = menu(model, client);
     }
     item
+}
+
+/// The groups of the run, in the order of their colors.
+pub fn groups<'a>(model: &Model<'a>) -> impl Iterator<Item = &'a str> + use<'a> {
+    model.input.run().last.groups.iter().map(|group| &*group.group)
+}
+
+/// A disc with a group's initial, which marks its members.
+pub fn group_badge(at: Point, index: usize, group: &str) -> [Part; 2] {
+    let initial = group.chars().find(char::is_ascii_alphanumeric).unwrap_or('g').to_ascii_uppercase();
+    let letter = text(at, initial.to_string()).size(12.0).bold().middle().tone(Tone::OnMember);
+    [Part::circle(at, BADGE).fill(Tone::Member(index as u8)), letter.into()]
 }
 
 fn menu(model: &Model<'_>, client: &Client<'_>) -> actions::Menu {

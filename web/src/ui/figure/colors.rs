@@ -6,7 +6,7 @@ use picture::{Shade, Theme, Tone};
 
 use super::sheet;
 
-const NAMED_TONES: [Tone; 10] = [
+const NAMED_TONES: [Tone; 11] = [
     Tone::Ink,
     Tone::Dim,
     Tone::Faint,
@@ -17,8 +17,10 @@ const NAMED_TONES: [Tone; 10] = [
     Tone::Good,
     Tone::Warn,
     Tone::Bad,
+    Tone::OnMember,
 ];
 const SERIES_COUNT: u8 = 12;
+const MEMBER_COUNT: u8 = 8;
 const SHADES: [Shade; 8] =
     [Shade::Trace, Shade::Wash, Shade::Tint, Shade::Soft, Shade::Strong, Shade::Vivid, Shade::Solid, Shade::Text];
 
@@ -36,7 +38,7 @@ pub fn tone_class(tone: Tone) -> String {
 }
 
 fn tones() -> impl Iterator<Item = Tone> {
-    NAMED_TONES.into_iter().chain((0..SERIES_COUNT).map(Tone::Series))
+    NAMED_TONES.into_iter().chain((0..SERIES_COUNT).map(Tone::Series)).chain((0..MEMBER_COUNT).map(Tone::Member))
 }
 
 /// Only a widget's host can change the tokens. Elsewhere, plain values spare the browser mixing them in every frame.
