@@ -14,8 +14,6 @@ use crate::producer::idempotence::Idempotence;
 
 impl Transactions {
     /// `maybeAddPartition`.
-    /// Simplified: when `send` throws because no transaction is open, the record is dropped. The Java producer leaves
-    /// it in its buffer, where it can block later sends until it expires.
     pub(crate) fn add_partition(&mut self, key: &Key, idempotence: Option<&mut Idempotence>) -> Result<(), KafkaError> {
         let identity = idempotence.as_ref().and_then(|it| it.identity);
         self.check_error(identity)?;
