@@ -158,7 +158,7 @@ impl Workbench {
             recording::finish_instant(player);
         }
         let (before, was_playing) = (Version::of(player, &self.setup), player.is_playing());
-        match commands::give(player, &commands) {
+        match commands::give(player, &commands, self.recording.has_begun()) {
             Ok(numbers) => {
                 self.status = Some(Status::Given(numbers, headline.filter(|_| commands.len() > 1)));
                 self.history.record(before, Version::of(player, &self.setup));

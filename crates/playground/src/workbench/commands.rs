@@ -6,17 +6,24 @@ use engine::command::Status;
 use engine::{Command, Duration, InputError};
 use player::Player;
 
+use crate::recording::finish_instant;
+
 /// How long a restart waits for `close()`: its default timeout, and a second more.
 const CLOSE_WAIT: Duration = Duration::from_secs(31);
 /// The queue entries that this wait may take.
 const CLOSE_ENTRIES_MAX: usize = 100_000;
 
 /// Applies the commands to all runs and plays, so that what follows can be watched. Returns their numbers.
-pub fn give(player: &mut Player, commands: &[Command]) -> Result<Range<u64>, InputError> {
+///
+/// In a recording, each command comes after everything else in its instant, as it will in the lesson file.
+pub fn give(player: &mut Player, commands: &[Command], is_recording: bool) -> Result<Range<u64>, InputError> {
     let (mut numbers, mut closing) = (None::<Range<u64>>, Vec::new());
     for command in commands {
         if matches!(command, Command::Consumer(_) | Command::ShareConsumer(_)) && !closing.is_empty() {
             wait_for(player, &std::mem::take(&mut closing));
+        }
+        if is_recording {
+            finish_instant(player);
         }
         player.play();
         let number = player.act(None, command)?.first().map_or(0, |outcome| outcome.command);

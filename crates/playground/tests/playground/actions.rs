@@ -93,7 +93,7 @@ fn a_cut_link_shows_and_heals() {
 fn every_available_button_of_every_view_is_accepted() {
     let mut page = Page::example("online-shop");
     let mut tried = Vec::new();
-    for view in View::ALL.into_iter().filter(|view| *view != View::Cluster) {
+    for view in View::ALL {
         page.player.set_view(view);
         let picture = page.picture(SIZES[1]);
         for item in picture.items.iter().filter(|item| item.click == Some(Action::Select(item.id.clone()))) {
