@@ -56,7 +56,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
     {
         picture.fact(name, grouped(value));
     }
-    picture.fact("throttle", throttle.map_or("none".to_owned(), |rate| units::byte_rate(rate)));
+    picture.fact("throttle", throttle.map_or("none".to_owned(), units::byte_rate));
     picture.fact("copied", model.copied_percent().map_or("none".to_owned(), |percent| format!("{percent}%")));
     let Some(leader) = state.leader else {
         picture.summary = format!("{partition} has no leader, so nobody can write to it or read from it.");
